@@ -15,7 +15,7 @@
 use lesson::{Costs, Lesson, Run, limits};
 use patternscope::patterns::failure_detector::FailureDetector;
 use patternscope::patterns::failure_detector::message::{Command, FIRST, LinkQuality};
-use sim::simulation::Priority as When;
+use sim::simulation::SameTimePriority as When;
 use sim::{Intervention, NodeId, Simulation, Span, Time};
 
 /// Runs per setting, each with its own seed and one crash.
@@ -129,7 +129,7 @@ fn run_metrics(
         times.push(step.time);
     }
     let (world, messages) = (simulation.world(), simulation.envelopes());
-    let run = Run { world, envelopes: messages, times: &times, costs: Costs::default() };
+    let run = Run { world, envelopes: messages, event_times: &times, costs: Costs::default() };
     let metrics = detector.metrics(&run);
     move |name| metrics.iter().find(|metric| metric.name == name).expect("a figure").value
 }

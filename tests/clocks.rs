@@ -140,7 +140,7 @@ fn a_changed_cell_is_marked_and_shows_its_previous_value() {
     );
     let start = topology(&trace, 0, &TopologyOptions::default());
     assert!(of_class(&start.shapes, "changed").is_empty());
-    let session = after("notes", &[Action::Go(receives)]);
+    let session = after("notes", &[Action::GoToEvent(receives)]);
     assert_eq!(
         session.describe_changes(NodeId(1)),
         "This step changed clock S1 from 0 to 1 and clock S2 from 0 to 1."
@@ -231,7 +231,7 @@ type Case<'t> = (EventKey, EventKey, &'t str, (&'t str, Agreement));
 fn a_comparison_of_two_clocks_is_checked_against_the_trace() {
     const SAME: (&str, Agreement) = ("The clocks say the same", Agreement::Agrees);
     const UNSEEN: (&str, Agreement) = ("But a person", Agreement::HiddenFromClocks);
-    const NONE: (&str, Agreement) = ("Only the run's own record", Agreement::Missing);
+    const NONE: (&str, Agreement) = ("Only the run's own record", Agreement::ClockMissing);
     let table: &[Case<'_>] = &[
         ((Deliver, "S2"), (Deliver, "S1"), "One entry is <, another >", UNSEEN),
         ((Command, "S1"), (Deliver, "S2"), "Every entry ≤, one <", SAME),
@@ -247,7 +247,7 @@ fn a_comparison_of_two_clocks_is_checked_against_the_trace() {
         let clocks = related.clock_comparison.expect("clocks are kept");
         assert!(clocks.verdict.contains(verdict), "{a} {b}: {clocks:?}");
         assert!(clocks.trace_confirmation.starts_with(record), "{a} {b}: {clocks:?}");
-        assert_eq!(clocks.accord, *agreement, "{a} {b}: {clocks:?}");
+        assert_eq!(clocks.trace_agreement, *agreement, "{a} {b}: {clocks:?}");
     }
 }
 
@@ -263,11 +263,11 @@ fn a_causal_link_that_no_clock_records_is_explained() {
             .expect("clocks")
     };
     let person = compare(receive, command);
-    assert_eq!(person.accord, Agreement::HiddenFromClocks);
+    assert_eq!(person.trace_agreement, Agreement::HiddenFromClocks);
     assert!(person.trace_confirmation.contains("person"), "{person:?}");
     let (send, delivery) = (event(&trace, (Command, "S2")), event(&trace, (Deliver, "S3")));
     let silent = compare(send, delivery);
-    assert_eq!(silent.accord, Agreement::HiddenFromClocks);
+    assert_eq!(silent.trace_agreement, Agreement::HiddenFromClocks);
     assert_ne!(silent.trace_confirmation, person.trace_confirmation);
     assert!(
         silent.trace_confirmation.contains("The user"),
@@ -288,7 +288,7 @@ fn faulty_clocks_are_detected() {
             let related = after(&query, &actions).event_relation().expect("two events");
             let clocks = related.clock_comparison.expect("clocks are kept");
             let is_before = related.relation == Relation::Before;
-            match clocks.accord {
+            match clocks.trace_agreement {
                 Agreement::Agrees => assert_eq!(is_before, !clocks.verdict.contains("concurrent")),
                 Agreement::HiddenFromClocks => assert!(is_before && related.chain.len() > 1),
                 Agreement::Differs => {
@@ -296,7 +296,7 @@ fn faulty_clocks_are_detected() {
                     assert!(reports_mismatch, "{clocks:?}");
                     differs += 1;
                 }
-                Agreement::Missing => assert!(clocks.columns.is_empty()),
+                Agreement::ClockMissing => assert!(clocks.columns.is_empty()),
             }
         }
         assert_eq!(differs > 0, expected, "{rule}: {differs}");
@@ -310,7 +310,7 @@ fn the_clocks_of_two_nodes_can_be_compared() {
     let query = "notes?skip=all&do=1ms.write.S1.S2~1ms.write.S2.S1";
     let (s1, s2, user) = (NodeId(0), NodeId(1), NodeId(3));
     let here = |actions: &[Action]| after(query, actions);
-    let concurrent = here(&[Action::Go(2), Action::CompareNodes(s1, Some(s2))]);
+    let concurrent = here(&[Action::GoToEvent(2), Action::CompareNodes(s1, Some(s2))]);
     assert_eq!(
         concurrent.link.to_string(),
         "/notes?do=1ms.write.S1.S2~1ms.write.S2.S1&skip=all&at=2&select=S1&with=S2"
@@ -330,13 +330,13 @@ fn the_clocks_of_two_nodes_can_be_compared() {
     let session = after("notes", &[Action::End, Action::CompareNodes(s1, Some(s2))]);
     assert!(session.compare_counters(s1).is_some());
     let receive = event(&session.trace, (Deliver, "S2"));
-    let session = session.update(&catalog, Action::Go(receive));
+    let session = session.update(&catalog, Action::GoToEvent(receive));
     let words = session.compare_counters(s1).expect("both count").words;
     assert_eq!(words, "Every entry ≤, one <: Station 1 is behind Station 2.");
     // Only nodes with the same counters are comparable. Hovering is enough, and a node is never
     // compared with itself.
-    assert_eq!(concurrent.comparable(s1), [s2, NodeId(2)]);
-    assert!(concurrent.comparable(user).is_empty());
+    assert_eq!(concurrent.comparable_nodes(s1), [s2, NodeId(2)]);
+    assert!(concurrent.comparable_nodes(user).is_empty());
     let hovered =
         here(&[Action::Select(Some(Target::Node(s1))), Action::Hover(Some(Target::Node(s2)))]);
     assert!(hovered.compare_counters(s1).is_some());
@@ -348,7 +348,7 @@ fn the_clocks_of_two_nodes_can_be_compared() {
         Action::Select(Some(Target::Node(s2))),
         Action::Select(Some(Target::Event(1))),
         Action::CompareEvents(Some(1)),
-        Action::Escape,
+        Action::ClearSelectionOrCut,
     ] {
         let next = concurrent.update(&catalog, action.clone());
         assert_eq!(next.compared_node, None, "{action:?}");

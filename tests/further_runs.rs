@@ -194,7 +194,7 @@ fn next_and_the_button_play_a_further_run_inside_its_chapter() {
             assert_eq!(by_next.link == by_button.link, case.starts_its_run());
         }
         let mut session = by_next;
-        assert!(session.playing && session.previous.is_none(), "{id}");
+        assert!(session.playing && session.previous_run.is_none(), "{id}");
         assert_eq!(session.offered_runs(part), &part.run_buttons[1..]);
         let scenes = scenes_on_the_way(&session);
         assert_eq!(scenes.len(), (case.event - session.cursor) as usize * Room::ALL.len(), "{id}");

@@ -39,7 +39,7 @@ fn follow_header(session: &Session) {
     assert!(follow(&session.free_play_link().expect("a pattern")).live.is_some());
     assert!(follow(&session.share()).link.same_run(&session.link), "{}", session.link);
     for part in [Embed::Run, Embed::Story, Embed::Code, Embed::Chart] {
-        let embedded = follow(&Link { embed: Some(part.word().into()), ..session.share() });
+        let embedded = follow(&Link { embed: Some(part.link_keyword().into()), ..session.share() });
         assert_eq!(embedded.embed(), Some(part));
         assert!(!follow(&offered_links::full_page(&embedded)).embedded());
     }
@@ -63,7 +63,7 @@ fn links_beside(session: &Session) -> Vec<Link> {
 fn follow_runs(lesson: &dyn AnyLesson) {
     let pattern = lesson.about().name;
     let mut starts = vec![Link::of(pattern), lesson.free_play()];
-    let mut links = vec![follow(&lesson.free_play()).start_over()];
+    let mut links = vec![follow(&lesson.free_play()).restart_link()];
     for chapter in lesson.storyboard().iter().flat_map(|story| story.chapters) {
         starts.push(chapter.link(pattern));
         links.extend(Survey::workload_link(&chapter.link(pattern), lesson.study().many_runs_query));
@@ -189,7 +189,7 @@ fn follow_all(links: Vec<Link>) {
             assert_eq!(lesson.number_in(&link).err(), None, "{link}");
         } else if link.pattern == Place::default().link().pattern {
             assert_eq!(Place::read(&link).1, [""; 0], "{link}");
-        } else if link.pattern == challenges::PATTERN {
+        } else if link.pattern == challenges::PATTERN_NAME {
             assert!(
                 link.param("challenge").and_then(challenges::Challenge::named).is_some(),
                 "{link}"

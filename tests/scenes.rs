@@ -68,8 +68,12 @@ impl Problems {
                 Some(scene) => {
                     self.check(&scene, &trace, &format!("{link} at {event}"));
                     let stage = trace.state_queries();
-                    for line in stage.setting_lines(&trace, event, &scene, &SceneOptions::default())
-                    {
+                    for line in stage.draggable_setting_lines(
+                        &trace,
+                        event,
+                        &scene,
+                        &SceneOptions::default(),
+                    ) {
                         assert!(lesson.params().get(line.setting).is_some(), "{link}");
                     }
                 }
@@ -110,8 +114,8 @@ fn stops(pattern: &str, chapter: &Chapter) -> Vec<Session> {
 pub fn scenes_on_the_way(playing: &Session) -> Vec<(u32, Scene)> {
     let (catalog, mut all) = (catalog(), Vec::new());
     for event in playing.cursor..playing.next_stop() {
-        let there = playing.update(&catalog, Action::Go(event));
-        let direction = there.update(&catalog, Action::TogglePlay).direction();
+        let there = playing.update(&catalog, Action::GoToEvent(event));
+        let direction = there.update(&catalog, Action::TogglePlay).scene_options();
         let scene = |room| Some((event, stage::scene(&there.trace, event, room, &direction)?));
         all.extend(Room::ALL.into_iter().filter_map(scene));
     }
@@ -133,7 +137,7 @@ fn every_moment_of_every_chapter_is_laid_out_and_draws_what_its_part_names() {
         for chapter in storyboard.chapters {
             let stops = stops(lesson.about().name, chapter);
             let events = effort::thin(10, 0..=stops[0].trace.last()).into_iter();
-            let between = events.map(|event| stops[0].update(&catalog, Action::Go(event)));
+            let between = events.map(|event| stops[0].update(&catalog, Action::GoToEvent(event)));
             for session in stops.iter().cloned().chain(between) {
                 for room in Room::ALL {
                     let scene = session.scene(room).expect("a scene");
@@ -157,7 +161,7 @@ fn chapter_moments() -> Vec<Session> {
         for chapter in storyboard.chapters {
             let first = open(chapter.link(lesson.about().name));
             let events = first.cursor..=first.trace.last();
-            moments.extend(events.map(|event| first.update(&catalog, Action::Go(event))));
+            moments.extend(events.map(|event| first.update(&catalog, Action::GoToEvent(event))));
         }
     }
     moments
@@ -166,7 +170,7 @@ fn chapter_moments() -> Vec<Session> {
 #[test]
 fn the_highlights_and_lasting_cues_of_a_part_stay_as_long_as_its_text() {
     for session in chapter_moments() {
-        let (part, direction) = (session.part().expect("a part"), session.direction());
+        let (part, direction) = (session.part().expect("a part"), session.scene_options());
         assert_eq!(session.panel_content().parts[0].name, part.id, "{}", session.link);
         assert_eq!(direction.focus, part.focus, "{}", session.link);
         let parts = &session.chapter().expect("a chapter").1.parts;
@@ -184,10 +188,10 @@ fn a_panel_about_a_named_node_never_switches_to_an_unnamed_one() {
     let (mut panels, mut checked) = (Vec::new(), 0);
     for session in chapter_moments() {
         let (scene, named) =
-            (session.scene(Room::Wide).expect("a scene"), session.direction().named);
+            (session.scene(Room::Wide).expect("a scene"), session.scene_options().mentioned_nodes);
         let is_named =
             |node| named.iter().any(|code| session.trace.node_by_code(code) == Some(node));
-        let owners = scene.items.iter().filter_map(|item| match item.subject {
+        let owners = scene.items.iter().filter_map(|item| match item.click_target {
             Some(Subject::PartOf(node)) => Some((item.key.clone(), node)),
             _ => None,
         });
@@ -262,7 +266,7 @@ fn suggested_experiments_exist_and_none_repeats_a_chapter() {
 fn parts_are_short_and_their_words_and_runs_exist() {
     for (lesson, storyboard) in storyboards() {
         let mut ids = Vec::new();
-        for (name, _) in storyboard.settings {
+        for (name, _) in storyboard.shown_settings {
             assert!(lesson.params().get(name).is_some(), "{name}");
         }
         for chapter in storyboard.chapters {
@@ -279,7 +283,8 @@ fn parts_are_short_and_their_words_and_runs_exist() {
                 assert!(part.title.chars().count() <= 45);
                 assert!(part.text.split(' ').count() <= 35, "{} is too long", part.id);
                 for (word, _) in part.text_segments().filter(|(_, is_marked)| *is_marked) {
-                    let node = storyboard.word(word).unwrap_or_else(|| panic!("{word}")).node;
+                    let node =
+                        storyboard.colored_word(word).unwrap_or_else(|| panic!("{word}")).node;
                     assert!(node.is_empty() || trace.node_by_code(node).is_some(), "{word}");
                 }
                 for (_, query) in part.run_buttons {
@@ -318,7 +323,7 @@ fn next_shows_every_part_once_and_leads_through_the_chapters_to_the_closing_page
                 Some(next) => {
                     assert_eq!(after.part().map(|part| part.id), Some(next.parts[0].id));
                     assert!(
-                        after.previous.is_none()
+                        after.previous_run.is_none()
                             && after.last_revealed_event() == Some(next.parts[0].event)
                     );
                 }
@@ -339,7 +344,7 @@ fn a_question_hides_the_future_and_is_judged_in_the_next_part() {
                 let Some(question) = part.question else { continue };
                 right_answers.push(question.answer);
                 let seen_all = stop.update(&catalog, Action::End);
-                let back = seen_all.update(&catalog, Action::Go(stop.cursor));
+                let back = seen_all.update(&catalog, Action::GoToEvent(stop.cursor));
                 assert_eq!(back.last_revealed_event(), Some(stop.cursor), "{}", part.id);
                 for option in 0..question.options.len() {
                     let guessed =
@@ -419,7 +424,7 @@ fn the_picture_agrees_with_the_text_of_a_part() {
     let (all, mut missing) = (all.collect::<Vec<_>>(), Vec::new());
     for (id, expected) in SHOWN_AT_PARTS {
         let stop = all.iter().find(|stop| stop.part().is_some_and(|part| part.id == *id));
-        let layers = stop.expect(id).scene(Room::Wide).expect("a scene").layers();
+        let layers = stop.expect(id).scene(Room::Wide).expect("a scene").items_back_to_front();
         let texts = layers.iter().flat_map(|item| item.texts()).map(|text| text.content.as_str());
         let shown = texts.collect::<Vec<_>>().join(" ");
         missing.extend(expected.iter().filter(|it| !shown.contains(**it)).map(|it| (id, it)));

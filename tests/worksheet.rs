@@ -321,7 +321,9 @@ fn a_variant_opens_near_its_action_unless_the_student_has_to_act_earlier() {
     let open = |text: &str| Session::open(&catalog, Link::parse(text)).expect("a run");
     let link = "lease?exercise=worst-moment.id.ada%40example.edu";
     let late = open(link);
-    let [first, last] = late.task_times()[..] else { panic!("{:?}", late.task_times()) };
+    let [first, last] = late.times_named_in_task()[..] else {
+        panic!("{:?}", late.times_named_in_task())
+    };
     assert_eq!((first.0, last.0), (45_000_000, 47_500_000));
     assert!(late.trace.record(late.cursor).time < first);
     assert_eq!(late.trace.record(late.cursor + 1).time, first);
@@ -329,7 +331,7 @@ fn a_variant_opens_near_its_action_unless_the_student_has_to_act_earlier() {
         assert_eq!(open(&format!("{link}&{rest}")).cursor, cursor, "{rest}");
     }
     assert_eq!(open("failure-detector?exercise=slow-lesson.id.ada").cursor, 0);
-    assert_eq!(open("lease?exercise=amnesia.id.ada").task_times().len(), 2);
+    assert_eq!(open("lease?exercise=amnesia.id.ada").times_named_in_task().len(), 2);
 }
 
 #[test]
@@ -338,7 +340,7 @@ fn an_exercise_opens_before_its_action_unless_a_request_at_its_end_solves_it() {
     let mut at_the_end = Vec::new();
     for listed in catalog.listed().iter().filter(|it| test_catalog::is_complete(it.about.name)) {
         let pattern = listed.about.name;
-        for exercise in course::exercise::parse_all(pattern, listed.exercises) {
+        for exercise in course::exercise::parse_all(pattern, listed.exercises_txt) {
             for suffix in ["", ".1", ".id.ada"] {
                 let link = format!("{pattern}?exercise={}{suffix}", exercise.id);
                 let session = Session::open(&catalog, Link::parse(&link)).expect("a run");
@@ -353,7 +355,7 @@ fn an_exercise_opens_before_its_action_unless_a_request_at_its_end_solves_it() {
     let link = "quorum?exercise=stale-read.id.ada";
     let open = |text: &str| Session::open(&catalog, Link::parse(text)).expect("a run");
     let variant = open(link);
-    assert_eq!([variant.trace.record(variant.cursor + 1).time], variant.task_times()[..]);
+    assert_eq!([variant.trace.record(variant.cursor + 1).time], variant.times_named_in_task()[..]);
     assert_eq!(open(&format!("{link}&at=20")).cursor, 20);
     assert_eq!(open(&format!("{link}&do=1640ms.read.D")).cursor, 0);
 }
@@ -367,7 +369,7 @@ fn visit(link: &str) -> Option<(usize, bool)> {
     let (catalog, mut sheet) = (catalog_with_exercises(), sheet());
     sheet.items.push(Item::new("Own", Kind::of_link(Link::parse(CUSTOM))));
     let session = Session::open(&catalog, Link::parse(link)).expect("a known pattern");
-    let at = session.worksheet_item(&sheet, "S1", None)?;
+    let at = session.worksheet_item_index(&sheet, "S1", None)?;
     Some((at, session.worksheet_answer(&catalog, &sheet.items[at], "S1").is_some()))
 }
 

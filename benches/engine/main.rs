@@ -16,13 +16,13 @@ mod scale;
 use course::catalog::{Catalog, CatalogEntry};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::{AnyLesson, Check, Expected, Lesson, LessonAdapter, limits};
+use lesson::{AnyLesson, Check, ExpectedResult, Lesson, LessonAdapter, limits};
 use patternscope::patterns::quorum::Quorum;
 use patternscope::patterns::quorum::message::Command;
 use patternscope::patterns::state_machine_replication::Raft;
 use session::Session;
 use sim::random::{Random, StreamPurpose, uniform_below};
-use sim::simulation::Priority;
+use sim::simulation::SameTimePriority;
 use sim::{Intervention, NodeId, Simulation, Time};
 use std::fmt::Write;
 use std::hint::black_box;
@@ -170,7 +170,7 @@ fn simulate(lesson: &Quorum, operations: usize) -> u32 {
     for number in 0..operations {
         let (time, node, command) = operation(number);
         simulation.schedule_intervention(
-            (time, Priority::User),
+            (time, SameTimePriority::User),
             Intervention::Command(node, command),
             number as u32,
             None,
@@ -200,7 +200,7 @@ fn simulate_steady(raft: &Raft) -> u32 {
 /// fail are left out: they end early and spend most of their time building the counterexample's
 /// run.
 fn explore(lesson: &dyn AnyLesson) -> f64 {
-    let holds = |check: &&Check| matches!(check.expected, Expected::Holds(_));
+    let holds = |check: &&Check| matches!(check.expected, ExpectedResult::HoldsInStates(_));
     let count_states = |check| lesson.check(check).advance(STATES).states;
     let (ms, states) =
         timed(|| lesson.checks().iter().filter(holds).map(count_states).sum::<u32>());

@@ -8,7 +8,7 @@ use course::exercise::gradebook::{Grader, Ids, Plan, Repeats};
 use lesson::check::STATES_MAX;
 use lesson::link::Link;
 use lesson::{AnyLesson, Bounds, Check, CheckResult, LessonAdapter};
-use measure::survey::{Survey, Tally};
+use measure::survey::{SeedBatchResults, Survey};
 use patternscope::patterns::quorum::Quorum;
 
 const QUORUM: &dyn AnyLesson = &LessonAdapter::<Quorum>::new();
@@ -42,7 +42,7 @@ pub fn survey(runs: u32) -> u32 {
     let mut survey = Survey::from_sweep(QUORUM, sweep);
     survey.runs_per_row = runs.div_ceil(survey.rows().count() as u32);
     for (row, link, seeds) in survey.batches(1) {
-        survey.merge(row, Tally::of(QUORUM, &link, seeds, || true));
+        survey.merge(row, SeedBatchResults::of(QUORUM, &link, seeds, || true));
     }
     survey.rows().map(|row| row.completed_runs).sum()
 }
@@ -51,7 +51,12 @@ pub fn survey(runs: u32) -> u32 {
 fn large_check() -> Check {
     Check {
         commands: &["write.A.penicillin", "read.B", "read.C"],
-        bounds: Bounds { crashes: 1, restarts: 1, drops: 1, ..Bounds::NO_FAULTS_OR_TIMERS },
+        bounds: Bounds {
+            max_crashes: 1,
+            max_restarts: 1,
+            max_drops: 1,
+            ..Bounds::NO_FAULTS_OR_TIMERS
+        },
         ..QUORUM.checks()[0]
     }
 }

@@ -79,11 +79,11 @@ pub fn Arrival(Props { session }: &Props) -> Html {
 /// Names the pattern and the mode. An exercise and a challenge move the focus to their task
 /// instead, and an embed must not speak over the page around it.
 fn page_name(session: &Session) -> Option<String> {
-    let is_task = session.exercise.is_some() || session.link.pattern == crate::code::PATTERN;
+    let is_task = session.exercise.is_some() || session.link.pattern == crate::code::PATTERN_NAME;
     if is_task || session.embedded() {
         return None;
     }
-    let mode = if session.is_presented() {
+    let mode = if session.is_in_presentation_mode() {
         "Presenting"
     } else if session.live.is_some() {
         "Free play"

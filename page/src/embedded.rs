@@ -21,7 +21,7 @@ pub fn embedded(props: &Props, part: Embed) -> Html {
     if session.demonstration_spec().is_some() {
         return html! { <div class="show-alone">{ trade_off(Part::ShowMe, &panel) }</div> };
     }
-    let class = classes!("embedded", format!("part-{}", part.word()));
+    let class = classes!("embedded", format!("part-{}", part.link_keyword()));
     let id = session.exercise.as_ref().map_or("", |exercise| &exercise.id);
     let has_student = student_of(id).is_some();
     let asks_for_id = is_assignment(id) && !has_student;

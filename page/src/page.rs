@@ -74,8 +74,11 @@ pub fn Page(props: &Props) -> Html {
     use_answer_keys(&panel);
     use_effect_with(view_of(session), |_| scroll_to_top());
     // A session that is opened anew has yet to learn that it is presented.
-    let news = (session.is_presented() != *presenting).then(|| (props.send.clone(), *presenting));
-    use_effect(move || news.iter().for_each(|(send, it)| send.emit(Action::Present(*it))));
+    let news = (session.is_in_presentation_mode() != *presenting)
+        .then(|| (props.send.clone(), *presenting));
+    use_effect(move || {
+        news.iter().for_each(|(send, it)| send.emit(Action::SetPresentationMode(*it)))
+    });
     props.player.set_shows_events(match session.embed() {
         Some(part) => matches!(part, Embed::Run | Embed::Code),
         None if *presenting => *shows_diagram,
@@ -84,7 +87,7 @@ pub fn Page(props: &Props) -> Html {
     if let Some(part) = session.embed() {
         return embedded(props, part);
     }
-    if session.link.pattern == code::PATTERN {
+    if session.link.pattern == code::PATTERN_NAME {
         return code::draw(props);
     }
     let leave = {

@@ -61,7 +61,8 @@ pub fn event_button(panel: &Panel, event: u32) -> Html {
     let Highlight { enter, leave, class } = panel.highlight(Some(Target::Event(event)));
     html! {
         <span class={classes!("inline", "mono", class)} role="button" tabindex="0"
-            onclick={panel.on(Action::Go(event))} onpointerenter={enter} onpointerleave={leave}>
+            onclick={panel.on(Action::GoToEvent(event))} onpointerenter={enter}
+                onpointerleave={leave}>
             { format!("event {event}") }
         </span>
     }
@@ -81,7 +82,7 @@ impl PartialEq for MemoProps {
         std::ptr::fn_addr_eq(self.view, other.view)
             && Rc::ptr_eq(&ours.trace, &others.trace)
             && Rc::ptr_eq(&ours.declared, &others.declared)
-            && ours.setting_note() == others.setting_note()
+            && ours.rejected_value_reason() == others.rejected_value_reason()
     }
 }
 

@@ -12,7 +12,7 @@ use lesson::SortedSet;
 use lesson::run::trace::RecordKind;
 use patternscope::guide::offered_links::full_page;
 use session::{Action, SPEEDS, Session};
-use view::number;
+use view::format_length;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -127,7 +127,7 @@ fn scrubber(panel: &Panel) -> Html {
     let (cursor, last) = (session.cursor, session.trace.last());
     let oninput = panel.send.reform(|event: InputEvent| {
         let input: HtmlInputElement = event.target_unchecked_into();
-        Action::Go(input.value().parse().unwrap_or(0))
+        Action::GoToEvent(input.value().parse().unwrap_or(0))
     });
     // Set `--done` on the input, not on its parent, or every step would restyle all the marks.
     let done = format!("--done:{}%", percent(cursor, last));
@@ -144,7 +144,7 @@ fn scrubber(panel: &Panel) -> Html {
 }
 
 fn percent(event: u32, last: u32) -> String {
-    number(f64::from(event) * 100.0 / f64::from(last.max(1)))
+    format_length(f64::from(event) * 100.0 / f64::from(last.max(1)))
 }
 
 #[derive(Properties, PartialEq)]
@@ -172,7 +172,7 @@ fn marks(session: &Session) -> Vec<(u32, &'static str)> {
     let notes: Vec<u32> = session.notes().iter().map(|note| note.event).collect();
     let kind = |at: u32| {
         let record = trace.record(at);
-        if at <= last_visible && !record.breaks.is_empty() {
+        if at <= last_visible && !record.violated_guarantees.is_empty() {
             Some("break")
         } else if at <= last_visible && record.kind == RecordKind::Fault {
             Some("fault")

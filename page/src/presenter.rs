@@ -126,12 +126,12 @@ impl Props {
         match key {
             // A demonstration has its own keys.
             _ if session.demonstration_spec().is_some() => return false,
-            "Escape" if session.selected.is_some() || session.all_values_setting.is_some() => {
-                send.emit(Action::Escape);
+            "Escape" if session.selected.is_some() || session.setting_in_all_values.is_some() => {
+                send.emit(Action::ClearSelectionOrCut);
             }
             "Escape" => presenter.leave.emit(()),
             "d" | "D" => presenter.switch_view(),
-            " " if session.runs_freely() || !has_next => send.emit(Action::TogglePlay),
+            " " if session.runs_until_paused() || !has_next => send.emit(Action::TogglePlay),
             // Free play and exercises have no parts, so their arrow keys stay as they are.
             _ if key.contains("Arrow") && !has_parts => return false,
             "Shift ArrowRight" => send.emit(Action::Step(1)),

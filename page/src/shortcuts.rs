@@ -279,11 +279,11 @@ fn action_for(key: &str, shift: bool) -> Option<Action> {
         ("End", _) => Some(Action::End),
         ("n" | "N", _) => Some(Action::SelectNext(SelectionKind::Node)),
         ("m" | "M", _) => Some(Action::SelectNext(SelectionKind::Message)),
-        ("e" | "E", _) => Some(Action::SelectHere),
-        ("c" | "C", _) => Some(Action::CompareHere),
+        ("e" | "E", _) => Some(Action::SelectCurrentEvent),
+        ("c" | "C", _) => Some(Action::CompareWithCurrentEvent),
         ("l" | "L", _) => Some(Action::ToggleClocks),
         ("x" | "X", _) => Some(Action::ToggleCut),
-        ("Escape", _) => Some(Action::Escape),
+        ("Escape", _) => Some(Action::ClearSelectionOrCut),
         _ => None,
     }
 }

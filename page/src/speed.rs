@@ -28,7 +28,7 @@ fn remember(speed: u16) {
 fn is_planned(session: &Session) -> bool {
     session.live.is_none()
         && session.storyboard().is_some()
-        && session.link.pattern != code::PATTERN
+        && session.link.pattern != code::PATTERN_NAME
 }
 
 /// Returns `session` at the chosen speed, if its playback is planned.

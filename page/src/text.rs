@@ -2,7 +2,7 @@
 //! as `[1, 0]` from breaking across lines.
 
 pub use lesson::text::capitalize;
-use lesson::text::split_vectors;
+use lesson::text::split_bracketed_spans;
 use sim::{LocalTime, Time};
 use yew::prelude::*;
 
@@ -15,7 +15,7 @@ pub fn prose(text: &str) -> Html {
             html! { piece }
         }
     };
-    split_vectors(text).into_iter().map(piece).collect()
+    split_bracketed_spans(text).into_iter().map(piece).collect()
 }
 
 /// Ends `text` with a period, unless it has a closing mark.

@@ -54,20 +54,22 @@ fn of_intervention(session: &Session, planned: &PlannedIntervention) -> Option<E
         InterventionSource::Link(index) if planned.no_effect.is_none() => {
             ("my", session.link.interventions.get(index as usize)?)
         }
-        InterventionSource::Given(index) => ("given", session.link.given.get(index as usize)?),
+        InterventionSource::Given(index) => {
+            ("given", session.link.given_interventions.get(index as usize)?)
+        }
         _ => return None,
     };
     let (_, intervention) =
         AnyIntervention::parse(&session.declared.commands, &trace.cast, text).ok()?;
     let kind = format!("{owner}.{}", intervention.verb());
     let argument = match &intervention {
-        AnyIntervention::Message(name, _) => {
+        AnyIntervention::MessageFault(name, _) => {
             let Some(message) = trace.messages.iter().find(|it| it.name == *name) else {
                 let unsent =
                     Evidence { receiver: Some(name.to), ..Evidence::at("unsent", 0, name.from) };
                 return matches!(planned.source, InterventionSource::Link(_)).then_some(unsent);
             };
-            return Some(Evidence::message(trace, &kind, message.sent_by, message));
+            return Some(Evidence::message(trace, &kind, message.send_event, message));
         }
         AnyIntervention::Command(_, _, args) => args.first(),
         _ => None,

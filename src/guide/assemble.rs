@@ -9,7 +9,7 @@
 //! separate constant, so that a chunk contains only the texts that it uses.
 
 use crate::patterns::PROFILES;
-use lesson::registry::{Profile, split_line};
+use lesson::registry::{Profile, split_first_line};
 
 const COUNT: usize = PROFILES.len();
 /// Maximum number of pieces in an assembled text.
@@ -74,7 +74,7 @@ const fn chapter_counts() -> [u8; COUNT] {
         let (mut rest, mut cards) = (PATH[at].recap_cards, 0);
         while !rest.is_empty() {
             let line;
-            (line, rest) = split_line(rest);
+            (line, rest) = split_first_line(rest);
             cards += !line.trim_ascii().is_empty() as u8;
         }
         if cards > 0 {
@@ -90,7 +90,7 @@ const fn chapter_counts() -> [u8; COUNT] {
 const fn home(path: &[&Profile]) -> Pieces {
     let (mut pieces, mut previous, mut at) = (Pieces::EMPTY, "", 0);
     while at < path.len() {
-        let (question, card) = split_line(path[at].home_card);
+        let (question, card) = split_first_line(path[at].home_card);
         if !question.eq_ignore_ascii_case(previous) {
             pieces.push(if at == 0 { "" } else { "\n" });
             pieces.push(question);
@@ -111,7 +111,7 @@ const fn which(profiles: &[Profile]) -> Pieces {
         let (mut rest, mut rank) = (profiles[at].which_pattern_rows, None);
         while !rest.is_empty() {
             let line;
-            (line, rest) = split_line(rest);
+            (line, rest) = split_first_line(rest);
             match (line.as_bytes(), rank) {
                 ([b'#', ..], _) => rank = Some(parse_rank(line)),
                 (_, Some(rank)) => pieces.insert_lines(rank, line),

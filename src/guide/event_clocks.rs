@@ -33,12 +33,12 @@ pub fn scene(trace: &Trace, event: u32) -> Option<Scene> {
     rows.reverse();
     let name = |column: usize| &trace.cast[trace.clock_nodes()[column].index()].name;
     let mut scene = Scene::new(Room::Narrow);
-    scene.add(Item::of_text("title", Shape::label(AREA.at(180.0, 16.0), TITLE, 15.0)));
+    scene.add(Item::of_text("title", Shape::centered_label(AREA.at(180.0, 16.0), TITLE, 15.0)));
     for (column, (x, _)) in COLUMNS.into_iter().enumerate() {
-        let heading = Shape::label(Point::new(x, TOP - 14.0), name(column), 14.0);
+        let heading = Shape::centered_label(Point::new(x, TOP - 14.0), name(column), 14.0);
         let line = Shape::line(&[Point::new(x, TOP), Point::new(x, AREA.bottom() - 6.0)]);
-        let shapes = [heading.fill(color(column)), line.stroke(Color::Edge, 2.0)];
-        scene.add(Item::new(format!("lane-{column}"), AREA).shapes(shapes).backdrop());
+        let shapes = [heading.fill(color(column)), line.stroke(Color::ThinLine, 2.0)];
+        scene.add(Item::new(format!("lane-{column}"), AREA).shapes(shapes).into_backdrop());
     }
     scene.items.extend((0..rows.len()).map(|index| row_item(&rows, index)));
     let told = rows.iter().map(|row| format!(" {} {}.", name(row.column), row.label));
@@ -49,7 +49,7 @@ pub fn scene(trace: &Trace, event: u32) -> Option<Scene> {
 fn row(trace: &Trace, event: u32) -> Option<Row> {
     let record = trace.record(event);
     let column = trace.clock_nodes().iter().position(|node| Some(*node) == record.node)?;
-    let sent_by = record.message.map(|id| trace.messages[id as usize].sent_by);
+    let sent_by = record.message.map(|id| trace.messages[id as usize].send_event);
     let verb = match sent_by {
         Some(_) => "receives",
         None if record.sent.is_empty() => "acts",
@@ -69,9 +69,10 @@ fn row_item(rows: &[Row], index: usize) -> Item {
     let sender = rows.iter().position(|it| Some(it.event) == row.sent_by);
     let message =
         sender.map(|at| Shape::line(&[dot(at), dot(index)]).stroke(color(rows[at].column), 1.5));
-    let label = Shape::label(Point::new(COLUMNS[row.column].1, y(index)), &row.label, 14.0);
+    let label =
+        Shape::centered_label(Point::new(COLUMNS[row.column].1, y(index)), &row.label, 14.0);
     Item::new(format!("event-{}", row.event), Rect::around(dot(index), 10.0, 10.0))
         .shapes(message)
-        .shape(Shape::circle(dot(index), 5.0).solid(color(row.column)))
+        .shape(Shape::circle(dot(index), 5.0).fill_without_stroke(color(row.column)))
         .shape(label)
 }

@@ -97,10 +97,10 @@ fn exercises(catalog: &Catalog, context: UrlContext) -> Markup {
         }
         @for entry in entries() {
             @let found = catalog.listed().iter().find(|it| it.about.name == entry.pattern);
-            @if let Some(listed) = found.filter(|listed| !listed.exercises.is_empty()) {
+            @if let Some(listed) = found.filter(|listed| !listed.exercises_txt.is_empty()) {
                 section.card.questions {
                     h2 { a href=(context.pattern(entry.pattern)) { (listed.about.title) } }
-                    @for one in parse_all(entry.pattern, listed.exercises) {
+                    @for one in parse_all(entry.pattern, listed.exercises_txt) {
                         @let link = format!("{}?exercise={}", entry.pattern, one.id);
                         h3 { a href=(context.run(&link)) { (one.title) } }
                         p { (one.task) }

@@ -5,8 +5,8 @@ use lesson::draw::{Item, POSTER, Rect, Room, Shape};
 use lesson::run::Trace;
 use lesson::{AnyLesson, SceneOptions};
 use maud::{Markup, PreEscaped, html};
-use view::stage::{self, code_attributes, element, opacity_attribute};
-use view::{DrawingKind, number, svg, thumbnail};
+use view::stage::{self, element, opacity_attribute, source_code_attributes};
+use view::{DrawingKind, format_length, svg, thumbnail};
 
 /// The width and height of the row of node cards that is drawn for a run without a scene.
 const CARDS: (f64, f64) = (360.0, 130.0);
@@ -22,7 +22,9 @@ pub fn poster(lesson: &dyn AnyLesson) -> Markup {
 /// scene.
 pub fn still(trace: &Trace, event: u32, direction: &SceneOptions) -> Markup {
     match stage::scene(trace, event, Room::Narrow, direction) {
-        Some(scene) => canvas(scene.room.area().grown(MARGIN), "", &items(&scene.layers())),
+        Some(scene) => {
+            canvas(scene.room.area().grown(MARGIN), "", &items(&scene.items_back_to_front()))
+        }
         None => PreEscaped(svg(&thumbnail(trace, event, &[], CARDS), DrawingKind::Stage, "")),
     }
 }
@@ -30,14 +32,14 @@ pub fn still(trace: &Trace, event: u32, direction: &SceneOptions) -> Markup {
 /// Wraps `content` in an `svg` element. It is hidden from screen readers, because the text beside
 /// a picture describes it.
 pub(super) fn canvas(area: Rect, class: &str, content: &Markup) -> Markup {
-    let view_box = [area.x, area.y, area.width, area.height].map(number).join(" ");
+    let view_box = [area.x, area.y, area.width, area.height].map(format_length).join(" ");
     html! { svg.picture.(class) viewBox=(view_box) aria-hidden="true" { (content) } }
 }
 
 fn items(all: &[Item]) -> Markup {
     html! {
         @for item in all {
-            @let [font, translate] = code_attributes(item);
+            @let [font, translate] = source_code_attributes(item);
             g opacity=[opacity_attribute(item)] font-family=[font] translate=[translate] {
                 @for one in &item.shapes { (shape(one)) }
                 (items(&item.children))

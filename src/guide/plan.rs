@@ -74,7 +74,7 @@ fn page(name: &str) -> Option<Task> {
 fn exercise(catalog: &Catalog, progress: &Progress, name: &str) -> Option<Task> {
     let (pattern, id) = name.split_once('.')?;
     let listed = catalog.listed().iter().find(|it| it.about.name == pattern)?;
-    let title = parse_all(pattern, listed.exercises).into_iter().find(|it| it.id == id)?.title;
+    let title = parse_all(pattern, listed.exercises_txt).into_iter().find(|it| it.id == id)?.title;
     let link = Link { exercise: Some(id.to_string()), ..Link::of(pattern) };
     Some(Task { kind: "exercise", title, link, is_done: Some(progress.exercise(name).is_some()) })
 }

@@ -142,7 +142,7 @@ mod tests {
             opened.guide_reference()
         );
 
-        let closed = session.update(&catalog, Action::Notes(Vec::new()));
+        let closed = session.update(&catalog, Action::SetNotes(Vec::new()));
         assert_eq!((closed.guide_reference(), closed.cursor), (None, 14));
         assert!(closed.follows_story());
     }

@@ -37,7 +37,9 @@ impl Recap {
     /// Renders the scene of its part.
     pub(super) fn picture(&self, catalog: &Catalog) -> Markup {
         let session = Session::open(catalog, self.link.clone());
-        session.map(|it| pictures::still(&it.trace, it.cursor, &it.direction())).unwrap_or_default()
+        session
+            .map(|it| pictures::still(&it.trace, it.cursor, &it.scene_options()))
+            .unwrap_or_default()
     }
 }
 

@@ -56,7 +56,7 @@ fn blocks<'i, 't>(items: &'i [Item<'t>], kind: &str) -> Vec<&'i [Item<'t>]> {
 fn cell(item: &Item<'_>, [row, column]: [&Item<'_>; 2], context: UrlContext) -> Markup {
     let (verdict, icon) =
         if item.part(0) == "possible" { ("Possible", "alert") } else { ("Prevented", "check") };
-    let (class, path) = icons::icon(icon);
+    let (class, path) = icons::class_and_path(icon);
     html! {
         a.(item.part(0)) href=[item.shown.first().map(|run| context.run(run.link))] {
             svg class=(class) viewBox="0 0 16 16" aria-hidden="true" { path d=(path) {} }

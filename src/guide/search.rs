@@ -30,7 +30,7 @@ use super::recap::part_link;
 use super::text_lessons::{self, TextLesson};
 use super::write::strip_citations;
 use super::{COMPARISONS, Page, closing, designs};
-use challenges::texts::{CARDS, Card, task};
+use challenges::texts::{CARDS, Card, task_texts};
 use course::catalog::{Catalog, CatalogEntry};
 use course::exercise::parse_all;
 use lesson::AnyLesson;
@@ -249,7 +249,7 @@ fn break_it() -> Entry {
 
 /// Returns a challenge's entry. Its hints are left out, because they give the solution away.
 fn challenge(card: &Card) -> Entry {
-    let task = task(card.name).map_or("", |task| task.text).replace('`', "");
+    let task = task_texts(card.name).map_or("", |task| task.text).replace('`', "");
     Entry {
         place: Page::Challenges.title().to_string(),
         passages: vec![card.summary.to_string(), task],
@@ -391,7 +391,7 @@ fn label(listed: &CatalogEntry, label: labels::Label) -> Entry {
 
 fn exercises(listed: &CatalogEntry) -> impl Iterator<Item = Entry> {
     let name = listed.about.name;
-    parse_all(name, listed.exercises).into_iter().map(move |exercise| {
+    parse_all(name, listed.exercises_txt).into_iter().map(move |exercise| {
         let known = (!exercise.standard_term.is_empty())
             .then(|| format!("Known as: {}.", exercise.standard_term));
         Entry {
@@ -469,7 +469,7 @@ mod tests {
         assert!(of_kind("scene").any(|entry| entry.title == "Event stream"));
         for entry in of_kind("scene").step_by(effort::by_level(10, 1, 1)) {
             let session = open(entry);
-            let drawn = labels::names(&session.trace, session.cursor, &session.direction());
+            let drawn = labels::names(&session.trace, session.cursor, &session.scene_options());
             assert!(drawn.contains(&entry.title), "{} at {}", entry.title, entry.link);
             assert_eq!(session.complaints().count(), 0, "{}", entry.link);
         }

@@ -4,14 +4,14 @@
 mod engine;
 
 use super::threads::cores;
-use challenges::check::{Test, Verdict};
-use challenges::texts::task;
-use challenges::{Challenge, PATTERN, challenge_of, opening_link, source_of, with_code};
+use challenges::check::{ChallengeTest, Verdict};
+use challenges::texts::task_texts;
+use challenges::{Challenge, PATTERN_NAME, challenge_of, new_run_link, source_of, with_code};
 pub(super) use engine::{Build, install_chosen, install_engine};
 use lesson::encoding::decode_text;
 use lesson::link::Link;
-use script::limits::SOURCE_BYTES;
-use session::code_grading::{cost_sentence, verdict_line, without_test};
+use script::limits::SOURCE_BYTES_MAX;
+use session::code_grading::{cost_sentence, verdict_line, without_test_setting};
 use std::fs::File;
 use std::io::{self, Read, Write};
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
@@ -28,12 +28,13 @@ pub(super) fn challenge(name: &str, file: &str, out: &mut impl Write) -> Result<
     })?;
     let source = read_source(file).map_err(|why| format!("{file}: {why}"))?;
     install_engine(Build::IfMissing)?;
-    let verdict = finish_on_all_cores(Test::new(challenge, &source));
+    let verdict = finish_on_all_cores(ChallengeTest::new(challenge, &source));
     let details: Vec<String> = match &verdict {
         Verdict::Passed { costs, .. } => {
-            let explanation = task(challenge.name()).map(|it| it.passed_explanation.to_string());
+            let explanation =
+                task_texts(challenge.name()).map(|it| it.passed_explanation.to_string());
             // In a class list, a leading slash would be read as the end of the student's name.
-            let link = opening_link(challenge, &source).to_url_safe();
+            let link = new_run_link(challenge, &source).to_url_safe();
             let hand_in = ["To hand in:", link.trim_start_matches('/')].map(str::to_string);
             costs.iter().map(cost_sentence).chain(explanation).chain(hand_in).collect()
         }
@@ -57,9 +58,9 @@ pub(super) fn challenge(name: &str, file: &str, out: &mut impl Write) -> Result<
 fn read_source(file: &str) -> io::Result<String> {
     let mut bytes = Vec::new();
     // UTF-16 needs at most twice the bytes of UTF-8, and two for its byte order mark.
-    File::open(file)?.take(2 * SOURCE_BYTES as u64 + 4).read_to_end(&mut bytes)?;
+    File::open(file)?.take(2 * SOURCE_BYTES_MAX as u64 + 4).read_to_end(&mut bytes)?;
     let text = decode_text(&bytes);
-    if text.len() > SOURCE_BYTES {
+    if text.len() > SOURCE_BYTES_MAX {
         return Err(io::Error::other("the code is longer than 16 KB"));
     }
     Ok(text)
@@ -68,20 +69,20 @@ fn read_source(file: &str) -> io::Result<String> {
 /// Loads the engine if `link` is a challenge's, and returns the link as the page opens it: with
 /// the starter if it has no code.
 pub(super) fn runnable(link: Link) -> Result<Link, String> {
-    if link.pattern != PATTERN {
+    if link.pattern != PATTERN_NAME {
         return Ok(link);
     }
     install_engine(Build::IfMissing)
         .map_err(|why| format!("the link's code needs the JavaScript engine: {why}"))?;
-    let link = without_test(link);
-    Ok(match task(challenge_of(&link).name()).filter(|_| source_of(&link).is_none()) {
+    let link = without_test_setting(link);
+    Ok(match task_texts(challenge_of(&link).name()).filter(|_| source_of(&link).is_none()) {
         Some(task) => with_code(link, task.starter_code),
         None => link,
     })
 }
 
-/// Like [`Test::finish`], with one thread per core.
-pub(super) fn finish_on_all_cores(test: Test) -> Verdict {
+/// Like [`ChallengeTest::finish`], with one thread per core.
+pub(super) fn finish_on_all_cores(test: ChallengeTest) -> Verdict {
     const POISONED: &str = "no thread panics while it holds the test";
     let (test, has_news) = (Mutex::new(test), Condvar::new());
     let has_panicked = AtomicBool::new(false);

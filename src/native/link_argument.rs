@@ -47,7 +47,7 @@ fn advice(lesson: &TextLesson, link: &Link) -> String {
 pub(super) fn find_lesson(catalog: &Catalog, name: &str) -> Result<&'static dyn AnyLesson, String> {
     catalog.get(name).ok_or_else(|| {
         let known: Vec<&str> = catalog.iter().map(|lesson| lesson.about().name).collect();
-        let near = catalog.nearest(name).map(|near| format!(" (did you mean {near}?)"));
+        let near = catalog.closest_name(name).map(|near| format!(" (did you mean {near}?)"));
         let near = near.unwrap_or_default();
         format!("there is no pattern “{name}”{near}; choose one of: {}", known.join(", "))
     })

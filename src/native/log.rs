@@ -7,7 +7,7 @@ use super::print::DRAWING_CSS;
 use ::export::mermaid::{mermaid, size_warning};
 use lesson::link::Link;
 use lesson::pluralize;
-use logs::{BYTES_MAX, Execution, Expressions, Log, LogFile, LogReader, Meaning, export};
+use logs::{BYTES_MAX, Execution, Log, LogFile, LogReader, LogRegexes, Meaning, export};
 use sim::sorted::sort_by_key;
 use std::fmt::Write as _;
 use std::fs::{self, File};
@@ -24,7 +24,7 @@ const WIDTHS: (f64, f64) = (960.0, 8_000.0);
 /// standard error.
 pub(super) fn print(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
     let sources = sources(&files(&cli.log)?)?;
-    let typed = Expressions {
+    let typed = LogRegexes {
         event: cli.expression.clone().unwrap_or_default(),
         execution_separator: cli.separator.clone().unwrap_or_default(),
     };
@@ -157,7 +157,7 @@ fn listing(execution: &Execution) -> String {
     let mut senders = vec![Vec::new(); trace.records.len()];
     for message in &trace.messages {
         if let lesson::run::trace::MessageOutcome::Arrived(event) = message.outcome {
-            senders[event as usize].push(message.sent_by);
+            senders[event as usize].push(message.send_event);
         }
     }
     let (hosts, events) =

@@ -7,7 +7,8 @@ use super::threads::in_given_order;
 use lesson::check::parallel::{run_on_idle_cores, run_on_threads};
 use lesson::kit::words::pluralize;
 use lesson::{
-    AnyLesson, Check, CheckResult, Checked, Counterexample, Expected, format_number, sort_by_key,
+    AnyLesson, Check, CheckProgress, CheckResult, Counterexample, ExpectedResult, format_number,
+    sort_by_key,
 };
 use std::cmp::Reverse;
 use std::io::{self, Write};
@@ -81,13 +82,13 @@ pub fn run_all_checks(
 /// follow, sorted by their expected number of states.
 fn longest_first(check: &Check) -> Reverse<(bool, u64)> {
     Reverse(match check.expected {
-        Expected::Breaks(moves) => (true, moves as u64),
-        Expected::Holds(states) => (false, states.into()),
+        ExpectedResult::BreaksInMoves(moves) => (true, moves as u64),
+        ExpectedResult::HoldsInStates(states) => (false, states.into()),
     })
 }
 
 /// Returns a multi-line report on a finished check.
-fn report(lesson: &dyn AnyLesson, check: &Check, checked: Checked) -> String {
+fn report(lesson: &dyn AnyLesson, check: &Check, checked: CheckProgress) -> String {
     let states = format_number(Some(f64::from(checked.states)));
     let mut lines = vec![check.title.to_string()];
     lines.extend(lesson.asked(check).into_iter().map(|line| format!("  {line}")));

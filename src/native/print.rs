@@ -17,7 +17,7 @@ use lesson::draw::Room;
 use lesson::link::Link;
 use lesson::run::Trace;
 use measure::survey::Survey;
-use measure::variants::Variants;
+use measure::variants::VariantComparison;
 use session::Session;
 use std::fmt::Display;
 use std::io::{self, Write};
@@ -133,7 +133,7 @@ pub(super) fn print(
         }
         OutputFormat::Variants(name) => {
             let link = &canonical_link(lesson, link, &run_and_warn(lesson, link));
-            let Some(mut variants) = Variants::new(lesson, link, &name) else {
+            let Some(mut variants) = VariantComparison::new(lesson, link, &name) else {
                 return Err(io::Error::other(unknown_parameter(lesson, link, &name)));
             };
             while variants.advance(lesson) {}
@@ -207,7 +207,8 @@ fn canonical_link(lesson: &dyn AnyLesson, link: &Link, trace: &Trace) -> Link {
 
 fn unknown_parameter(lesson: &dyn AnyLesson, link: &Link, name: &str) -> String {
     let params = lesson.params();
-    let known = Variants::comparable_params(&params, &params.resolve(&link.params).0).join(", ");
+    let known =
+        VariantComparison::comparable_params(&params, &params.resolve(&link.params).0).join(", ");
     let rejected = rejected(name);
     format!(
         "--variants needs a parameter with more than one value{rejected}; choose one of: {known}"

@@ -24,9 +24,9 @@ pub(super) fn open(link: &Link, changes: &[Change]) -> Result<(Session, Vec<Stri
             let known = known.join(", ");
             return Err(format!("--set needs a setting, not “{name}”; choose one of: {known}"));
         };
-        param.nearest(value, values).map_err(|why| format!("--set {name}={value}: {why}"))?;
+        param.nearest_valid(value, values).map_err(|why| format!("--set {name}={value}: {why}"))?;
         session = session.update(&catalog, Action::SetParam(param.name, Some(value.clone())));
-        warnings.extend(session.setting_note().map(String::from));
+        warnings.extend(session.rejected_value_reason().map(String::from));
         warnings.extend(session.refusal_reason.clone());
     }
     Ok((session, warnings))

@@ -2,7 +2,7 @@
 //! several cores. Includes the default and the maximum of `--threads`.
 
 use lesson::{AnyLesson, SortedMap};
-use measure::survey::{Batch, Survey, Tally};
+use measure::survey::{SeedBatch, SeedBatchResults, Survey};
 use std::io;
 use std::num::{NonZero, NonZeroUsize};
 use std::sync::{Mutex, mpsc};
@@ -65,8 +65,9 @@ pub fn in_given_order<Item: Send, Done: Send>(
 /// Simulates the survey's remaining runs in parallel.
 pub fn measure(lesson: &dyn AnyLesson, survey: &mut Survey) {
     let batches = survey.batches(BATCHES_PER_CORE * cores());
-    let work = |(row, link, seeds): Batch| (row, Tally::of(lesson, &link, seeds, || true));
-    let merge = |(row, tally): (usize, Tally)| {
+    let work =
+        |(row, link, seeds): SeedBatch| (row, SeedBatchResults::of(lesson, &link, seeds, || true));
+    let merge = |(row, tally): (usize, SeedBatchResults)| {
         survey.merge(row, tally);
         Ok(())
     };

@@ -63,7 +63,7 @@ impl Measurement {
 static MEASUREMENTS: LazyLock<Vec<Measurement>> = LazyLock::new(|| {
     let mut all = Vec::new();
     for entry in entries().iter() {
-        let text = catalog_entry(&catalog(), entry.pattern).exercises;
+        let text = catalog_entry(&catalog(), entry.pattern).exercises_txt;
         let mut exercises = parse_all(entry.pattern, text);
         exercises.retain(|exercise| variant_count(text, &exercise.id) > 0);
         all.extend(exercises.into_iter().map(|exercise| (entry.pattern, exercise.id)));
@@ -131,7 +131,7 @@ fn measure(catalog: &Catalog, listed: &CatalogEntry, name: String) -> Measuremen
         "{name} needs a line in shortcuts.txt that solves one of its variants"
     );
     Measurement {
-        is_practice_only: is_practice_only(listed.exercises, &name),
+        is_practice_only: is_practice_only(listed.exercises_txt, &name),
         name,
         variants,
         reference: (100 * copies).div_ceil(pairs),

@@ -103,7 +103,7 @@ fn argument(arg: &ArgSpec) -> String {
         ArgKind::Word(examples) => format!("text, such as `{}`", examples[0]),
         ArgKind::Number(least, most, _) => format!("{least} to {most}"),
         ArgKind::Node(kind) => format!("code of a {kind}"),
-        ArgKind::Row(_, example) => format!("a name, such as `{example}`"),
+        ArgKind::CardRowName(_, example) => format!("a name, such as `{example}`"),
     };
     format!("{} ({values})", arg.label)
 }
@@ -149,7 +149,8 @@ impl<'l> Pattern<'l> {
         for param in self.params.applicable(&values).filter(is_varied) {
             let Kind::Choice(words) = param.kind else { continue };
             let words = words.iter().map(|(word, _)| *word);
-            for word in words.filter(|word| param.offers(&values, Value::Choice(word))) {
+            for word in words.filter(|word| param.is_option_available(&values, Value::Choice(word)))
+            {
                 all.push([base.clone(), vec![(param.name.to_owned(), word.to_owned())]].concat());
             }
         }
@@ -228,9 +229,11 @@ impl<'l> Pattern<'l> {
         let rows = self.union(|Variant { start, .. }| {
             let rules = start.algorithm.lines().filter_map(|line| line.rule);
             let rows = rules.map(|rule| {
-                let on = rule.on.map(|(name, value)| format!(" Enable with `{name}={value}`."));
-                let purpose = format!("{}{}", rule.why, on.unwrap_or_default());
-                [format!("`{}`", rule.line), purpose, format!("`{}`", rule.breaks)]
+                let on = rule
+                    .enabling_setting
+                    .map(|(name, value)| format!(" Enable with `{name}={value}`."));
+                let purpose = format!("{}{}", rule.purpose, on.unwrap_or_default());
+                [format!("`{}`", rule.line), purpose, format!("`{}`", rule.protected_guarantee)]
             });
             rows.collect()
         });

@@ -25,7 +25,7 @@ fn is_solved(session: &Session) -> bool {
 fn every_variant_is_solved_by_its_solution_and_not_by_doing_nothing() {
     let catalog = catalog();
     for listed in catalog.listed() {
-        for exercise in parse_all(listed.about.name, listed.exercises) {
+        for exercise in parse_all(listed.about.name, listed.exercises_txt) {
             let links = variants(listed, &exercise.id);
             if is_complete(listed.about.name) {
                 assert!(links.len() >= 24, "{} has {} variants", exercise.id, links.len());
@@ -56,7 +56,7 @@ fn students_keep_their_variants() {
     let catalog = catalog();
     let mut lines = String::new();
     for listed in catalog.listed() {
-        let (pattern, text) = (listed.about.name, listed.exercises);
+        let (pattern, text) = (listed.about.name, listed.exercises_txt);
         for exercise in parse_all(pattern, text).iter().filter(|it| variant_count(text, &it.id) > 0)
         {
             for student in ["s1234567", "ada@example.edu"] {
@@ -81,7 +81,7 @@ fn every_number_and_name_in_a_title_is_true_of_each_variant() {
         words.map(str::to_string).collect()
     };
     for listed in catalog().listed() {
-        let (pattern, text) = (listed.about.name, listed.exercises);
+        let (pattern, text) = (listed.about.name, listed.exercises_txt);
         for exercise in parse_all(pattern, text) {
             let mut facts = words(&exercise.title).split_off(1);
             facts.retain(|it| it.contains(|c: char| c.is_numeric() || c.is_uppercase()));
@@ -140,8 +140,8 @@ fn a_hand_in_carries_the_id_through_a_link() {
     {
         let id = variant_id("stale-read.assigned", typed);
         let link = Link { exercise: Some(id), ..Link::of("quorum") };
-        let session =
-            open(&link.to_url_safe()).update(&catalog(), Action::Insert("9ms.read.A".into()));
+        let session = open(&link.to_url_safe())
+            .update(&catalog(), Action::AddTimedIntervention("9ms.read.A".into()));
         let sent =
             format!("Here: <https://lab.example.edu/#{}>.", session.hand_in_link().to_url_safe());
         let id = Link::parse(&sent).exercise.expect("an exercise");
@@ -165,7 +165,9 @@ fn solving_a_variant_is_progress_for_its_exercise() {
     let link = Link::parse("quorum?exercise=stale-read.id.ada");
     let read = Variant::new(&catalog, &link).solution().interventions.remove(0);
     let mut progress = Progress::default();
-    open(&link.to_url_safe()).update(&catalog, Action::Insert(read)).record_solution(&mut progress);
+    open(&link.to_url_safe())
+        .update(&catalog, Action::AddTimedIntervention(read))
+        .record_solution(&mut progress);
     assert_eq!(progress.exercises.len(), 1);
     assert_eq!(progress.exercise("quorum.stale-read"), Some(1));
 }

@@ -10,11 +10,11 @@ use lesson::link::Link;
 
 /// Returns the link of each variant of the exercise `name`, in the order of their indexes.
 pub fn variants(listed: &CatalogEntry, name: &str) -> Vec<Link> {
-    let count = variant_count(listed.exercises, name) as usize;
+    let count = variant_count(listed.exercises_txt, name) as usize;
     let mut links = vec![None; count];
     for student in 0..count * 30 {
         let id = variant_id(name, &format!("s{student}"));
-        let index = variant_index(listed.exercises, &id).expect("a valid ID") as usize;
+        let index = variant_index(listed.exercises_txt, &id).expect("a valid ID") as usize;
         links[index].get_or_insert(Link { exercise: Some(id), ..Link::of(listed.about.name) });
         if links.iter().all(Option::is_some) {
             break;
@@ -62,6 +62,6 @@ impl Grader {
             interventions: work.interventions.clone(),
             ..variant.link.clone()
         };
-        self.0.mark(catalog, 1, &format!("#{}", hand_in.to_url_safe())).expect("a hand-in")
+        self.0.grade_line(catalog, 1, &format!("#{}", hand_in.to_url_safe())).expect("a hand-in")
     }
 }

@@ -7,7 +7,9 @@ use lesson::link::Link;
 use lesson::live::{AnyIntervention, Target as Aim};
 use lesson::run::trace::FaultIntervalKind;
 use lesson::{Arg, ArgKind, Value};
-use session::controls::{self, Control, ControlChoice, MessageFilter, WAITS_MS, slider_stops};
+use session::controls::{
+    self, ControlChoice, InterventionControl, MessageFilter, POSTPONE_DELAYS_MS, slider_stops,
+};
 use session::{Action, Session};
 use sim::fault::MessageFault;
 use sim::{NodeId, Span, Time};
@@ -24,10 +26,10 @@ fn apply(session: &Session, action: Action) -> Session {
 }
 
 fn insert(session: &Session, text: &str) -> Session {
-    apply(session, Action::Insert(text.to_string()))
+    apply(session, Action::AddTimedIntervention(text.to_string()))
 }
 
-fn picks(session: &Session, control: Control) -> Vec<ControlChoice> {
+fn picks(session: &Session, control: InterventionControl) -> Vec<ControlChoice> {
     controls::choices(session, control, MessageFilter::default())
 }
 
@@ -46,7 +48,7 @@ fn plan(solved: &Session) -> Vec<(Time, AnyIntervention)> {
         let (time, intervention) =
             AnyIntervention::parse(&solved.declared.commands, &trace.cast, text).expect(text);
         let effect = match &intervention {
-            AnyIntervention::Message(name, _) => {
+            AnyIntervention::MessageFault(name, _) => {
                 trace.messages.iter().find(|it| it.name == *name).map(|it| it.sent_at)
             }
             AnyIntervention::CrashAfter(Aim::Node(node), _) => {
@@ -74,9 +76,9 @@ fn offered(
 ) -> Option<(Time, AnyIntervention)> {
     let allowed = controls::allowed_controls(session);
     let own = allowed.iter().find(|it| it.verb() == Some(intervention.verb()));
-    let control = *own.or(allowed.iter().find(|it| **it == Control::Repair))?;
+    let control = *own.or(allowed.iter().find(|it| **it == InterventionControl::Repair))?;
     let filter = match intervention {
-        AnyIntervention::Message(name, _) => {
+        AnyIntervention::MessageFault(name, _) => {
             MessageFilter { from: Some(name.from), to: Some(name.to) }
         }
         _ => MessageFilter::default(),
@@ -86,7 +88,7 @@ fn offered(
     if let Some((at, intervention)) =
         all.iter().filter_map(|it| it.intervention.clone()).find(|it| it.1 == *intervention)
     {
-        let mut later = WAITS_MS.iter().map(|ms| at.after(Span(ms * 1_000)));
+        let mut later = POSTPONE_DELAYS_MS.iter().map(|ms| at.after(Span(ms * 1_000)));
         return Some((
             later.rfind(|it| control.can_be_postponed() && *it <= time).unwrap_or(at),
             intervention,
@@ -96,27 +98,28 @@ fn offered(
     let nodes = |side: &[Aim]| side.iter().filter_map(Aim::node).collect::<Vec<NodeId>>();
     let has_all = |side: &[Aim]| nodes(side).into_iter().all(|it| has(Target::Node(it)));
     let made = match (control, intervention) {
-        (_, AnyIntervention::Split(sides)) if has_all(&sides[0]) => {
+        (_, AnyIntervention::Partition(sides)) if has_all(&sides[0]) => {
             controls::allowed_split(session, &nodes(&sides[0]))?
         }
-        (_, AnyIntervention::Cut(from, to)) if has_all(from) => {
+        (_, AnyIntervention::CutConnections(from, to)) if has_all(from) => {
             controls::allowed_cut(session, &nodes(from), &nodes(to))?
         }
-        (_, AnyIntervention::Clock(Aim::Node(node), ..)) if has(Target::Node(*node)) => {
+        (_, AnyIntervention::SetClock(Aim::Node(node), ..)) if has(Target::Node(*node)) => {
             intervention.clone()
         }
-        (Control::Command(spec), AnyIntervention::Command(Aim::Node(node), verb, args))
-            if has(Target::Node(*node)) =>
-        {
+        (
+            InterventionControl::Command(spec),
+            AnyIntervention::Command(Aim::Node(node), verb, args),
+        ) if has(Target::Node(*node)) => {
             let args =
                 args.iter().zip(spec.args).map(|(arg, spec)| offered_argument(arg, spec.kind));
             AnyIntervention::command(*node, verb, args.collect::<Option<Vec<Arg>>>()?)
         }
-        (_, AnyIntervention::Message(name, MessageFault::Delay(span))) => {
+        (_, AnyIntervention::MessageFault(name, MessageFault::Delay(span))) => {
             let (id, message) = (0..).zip(&session.trace.messages).find(|it| it.1.name == *name)?;
             let ms = nearest(controls::delay_stops(), span.0 as i64 / 1_000);
             let delay =
-                AnyIntervention::Message(*name, MessageFault::Delay(Span(ms as u64 * 1_000)));
+                AnyIntervention::MessageFault(*name, MessageFault::Delay(Span(ms as u64 * 1_000)));
             return has(Target::Message(id)).then_some((message.sent_at, delay));
         }
         _ => return None,
@@ -153,7 +156,7 @@ fn with_settings_of(mut session: Session, solved: &Session) -> Session {
 /// Enters `solution` as a learner would who starts at the opening of `exercise`.
 fn enter(exercise: &str, solution: &Link) -> Result<(), String> {
     let start = open(exercise);
-    let link = start.exercise.as_ref().expect(exercise).run(solution);
+    let link = start.exercise.as_ref().expect(exercise).attempt_link(solution);
     let solved = Session::open(&catalog(), link).expect(exercise);
     let mut session = with_settings_of(start.clone(), &solved);
     // An intervention that is due after the end of the run moves up, and the later ones with it.
@@ -168,7 +171,7 @@ fn enter(exercise: &str, solution: &Link) -> Result<(), String> {
         if session.playing && !is_solved(&session) {
             return Err(failure("is not waited for"));
         }
-        session = apply(&session, Action::Go(session.trace.event_at(time)));
+        session = apply(&session, Action::GoToEvent(session.trace.event_at(time)));
         let (at, made) =
             offered(&session, time, &intervention).ok_or_else(|| failure("is not offered"))?;
         if session.cursor == session.trace.last() {
@@ -195,8 +198,8 @@ fn the_solutions_of_variants_can_be_entered() {
     let catalog = catalog();
     let mut wrong = Vec::new();
     for listed in catalog.listed() {
-        for original in parse_all(listed.about.name, listed.exercises) {
-            let practice = 1..=count_like_lines(listed.exercises, &original.id);
+        for original in parse_all(listed.about.name, listed.exercises_txt) {
+            let practice = 1..=count_like_lines(listed.exercises_txt, &original.id);
             let practice = practice.map(|number| format!("{}.{number}", original.id));
             for id in practice.chain([variant_id(&original.id, "s1001")]) {
                 let link = format!("{}?exercise={id}", listed.about.name);
@@ -213,7 +216,8 @@ fn the_solutions_of_variants_can_be_entered() {
 fn a_held_message_is_not_offered_again() {
     let start = apply(&open("quorum?exercise=new-then-old"), Action::End);
     let held = apply(&insert(&start, "5ms.hold.A-B.1"), Action::End);
-    let interventions = picks(&held, Control::Hold).into_iter().filter_map(|it| it.intervention);
+    let interventions =
+        picks(&held, InterventionControl::Hold).into_iter().filter_map(|it| it.intervention);
     let texts: Vec<String> =
         interventions.map(|(_, intervention)| intervention.text(&held.trace.cast)).collect();
     assert!(texts.contains(&"hold.A-C.1".into()) && !texts.contains(&"hold.A-B.1".into()));

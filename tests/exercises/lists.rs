@@ -23,8 +23,8 @@ fn link(interventions: &str) -> String {
 fn rows_of(exercise: &str, list: &str) -> Vec<Row> {
     let catalog = catalog();
     let mut grader = ExerciseGrader::new(&catalog, &Link::parse(exercise)).expect(exercise);
-    let hand_ins = grader.read(&decode_text(list.as_bytes()));
-    hand_ins.iter().map(|hand_in| grader.mark_hand_in(&catalog, hand_in)).collect()
+    let hand_ins = grader.split_hand_ins(&decode_text(list.as_bytes()));
+    hand_ins.iter().map(|hand_in| grader.grade_hand_in(&catalog, hand_in)).collect()
 }
 
 /// Returns the line, name and verdict of each row.

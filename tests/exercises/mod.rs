@@ -49,11 +49,11 @@ fn solutions_are_accepted_and_near_misses_are_not() {
             }
         };
         let grader = grader.as_mut().expect("hand-ins follow their exercise");
-        let row = grader.mark(&catalog, 1, text).expect("a line");
+        let row = grader.grade_line(&catalog, 1, text).expect("a line");
         (solutions, misses) = (solutions + u32::from(solved), misses + u32::from(!solved));
         let used: Option<u32> = rest.split(' ').next().and_then(|it| it.parse().ok());
         // The page judges a full trace, using a different code path from the grader.
-        let link = grader.exercise().run(&Link::parse(text));
+        let link = grader.exercise().attempt_link(&Link::parse(text));
         let session = Session::open(&catalog, link).expect(line);
         let is_unparsed = row.interventions.is_none() || !session.trace.complaints.is_empty();
         let agrees = session.attempt().is_some_and(|attempt| attempt.is_solved() == solved);
@@ -70,7 +70,10 @@ fn solutions_are_accepted_and_near_misses_are_not() {
 fn grade_lines(exercise: &str, lines: &str) -> Vec<Row> {
     let catalog = catalog();
     let mut grader = ExerciseGrader::new(&catalog, &Link::parse(exercise)).expect(exercise);
-    (1..).zip(lines.lines()).filter_map(|(at, line)| grader.mark(&catalog, at, line)).collect()
+    (1..)
+        .zip(lines.lines())
+        .filter_map(|(at, line)| grader.grade_line(&catalog, at, line))
+        .collect()
 }
 
 /// Returns the page's judgment of `link`, whose texts the grader's reasons repeat.
@@ -98,8 +101,8 @@ fn hand_ins_are_graded_as_people_paste_them() {
     );
     let rows = grade_lines("quorum?exercise=lost-write", &list);
     let short = |row: &Row| {
-        let Row { line, name, solved, interventions, reason, same_as, .. } = row;
-        (*line, name.clone(), *solved, *interventions, reason.clone(), *same_as)
+        let Row { line, name, solved, interventions, reason, duplicate_of_line, .. } = row;
+        (*line, name.clone(), *solved, *interventions, reason.clone(), *duplicate_of_line)
     };
     let row = |line: u32, name: &str, solved: bool, used: Option<u32>, reason: &str, same| {
         (line, name.to_string(), solved, used, reason.to_string(), same)
@@ -189,7 +192,7 @@ fn an_exercise_may_be_all_in_its_link() {
 fn variants_can_be_solved() {
     let catalog = catalog();
     for listed in catalog.listed() {
-        let (pattern, text) = (listed.about.name, listed.exercises);
+        let (pattern, text) = (listed.about.name, listed.exercises_txt);
         let lesson = catalog.get(pattern).expect("a pattern");
         for original in parse_all(pattern, text) {
             let has_variants = has_practice_variants(text, &original.id);
@@ -199,7 +202,7 @@ fn variants_can_be_solved() {
                 let exercise = named(pattern, text, &id).expect("a variant");
                 assert_ne!(exercise.start, original.start, "{id}");
                 let mut solver = Solver::new(lesson, exercise);
-                assert!(!solver.is_solved_already(lesson), "{id}");
+                assert!(!solver.is_solved_at_start(lesson), "{id}");
                 while solver.best_solution.is_none() && solver.advance(lesson) {}
                 let (_, solution) =
                     solver.best_solution.unwrap_or_else(|| panic!("{id} has no solution"));
@@ -226,7 +229,11 @@ fn the_declared_par_is_that_of_the_best_hand_in() {
         let exercise = catalog.exercise(&Link::parse(name)).expect(name);
         let used = |line: &str| line.strip_prefix("yes ")?.split(' ').next()?.parse::<u32>().ok();
         if let Some(least) = exercise.par {
-            assert_eq!(block.lines().filter_map(used).min(), Some(least.count), "{name}");
+            assert_eq!(
+                block.lines().filter_map(used).min(),
+                Some(least.fewest_interventions),
+                "{name}"
+            );
         }
     }
 }

@@ -34,8 +34,9 @@ fn near_misses() -> Vec<Link> {
             ["no", link, ..] => {
                 let exercise = exercise.as_ref().expect("hand-ins follow their exercise");
                 let mut link = Link { exercise: Some(exercise.id.clone()), ..Link::parse(link) };
-                link.interventions
-                    .retain(|intervention| !exercise.start.given.contains(intervention));
+                link.interventions.retain(|intervention| {
+                    !exercise.start.given_interventions.contains(intervention)
+                });
                 all.push(link);
             }
             _ => {}

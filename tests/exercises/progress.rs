@@ -19,7 +19,7 @@ fn open(link: &str) -> Session {
 }
 
 fn insert(intervention: &str) -> Action {
-    Action::Insert(intervention.to_string())
+    Action::AddTimedIntervention(intervention.to_string())
 }
 
 fn visit(link: &str) -> Action {
@@ -98,7 +98,7 @@ fn a_setting_is_reset_to_the_start_of_its_exercise() {
     let catalog = catalog();
     let mut count = 0;
     for listed in catalog.listed() {
-        for exercise in parse_all(listed.about.name, listed.exercises) {
+        for exercise in parse_all(listed.about.name, listed.exercises_txt) {
             for (name, _) in exercise.budget.iter().flat_map(|allowed| allowed.settings()) {
                 let start = open(&format!("{}?exercise={}", listed.about.name, exercise.id));
                 let param = start.declared.params.get(name).expect(name);
@@ -124,15 +124,15 @@ fn the_suggested_pause_does_not_solve_its_exercise() {
         let next = start.update(&catalog(), insert(&format!("5200ms.freeze.M.{ms}")));
         next.attempt().expect("an exercise").is_solved()
     };
-    assert!(solves(usual) && !solves(start.suggested_number(least, usual)));
-    assert_eq!(open("failure-detector").suggested_number(least, usual), usual);
+    assert!(solves(usual) && !solves(start.number_field_default(least, usual)));
+    assert_eq!(open("failure-detector").number_field_default(least, usual), usual);
 }
 
 #[test]
 fn only_a_task_that_asks_for_the_fewest_hides_their_number() {
     let mut claimed = 0;
     for listed in catalog().listed() {
-        for exercise in parse_all(listed.about.name, listed.exercises) {
+        for exercise in parse_all(listed.about.name, listed.exercises_txt) {
             let claims = [&exercise.title, &exercise.task].iter().any(|it| it.contains("as few"));
             assert_eq!(exercise.asks_for_fewest(), claims, "{}", exercise.id);
             claimed += usize::from(claims);
@@ -144,7 +144,7 @@ fn only_a_task_that_asks_for_the_fewest_hides_their_number() {
 #[test]
 fn every_exercise_opens_unsolved_with_a_statement_of_its_own() {
     for listed in catalog().listed() {
-        for exercise in parse_all(listed.about.name, listed.exercises) {
+        for exercise in parse_all(listed.about.name, listed.exercises_txt) {
             let start = open(&format!("{}?exercise={}", listed.about.name, exercise.id));
             assert!(start.link.same_run(&exercise.start), "{} is untouched", exercise.id);
             let missing =

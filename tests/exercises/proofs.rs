@@ -8,14 +8,14 @@ use test_catalog::catalog;
 /// Returns the result of the proof for `count` interventions, or `None` if no proof method applies.
 fn prove(exercise: &Exercise, count: u32) -> Option<CheckResult> {
     let lesson = catalog().get(&exercise.start.pattern).expect("a pattern");
-    let mut checking = proof::begin(lesson, exercise, count)?;
+    let mut checking = proof::start_proof(lesson, exercise, count)?;
     std::iter::repeat_with(|| checking.advance(10_000).found).flatten().next()
 }
 
 /// Like `prove`, but stops a long proof early at the quick level. Returns `Err` in that case.
 fn try_to_prove(exercise: &Exercise, count: u32) -> Result<Option<CheckResult>, ()> {
     let lesson = catalog().get(&exercise.start.pattern).expect("a pattern");
-    let Some(mut checking) = proof::begin(lesson, exercise, count) else { return Ok(None) };
+    let Some(mut checking) = proof::start_proof(lesson, exercise, count) else { return Ok(None) };
     let slices = std::iter::repeat_with(|| checking.advance(10_000).found);
     slices.take(effort::by_level(3, usize::MAX, usize::MAX)).flatten().next().map(Some).ok_or(())
 }
@@ -29,9 +29,13 @@ fn custom(link: &str) -> Exercise {
 #[test]
 fn a_par_is_declared_proved_exactly_if_its_proof_holds() {
     for listed in catalog().listed() {
-        for exercise in parse_all(listed.about.name, listed.exercises) {
-            let Some(Par { count, proved }) = exercise.par else { continue };
-            let found = if count > 1 { try_to_prove(&exercise, count - 1) } else { Ok(None) };
+        for exercise in parse_all(listed.about.name, listed.exercises_txt) {
+            let Some(Par { fewest_interventions, proved }) = exercise.par else { continue };
+            let found = if fewest_interventions > 1 {
+                try_to_prove(&exercise, fewest_interventions - 1)
+            } else {
+                Ok(None)
+            };
             let Ok(found) = found else { continue };
             assert_eq!(
                 matches!(found, Some(CheckResult::Holds)),
@@ -47,8 +51,9 @@ fn a_par_is_declared_proved_exactly_if_its_proof_holds() {
 #[test]
 fn no_proof_rules_out_the_par() {
     for listed in catalog().listed() {
-        for exercise in parse_all(listed.about.name, listed.exercises) {
-            let found = exercise.par.map(|least| try_to_prove(&exercise, least.count));
+        for exercise in parse_all(listed.about.name, listed.exercises_txt) {
+            let found =
+                exercise.par.map(|least| try_to_prove(&exercise, least.fewest_interventions));
             assert!(!matches!(found, Some(Ok(Some(CheckResult::Holds)))), "{}", exercise.id);
         }
     }

@@ -156,10 +156,16 @@ fn a_chart_is_drawn_in_every_window_on_both_axes() {
     assert_eq!(trace.complaints, []);
     let sizes = [(390.0, 150.0), (760.0, 190.0), (0.0, 10.0), (f64::NAN, 300.0)];
     for axis in [Axis::Time, Axis::Steps] {
-        for (from, to) in [(0.0, 1.0), (0.4, 0.41), (0.98, 1.0), (0.5, 0.5)] {
+        for (window_start, window_end) in [(0.0, 1.0), (0.4, 0.41), (0.98, 1.0), (0.5, 0.5)] {
             for (width, height) in sizes {
                 for cursor in [0, 31, trace.last()] {
-                    let options = SpacetimeOptions { axis, from, to, width, ..Default::default() };
+                    let options = SpacetimeOptions {
+                        axis,
+                        window_start,
+                        window_end,
+                        width,
+                        ..Default::default()
+                    };
                     let highlighted_line = (cursor > 0).then_some(2);
                     let view = ChartOptions {
                         chart_index: 0,
@@ -172,7 +178,11 @@ fn a_chart_is_drawn_in_every_window_on_both_axes() {
                     assert!(scene.label.contains("Station B "), "{}", scene.label);
                     let places = numbers(&scene.shapes);
                     let sane = |place: &&f64| !(-1_000.0..=2_000.0).contains(*place);
-                    assert_eq!(places.iter().find(sane), None, "{axis:?} {from} {to} {width}");
+                    assert_eq!(
+                        places.iter().find(sane),
+                        None,
+                        "{axis:?} {window_start} {window_end} {width}"
+                    );
                 }
             }
         }
@@ -184,7 +194,8 @@ fn a_chart_is_drawn_in_every_window_on_both_axes() {
 fn what_is_in_the_chart_is_below_the_same_in_the_diagram() {
     let trace = LessonAdapter::<Ring>::new().run(&Link::parse("token-ring?rounds=3"));
     for axis in [Axis::Time, Axis::Steps] {
-        let options = SpacetimeOptions { axis, from: 0.2, to: 0.9, ..Default::default() };
+        let options =
+            SpacetimeOptions { axis, window_start: 0.2, window_end: 0.9, ..Default::default() };
         let view = ChartOptions { height: 180.0, ..ChartOptions::default() };
         let scene = drawn(&trace, 4, &options, &view);
         let lines = groups(&scene, "curve");

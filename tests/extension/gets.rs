@@ -62,7 +62,8 @@ fn it_is_checked() {
         let link = Link::parse(&format!("token-ring?{query}"));
         let ring = Ring::new(&Ring::params().resolve(&link.params).0);
         let begin = vec![(NodeId(0), Word::Begin)];
-        Checker { crashes: 1, restarts: 1, drops: 1, ..Checker::new(ring, begin) }.explore(&[])
+        Checker { max_crashes: 1, max_restarts: 1, max_drops: 1, ..Checker::new(ring, begin) }
+            .explore(&[])
     };
     let proved = explore("");
     assert!(proved.complete && proved.violation.is_none() && proved.states > 10, "{proved:?}");

@@ -219,7 +219,9 @@ impl Lesson for Ring {
     fn beats(&self) -> Vec<Beat<Ring>> {
         vec![Beat {
             title: "The token moves",
-            when: |moment: &Moment<'_, Ring>| moment.arrived().map(|(.., token)| token.to_string()),
+            when: |moment: &Moment<'_, Ring>| {
+                moment.delivered_message().map(|(.., token)| token.to_string())
+            },
             text_if_absent: "The token never moved.",
         }]
     }

@@ -3,7 +3,7 @@
 use super::Ring;
 use super::charts::{groups, numbers};
 use super::gets::catalog;
-use patternscope::lesson::{AnyLesson, Cell, Durability, LessonAdapter, Mark};
+use patternscope::lesson::{AnyLesson, Cell, CellMarker, Durability, LessonAdapter};
 use patternscope::link::Link;
 use patternscope::run::Trace;
 use patternscope::sim::{NodeId, Protocol, Time, World};
@@ -26,15 +26,15 @@ impl Ring {
     }
 
     /// How many of them it passed on; at the first station also how many the next few had.
-    pub(super) fn marks(&self, world: &World<Ring>, node: NodeId) -> Vec<Mark> {
+    pub(super) fn marks(&self, world: &World<Ring>, node: NodeId) -> Vec<CellMarker> {
         let log = world.node(node).log.len() as u32;
         let passed = log - u32::from(world.node(node).holds.is_some());
-        let mut marks = vec![Mark::new("passed on", passed, passed)];
+        let mut marks = vec![CellMarker::new("passed on", passed, passed)];
         if node == NodeId(0) {
             for (id, other) in world.nodes().skip(1).take(8) {
                 let (code, had) = (&self.cast()[id.index()].code, other.log.len() as u32);
-                marks.push(Mark::new("had", had, had.min(log)).of(code));
-                marks.push(Mark::new("next", had + 1, had.min(log) + 1).of(code));
+                marks.push(CellMarker::new("had", had, had.min(log)).of(code));
+                marks.push(CellMarker::new("next", had + 1, had.min(log) + 1).of(code));
             }
         }
         marks

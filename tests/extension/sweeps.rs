@@ -31,7 +31,7 @@ pub(super) const ALL: &[Sweep] = &[Sweep {
 
 pub(super) fn metrics(run: &Run<'_, Ring>) -> Vec<Metric> {
     let worked: u32 = run.world.nodes().map(|(_, node)| node.worked).sum();
-    let took = run.times.last().map(|last| last.since(BEGIN).as_ms());
+    let took = run.event_times.last().map(|last| last.since(BEGIN).as_ms());
     let each = took.filter(|_| worked > 0).map(|took| took / f64::from(worked));
     vec![
         Metric::new("worked", "Pieces of work", Some(f64::from(worked))),
@@ -43,7 +43,7 @@ pub(super) fn metrics(run: &Run<'_, Ring>) -> Vec<Metric> {
 pub(super) fn theory(ring: &Ring) -> Vec<TheoreticalMean> {
     let pieces = f64::from(ring.rounds) * ring.cast().len() as f64;
     let mean = ring.work.as_ms() + 5.0 * (pieces - 1.0) / pieces;
-    vec![TheoreticalMean { metric: "piece_ms", mean, source: "work + mean delay" }]
+    vec![TheoreticalMean { metric: "piece_ms", mean, derivation: "work + mean delay" }]
 }
 
 #[test]
@@ -73,7 +73,7 @@ fn what_is_measured_is_drawn() {
     let mut survey = Survey::from_sweep(&lesson, &Sweep { seeds: 5, ..*sweep });
     while survey.advance(&lesson) {}
     let plot = &sweep.plots[0];
-    let lines = survey.lines.iter().map(|line| GraphLine {
+    let lines = survey.curves.iter().map(|line| GraphLine {
         name: line.name.to_string(),
         data_points: line
             .rows
@@ -81,7 +81,7 @@ fn what_is_measured_is_drawn() {
             .map(|row| (row.summary(plot), row.prediction_for(plot.metric).map(|it| it.mean)))
             .collect(),
     });
-    let rows = &survey.lines[0].rows;
+    let rows = &survey.curves[0].rows;
     let values = rows.iter().map(|row| (row.value.clone(), row.numeric_value.map(|it| it as f64)));
     let drawn = Graph {
         title: survey.label(plot.metric).to_string(),

@@ -47,7 +47,7 @@ pub fn tree(ring: &Ring, world: &World<Ring>) -> Tree {
         label: format!("work for {work}"),
         estimates: vec![OperatorStatistic::new(all)],
         chosen,
-        params: format!("work={work}"),
+        settings_query: format!("work={work}"),
     };
     tree.alternatives = vec![other("2ms", true), other("9ms", false)];
     tree
@@ -121,10 +121,10 @@ fn what_is_drawn_is_said_too() {
                 "{}",
                 row.accessible_label
             );
-            assert_eq!(row.guide.label, operator.state.word());
-            assert!(row.guide.element_count() <= 3);
+            assert_eq!(row.branch_lines.label, operator.state.word());
+            assert!(row.branch_lines.element_count() <= 3);
             let edge = |shape: &&Shape| matches!(shape, Shape::Line { .. });
-            let edges = row.guide.shapes.iter().filter(edge).count();
+            let edges = row.branch_lines.shapes.iter().filter(edge).count();
             assert_eq!(edges, usize::from(operator.depth > 0), "an edge leads up from all but one");
         }
     }

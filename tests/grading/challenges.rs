@@ -1,7 +1,7 @@
 //! Tests challenges in worksheets, in `--grade` and in `--challenge`.
 
 use crate::grading::command::folder;
-use challenges::{Challenge, opening_link, source_of};
+use challenges::{Challenge, new_run_link, source_of};
 use course::exercise::gradebook::{Grader, Ids, Plan, Repeats, Status};
 use course::worksheet::{Answer, Item, Submission, Worksheet};
 use lesson::link::Link;
@@ -24,7 +24,7 @@ const OLD_HAND_IN: &str = "/worksheet?hand-in=1&sheet=539be27c&id=ada&name=&solu
     RqNXUtOYCAA&end=01";
 
 fn link(name: &str, source: &str) -> Link {
-    opening_link(Challenge::named(name).expect("a challenge"), source)
+    new_run_link(Challenge::named(name).expect("a challenge"), source)
 }
 
 fn command(args: &[&str]) -> (Output, String) {
@@ -71,8 +71,10 @@ fn a_worksheet_keeps_its_test_in_every_stored_form() {
 fn a_worksheet_is_graded_with_its_own_test_in_quickjs() {
     assert_eq!(points("old-sheet", &[OLD_LINK], &format!("ada #{OLD_HAND_IN}")).0, ["1"]);
     let new = Worksheet::from_file(&OLD_FILE.replace("-numbers", "-numbers&test=2")).unwrap();
-    let work =
-        Submission { worksheet: new.fingerprint(), ..Submission::from_link(OLD_HAND_IN).unwrap() };
+    let work = Submission {
+        worksheet_fingerprint: new.fingerprint(),
+        ..Submission::from_link(OLD_HAND_IN).unwrap()
+    };
     let (points, log) = points("new-sheet", &[&new.to_link()], &format!("ada #{}", work.to_link()));
     assert!(points == ["0"] && log.contains("1 of 1"), "{points:?} {log}");
 }
@@ -205,7 +207,9 @@ fn a_passing_file_exits_with_status_0_and_gets_a_link_to_hand_in_in_quickjs() {
     let file = format!("{SOLUTIONS}/reference.js");
     let (output, text) = command(&["--challenge", "order-numbers", &file]);
     assert!(output.status.success() && text.starts_with("Passed 1,000 runs"), "{text}");
-    assert!(text.contains(challenges::texts::task("order-numbers").unwrap().passed_explanation));
+    assert!(
+        text.contains(challenges::texts::task_texts("order-numbers").unwrap().passed_explanation)
+    );
 
     let catalog = catalog();
     let plan = Plan::parse("write?challenge=order-numbers&test=2").unwrap();

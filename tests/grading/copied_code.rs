@@ -1,7 +1,7 @@
 //! Tests the comparison of code. Every program counts as passing, so that no challenge's test runs.
 
 use crate::grading::flagged;
-use challenges::{Challenge, opening_link, source_of};
+use challenges::{Challenge, new_run_link, source_of};
 use course::exercise::gradebook::{Gradebook, Grader, Ids, Plan, Repeats};
 use course::worksheet::{Answer, Submission, Worksheet};
 use lesson::link::Link;
@@ -25,7 +25,7 @@ fn book(tasks: &str, list: &str) -> Gradebook {
 }
 
 fn link(name: &str, source: &str) -> Link {
-    opening_link(Challenge::named(name).expect("a challenge"), source)
+    new_run_link(Challenge::named(name).expect("a challenge"), source)
 }
 
 /// Returns the indexes of the flagged programs, each of which is another student's.
@@ -52,7 +52,7 @@ fn the_natural_fix_of_a_starter_is_no_copy() {
     let book = book("write?challenge=order-numbers", include_str!("lists/natural-fix.csv"));
     assert_eq!((book.students.len(), flagged(&book)), (6, vec![]));
     for name in Challenge::ALL.iter().map(|it| it.name()) {
-        let starter = challenges::texts::task(name).unwrap().starter_code;
+        let starter = challenges::texts::task_texts(name).unwrap().starter_code;
         let fixed =
             starter.replacen("memory", "disk", 3) + "every(100, () => send(peers, 'all', disk));";
         assert_eq!(copies(name, &[&fixed, &fixed]), [0; 0], "{name}");

@@ -99,7 +99,7 @@ impl Class {
 
     fn solves(&mut self, interventions: &[Intervention]) -> bool {
         let link = self.link(interventions);
-        self.grader.mark(&catalog(), 1, &link).is_some_and(|row| row.solved)
+        self.grader.grade_line(&catalog(), 1, &link).is_some_and(|row| row.solved)
     }
 
     /// Simulates a student who tries random plans and times until the exercise is solved. Three

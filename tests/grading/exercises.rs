@@ -20,7 +20,7 @@ fn solution_cell(student: &str) -> String {
 fn a_practice_variant_counts_for_its_exercise() {
     let catalog = catalog();
     let mut grader = ExerciseGrader::new(&catalog, &Link::parse(STALE)).expect("an exercise");
-    let mut solves = |link: &str| grader.mark(&catalog, 1, link).expect("a line").solved;
+    let mut solves = |link: &str| grader.grade_line(&catalog, 1, link).expect("a line").solved;
     // Clinic D exists only in the variant, and Clinic B has the write there.
     assert!(solves(&format!("{STALE}.7&do=90ms.read.D")));
     assert!(!solves(&format!("{STALE}.7&do=90ms.read.B")));
@@ -155,7 +155,11 @@ fn an_altered_exercise_is_judged_and_opened_as_the_original() {
         assert!(grade.status == Status::Wrong && grade.reason.contains(part), "{link}: {grade:?}");
         assert_eq!(flagged(&book), [0]);
         let opened = Session::open(&catalog(), Link::parse(&grade.link)).expect("a pattern");
-        assert_eq!(AlteredParts::recorded(&opened.link).parts().as_deref(), Some(part), "{link}");
+        assert_eq!(
+            AlteredParts::recorded(&opened.link).describe().as_deref(),
+            Some(part),
+            "{link}"
+        );
         assert!(
             opened
                 .attempt()
@@ -168,7 +172,7 @@ fn an_altered_exercise_is_judged_and_opened_as_the_original() {
 fn the_lab_keeps_the_record_of_an_alteration_until_the_exercise_restarts() {
     let catalog = catalog();
     let open = |link: Link| Session::open(&catalog, catalog.normalize(link)).expect("a pattern");
-    let is_altered = |session: &Session| AlteredParts::recorded(&session.link).parts().is_some();
+    let is_altered = |session: &Session| AlteredParts::recorded(&session.link).describe().is_some();
     let forged = open(Link::parse(&format!("{STALE}&given=1ms.crash.B&do=40ms.read.A")));
     assert!(is_altered(&forged) && is_altered(&open(forged.address())));
     assert!(!is_altered(&forged.update(&catalog, Action::Reset)));

@@ -3,7 +3,7 @@
 use crate::grading::LAB;
 use crate::grading::command::{folder, run};
 use crate::grading::worksheets::{hand_in, sheet};
-use challenges::{Challenge, opening_link};
+use challenges::{Challenge, new_run_link};
 use course::worksheet::{Answer, Submission, Worksheet};
 use lesson::link::Link;
 use serde_json::{Value, json};
@@ -79,7 +79,7 @@ fn engine() -> Vec<u8> {
 #[test]
 #[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_challenge_is_graded_from_a_hand_in_or_a_code_file_in_quickjs() {
-    let (sheet, link) = challenge_sheet(opening_link(Challenge::OrderNumbers, CODE));
+    let (sheet, link) = challenge_sheet(new_run_link(Challenge::OrderNumbers, CODE));
     let source = [("worksheet.txt", sheet.as_bytes()), ("code-engine.wasm", &engine())];
     for (name, text, score) in [("hand-in.txt", link.as_str(), 4.0), ("server.js", CODE, 3.0)] {
         let (results, log) = autograde("code", EMAIL, &source, &[(name, text.as_bytes())]);
@@ -91,7 +91,7 @@ fn a_challenge_is_graded_from_a_hand_in_or_a_code_file_in_quickjs() {
 #[test]
 #[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_challenge_that_cannot_be_tested_gets_no_score_and_costs_nothing_else_in_quickjs() {
-    let (good, engine) = (opening_link(Challenge::OrderNumbers, CODE), engine());
+    let (good, engine) = (new_run_link(Challenge::OrderNumbers, CODE), engine());
     // The engine still loads without the names in its JavaScript.
     let mut damaged = engine.clone();
     for at in (0..engine.len()).filter(|at| engine[*at..].starts_with(b"disk")) {
@@ -146,7 +146,7 @@ fn a_groups_hand_in_may_be_made_for_any_member() {
 #[test]
 #[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn code_that_outlasts_the_time_limit_is_ungraded_and_the_other_items_count_in_quickjs() {
-    let (sheet, link) = challenge_sheet(opening_link(Challenge::OrderNumbers, CODE));
+    let (sheet, link) = challenge_sheet(new_run_link(Challenge::OrderNumbers, CODE));
     let folder = folder("time-limit", &[("sheet.txt", &sheet), ("a.txt", &link)]);
     fs::write(folder.join("engine.wasm"), engine()).expect("a file");
     let options = ["--engine", "engine.wasm", "--gradescope", ".", "--time-limit", "0"];

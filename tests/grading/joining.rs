@@ -100,14 +100,18 @@ fn no_point_goes_to_the_wrong_student_and_no_file_vanishes() {
         let context = format!("seed {seed}\n{list}\n{files:#?}\n{:#?}", book.warnings);
         let mut credited = Vec::new();
         for (row, result) in rows.iter().zip(&book.students) {
-            let student: usize = result.cells[2].split('@').next().unwrap().parse().unwrap();
+            let student: usize =
+                result.class_list_cells[2].split('@').next().unwrap().parse().unwrap();
             let own: Vec<&String> =
                 files.iter().filter(|it| it.1 == student).map(|it| &it.0).collect();
             let grade = &result.grades[0];
             match grade.points {
                 Some(0.0) => assert!(own.is_empty(), "{row} gets 0: {context}"),
                 Some(_) => {
-                    assert!(own.contains(&&grader.hand_in_location(grade.line)), "{row}: {context}")
+                    assert!(
+                        own.contains(&&grader.hand_in_location(grade.hand_in_line)),
+                        "{row}: {context}"
+                    )
                 }
                 None => assert!(!is_intact && warns_of(&book, "ungraded"), "{row}: {context}"),
             }

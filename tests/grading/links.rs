@@ -56,7 +56,7 @@ fn a_shortened_link_is_reported() {
     let book = stale_reads("Name,Link\nFinch,https://short.example/3xYz\nWren,");
     let remarks: Vec<usize> = book.students.iter().map(|it| it.remarks.len()).collect();
     assert_eq!(remarks, [1, 0]);
-    assert_eq!([book.students[0].ungraded(), book.students[1].ungraded()], [1, 0]);
+    assert_eq!([book.students[0].ungraded_count(), book.students[1].ungraded_count()], [1, 0]);
 }
 
 #[test]

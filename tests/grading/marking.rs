@@ -49,7 +49,7 @@ fn row(sheet: &Worksheet, name: &str, id: &str, text: &str) -> String {
 fn class(sheet: &Worksheet, students: &[(&str, &str, &str)]) -> Marking {
     let rows: String = students.iter().map(|(name, id, text)| row(sheet, name, id, text)).collect();
     let mut marking = Marking::default();
-    marking.inputs.tasks = sheet.to_file();
+    marking.inputs.worksheet_or_links = sheet.to_file();
     marking.inputs.pasted_hand_ins = format!("Name,Student ID,Link\n{rows}").into();
     marking
 }
@@ -59,7 +59,8 @@ fn two() -> Marking {
 }
 
 fn grader(Marking { inputs, .. }: &Marking) -> Grader {
-    graded(&inputs.tasks, &inputs.pasted_hand_ins, inputs.id_source.clone()).expect("a valid list")
+    graded(&inputs.worksheet_or_links, &inputs.pasted_hand_ins, inputs.id_source.clone())
+        .expect("a valid list")
 }
 
 fn marked(marking: &mut Marking) -> MarkedGradebook {
@@ -105,7 +106,7 @@ fn a_mark_is_reported_and_not_applied_to_another_answer_or_worksheet() {
         Marking { marks: first.marks, ..class(&sheet(), &[("Ada", "s1", "No idea")]) };
     let result = marked(&mut changed);
     assert_eq!((result.book.students[0].grades[WHY].points, result.unmatched_marks), (None, 1));
-    assert_eq!(result.outdated(0, WHY).map(|mark| mark.comment.as_str()), Some("Good"));
+    assert_eq!(result.outdated_mark(0, WHY).map(|mark| mark.comment.as_str()), Some("Good"));
     let other = Worksheet { title: "Week 2".to_string(), ..sheet() };
     changed.inputs = class(&other, &[("Ada", "s1", "Overlap")]).inputs;
     assert_eq!(
@@ -207,7 +208,7 @@ fn a_mark_for_no_answer_stays_when_that_is_left_ungraded() {
 #[test]
 fn anonymous_rows_keep_their_own_marks() {
     let mut marking = Marking::default();
-    (marking.inputs.tasks, marking.inputs.pasted_hand_ins) =
+    (marking.inputs.worksheet_or_links, marking.inputs.pasted_hand_ins) =
         (STALE.to_string(), format!("{WRONG}\n{WRONG}\n{RIGHT}\n").into());
     give(&mut marking, (0, 0), "", "first");
     give(&mut marking, (2, 0), "", "right");
@@ -291,7 +292,7 @@ fn a_copy_can_be_compared_but_its_feedback_names_no_classmate() {
     for (at, classmate) in [(0, "Ben"), (1, "Ada"), (2, "Ada")] {
         let pairs = grader.flagged_pairs(&book.students[at], WHY);
         assert!(pairs.len() == 1 && pairs[0].classmate.starts_with(classmate));
-        assert_eq!(pairs[0].other.answer, text);
+        assert_eq!(pairs[0].classmate_grade.answer, text);
         let feedback = book.feedback(at, &[""; 4], "", "");
         assert!(!feedback.contains(classmate) && !feedback.contains("s1"), "{feedback}");
     }
@@ -338,15 +339,18 @@ fn two_tabs_merge_their_marks_and_ask_about_their_inputs() {
     other.store_marks(&device);
     assert_eq!(comments(&mut MarkingSession::load(&device).marking), ["", "Other"]);
 
-    other.marking.inputs.tasks = STALE.to_string();
+    other.marking.inputs.worksheet_or_links = STALE.to_string();
     other.store_inputs(&device);
     one.store_inputs(&device);
-    assert_eq!([one.save_status(), other.save_status()], [SaveStatus::Replaced, SaveStatus::All]);
-    assert_eq!(MarkingSession::load(&device).marking.inputs.tasks, STALE);
+    assert_eq!(
+        [one.save_status(), other.save_status()],
+        [SaveStatus::ReplacedByOtherTab, SaveStatus::AllSaved]
+    );
+    assert_eq!(MarkingSession::load(&device).marking.inputs.worksheet_or_links, STALE);
     one.resolve_with_own_inputs(&device);
     assert_eq!(
         (one.save_status(), MarkingSession::load(&device).marking),
-        (SaveStatus::All, one.marking.clone())
+        (SaveStatus::AllSaved, one.marking.clone())
     );
 
     one.replace(&device, Marking::default());
@@ -368,7 +372,7 @@ fn full_or_unreadable_storage_is_reported_and_left_as_it_was() {
     );
     device.is_full.set(false);
     desk.store_marks(&device);
-    assert_eq!(desk.save_status(), SaveStatus::All);
+    assert_eq!(desk.save_status(), SaveStatus::AllSaved);
 
     for text in device.entries.borrow_mut().values_mut() {
         *text = text.replace("\"version\":1", "\"version\":2");
@@ -383,12 +387,12 @@ fn full_or_unreadable_storage_is_reported_and_left_as_it_was() {
 #[test]
 fn the_tab_of_an_earlier_version_opens_with_its_points() {
     let (device, tab, inputs) = (Memory::default(), Memory::default(), two().inputs);
-    let inputs = json!({ "opened_with": "", "tasks": inputs.tasks,
+    let inputs = json!({ "opened_with": "", "tasks": inputs.worksheet_or_links,
         "pasted": &*inputs.pasted_hand_ins,
         "files": [], "column": null, "repeats": "best", "is_graded": true });
     tab.set("patternscope-grading-inputs", Some(&inputs.to_string()));
     tab.set("patternscope-grading-points", Some(r#"[["s2\nBen\n5. Why?\n\nLuck","1.5"]]"#));
-    assert_eq!(MarkingSession::open(&device, &tab).save_status(), SaveStatus::All);
+    assert_eq!(MarkingSession::open(&device, &tab).save_status(), SaveStatus::AllSaved);
     assert!(tab.entries.borrow().is_empty());
     assert_eq!(totals(&marked(&mut MarkingSession::load(&device).marking).book), [0.0, 1.5]);
 }
@@ -403,7 +407,10 @@ fn resuming_tests_only_new_code() {
     let mut desk = MarkingSession::load(&device);
     desk.record_test(&mut grader, &links[0], Tested::default());
     desk.store_tests(&device);
-    assert_eq!(MarkingSession::load(&device).reuse_tests(&mut grader, links.to_vec()), links[1..]);
+    assert_eq!(
+        MarkingSession::load(&device).apply_cached_tests(&mut grader, links.to_vec()),
+        links[1..]
+    );
 }
 
 #[test]

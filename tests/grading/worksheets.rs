@@ -60,7 +60,7 @@ fn the_best_hand_in_counts_as_a_whole() {
 #[test]
 fn without_the_keys_choices_are_left_to_the_lecturer() {
     let book = book(&sheet().to_link(), &hand_in("s1", [1, 0], ""));
-    assert_eq!((totals(&book), book.students[0].ungraded()), (vec![4.0], 2));
+    assert_eq!((totals(&book), book.students[0].ungraded_count()), (vec![4.0], 2));
     assert!(book.warnings.iter().any(|it| it.contains("Item 3")), "{:?}", book.warnings);
 }
 
@@ -72,7 +72,7 @@ fn a_damaged_or_foreign_hand_in_gets_a_row_and_a_remark() {
         let book = book(&sheet.to_file(), &format!("s1 {link}"));
         let student = &book.students[0];
         assert_eq!((student.total_text(), student.remarks.len()), (None, 1), "{link}");
-        assert!(student.ungraded() == 4 && warns_of(&book, "s1"), "{book:?}");
+        assert!(student.ungraded_count() == 4 && warns_of(&book, "s1"), "{book:?}");
     }
 }
 
@@ -80,7 +80,7 @@ fn a_damaged_or_foreign_hand_in_gets_a_row_and_a_remark() {
 fn what_cannot_be_graded_is_left_open_and_costs_nothing_else() {
     let link = hand_in("s1", [1, 0], "");
     let cut = book(&sheet().to_file(), &format!("s1 {}", &link[..link.len() - 12]));
-    assert!(cut.students[0].ungraded() == 4 && warns_of(&cut, "damaged"), "{cut:?}");
+    assert!(cut.students[0].ungraded_count() == 4 && warns_of(&cut, "damaged"), "{cut:?}");
     for task in ["quorum?exercise=none", "write?challenge=paxos"] {
         let mut broken = sheet();
         broken.items[1].kind = Kind::Exercise(Link::parse(task));
@@ -198,7 +198,10 @@ fn a_copy_earns_nothing_whatever_its_row_says() {
         let book = class(heading, &rows);
         assert_eq!(totals(&book), expected, "{rows:?}");
         for student in book.students.iter().filter(|it| it.total() == 0.0) {
-            assert!(!student.cheating_flags.is_empty() && student.ungraded() == 0, "{rows:?}");
+            assert!(
+                !student.cheating_flags.is_empty() && student.ungraded_count() == 0,
+                "{rows:?}"
+            );
             assert_eq!(student.grades[3].answer, "Mine");
         }
     }

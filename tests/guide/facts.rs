@@ -49,7 +49,8 @@ fn judge(trace: &Trace, at: u32, fact: &str) -> Result<(), String> {
             format!("it is at {node}")
         }),
         "line" => {
-            let lines = trace.algorithm.lines().filter(|line| record.lines.intersects(line.bit));
+            let lines =
+                trace.algorithm.lines().filter(|line| record.pseudocode_lines.intersects(line.bit));
             let ids: Vec<&str> = lines.map(|line| line.id).collect();
             ensure(ids.contains(&rest), || format!("it came to {ids:?}"))
         }
@@ -74,7 +75,7 @@ fn judge(trace: &Trace, at: u32, fact: &str) -> Result<(), String> {
         "after" | "concurrent" => {
             let number = rest.trim_start_matches("with ").trim_start_matches("event ");
             let other = number.parse::<u32>().map_err(|_| "no such event".to_string())?;
-            let relation = trace.relation(other, at);
+            let relation = trace.causal_relation(other, at);
             let wanted = if first == "after" { Relation::Before } else { Relation::Concurrent };
             ensure(relation == wanted, || format!("{other} is {relation:?}"))
         }

@@ -28,7 +28,7 @@ fn every_example_opens_as_an_experiment_that_uses_its_setting_and_leads_back() {
                 let opened = story.update(&catalog, visit).opened_as_example(&story);
                 assert_eq!(opened.experiment().map(|it| it.id), Some(experiment.id), "{id}");
                 assert!(param.applies(&opened.declared.values), "{id} ignores {}", param.name);
-                let played = opened.update(&catalog, Action::Go(opened.trace.last()));
+                let played = opened.update(&catalog, Action::GoToEvent(opened.trace.last()));
                 assert_eq!(played.detour_origin(), Some(&story.link), "{id}");
             }
         }

@@ -12,7 +12,7 @@ fn sides(part: &Part) -> Vec<DemonstrationRun> {
     let (catalog, excerpts) = (catalog(), part.excerpts());
     let side = |excerpt: &Excerpt| {
         let lesson = catalog.get(&excerpt.link.pattern).expect("a pattern");
-        excerpt.side(lesson, catalog.run(&excerpt.link).expect("a pattern"))
+        excerpt.demonstration_run(lesson, catalog.run(&excerpt.link).expect("a pattern"))
     };
     excerpts.iter().map(side).collect()
 }
@@ -38,7 +38,7 @@ fn each_side_steps_forward_to_its_own_event_and_stays_there() {
             (*position < playback.end_position).then(|| playback.next_step_end(*position))
         };
         let positions = std::iter::successors(Some(0.0), next);
-        for (index, side) in playback.demonstration.sides.iter().enumerate() {
+        for (index, side) in playback.demonstration.runs.iter().enumerate() {
             let events: Vec<u32> = positions
                 .clone()
                 .map(|position| playback.event_and_time(index, position).0)
@@ -87,8 +87,9 @@ fn pictured() -> Vec<(String, DemonstrationRun, Pictures)> {
 #[test]
 fn a_strip_marks_a_wrong_read_where_the_pattern_finds_a_violation() {
     for (name, DemonstrationRun { trace, outcome, .. }, pictures) in pictured() {
-        let verdict = pictures.strip(outcome.event, &pictures.layout(SIZES[0])).verdict;
-        let is_broken = (0..=outcome.event).any(|at| !trace.record(at).breaks.is_empty());
+        let verdict = pictures.strip(outcome.event, &pictures.layout(SIZES[0])).verdict_line;
+        let is_broken =
+            (0..=outcome.event).any(|at| !trace.record(at).violated_guarantees.is_empty());
         // With siblings, the violation is an earlier read, and the marked one is correct.
         let is_wrong = is_broken && name != "10b";
         assert_eq!(verdict.is_some_and(|it| it.1 == Color::Bad), is_wrong, "{name}");
@@ -126,7 +127,7 @@ fn the_pictures_are_laid_out_cleanly_at_every_event_and_size() {
         for event in 0..=side.outcome.event {
             let scene = pictures.scene(event);
             let labeled = scene.visible_capsules().filter(|it| it.detail != CapsuleDetail::Dot);
-            let items = [scene.items.clone(), labeled.map(Capsule::item).collect()].concat();
+            let items = [scene.items.clone(), labeled.map(Capsule::to_item).collect()].concat();
             let mut found = layout_problems(&items, SCENE);
             for layout in SIZES.map(|size| pictures.layout(size)) {
                 found.extend(layout_problems(&pictures.strip(event, &layout).items, layout.area));

@@ -27,11 +27,13 @@ fn the_authors_run_suggests_goal_and_budget() {
     give(&mut author, &[0, 1]);
     let link = author.link();
     assert_eq!(
-        (link.budget.as_deref(), link.given.len(), link.interventions.len()),
+        (link.budget.as_deref(), link.given_interventions.len(), link.interventions.len()),
         (Some("read.1"), 2, 0)
     );
     assert_eq!(author.review().solvability, Some(Solvability::Solved(1)));
-    let solved = author.student().update(&catalog(), Action::Insert("40ms.read.C".to_string()));
+    let solved = author
+        .student()
+        .update(&catalog(), Action::AddTimedIntervention("40ms.read.C".to_string()));
     assert!(solved.attempt().is_some_and(|attempt| attempt.is_solved()));
 }
 
@@ -88,7 +90,11 @@ fn a_reopened_exercise_gives_the_same_link() {
     let mut author = Author::new(&format!("{}&do=40ms.read.B", link.to_url_safe()));
     assert_eq!(author.link(), link, "a hand-in's solution is left out");
     author.apply(Action::EditIntervention(1, "6ms.write.A.latex".to_string()));
-    assert_eq!(author.link().given[1], "6ms.write.A.latex", "an edited intervention stays given");
+    assert_eq!(
+        author.link().given_interventions[1],
+        "6ms.write.A.latex",
+        "an edited intervention stays given"
+    );
 }
 
 #[test]

@@ -56,7 +56,7 @@ impl Author {
     }
 
     fn note(&mut self, event: u32, text: &str) {
-        self.apply(Action::Go(event));
+        self.apply(Action::GoToEvent(event));
         self.edit(|draft, session| {
             draft.new_note = text.to_string();
             draft.add_note(session);

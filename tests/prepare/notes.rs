@@ -3,7 +3,7 @@
 use super::{Author, STALE, open};
 use lesson::link::Link;
 use session::draft::Drafts;
-use session::notes::{CHARS_MAX, NOTES_MAX};
+use session::notes::{NOTE_CHARS_MAX, NOTES_MAX};
 use session::{Action, Session};
 use test_catalog::catalog;
 use testing::page::{play_out, send};
@@ -29,7 +29,7 @@ fn notes_are_added_edited_moved_and_restored() {
     author.note(3, "First ");
     assert_eq!(author.texts(), ["First ", "Second"], "the text stays as typed");
     author.edit(|draft, _| draft.note_mut(0).expect("a note").text = "a & b + <c> #1?".into());
-    author.apply(Action::Go(5));
+    author.apply(Action::GoToEvent(5));
     author.edit(|draft, session| draft.note_mut(1).expect("a note").move_to(session));
     author.edit(|draft, _| draft.remove_note(0));
     assert_eq!(events(&author.student()), [5]);
@@ -60,14 +60,14 @@ fn a_hidden_story_leaves_only_the_notes() {
     assert_eq!(session.trace.digest(), open("quorum").trace.digest());
     assert_eq!(stops(session.clone()), [4, 15, session.trace.last()]);
     for event in 0..=session.trace.last() {
-        let now = session.update(&catalog, Action::Go(event));
+        let now = session.update(&catalog, Action::GoToEvent(event));
         assert!(now.part().is_none() && now.question().is_none(), "{event}");
-        assert_eq!(now.notes_now().is_empty(), event < 4);
+        assert_eq!(now.current_notes().is_empty(), event < 4);
     }
     let end = session.update(&catalog, Action::End);
     assert_eq!(end.update(&catalog, Action::Part(-1)).cursor, 15);
     assert!(!end.update(&catalog, Action::NextPart).shows_closing_page());
-    assert!(session.update(&catalog, Action::Notes(Vec::new())).hides_story());
+    assert!(session.update(&catalog, Action::SetNotes(Vec::new())).hides_story());
 }
 
 #[test]
@@ -93,7 +93,7 @@ fn a_note_keeps_its_moment_when_the_run_changes() {
         .max()
         .expect("the read");
     author.note(read, "The read");
-    author.apply(Action::Insert("30ms.pause.A".to_string()));
+    author.apply(Action::AddTimedIntervention("30ms.pause.A".to_string()));
     let event = events(&author.session)[0];
     assert_ne!(event, read);
     assert_eq!(author.session.trace.record(event).text, open(STALE).trace.record(read).text);
@@ -106,7 +106,7 @@ fn going_back_keeps_notes_that_were_written_since() {
     let mut author = Author::new("quorum?seed=1");
     author.note(2, "Before");
     let before = author.session.link.clone();
-    author.apply(Action::Insert("30ms.crash.C".to_string()));
+    author.apply(Action::AddTimedIntervention("30ms.crash.C".to_string()));
     author.note(4, "After");
     author.visit(before);
     assert_eq!(author.texts(), ["Before", "After"]);
@@ -117,11 +117,11 @@ fn going_back_keeps_notes_that_were_written_since() {
 #[test]
 fn input_past_a_limit_is_reported_and_kept() {
     let mut author = Author::new("quorum");
-    let long = "é".repeat(CHARS_MAX + 1);
+    let long = "é".repeat(NOTE_CHARS_MAX + 1);
     author.note(1, &long);
     assert!(author.review().link.is_err());
     assert_eq!(author.texts(), [long.as_str()]);
-    author.edit(|draft, _| draft.note_mut(0).expect("a note").text = "é".repeat(CHARS_MAX));
+    author.edit(|draft, _| draft.note_mut(0).expect("a note").text = "é".repeat(NOTE_CHARS_MAX));
     author.edit(|draft, _| draft.hides_story = true);
     for _ in 0..NOTES_MAX {
         author.note(2, "More");

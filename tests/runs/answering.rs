@@ -17,7 +17,8 @@ fn answered(catalog: &Catalog, mut session: Session) -> Session {
 /// Returns the session at each stop of `link` that has an open question.
 fn at_questions(catalog: &Catalog, link: Link) -> Vec<Session> {
     let start = Session::open(catalog, link).expect("a known pattern");
-    let stops = start.stops().into_iter().map(|stop| start.update(catalog, Action::Go(stop.event)));
+    let stops =
+        start.stops().into_iter().map(|stop| start.update(catalog, Action::GoToEvent(stop.event)));
     stops.filter(Session::has_open_question).collect()
 }
 

@@ -40,7 +40,7 @@ fn neighbor(param: &Param, values: &Values) -> Option<String> {
 /// Changes each setting above the scene.
 fn change_each_setting(session: &Session) {
     let declared = &session.declared;
-    for (name, label) in session.storyboard().unwrap().settings {
+    for (name, label) in session.storyboard().unwrap().shown_settings {
         let param = declared.params.get(name).filter(|it| it.applies(&declared.values));
         let Some(text) = param.and_then(|it| neighbor(it, &declared.values)) else { continue };
         let next = set(session, name, &text);
@@ -83,9 +83,9 @@ fn change_each_setting(session: &Session) {
 fn every_setting_above_the_scene_keeps_the_place_and_says_what_it_changed() {
     for lesson in catalog().iter() {
         let story = open(Link::of(lesson.about().name));
-        let story = story.update(&catalog(), Action::Go(story.trace.last() / 2));
+        let story = story.update(&catalog(), Action::GoToEvent(story.trace.last() / 2));
         let (setup, mut live) = (lesson.play_setup(), lesson.free_play());
-        if setup.traffic.is_some() {
+        if setup.traffic_interval_and_text.is_some() {
             live.interventions.push(format!("{}.traffic.on", setup.opens_at.exact()));
         }
         live.cursor_event =
@@ -101,10 +101,12 @@ fn a_change_at_a_question_does_not_answer_it() {
         let (pattern, storyboard) = (lesson.about().name, lesson.storyboard().unwrap());
         for start in [Link::of(pattern), Link::parse(&format!("{pattern}?seed=2"))].map(open) {
             let asked = start.trace.parts.iter().filter(|part| part.question.is_some());
-            let Some(event) = asked.filter_map(|part| part.at).min() else { continue };
-            let session = start.update(&catalog(), Action::Go(event));
+            let Some(event) = asked.filter_map(|part| part.trigger_event).min() else { continue };
+            let session = start.update(&catalog(), Action::GoToEvent(event));
             let (params, values) = (&session.declared.params, &session.declared.values);
-            for (name, _) in storyboard.settings.iter().filter(|_| session.has_open_question()) {
+            for (name, _) in
+                storyboard.shown_settings.iter().filter(|_| session.has_open_question())
+            {
                 let param = params.get(name).filter(|it| it.applies(values));
                 let Some(text) = param.and_then(|it| neighbor(it, values)) else { continue };
                 let next = set(&session, name, &text);
@@ -124,8 +126,8 @@ fn only_a_sentence_that_is_declared_spoiler_free_is_shown_at_a_question() {
     let waiting = |link: &str, name: &'static str, text: &str| -> Vec<bool> {
         let start = open(Link::parse(link));
         let asked = start.trace.parts.iter().filter(|part| part.question.is_some());
-        let event = asked.filter_map(|part| part.at).min().unwrap();
-        let next = set(&start.update(&catalog(), Action::Go(event)), name, text);
+        let event = asked.filter_map(|part| part.trigger_event).min().unwrap();
+        let next = set(&start.update(&catalog(), Action::GoToEvent(event)), name, text);
         let claims = next.latest_settings_change(trade_offs(&next.link.pattern)).unwrap().claims();
         let without_runs = claims.iter().filter(|claim| claim.demonstrated_effect.is_none());
         without_runs.map(|claim| claim.answers_question_of(&next)).collect()
@@ -136,14 +138,14 @@ fn only_a_sentence_that_is_declared_spoiler_free_is_shown_at_a_question() {
 
 #[test]
 fn a_fault_has_its_kind_whatever_its_caption_says() {
-    use FaultKind::{Crash, Cut, Duplicate, Repair, Restart, Split};
+    use FaultKind::{Crash, CutConnections, Duplicate, Partition, Repair, Restart};
     let interventions = "1ms.crash.E~2ms.restart.E~3ms.split.E~4ms.heal~5ms.cut.D-E~\
                 6ms.write.A.latex~7ms.dup.A-B.1";
     let trace =
         open(Link::parse(&format!("quorum?skip=all&latency=constant&do={interventions}"))).trace;
     assert_eq!(trace.complaints, []);
     let kinds: Vec<_> = (0..=trace.last()).filter_map(|event| trace.fault_kind(event)).collect();
-    assert_eq!(kinds, [Crash, Restart, Split, Repair, Cut, Duplicate]);
+    assert_eq!(kinds, [Crash, Restart, Partition, Repair, CutConnections, Duplicate]);
 }
 
 #[test]
@@ -151,11 +153,13 @@ fn a_change_keeps_the_part_although_its_time_moves() {
     let part = |session: &Session| session.part_now().map(|part| part.name);
     let start = open(Link::parse("quorum?seed=2"));
     for name in ["confirmed", "read", "answer"] {
-        let event = start.trace.parts.iter().find(|part| part.name == name).unwrap().at.unwrap();
-        let session = start.update(&catalog(), Action::Go(event));
+        let event =
+            start.trace.parts.iter().find(|part| part.name == name).unwrap().trigger_event.unwrap();
+        let session = start.update(&catalog(), Action::GoToEvent(event));
         for (setting, text) in [("r", "1"), ("r", "5"), ("w", "4"), ("w", "2")] {
             let next = set(&session, setting, text);
-            let mut here = next.trace.parts.iter().filter(|part| part.at == Some(next.cursor));
+            let mut here =
+                next.trace.parts.iter().filter(|part| part.trigger_event == Some(next.cursor));
             assert!(here.any(|part| part.name == name), "{}: {:?}", next.link, part(&next));
         }
     }
@@ -170,7 +174,7 @@ fn consecutive_steps_of_one_setting_are_one_change() {
     let change = stepped.settings_change().unwrap();
     assert_eq!(change.title, format!("You changed W from 3 to 1. {}", change.side_effects_text));
     assert_eq!(change.undo.params, []);
-    assert!(stepped.lacks_promise());
+    assert!(stepped.lacks_earlier_guarantee());
     assert_eq!(set(&stepped, "w", "1").settings_change().unwrap().title, change.title);
     let other = set(&stepped, "r", "2").settings_change().unwrap();
     assert_eq!(other.title, format!("You changed R from 3 to 2. {}", other.side_effects_text));
@@ -198,7 +202,8 @@ fn an_alert_that_only_comes_sooner_is_not_called_new() {
 fn check_news(earlier: &Session, next: &Session) {
     let declared = trade_offs(&next.link.pattern);
     let Some(run) = next.compare_own_run(declared) else { return };
-    let moments = (0..=next.trace.last()).map(|event| next.update(&catalog(), Action::Go(event)));
+    let moments =
+        (0..=next.trace.last()).map(|event| next.update(&catalog(), Action::GoToEvent(event)));
     let told: Vec<String> = moments.filter_map(|moment| run.sentence(&moment)).collect();
     for happening in declared.happenings {
         let occurs =
@@ -221,7 +226,7 @@ fn only_what_one_run_lacks_is_called_new_or_gone() {
         for chapter in storyboard.chapters {
             let session = open(chapter.link(lesson.about().name));
             let (params, values) = (&session.declared.params, &session.declared.values);
-            for (name, _) in effort::thin(2, storyboard.settings.to_vec()) {
+            for (name, _) in effort::thin(2, storyboard.shown_settings.to_vec()) {
                 let param = params.get(name).filter(|it| it.applies(values));
                 let Some(text) = param.and_then(|it| neighbor(it, values)) else { continue };
                 check_news(&session, &set(&session, name, &text));
@@ -260,7 +265,7 @@ fn the_own_run_is_mentioned_only_once_its_outcome_differs() {
 fn a_found_run_is_explained_and_holds_with_its_remedy() {
     let (link, quorum) = (Link::parse("quorum?w=2"), catalog().get("quorum").unwrap());
     let session = open(Search::new(quorum, &link, &[], DEFAULT_RUNS).finish().found.unwrap().link);
-    assert!(session.is_at_finding() && session.complaints().next().is_none());
+    assert!(session.is_at_found_violation() && session.complaints().next().is_none());
     assert!(session.found_run(quorum).unwrap().text.ends_with("saw an outdated chart."));
     assert!(session.feed(30).iter().any(|item| item.title.starts_with("A user recorded")));
     let (settings, remedy) = session.fix_by_resetting(quorum).unwrap();

@@ -3,7 +3,7 @@
 
 use lesson::run::Trace;
 use lesson::run::trace::{Message, MessageOutcome, RecordKind, VerdictStatus};
-use lesson::{AnyLesson, Check, CheckResult, Expected};
+use lesson::{AnyLesson, Check, CheckResult, ExpectedResult};
 use sim::{LossReason, NodeId};
 use std::collections::BTreeSet;
 use test_catalog::{catalog, has_quotas, is_complete};
@@ -49,7 +49,10 @@ fn follows_counterexample(moves: &[String], trace: &Trace, event: u32) -> Result
             // For the checker, a message that reaches a crashed node has arrived.
             (RecordKind::Deliver, Some(delivered)) => push_arrival(delivered, &mut actual),
             (RecordKind::Lost, Some(delivered))
-                if matches!(delivered.outcome, MessageOutcome::Lost(_, LossReason::Down)) =>
+                if matches!(
+                    delivered.outcome,
+                    MessageOutcome::Lost(_, LossReason::ReceiverDown)
+                ) =>
             {
                 push_arrival(delivered, &mut actual);
             }
@@ -76,8 +79,10 @@ fn verify(lesson: &dyn AnyLesson, check: &Check) -> Result<(), String> {
     let checked = lesson.check(check).advance(u32::MAX);
     let found = checked.found.expect("it went to the end");
     match (&found, check.expected) {
-        (CheckResult::Holds, Expected::Holds(states)) if checked.states == states => Ok(()),
-        (CheckResult::Broken(counterexample), Expected::Breaks(moves))
+        (CheckResult::Holds, ExpectedResult::HoldsInStates(states)) if checked.states == states => {
+            Ok(())
+        }
+        (CheckResult::Broken(counterexample), ExpectedResult::BreaksInMoves(moves))
             if counterexample.moves.len() == moves =>
         {
             let (link, event) = counterexample.run.as_ref().ok_or_else(|| {
@@ -123,7 +128,7 @@ fn every_check_gives_its_declared_result() {
                 errors.push(format!("{}: {}: {why}", lesson.about().name, check.title));
             }
         }
-        let breaks = |check: &&Check| matches!(check.expected, Expected::Breaks(_));
+        let breaks = |check: &&Check| matches!(check.expected, ExpectedResult::BreaksInMoves(_));
         let broken = lesson.checks().iter().filter(breaks).count();
         let proved = lesson.checks().len() - broken;
         let name = lesson.about().name;
@@ -135,7 +140,8 @@ fn every_check_gives_its_declared_result() {
         assert_eq!(ids.len(), lesson.checks().len(), "{name}: two checks with one id");
     }
     for (pattern, id) in INEXACT_REPLAYS {
-        let is_listed = |it: &Check| it.id == *id && matches!(it.expected, Expected::Breaks(_));
+        let is_listed =
+            |it: &Check| it.id == *id && matches!(it.expected, ExpectedResult::BreaksInMoves(_));
         if !catalog().get(pattern).is_some_and(|lesson| lesson.checks().iter().any(is_listed)) {
             errors.push(format!("remove from INEXACT_REPLAYS: {pattern}, {id}"));
         }

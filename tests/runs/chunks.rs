@@ -110,7 +110,8 @@ fn a_federated_query_opens_at_its_first_adaptive_part_also_without_that_story() 
             let link = Link::parse(&format!("federated-query?{query}"));
             let link = link.with_param("centralised", Some(central));
             let parts = lesson.run_within(&link, 150).parts;
-            let first = parts.iter().filter(|it| it.name != "ending").find_map(|it| it.at);
+            let first =
+                parts.iter().filter(|it| it.name != "ending").find_map(|it| it.trigger_event);
             let silent = with_only(Session::chunks_for(&link), || lesson.run_within(&link, 150));
             assert!(silent.parts.is_empty());
             assert_eq!(silent.opening_event, first.unwrap_or(0), "{link}");

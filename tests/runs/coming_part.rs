@@ -49,7 +49,7 @@ fn a_part_is_shown_while_it_plays_unless_it_answers_a_question() {
                         "{place}"
                     );
                     assert_eq!(frame.part().unwrap().id, shown.part().unwrap().id, "{place}");
-                    assert_eq!(frame.direction().focus, shown.direction().focus, "{place}");
+                    assert_eq!(frame.scene_options().focus, shown.scene_options().focus, "{place}");
                     assert_eq!(
                         frame.panel_content().question.map(|it| it.part.name),
                         asking,

@@ -42,9 +42,9 @@ fn random_cut(trace: &Trace, rng: &mut Pcg32) -> Cut {
     for node in (0..trace.cast.len() as u16).map(NodeId) {
         let near = (around + uniform_below(rng, 13)).saturating_sub(6).min(events - 1);
         match uniform_below(rng, 4) {
-            0 => cut = cut.with(node, near as u32),
+            0 => cut = cut.with_frontier(node, near as u32),
             1 if around.is_multiple_of(2) => {
-                cut = cut.with(node, uniform_below(rng, events) as u32)
+                cut = cut.with_frontier(node, uniform_below(rng, events) as u32)
             }
             _ => {}
         }
@@ -53,8 +53,9 @@ fn random_cut(trace: &Trace, rng: &mut Pcg32) -> Cut {
     if let (0, false) = (uniform_below(rng, 3), trace.messages.is_empty()) {
         let message = pick(rng, &trace.messages);
         if let MessageOutcome::Arrived(event) = message.outcome {
-            let before = message.sent_by.saturating_sub(1);
-            cut = cut.with(message.name.from, before).with(message.name.to, event);
+            let before = message.send_event.saturating_sub(1);
+            cut =
+                cut.with_frontier(message.name.from, before).with_frontier(message.name.to, event);
         }
     }
     cut
@@ -105,7 +106,7 @@ fn a_vertical_cut_is_consistent_and_its_channels_hold_what_is_in_flight() {
             let judged = Cut::at(trace, at).check_consistency(trace);
             assert!(judged.consistent, "{link} at {at}");
             let in_flight: Vec<u32> = trace.in_flight(at).map(|(id, _)| id).collect();
-            assert_eq!(judged.in_channels, in_flight, "{link} at {at}");
+            assert_eq!(judged.in_flight_messages, in_flight, "{link} at {at}");
         }
     }
 }
@@ -116,8 +117,8 @@ fn every_event_is_sorted_into_past_future_and_concurrent() {
         let rng = &mut seeded_rng(SEED + 2, 0);
         let chosen = uniform_below(rng, u64::from(trace.last()) + 1) as u32;
         let (past, future) = (trace.causal_past(chosen), trace.causal_future(chosen));
-        for (at, relation) in (0..).zip(trace.relations(chosen)) {
-            assert_eq!(relation, trace.relation(at, chosen), "{link}: {at} and {chosen}");
+        for (at, relation) in (0..).zip(trace.causal_relations(chosen)) {
+            assert_eq!(relation, trace.causal_relation(at, chosen), "{link}: {at} and {chosen}");
             let expected = match (past.contains(&at), future.contains(&at)) {
                 (true, true) => Relation::Same,
                 (true, false) => Relation::Before,
@@ -138,7 +139,7 @@ fn every_event_is_sorted_into_past_future_and_concurrent() {
 #[test]
 fn messages_are_sorted_by_send_event() {
     for (link, trace) in &runs(40) {
-        let sorted = trace.messages.windows(2).all(|pair| pair[0].sent_by <= pair[1].sent_by);
+        let sorted = trace.messages.windows(2).all(|pair| pair[0].send_event <= pair[1].send_event);
         assert!(sorted, "{link}");
         for at in 0..=trace.last() {
             let in_flight = (0..).zip(&trace.messages).filter(|(_, message)| {
@@ -146,7 +147,7 @@ fn messages_are_sorted_by_send_event() {
                     MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => event > at,
                     MessageOutcome::InFlight(_) => true,
                 };
-                message.sent_by <= at && open
+                message.send_event <= at && open
             });
             let in_flight: Vec<u32> = in_flight.map(|(id, _)| id).collect();
             let found: Vec<u32> = trace.in_flight(at).map(|(id, _)| id).collect();

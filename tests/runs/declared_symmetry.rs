@@ -31,10 +31,10 @@ fn clinics_without_commands_are_interchangeable() {
     }
     let faulty = checker::<Quorum>("n=4", commands());
     assert_symmetric(Checker {
-        crashes: 2,
+        max_crashes: 2,
         max_crashes_per_node: 1,
-        restarts: 1,
-        drops: 1,
+        max_restarts: 1,
+        max_drops: 1,
         ..faulty
     });
 }
@@ -43,7 +43,7 @@ fn clinics_without_commands_are_interchangeable() {
 fn participants_with_equal_shares_are_interchangeable() {
     use two_phase_commit::message::Command::{Audit, Share};
     let share = |amount| Share { from: NodeId(1), amount };
-    for (query, command, crashes) in [
+    for (query, command, max_crashes) in [
         ("protocol=basic", share(1_000), 0),
         ("protocol=presumed-abort", share(3_000), 1),
         ("protocol=cooperative", share(1_000), 0),
@@ -54,8 +54,8 @@ fn participants_with_equal_shares_are_interchangeable() {
         let fault_free = checker::<TwoPhaseCommit>(&query, vec![(NodeId(0), command)]);
         assert_symmetric(Checker {
             delivery_mode: DeliveryMode::Redeliverable,
-            crashes,
-            restarts: crashes,
+            max_crashes,
+            max_restarts: max_crashes,
             ..fault_free
         });
     }

@@ -51,7 +51,11 @@ fn paxos_tells_a_chosen_color_that_its_robot_never_learns() {
         assert!(text.contains("gold is chosen") && !text.contains("failed"), "{link}: {text}");
         let parts = narrator::untold_outcome_parts(&trace);
         let choice = parts.iter().find(|part| part.text.contains("is chosen")).unwrap();
-        assert_eq!(trace.record(choice.at.unwrap()).node, trace.node_by_code("B"), "{link}");
+        assert_eq!(
+            trace.record(choice.trigger_event.unwrap()).node,
+            trace.node_by_code("B"),
+            "{link}"
+        );
     }
 }
 

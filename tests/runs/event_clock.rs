@@ -1,8 +1,8 @@
 //! Tests that a pattern's logical clocks agree with happened-before for every pair of steps.
 //!
 //! Happened-before is computed here from the records alone, by Lamport's two rules: program order
-//! at a node, and a send before its receipt. `Trace::relation` also has causal edges through users.
-//! Those edges are omitted here, because no message carries them.
+//! at a node, and a send before its receipt. `Trace::causal_relation` also has causal edges through
+//! users. Those edges are omitted here, because no message carries them.
 
 use lesson::AnyLesson;
 use lesson::run::Trace;
@@ -52,7 +52,7 @@ fn send_event(trace: &Trace, record: &Record) -> Option<u32> {
         "a step is an arrival, not a loss"
     );
     let original = message.copy_of.map_or(message, |id| &trace.messages[id as usize]);
-    Some(original.sent_by)
+    Some(original.send_event)
 }
 
 /// Compares every pair, and returns the numbers of ordered and concurrent pairs.
@@ -138,7 +138,7 @@ fn every_step_has_a_clock_and_nothing_else_has() {
                     .map(|intervention| &trace.interventions[intervention as usize]);
                 let has_no_effect =
                     intervention.is_some_and(|intervention| intervention.no_effect.is_some());
-                let step = record.kind.is_a_step() && !has_no_effect;
+                let step = record.kind.runs_protocol_code() && !has_no_effect;
                 assert_eq!(record.clock.is_some(), step, "{link}: event {at}, {}", record.text);
             }
         }

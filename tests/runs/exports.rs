@@ -128,7 +128,7 @@ fn direct_causes(trace: &Trace, entries: &[LogEntry<'_>]) -> Vec<Vec<usize>> {
         if record.kind == RecordKind::Deliver {
             let arrived = &trace.messages[record.message.expect("what arrives") as usize];
             let first = arrived.copy_of.map_or(arrived, |first| &trace.messages[first as usize]);
-            causes.push(index_of(first.sent_by, hosts[first.name.from.index()]));
+            causes.push(index_of(first.send_event, hosts[first.name.from.index()]));
         }
         all.push(causes);
     }
@@ -292,7 +292,8 @@ fn mermaid_lists_every_message_and_every_other_event_once() {
             .records
             .iter()
             .filter(|record| !matches!(record.kind, RecordKind::Deliver | RecordKind::Lost));
-        let notes: usize = trace.records.iter().map(|r| r.notes.len() + r.breaks.len()).sum();
+        let notes: usize =
+            trace.records.iter().map(|r| r.notes.len() + r.violated_guarantees.len()).sum();
         assert_eq!(listed.len() - arrows, others.count() + notes + 1, "{link}");
     });
 }

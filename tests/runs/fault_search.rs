@@ -36,7 +36,10 @@ fn check_finding(lesson: &dyn AnyLesson, asked: &Link, found: &Finding) {
     let with_all_rules = recorded.clone().with_param("off", None);
     let run = Scenario::parse(lesson, &link, &trace.cast);
     for (index, text) in link.interventions.iter().enumerate() {
-        if run.with_interventions(vec![run.interventions[index].clone()]).faults(lesson).is_empty()
+        if run
+            .with_interventions(vec![run.interventions[index].clone()])
+            .fault_kinds(lesson)
+            .is_empty()
         {
             continue;
         }
@@ -137,7 +140,8 @@ pub fn without_each_rule(lesson: &dyn AnyLesson) -> Vec<(&'static Rule, Link)> {
 /// Searches for a run that fails only because `rule` is off.
 fn search_without(lesson: &dyn AnyLesson, rule: &Rule, link: &Link, runs: u32) -> Option<Finding> {
     let with_rule = link.clone().with_param("off", None);
-    let guarantees = promised_guarantees(lesson, &with_rule).into_iter().chain([rule.breaks]);
+    let guarantees =
+        promised_guarantees(lesson, &with_rule).into_iter().chain([rule.protected_guarantee]);
     let guarantees: Vec<String> = guarantees.map(String::from).collect();
     let found = Search::new(lesson, link, &guarantees, runs).finish().found?;
     let verdicts = lesson.run(&found.link.clone().with_param("off", None)).verdicts;

@@ -17,7 +17,7 @@ fn the_legend_lists_only_the_symbols_in_use() {
             trace.legend().into_iter().map(|(symbol_text, _)| symbol_text).collect();
         assert_eq!(shown, expected, "{link}");
         let notes = trace.records.iter().flat_map(|record| &record.notes);
-        let flags: String = notes.filter_map(|note| note.flag.as_deref()).collect();
+        let flags: String = notes.filter_map(|note| note.flag_label.as_deref()).collect();
         for symbol_text in ["<", "∥"] {
             assert_eq!(
                 flags.contains(symbol_text),

@@ -46,7 +46,7 @@ fn every_form_of_a_shared_link_is_its_run() {
         assert_eq!(session.digest_match, Some(DigestMatch::Same), "{name}: {text}");
         assert_eq!((session.cursor, complaints(&session)), (9, vec![]), "{name}: {text}");
         // After the first change, the link is written in its canonical form.
-        let next = session.update(&catalog(), Action::Go(3)).link.clone();
+        let next = session.update(&catalog(), Action::GoToEvent(3)).link.clone();
         assert_eq!(
             Link { run: None, ..next }.to_url_safe(),
             SHARED.replace("at=9", "at=3"),
@@ -178,7 +178,8 @@ fn common_aliases_are_understood() {
         let (session, exact) = (open(text), open(canonical));
         assert_eq!(complaints(&session), Vec::<String>::new(), "{text}");
         assert_eq!(session.trace.digest(), exact.trace.digest(), "{text}");
-        let written = session.update(&catalog(), Action::Go(session.cursor)).link.to_url_safe();
+        let written =
+            session.update(&catalog(), Action::GoToEvent(session.cursor)).link.to_url_safe();
         assert_eq!(written, format!("/{canonical}"), "{text}");
     }
 }
@@ -277,5 +278,5 @@ fn a_digest_may_arrive_in_part() {
     assert_eq!(match_of(&format!("{run}Thanks")), Some(DigestMatch::Same));
     assert_eq!(match_of(&run.to_uppercase()), Some(DigestMatch::Same));
     let other = open(&format!("quorum?seed=8&run={}", &run[..run.len() - 9])).digest_match;
-    assert!(matches!(other, Some(DigestMatch::Differs(..))), "{other:?}");
+    assert!(matches!(other, Some(DigestMatch::DiffersBetween(..))), "{other:?}");
 }

@@ -19,7 +19,8 @@ fn memoized_search_matches_uncached_search() {
     let quorum = lesson::<Quorum>("quorum?n=2&r=1&w=2&anti_entropy=20ms");
     let write = Command::Write("latex".to_string());
     let plain = Checker::new(quorum, vec![(NodeId(0), write), (NodeId(1), Command::Read)]);
-    let checker = Checker { crashes: 1, restarts: 1, drops: 1, duplicates: 1, ..plain };
+    let checker =
+        Checker { max_crashes: 1, max_restarts: 1, max_drops: 1, max_duplicates: 1, ..plain };
     let checker = Checker { max_timer_firings: 1, states_max: 20_000, ..checker };
     let uncached = Search::new(checker.clone(), &[]).finish();
     let memoized = checker.explore(&[]);
@@ -35,10 +36,10 @@ fn memoized_timed_search_matches_uncached_search() {
         tick: Span::ms(100),
         max_delay_ticks: 1,
         clock_rates: vec![(NodeId(0), vec![900_000, 1_000_000])],
-        crashes: 1,
-        restarts: 1,
-        drops: 1,
-        pauses: 1,
+        max_crashes: 1,
+        max_restarts: 1,
+        max_drops: 1,
+        max_pauses: 1,
         states_max: 20_000,
         ..TimedChecker::new(lease, Vec::new())
     };

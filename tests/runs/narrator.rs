@@ -115,7 +115,7 @@ fn omissions_of_written_story(changed: &Session, (event, words): (u32, &[&str]))
     {
         let end = changed.update(&catalog(), Action::End);
         let card = end.what_if().unwrap();
-        if card.headings[0].repaired.is_some() || !card.can_repair(&end) {
+        if card.headings[0].repair.is_some() || !card.can_repair(&end) {
             omitted.push(format!("{}: the card does not show that the fault lasts", changed.link));
         }
     }
@@ -134,7 +134,7 @@ fn one_added_crash_cut_or_drop_is_told_in_every_chapter() {
             let sent: Vec<&Message> = letters.filter(|it| it.name.from != it.name.to).collect();
             let step = sent.len().div_ceil(effort::by_level(3, 4, 10)).max(1);
             for message in sent.into_iter().step_by(step) {
-                let at_sending = start.update(&catalog, Action::Go(message.sent_by));
+                let at_sending = start.update(&catalog, Action::GoToEvent(message.send_event));
                 for fault in faults_against(&start.trace, message) {
                     let changed = at_sending.update(&catalog, Action::AddIntervention(fault));
                     assert_eq!(changed.trace.complaints, [], "{}", changed.link);
@@ -233,10 +233,14 @@ fn a_pattern_without_parts_is_told_by_its_flagged_notes_and_its_verdicts() {
     trace.parts.clear();
     let parts: Vec<StoryPart> = narrator::untold_outcome_parts(&trace);
     let (ending, notes) = parts.split_last().unwrap();
-    let broken = trace.records.iter().position(|record| !record.breaks.is_empty()).unwrap();
-    assert!(notes.iter().any(|part| part.at == Some(broken as u32)), "{notes:?}");
-    let verdict = &trace.verdicts[trace.records[broken].breaks[0] as usize];
-    assert!(ending.text.contains(&trace.statements().violation_headline(verdict)), "{ending:?}");
+    let broken =
+        trace.records.iter().position(|record| !record.violated_guarantees.is_empty()).unwrap();
+    assert!(notes.iter().any(|part| part.trigger_event == Some(broken as u32)), "{notes:?}");
+    let verdict = &trace.verdicts[trace.records[broken].violated_guarantees[0] as usize];
+    assert!(
+        ending.text.contains(&trace.plain_statements().violation_headline(verdict)),
+        "{ending:?}"
+    );
     let faults = narrator::untold_fault_parts(&trace, &parts);
     assert!(faults[0].text.starts_with("Clinic E crashes"), "{faults:?}");
 }

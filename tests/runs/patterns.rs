@@ -12,7 +12,7 @@ use lesson::run::limits::EVENTS_MAX;
 use lesson::run::trace::VerdictStatus;
 use lesson::{AnyLesson, Experiment, ExperimentPurpose, Kind, Value, Values};
 use measure::survey::Survey;
-use measure::variants::Variants;
+use measure::variants::VariantComparison;
 use sim::{RunEndReason, Time};
 use std::collections::BTreeSet;
 use test_catalog::{catalog, complete, is_complete};
@@ -102,7 +102,7 @@ fn every_rule_breaks_the_guarantee_that_it_names() {
         for story in stories(lesson) {
             let algorithm = lesson.run_within(&story, 1).algorithm;
             let listed = algorithm.lines().filter_map(|line| line.rule);
-            rules.extend(listed.map(|rule| (rule.line, rule.breaks, rule.run)));
+            rules.extend(listed.map(|rule| (rule.line, rule.protected_guarantee, rule.run)));
         }
         for (line, guarantee, query) in rules {
             let is_broken = |query: &str| {
@@ -211,7 +211,8 @@ fn an_inapplicable_setting_does_not_change_the_run() {
             let mut typed = plain.clone();
             for param in params.iter() {
                 let value = param.draw(&mut rng, &values);
-                let is_inapplicable = !param.applies(&values) || !param.offers(&values, value);
+                let is_inapplicable =
+                    !param.applies(&values) || !param.is_option_available(&values, value);
                 // Skip a parameter that already has a non-default value: that choice does have an
                 // effect.
                 if is_inapplicable && values.get(param.name) == param.default_for(&values) {
@@ -301,10 +302,13 @@ fn suggested_comparisons_and_measurements_are_valid() {
             continue;
         }
         let params = lesson.params();
-        let first =
-            Variants::default_param(&params, &params.resolve(&[]).0, study.compared_setting)
-                .expect("something to compare");
-        let mut variants = Variants::new(lesson, &Link::of(name), first)
+        let first = VariantComparison::default_param(
+            &params,
+            &params.resolve(&[]).0,
+            study.compared_setting,
+        )
+        .expect("something to compare");
+        let mut variants = VariantComparison::new(lesson, &Link::of(name), first)
             .unwrap_or_else(|| panic!("{name} has no choice of {first}"));
         while variants.advance(lesson) {}
         let differing = variants.lines().iter().filter(|line| line.differs).count();

@@ -15,7 +15,7 @@ fn after(session: &Session, action: Action) -> Session {
 }
 
 fn presented(link: Link) -> Session {
-    after(&Session::open(&catalog(), link).expect("a pattern"), Action::Present(true))
+    after(&Session::open(&catalog(), link).expect("a pattern"), Action::SetPresentationMode(true))
 }
 
 fn acted(slide: &Session, intervention: &str) -> Session {
@@ -24,7 +24,7 @@ fn acted(slide: &Session, intervention: &str) -> Session {
 
 /// Lets a minute pass on the clock.
 fn waited(session: &Session) -> Session {
-    after(session, Action::Advance(Time(session.intervention_time().0 + 60_000_000)))
+    after(session, Action::AdvanceLiveClock(Time(session.intervention_time().0 + 60_000_000)))
 }
 
 /// Returns the interventions that crash the first and the last node, and that drop a message.
@@ -33,7 +33,7 @@ fn interventions(slide: &Session) -> Vec<String> {
     let crashes = [0, cast.len() as u16 - 1].map(|node| AnyIntervention::crash(NodeId(node)));
     let message = slide.trace.in_flight(slide.cursor).next();
     let drop =
-        message.map(|(_, message)| AnyIntervention::Message(message.name, MessageFault::Drop));
+        message.map(|(_, message)| AnyIntervention::MessageFault(message.name, MessageFault::Drop));
     crashes.into_iter().chain(drop).map(|intervention| intervention.text(cast)).collect()
 }
 
@@ -102,13 +102,13 @@ fn the_clock_runs_past_a_consequence_only_after_play_or_outside_a_presentation()
     let stop = waited(&acted(&slide, "crash.L"));
     assert_eq!(stop.pause_summary().as_deref(), Some("Node A stopped using the lease."));
     let played = waited(&after(&stop, Action::TogglePlay));
-    assert!(played.playing && played.runs_freely());
+    assert!(played.playing && played.runs_until_paused());
     for action in
         [Action::AddIntervention("restart.L".into()), Action::SetParam("seed", Some("2".into()))]
     {
         assert!(!waited(&after(&played, action)).playing, "it stops again");
     }
-    let left = after(&after(&stop, Action::NextPart), Action::Present(false));
+    let left = after(&after(&stop, Action::NextPart), Action::SetPresentationMode(false));
     assert!(waited(&left).playing);
 }
 

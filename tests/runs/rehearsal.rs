@@ -22,7 +22,7 @@ fn rehearse(session: &Rc<Session>, has_time: fn() -> bool) -> (Vec<Rc<Session>>,
         steps += 1;
         match rehearsal.step(has_time) {
             WarmUpStep::Working => {}
-            WarmUpStep::Changed(session) => changed.push(session),
+            WarmUpStep::Precomputed(session) => changed.push(session),
             WarmUpStep::Done => return (changed, steps),
         }
     }

@@ -5,12 +5,12 @@
 //! every step.
 
 use lesson::link::Link;
-use lesson::run::limits::{EVENTS_MAX, INTERVENTIONS_MAX, limits_within};
+use lesson::run::limits::{EVENTS_MAX, INTERVENTIONS_MAX, limits_with_max_events};
 use lesson::story::{Cue, Moment};
 use lesson::{AnyLesson, Lesson, intervention};
 use sim::random::{Random, StreamPurpose, uniform_below};
 use sim::search::hash;
-use sim::simulation::{Priority, Simulation};
+use sim::simulation::{SameTimePriority, Simulation};
 
 /// Event limit of most random runs at full effort. Faults are drawn from this part of a run.
 const EVENTS: u32 = 1_500;
@@ -42,7 +42,7 @@ patternscope::with_patterns!(register);
 /// Compares the live and the replayed state after each event of `link`, up to the limit `events`.
 /// The error names the first event that differs.
 fn replays<L: Lesson>(link: &Link, events: u32) -> Result<(), String> {
-    let trace = lesson::run::recorder::record_within::<L>(link, events);
+    let trace = lesson::run::recorder::record_with_max_events::<L>(link, events);
     let mut step = 0;
     let mut live_hashes = Vec::new();
     run_live::<L>(link, events, |state_hash| {
@@ -87,7 +87,7 @@ fn run_live<L: Lesson>(
     network.duplication_ppm = values.count("dup") * 1_000;
     let seed = values.number("seed").unsigned_abs();
     let mut simulation =
-        Simulation::new(&lesson, network, seed, limits_within(lesson.settle(), events));
+        Simulation::new(&lesson, network, seed, limits_with_max_events(lesson.settle(), events));
     simulation.enable_lookahead();
     let mut waiting = plan(&lesson, link, &mut simulation);
     while let Ok(step) = simulation.step() {
@@ -104,7 +104,7 @@ fn run_live<L: Lesson>(
         });
         for (intervention, wait) in due {
             simulation.schedule_intervention(
-                (step.time.after(wait), Priority::Script),
+                (step.time.after(wait), SameTimePriority::Script),
                 intervention,
                 0,
                 None,
@@ -121,7 +121,7 @@ fn plan<L: Lesson>(lesson: &L, link: &Link, simulation: &mut Simulation<'_, L>) 
     for text in link.interventions.iter().take(INTERVENTIONS_MAX) {
         let (time, intervention) =
             intervention::parse(lesson, &cast, text).expect("only good interventions are drawn");
-        simulation.schedule_intervention((time, Priority::User), intervention, 0, None);
+        simulation.schedule_intervention((time, SameTimePriority::User), intervention, 0, None);
     }
     let mut waiting = Vec::new();
     let skipped = |line: usize| {
@@ -129,9 +129,12 @@ fn plan<L: Lesson>(lesson: &L, link: &Link, simulation: &mut Simulation<'_, L>) 
     };
     for (_, cue) in (1..).zip(lesson.script()).filter(|(line, _)| !skipped(*line)) {
         match cue {
-            Cue::At(time, intervention) => {
-                simulation.schedule_intervention((time, Priority::Script), intervention, 0, None)
-            }
+            Cue::At(time, intervention) => simulation.schedule_intervention(
+                (time, SameTimePriority::Script),
+                intervention,
+                0,
+                None,
+            ),
             cue => waiting.push(cue),
         }
     }

@@ -148,7 +148,7 @@ fn a_write_to_a_store_that_never_answers_ends_the_run_and_is_told() {
         let trace = run(&format!("lease?skip=all&do=500ms.{fault}~1s.update.A.95"));
         assert_eq!(trace.end_reason, RunEndReason::Settled, "{fault}");
         assert!(end_us(&trace) < 10_000_000, "{fault}");
-        let ending = &trace.parts.iter().rfind(|it| it.at.is_some()).unwrap().text;
+        let ending = &trace.parts.iter().rfind(|it| it.trigger_event.is_some()).unwrap().text;
         assert_eq!(ending.contains("$95 at Node A never took effect"), !is_stored, "{ending}");
     }
     assert_eq!(run("lease?do=500ms.crash.S").end_reason, RunEndReason::Settled);
@@ -174,7 +174,10 @@ fn a_marked_digest_is_not_excused_by_a_correction_that_its_release_had() {
     let longer = digest(&run("lease?do=500ms.crash.S~100s.restart.S"));
     assert!(matches!(compare(&longer, &trace), DigestMatch::FromEarlierRelease(_)));
     for mark in ["e", "g"] {
-        assert!(matches!(compare(&format!("{mark}{longer}"), &trace), DigestMatch::Differs(..)));
+        assert!(matches!(
+            compare(&format!("{mark}{longer}"), &trace),
+            DigestMatch::DiffersBetween(..)
+        ));
         assert_eq!(compare(&format!("{mark}{}", digest(&trace)), &trace), DigestMatch::Same);
     }
 }

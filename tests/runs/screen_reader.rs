@@ -22,7 +22,8 @@ fn ring(session: &Session) -> String {
 }
 
 fn name(session: &Session, node: NodeId) -> String {
-    labels::nodes(&session.trace, session.cursor, &summary(session)).swap_remove(node.index())
+    labels::scene_node_labels(&session.trace, session.cursor, &summary(session))
+        .swap_remove(node.index())
 }
 
 #[track_caller]
@@ -39,12 +40,12 @@ fn every_picture_names_partitions_and_stopped_nodes() {
         let faults = format!("do=1ms.split.{0}~1ms.crash.{0}~1ms.pause.{1}", first.code, last.code);
         let recorded = open(&format!("{pattern}?{faults}"));
         let event = recorded.trace.event_at(Time(1_000));
-        let mut sessions = vec![recorded.update(&catalog(), Action::Go(event))];
+        let mut sessions = vec![recorded.update(&catalog(), Action::GoToEvent(event))];
         if is_complete(pattern) {
             sessions.push(open(&format!("{pattern}?live=on&{faults}&at=2ms")));
         }
         let [first, last] =
-            [0, cast.len() as u16 - 1].map(|id| recorded.trace.machine_name(NodeId(id)));
+            [0, cast.len() as u16 - 1].map(|id| recorded.trace.name_in_fault_text(NodeId(id)));
         for session in sessions {
             for text in [summary(&session), ring(&session)] {
                 assert_says(&text, &format!("The network is split: {first} cannot reach"));
@@ -83,7 +84,8 @@ fn a_node_is_named_by_its_own_sentence() {
     let session = open("vector-clock?at=8");
     assert_eq!(name(&session, NodeId(0)), "Server 1: 2 likes, clock [1, 1]");
     let trace = open("federated-query").trace;
-    let names = labels::nodes(&trace, 0, "Feed B replica is late. The query engine waits.");
+    let names =
+        labels::scene_node_labels(&trace, 0, "Feed B replica is late. The query engine waits.");
     let from_summary = names.iter().filter(|it| it.ends_with("late") || it.ends_with("waits"));
     assert_eq!(Vec::from_iter(from_summary), ["The query engine waits", "Feed B replica is late"]);
 }
@@ -115,7 +117,7 @@ impl Listener {
         self.session.playing = true;
         let advance = |second| {
             let time = self.session.intervention_time().after(step);
-            Some((second, self.send(Action::Advance(time))?))
+            Some((second, self.send(Action::AdvanceLiveClock(time))?))
         };
         (0..seconds).filter_map(advance).collect()
     }

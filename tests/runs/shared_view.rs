@@ -25,7 +25,11 @@ fn assert_shares_its_change(session: &Session) {
         .with_earlier_settings(&read.earlier_settings.expect("a change"))
         .expect(&address);
     let [before, after] = [session, &opened].map(|it| it.settings_change().expect("a change"));
-    assert_eq!((before.settings, before.moved), (after.settings, after.moved), "{address}");
+    assert_eq!(
+        (before.settings, before.side_effect_settings),
+        (after.settings, after.side_effect_settings),
+        "{address}"
+    );
     assert_eq!((opened.cursor, opened.complaints().count()), (session.cursor, 0), "{address}");
     assert_eq!(opened.scores_before(), session.scores_before(), "{address}");
 }
@@ -36,7 +40,7 @@ fn the_change_of_every_main_setting_is_shared() {
     for listed in catalog().listed() {
         let story = open(listed.about.name);
         let (params, values) = (&story.declared.params, &story.declared.values);
-        for (name, _) in story.storyboard().expect("a story").settings {
+        for (name, _) in story.storyboard().expect("a story").shown_settings {
             let param = params.get(name).expect("a setting");
             let texts = match param.kind {
                 Kind::Choice(words) => words.iter().map(|word| word.0.to_string()).collect(),

@@ -3,7 +3,7 @@
 use course::exercise::{Goal, named, parse_all};
 use lesson::AnyLesson;
 use lesson::link::Link;
-use lesson::statement::violation_by_title;
+use lesson::statement::violation_text_by_title;
 use test_catalog::{catalog, has_quotas};
 
 /// Without any statements, verdicts quote the titles of the guarantees.
@@ -23,7 +23,7 @@ fn every_guarantee_has_its_statements() {
                 assert!(text.chars().count() <= 75, "{text}");
                 assert!(!text.contains([':', '.']) && !text.ends_with("yet"), "{text}");
             }
-            assert_eq!(Some(&*violation_by_title(lesson, phrase.title)), both[0]);
+            assert_eq!(Some(&*violation_text_by_title(lesson, phrase.title)), both[0]);
         }
         for verdict in lesson.run_within(&Link::of(pattern), 1).verdicts {
             let absent = statements.absent_text(verdict.name).expect(verdict.name);

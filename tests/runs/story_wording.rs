@@ -28,7 +28,7 @@ fn story(link: &str) -> String {
     // An experiment's stops replace the adaptive story only in the page.
     let adaptive = session.experiment().map(|_| run(link));
     let trace = adaptive.as_ref().unwrap_or(&session.trace);
-    let parts = trace.parts.iter().filter(|part| part.at.is_some());
+    let parts = trace.parts.iter().filter(|part| part.trigger_event.is_some());
     parts.map(|part| format!("{} ", part.text)).collect()
 }
 
@@ -73,7 +73,7 @@ fn the_last_request_is_told_although_it_ends_like_an_earlier_one() {
         session.trace.record(*event).notes.iter().any(|note| note.fact_id == "answered")
     };
     let second_answer = (0..=session.trace.last()).rfind(has_answer);
-    let part = session.trace.parts.iter().find(|part| part.at == second_answer).unwrap();
+    let part = session.trace.parts.iter().find(|part| part.trigger_event == second_answer).unwrap();
     assert!(part.text.contains("penicillin"), "{part:?}");
 }
 
@@ -83,7 +83,7 @@ fn no_question_grades_luck() {
         let answer = |seed: u32| {
             let part =
                 run(&format!("{link}&seed={seed}")).parts.into_iter().find(|it| it.name == id);
-            Some(part?.question?.answer?.0)
+            Some(part?.question?.answer_and_reveal_event?.0)
         };
         let answers: Vec<usize> = (1..=10).filter_map(answer).collect();
         assert!(answers.len() >= 8 && answers.iter().all(|it| *it == answers[0]), "{answers:?}");

@@ -22,7 +22,7 @@ fn no_story_part_is_cluttered() {
             let is_seen = |earlier: &Session| earlier.link.same_run(&stop.link);
             let is_new_run = index > 0 && !all[..index].iter().any(is_seen);
             assert!(!is_new_run || stop.has_just_switched_run(), "{pattern}, part {}", index + 1);
-            let since = stop.direction().losses_after.expect("a story part");
+            let since = stop.scene_options().show_losses_after.expect("a story part");
             let moment = PartMoment { since, ..moment(stop) };
             for room in Room::ALL {
                 let place = format!("{pattern}, part {} ({room:?})", index + 1);
@@ -62,7 +62,7 @@ fn a_message_an_arrowhead_or_a_cross_on_a_box_is_found() {
     let mut scene = Scene::new(Room::Wide);
     let flight = SceneMessage { id: 0, is_reply: false, progress: DeliveryProgress::Moving(1.0) };
     scene.send(flight, track(), CapsuleContent::new("PAY", "PAY"));
-    scene.add_cut("wire", &track());
+    scene.add_cut_link("wire", &track());
     assert_eq!(clutter::covered_marks(&scene), [""; 0]);
     let message = &scene.capsules[0];
     for (center, expected) in [
@@ -74,7 +74,7 @@ fn a_message_an_arrowhead_or_a_cross_on_a_box_is_found() {
         faulty.add(Item::new("box", Rect::around(center, 4.0, 4.0)));
         assert_eq!(clutter::covered_marks(&faulty), [expected]);
     }
-    scene.capsules[0].fraction = 0.5;
+    scene.capsules[0].track_fraction = 0.5;
     assert_eq!(clutter::covered_marks(&scene), ["message “PAY” lies on cross of cut-wire"]);
 }
 
@@ -96,7 +96,7 @@ fn a_line_through_a_label_and_opposite_messages_on_one_line_are_found() {
     assert_eq!(clutter::merged_trails(&merged), ["“PAY” and “OK” share one line"]);
     let expected = ["line of “PAY” crosses “OK”", "line of “OK” crosses “PAY”"];
     assert_eq!(clutter::crossed_labels(&merged), expected);
-    apart.add(Item::of_text("note", Shape::label(track().at(0.5), "Total", 14.0)));
+    apart.add(Item::of_text("note", Shape::centered_label(track().at(0.5), "Total", 14.0)));
     assert_eq!(clutter::crossed_labels(&apart), ["line of “PAY” crosses “Total”"]);
 }
 
@@ -130,7 +130,7 @@ fn a_message_or_a_cut_from_an_earlier_part_is_found() {
     let ((_, mut scene), (later, _)) = (transfer(2), transfer(5));
     scene.capsules.retain(|it| it.message.progress == DeliveryProgress::Arrived);
     assert_eq!(clutter::leftovers(&scene, moment(&later)), [""; 0]);
-    scene.add_cut("wire", &track());
+    scene.add_cut_link("wire", &track());
     assert_eq!(clutter::leftovers(&scene, PartMoment { since: 2, ..moment(&later) }).len(), 2);
 }
 

@@ -39,7 +39,7 @@ fn no_label_is_cut_off_beside_the_panel() {
         for stop in storyboard.chapters.iter().flat_map(|it| stops(lesson.about().name, it)) {
             check(stop.scene(ROOM), &stop.link);
         }
-        let changed = storyboard.settings.iter().flat_map(|(name, _)| variants(lesson, name));
+        let changed = storyboard.shown_settings.iter().flat_map(|(name, _)| variants(lesson, name));
         for link in changed.chain(support::stories(lesson)) {
             let trace = lesson.run_within(&link, EVENTS);
             for event in [trace.last() / 2, trace.last()] {

@@ -159,11 +159,11 @@ impl Lesson for Notes {
     fn script(&self) -> Vec<Cue<Notes>> {
         let (first, second, last) = (NodeId(0), NodeId(1), NodeId(self.stations - 1));
         let arrives = move |moment: &Moment<'_, Notes>| {
-            moment.arrived().is_some_and(|(_, to, _)| to == second)
+            moment.delivered_message().is_some_and(|(_, to, _)| to == second)
         };
         vec![
             Cue::at(Time(1_000), Intervention::Command(first, Write(second))),
-            Cue::once(arrives, Span::ms(2), Intervention::Command(last, Write(first))),
+            Cue::after_condition(arrives, Span::ms(2), Intervention::Command(last, Write(first))),
             Cue::at(Time(20_000), Intervention::Command(second, Write(self.user()))),
         ]
     }

@@ -28,7 +28,7 @@ choice! {
 /// The cast starts with the servers, whose codes are A, B and so on. The store follows if there is
 /// one, and then the clients c1, c2 and so on.
 #[derive(Debug)]
-pub struct Spec {
+pub struct ChallengeSpec {
     /// The full name and the kind of each node that runs the code.
     pub servers: &'static [(&'static str, &'static str)],
     /// The full name of each client.
@@ -36,7 +36,7 @@ pub struct Spec {
     /// The requests that clients make. The one that changes data comes first.
     pub requests: &'static [RequestKind],
     /// The servers of which one may be down in a calm period.
-    pub may_be_down: Range<u16>,
+    pub servers_allowed_down: Range<u16>,
     /// The length of the calm period after which progress is required.
     pub grace_period: Span,
     /// The faults besides crashes, and lost, late and repeated messages.
@@ -121,13 +121,15 @@ impl Challenge {
         node.index() < self.spec().servers.len()
     }
 
-    pub fn store(self) -> Option<NodeId> {
+    pub fn store_node(self) -> Option<NodeId> {
         self.has(Feature::Store).then_some(NodeId(self.spec().servers.len() as u16))
     }
 
     /// Returns the client with this index, counted from 0.
     pub fn client(self, index: usize) -> NodeId {
-        NodeId((self.spec().servers.len() + usize::from(self.store().is_some()) + index) as u16)
+        NodeId(
+            (self.spec().servers.len() + usize::from(self.store_node().is_some()) + index) as u16,
+        )
     }
 
     pub fn clients(self) -> impl Iterator<Item = NodeId> + Clone {
@@ -140,7 +142,7 @@ impl Challenge {
 
     /// Returns all nodes, in the order of the cast.
     pub fn nodes(self) -> impl Iterator<Item = NodeId> + Clone {
-        self.servers().chain(self.store()).chain(self.clients())
+        self.servers().chain(self.store_node()).chain(self.clients())
     }
 
     /// Returns the name of `node` in links and in the learner's code.

@@ -7,7 +7,7 @@ use lesson::live::{self, LiveEntryPoints, Play};
 use lesson::{AnyLesson, Lesson, LessonAdapter, split_point};
 
 fn erased() -> &'static dyn AnyLesson {
-    static LESSON: &dyn AnyLesson = &LessonAdapter::<ChallengeProtocol>::with_parts(
+    static LESSON: &dyn AnyLesson = &LessonAdapter::<ChallengeProtocol>::with_entry_points(
         ChallengeProtocol::begin_check,
         play,
         || Some(lesson::run::recorder::start_recording::<ChallengeProtocol>),

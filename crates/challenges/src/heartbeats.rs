@@ -56,7 +56,7 @@ fn without_digits(text: &str) -> impl Iterator<Item = u8> {
 #[cfg(test)]
 mod tests {
     use super::notable_events;
-    use crate::{Challenge, handler_report_at, lesson, opening_link};
+    use crate::{Challenge, handler_report_at, lesson, new_run_link};
     use lesson::link::Link;
 
     #[test]
@@ -64,7 +64,7 @@ mod tests {
     fn of_a_detectors_run_only_the_faults_and_the_suspicions_are_notable_in_quickjs() {
         script::native::install_from_checkout().unwrap();
         let source = include_str!("../tests/solutions/failure-detector/reference.js");
-        let link = opening_link(Challenge::FailureDetector, source);
+        let link = new_run_link(Challenge::FailureDetector, source);
         let interventions = ["250ms.delay.A-B.1.90ms", "610ms.crash.C"].map(String::from).into();
         let trace =
             lesson().run(&Link { interventions, cursor_event: Some("2s".to_string()), ..link });

@@ -77,10 +77,10 @@ struct SentAnswer {
 
 /// The first violation of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Failure {
+pub struct FirstViolation {
     pub violation: Violation,
     /// The event after which the judge found it.
-    pub event: u32,
+    pub detection_event: u32,
     /// The event to blame, which for a wrong answer is the one that sent it.
     pub decisive_event: u32,
     /// The time of `decisive_event`.
@@ -119,18 +119,19 @@ pub(crate) fn breaking_event(trace: &Trace) -> Option<u32> {
 }
 
 /// Returns the first violation in `trace`. In a live run, it may lie ahead of the time shown.
-pub fn failure(trace: &Trace) -> Option<Failure> {
-    let (event, violation) = first_violation(trace)?;
-    let (challenge, is_too_late) = trace.with_shot::<ChallengeProtocol, _>(event, |it, shot| {
-        (it.challenge, repairs_too_late(shot))
-    })?;
-    let event = event - u32::from(is_too_late);
-    let record = trace.record(event);
+pub fn first_failure(trace: &Trace) -> Option<FirstViolation> {
+    let (detection_event, violation) = first_violation(trace)?;
+    let (challenge, is_too_late) = trace
+        .with_shot::<ChallengeProtocol, _>(detection_event, |it, shot| {
+            (it.challenge, repairs_too_late(shot))
+        })?;
+    let detection_event = detection_event - u32::from(is_too_late);
+    let record = trace.record(detection_event);
     let is_received = record.kind == RecordKind::Deliver
         && record.node.is_some_and(|node| !challenge.is_server(node));
-    let decisive_event = record.cause.filter(|_| is_received).unwrap_or(event);
+    let decisive_event = record.cause.filter(|_| is_received).unwrap_or(detection_event);
     let decisive_time = trace.record(decisive_event).time;
-    Some(Failure { violation, event, decisive_event, decisive_time })
+    Some(FirstViolation { violation, detection_event, decisive_event, decisive_time })
 }
 
 /// Whether a deadline has passed before this event, which changes the state that missed it.
@@ -142,9 +143,9 @@ fn repairs_too_late(shot: &Shot<'_, ChallengeProtocol>) -> bool {
 
 /// Returns the call that the verdict of `failure` is about, with its event. Its effects include the
 /// other answers in the verdict, each with its server and its time.
-pub fn blamed_handler(trace: &Trace, failure: &Failure) -> Option<(u32, HandlerReport)> {
+pub fn blamed_handler(trace: &Trace, failure: &FirstViolation) -> Option<(u32, HandlerReport)> {
     let (event, answers) =
-        trace.with_shot::<ChallengeProtocol, _>(failure.event, |protocol, shot| {
+        trace.with_shot::<ChallengeProtocol, _>(failure.detection_event, |protocol, shot| {
             let answers = sent_answers(protocol.challenge, shot, &failure.violation);
             let last = answers.last().map(|answer| answer.event);
             (blamed_event(protocol.challenge, shot, failure, last), answers)
@@ -164,7 +165,7 @@ pub fn blamed_handler(trace: &Trace, failure: &Failure) -> Option<(u32, HandlerR
 fn blamed_event(
     challenge: Challenge,
     shot: &Shot<'_, ChallengeProtocol>,
-    failure: &Failure,
+    failure: &FirstViolation,
     answer: Option<u32>,
 ) -> Option<u32> {
     let (violation, trace) = (&failure.violation, shot.trace);
@@ -175,20 +176,20 @@ fn blamed_event(
     if let Some(blamed) = violation.node {
         return calls.find(|(_, node, call)| *node == blamed && !call.is_idle()).map(|it| it.0);
     }
-    let record = trace.record(failure.event);
+    let record = trace.record(failure.detection_event);
     if record.node.is_some_and(|node| challenge.is_server(node))
         && violation.exhibits.iter().all(|it| it.request.is_none())
     {
         return None;
     }
     if record.message.is_some() {
-        return answer.max(sending_event(trace, failure.event));
+        return answer.max(sending_event(trace, failure.detection_event));
     }
     let request = violation.exhibits.last()?.request?;
     let is_request = |note: &Note| matches!(note, Note::Requested { id, .. } if *id == request);
     let (asked, ..) = shot.notes().iter().find(|(.., note)| is_request(note))?;
     let mut caused = vec![*asked];
-    for event in asked + 1..failure.event {
+    for event in asked + 1..failure.detection_event {
         if trace.record(event).cause.is_some_and(|cause| caused.binary_search(&cause).is_ok()) {
             caused.push(event);
         }
@@ -200,7 +201,7 @@ fn blamed_event(
 /// Returns the event that first sent the message that arrives at `event`.
 fn sending_event(trace: &Trace, event: u32) -> Option<u32> {
     let message = &trace.messages[trace.record(event).message? as usize];
-    Some(message.copy_of.map_or(message, |original| &trace.messages[original as usize]).sent_by)
+    Some(message.copy_of.map_or(message, |original| &trace.messages[original as usize]).send_event)
 }
 
 /// Returns each answer in `violation`, in the order of sending.

@@ -26,13 +26,14 @@ pub mod run_list;
 pub mod scene;
 pub mod texts;
 
-pub use challenge::{Challenge, Spec};
+pub use challenge::{Challenge, ChallengeSpec};
 pub use entry::lesson;
 pub use heartbeats::notable_events;
 pub use inspect::{
-    Effect, Failure, HandlerReport, blamed_handler, failure, handler_report_at, top_level_error,
+    Effect, FirstViolation, HandlerReport, blamed_handler, first_failure, handler_report_at,
+    top_level_error,
 };
-pub use links::{PATTERN, challenge_of, opening_link, source_of, with_code};
+pub use links::{PATTERN_NAME, challenge_of, new_run_link, source_of, with_code};
 pub use protocol::ChallengeProtocol;
 pub use repeat::{RepeatedHandling, repeat_causing};
-pub use requests::{Field, RequestKind};
+pub use requests::{RequestArg, RequestKind};

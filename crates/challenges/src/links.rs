@@ -8,7 +8,7 @@ use lesson::{Choice, Param, Params, choice};
 use script::UnpackError;
 
 /// The pattern's name in links.
-pub const PATTERN: &str = "write";
+pub const PATTERN_NAME: &str = "write";
 
 pub(crate) const CHALLENGE: &str = "challenge";
 pub(crate) const IDS: &str = "ids";
@@ -53,8 +53,8 @@ pub(crate) fn with_plain_ids(link: Link) -> Link {
 }
 
 /// Returns the link of a new live run of `source`.
-pub fn opening_link(challenge: Challenge, source: &str) -> Link {
-    let link = Link::of(PATTERN).with_param(CHALLENGE, Some(challenge.name()));
+pub fn new_run_link(challenge: Challenge, source: &str) -> Link {
+    let link = Link::of(PATTERN_NAME).with_param(CHALLENGE, Some(challenge.name()));
     with_code(link, source).with_param(LIVE_MODE_PARAM.0, Some(LIVE_MODE_PARAM.1))
 }
 

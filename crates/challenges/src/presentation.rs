@@ -8,7 +8,7 @@ use crate::requests::RequestKind;
 use crate::texts::phrases;
 use crate::{guarantees, json, links, scene};
 use lesson::draw::{Room, Scene};
-use lesson::kit::cards::with_status;
+use lesson::kit::cards::adjust_for_node_status;
 use lesson::kit::words::english_list;
 use lesson::storyboard::Storyboard;
 use lesson::{
@@ -19,7 +19,7 @@ use sim::{Delay, Event, Fault, Network, NodeId, Span, World};
 
 static STORYBOARD: Storyboard = Storyboard {
     chapters: &[],
-    settings: &[],
+    shown_settings: &[],
     value_names: &[],
     colored_words: &[],
     suggested_experiments: &[],
@@ -28,7 +28,7 @@ static STORYBOARD: Storyboard = Storyboard {
 impl Lesson for ChallengeProtocol {
     fn about() -> About {
         About {
-            name: links::PATTERN,
+            name: links::PATTERN_NAME,
             title: "Write it yourself",
             scenario: "Your code",
             idea: "You write a server’s handlers in JavaScript, and the lab runs them with faults.",
@@ -82,7 +82,7 @@ impl Lesson for ChallengeProtocol {
                 [disk, memory].concat()
             }
             Node::Store(store) => vec![
-                Row::durable("prices", &store.prices),
+                Row::durable("prices", &store.price_history),
                 Row::durable("highest token", store.highest_token),
             ],
             Node::Client(client) => {
@@ -93,7 +93,7 @@ impl Lesson for ChallengeProtocol {
                 client.token.iter().map(|token| Row::durable("token", token)).chain(open).collect()
             }
         };
-        with_status(Card { rows, ..Card::default() }, world.slot(node).status)
+        adjust_for_node_status(Card { rows, ..Card::default() }, world.slot(node).status)
     }
 
     fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {

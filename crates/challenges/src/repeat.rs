@@ -5,7 +5,7 @@ use crate::guarantees::{
     ATOMIC, CHARGED_ONCE, IN_ORDER, LOGGED_ONCE, NO_EXTRA, ONE_RECEIPT, PRICED_ONCE, REAL_POSTS,
 };
 use crate::heartbeats::notable_events;
-use crate::inspect::{Failure, HandlerReport, handler_report_at};
+use crate::inspect::{FirstViolation, HandlerReport, handler_report_at};
 use crate::json;
 use crate::protocol::{ChallengeProtocol, Message, Note, Trigger};
 use crate::texts::phrases::clock;
@@ -28,11 +28,15 @@ pub struct RepeatedHandling {
 }
 
 /// Returns the first repeat that can have caused `failure`. `source` is the code of the run.
-pub fn repeat_causing(trace: &Trace, failure: &Failure, source: &str) -> Option<RepeatedHandling> {
+pub fn repeat_causing(
+    trace: &Trace,
+    failure: &FirstViolation,
+    source: &str,
+) -> Option<RepeatedHandling> {
     if !AT_MOST_ONCE.contains(&failure.violation.guarantee) {
         return None;
     }
-    let event = first_repeat(trace, failure.event)?;
+    let event = first_repeat(trace, failure.detection_event)?;
     let step = handler_report_at(trace, event)?;
     let (line, change) = first_change(&step, source)?;
     let summary = format!("{} handled the same {} again.", step.server_name, step.handler_name);

@@ -14,7 +14,7 @@ use sim::NodeId;
 pub(crate) const CLIENT: &str = "client";
 
 /// An argument of a request. Its label is the name of the field in the message.
-pub type Field = ArgSpec;
+pub type RequestArg = ArgSpec;
 
 /// A type of request.
 #[derive(Debug)]
@@ -26,7 +26,7 @@ pub struct RequestKind {
     /// The only server that takes such requests. With `None`, the first argument names the server.
     pub only_server: Option<NodeId>,
     /// The arguments in a link.
-    pub args: &'static [Field],
+    pub args: &'static [RequestArg],
     /// The action to follow "had Ana", the client's words while it waits, and its words after a
     /// success. `{name}` stands for that field of the request, or else of the answer.
     pub(crate) phrases: [&'static str; 3],
@@ -46,7 +46,7 @@ impl RequestKind {
     /// Returns a request from a client to a server. Its values are readable, and are the
     /// `serial`-th of their kind, counted from 0. Keys, texts, prices and entries never repeat.
     pub(crate) fn act(&self, (client, server): (NodeId, NodeId), serial: usize) -> AnyIntervention {
-        let value = |arg: &Field| match (arg.label, arg.kind) {
+        let value = |arg: &RequestArg| match (arg.label, arg.kind) {
             ("payer", _) => Arg::Node(NodeId((serial % 2) as u16)),
             ("key", _) => Arg::Word(format!("k{}", serial + 1)),
             ("price", ArgKind::Number(.., first)) => Arg::Number(first + serial as i64),
@@ -55,7 +55,7 @@ impl RequestKind {
                 round => format!("{}{}", words[serial % words.len()], round + 1),
             }),
             (_, ArgKind::Number(_, _, usual)) => Arg::Number(usual),
-            (_, ArgKind::Node(_) | ArgKind::Row(..)) => Arg::Node(server),
+            (_, ArgKind::Node(_) | ArgKind::CardRowName(..)) => Arg::Node(server),
         };
         AnyIntervention::command(client, self.verb, self.args.iter().map(value).collect::<Vec<_>>())
     }
@@ -87,14 +87,14 @@ impl RequestKind {
     }
 }
 
-pub(crate) const fn at(kind: &'static str) -> Field {
-    Field { label: kind, kind: ArgKind::Node(kind) }
+pub(crate) const fn at(kind: &'static str) -> RequestArg {
+    RequestArg { label: kind, kind: ArgKind::Node(kind) }
 }
 
-pub(crate) const fn word(label: &'static str, samples: &'static [&'static str]) -> Field {
-    Field { label, kind: ArgKind::Word(samples) }
+pub(crate) const fn word(label: &'static str, samples: &'static [&'static str]) -> RequestArg {
+    RequestArg { label, kind: ArgKind::Word(samples) }
 }
 
-pub(crate) const fn number(label: &'static str, usual: i64) -> Field {
-    Field { label, kind: ArgKind::Number(1, 1_000_000, usual) }
+pub(crate) const fn number(label: &'static str, usual: i64) -> RequestArg {
+    RequestArg { label, kind: ArgKind::Number(1, 1_000_000, usual) }
 }

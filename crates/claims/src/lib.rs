@@ -45,7 +45,7 @@ pub fn check_rules<L: Tested>(all: &[Rule]) {
     rules::every_rule_is_needed::<L>(all);
     for rule in all {
         let trace = run::<L>(&format!("{}&off={}", rule.run, rule.line));
-        assert_eq!(promised(&trace, rule.breaks), Ok(()), "{}", rule.line);
+        assert_eq!(promised(&trace, rule.protected_guarantee), Ok(()), "{}", rule.line);
     }
     rules::shortest_runs_are_found::<L>(all);
 }

@@ -16,7 +16,10 @@ split_point!(
     "later__read_exercise",
     fn read_exercise(catalog: &Catalog, link: &Link) -> Option<Exercise> = Catalog::read_exercise
 );
-split_point!("later__run_in", fn run_in(exercise: &Exercise, link: &Link) -> Link = Exercise::run);
+split_point!(
+    "later__run_in",
+    fn run_in(exercise: &Exercise, link: &Link) -> Link = Exercise::attempt_link
+);
 
 /// A catalog entry: a pattern's summary, and a function that returns its lesson. In the page, the
 /// lesson's code may not be loaded yet.
@@ -28,15 +31,15 @@ pub struct CatalogEntry {
     /// Pairs of an alias and the link query that it implies, such as `detector=swim`.
     pub aliases: &'static [(&'static str, &'static str)],
     /// The pattern's exercises, in the format that [`exercise`] parses.
-    pub exercises: &'static str,
+    pub exercises_txt: &'static str,
     lesson: fn() -> &'static dyn AnyLesson,
 }
 
 impl CatalogEntry {
     /// Creates the entry for `L`, whose lesson is obtained by calling `lesson`.
     pub fn lazy<L: Lesson>(lesson: fn() -> &'static dyn AnyLesson) -> CatalogEntry {
-        let (about, experiments, exercises) = (L::about(), L::experiments(), L::exercises());
-        CatalogEntry { about, experiments, aliases: &[], exercises, lesson }
+        let (about, experiments, exercises_txt) = (L::about(), L::experiments(), L::exercises());
+        CatalogEntry { about, experiments, aliases: &[], exercises_txt, lesson }
     }
 
     /// Drops the details: the pattern's simplifications, trade-offs, sources and experiments. They
@@ -57,7 +60,7 @@ impl CatalogEntry {
     /// Drops the exercises. In the page, they load with the lesson.
     #[inline]
     pub fn without_exercises(self) -> CatalogEntry {
-        CatalogEntry { exercises: "", ..self }
+        CatalogEntry { exercises_txt: "", ..self }
     }
 
     /// Creates the entry for `L`.
@@ -189,7 +192,7 @@ impl Catalog {
     }
 
     /// Returns the name or alias of which `name` is most likely a typo.
-    pub fn nearest(&self, name: &str) -> Option<&'static str> {
+    pub fn closest_name(&self, name: &str) -> Option<&'static str> {
         let names = self.entries.iter().map(|entry| entry.about.name);
         let aliases =
             self.entries.iter().flat_map(|entry| entry.aliases.iter().map(|(word, _)| *word));
@@ -198,7 +201,7 @@ impl Catalog {
 
     /// Returns the complaint for an unknown pattern `name`.
     pub fn unknown_pattern_complaint(&self, name: &str) -> Complaint {
-        let why = match self.nearest(name) {
+        let why = match self.closest_name(name) {
             Some(near) => format!("there is no pattern of this name; did you mean {near}?"),
             None => "there is no pattern of this name; here are those that work".to_string(),
         };

@@ -14,7 +14,7 @@ use lesson::text::capitalize;
 use serde::{Deserialize, Serialize};
 
 /// The pattern's name in links.
-pub const PATTERN: &str = "write";
+pub const PATTERN_NAME: &str = "write";
 /// The name in links of the page that lists the challenges.
 pub const LIST_PAGE: &str = "challenges";
 
@@ -57,7 +57,7 @@ impl Tested {
 
 /// Returns the name of the challenge that `link` opens, if it opens one.
 pub fn name(link: &Link) -> Option<&str> {
-    (link.pattern == PATTERN).then(|| link.param(CHALLENGE).unwrap_or(FIRST))
+    (link.pattern == PATTERN_NAME).then(|| link.param(CHALLENGE).unwrap_or(FIRST))
 }
 
 /// Returns the packed code in `link`.
@@ -67,7 +67,7 @@ pub(crate) fn code(link: &Link) -> Option<&str> {
 
 /// Returns the link of the challenge alone.
 pub(crate) fn without_code(link: &Link) -> Option<Link> {
-    Some(Link::of(PATTERN).with_param(CHALLENGE, Some(name(link)?)))
+    Some(Link::of(PATTERN_NAME).with_param(CHALLENGE, Some(name(link)?)))
 }
 
 /// Whether the lecturer's `link` is a challenge with the test of 0.4.0.
@@ -92,8 +92,8 @@ pub(crate) fn with_test_of(link: Link, task: &Link) -> Link {
 
 /// Returns a challenge's link without its test, which is no setting of a run. Returns any other
 /// link as it is.
-pub fn without_test(link: Link) -> Link {
-    if link.pattern == PATTERN { link.with_param(TEST, None) } else { link }
+pub fn without_test_setting(link: Link) -> Link {
+    if link.pattern == PATTERN_NAME { link.with_param(TEST, None) } else { link }
 }
 
 /// Returns an error if `link` is a challenge with a test that does not exist.
@@ -111,12 +111,12 @@ pub fn hand_in(link: &Link) -> Option<Link> {
 
 /// Returns the hand-in for the challenge `name` with this packed code.
 pub(crate) fn address(name: &str, code: &str) -> String {
-    format!("{PATTERN}?{CHALLENGE}={name}&{CODE}={code}")
+    format!("{PATTERN_NAME}?{CHALLENGE}={name}&{CODE}={code}")
 }
 
 /// Returns the name and the title of every challenge. Their pattern must be loaded.
 pub(crate) fn all(catalog: &Catalog) -> &'static [(&'static str, &'static str)] {
-    let params = catalog.get(PATTERN).map(|lesson| lesson.params());
+    let params = catalog.get(PATTERN_NAME).map(|lesson| lesson.params());
     match params.as_ref().and_then(|it| it.get(CHALLENGE)).map(|it| &it.kind) {
         Some(Kind::Choice(all)) => all,
         _ => &[],

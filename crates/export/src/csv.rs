@@ -98,7 +98,7 @@ pub fn needs_formula_escape(field: &str) -> bool {
 
 /// Returns HTML that displays as `html` does and needs no apostrophe, because a sign that could
 /// start a formula is written as a character reference.
-pub fn guard_html(html: &str) -> String {
+pub fn escape_formulas_in_html(html: &str) -> String {
     if !needs_formula_escape(html) {
         return html.to_string();
     }
@@ -117,7 +117,7 @@ pub fn guard_html(html: &str) -> String {
 }
 
 /// Returns the content of a CSV file: a byte order mark, then one line for each record.
-pub fn table(records: impl IntoIterator<Item = Vec<String>>) -> String {
+pub fn format_file(records: impl IntoIterator<Item = Vec<String>>) -> String {
     let lines = records.into_iter().map(|fields| line(&fields));
     std::iter::once(BOM.to_string()).chain(lines).collect()
 }
@@ -187,12 +187,12 @@ pub struct Field {
 pub struct Reader<'t> {
     rest: &'t str,
     /// The line on which the next record starts, from 1.
-    pub line: u32,
+    pub line_number: u32,
 }
 
 impl<'t> Reader<'t> {
     pub fn new(text: &'t str) -> Reader<'t> {
-        Reader { rest: text, line: 1 }
+        Reader { rest: text, line_number: 1 }
     }
 
     /// Number of bytes that are still to be read.
@@ -214,13 +214,13 @@ impl<'t> Reader<'t> {
             let quoted = quoted(self.rest, delimiters);
             let is_quoted = quoted.is_some();
             let (text, rest) = quoted.unwrap_or_else(|| unquoted(self.rest, delimiters));
-            self.line += text.replace("\r\n", "\n").matches(['\r', '\n']).count() as u32;
+            self.line_number += text.replace("\r\n", "\n").matches(['\r', '\n']).count() as u32;
             fields.push(Field { text, is_quoted, delimiter });
             let mut after = rest.chars();
             delimiter = after.next().filter(|next| delimiters.contains(next));
             self.rest = rest.strip_prefix("\r\n").unwrap_or(after.as_str());
             if delimiter.is_none() {
-                self.line += 1;
+                self.line_number += 1;
                 return Some(fields);
             }
         }
@@ -265,7 +265,7 @@ mod tests {
     fn read(text: &str) -> Vec<(u32, Vec<String>)> {
         let mut reader = Reader::new(text);
         let next = || {
-            let line = reader.line;
+            let line = reader.line_number;
             Some((line, reader.record(&[',', ';'])?.into_iter().map(|it| it.text).collect()))
         };
         std::iter::from_fn(next).collect()
@@ -300,9 +300,9 @@ mod tests {
 
     #[test]
     fn guarded_html_needs_no_apostrophe() {
-        assert_eq!(guard_html("- a-b &lt;= c"), "&#45; a-b &lt;&#61; c");
+        assert_eq!(escape_formulas_in_html("- a-b &lt;= c"), "&#45; a-b &lt;&#61; c");
         for html in ["==1", "\n @a", "a; \"+-1", "a\t＝b"] {
-            assert!(!needs_formula_escape(&guard_html(html)), "{html}");
+            assert!(!needs_formula_escape(&escape_formulas_in_html(html)), "{html}");
         }
     }
 
@@ -339,7 +339,7 @@ mod tests {
     #[test]
     fn a_table_reads_back_with_any_delimiter() {
         for text in ["a;b", "a,b", "a\tb", "a\r\nb", "a\rb", "\"a\"", "=1+1", "", "Zoë"] {
-            let written = table([vec![text.to_string(), "x".to_string()]]);
+            let written = format_file([vec![text.to_string(), "x".to_string()]]);
             let fields = Reader::new(&written).record(&[',', ';', '\t']).expect("a record");
             let texts: Vec<String> =
                 fields.iter().map(|field| unescape_formula(&field.text)).collect();

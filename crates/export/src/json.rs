@@ -22,7 +22,7 @@ use sim::simulation::{LossReason, RunEndReason};
 use sim::time::NodeId;
 use std::collections::BTreeMap;
 
-pub use super::questions::{AddedPart, QuestionLine};
+pub use super::questions::{NarratorPartLine, QuestionLine};
 pub use super::seed_line::SeedLine;
 pub use super::transcript::transcript;
 
@@ -64,7 +64,7 @@ pub struct Document<'t> {
     pub questions: Option<Vec<QuestionLine<'t>>>,
     /// The parts that the shared narrator adds. An imported log's document omits the field.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub faults: Option<Vec<AddedPart>>,
+    pub faults: Option<Vec<NarratorPartLine>>,
 }
 
 /// A node.
@@ -282,7 +282,7 @@ impl<'t> Document<'t> {
             message: record.message,
             sent: &record.sent,
             clock: clock(trace, index),
-            lines: executed_lines(trace, record.lines),
+            lines: executed_lines(trace, record.pseudocode_lines),
         });
         let messages = trace.messages.iter().map(|message| {
             let (arrived_by, lost_by, lost_why) = match message.outcome {
@@ -299,7 +299,7 @@ impl<'t> Document<'t> {
                 to: code(message.name.to),
                 ordinal: message.name.ordinal,
                 label: &message.label,
-                sent_by: message.sent_by,
+                sent_by: message.send_event,
                 sent_us: message.sent_at.0,
                 arrived_by,
                 lost_by,
@@ -331,7 +331,7 @@ impl<'t> Document<'t> {
             id: id(part.name, part.title),
             title: part.title,
             text: &part.text,
-            event: part.at,
+            event: part.trigger_event,
         });
         Document {
             link: link.to_string(),
@@ -393,8 +393,8 @@ pub(super) fn metrics(all: &[Metric]) -> BTreeMap<&'static str, Option<f64>> {
 pub(crate) fn loss_word(loss: LossReason) -> &'static str {
     match loss {
         LossReason::Random => "lost on the way",
-        LossReason::Cut => "the connection is cut",
-        LossReason::Down => "the receiver is down",
+        LossReason::LinkCut => "the connection is cut",
+        LossReason::ReceiverDown => "the receiver is down",
         LossReason::Dropped => "dropped by hand",
     }
 }

@@ -135,7 +135,7 @@ impl Writer<'_> {
         for note in &record.notes {
             self.note(Some(note.node), &note.text);
         }
-        for number in &record.breaks {
+        for number in &record.violated_guarantees {
             let verdict = &trace.verdicts[*number as usize];
             if let VerdictStatus::Broken(_, why) = &verdict.status {
                 self.note(record.node, &format!("Broken: {}: {why}", verdict.title));

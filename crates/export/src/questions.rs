@@ -7,7 +7,7 @@ use serde::Serialize;
 
 /// A part that the shared narrator adds to the story.
 #[derive(Serialize)]
-pub struct AddedPart {
+pub struct NarratorPartLine {
     id: &'static str,
     title: &'static str,
     text: String,
@@ -29,10 +29,10 @@ pub struct QuestionLine<'t> {
 pub(super) fn questions<'t>(trace: &'t Trace) -> Vec<QuestionLine<'t>> {
     let line = |part: &'t StoryPart| {
         let question = part.question.as_ref()?;
-        let (answer, answered_by) = question.answer?;
+        let (answer, answered_by) = question.answer_and_reveal_event?;
         Some(QuestionLine {
             part: part.name,
-            event: part.at?,
+            event: part.trigger_event?,
             question: &question.question,
             options: &question.options,
             answer,
@@ -43,8 +43,12 @@ pub(super) fn questions<'t>(trace: &'t Trace) -> Vec<QuestionLine<'t>> {
     trace.parts.iter().filter_map(line).collect()
 }
 
-pub(super) fn added_parts(trace: &Trace) -> Vec<AddedPart> {
-    let added =
-        |StoryPart { name, title, text, at, .. }| AddedPart { id: name, title, text, event: at };
+pub(super) fn added_parts(trace: &Trace) -> Vec<NarratorPartLine> {
+    let added = |StoryPart { name, title, text, trigger_event, .. }| NarratorPartLine {
+        id: name,
+        title,
+        text,
+        event: trigger_event,
+    };
     narrator::parts(trace).into_iter().map(added).collect()
 }

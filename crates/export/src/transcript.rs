@@ -18,9 +18,9 @@ pub fn transcript(link: &Link, trace: &Trace) -> String {
         let _ = writeln!(out, "  ! {complaint}");
     }
     let mut story = trace.parts.clone();
-    narrator::insert(&mut story, narrator::parts(trace));
+    narrator::insert_parts(&mut story, narrator::parts(trace));
     for (index, record) in (0..).zip(&trace.records) {
-        for part in story.iter().filter(|part| part.at == Some(index)) {
+        for part in story.iter().filter(|part| part.trigger_event == Some(index)) {
             let _ = writeln!(out, "\n## {}\n   {}\n", part.title, part.text);
         }
         let _ =
@@ -28,7 +28,7 @@ pub fn transcript(link: &Link, trace: &Trace) -> String {
         for note in &record.notes {
             let _ = writeln!(out, "{:17}{}", "", note.text);
         }
-        for number in &record.breaks {
+        for number in &record.violated_guarantees {
             let verdict = &trace.verdicts[*number as usize];
             if let VerdictStatus::Broken(_, why) = &verdict.status {
                 let _ = writeln!(out, "{:15}✗ {}: {why}", "", verdict.title);
@@ -36,7 +36,7 @@ pub fn transcript(link: &Link, trace: &Trace) -> String {
         }
     }
     let _ = writeln!(out, "\nThe run ends: {}.", end_word(trace.end_reason));
-    for part in trace.parts.iter().filter(|part| part.at.is_none()) {
+    for part in trace.parts.iter().filter(|part| part.trigger_event.is_none()) {
         let _ = writeln!(out, "  – Not in this run: “{}”. {}", part.title, part.text);
     }
     for verdict in &trace.verdicts {

@@ -52,7 +52,7 @@ impl Finding {
 
     fn of(lesson: &dyn AnyLesson, run: &Scenario, breach: &Breach) -> Finding {
         let (guarantee, why) = (breach.guarantee.to_string(), breach.why.clone());
-        Finding { link: run.link(), guarantee, why, faults: run.faults(lesson).len() }
+        Finding { link: run.link(), guarantee, why, faults: run.fault_kinds(lesson).len() }
     }
 
     /// Returns a key that is lower for a run that is easier to follow.
@@ -83,12 +83,12 @@ fn retimed(lesson: &dyn AnyLesson, run: Scenario, breach: &Breach) -> Scenario {
     if !run
         .interventions
         .iter()
-        .any(|(_, intervention)| matches!(intervention, AnyIntervention::Message(..)))
+        .any(|(_, intervention)| matches!(intervention, AnyIntervention::MessageFault(..)))
     {
         return run;
     }
     let trace = lesson.run(&run.link());
-    let moved = run.with_faults_at_sending(|name| {
+    let moved = run.with_faults_at_send_time(|name| {
         let message = trace.messages.iter().find(|it| it.name == name)?;
         Some(message.sent_at.min(breach.time))
     });

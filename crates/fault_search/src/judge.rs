@@ -10,9 +10,9 @@ use super::targets::{Target, Targets};
 use super::work::Work;
 use lesson::AnyLesson;
 use lesson::link::Link;
-use lesson::link::intervention::{AnyIntervention, SubstituteCommand};
+use lesson::link::intervention::{AnyIntervention, SearchSubstitute};
 use lesson::run::trace::VerdictStatus;
-use lesson::run::trial::{Breach, Observation, Trial};
+use lesson::run::trial::{Breach, StepObservation, TrialRunner};
 use sim::fault::MessageFault;
 use sim::time::Time;
 use std::cell::Cell;
@@ -65,7 +65,7 @@ impl<'l> Judge<'l> {
     pub(super) fn new(
         lesson: &'l dyn AnyLesson,
         base: &Link,
-        used: Option<SubstituteCommand>,
+        used: Option<SearchSubstitute>,
         wanted: &[String],
     ) -> Self {
         let (targets, work) = (Targets::new(lesson, base, used, wanted), Work::new(lesson, base));
@@ -82,7 +82,7 @@ impl<'l> Judge<'l> {
     /// Ignores those that rank below `weakest`.
     pub(super) fn failure(
         &self,
-        trial: &mut dyn Trial,
+        trial: &mut dyn TrialRunner,
         run: &Scenario,
         weakest: Rank,
     ) -> Option<Failure> {
@@ -120,7 +120,7 @@ impl<'l> Judge<'l> {
     /// Simulates `run`, and returns its violation if it fails by `deadline` as `failure` did.
     pub(super) fn repeats(
         &self,
-        trial: &mut dyn Trial,
+        trial: &mut dyn TrialRunner,
         run: &Scenario,
         failure: &Failure,
         deadline: Time,
@@ -139,14 +139,14 @@ impl<'l> Judge<'l> {
     /// `deadline`.
     fn breach_by(
         &self,
-        trial: &mut dyn Trial,
+        trial: &mut dyn TrialRunner,
         run: &Scenario,
         guarantee: &str,
         deadline: Time,
     ) -> Option<Breach> {
-        trial.watch(&[guarantee]);
+        trial.limit_checks_to(&[guarantee]);
         run.start(trial);
-        let mut seen = Observation::default();
+        let mut seen = StepObservation::default();
         loop {
             let goes_on = trial.step(&mut seen) && seen.time <= deadline;
             let mut all = trial.breaches().iter().chain(trial.excused_breaches());
@@ -176,7 +176,7 @@ impl<'l> Judge<'l> {
     /// share of the excused runs.
     fn tolerant_settings(
         &self,
-        trial: &mut dyn Trial,
+        trial: &mut dyn TrialRunner,
         run: &Scenario,
         target: &Target,
     ) -> Option<Link> {
@@ -237,7 +237,7 @@ impl<'l> Judge<'l> {
 fn at_pace(run: &Scenario, percent: u64) -> Scenario {
     let scaled = |(time, intervention): &(Time, AnyIntervention)| {
         let waits = match intervention {
-            AnyIntervention::Message(_, fault) => *fault != MessageFault::Deliver,
+            AnyIntervention::MessageFault(_, fault) => *fault != MessageFault::Deliver,
             _ => false,
         };
         (Time(if waits { 0 } else { time.0.saturating_mul(percent) / 100 }), intervention.clone())
@@ -255,9 +255,9 @@ fn is_stuck(run: &Scenario, target: &Target) -> bool {
             AnyIntervention::CrashAfter(..) => return target.is_final,
             AnyIntervention::Crash(_)
             | AnyIntervention::Pause(_)
-            | AnyIntervention::Split(_)
-            | AnyIntervention::Cut(..) => {
-                missing_repairs.push(intervention.undo());
+            | AnyIntervention::Partition(_)
+            | AnyIntervention::CutConnections(..) => {
+                missing_repairs.push(intervention.inverse());
             }
             _ => missing_repairs.retain(|repair| repair != intervention),
         }

@@ -25,9 +25,9 @@ pub struct KnownRun {
 impl KnownRun {
     /// Returns the example of `rule`, which is told like a finding.
     pub(super) fn without_rule(base: &Link, rule: &Rule) -> KnownRun {
-        let notes = vec![format!("{FINDING_NOTE_PREFIX}{}", rule.breaks)];
+        let notes = vec![format!("{FINDING_NOTE_PREFIX}{}", rule.protected_guarantee)];
         let link = Link { cursor_event: None, notes, origin: None, ..example(base, rule) };
-        KnownRun { link, guarantee: rule.breaks.to_string() }
+        KnownRun { link, guarantee: rule.protected_guarantee.to_string() }
     }
 
     /// Returns an experiment that breaks `guarantee`, which the settings `base` do not promise.
@@ -61,7 +61,8 @@ fn closest_experiment(lesson: &dyn AnyLesson, base: &Link, guarantee: &str) -> O
         .filter(|experiment| experiment.purpose != ExperimentPurpose::Mistake);
     let mut links: Vec<Link> =
         claims.map(|experiment| experiment.opening_link(&base.pattern)).collect();
-    let lacks_rule = |link: &Link| rules_off(lesson, link).iter().any(|it| it.breaks == guarantee);
+    let lacks_rule =
+        |link: &Link| rules_off(lesson, link).iter().any(|it| it.protected_guarantee == guarantee);
     links.retain(|link| reason(link).is_some() && !lacks_rule(link));
     sort_by_key(&mut links, |link| {
         let distance = differences(base, link) + differences(link, base);

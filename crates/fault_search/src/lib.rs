@@ -2,9 +2,9 @@
 //!
 //! `nemesis.rs` generates requests and faults while a run goes on, `judge.rs` decides whether a
 //! violation counts, and `shrink.rs` removes the interventions that a failure does not need. They
-//! see a pattern only as a [`Trial`], so they work on any protocol and are compiled once. Each run
-//! depends only on the link and on the runs before it, and `work.rs` limits the search without a
-//! clock. The result is therefore the same however the work is divided.
+//! see a pattern only as a [`TrialRunner`], so they work on any protocol and are compiled once.
+//! Each run depends only on the link and on the runs before it, and `work.rs` limits the search
+//! without a clock. The result is therefore the same however the work is divided.
 
 mod finding;
 mod inapplicable;
@@ -32,10 +32,10 @@ use inapplicable::inapplicable;
 use judge::{Judge, Rank};
 use lesson::algorithm::Rule;
 use lesson::link::Link;
-use lesson::link::intervention::SubstituteCommand;
+use lesson::link::intervention::SearchSubstitute;
 use lesson::live::{LIVE_MODE_PARAM, is_live};
 use lesson::run::trace::Verdict;
-use lesson::run::trial::{Observation, Trial};
+use lesson::run::trial::{StepObservation, TrialRunner};
 use lesson::{AnyLesson, with_thousands_separators};
 use serde::{Deserialize, Serialize};
 use shrink::Shrinker;
@@ -51,11 +51,13 @@ pub const FAULTS_TRIED_TEXT: &str = "crashes, pauses, network splits, slow disks
                                 and lost, late or repeated messages";
 
 /// The sentence that says which violations do not count.
-pub const NOT_COUNTED_TEXT: &str = "A violation does not count if its faults go beyond what the \
-                               pattern assumes, unless the default settings tolerate them.";
+pub const IGNORED_VIOLATIONS_TEXT: &str = "A violation does not count if its faults go beyond \
+                               what the pattern assumes, unless the default settings tolerate \
+                               them.";
 
 /// The sentence for a search that reached its limit of work before its number of runs.
-pub const FEWER_RUNS_TEXT: &str = "Runs with these settings take long, so the search tried fewer.";
+pub const WORK_LIMIT_REACHED_TEXT: &str =
+    "Runs with these settings take long, so the search tried fewer.";
 
 /// Event limit of each run.
 pub const EVENTS_PER_RUN_MAX: u32 = 4_000;
@@ -104,7 +106,11 @@ impl SearchProgress {
 
     /// Returns the title of each guarantee of `link` that was not tested, with the reason as a
     /// sentence.
-    pub fn untested(&self, lesson: &dyn AnyLesson, link: &Link) -> Vec<(&'static str, String)> {
+    pub fn untested_guarantees(
+        &self,
+        lesson: &dyn AnyLesson,
+        link: &Link,
+    ) -> Vec<(&'static str, String)> {
         let mut all = targets::all_guarantees(lesson, link);
         all.retain(|verdict| !self.checked.iter().any(|name| name == verdict.name));
         sort_by_key(&mut all, |verdict| verdict.when == "sometimes");
@@ -122,14 +128,14 @@ impl SearchProgress {
 
     /// Returns why `guarantee` was not tested. `unused` is the optional command, if the link does
     /// not use it.
-    fn why_untested(&self, guarantee: &Verdict, unused: Option<SubstituteCommand>) -> String {
+    fn why_untested(&self, guarantee: &Verdict, unused: Option<SearchSubstitute>) -> String {
         if guarantee.when == "sometimes" {
             return "It is a goal that a run can reach or miss, but not break.".to_string();
         }
         if let Err(why) = &guarantee.promised {
             return format!("Not guaranteed here: {}.", why.trim_end_matches('.'));
         }
-        if let Some(SubstituteCommand { verb, .. }) =
+        if let Some(SearchSubstitute { verb, .. }) =
             unused.filter(|option| option.guarantee == guarantee.name)
         {
             return format!("The search uses the command “{verb}” only if your run has one.");
@@ -147,7 +153,7 @@ pub struct Search<'l> {
     lesson: &'l dyn AnyLesson,
     base: Link,
     /// The pattern's optional command, if the search draws it.
-    option: Option<SubstituteCommand>,
+    option: Option<SearchSubstitute>,
     judge: Judge<'l>,
     /// The guarantees that these settings leave unjudged.
     inapplicable: Vec<&'static str>,
@@ -182,17 +188,20 @@ impl<'l> Search<'l> {
     pub fn new(lesson: &'l dyn AnyLesson, link: &Link, guarantees: &[String], runs: u32) -> Self {
         let base = settings_of(link);
         let story = Link { skipped_script_lines: Vec::new(), ..base.clone() };
-        let interventions = link.given.iter().chain(&link.interventions).cloned().collect();
+        let interventions =
+            link.given_interventions.iter().chain(&link.interventions).cloned().collect();
         let own = Link {
             interventions,
             skipped_script_lines: link.skipped_script_lines.clone(),
             ..base.clone()
         };
         let own = Some(own).filter(|own| !is_live(link) && *own != story);
-        let is_wanted = |option: &SubstituteCommand| guarantees == [option.guarantee];
+        let is_wanted = |option: &SearchSubstitute| guarantees == [option.guarantee];
         let option = used_option(lesson, link).or(lesson.optional_command().filter(is_wanted));
         let mut rules = rules_to_expose(lesson, &base);
-        rules.retain(|rule| guarantees.is_empty() || guarantees.iter().any(|it| it == rule.breaks));
+        rules.retain(|rule| {
+            guarantees.is_empty() || guarantees.iter().any(|it| it == rule.protected_guarantee)
+        });
         let example = |rule| Link { params: base.params.clone(), ..known::example(&base, rule) };
         Search {
             lesson,
@@ -271,7 +280,7 @@ impl<'l> Search<'l> {
         self.judge.work.charged(self.tried)
     }
 
-    fn step(&mut self, trial: &mut dyn Trial) {
+    fn step(&mut self, trial: &mut dyn TrialRunner) {
         let has_work_left = self.work() < self.budget + WORK_TO_SHRINK;
         let Some(shrinker) = &mut self.shrinker else { return self.try_next_run(trial) };
         if has_work_left && shrinker.step(trial, &self.judge) {
@@ -305,8 +314,8 @@ impl<'l> Search<'l> {
         }
     }
 
-    fn try_next_run(&mut self, trial: &mut dyn Trial) {
-        trial.watch(&self.judge.targets.guarantees());
+    fn try_next_run(&mut self, trial: &mut dyn TrialRunner) {
+        trial.limit_checks_to(&self.judge.targets.guarantees());
         let run = if self.has_runs_left() {
             self.random_run(trial)
         } else {
@@ -315,7 +324,7 @@ impl<'l> Search<'l> {
             let next = self.judge.close().or_else(|| prepared().map(parse));
             let Some(run) = next else { return };
             run.start(trial);
-            while trial.step(&mut Observation::default()) {}
+            while trial.step(&mut StepObservation::default()) {}
             // A failure of a prepared run is the last resort, so no random run follows it.
             self.budget = self.budget.min(self.work());
             run
@@ -328,7 +337,7 @@ impl<'l> Search<'l> {
         }
     }
 
-    fn random_run(&mut self, trial: &mut dyn Trial) -> Scenario {
+    fn random_run(&mut self, trial: &mut dyn TrialRunner) -> Scenario {
         let used = self.work().max(u64::from(self.tried) * WORK_PER_RUN);
         let (lesson, base, work) = (self.lesson, &self.base, &self.judge.work);
         let nemesis = self.nemesis.get_or_insert_with(|| {

@@ -12,10 +12,10 @@ use super::scenario::Scenario;
 use super::targets::used_option;
 use lesson::AnyLesson;
 use lesson::link::Link;
-use lesson::link::intervention::{AnyIntervention, CommandSpec, SubstituteCommand};
+use lesson::link::intervention::{AnyIntervention, CommandSpec, SearchSubstitute};
 use lesson::live::Dice;
 use lesson::run::trace::NodeInfo;
-use lesson::run::trial::{Observation, ObservedMessage, Trial};
+use lesson::run::trial::{ObservedMessage, StepObservation, TrialRunner};
 use sim::fault::{MessageFault, MessageName};
 use sim::time::{NodeId, Span, TRUE_RATE_PPM, Time};
 
@@ -36,7 +36,7 @@ pub struct Nemesis {
 
 impl Nemesis {
     /// Creates the generator for the settings of `base`, which `trial` simulates.
-    pub fn new(lesson: &dyn AnyLesson, base: &Link, trial: &mut dyn Trial) -> Nemesis {
+    pub fn new(lesson: &dyn AnyLesson, base: &Link, trial: &mut dyn TrialRunner) -> Nemesis {
         Nemesis::with_option(lesson, base, used_option(lesson, base), trial)
     }
 
@@ -44,11 +44,12 @@ impl Nemesis {
     pub(crate) fn with_option(
         lesson: &dyn AnyLesson,
         base: &Link,
-        option: Option<SubstituteCommand>,
-        trial: &mut dyn Trial,
+        option: Option<SearchSubstitute>,
+        trial: &mut dyn TrialRunner,
     ) -> Nemesis {
         let values = lesson.params().resolve(&base.params).0;
-        let left_out = option.map(|it| it.replaces).or(lesson.optional_command().map(|it| it.verb));
+        let left_out =
+            option.map(|it| it.replaced_verb).or(lesson.optional_command().map(|it| it.verb));
         let mut commands = lesson.commands(&values);
         commands
             .retain(|it| Some(it.verb) != left_out && !lesson.bulk_commands().contains(&it.verb));
@@ -62,13 +63,14 @@ impl Nemesis {
     }
 
     /// Simulates run `number` to its end. Returns `base` with that run's requests and faults.
-    pub fn run(&self, trial: &mut dyn Trial, base: &Link, number: u64) -> Scenario {
+    pub fn run(&self, trial: &mut dyn TrialRunner, base: &Link, number: u64) -> Scenario {
         let mut dice = Dice::new(self.seed, GENERATOR, number);
         let start = if dice.one_in(8) { 0 } else { self.ready };
         let length = self.scales.duration(&mut dice) * dice.between(1, 5);
         let mut run = Run::start(self, trial, base, (start, start + length), dice);
         run.plan();
-        let (mut seen, most) = (Observation::default(), run.interventions.len() + REACTIONS_MAX);
+        let (mut seen, most) =
+            (StepObservation::default(), run.interventions.len() + REACTIONS_MAX);
         while run.trial.step(&mut seen) {
             run.release(&seen);
             if (run.period.0..run.period.1).contains(&seen.time.0) && run.interventions.len() < most
@@ -140,13 +142,13 @@ fn one_of(all: &[u64], dice: &mut Dice) -> u64 {
 
 /// Returns the intervention that lets the clock of `node` run at `percent` of the true rate.
 fn drift(node: NodeId, percent: u64) -> AnyIntervention {
-    AnyIntervention::Clock(node.into(), 0, percent as u32 * (TRUE_RATE_PPM / 100))
+    AnyIntervention::SetClock(node.into(), 0, percent as u32 * (TRUE_RATE_PPM / 100))
 }
 
 /// A run under construction. Times are in microseconds.
 struct Run<'r> {
     nemesis: &'r Nemesis,
-    trial: &'r mut dyn Trial,
+    trial: &'r mut dyn TrialRunner,
     interventions: Vec<(Time, AnyIntervention)>,
     dice: Dice,
     requests: Requests<'r>,
@@ -163,7 +165,7 @@ struct Run<'r> {
 impl<'r> Run<'r> {
     fn start(
         nemesis: &'r Nemesis,
-        trial: &'r mut dyn Trial,
+        trial: &'r mut dyn TrialRunner,
         base: &Link,
         period: (u64, u64),
         mut dice: Dice,
@@ -258,8 +260,11 @@ impl<'r> Run<'r> {
 
     fn slow_disk(&mut self) {
         let (time, node, latency) = (self.moment(), self.any_node(), self.duration());
-        self.add(time, AnyIntervention::Disk(node.into(), Some(Span(latency))));
-        self.add(time.max(self.period.1) + latency, AnyIntervention::Disk(node.into(), None));
+        self.add(time, AnyIntervention::SetFsyncLatency(node.into(), Some(Span(latency))));
+        self.add(
+            time.max(self.period.1) + latency,
+            AnyIntervention::SetFsyncLatency(node.into(), None),
+        );
     }
 
     /// Makes a clock drift, or sets a clock that tells the time of day. A pattern excuses the
@@ -269,7 +274,11 @@ impl<'r> Run<'r> {
         let time = if self.dice.one_in(2) { 0 } else { self.moment() };
         let change = if self.trial.reads_wall_clock(node) && self.dice.one_in(2) {
             let sign = if self.dice.one_in(2) { -1 } else { 1 };
-            AnyIntervention::Clock(node.into(), sign * self.duration().cast_signed(), TRUE_RATE_PPM)
+            AnyIntervention::SetClock(
+                node.into(),
+                sign * self.duration().cast_signed(),
+                TRUE_RATE_PPM,
+            )
         } else {
             drift(node, one_of(&[50, 70, 90, 95, 99, 101, 105, 110], &mut self.dice))
         };
@@ -284,13 +293,14 @@ impl<'r> Run<'r> {
     }
 
     /// Adds the faults and requests that follow the step `seen`.
-    fn react(&mut self, seen: &Observation) {
+    fn react(&mut self, seen: &StepObservation) {
         let (now, latency) = (seen.time.0, self.nemesis.scales.latency);
         if self.mix.has_message_faults {
             seen.sent.iter().for_each(|sent| self.tamper(now, *sent));
         }
         let Some(node) = seen.node else { return };
-        let after_message = seen.arrived.map_or(0, |(kind, _)| self.rates(kind).outage);
+        let after_message =
+            seen.arrival_kind_and_delay.map_or(0, |(kind, _)| self.rates(kind).outage);
         let after_note = if seen.has_note { self.mix.outage_after_note } else { 0 };
         if self.happens(after_message.max(after_note)) {
             let wait = if self.dice.one_in(2) { 0 } else { self.dice.between(0, latency * 2) };
@@ -303,34 +313,34 @@ impl<'r> Run<'r> {
     }
 
     /// Drops, delays or duplicates a message, or leaves it alone.
-    fn tamper(&mut self, now: u64, ObservedMessage { name, kind }: ObservedMessage) {
-        let Rates { loss, delay, copy, .. } = self.rates(kind);
+    fn tamper(&mut self, now: u64, ObservedMessage { name, variant_index }: ObservedMessage) {
+        let Rates { loss, delay, copy, .. } = self.rates(variant_index);
         if self.happens(loss) {
-            return self.add(now, AnyIntervention::Message(name, MessageFault::Drop));
+            return self.add(now, AnyIntervention::MessageFault(name, MessageFault::Drop));
         }
         if self.happens(copy) {
-            self.add(now, AnyIntervention::Message(name, MessageFault::Duplicate));
+            self.add(now, AnyIntervention::MessageFault(name, MessageFault::Duplicate));
         }
         if !self.happens(delay) {
             return;
         }
         if self.mix.release > 0 && self.dice.one_in(2) {
             self.held.push(name);
-            self.add(now, AnyIntervention::Message(name, MessageFault::Hold));
+            self.add(now, AnyIntervention::MessageFault(name, MessageFault::Hold));
         } else {
             let delay = Span(self.duration());
-            self.add(now, AnyIntervention::Message(name, MessageFault::Delay(delay)));
+            self.add(now, AnyIntervention::MessageFault(name, MessageFault::Delay(delay)));
         }
     }
 
     /// Delivers some of the messages that are held for the node of `seen`. They then tend to
     /// arrive in a later term or phase. Delivers all of them once the faults are over.
-    fn release(&mut self, seen: &Observation) {
+    fn release(&mut self, seen: &StepObservation) {
         let is_over = seen.time.0 > self.period.1 + self.nemesis.scales.longest();
-        let is_news = seen.has_note || seen.arrived.is_some();
+        let is_news = seen.has_note || seen.arrival_kind_and_delay.is_some();
         for name in std::mem::take(&mut self.held) {
             if is_over || is_news && seen.node == Some(name.to) && self.happens(self.mix.release) {
-                self.add(seen.time.0, AnyIntervention::Message(name, MessageFault::Deliver));
+                self.add(seen.time.0, AnyIntervention::MessageFault(name, MessageFault::Deliver));
             } else {
                 self.held.push(name);
             }
@@ -362,7 +372,7 @@ impl<'r> Run<'r> {
         let end = if self.dice.one_in(10) { u64::MAX } else { scales.rounded(time + length) };
         self.outages.retain(|(other, _)| *other != victim);
         self.outages.push((victim, end));
-        let repair = fault.undo();
+        let repair = fault.inverse();
         self.add(time, fault);
         if end < u64::MAX {
             self.add(end, repair);
@@ -380,10 +390,10 @@ impl<'r> Run<'r> {
             if stays || other == node { &mut near } else { &mut far }.push(other);
         }
         match self.dice.between(0, 5) {
-            _ if far.is_empty() => AnyIntervention::split([node]),
-            0 => AnyIntervention::cut(near, far),
-            1 => AnyIntervention::cut(far, near),
-            _ => AnyIntervention::split(near),
+            _ if far.is_empty() => AnyIntervention::partition([node]),
+            0 => AnyIntervention::cut_connections(near, far),
+            1 => AnyIntervention::cut_connections(far, near),
+            _ => AnyIntervention::partition(near),
         }
     }
 }

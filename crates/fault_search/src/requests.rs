@@ -39,7 +39,7 @@ impl<'n> Requests<'n> {
                     Arg::Number(self.number(usual, dice).clamp(least, most))
                 }
                 ArgKind::Node(kind) => Arg::Node(self.node(kind, dice)?),
-                ArgKind::Row(_, sample) => word(sample),
+                ArgKind::CardRowName(_, sample) => word(sample),
             });
         }
         Some(AnyIntervention::command(to, spec.verb, args))

@@ -4,7 +4,7 @@
 
 use lesson::link::Link;
 use lesson::live::Dice;
-use lesson::run::trial::{Observation, Trial};
+use lesson::run::trial::{StepObservation, TrialRunner};
 use sim::sorted::sort_by_key;
 
 /// Number of the story's steps that are measured.
@@ -26,16 +26,17 @@ pub(super) struct Scales {
 
 impl Scales {
     /// Measures the story of `link`.
-    pub(super) fn measure(trial: &mut dyn Trial, link: &Link) -> Scales {
+    pub(super) fn measure(trial: &mut dyn TrialRunner, link: &Link) -> Scales {
         trial.restart(&Link { skipped_script_lines: Vec::new(), ..link.clone() });
-        let (mut seen, mut uses_disks) = (Observation::default(), false);
+        let (mut seen, mut uses_disks) = (StepObservation::default(), false);
         let (mut latencies, mut all) = (Vec::new(), Vec::new());
         for _ in 0..STEPS {
             if !trial.step(&mut seen) {
                 break;
             }
-            latencies.extend(seen.arrived.map(|(_, span)| span.0).filter(|us| *us > 0));
-            all.extend(seen.timers.iter().map(|span| span.0));
+            latencies
+                .extend(seen.arrival_kind_and_delay.map(|(_, span)| span.0).filter(|us| *us > 0));
+            all.extend(seen.armed_timer_durations.iter().map(|span| span.0));
             uses_disks |= seen.has_fsync;
         }
         sort_by_key(&mut latencies, |us| *us);

@@ -7,7 +7,7 @@ use lesson::link::intervention::{AnyIntervention, Target};
 use lesson::live::FaultName;
 use lesson::run::limits::INTERVENTIONS_MAX;
 use lesson::run::trace::NodeInfo;
-use lesson::run::trial::Trial;
+use lesson::run::trial::TrialRunner;
 use sim::fault::{MessageFault, MessageName};
 use sim::sorted::sort_by_key;
 use sim::time::{NodeId, Time};
@@ -56,10 +56,10 @@ impl Scenario {
 
     /// Moves each fault that waits for its message to the time at which that message is `sent`.
     /// This can change the run, so the caller has to check the result.
-    pub fn with_faults_at_sending(&self, sent: impl Fn(MessageName) -> Option<Time>) -> Scenario {
+    pub fn with_faults_at_send_time(&self, sent: impl Fn(MessageName) -> Option<Time>) -> Scenario {
         let mut moved = self.clone();
         for (time, intervention) in &mut moved.interventions {
-            if let AnyIntervention::Message(name, _) = intervention
+            if let AnyIntervention::MessageFault(name, _) = intervention
                 && let Some(sent) = sent(*name)
             {
                 *time = sent.max(*time);
@@ -70,7 +70,7 @@ impl Scenario {
     }
 
     /// Starts the run in `trial`. Returns false if the pattern refuses one of the interventions.
-    pub fn start(&self, trial: &mut dyn Trial) -> bool {
+    pub fn start(&self, trial: &mut dyn TrialRunner) -> bool {
         trial.restart(&self.base);
         self.interventions
             .iter()
@@ -80,7 +80,7 @@ impl Scenario {
     }
 
     /// Returns the kind of each fault. Requests and repairs are left out.
-    pub fn faults(&self, lesson: &dyn AnyLesson) -> Vec<FaultName> {
+    pub fn fault_kinds(&self, lesson: &dyn AnyLesson) -> Vec<FaultName> {
         self.interventions
             .iter()
             .filter_map(|(_, intervention)| fault_name(lesson, intervention))
@@ -112,13 +112,13 @@ fn fault_name(lesson: &dyn AnyLesson, intervention: &AnyIntervention) -> Option<
     Some(match intervention {
         AnyIntervention::Crash(_) | AnyIntervention::CrashAfter(..) => ("crash", "crashes"),
         AnyIntervention::Pause(_) => ("pause", "pauses"),
-        AnyIntervention::Split(_) => ("split of the network", "splits of the network"),
-        AnyIntervention::Cut(..) => ("one-way cut", "one-way cuts"),
-        AnyIntervention::Clock(..) => ("wrong clock", "wrong clocks"),
-        AnyIntervention::Disk(_, Some(_)) => ("slow disk", "slow disks"),
-        AnyIntervention::Message(_, Drop) => ("lost message", "lost messages"),
-        AnyIntervention::Message(_, Duplicate) => ("repeated message", "repeated messages"),
-        AnyIntervention::Message(_, Hold | Delay(_)) => ("late message", "late messages"),
+        AnyIntervention::Partition(_) => ("split of the network", "splits of the network"),
+        AnyIntervention::CutConnections(..) => ("one-way cut", "one-way cuts"),
+        AnyIntervention::SetClock(..) => ("wrong clock", "wrong clocks"),
+        AnyIntervention::SetFsyncLatency(_, Some(_)) => ("slow disk", "slow disks"),
+        AnyIntervention::MessageFault(_, Drop) => ("lost message", "lost messages"),
+        AnyIntervention::MessageFault(_, Duplicate) => ("repeated message", "repeated messages"),
+        AnyIntervention::MessageFault(_, Hold | Delay(_)) => ("late message", "late messages"),
         AnyIntervention::Command(_, verb, _) => {
             lesson.fault_commands().iter().find(|(it, _)| it == verb)?.1
         }

@@ -5,7 +5,7 @@ use super::judge::{Failure, Judge, Rank};
 use super::scenario::Scenario;
 use super::shrink::Shrinker;
 use lesson::AnyLesson;
-use lesson::run::trial::{Breach, Trial};
+use lesson::run::trial::{Breach, TrialRunner};
 
 /// A failing run that is shortened one attempt at a time.
 pub struct Shortening<'l> {
@@ -22,7 +22,7 @@ impl<'l> Shortening<'l> {
     }
 
     /// Tries at most one simpler run. Returns false once there is nothing left to try.
-    pub fn step(&mut self, trial: &mut dyn Trial) -> bool {
+    pub fn step(&mut self, trial: &mut dyn TrialRunner) -> bool {
         self.shrinker.step(trial, &self.judge)
     }
 

@@ -7,7 +7,7 @@ use super::requests::{with_earlier_verb, with_usual_number};
 use super::scenario::Scenario;
 use lesson::AnyLesson;
 use lesson::link::intervention::{AnyIntervention, CommandSpec};
-use lesson::run::trial::Trial;
+use lesson::run::trial::TrialRunner;
 use sim::fault::{MessageFault, MessageName};
 use sim::time::Time;
 
@@ -73,7 +73,7 @@ impl Shrinker {
     }
 
     /// Tries at most one simpler run. Returns false once there is nothing left to try.
-    pub(super) fn step(&mut self, trial: &mut dyn Trial, judge: &Judge<'_>) -> bool {
+    pub(super) fn step(&mut self, trial: &mut dyn TrialRunner, judge: &Judge<'_>) -> bool {
         if self.position >= self.positions() {
             return self.next_pass();
         }
@@ -174,14 +174,14 @@ impl Shrinker {
 
 /// Removes the node at `index` from the first group of a partition, if others remain.
 fn remove_node(intervention: &mut AnyIntervention, index: usize) -> Option<()> {
-    let AnyIntervention::Split(groups) = intervention else { return None };
+    let AnyIntervention::Partition(groups) = intervention else { return None };
     let nodes = groups.first_mut()?;
     (index < nodes.len() && nodes.len() > 1).then(|| drop(nodes.remove(index)))
 }
 
 /// Aims a message fault at the message `by` places earlier on the same connection.
 fn aim_earlier(intervention: &mut AnyIntervention, by: u32) -> Option<()> {
-    let AnyIntervention::Message(MessageName { ordinal, .. }, _) = intervention else {
+    let AnyIntervention::MessageFault(MessageName { ordinal, .. }, _) = intervention else {
         return None;
     };
     (*ordinal > by).then(|| *ordinal -= by)
@@ -190,13 +190,13 @@ fn aim_earlier(intervention: &mut AnyIntervention, by: u32) -> Option<()> {
 /// Returns a fault that is easier to follow than `intervention`, and may have the same effect.
 fn plainer_fault(intervention: &AnyIntervention) -> Option<AnyIntervention> {
     Some(match intervention {
-        AnyIntervention::Message(name, MessageFault::Hold | MessageFault::Delay(_)) => {
-            AnyIntervention::Message(*name, MessageFault::Drop)
+        AnyIntervention::MessageFault(name, MessageFault::Hold | MessageFault::Delay(_)) => {
+            AnyIntervention::MessageFault(*name, MessageFault::Drop)
         }
         AnyIntervention::CrashAfter(node, _) | AnyIntervention::Pause(node) => {
             AnyIntervention::Crash(node.clone())
         }
-        AnyIntervention::Cut(from, _) => AnyIntervention::split(from.clone()),
+        AnyIntervention::CutConnections(from, _) => AnyIntervention::partition(from.clone()),
         _ => return None,
     })
 }

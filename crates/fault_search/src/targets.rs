@@ -6,7 +6,7 @@
 
 use lesson::algorithm::Rule;
 use lesson::link::Link;
-use lesson::link::intervention::SubstituteCommand;
+use lesson::link::intervention::SearchSubstitute;
 use lesson::run::trace::Verdict;
 use lesson::{AnyLesson, Group};
 use std::cell::Cell;
@@ -37,7 +37,7 @@ pub fn guarantees_given_up(lesson: &dyn AnyLesson, before: &Link, now: &Link) ->
 }
 
 /// Returns the pattern's optional command, if `link` uses it.
-pub(super) fn used_option(lesson: &dyn AnyLesson, link: &Link) -> Option<SubstituteCommand> {
+pub(super) fn used_option(lesson: &dyn AnyLesson, link: &Link) -> Option<SearchSubstitute> {
     lesson.optional_command().filter(|command| command.is_used_in(link))
 }
 
@@ -54,7 +54,8 @@ pub fn link_to_search(lesson: &dyn AnyLesson, link: &Link) -> Link {
 pub fn rules_off(lesson: &dyn AnyLesson, link: &Link) -> Vec<&'static Rule> {
     let algorithm = lesson.algorithm(&lesson.params().resolve(&link.params).0);
     let off = algorithm.lines().filter(|line| algorithm.is_off(line)).filter_map(|it| it.rule);
-    let is_default = |rule: &&Rule| rule.on.is_some_and(|(name, _)| link.param(name).is_none());
+    let is_default =
+        |rule: &&Rule| rule.enabling_setting.is_some_and(|(name, _)| link.param(name).is_none());
     off.filter(|rule| !is_default(rule)).collect()
 }
 
@@ -109,7 +110,7 @@ impl Targets {
     pub(super) fn new(
         lesson: &dyn AnyLesson,
         base: &Link,
-        used: Option<SubstituteCommand>,
+        used: Option<SearchSubstitute>,
         wanted: &[String],
     ) -> Self {
         let off = rules_off(lesson, base);
@@ -123,12 +124,12 @@ impl Targets {
         // Only free play shows a violation as it happens, and it has no end.
         let statements = lesson.statements();
         sim::sorted::sort_by_key(&mut verdicts, |verdict| {
-            (verdict.when == "finally", statements.rank(verdict.name))
+            (verdict.when == "finally", statements.importance_rank(verdict.name))
         });
         let target = |verdict: &Verdict| {
             let name = verdict.name;
             let is_expected = verdict.promised.is_ok() || by_default.contains(&name);
-            let is_exposed = off.iter().any(|rule| rule.breaks == name);
+            let is_exposed = off.iter().any(|rule| rule.protected_guarantee == name);
             let is_optional = lesson.optional_command().is_some_and(|it| it.guarantee == name);
             let is_wanted = match wanted {
                 // Without its command, a guarantee has nothing to judge.
@@ -143,7 +144,7 @@ impl Targets {
                 is_final: verdict.when == "finally",
                 is_promised: verdict.promised.is_ok(),
                 is_given_up: by_default.contains(&name) && !with_rules.contains(&name),
-                is_indirect: !to_expose.iter().any(|rule| rule.breaks == name),
+                is_indirect: !to_expose.iter().any(|rule| rule.protected_guarantee == name),
                 references: promising.map(|(link, _)| link.clone()).collect(),
                 evidence: Cell::default(),
             })

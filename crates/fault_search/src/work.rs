@@ -5,7 +5,7 @@
 //! range.
 
 use lesson::link::Link;
-use lesson::run::trial::{RunSize, Trial};
+use lesson::run::trial::{RunSize, TrialRunner};
 use lesson::{AnyLesson, Param, Value};
 use std::cell::Cell;
 
@@ -33,7 +33,7 @@ impl Work {
     }
 
     /// Adds the run that `trial` has just simulated, `times` times.
-    pub(super) fn add(&self, trial: &dyn Trial, times: u64) {
+    pub(super) fn add(&self, trial: &dyn TrialRunner, times: u64) {
         let RunSize { events, messages, bytes, state_values, history_values } = trial.size();
         let nodes = trial.cast().len().max(1) as u64;
         let steps = events * (30 * nodes + self.surcharge);

@@ -45,7 +45,7 @@ impl Profile {
 
     /// Whether `home_card` has a question, followed by a card for this pattern.
     pub const fn has_card(&self) -> bool {
-        let (question, card) = split_line(self.home_card);
+        let (question, card) = split_first_line(self.home_card);
         let Some(fields) = strip_prefix(card, self.name) else { return false };
         strip_prefix(question, "# question | ").is_some() && strip_prefix(fields, " | ").is_some()
     }
@@ -64,7 +64,7 @@ impl Profile {
 }
 
 /// Splits `text` after its first line break.
-pub const fn split_line(text: &str) -> (&str, &str) {
+pub const fn split_first_line(text: &str) -> (&str, &str) {
     let (bytes, mut end) = (text.as_bytes(), 0);
     while end < bytes.len() {
         end += 1;
@@ -106,7 +106,7 @@ macro_rules! entry_point {
         pub fn lesson() -> &'static dyn $crate::lesson::AnyLesson {
             fn erased() -> &'static dyn $crate::lesson::AnyLesson {
                 static LESSON: &dyn $crate::lesson::AnyLesson =
-                    &$crate::lesson::LessonAdapter::<Pattern>::with_parts(
+                    &$crate::lesson::LessonAdapter::<Pattern>::with_entry_points(
                         prove,
                         play,
                         || ADAPTIVE.get(),

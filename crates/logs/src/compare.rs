@@ -15,7 +15,7 @@ const FLAG: &str = "only here";
 
 /// The difference between two executions, as sorted event numbers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Difference {
+pub struct ExecutionDiff {
     /// Events that only the first execution has.
     pub only_in_first: Vec<u32>,
     /// Events that only the second execution has.
@@ -27,9 +27,9 @@ pub struct Difference {
 /// Returns the events that only one of two executions has. Two events are equal if they have the
 /// same host and text. Repetitions count: if an event occurs three times in one execution and once
 /// in the other, its two extra occurrences are returned.
-pub fn compare(first: &Execution, second: &Execution) -> Difference {
+pub fn compare(first: &Execution, second: &Execution) -> ExecutionDiff {
     let (one, other) = (SortedEvents::of(first), SortedEvents::of(second));
-    let mut difference = Difference::default();
+    let mut difference = ExecutionDiff::default();
     let (mut a, mut b) = (one.order.as_slice(), other.order.as_slice());
     while let (Some(left), Some(right)) = (a.first(), b.first()) {
         match one.key(*left).cmp(&other.key(*right)) {
@@ -78,14 +78,14 @@ impl<'e> SortedEvents<'e> {
 }
 
 /// Returns the execution's trace with a flag on each event in `only`.
-pub fn trace_with_flags(execution: &Execution, only: &[u32]) -> Rc<Trace> {
+pub fn trace_with_flagged_events(execution: &Execution, only: &[u32]) -> Rc<Trace> {
     let mut imported = ImportedRun::from_trace(&execution.trace);
     for at in only {
         let record = &mut imported.records[*at as usize];
         let Some(node) = record.node else { continue };
-        let flag = Some(FLAG.to_string());
+        let flag_label = Some(FLAG.to_string());
         let text = String::new();
-        record.notes.push(EventNote { node, fact_id: "", text, flag, tone: Tone::Warn });
+        record.notes.push(EventNote { node, fact_id: "", text, flag_label, tone: Tone::Warn });
     }
     Rc::new(imported.into_trace())
 }

@@ -6,8 +6,8 @@
 //! separates them.
 //!
 //! Expressions use JavaScript syntax, as in the log viewer ShiViz. This module does not run them
-//! itself. It gives the caller a [`Search`] to run, and converts the matches that come back into
-//! events. The page runs the search in a web worker. Native builds use the `regex` crate.
+//! itself. It gives the caller a [`RegexSearchRequest`] to run, and converts the matches that come
+//! back into events. The page runs the search in a web worker. Native builds use the `regex` crate.
 
 use super::columns::{Meaning, meanings};
 use super::draft::Draft;
@@ -32,7 +32,7 @@ const PREVIEW: usize = 5;
 /// The regular expressions that the user entered. If they are empty, the log's format is detected
 /// automatically.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Expressions {
+pub struct LogRegexes {
     /// Matches one event.
     pub event: String,
     /// Matches the separator between two executions.
@@ -41,7 +41,7 @@ pub struct Expressions {
 
 /// A search with JavaScript regular expressions, which the caller runs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Search {
+pub struct RegexSearchRequest {
     /// The text to search.
     pub text: String,
     /// The 1-based line number at which `text` starts in its file.
@@ -56,7 +56,7 @@ pub struct Search {
     pub most: usize,
 }
 
-/// The result of a [`Search`].
+/// The result of a [`RegexSearchRequest`].
 #[derive(Clone, Debug, Default, Deserialize)]
 pub struct SearchMatches {
     /// The executions, in order.
@@ -80,15 +80,15 @@ pub struct ExecutionMatches {
     /// The line on which the execution starts.
     pub line: u32,
     /// The matches, in order.
-    pub matches: Vec<Match>,
-    /// Whether the search stopped at [`Search::most`] matches.
+    pub matches: Vec<RegexMatch>,
+    /// Whether the search stopped at [`RegexSearchRequest::most`] matches.
     pub more: bool,
 }
 
 /// A match: its first line, the number of further lines that it spans, and the values of the groups
-/// in the order of [`Search::names`].
+/// in the order of [`RegexSearchRequest::names`].
 #[derive(Clone, Debug, Deserialize)]
-pub struct Match(pub u32, pub u32, pub Vec<Option<String>>);
+pub struct RegexMatch(pub u32, pub u32, pub Vec<Option<String>>);
 
 pub(super) fn is_banner(line: &str) -> bool {
     let line = line.trim_end();
@@ -99,15 +99,15 @@ pub(super) fn is_banner(line: &str) -> bool {
 /// expression is the one that the user entered (`typed`), or else the text's first line.
 pub(super) fn search(
     text: &str,
-    typed: &Expressions,
+    typed: &LogRegexes,
     guess: Guess,
-) -> Result<Option<Search>, String> {
+) -> Result<Option<RegexSearchRequest>, String> {
     let from_header = header(text).0.event;
     let Some(event) = [typed.event.trim(), &from_header].into_iter().find(|it| !it.is_empty())
     else {
         return Ok(None);
     };
-    let search = Search::new(text, event, typed)?;
+    let search = RegexSearchRequest::new(text, event, typed)?;
     if guess != Guess::ColumnsOrFile && !meanings(&search.names).contains(&Meaning::Host) {
         return Err(missing_group_error("host"));
     }
@@ -124,7 +124,7 @@ fn missing_group_error(name: &str) -> String {
 /// Returns the expressions at the top of a file, and the number of lines that they occupy. As in
 /// ShiViz, the first line may hold the expression for events, and the second line the expression
 /// for the separator between executions.
-fn header(text: &str) -> (Expressions, usize) {
+fn header(text: &str) -> (LogRegexes, usize) {
     let mut lines = sample(text).split('\n').map(str::trim);
     let (first, second) = (lines.next().unwrap_or_default(), lines.next().unwrap_or_default());
     // A line that starts like JSON is a log record, even if it quotes an expression.
@@ -135,15 +135,15 @@ fn header(text: &str) -> (Expressions, usize) {
     let between = if is_separator { second } else { "" };
     match (is_event, between.contains("(?<trace>")) {
         (true, _) if second.is_empty() || !between.is_empty() => {
-            (Expressions { event: first.to_string(), execution_separator: between.to_string() }, 2)
+            (LogRegexes { event: first.to_string(), execution_separator: between.to_string() }, 2)
         }
         (true, _) => {
-            (Expressions { event: first.to_string(), execution_separator: String::new() }, 1)
+            (LogRegexes { event: first.to_string(), execution_separator: String::new() }, 1)
         }
         (false, true) if first.is_empty() => {
-            (Expressions { event: String::new(), execution_separator: between.to_string() }, 2)
+            (LogRegexes { event: String::new(), execution_separator: between.to_string() }, 2)
         }
-        (false, _) => (Expressions::default(), 0),
+        (false, _) => (LogRegexes::default(), 0),
     }
 }
 
@@ -189,8 +189,12 @@ pub fn suggest_expression(text: &str) -> String {
     expression + &group(words.next().unwrap_or_default(), "host") + "(?<event>.*)"
 }
 
-impl Search {
-    pub(super) fn new(text: &str, event: &str, typed: &Expressions) -> Result<Search, String> {
+impl RegexSearchRequest {
+    pub(super) fn new(
+        text: &str,
+        event: &str,
+        typed: &LogRegexes,
+    ) -> Result<RegexSearchRequest, String> {
         let (from_header, skipped) = header(text);
         let rest = text.splitn(skipped + 1, '\n').last().unwrap_or_default();
         let names = group_names(event);
@@ -201,7 +205,7 @@ impl Search {
         let between = [typed.execution_separator.trim(), &from_header.execution_separator]
             .into_iter()
             .find(|it| !it.is_empty());
-        Ok(Search {
+        Ok(RegexSearchRequest {
             text: rest.to_string(),
             line: skipped as u32 + 1,
             event: event.to_string(),
@@ -212,15 +216,15 @@ impl Search {
     }
 
     /// Returns a search for the first few events of `text`, to show while the user types.
-    pub fn preview(text: &str, typed: &Expressions) -> Result<Search, String> {
+    pub fn preview(text: &str, typed: &LogRegexes) -> Result<RegexSearchRequest, String> {
         let start = super::normalize_newlines(sample(text).to_string());
         let search =
             search(&start, typed, Guess::Columns)?.ok_or_else(|| missing_group_error("event"))?;
-        Ok(Search { most: PREVIEW, ..search })
+        Ok(RegexSearchRequest { most: PREVIEW, ..search })
     }
 
     /// Converts the search's result to a log. The error is a message for the user.
-    pub fn log(&self, found: SearchMatches) -> Result<Log, String> {
+    pub fn build_log(&self, found: SearchMatches) -> Result<Log, String> {
         block_on(async {
             let mut notes = Notes::default();
             let drafts = self.drafts(found, &mut notes).await?;
@@ -243,7 +247,7 @@ impl Search {
         for part in found.parts.into_iter().filter(|part| !part.matches.is_empty()) {
             let name = part.name.trim().to_string();
             let mut draft = Draft { name, omitted: usize::from(part.more), ..Draft::default() };
-            for (at, Match(line, _, groups)) in part.matches.into_iter().enumerate() {
+            for (at, RegexMatch(line, _, groups)) in part.matches.into_iter().enumerate() {
                 checkpoint(at).await;
                 let mut entry = Entry { line, ..Entry::default() };
                 for ((name, meaning), value) in self.names.iter().zip(&meanings).zip(groups) {
@@ -266,12 +270,12 @@ impl Search {
         let (mut part, mut unread) = (0, 0);
         for (line, text) in (self.line..).zip(self.text.lines()) {
             checkpoint(line as usize).await;
-            while matches.next_if(|Match(from, more, _)| from + more < line).is_some() {}
+            while matches.next_if(|RegexMatch(from, more, _)| from + more < line).is_some() {}
             while found.parts.get(part + 1).is_some_and(|next| next.line <= line) {
                 part += 1;
             }
             let Some(current) = found.parts.get(part) else { return };
-            let is_matched = matches.peek().is_some_and(|Match(from, ..)| *from <= line);
+            let is_matched = matches.peek().is_some_and(|RegexMatch(from, ..)| *from <= line);
             if is_matched || text.trim().is_empty() || (part > 0 && current.line == line) {
                 continue;
             }

@@ -4,8 +4,8 @@
 //!
 //! 1. `decode` turns each file into text.
 //! 2. `formats` detects the format and parses the text. The result is typically a table, the spans
-//!    of a distributed trace, or a `Search`. A `Search` asks the caller to run a regular expression
-//!    and to return the matches as `SearchMatches`.
+//!    of a distributed trace, or a `RegexSearchRequest`. A `RegexSearchRequest` asks the caller to
+//!    run a regular expression and to return the matches as `SearchMatches`.
 //! 3. The rows, spans or matches become a `Draft`, which holds events that are not yet ordered. For
 //!    a table, `columns` first decides what each column means.
 //! 4. The draft's times are converted, its message arrows are derived, and its events are ordered.
@@ -62,10 +62,11 @@ pub use decode::{normalize_newlines, text_of};
 pub use entry::Entry;
 pub use execution::{EventDetails, Execution};
 pub use expression::{
-    Answer, ExecutionMatches, Expressions, Match, Search, SearchMatches, suggest_expression,
+    Answer, ExecutionMatches, LogRegexes, RegexMatch, RegexSearchRequest, SearchMatches,
+    suggest_expression,
 };
 pub use limits::{BYTES_MAX, CLOCK_HOSTS_MAX, EVENTS_MAX, HOSTS_MAX, size_error};
-pub use marks::Mark;
+pub use marks::EventMark;
 pub use notes::Note;
 pub use read_text::{Input, read_guessing_columns};
 pub use reader::{LogFile, LogReader, Progress};

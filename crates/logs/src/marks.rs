@@ -15,42 +15,42 @@ const ERROR_LEVELS: &str =
 /// A mark on an event.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Mark {
+pub enum EventMark {
     /// The event reports an error.
     Error,
     /// The event sends a message for which the log has no receipt.
     NeverReceived,
 }
 
-impl Mark {
+impl EventMark {
     /// All marks.
-    pub const ALL: [Mark; 2] = [Mark::Error, Mark::NeverReceived];
+    pub const ALL: [EventMark; 2] = [EventMark::Error, EventMark::NeverReceived];
 
     /// Returns the text of the flag in the diagram.
     pub fn label(self) -> &'static str {
         match self {
-            Mark::Error => "error",
-            Mark::NeverReceived => "never received",
+            EventMark::Error => "error",
+            EventMark::NeverReceived => "never received",
         }
     }
 
     /// Returns the sentence that follows the event's text.
     pub(super) fn sentence(self) -> &'static str {
         match self {
-            Mark::Error => "(Marked as an error.)",
-            Mark::NeverReceived => "(This message is never received.)",
+            EventMark::Error => "(Marked as an error.)",
+            EventMark::NeverReceived => "(This message is never received.)",
         }
     }
 
     /// Whether `record` has this mark.
-    pub fn is_on(self, record: &Record) -> bool {
+    pub fn applies_to(self, record: &Record) -> bool {
         record.notes.iter().any(|note| note.fact_id == self.label())
     }
 
     /// Returns the events of `execution` that have this mark.
-    pub fn events(self, execution: &Execution) -> Vec<u32> {
+    pub fn marked_events(self, execution: &Execution) -> Vec<u32> {
         let records = (0..).zip(&execution.trace.records);
-        records.filter(|(_, record)| self.is_on(record)).map(|(at, _)| at).collect()
+        records.filter(|(_, record)| self.applies_to(record)).map(|(at, _)| at).collect()
     }
 
     pub(super) fn add_to(self, record: &mut Record) {
@@ -59,8 +59,8 @@ impl Mark {
             node,
             fact_id: self.label(),
             text: self.sentence().to_string(),
-            flag: Some(self.label().to_string()),
-            tone: if self == Mark::Error { Tone::Bad } else { Tone::Warn },
+            flag_label: Some(self.label().to_string()),
+            tone: if self == EventMark::Error { Tone::Bad } else { Tone::Warn },
         });
     }
 }

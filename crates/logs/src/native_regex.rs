@@ -1,8 +1,9 @@
-//! Finds the events in a log with a regular expression ([`Search`]), for the command line's
-//! `--log`. The expression is translated from JavaScript syntax to that of the `regex` crate, so
-//! lookaround and backreferences are errors. The browser runs the same search in JavaScript.
+//! Finds the events in a log with a regular expression ([`RegexSearchRequest`]), for the command
+//! line's `--log`. The expression is translated from JavaScript syntax to that of the `regex`
+//! crate, so lookaround and backreferences are errors. The browser runs the same search in
+//! JavaScript.
 
-use super::{ExecutionMatches, Match, Search, SearchMatches};
+use super::{ExecutionMatches, RegexMatch, RegexSearchRequest, SearchMatches};
 use regex::{Regex, RegexBuilder};
 
 /// Compiles an expression in JavaScript syntax. Lookaround and backreferences are errors.
@@ -48,7 +49,7 @@ fn newlines(text: &str) -> u32 {
 }
 
 /// Returns the matches of `search`, or a message for the user.
-pub(crate) fn find(search: &Search) -> Result<SearchMatches, String> {
+pub(crate) fn find(search: &RegexSearchRequest) -> Result<SearchMatches, String> {
     let (text, event) = (search.text.as_str(), compile(&search.event)?);
     let (mut starts, mut ends) = (vec![(String::new(), 0)], Vec::new());
     if !search.between.is_empty() {
@@ -73,7 +74,7 @@ pub(crate) fn find(search: &Search) -> Result<SearchMatches, String> {
             let whole = found.get_match();
             let groups = search.names.iter().map(|it| Some(found.name(it)?.as_str().to_string()));
             let first = line_at(start + whole.start());
-            part.matches.push(Match(first, newlines(whole.as_str()), groups.collect()));
+            part.matches.push(RegexMatch(first, newlines(whole.as_str()), groups.collect()));
         }
         part.more = all.next().is_some();
         parts.push(part);

@@ -2,7 +2,7 @@
 //! that keep the page responsive, use [`LogReader`](super::LogReader).
 
 use super::columns::host::Origin;
-use super::expression::{Expressions, Search};
+use super::expression::{LogRegexes, RegexSearchRequest};
 use super::formats::{self, Guess, Parsed};
 use super::merge_files::Merger;
 use super::notes::Notes;
@@ -16,13 +16,13 @@ pub enum Input {
     Log(Log),
     /// The log must be parsed with a regular expression. The caller has to run this search to get
     /// the log's events.
-    Search(Search),
+    Search(RegexSearchRequest),
 }
 
 impl Input {
     /// Detects the format of `text` and reads it. `typed` holds the regular expressions that the
     /// user entered, if any. The error is a message for the user.
-    pub fn of(text: &str, typed: &Expressions) -> Result<Input, String> {
+    pub fn detect(text: &str, typed: &LogRegexes) -> Result<Input, String> {
         read(text, typed, Guess::Nothing, None)
     }
 }
@@ -31,17 +31,17 @@ impl Columns {
     /// Reads `text`, using these column meanings instead of inferring them. The error is a message
     /// for the user.
     pub fn read(&self, text: &str) -> Result<Log, String> {
-        match read(text, &Expressions::default(), Guess::Columns, Some(self.clone()))? {
+        match read(text, &LogRegexes::default(), Guess::Columns, Some(self.clone()))? {
             Input::Log(log) => Ok(log),
             Input::Search(_) => Err("The text has no columns.".to_string()),
         }
     }
 }
 
-/// Reads a table or JSON log that [`Input::of`] refuses, by guessing the meanings of its columns
-/// from their contents. The log's notes state the guesses.
+/// Reads a table or JSON log that [`Input::detect`] refuses, by guessing the meanings of its
+/// columns from their contents. The log's notes state the guesses.
 pub fn read_guessing_columns(text: &str) -> Option<Log> {
-    match read(text, &Expressions::default(), Guess::Columns, None).ok()? {
+    match read(text, &LogRegexes::default(), Guess::Columns, None).ok()? {
         Input::Log(log) => log.columns.is_some().then_some(log),
         Input::Search(_) => None,
     }
@@ -49,7 +49,7 @@ pub fn read_guessing_columns(text: &str) -> Option<Log> {
 
 fn read(
     text: &str,
-    typed: &Expressions,
+    typed: &LogRegexes,
     guess: Guess,
     columns: Option<Columns>,
 ) -> Result<Input, String> {

@@ -5,7 +5,7 @@
 
 use super::columns::Columns;
 use super::columns::host::Origin;
-use super::expression::{Expressions, Search, SearchMatches};
+use super::expression::{LogRegexes, RegexSearchRequest, SearchMatches};
 use super::file_lanes::lane_names;
 use super::formats::{self, Guess, Parsed};
 use super::merge_files::Merger;
@@ -49,7 +49,7 @@ pub enum Progress {
     Pending,
     /// The caller must run this regular expression search and pass the result to
     /// [`LogReader::provide_matches`].
-    Search(Rc<Search>),
+    Search(Rc<RegexSearchRequest>),
     /// The log, or a message for the user. The reader must not be advanced again.
     Done(Result<Log, String>),
 }
@@ -58,7 +58,7 @@ pub enum Progress {
 /// the result back.
 #[derive(Default)]
 struct Mailbox {
-    search: Option<Rc<Search>>,
+    search: Option<Rc<RegexSearchRequest>>,
     answer: Option<Result<SearchMatches, String>>,
 }
 
@@ -71,7 +71,7 @@ pub struct LogReader {
 impl LogReader {
     /// Prepares to read `sources`. `typed` holds the regular expressions that the user entered, if
     /// any. If `columns` is `None`, the meanings of the columns are inferred.
-    pub fn new(sources: Vec<LogFile>, typed: Expressions, columns: Option<Columns>) -> LogReader {
+    pub fn new(sources: Vec<LogFile>, typed: LogRegexes, columns: Option<Columns>) -> LogReader {
         let mailbox = Rc::new(RefCell::default());
         let work = read(sources, typed, columns, mailbox.clone());
         LogReader { work: Box::pin(work), mailbox }
@@ -115,7 +115,7 @@ impl LogReader {
 
 async fn read(
     sources: Vec<LogFile>,
-    typed: Expressions,
+    typed: LogRegexes,
     columns: Option<Columns>,
     mailbox: Rc<RefCell<Mailbox>>,
 ) -> Result<Log, String> {
@@ -181,7 +181,7 @@ async fn read(
 
 async fn request_search(
     mailbox: &RefCell<Mailbox>,
-    search: Rc<Search>,
+    search: Rc<RegexSearchRequest>,
 ) -> Result<SearchMatches, String> {
     mailbox.borrow_mut().search = Some(search);
     loop {

@@ -8,7 +8,7 @@ use super::edge::EdgeKind;
 use super::entry::{Entry, excerpt};
 use super::execution::EventDetails;
 use super::hosts::Hosts;
-use super::marks::{Mark, is_error};
+use super::marks::{EventMark, is_error};
 use super::notes::{FILE, Files};
 use super::time_slices::{checkpoint, yield_now};
 use lesson::run::imported::ImportedRun;
@@ -88,7 +88,7 @@ impl TraceBuilder<'_> {
                     }
                 });
                 if numbers.is_none() && is_error(&entry.text, &entry.fields) {
-                    Mark::Error.add_to(&mut records[number as usize]);
+                    EventMark::Error.add_to(&mut records[number as usize]);
                 }
                 details.push(self.details(entry));
             }
@@ -99,7 +99,7 @@ impl TraceBuilder<'_> {
             });
         }
         for send in self.unreceived {
-            Mark::NeverReceived.add_to(&mut records[record_of[*send as usize] as usize]);
+            EventMark::NeverReceived.add_to(&mut records[record_of[*send as usize] as usize]);
         }
         yield_now().await;
         let (messages, extra_causal_edges) = self.connect(&mut records, &record_of).await;
@@ -182,7 +182,7 @@ impl TraceBuilder<'_> {
                     MessageRole::Request
                 },
                 is_routine: false,
-                sent_by: from,
+                send_event: from,
                 sent_at: records[from as usize].time,
                 held_at: None,
                 copy_of: None,
@@ -219,8 +219,8 @@ fn blank_record(text: &str, kind: RecordKind) -> Record {
         badge: None,
         clock: None,
         intervention: None,
-        lines: Lines::NONE,
-        breaks: Vec::new(),
+        pseudocode_lines: Lines::NONE,
+        violated_guarantees: Vec::new(),
         running_digest: 0,
     }
 }

@@ -7,7 +7,7 @@ use lesson::{Alternative, AnyLesson, format_number};
 
 /// Returns the link that repeats the run of `link` with the settings of `plan`.
 pub fn link_with_alternative(link: &Link, plan: &Alternative) -> Link {
-    let pairs = plan.params.split('&').filter_map(|pair| pair.split_once('='));
+    let pairs = plan.settings_query.split('&').filter_map(|pair| pair.split_once('='));
     pairs.fold(link.run_inputs(), |link, (name, value)| link.with_param(name, Some(value)))
 }
 

@@ -1,6 +1,6 @@
 //! Builds a node's card for the inspector from its rows.
 
-use lesson::kit::cards::with_status;
+use lesson::kit::cards::adjust_for_node_status;
 use lesson::{Card, Row};
 use sim::Status;
 
@@ -10,7 +10,7 @@ pub const LISTED_MAX: usize = 6;
 /// Returns a card whose summary is its first row. A crashed node shows only its durable rows.
 pub fn card(rows: Vec<Row>, status: Status) -> Card {
     let line = rows.first().map_or_else(String::new, |row| format!("{}: {}", row.name, row.value));
-    with_status(Card { line, rows, ..Card::default() }, status)
+    adjust_for_node_status(Card { line, rows, ..Card::default() }, status)
 }
 
 /// Returns the last few entries, as in "a, b and 3 more", or "none".

@@ -1,6 +1,6 @@
 //! Declares a guarantee with its wording, its check and its excuses, and a rule that protects one.
 
-use lesson::statement::{Statement, statement};
+use lesson::statement::{GuaranteeStatement, guarantee_statement};
 use lesson::{Phrase, Rule, phrase};
 use sim::{GuaranteeCheck, Protocol, World};
 
@@ -32,7 +32,7 @@ pub struct Guarantee<P: Protocol> {
     pub phrase: Phrase,
     #[doc(hidden)]
     pub exported: (&'static str, &'static str),
-    statement: Option<Statement>,
+    statement: Option<GuaranteeStatement>,
     rank: u8,
     applies: fn(&P) -> bool,
     guarantee_check: Option<fn(&'static str) -> GuaranteeCheck<P>>,
@@ -54,10 +54,10 @@ impl<P: Protocol> Guarantee<P> {
         }
     }
 
-    /// Sets the [statements](lesson::statement::statement) that a run has broken the
+    /// Sets the [statements](lesson::statement::guarantee_statement) that a run has broken the
     /// guarantee, and that it has not.
     pub const fn reported(self, broken: &'static str, kept: &'static str) -> Guarantee<P> {
-        Guarantee { statement: Some(statement(self.phrase.id, broken, kept)), ..self }
+        Guarantee { statement: Some(guarantee_statement(self.phrase.id, broken, kept)), ..self }
     }
 
     /// Sets the function that builds the guarantee's check from its id.
@@ -98,8 +98,8 @@ impl<P: Protocol> Guarantee<P> {
     }
 
     /// Returns the statements of `all`, sorted by rank.
-    pub const fn statements<const N: usize>(all: [Guarantee<P>; N]) -> [Statement; N] {
-        let mut statements = [statement("", "", ""); N];
+    pub const fn statements<const N: usize>(all: [Guarantee<P>; N]) -> [GuaranteeStatement; N] {
+        let mut statements = [guarantee_statement("", "", ""); N];
         let mut index = 0;
         while index < N {
             assert!(all[index].guarantee_check.is_some(), "a guarantee needs `.checked(…)`");
@@ -138,7 +138,7 @@ pub struct Guarantees<P: Protocol> {
     #[doc(hidden)]
     pub exported: &'static [(&'static str, &'static str)],
     #[doc(hidden)]
-    pub statements: &'static [Statement],
+    pub statements: &'static [GuaranteeStatement],
 }
 
 impl<P: Protocol> Guarantees<P> {
@@ -170,13 +170,14 @@ impl<P: Protocol> Guarantees<P> {
     }
 }
 
-/// Declares that the pseudocode line `line` can be switched off, and `why` it is needed. The run of
-/// the link query `run` keeps the guarantee `breaks` with the line, and violates it without.
+/// Declares that the pseudocode line `line` can be switched off, and `purpose` it is needed. The
+/// run of the link query `run` keeps the guarantee `protected_guarantee` with the line, and
+/// violates it without.
 pub const fn rule(
     line: &'static str,
-    breaks: &'static str,
-    why: &'static str,
+    protected_guarantee: &'static str,
+    purpose: &'static str,
     run: &'static str,
 ) -> Rule {
-    Rule { line, on: None, off: None, why, breaks, run, check: None }
+    Rule { line, enabling_setting: None, off: None, purpose, protected_guarantee, run, check: None }
 }

@@ -12,7 +12,7 @@ pub fn disturbed_message<'m, P: Protocol>(
     let envelope = now.envelopes.get(now.step.envelope_index? as usize)?;
     let predicate = match (now.step.applied.outcome, now.step.message_fault) {
         (Outcome::Lost(_), _) => loss(envelope.status).to_string(),
-        (Outcome::Done, Some((_, fault))) => message_fault(fault),
+        (Outcome::TookEffect, Some((_, fault))) => message_fault(fault),
         _ => return None,
     };
     Some((envelope, predicate))
@@ -20,8 +20,10 @@ pub fn disturbed_message<'m, P: Protocol>(
 
 fn loss(status: DeliveryStatus) -> &'static str {
     match status {
-        DeliveryStatus::Lost(_, LossReason::Cut) => "is lost, because the connection was cut",
-        DeliveryStatus::Lost(_, LossReason::Down) => "is lost, because the receiver is down",
+        DeliveryStatus::Lost(_, LossReason::LinkCut) => "is lost, because the connection was cut",
+        DeliveryStatus::Lost(_, LossReason::ReceiverDown) => {
+            "is lost, because the receiver is down"
+        }
         _ => "is lost in the network",
     }
 }

@@ -53,23 +53,23 @@ impl Tables {
 
     /// Adds the sentences that state the values of metrics.
     pub const fn quantities(mut self, quantities: &'static [MetricStatement]) -> Tables {
-        let Statements { facts, crash_parts, .. } = self.statements;
+        let Statements { fact_phrases, crash_part_ids, .. } = self.statements;
         self.statements = Statements::new(self.statements.guarantees, quantities);
-        self.statements.crash_parts = crash_parts;
-        self.facts(facts)
+        self.statements.crash_part_ids = crash_part_ids;
+        self.facts(fact_phrases)
     }
 
     /// Adds the shared narrator's wording for flagged notes. Each phrase has a fact, a title, and
     /// a sentence that follows the note's own. That sentence may be empty.
     pub const fn facts(mut self, facts: &'static [Phrase]) -> Tables {
-        self.statements.facts = facts;
+        self.statements.fact_phrases = facts;
         self
     }
 
     /// Names the parts of an adaptive story that tell a crash. If a node crashes in the middle of a
     /// step that has no such part, the shared narrator tells the crash.
     pub const fn crash_parts(mut self, ids: &'static [&'static str]) -> Tables {
-        self.statements.crash_parts = ids;
+        self.statements.crash_part_ids = ids;
         self
     }
 

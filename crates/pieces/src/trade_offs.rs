@@ -1,7 +1,9 @@
 //! Stock effects and columns for a pattern's trade-offs. They compare a metric, and take their
 //! sentences from its quantity.
 
-use lesson::kit::trade_offs::{Column, Effect, Figure, Outcome, OutcomeFn, Played, Source, Unit};
+use lesson::kit::trade_offs::{
+    Column, Effect, Figure, FigureSource, FigureUnit, Outcome, OutcomeFn, Played,
+};
 use lesson::kit::words::capitalize;
 use lesson::{Lesson, statement};
 use std::marker::PhantomData;
@@ -36,8 +38,8 @@ impl<L: Lesson> Scenario<L> {
     pub fn column(&self, name: &'static str, label: &'static str) -> Column {
         let mut figure = metric::<L>(name);
         // The label already names what is counted.
-        if matches!(figure.unit, Unit::Count(..)) {
-            figure.unit = Unit::Number;
+        if matches!(figure.unit, FigureUnit::Count(..)) {
+            figure.unit = FigureUnit::Number;
         }
         Column::new(name, label, &self.query, 1, figure)
     }
@@ -45,15 +47,15 @@ impl<L: Lesson> Scenario<L> {
 
 /// States the figure of `run` at its last note with this fact, or else at its end.
 pub fn outcome_at_last_note<L: Lesson>(run: &Played<'_>, fact: &str) -> Outcome {
-    outcome::<L>(run, run.last(fact).unwrap_or(run.end()))
+    outcome::<L>(run, run.last_event_with_fact(fact).unwrap_or(run.end()))
 }
 
 fn metric<L: Lesson>(name: &'static str) -> Figure {
     let unit = match L::statements().metric_statement(name).map(|quantity| quantity.unit) {
-        Some(statement::Unit::Count(one, many)) => Unit::Count(one, many),
-        Some(statement::Unit::Millis) => Unit::Millis,
-        Some(statement::Unit::Dollars) => Unit::Dollars,
-        _ => Unit::Number,
+        Some(statement::Unit::Count(one, many)) => FigureUnit::Count(one, many),
+        Some(statement::Unit::Millis) => FigureUnit::Millis,
+        Some(statement::Unit::Dollars) => FigureUnit::Dollars,
+        _ => FigureUnit::Number,
     };
     Figure::metric(name, unit)
 }
@@ -69,9 +71,9 @@ fn outcome<L: Lesson>(run: &Played<'_>, event: u32) -> Outcome {
 }
 
 fn statement<L: Lesson>(run: &Played<'_>) -> Option<String> {
-    let Source::Metric(name) = &run.figure.source else { return None };
+    let FigureSource::Metric(name) = &run.figure.source else { return None };
     let quantity = L::statements().metric_statement(name)?;
-    match run.value() {
+    match run.figure_value() {
         Some(value) => Some(quantity.describe(value)),
         None => quantity.text_if_unmeasured().map(String::from),
     }

@@ -10,7 +10,7 @@ pub enum Operation {
     /// Runs a handler, starting from a node's memory image.
     Call = 2,
     /// Describes the trap that ended the previous operation.
-    Explain = 3,
+    ExplainTrap = 3,
 }
 
 /// The end of an [`Operation`].
@@ -19,7 +19,7 @@ pub struct OperationResult {
     /// The text that the engine wrote, or `None` after a trap.
     pub output: Option<String>,
     /// The value of the exported global `fuel`. It is negative if the steps ran out.
-    pub fuel: i32,
+    pub remaining_fuel: i32,
 }
 
 /// An instance of `engine.wasm`.

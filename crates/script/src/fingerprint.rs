@@ -29,7 +29,7 @@ const METHODS: &str = "push pop shift unshift slice splice concat includes index
 
 /// The names that a challenge prescribes, beyond those of the API.
 #[derive(Clone, Debug, Default)]
-pub struct Vocabulary<'v> {
+pub struct PrescribedNames<'v> {
     /// The types of the requests, and the names of the nodes.
     pub strings: Vec<&'v str>,
     /// The fields of the requests and their answers.
@@ -48,7 +48,7 @@ enum Item<'s> {
 }
 
 /// Returns the hashes of the n-grams of `source`, in order and with repeats.
-pub fn fingerprint(source: &str, vocabulary: &Vocabulary<'_>) -> Vec<u64> {
+pub fn fingerprint(source: &str, vocabulary: &PrescribedNames<'_>) -> Vec<u64> {
     let (tokens, mut depth, mut hashes) = (without_logging(&tokens(source)), 0, Vec::new());
     let is_one_statement = |last: &Token<'_>, next: &Token<'_>| {
         depth += nesting(*last);
@@ -117,7 +117,7 @@ fn hash(gram: &[Item<'_>]) -> u64 {
 
 /// Turns the tokens of one top-level statement into items.
 struct Statement<'s, 'v> {
-    vocabulary: &'v Vocabulary<'v>,
+    vocabulary: &'v PrescribedNames<'v>,
     /// Whether this is the handler of a client's request.
     is_request: bool,
     items: Vec<Item<'s>>,

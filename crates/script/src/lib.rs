@@ -4,9 +4,10 @@
 //! folder, compiled by `cargo xtask engine`. It has no imports, and it counts its own steps, so a
 //! program gives the same result in every host. This crate knows nothing of the simulator.
 //!
-//! A host provides an [`Engine`]. A [`Program`] then turns a [`Call`] into a [`Step`].
-//! Every call starts from a saved memory image, so its result can be cached. Browsers run
-//! `engine.wasm` directly, and the command line uses `wasmi` and optionally `wasmtime`.
+//! A host provides an [`Engine`]. A [`Program`] then turns a [`HandlerInput`] into a
+//! [`HandlerOutput`]. Every call starts from a saved memory image, so its result can be cached.
+//! Browsers run `engine.wasm` directly, and the command line uses `wasmi` and optionally
+//! `wasmtime`.
 //!
 //! Warnings and the advice in errors come from a second, watched copy of the program, which has
 //! images of its own. It runs only after an exception and for a [`Diagnosis`], and never decides
@@ -31,9 +32,9 @@ mod wire;
 pub use diagnosis::{Diagnosis, Warning};
 pub use engine::{Engine, Operation, OperationResult};
 pub use error::{Error, ErrorKind};
-pub use fingerprint::{Vocabulary, fingerprint};
+pub use fingerprint::{PrescribedNames, fingerprint};
 pub use outline::{Handler, Outline};
 pub use packing::{UnpackError, pack, unpack};
 pub use program::Program;
 pub use runtime::{install, is_installed, steps_used};
-pub use step::{Action, Call, Effect, Input, Step};
+pub use step::{Action, Effect, HandlerInput, HandlerOutput, Input};

@@ -2,13 +2,13 @@
 //! engine enforces: memory, call depth, effects, and the size of a state or message.
 
 /// Maximum size of a program's source, in bytes.
-pub const SOURCE_BYTES: usize = 16 * 1024;
+pub const SOURCE_BYTES_MAX: usize = 16 * 1024;
 
 /// Maximum number of nodes that run a program.
-pub const NODES: usize = 9;
+pub const NODES_MAX: usize = 9;
 
 /// Maximum number of engine steps for one handler, or for the top level.
-pub const CALL_STEPS: u32 = 2_000_000;
+pub const STEPS_PER_CALL_MAX: u32 = 2_000_000;
 
 /// Half of the engine steps that a challenge's whole test may use. The caller sets that limit, and
 /// enforces it with [`steps_used`](crate::steps_used).

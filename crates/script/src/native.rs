@@ -16,7 +16,7 @@ use std::sync::OnceLock;
 pub use tiered::Tiered;
 
 /// The engine's name. A built page adds a hash before the extension.
-pub const FILE_NAME: &str = "code-engine.wasm";
+pub const ENGINE_FILE_NAME: &str = "code-engine.wasm";
 
 /// The files and folders that the engine is built from, as in `xtask/src/engine.rs`.
 const SOURCES: [&str; 5] = [
@@ -40,7 +40,7 @@ struct Loaded {
 }
 
 /// Makes all threads use the engine in `file`, unless they already have one.
-pub fn install_file(file: &Path) -> Result<(), String> {
+pub fn install_engine_file(file: &Path) -> Result<(), String> {
     let invalid = |why: String| format!("cannot load the engine {}: {why}", file.display());
     let bytes = fs::read(file).map_err(|error| invalid(error.to_string()))?;
     let module = interpreted::load(&bytes).map_err(invalid)?;
@@ -62,11 +62,11 @@ pub fn install_from_checkout() -> Result<(), String> {
     }
     let install = || {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-        let file = root.join("target/code").join(FILE_NAME);
+        let file = root.join("target/code").join(ENGINE_FILE_NAME);
         if !SOURCES.iter().all(|source| is_newer(&file, &root.join(source))) {
             build(&root)?;
         }
-        install_file(&file)
+        install_engine_file(&file)
     };
     OUTCOME.get_or_init(install).clone()
 }

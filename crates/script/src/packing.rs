@@ -37,14 +37,14 @@ pub fn pack(source: &str) -> String {
     format!("{VERSION}{}", URL_SAFE_NO_PAD.encode(deflated))
 }
 
-/// Reverses [`pack`]. Inflating stops at [`limits::SOURCE_BYTES`].
+/// Reverses [`pack`]. Inflating stops at [`limits::SOURCE_BYTES_MAX`].
 pub fn unpack(packed: &str) -> Result<String, UnpackError> {
     let encoded = packed.strip_prefix(VERSION).ok_or(UnpackError::UnknownVersion)?;
-    if encoded.len() > 2 * limits::SOURCE_BYTES {
+    if encoded.len() > 2 * limits::SOURCE_BYTES_MAX {
         return Err(UnpackError::TooLong);
     }
     let deflated = URL_SAFE_NO_PAD.decode(encoded).map_err(|_| UnpackError::Damaged)?;
-    match decompress_to_vec_with_limit(&deflated, limits::SOURCE_BYTES) {
+    match decompress_to_vec_with_limit(&deflated, limits::SOURCE_BYTES_MAX) {
         Ok(bytes) => String::from_utf8(bytes).map_err(|_| UnpackError::Damaged),
         Err(error) if error.status == TINFLStatus::HasMoreOutput => Err(UnpackError::TooLong),
         Err(_) => Err(UnpackError::Damaged),
@@ -57,7 +57,7 @@ mod tests {
 
     #[test]
     fn a_source_up_to_the_limit_survives_packing() {
-        for source in ["", "log(\"é → 🙂\");\r\n", &"x".repeat(limits::SOURCE_BYTES)] {
+        for source in ["", "log(\"é → 🙂\");\r\n", &"x".repeat(limits::SOURCE_BYTES_MAX)] {
             let packed = pack(source);
             assert!(packed.chars().all(|c| c.is_ascii_alphanumeric() || "-_".contains(c)));
             assert_eq!(unpack(&packed).as_deref(), Ok(source));
@@ -66,7 +66,7 @@ mod tests {
 
     #[test]
     fn a_short_link_cannot_inflate_beyond_the_limit() {
-        for bytes in [limits::SOURCE_BYTES + 1, 1 << 20] {
+        for bytes in [limits::SOURCE_BYTES_MAX + 1, 1 << 20] {
             assert_eq!(unpack(&pack(&" ".repeat(bytes))), Err(UnpackError::TooLong));
         }
     }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
-use crate::{Call, Diagnosis, Error, Outline, Step, limits, runtime};
+use crate::{Diagnosis, Error, HandlerInput, HandlerOutput, Outline, limits, runtime};
 
 /// Plain data that is cheap to clone. The engine and the cache belong to the thread, and hold the
 /// program that ran last.
@@ -24,9 +24,9 @@ impl Program {
     ///
     /// # Panics
     ///
-    /// Panics if there are more than [`limits::NODES`] nodes.
+    /// Panics if there are more than [`limits::NODES_MAX`] nodes.
     pub fn new(source: &str, nodes: &[&str], others: &[&str]) -> Self {
-        assert!(nodes.len() <= limits::NODES, "the engine has one memory image per node");
+        assert!(nodes.len() <= limits::NODES_MAX, "the engine has one memory image per node");
         let names = nodes.iter().chain(others).map(|&name| name.to_owned()).collect();
         Self(Arc::new(Definition { source: source.to_owned(), names, node_count: nodes.len() }))
     }
@@ -51,12 +51,17 @@ impl Program {
 
     /// Runs a handler. `roll(n)` must return a number below `n`. It is called once for each
     /// `random(n)`, even if the result comes from the cache, and must not run a program itself.
-    pub fn step(&self, call: &Call, roll: &mut dyn FnMut(u32) -> u32) -> Result<Rc<Step>, Error> {
+    pub fn run_handler(
+        &self,
+        call: &HandlerInput,
+        roll: &mut dyn FnMut(u32) -> u32,
+    ) -> Result<Rc<HandlerOutput>, Error> {
         runtime::with(self, |runtime| runtime.step(call, roll))
     }
 
-    /// Runs a handler again, with the numbers that its `random` calls got from [`Self::step`].
-    pub fn diagnose(&self, call: &Call, rolls: &[u32]) -> Diagnosis {
+    /// Runs a handler again, with the numbers that its `random` calls got from
+    /// [`Self::run_handler`].
+    pub fn diagnose(&self, call: &HandlerInput, rolls: &[u32]) -> Diagnosis {
         runtime::with(self, |runtime| runtime.diagnose(call, rolls)).unwrap_or_default()
     }
 }

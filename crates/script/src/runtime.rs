@@ -5,7 +5,10 @@ use std::rc::Rc;
 
 use crate::cache::Cache;
 use crate::wire::{self, Answer, Outcome};
-use crate::{Call, Diagnosis, Engine, Error, ErrorKind, Operation, Outline, Program, Step, limits};
+use crate::{
+    Diagnosis, Engine, Error, ErrorKind, HandlerInput, HandlerOutput, Operation, Outline, Program,
+    limits,
+};
 
 /// Fuel for the engine's own operations, which run no code of the program.
 const AMPLE_FUEL: u32 = 1 << 30;
@@ -18,7 +21,7 @@ const CALL_OVERHEAD: u32 = 2_750;
 const WATCHED_IMAGES: usize = 10;
 
 /// Fuel for a watched program, whose proxies make it slower.
-const WATCH_FUEL: u32 = 10 * limits::CALL_STEPS;
+const WATCH_FUEL: u32 = 10 * limits::STEPS_PER_CALL_MAX;
 
 thread_local! {
     static RUNTIME: RefCell<Option<Runtime>> = const { RefCell::new(None) };
@@ -69,7 +72,7 @@ pub(crate) struct Runtime {
     /// The result of the top level for each node that has run it.
     outlines: Vec<Option<Result<Rc<Outline>, Error>>>,
     /// Whether the top level succeeded, for each node that has run it under watch.
-    watched: [Option<bool>; limits::NODES],
+    watched: [Option<bool>; limits::NODES_MAX],
     cache: Cache,
 }
 
@@ -100,11 +103,11 @@ impl Runtime {
 
     fn load(&mut self, node: usize) -> Result<Outline, Error> {
         let program = self.program.as_ref().expect("a runtime is only lent with a program");
-        if program.source().len() > limits::SOURCE_BYTES {
+        if program.source().len() > limits::SOURCE_BYTES_MAX {
             return Err(Error::new(ErrorKind::Limit, "The code is longer than 16 KB."));
         }
         let input = wire::load_input(program, node);
-        let (output, _) = self.run(Operation::Load, node, &input, limits::CALL_STEPS);
+        let (output, _) = self.run(Operation::Load, node, &input, limits::STEPS_PER_CALL_MAX);
         wire::parse_outline(&output).map_err(|error| match error.kind {
             ErrorKind::Exception => with_advice(error, wire::parse_advice(&self.watch(node))),
             _ => error,
@@ -121,7 +124,7 @@ impl Runtime {
     }
 
     /// Runs a handler under watch.
-    fn watched_answer(&mut self, call: &Call, rolls: &[u32], fuel: u32) -> Option<Answer> {
+    fn watched_answer(&mut self, call: &HandlerInput, rolls: &[u32], fuel: u32) -> Option<Answer> {
         if self.watched[call.node].is_none() {
             self.watch(call.node);
         }
@@ -129,16 +132,20 @@ impl Runtime {
         is_loaded.then(|| self.answer(WATCHED_IMAGES + call.node, call, rolls, fuel))
     }
 
-    pub(crate) fn diagnose(&mut self, call: &Call, rolls: &[u32]) -> Result<Diagnosis, Error> {
+    pub(crate) fn diagnose(
+        &mut self,
+        call: &HandlerInput,
+        rolls: &[u32],
+    ) -> Result<Diagnosis, Error> {
         self.outline(call.node)?;
-        let plain = self.answer(call.node, call, rolls, limits::CALL_STEPS);
+        let plain = self.answer(call.node, call, rolls, limits::STEPS_PER_CALL_MAX);
         let logs = match &plain.outcome {
             Outcome::Done(Ok(step)) => wire::logs(&step.effects),
             _ => plain.diagnosis.map(|it| it.logs.clone()).unwrap_or_default(),
         };
         // With more fuel, a handler that was stopped would reach lines that it never ran.
         let fuel = match &plain.outcome {
-            Outcome::Done(Err(error)) if error.kind == ErrorKind::Limit => plain.steps,
+            Outcome::Done(Err(error)) if error.kind == ErrorKind::Limit => plain.engine_steps,
             _ => WATCH_FUEL,
         };
         let watched = self.watched_answer(call, rolls, fuel).and_then(|answer| answer.diagnosis);
@@ -147,17 +154,17 @@ impl Runtime {
 
     pub(crate) fn step(
         &mut self,
-        call: &Call,
+        call: &HandlerInput,
         roll: &mut dyn FnMut(u32) -> u32,
-    ) -> Result<Rc<Step>, Error> {
+    ) -> Result<Rc<HandlerOutput>, Error> {
         self.outline(call.node)?;
         let mut rolls = Vec::new();
         // The engine has no imports, so it cannot ask for a number. It stops instead, and the
         // handler runs again with one more. The steps of all attempts share one limit.
         let mut steps = 0;
         loop {
-            let answer = self.answer(call.node, call, &rolls, limits::CALL_STEPS);
-            let charged = answer.steps + CALL_OVERHEAD;
+            let answer = self.answer(call.node, call, &rolls, limits::STEPS_PER_CALL_MAX);
+            let charged = answer.engine_steps + CALL_OVERHEAD;
             STEPS_USED.set(STEPS_USED.get() + u64::from(charged));
             steps += charged;
             match answer.outcome {
@@ -169,7 +176,7 @@ impl Runtime {
                     ));
                 }
                 Outcome::Done(result) => return result,
-                Outcome::Roll(_) if steps > limits::CALL_STEPS => {
+                Outcome::Roll(_) if steps > limits::STEPS_PER_CALL_MAX => {
                     let message = "The handler took too many steps for its random numbers.";
                     return Err(Error::new(ErrorKind::Limit, message));
                 }
@@ -180,11 +187,11 @@ impl Runtime {
 
     /// Returns the cached answer, or calls the engine. The time is part of the key only if the
     /// handler read it.
-    fn answer(&mut self, image: usize, call: &Call, rolls: &[u32], fuel: u32) -> Answer {
+    fn answer(&mut self, image: usize, call: &HandlerInput, rolls: &[u32], fuel: u32) -> Answer {
         let mut input = wire::timeless_input(image, call, rolls);
         let timeless = input.len();
         let known = self.cache.get(&input);
-        if let Some(answer) = known.filter(|answer| !answer.read_clock) {
+        if let Some(answer) = known.filter(|answer| !answer.depends_on_clock) {
             return answer.clone();
         }
         let is_known_to_read_clock = known.is_some();
@@ -203,7 +210,7 @@ impl Runtime {
         if !is_known_to_read_clock {
             self.cache.insert(&input[..timeless], answer.clone(), size);
         }
-        if answer.read_clock {
+        if answer.depends_on_clock {
             self.cache.insert(&input, answer.clone(), size);
         }
         answer
@@ -212,10 +219,10 @@ impl Runtime {
     /// Runs code of the program. Returns the output, also after a trap, and the steps used.
     fn run(&mut self, work: Operation, image: usize, input: &str, fuel: u32) -> (String, u32) {
         let exit = self.engine.run(work, image as u32, input, fuel);
-        let steps = fuel.saturating_sub(exit.fuel.max(0).unsigned_abs());
+        let steps = fuel.saturating_sub(exit.remaining_fuel.max(0).unsigned_abs());
         let output = exit.output.unwrap_or_else(|| {
-            let explanation = self.engine.run(Operation::Explain, 0, "", AMPLE_FUEL).output;
-            wire::trap_output(explanation.unwrap_or_default(), exit.fuel)
+            let explanation = self.engine.run(Operation::ExplainTrap, 0, "", AMPLE_FUEL).output;
+            wire::trap_output(explanation.unwrap_or_default(), exit.remaining_fuel)
         });
         (output, steps)
     }

@@ -14,7 +14,7 @@ pub enum Input<'a> {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Call<'a> {
+pub struct HandlerInput<'a> {
     /// The node's index in the program's list of nodes.
     pub node: usize,
     /// The node's `disk`, as JSON.
@@ -28,7 +28,7 @@ pub struct Call<'a> {
 
 /// The result of a handler that ended without an error.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Step {
+pub struct HandlerOutput {
     pub disk: Rc<str>,
     pub memory: Rc<str>,
     pub effects: Vec<Effect>,

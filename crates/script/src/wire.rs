@@ -10,8 +10,8 @@ use std::rc::Rc;
 use std::str::{FromStr, Split};
 
 use crate::{
-    Action, Call, Diagnosis, Effect, Error, ErrorKind, Handler, Input, Outline, Program, Step,
-    Warning,
+    Action, Diagnosis, Effect, Error, ErrorKind, Handler, HandlerInput, HandlerOutput, Input,
+    Outline, Program, Warning,
 };
 
 const TOO_MANY_STEPS: &str = "The code took too many steps. Is there an endless loop?";
@@ -21,8 +21,8 @@ const TOO_MANY_STEPS: &str = "The code took too many steps. Is there an endless 
 pub(crate) struct Answer {
     pub outcome: Outcome,
     /// Whether the outcome may depend on the time.
-    pub read_clock: bool,
-    pub steps: u32,
+    pub depends_on_clock: bool,
+    pub engine_steps: u32,
     /// The warnings, and the log lines of a call that failed. `None` if there are none.
     pub diagnosis: Option<Rc<Diagnosis>>,
     /// The better account of the error of a watched handler.
@@ -31,7 +31,7 @@ pub(crate) struct Answer {
 
 #[derive(Clone)]
 pub(crate) enum Outcome {
-    Done(Result<Rc<Step>, Error>),
+    Done(Result<Rc<HandlerOutput>, Error>),
     /// The handler needs one more random number, below this bound.
     Roll(u32),
 }
@@ -55,7 +55,7 @@ pub(crate) fn load_input(program: &Program, node: usize) -> String {
 
 /// Returns `[image, type or timer, sender, fields, disk, memory, rolls, `, which
 /// [`append_time`] completes.
-pub(crate) fn timeless_input(image: usize, call: &Call, rolls: &[u32]) -> String {
+pub(crate) fn timeless_input(image: usize, call: &HandlerInput, rolls: &[u32]) -> String {
     let mut text = String::with_capacity(call.disk.len() + call.memory.len() + 160);
     let _ = write!(text, "[{image},");
     match call.input {
@@ -137,16 +137,17 @@ pub(crate) fn parse_outline(output: &str) -> Result<Outline, Error> {
     parse().ok_or_else(garbled)
 }
 
-pub(crate) fn parse_answer(output: &str, steps: u32, bounds: Bounds) -> Answer {
+pub(crate) fn parse_answer(output: &str, engine_steps: u32, bounds: Bounds) -> Answer {
     let (mut values, end) = split(output);
-    let (end, read_clock) = end.strip_prefix("clock ").map_or((end, false), |rest| (rest, true));
+    let (end, depends_on_clock) =
+        end.strip_prefix("clock ").map_or((end, false), |rest| (rest, true));
     let (mut effects, mut diagnosis) = (Vec::new(), Diagnosis::default());
     let state = parse_entries(&mut values, bounds, &mut effects, &mut diagnosis.warnings);
-    let (outcome, read_clock) = match end.strip_prefix("roll ").map(str::parse) {
-        Some(Ok(sides @ 1..)) => (Outcome::Roll(sides), read_clock),
+    let (outcome, depends_on_clock) = match end.strip_prefix("roll ").map(str::parse) {
+        Some(Ok(sides @ 1..)) => (Outcome::Roll(sides), depends_on_clock),
         _ if end == "ok" => {
-            let step = state.map(|(disk, memory)| Rc::new(Step { disk, memory, effects }));
-            (Outcome::Done(step.ok_or_else(garbled)), read_clock)
+            let step = state.map(|(disk, memory)| Rc::new(HandlerOutput { disk, memory, effects }));
+            (Outcome::Done(step.ok_or_else(garbled)), depends_on_clock)
         }
         _ => {
             diagnosis.logs = logs(&effects);
@@ -154,7 +155,13 @@ pub(crate) fn parse_answer(output: &str, steps: u32, bounds: Bounds) -> Answer {
         }
     };
     let diagnosis = (diagnosis != Diagnosis::default()).then(|| Rc::new(diagnosis));
-    Answer { outcome, read_clock, steps, diagnosis, explained_error: parse_advice(end) }
+    Answer {
+        outcome,
+        depends_on_clock,
+        engine_steps,
+        diagnosis,
+        explained_error: parse_advice(end),
+    }
 }
 
 /// Reads the effects and the warnings, as far as they are complete. Returns the disk and the

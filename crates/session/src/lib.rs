@@ -122,7 +122,7 @@ pub struct Session {
     pub digest_match: Option<DigestMatch>,
     /// The run before the last change, and the first event at which the current run differs from
     /// it, if there is one.
-    pub previous: Option<(Rc<Trace>, Option<u32>)>,
+    pub previous_run: Option<(Rc<Trace>, Option<u32>)>,
     /// Whether the previous run is drawn behind the current one.
     pub shows_previous_run: bool,
     /// The event that the selected event is compared with.
@@ -142,11 +142,11 @@ pub struct Session {
     authorship: Authorship,
     lacks_promise: bool,
     /// The cue that the learner has given the scene of free play.
-    pub cue: Option<&'static str>,
+    pub free_play_cue: Option<&'static str>,
     /// The index of the operator whose rows are shown in place of the selected node's menu.
-    pub shown_operator: Option<usize>,
+    pub shown_query_operator: Option<usize>,
     /// The setting whose picture **All values** shows, while that is open.
-    pub all_values_setting: Option<&'static str>,
+    pub setting_in_all_values: Option<&'static str>,
     /// The run before the latest change of settings.
     before: Option<Rc<change::Before>>,
     choices: settings::Choices,
@@ -204,7 +204,7 @@ impl PartialEq for Session {
             hovered,
             guesses,
             digest_match,
-            previous,
+            previous_run,
             shows_previous_run,
             compared_event,
             compared_node,
@@ -212,9 +212,9 @@ impl PartialEq for Session {
             live,
             story_return_link,
             refusal_reason,
-            cue,
-            shown_operator,
-            all_values_setting,
+            free_play_cue,
+            shown_query_operator,
+            setting_in_all_values,
             before,
             choices,
             pacing,
@@ -253,16 +253,16 @@ impl PartialEq for Session {
             && *pacing == other.pacing
             && *awaits_result == other.awaits_result
             && *is_presented == other.is_presented
-            && clicker.next == other.clicker.next
+            && clicker.next_stop == other.clicker.next_stop
             && *speed == other.speed
             && *selected == other.selected
-            && *shown_operator == other.shown_operator
-            && *cue == other.cue
-            && *all_values_setting == other.all_values_setting
+            && *shown_query_operator == other.shown_query_operator
+            && *free_play_cue == other.free_play_cue
+            && *setting_in_all_values == other.setting_in_all_values
             && *hovered == other.hovered
             && *guesses == other.guesses
             && *digest_match == other.digest_match
-            && previous.is_some() == other.previous.is_some()
+            && previous_run.is_some() == other.previous_run.is_some()
             && before.is_some() == other.before.is_some()
             && *shows_previous_run == other.shows_previous_run
             && *compared_event == other.compared_event

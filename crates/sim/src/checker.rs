@@ -10,7 +10,7 @@
 
 use super::fault::Fault;
 use super::protocol::{Effect, PendingActivity, Protocol};
-use super::search::in_flight::{Packet, add, take};
+use super::search::in_flight::{Packet, add, remove_first_match};
 use super::search::reduction::{Reduction, SymmetryReduction};
 use super::search::{
     InitialState, MemoizableSpace, Memoized, SearchState, Space, compute_successors,
@@ -34,15 +34,15 @@ pub struct Checker<P: Protocol> {
     /// bounds below. To select one of a node's timers, add its `Debug` form: `timer.A.Retry`.
     pub opening_moves: &'static [&'static str],
     /// Maximum total number of crashes.
-    pub crashes: u8,
+    pub max_crashes: u8,
     /// Maximum number of crashes per node.
     pub max_crashes_per_node: u8,
     /// Maximum total number of restarts.
-    pub restarts: u8,
+    pub max_restarts: u8,
     /// Maximum number of dropped messages.
-    pub drops: u8,
+    pub max_drops: u8,
     /// Maximum number of duplicated messages.
-    pub duplicates: u8,
+    pub max_duplicates: u8,
     /// Whether a delivered message stays in the network.
     pub delivery_mode: DeliveryMode,
     /// Whether timers may fire.
@@ -93,11 +93,11 @@ impl<P: Protocol> Checker<P> {
             protocol,
             commands,
             opening_moves: &[],
-            crashes: 0,
+            max_crashes: 0,
             max_crashes_per_node: u8::MAX,
-            restarts: 0,
-            drops: 0,
-            duplicates: 0,
+            max_restarts: 0,
+            max_drops: 0,
+            max_duplicates: 0,
             delivery_mode: DeliveryMode::Consumed,
             timers_enabled: true,
             max_timer_firings: u8::MAX,
@@ -114,11 +114,11 @@ impl<P: Protocol> Checker<P> {
     fn play_opening(&self, start: State<P>) -> Vec<InitialState<Self>> {
         let any = u8::MAX;
         let unbounded = Checker {
-            crashes: any,
+            max_crashes: any,
             max_crashes_per_node: any,
-            restarts: any,
-            drops: any,
-            duplicates: any,
+            max_restarts: any,
+            max_drops: any,
+            max_duplicates: any,
             max_timer_firings: any,
             ..self.clone()
         };
@@ -233,7 +233,7 @@ impl<P: Protocol> Space for Checker<P> {
     }
 
     /// Firing a background (periodic) timer counts as idle.
-    fn is_idle(&self, mv: &Move<P>) -> bool {
+    fn is_waiting_move(&self, mv: &Move<P>) -> bool {
         let Move::Event(Event::Timer { timer, .. }) = mv else { return false };
         self.protocol.is_background(PendingActivity::Timer(timer))
     }
@@ -254,10 +254,10 @@ impl<P: Protocol> Space for Checker<P> {
         for packet in state.in_flight.keys() {
             let (from, to, ref message) = **packet;
             moves.push(Move::Event(Event::Deliver { from, to, message: message.clone() }));
-            if usage.drops < self.drops {
+            if usage.drops < self.max_drops {
                 moves.push(Move::Drop(from, to, message.clone()));
             }
-            if usage.duplicates < self.duplicates {
+            if usage.duplicates < self.max_duplicates {
                 moves.push(Move::Duplicate(from, to, message.clone()));
             }
         }
@@ -270,11 +270,11 @@ impl<P: Protocol> Space for Checker<P> {
             moves.extend(timers.map(|t| Move::Event(Event::Timer { node: id, timer: *t })));
             let node_crashes = usage.crashed.get(&id).copied().unwrap_or(0);
             let may_crash =
-                usage.crashes < self.crashes && node_crashes < self.max_crashes_per_node;
+                usage.crashes < self.max_crashes && node_crashes < self.max_crashes_per_node;
             if may_crash && slot.status != Status::Down {
                 moves.push(Move::Event(Event::Fault(Fault::Crash(id))));
             }
-            if usage.restarts < self.restarts && slot.status == Status::Down {
+            if usage.restarts < self.max_restarts && slot.status == Status::Down {
                 moves.push(Move::Event(Event::Fault(Fault::Restart(id))));
             }
         }
@@ -307,7 +307,9 @@ impl<P: Protocol> MemoizableSpace for Checker<P> {
     fn apply_outside_world(&self, state: &mut State<P>, mv: &Move<P>, applied: &AppliedEvent<P>) {
         match mv {
             Move::Drop(from, to, message) => {
-                take(state.in_flight_mut(), |packet| packet.matches(*from, *to, message));
+                remove_first_match(state.in_flight_mut(), |packet| {
+                    packet.matches(*from, *to, message)
+                });
                 state.other_state_mut().drops += 1;
             }
             Move::Duplicate(from, to, message) => {
@@ -320,7 +322,7 @@ impl<P: Protocol> MemoizableSpace for Checker<P> {
         if let (Move::Event(Event::Deliver { from, to, message }), DeliveryMode::Consumed) =
             (mv, self.delivery_mode)
         {
-            take(state.in_flight_mut(), |packet| packet.matches(*from, *to, message));
+            remove_first_match(state.in_flight_mut(), |packet| packet.matches(*from, *to, message));
         }
         for (from, effect) in &applied.effects {
             if let Effect::Send { to, message } = effect {

@@ -68,7 +68,7 @@ pub struct AppliedMessageFault {
     /// The fault.
     pub fault: MessageFault,
     /// The time at which the original message was sent.
-    pub sent: Time,
+    pub sent_at: Time,
     /// The time at which the message or its new copy now arrives. `None` if it is lost or held.
     pub arrives_at: Option<Time>,
 }

@@ -15,7 +15,7 @@ use super::protocol::OpId;
 use super::search::FastHasher;
 use super::sorted::{SortedMap, SortedSet};
 use super::time::{LocalTime, NodeId, Span, Time};
-use super::vector::{Dot, OrderedClock, VectorClock};
+use super::vector::{Dot, LexicographicClock, VectorClock};
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -89,8 +89,8 @@ fingerprints! {
     struct LocalTime { 0 }
     struct Span { 0 }
     struct OpId { node, number }
-    struct Dot<K> { who, count }
-    struct OrderedClock<K: Ord> { 0 }
+    struct Dot<K> { participant, sequence_number }
+    struct LexicographicClock<K: Ord> { 0 }
     struct VectorClock<K: Ord> { 0 }
     enum Fault {
         Crash(node),

@@ -49,5 +49,5 @@ pub use sorted::{SortedMap, SortedSet};
 pub use symmetry::{Renaming, Symmetry};
 pub use time::{Clock, LocalTime, NodeId, Span, Time};
 pub use timed_checker::TimedChecker;
-pub use vector::{Dot, OrderedClock, VectorClock};
+pub use vector::{Dot, LexicographicClock, VectorClock};
 pub use world::{AppliedEvent, Event, NodeSlot, Outcome, Status, World};

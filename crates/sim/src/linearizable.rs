@@ -53,7 +53,7 @@ pub struct Operation<C, A> {
     pub invocation_index: u32,
     /// The response's position and its answer. `None` if it is unknown whether the call took
     /// effect.
-    pub returned: Option<(u32, A)>,
+    pub response: Option<(u32, A)>,
 }
 
 /// The result of a linearizability check.
@@ -92,7 +92,7 @@ pub fn check_linearizable<M: Model>(model: &M, history: &History<M>, bound: u32)
 fn is_valid_sequential<M: Model>(model: &M, history: &History<M>) -> bool {
     let (mut state, mut last_return) = (model.initial_state(), None);
     history.iter().all(|op| {
-        let Some((returned, observed)) = &op.returned else { return false };
+        let Some((returned, observed)) = &op.response else { return false };
         let is_next = Some(op.invocation_index) > last_return;
         let (after, answer) = model.step(&state, &op.call);
         (state, last_return) = (after, Some(*returned));
@@ -110,16 +110,16 @@ fn is_linearizable<M: Model>(
 ) -> Option<bool> {
     let answers = || {
         let kept = history.iter().zip(kept).filter(|(_, kept)| **kept);
-        kept.filter_map(|(op, _)| op.returned.as_ref().map(|(_, answer)| answer))
+        kept.filter_map(|(op, _)| op.response.as_ref().map(|(_, answer)| answer))
     };
     let explains = |call| answers().any(|answer| model.could_cause(call, answer));
     let mut ops: Vec<Operation<M::Call, M::Answer>> = Vec::with_capacity(history.len());
     for (op, kept) in history.iter().zip(kept) {
-        let returned = op.returned.as_ref().filter(|_| *kept);
+        let returned = op.response.as_ref().filter(|_| *kept);
         if returned.is_some() || explains(&op.call) {
             let (call, invocation_index) =
                 (op.call.clone(), if *kept { op.invocation_index } else { 0 });
-            ops.push(Operation { call, invocation_index, returned: returned.cloned() });
+            ops.push(Operation { call, invocation_index, response: returned.cloned() });
         }
     }
     sort_by_key(&mut ops, |op| op.invocation_index);
@@ -146,7 +146,7 @@ fn segments<C, A>(ops: &[Operation<C, A>]) -> impl Iterator<Item = &[Operation<C
         let mut open_until = 0;
         let is_cut = |(at, op): (usize, &Operation<C, A>)| {
             let is_cut = at > 0 && op.invocation_index > open_until;
-            open_until = open_until.max(op.returned.as_ref().map_or(u32::MAX, |(at, _)| *at));
+            open_until = open_until.max(op.response.as_ref().map_or(u32::MAX, |(at, _)| *at));
             is_cut
         };
         let cut = remaining.iter().enumerate().position(is_cut).unwrap_or(remaining.len());
@@ -170,7 +170,7 @@ impl<M: Model> Search<'_, M> {
     /// Returns the final states of all linearizations of `ops` that start in `state`, or `None` if
     /// the step budget runs out.
     fn run(&mut self, state: M::State) -> Option<SortedSet<M::State>> {
-        if let [Operation { call, returned: Some((_, seen)), .. }] = self.ops {
+        if let [Operation { call, response: Some((_, seen)), .. }] = self.ops {
             // Fast path: most calls overlap no other call, so there is only one order.
             *self.steps_left = self.steps_left.checked_sub(1)?;
             let (after, answer) = self.model.step(&state, call);
@@ -189,12 +189,12 @@ impl<M: Model> Search<'_, M> {
                 *self.steps_left = self.steps_left.checked_sub(1)?;
                 let op = &self.ops[at];
                 let (after, answer) = self.model.step(&state, &op.call);
-                if op.returned.as_ref().is_some_and(|(_, seen)| *seen != answer) {
+                if op.response.as_ref().is_some_and(|(_, seen)| *seen != answer) {
                     continue;
                 }
                 let mut taken = taken.clone();
                 taken[at / 64] |= 1 << (at % 64);
-                if op.returned.is_some() && self.model.is_read_only(&op.call) {
+                if op.response.is_some() && self.model.is_read_only(&op.call) {
                     // If a read-only call gets the right answer here, linearize it now and skip the
                     // alternatives. It changes no state, so this rules out no valid order.
                     //
@@ -229,7 +229,7 @@ impl<M: Model> Search<'_, M> {
             if op.invocation_index > first_return {
                 break;
             }
-            if let Some((returned, _)) = op.returned {
+            if let Some((returned, _)) = op.response {
                 first_return = first_return.min(returned);
                 finished = false;
             }
@@ -312,8 +312,8 @@ mod tests {
                 "w" => (RegisterCall::Write(value), None),
                 _ => (RegisterCall::Read, Some(value)),
             };
-            let returned = to.parse().ok().map(|to: u32| (to, answer));
-            Operation { call, invocation_index: from.parse().unwrap(), returned }
+            let response = to.parse().ok().map(|to: u32| (to, answer));
+            Operation { call, invocation_index: from.parse().unwrap(), response }
         };
         let history: Vec<_> = text.split(", ").map(op).collect();
         assert_eq!(
@@ -358,11 +358,11 @@ mod tests {
         let write = |value: u8| Operation {
             call: RegisterCall::Write(value),
             invocation_index: 1,
-            returned: Some((100, None)),
+            response: Some((100, None)),
         };
         let mut history: Vec<_> = (1..12).map(write).collect();
-        let (invocation_index, returned) = (200, Some((201, Some(77))));
-        history.push(Operation { call: RegisterCall::Read, invocation_index, returned });
+        let (invocation_index, response) = (200, Some((201, Some(77))));
+        history.push(Operation { call: RegisterCall::Read, invocation_index, response });
         assert_eq!(
             check_linearizable(&Register { initial_value: 0 }, &history, 50),
             Verdict::Unknown

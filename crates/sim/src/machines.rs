@@ -5,7 +5,7 @@
 pub type DevicesByNodeKind = &'static [(&'static str, &'static str)];
 
 /// Returns the subject of a sentence about a fault of a node: "Clinic A", or "Ana's computer".
-pub fn fault_subject(name: &str, kind: &str, devices: DevicesByNodeKind) -> String {
+pub fn fault_subject_phrase(name: &str, kind: &str, devices: DevicesByNodeKind) -> String {
     match devices.iter().find(|(own, _)| *own == kind) {
         Some((_, device)) => format!("{name}'s {device}"),
         None => name.to_string(),

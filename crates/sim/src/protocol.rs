@@ -122,7 +122,7 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
     /// `world`. A violation is reported only when no such message is left in flight. For example,
     /// money in an undelivered message is not missing yet. Applies to guarantees with
     /// `When::Always` and `GuaranteeScope::World`.
-    fn may_restore(
+    fn message_may_restore(
         &self,
         _world: &World<Self>,
         _guarantee: &'static str,
@@ -159,7 +159,7 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
     /// Whether background activity may repair a violation of `property` after the time that
     /// [`settle_time`](Self::settle_time) allows. If not, the simulator does not look ahead for
     /// such a repair.
-    fn can_recover(&self, _guarantee: &'static str) -> bool {
+    fn may_recover_late(&self, _guarantee: &'static str) -> bool {
         true
     }
 

@@ -78,11 +78,11 @@ pub trait Space: Sized {
                 next.add(number, &parts.intern(&after, Some(key)));
             }
         }
-        moves.iter().all(|mv| self.is_idle(mv))
+        moves.iter().all(|mv| self.is_waiting_move(mv))
     }
     /// Whether a move is mere waiting, such as a clock tick or a periodic timer. A state is
     /// quiescent if all of its moves are idle.
-    fn is_idle(&self, mv: &Move<Self::Protocol>) -> bool;
+    fn is_waiting_move(&self, mv: &Move<Self::Protocol>) -> bool;
     /// Returns the maximum number of distinct states to explore.
     fn states_max(&self) -> u32;
 }
@@ -130,7 +130,7 @@ pub struct SearchOutcome<P: Protocol> {
     /// The first violation found, with a shortest path to it.
     pub violation: Option<Violation<P>>,
     /// The `Sometimes` guarantees that some state satisfies.
-    pub reached_guarantees: Vec<&'static str>,
+    pub reached_sometimes_guarantees: Vec<&'static str>,
 }
 
 /// A violated guarantee and its shortest counterexample.
@@ -166,7 +166,7 @@ pub struct Search<S: Space> {
     /// Maximum number of distinct states to explore.
     states_max: u32,
     /// The results so far.
-    pub explored: SearchOutcome<S::Protocol>,
+    pub outcome_so_far: SearchOutcome<S::Protocol>,
 }
 
 /// A state's entry in the BFS tree.
@@ -194,12 +194,12 @@ impl<S: Space> Search<S> {
             [] => (guarantee.check_promised)(space.protocol()).is_ok(),
             _ => only.contains(&guarantee.name),
         });
-        let explored = SearchOutcome {
+        let outcome_so_far = SearchOutcome {
             states: 0,
             depth: 0,
             complete: true,
             violation: None,
-            reached_guarantees: Vec::new(),
+            reached_sometimes_guarantees: Vec::new(),
         };
         let starts = space.initial_states();
         let mut search = Search {
@@ -215,7 +215,7 @@ impl<S: Space> Search<S> {
             next: 0,
             histories_checked: 0,
             successors: Successors::default(),
-            explored,
+            outcome_so_far,
         };
         for (prefix, state) in starts {
             search.starts.insert(search.index.len(), prefix);
@@ -233,20 +233,20 @@ impl<S: Space> Search<S> {
     /// Runs the search to completion.
     pub fn finish(mut self) -> SearchOutcome<S::Protocol> {
         while !self.advance(u32::MAX) {}
-        self.explored
+        self.outcome_so_far
     }
 
     /// Continues until the number of visited states has grown by about `more`. Returns true if the
     /// search has finished.
     pub fn advance(&mut self, more: u32) -> bool {
-        let target = self.explored.states.saturating_add(more);
-        while self.explored.violation.is_none() {
-            if self.explored.states >= target {
+        let target = self.outcome_so_far.states.saturating_add(more);
+        while self.outcome_so_far.violation.is_none() {
+            if self.outcome_so_far.states >= target {
                 return false;
             }
             let done = self.next == self.index.len();
-            if self.explored.states >= self.states_max {
-                self.explored.complete = done;
+            if self.outcome_so_far.states >= self.states_max {
+                self.outcome_so_far.complete = done;
                 return true;
             }
             if done {
@@ -280,7 +280,7 @@ impl<S: Space> Search<S> {
     fn visit(&mut self, key: &[u32], from: Option<(u32, u32)>, depth: u32) {
         // Many moves leave the state unchanged. Detect those first, to avoid hashing the key.
         let is_same = from.is_some_and(|(from, _)| keys_equal(self.key(from), key));
-        if is_same || self.explored.violation.is_some() {
+        if is_same || self.outcome_so_far.violation.is_some() {
             return;
         }
         let hash = hash_key(key);
@@ -293,8 +293,8 @@ impl<S: Space> Search<S> {
         let id = self.index.add(hash);
         self.keys.extend(key);
         self.visited.push(Visited { from, depth });
-        self.explored.states += 1;
-        self.explored.depth = self.explored.depth.max(depth);
+        self.outcome_so_far.states += 1;
+        self.outcome_so_far.depth = self.outcome_so_far.depth.max(depth);
         let scope = self.scope(key);
         self.check_guarantees(When::Always, scope, id);
     }
@@ -316,7 +316,7 @@ impl<S: Space> Search<S> {
     /// Records the violation in state `id`, if there is one.
     fn check_guarantees(&mut self, when: When, scope: GuaranteeScope, id: u32) {
         if let Some((guarantee, why)) = self.violated(when, scope, id) {
-            self.explored.violation = Some(Violation { guarantee, why, path: self.path(id) });
+            self.outcome_so_far.violation = Some(Violation { guarantee, why, path: self.path(id) });
         }
     }
 
@@ -340,7 +340,10 @@ impl<S: Space> Search<S> {
                 (When::Finally, When::Finally) => true,
                 (When::Finally, _) | (_, When::Finally) => false,
                 (When::Sometimes, _)
-                    if self.explored.reached_guarantees.contains(&guarantee.name) =>
+                    if self
+                        .outcome_so_far
+                        .reached_sometimes_guarantees
+                        .contains(&guarantee.name) =>
                 {
                     false
                 }
@@ -350,7 +353,9 @@ impl<S: Space> Search<S> {
                 continue;
             }
             match ((guarantee.holds)(self.space.protocol(), &world), guarantee.when) {
-                (Ok(()), When::Sometimes) => self.explored.reached_guarantees.push(guarantee.name),
+                (Ok(()), When::Sometimes) => {
+                    self.outcome_so_far.reached_sometimes_guarantees.push(guarantee.name)
+                }
                 (Err(_), When::Always) if self.may_be_restored(guarantee.name, key) => {}
                 (Err(why), When::Always | When::Finally) => return Some((guarantee.name, why)),
                 _ => {}
@@ -365,7 +370,7 @@ impl<S: Space> Search<S> {
         let state = self.parts.state(key);
         self.space.moves(&state).iter().any(|mv| match mv {
             Move::Event(Event::Deliver { to, message, .. }) => {
-                self.space.protocol().may_restore(&state.world, guarantee, *to, message)
+                self.space.protocol().message_may_restore(&state.world, guarantee, *to, message)
             }
             _ => false,
         })

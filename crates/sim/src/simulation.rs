@@ -105,7 +105,7 @@ impl<P: Protocol> Step<P> {
 /// The order of events that are due at the same time. User interventions come last, so they apply
 /// to the state that the user sees at that moment.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Priority {
+pub enum SameTimePriority {
     /// Events of the protocol and the network.
     Protocol,
     /// An intervention from the story's script.
@@ -272,7 +272,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
     /// that triggered the intervention.
     pub fn schedule_intervention(
         &mut self,
-        (time, priority): (Time, Priority),
+        (time, priority): (Time, SameTimePriority),
         intervention: Intervention<P>,
         number: u32,
         cause: Option<u32>,
@@ -301,7 +301,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
 
     /// Dry-runs the next [`step`](Self::step) on a copy of the cluster and discards the result.
     /// This warms the cache of a protocol that memoizes expensive work, so the real step is fast.
-    pub fn dry_run(&mut self) {
+    pub fn dry_run_next_step(&mut self) {
         let Some((key, item)) = self.queue.first() else { return };
         let (node, event) = match item {
             Item::Message(id) => {
@@ -413,7 +413,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
             _ => unreachable!("made just above"),
         };
         let applied = self.apply(&event, node);
-        if let (Event::Fault(fault), Outcome::Done) = (&event, applied.outcome) {
+        if let (Event::Fault(fault), Outcome::TookEffect) = (&event, applied.outcome) {
             self.reschedule_after(fault);
         }
         self.finish(Some(event), None, cause, Some(number), applied)
@@ -430,7 +430,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         }
     }
 
-    fn schedule(&mut self, time: Time, priority: Priority, item: Item<P>) -> Key {
+    fn schedule(&mut self, time: Time, priority: SameTimePriority, item: Item<P>) -> Key {
         self.queue.schedule(time, priority, item)
     }
 

@@ -17,7 +17,7 @@
 
 use super::fault::Fault;
 use super::protocol::{Effect, Protocol};
-use super::search::in_flight::{Packet, add, take};
+use super::search::in_flight::{Packet, add, remove_first_match};
 use super::search::{
     InitialState, MemoizableSpace, Memoized, Move, Search, SearchOutcome, SearchState, Space,
     compute_successors,
@@ -36,7 +36,7 @@ pub struct TimedChecker<P: Protocol> {
     /// The length of one tick, in true time.
     pub tick: Span,
     /// The last tick.
-    pub ticks: u32,
+    pub last_tick: u32,
     /// Maximum delay of a message or an fsync, in ticks.
     pub max_delay_ticks: u32,
     /// The clock rates to try for each listed node, in parts per million. Other nodes keep the
@@ -45,13 +45,13 @@ pub struct TimedChecker<P: Protocol> {
     /// The nodes that may crash or pause. Empty means all nodes.
     pub fallible_nodes: Vec<NodeId>,
     /// Maximum total number of crashes.
-    pub crashes: u8,
+    pub max_crashes: u8,
     /// Maximum total number of restarts.
-    pub restarts: u8,
+    pub max_restarts: u8,
     /// Maximum number of dropped messages.
-    pub drops: u8,
+    pub max_drops: u8,
     /// Maximum total number of pauses. A paused node may resume at any later tick.
-    pub pauses: u8,
+    pub max_pauses: u8,
     /// Maximum number of distinct states to explore.
     pub states_max: u32,
 }
@@ -59,11 +59,11 @@ pub struct TimedChecker<P: Protocol> {
 /// The multiset of messages in flight, each with the last tick at which it may arrive.
 type InFlight<P> = SortedMap<(Packet<<P as Protocol>::Message>, u32), u8>;
 
-type State<P> = SearchState<P, InFlight<P>, TimedState<<P as Protocol>::Timer>>;
+type State<P> = SearchState<P, InFlight<P>, TimedCheckerState<<P as Protocol>::Timer>>;
 
 /// The current tick, the pending deadlines, and the number of commands and faults used so far.
 #[derive(Clone, PartialEq, Eq, Hash)]
-pub struct TimedState<T> {
+pub struct TimedCheckerState<T> {
     tick: u32,
     /// Armed timers, with the first and last tick at which each may fire.
     timers: SortedMap<(NodeId, T), (u32, u32)>,
@@ -76,11 +76,20 @@ pub struct TimedState<T> {
     pauses: u8,
 }
 
-impl<T> Default for TimedState<T> {
+impl<T> Default for TimedCheckerState<T> {
     fn default() -> Self {
         let (timers, pending_fsyncs) = (SortedMap::new(), SortedMap::new());
         let (commands, crashes, restarts, drops, pauses) = (0, 0, 0, 0, 0);
-        TimedState { tick: 0, timers, pending_fsyncs, commands, crashes, restarts, drops, pauses }
+        TimedCheckerState {
+            tick: 0,
+            timers,
+            pending_fsyncs,
+            commands,
+            crashes,
+            restarts,
+            drops,
+            pauses,
+        }
     }
 }
 
@@ -92,14 +101,14 @@ impl<P: Protocol> TimedChecker<P> {
             protocol,
             commands,
             tick: Span::seconds(1),
-            ticks: 10,
+            last_tick: 10,
             max_delay_ticks: 0,
             clock_rates: Vec::new(),
             fallible_nodes: Vec::new(),
-            crashes: 0,
-            restarts: 0,
-            drops: 0,
-            pauses: 0,
+            max_crashes: 0,
+            max_restarts: 0,
+            max_drops: 0,
+            max_pauses: 0,
             states_max: 1_000_000,
         }
     }
@@ -159,7 +168,7 @@ impl<P: Protocol> TimedChecker<P> {
             .pending_fsyncs
             .iter()
             .any(|((node, _), last)| *last <= state.other_state.tick && up(node));
-        state.other_state.tick < self.ticks && !message_due && !timer_due && !write_due
+        state.other_state.tick < self.last_tick && !message_due && !timer_due && !write_due
     }
 
     fn faults(&self, state: &State<P>) -> Vec<Fault> {
@@ -170,13 +179,15 @@ impl<P: Protocol> TimedChecker<P> {
         for (id, slot) in slots.filter(|(id, _)| may_fail(*id)) {
             match slot.status {
                 Status::Paused => all.push(Fault::Resume(id)),
-                Status::Up if state.other_state.pauses < self.pauses => all.push(Fault::Pause(id)),
+                Status::Up if state.other_state.pauses < self.max_pauses => {
+                    all.push(Fault::Pause(id))
+                }
                 _ => {}
             }
-            if state.other_state.crashes < self.crashes && slot.status != Status::Down {
+            if state.other_state.crashes < self.max_crashes && slot.status != Status::Down {
                 all.push(Fault::Crash(id));
             }
-            if state.other_state.restarts < self.restarts && slot.status == Status::Down {
+            if state.other_state.restarts < self.max_restarts && slot.status == Status::Down {
                 all.push(Fault::Restart(id));
             }
         }
@@ -224,7 +235,7 @@ impl<P: Protocol> TimedChecker<P> {
 impl<P: Protocol> Space for TimedChecker<P> {
     type Protocol = P;
     type Mail = InFlight<P>;
-    type Rest = TimedState<P::Timer>;
+    type Rest = TimedCheckerState<P::Timer>;
 
     fn protocol(&self) -> &P {
         &self.protocol
@@ -268,7 +279,7 @@ impl<P: Protocol> Space for TimedChecker<P> {
                 continue;
             }
             let (from, to, message) = (*from, *to, message.clone());
-            if state.other_state.drops < self.drops {
+            if state.other_state.drops < self.max_drops {
                 moves.push(Move::Drop(from, to, message.clone()));
             }
             moves.push(Move::Event(Event::Deliver { from, to, message }));
@@ -290,7 +301,7 @@ impl<P: Protocol> Space for TimedChecker<P> {
         compute_successors(self, state, mv)
     }
 
-    fn is_idle(&self, mv: &Move<P>) -> bool {
+    fn is_waiting_move(&self, mv: &Move<P>) -> bool {
         matches!(mv, Move::Tick(_))
     }
 
@@ -345,6 +356,6 @@ impl<P: Protocol> MemoizableSpace for TimedChecker<P> {
 impl<P: Protocol> State<P> {
     /// Removes the copy of this message that has the earliest deadline.
     fn take(&mut self, from: NodeId, to: NodeId, message: &P::Message) {
-        take(self.in_flight_mut(), |(packet, _)| packet.matches(from, to, message));
+        remove_first_match(self.in_flight_mut(), |(packet, _)| packet.matches(from, to, message));
     }
 }

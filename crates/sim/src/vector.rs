@@ -148,9 +148,9 @@ impl<K: Ord + Debug> Debug for VectorClock<K> {
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Dot<K = NodeId> {
     /// The participant at which the event occurred.
-    pub who: K,
+    pub participant: K,
     /// The event's sequence number, starting at 1.
-    pub count: u64,
+    pub sequence_number: u64,
 }
 
 /// Formats counters without their keys: `[2, 0, 1]`. Use it where the reader knows the order of the
@@ -178,21 +178,21 @@ fn joined<T: Display>(entries: impl IntoIterator<Item = T>, separator: &str) -> 
 /// A vector clock with a total, lexicographic order, for types that must be `Ord`, such as messages
 /// and map keys. This order says nothing about causality; compare the inner clocks for that.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct OrderedClock<K: Ord = NodeId>(pub VectorClock<K>);
+pub struct LexicographicClock<K: Ord = NodeId>(pub VectorClock<K>);
 
-impl<K: Ord + Copy> Default for OrderedClock<K> {
+impl<K: Ord + Copy> Default for LexicographicClock<K> {
     fn default() -> Self {
-        OrderedClock(VectorClock::new())
+        LexicographicClock(VectorClock::new())
     }
 }
 
-impl<K: Ord> Ord for OrderedClock<K> {
+impl<K: Ord> Ord for LexicographicClock<K> {
     fn cmp(&self, other: &Self) -> Ordering {
         self.0.0.cmp(&other.0.0)
     }
 }
 
-impl<K: Ord> PartialOrd for OrderedClock<K> {
+impl<K: Ord> PartialOrd for LexicographicClock<K> {
     fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
         Some(self.cmp(other))
     }
@@ -259,7 +259,7 @@ mod tests {
 
     #[test]
     fn ordered_clocks_have_a_total_order() {
-        let ordered = |counts| OrderedClock(clock(counts));
+        let ordered = |counts| LexicographicClock(clock(counts));
         assert!(ordered(&[0, 1]) > ordered(&[1, 0]), "node 0 has no entry in the first");
         assert_eq!(ordered(&[1, 2, 0]).cmp(&ordered(&[1, 2])), Ordering::Equal);
         assert!(ordered(&[]) < ordered(&[1]));

@@ -90,7 +90,7 @@ impl<P: Protocol> Event<P> {
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
     /// The event took effect.
-    Done,
+    TookEffect,
     /// The event did not reach the node, for the given reason. For example, the node is down or the
     /// network link is cut.
     Lost(&'static str),
@@ -111,14 +111,14 @@ pub struct AppliedEvent<P: Protocol> {
     /// zero.
     pub crashed: Option<NodeId>,
     /// The pseudocode lines that the step reached, including those that are switched off.
-    pub lines: Lines,
+    pub reached_lines: Lines,
 }
 
 impl<P: Protocol> AppliedEvent<P> {
     /// Creates a result with this outcome and no effects.
     pub(super) fn without_effects(outcome: Outcome) -> Self {
-        let (effects, rolls, lines) = (Vec::new(), Vec::new(), Lines::NONE);
-        AppliedEvent { effects, rolls, outcome, crashed: None, lines }
+        let (effects, rolls, reached_lines) = (Vec::new(), Vec::new(), Lines::NONE);
+        AppliedEvent { effects, rolls, outcome, crashed: None, reached_lines }
     }
 
     /// Whether [`update_history`](AppliedEvent::update_history) may have anything to record.
@@ -143,7 +143,7 @@ impl<P: Protocol> AppliedEvent<P> {
         if let Some(node) = self.crashed {
             P::on_fault(Rc::make_mut(history), now, &Fault::Crash(node));
         }
-        if let (Event::Fault(fault), Outcome::Done) = (event, self.outcome) {
+        if let (Event::Fault(fault), Outcome::TookEffect) = (event, self.outcome) {
             P::on_fault(Rc::make_mut(history), now, fault);
         }
     }
@@ -305,7 +305,7 @@ impl<P: Protocol> World<P> {
     }
 
     fn start(&mut self, protocol: &P, now: Time, random: &mut Random) -> AppliedEvent<P> {
-        let mut all = AppliedEvent::without_effects(Outcome::Done);
+        let mut all = AppliedEvent::without_effects(Outcome::TookEffect);
         for id in 0..self.slots.len() {
             let id = NodeId(u16::try_from(id).expect("checked in new"));
             let one = self.step(protocol, id, Input::Boot, now, random);
@@ -336,7 +336,7 @@ impl<P: Protocol> World<P> {
         let slot = Rc::make_mut(&mut self.slots[id.index()]);
         let mut io = Context::at(protocol, id, &slot.clock, now, random);
         protocol.step(&mut slot.node, input, &mut io);
-        let lines = io.lines();
+        let reached_lines = io.lines();
         let (mut effects, mut rolls) = io.into_effects();
         let crashes = slot.count_down_fuse(&mut effects);
         effects.iter().for_each(|(_, effect)| slot.record(effect));
@@ -344,7 +344,7 @@ impl<P: Protocol> World<P> {
         if crashes {
             rolls.extend(self.crash(protocol, id, now, random));
         }
-        AppliedEvent { effects, rolls, outcome: Outcome::Done, crashed, lines }
+        AppliedEvent { effects, rolls, outcome: Outcome::TookEffect, crashed, reached_lines }
     }
 }
 

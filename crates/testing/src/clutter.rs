@@ -56,9 +56,9 @@ pub fn covered_marks(scene: &Scene) -> Vec<String> {
     // Each mark has its owner's key, because a message may touch its own tip.
     let mut marks: Vec<(String, String, Rect)> = Vec::new();
     for capsule in scene.visible_capsules() {
-        let (key, name) = (capsule.item().key, format!("message “{}”", capsule.content.label));
+        let (key, name) = (capsule.to_item().key, format!("message “{}”", capsule.content.label));
         // The arrowhead of a message that has arrived belongs at its receiver.
-        let is_node = |item: &&Item| matches!(item.subject, Some(Subject::Node(_)));
+        let is_node = |item: &&Item| matches!(item.click_target, Some(Subject::Node(_)));
         let end = Rect::around(capsule.track.at(1.0), 2.0, 2.0);
         let has_landed = capsule.message.progress == DeliveryProgress::Arrived
             && scene.items.iter().filter(is_node).any(|node| node.bounds.overlaps(end));
@@ -92,7 +92,7 @@ fn trails(scene: &Scene) -> Vec<(&Capsule, Vec<Point>)> {
         let end = if capsule.message.progress == DeliveryProgress::Arrived {
             1.0
         } else {
-            capsule.fraction
+            capsule.track_fraction
         };
         let step = TRAIL_STEP / capsule.track.length();
         (0..=(end / step) as u32).map(|index| capsule.track.at(f64::from(index) * step)).collect()
@@ -118,7 +118,7 @@ pub fn crossed_labels(scene: &Scene) -> Vec<String> {
 
 /// Whether `message` is a gray request, which stays on its track while newer ones pass.
 fn is_slow(message: &Capsule) -> bool {
-    !message.message.is_reply && message.content.color == Some(Color::Soft)
+    !message.message.is_reply && message.content.color == Some(Color::SecondaryText)
 }
 
 /// Whether two messages use one track, or one passes a slow request on its last stretch.
@@ -153,7 +153,7 @@ pub fn merged_trails(scene: &Scene) -> Vec<String> {
 /// Finds a text that touches the outline of a rectangle around it.
 pub fn cramped_texts(scene: &Scene) -> Vec<String> {
     let mut problems = Vec::new();
-    for item in scene.layers() {
+    for item in scene.items_back_to_front() {
         let border = |shape: &Shape| match shape.geometry {
             Geometry::Rect(rect, _) if shape.stroke.is_some() => Some(rect),
             _ => None,

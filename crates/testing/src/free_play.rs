@@ -49,7 +49,7 @@ impl Game {
     fn update(&mut self) -> &mut Game {
         self.link.cursor_event = Some(self.now.exact().to_string());
         self.trace =
-            self.trace.continued(&self.link).unwrap_or_else(|| self.lesson.run(&self.link));
+            self.trace.extend_live_run(&self.link).unwrap_or_else(|| self.lesson.run(&self.link));
         assert_eq!(self.trace.complaints, [], "{}", self.link);
         self
     }
@@ -73,7 +73,7 @@ impl Game {
 
     /// Turns Traffic on, as its switch does.
     pub fn start_traffic(&mut self) -> &mut Game {
-        self.apply(&AnyIntervention::Traffic(Some(self.live().traffic_version)))
+        self.apply(&AnyIntervention::SetTraffic(Some(self.live().traffic_version)))
     }
 
     /// Changes a setting as its control does, which replays the run.
@@ -111,7 +111,7 @@ impl Game {
 
     fn clicks(&self, room: Room) -> Vec<(String, ClickEffect)> {
         let scene = self.scene(room);
-        scene.map_or_else(Vec::new, |scene| self.trace.live_clicks(self.event(), &scene))
+        scene.map_or_else(Vec::new, |scene| self.trace.live_click_effects(self.event(), &scene))
     }
 
     /// Returns the effect of each child of the scene's item `parent` that has one.
@@ -120,7 +120,7 @@ impl Game {
         let (scene, mut parts) = (self.scene(room).expect("a scene"), Scene::new(room));
         let part = |child: &Item| Item::new(format!("/{parent}/{}/", child.key), child.bounds);
         parts.items.extend(scene.item(parent).expect(parent).children.iter().map(part));
-        self.trace.live_clicks(self.event(), &parts).into_iter().map(|(_, it)| it).collect()
+        self.trace.live_click_effects(self.event(), &parts).into_iter().map(|(_, it)| it).collect()
     }
 
     /// Returns the pattern's own lines in the menu of the node with this code.
@@ -164,13 +164,13 @@ impl Game {
     #[track_caller]
     pub fn score(&self, id: &str) -> String {
         let (_, score) = self.live().scores_at(self.event()).find(|(it, _)| it.id == id).expect(id);
-        score.text(self.now).0.replace('\u{a0}', " ")
+        score.text_and_remark(self.now).0.replace('\u{a0}', " ")
     }
 
     /// Returns the line beside the settings.
     #[track_caller]
     pub fn verdict(&self) -> String {
-        self.scene(Room::Wide).and_then(|scene| scene.verdict).expect("a verdict").0
+        self.scene(Room::Wide).and_then(|scene| scene.verdict_line).expect("a verdict").0
     }
 
     /// Returns each entry of the feed as one line, oldest first.
@@ -203,7 +203,7 @@ pub fn check_script(lesson: &'static dyn AnyLesson, script: &str) {
         assert!(script.lines().any(|line| line == step), "the script lacks “{step}”");
     }
     let mut idle = Game::open(lesson, "");
-    if idle.wait(30.0).live().setup.traffic.is_some() {
+    if idle.wait(30.0).live().setup.traffic_interval_and_text.is_some() {
         idle.start_traffic().wait(30.0);
     }
     idle.act("chaos.on").wait(120.0).act("chaos.off").wait(40.0);
@@ -221,7 +221,7 @@ pub type Contrast = (&'static str, [&'static str; 2], &'static str);
 /// different scoreboards. Without a scoreboard, the scene's verdict has to differ.
 #[track_caller]
 pub fn check_settings(lesson: &'static dyn AnyLesson, contrasts: &[Contrast]) {
-    for (name, _) in lesson.storyboard().expect("a storyboard").settings {
+    for (name, _) in lesson.storyboard().expect("a storyboard").shown_settings {
         assert!(contrasts.iter().any(|it| it.0 == *name), "{name} has no contrast");
     }
     for (name, values, script) in contrasts {
@@ -267,7 +267,7 @@ pub fn check_chaos(lesson: &'static dyn AnyLesson, settings: &str, seeds: u64) {
     for seed in 1..=seeds {
         let mut game = Game::open(lesson, &format!("{settings}&seed={seed}"));
         let start = game.now;
-        if game.live().setup.traffic.is_some() {
+        if game.live().setup.traffic_interval_and_text.is_some() {
             game.start_traffic();
         }
         let end = game.act("chaos.on").wait(120.0).now;

@@ -253,12 +253,16 @@ pub fn badges(trace: &Trace) -> Vec<String> {
 pub fn check_alternative_answers<L: Tested>() {
     let mut problems = Vec::new();
     for other in L::phrases().alternate_answers {
-        let trace = run::<L>(other.run);
+        let trace = run::<L>(other.run_query);
         let part = trace.parts.iter().find(|part| part.name == other.part);
         let question = part.and_then(|part| part.question.as_ref());
-        let answer = question.and_then(|question| question.answer).map(|(answer, _)| answer);
-        let at = link::<L>(other.run).cursor_event.and_then(|at| at.parse().ok());
-        if answer != Some(other.answer) || part.and_then(|part| part.at) != at {
+        let answer = question
+            .and_then(|question| question.answer_and_reveal_event)
+            .map(|(answer, _)| answer);
+        let at = link::<L>(other.run_query).cursor_event.and_then(|at| at.parse().ok());
+        if answer != Some(other.correct_answer_index)
+            || part.and_then(|part| part.trigger_event) != at
+        {
             problems.push(format!("{other:?}: {answer:?}"));
         }
     }
@@ -268,7 +272,7 @@ pub fn check_alternative_answers<L: Tested>() {
 /// Returns the text of a story part, and asserts that the part occurred.
 #[track_caller]
 pub fn narration<'t>(trace: &'t Trace, id: &str) -> &'t str {
-    let part = trace.parts.iter().find(|part| part.name == id && part.at.is_some());
+    let part = trace.parts.iter().find(|part| part.name == id && part.trigger_event.is_some());
     &part.unwrap_or_else(|| panic!("the part {id} did not occur")).text
 }
 

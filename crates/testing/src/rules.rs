@@ -4,12 +4,13 @@
 use super::{Tested, link, promised, run, values, verdict_status};
 use lesson::algorithm::LineEnum;
 use lesson::run::trace::{Trace, VerdictStatus};
-use lesson::{CheckResult, Expected, Lesson, Rule};
+use lesson::{CheckResult, ExpectedResult, Lesson, Rule};
 use sim::Lines;
 
 /// Returns the lines that were executed anywhere in `trace`.
 fn executed_lines(trace: &Trace) -> Lines {
-    let reached = trace.records.iter().fold(Lines::NONE, |all, record| all.with(record.lines));
+    let reached =
+        trace.records.iter().fold(Lines::NONE, |all, record| all.with(record.pseudocode_lines));
     reached.without(trace.algorithm.off)
 }
 
@@ -32,14 +33,15 @@ pub fn every_line_runs<L: Tested>(query: &str, more: &[&str]) {
 #[track_caller]
 pub fn every_rule_is_needed<L: Tested>(rules: &[Rule]) {
     let mut problems = Vec::new();
-    for Rule { line, breaks, run: link, .. } in rules {
+    for Rule { line, protected_guarantee, run: link, .. } in rules {
         let (with, without) = (run::<L>(link), run::<L>(&format!("{link}&off={line}")));
-        let broken = |trace| matches!(verdict_status(trace, breaks), VerdictStatus::Broken(..));
+        let broken =
+            |trace| matches!(verdict_status(trace, protected_guarantee), VerdictStatus::Broken(..));
         if broken(&with) {
-            problems.push(format!("{line}: {breaks} breaks all the same"));
+            problems.push(format!("{line}: {protected_guarantee} breaks all the same"));
         }
         if !broken(&without) {
-            problems.push(format!("{line}: {breaks} holds without it"));
+            problems.push(format!("{line}: {protected_guarantee} holds without it"));
         }
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
@@ -49,19 +51,23 @@ pub fn every_rule_is_needed<L: Tested>(rules: &[Rule]) {
 #[track_caller]
 pub fn no_rule_is_excused_by<L: Tested>(rules: &[Rule], harmless: &str) {
     let mut checked = 0;
-    for Rule { line, breaks, run: query, .. } in rules {
+    for Rule { line, protected_guarantee, run: query, .. } in rules {
         let plain = link::<L>(&format!("{query}&off={line}"));
         let mut faulty = plain.clone();
         faulty.interventions.extend(harmless.split('~').map(String::from));
         let faulty = L::erased().run(&faulty);
-        let is_broken = matches!(verdict_status(&faulty, breaks), VerdictStatus::Broken(..));
+        let is_broken =
+            matches!(verdict_status(&faulty, protected_guarantee), VerdictStatus::Broken(..));
         // Some rules belong to a variant of the pattern that lacks the nodes of `harmless`.
         if !is_broken || !faulty.complaints.is_empty() {
             continue;
         }
         let plain = L::erased().measure(&plain).verdicts;
-        if plain.iter().any(|verdict| verdict.name == *breaks && verdict.promised.is_ok()) {
-            assert_eq!(promised(&faulty, breaks), Ok(()), "{line}");
+        if plain
+            .iter()
+            .any(|verdict| verdict.name == *protected_guarantee && verdict.promised.is_ok())
+        {
+            assert_eq!(promised(&faulty, protected_guarantee), Ok(()), "{line}");
             checked += 1;
         }
     }
@@ -84,7 +90,7 @@ pub fn shortest_runs_are_found<L: Tested>(rules: &[Rule]) {
                 continue;
             }
         };
-        if check.expected != Expected::Breaks(moves) {
+        if check.expected != ExpectedResult::BreaksInMoves(moves) {
             problems.push(format!("{}: {moves} moves, not {:?}", rule.line, check.expected));
         }
     }
@@ -108,7 +114,7 @@ pub fn check_legacy_links<L: Tested>(rules: &[Rule], more: &[&str]) {
 
 /// Returns the ids of the lines that `event` executed, and the id of the line to highlight.
 pub fn highlighted_lines(trace: &Trace, event: u32) -> (Vec<&str>, &str) {
-    let (algorithm, lines) = (&trace.algorithm, trace.record(event).lines);
+    let (algorithm, lines) = (&trace.algorithm, trace.record(event).pseudocode_lines);
     let ran = algorithm.lines().filter(|line| lines.without(algorithm.off).intersects(line.bit));
     (ran.map(|line| line.id).collect(), algorithm.current_line(lines).map_or("", |line| line.id))
 }

@@ -35,6 +35,6 @@ pub fn moment(chapter: &Chapter, part: &Part) -> (&'static str, u32) {
 
 /// Returns every text that `scene` shows.
 pub fn texts(scene: &Scene) -> Vec<String> {
-    let layers = scene.layers();
+    let layers = scene.items_back_to_front();
     layers.iter().flat_map(|item| item.texts()).map(|text| text.content.clone()).collect()
 }

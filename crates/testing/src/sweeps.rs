@@ -36,7 +36,7 @@ impl Measured {
 
     /// Returns the mean of `metric` at each point of the series `line`, from left to right.
     pub fn means(&self, line: &str, metric: &str) -> Vec<f64> {
-        let line = self.survey.lines.iter().find(|one| one.name == line).expect("a line");
+        let line = self.survey.curves.iter().find(|one| one.name == line).expect("a line");
         let plot = self.plot(metric);
         line.rows.iter().map(|row| row.summary(plot).expect("measured").mean).collect()
     }

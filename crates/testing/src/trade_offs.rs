@@ -5,8 +5,8 @@ use lesson::draw::Room;
 use lesson::link::Link;
 use lesson::{AnyLesson, Kind, Param, Value, Values, setting_change};
 use session::trade_offs::{
-    Claim, ClaimBasis, Demonstration, Measurements, Role, Setting, SettingChart, SettingsChange,
-    Source, TradeOffs,
+    Claim, ClaimBasis, Demonstration, FigureSource, Measurements, Role, Setting, SettingChart,
+    SettingsChange, TradeOffs,
 };
 
 /// Maximum number of words of a gain or a price. With its labels, the card has at most 45.
@@ -50,7 +50,7 @@ impl Subject {
         let sheet =
             SettingChart::new(self.lesson, setting, (&link, [None, Some(&link)]), &Vec::new());
         let (sheet, mut all) = (sheet.expect("a setting that applies"), Measurements::default());
-        sheet.probes().iter().for_each(|probe| all.measure(self.lesson, probe, runs));
+        sheet.measurement_plans().iter().for_each(|probe| all.measure(self.lesson, probe, runs));
         (sheet, all)
     }
 
@@ -63,7 +63,9 @@ impl Subject {
         for param in self.declared.settings.iter().filter_map(|it| params.get(it.name)) {
             if let Kind::Choice(words) = param.kind {
                 let values = params.resolve(&start.params).0;
-                let offered = words.iter().filter(|it| param.offers(&values, Value::Choice(it.0)));
+                let offered = words
+                    .iter()
+                    .filter(|it| param.is_option_available(&values, Value::Choice(it.0)));
                 links.extend(offered.map(|(word, _)| self.set(&start, param.name, word)));
             }
         }
@@ -102,7 +104,8 @@ impl Subject {
     /// have a gain and a price. With those of free play and of the chapters, they may vanish.
     pub fn faults(&self) -> Vec<String> {
         let board = self.lesson.storyboard().expect("a storyboard");
-        let missing = board.settings.iter().filter(|it| self.declared.setting(it.0).is_none());
+        let missing =
+            board.shown_settings.iter().filter(|it| self.declared.setting(it.0).is_none());
         let mut faults: Vec<_> = missing.map(|it| format!("{} is not declared", it.0)).collect();
         let chapters = board.chapters.iter().map(|it| self.link(it.query));
         let starts = [self.link(""), self.lesson.free_play()].into_iter().chain(chapters);
@@ -157,7 +160,7 @@ impl Subject {
         let columns = (sheet.picture.columns)(&sheet.cells[now].values);
         for column in &columns {
             let cells = 0..sheet.cells.len();
-            if matches!(column.figure.source, Source::Of(_)) {
+            if matches!(column.figure.source, FigureSource::Of(_)) {
                 faults.push(format!("{} cannot be sent to a worker", column.id));
             }
             if !cells.clone().all(|cell| sheet.measured_figure(cell, column.id, &all).is_some()) {
@@ -184,7 +187,8 @@ impl Subject {
 /// Returns every option, or values from one end of the range to the other, with the present one.
 fn spread(param: &Param, values: &Values) -> Vec<String> {
     if let Kind::Choice(words) = param.kind {
-        let offered = words.iter().filter(|(word, _)| param.offers(values, Value::Choice(word)));
+        let offered =
+            words.iter().filter(|(word, _)| param.is_option_available(values, Value::Choice(word)));
         return offered.map(|(word, _)| word.to_string()).collect();
     }
     let (least, most) = param.range_for(values);
@@ -220,7 +224,7 @@ fn gaps(pair: &SettingsChange, setting: &Setting) -> Vec<String> {
     let is_missing = |claim: &&Claim| claim.basis == ClaimBasis::Missing;
     let mut gaps: Vec<_> =
         claims.iter().filter(is_missing).map(|it| format!("no {:?}", it.role)).collect();
-    if claims.len() != if setting.is_condition { 1 } else { 2 } {
+    if claims.len() != if setting.is_environmental { 1 } else { 2 } {
         gaps.push("a row is missing".to_string());
     }
     gaps
@@ -244,13 +248,13 @@ pub fn claim_faults(pair: &SettingsChange) -> Vec<String> {
             check(declared.as_ref() == Some(&claim.text), "declared for the other row");
         }
         let Some((_, effect)) = &claim.demonstrated_effect else { continue };
-        let Some(Demonstration { title, sides, is_same_script, stop_time, .. }) =
+        let Some(Demonstration { title, runs, is_same_script, stop_time, .. }) =
             pair.demonstration(&claim)
         else {
             check(false, "the recorded runs do not differ");
             continue;
         };
-        let [before, now] = [0, 1].map(|side| effect.figure.read(&sides[side].trace));
+        let [before, now] = [0, 1].map(|side| effect.figure.read(&runs[side].trace));
         let rank = |value: Option<f64>| match value {
             Some(value) if effect.figure.is_more_better => -value,
             value => value.unwrap_or(f64::INFINITY),
@@ -265,12 +269,12 @@ pub fn claim_faults(pair: &SettingsChange) -> Vec<String> {
             sentence.as_ref().map(|it| it.replace("{before}", &before).replace("{now}", &now));
         check([role, Role::Effect].contains(&claim.role), "the runs differ the other way");
         let worse = [role == Role::Gain, role == Role::Price];
-        check(sides.iter().map(|it| it.is_worse).eq(worse), "the other side is marked as worse");
+        check(runs.iter().map(|it| it.is_worse).eq(worse), "the other side is marked as worse");
         check(said.as_ref() == Some(&claim.text), "the runs have other figures");
         check(is_same_script || effect.queries[0] != effect.queries[1], "the scripts differ");
-        check(sides[0].outcome.text != sides[1].outcome.text, "the outcomes read the same");
+        check(runs[0].outcome.text != runs[1].outcome.text, "the outcomes read the same");
         check(is_sentence(&title), "the title is not a sentence");
-        for side in &sides {
+        for side in &runs {
             let (trace, outcome) = (&side.trace, &side.outcome);
             check(trace.complaints.is_empty(), &format!("{} has a complaint", side.link));
             check(is_sentence(&outcome.text), &format!("“{}” is not a sentence", outcome.text));

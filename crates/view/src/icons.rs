@@ -4,7 +4,7 @@
 
 /// Returns the CSS class and the path data of the icon with this name, on a 16 × 16 grid. An
 /// unknown name gives an empty path.
-pub fn icon(name: &str) -> (&'static str, &'static str) {
+pub fn class_and_path(name: &str) -> (&'static str, &'static str) {
     let (d, filled) = match name {
         "first" => ("M4 3v10M13 3.4v9.2L6 8z", true),
         "back" => ("M11.5 3v10L4.5 8z", true),

@@ -22,7 +22,7 @@ pub fn rounded(time: Time) -> Time {
 }
 
 /// Returns an event's label: "event 9, 20.6ms: Clinic A receives ACK v2 from Clinic B."
-pub fn event(trace: &Trace, event: u32) -> String {
+pub fn event_label(trace: &Trace, event: u32) -> String {
     let record = trace.record(event);
     let clock = trace.clock_text(event).map_or(String::new(), |clock| format!(" Clock {clock}."));
     let time = if trace.is_timed() { format!(", {}", record.time) } else { String::new() };
@@ -57,7 +57,9 @@ pub fn message_label(trace: &Trace, message: &Message) -> String {
     let later = |event: u32| trace.record(event).time.since(message.sent_at);
     let end = match message.outcome {
         MessageOutcome::Arrived(event) => format!("arrives {} later", later(event)),
-        MessageOutcome::Lost(event, why) => format!("lost {} later: {}", later(event), loss(why)),
+        MessageOutcome::Lost(event, why) => {
+            format!("lost {} later: {}", later(event), loss_reason_text(why))
+        }
         MessageOutcome::InFlight(Some(due)) => format!("due {due}, after the end of the run"),
         MessageOutcome::InFlight(None) => "never delivered in this run".to_string(),
     };
@@ -82,18 +84,18 @@ pub fn message_label_so_far(
 }
 
 /// Describes why a message was lost.
-pub fn loss(loss: LossReason) -> &'static str {
+pub fn loss_reason_text(loss: LossReason) -> &'static str {
     match loss {
         LossReason::Random => "the network lost it",
-        LossReason::Cut => "the connection is cut",
-        LossReason::Down => "the receiver is down",
+        LossReason::LinkCut => "the connection is cut",
+        LossReason::ReceiverDown => "the receiver is down",
         LossReason::Dropped => "dropped by hand",
     }
 }
 
 /// Returns the label of every node in a scene of event `at`. A node's label is the first sentence
 /// of the scene's `summary` that starts with its name, or else the line on its card.
-pub fn nodes(trace: &Trace, at: u32, summary: &str) -> Vec<String> {
+pub fn scene_node_labels(trace: &Trace, at: u32, summary: &str) -> Vec<String> {
     let mut sentences = vec![None; trace.cast.len()];
     for sentence in summary.strip_suffix('.').unwrap_or(summary).split(". ") {
         if let Some(index) = subject(trace, sentence) {
@@ -108,7 +110,7 @@ pub fn nodes(trace: &Trace, at: u32, summary: &str) -> Vec<String> {
             None => card_phrase(name, &cards[node.index()]),
         };
         with_status(
-            &trace.machine_name(node),
+            &trace.name_in_fault_text(node),
             phrase,
             status,
             stopped_at(trace, node, at).unwrap_or_default(),
@@ -148,7 +150,13 @@ fn with_status(name: &str, phrase: String, status: Status, since: Time) -> Strin
 
 /// Returns the label of a node on the ring, such as "Clinic A, Allergy: penicillin (v2)". For a
 /// crashed or paused node, it includes `since`, the time at which the node stopped.
-pub fn node(trace: &Trace, node: NodeId, card: &Card, status: Status, since: Time) -> String {
+pub fn ring_node_label(
+    trace: &Trace,
+    node: NodeId,
+    card: &Card,
+    status: Status,
+    since: Time,
+) -> String {
     let name = trace.name(node);
     let mut phrase = card_phrase(name, card);
     // A long vector's badge has no separators, and would be read as one number.
@@ -168,7 +176,7 @@ pub fn node(trace: &Trace, node: NodeId, card: &Card, status: Status, since: Tim
             phrase += &format!("; {} {}", cell.label, cell.value);
         }
     }
-    with_status(&trace.machine_name(node), phrase, status, since)
+    with_status(&trace.name_in_fault_text(node), phrase, status, since)
 }
 
 /// Returns the time at which `node` crashed or paused, if it is still stopped at event `at`.

@@ -38,19 +38,21 @@ pub use chart::ChartOptions;
 pub use diagram::export::diagram_with_charts;
 pub use diagram::{Axis, PreviousRun, SpacetimeOptions, spacetime};
 pub use ring::{TopologyOptions, topology};
-pub use shapes::{Anchor, Dial, Drawing, Grip, Group, Motion, Point, Shape, Target, Track};
+pub use shapes::{Anchor, Dial, DragHandle, Drawing, Group, Motion, Point, Shape, Target, Track};
 pub use svg::{DrawingKind, svg};
 
 // Used by the page to turn pointer positions into actions, and to animate.
 pub use {
     chart::y_axis::YAxis,
     diagram::layout::lane_height,
-    diagram::viewport::{axis_fraction_at, frontier_at, min_window_width, panned, time_at, zoomed},
+    diagram::viewport::{
+        axis_fraction_at, last_node_event_at, min_window_width, panned, time_at, zoomed,
+    },
     diagram::{axis_fraction_of, event_near, window_edges},
     ring::log_strip::group_class,
     ring::thumbnail::thumbnail,
     ring::{max_zoom, sides_of_line},
-    svg::path::number,
+    svg::path::format_length,
 };
 
 #[cfg(test)]

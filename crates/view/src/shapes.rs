@@ -109,7 +109,7 @@
 //! | `arrow` | path | its line; the part after the cursor is another, `arrow future` |
 //! | `arrow wait` | path | the segment in which it was held or waited (dashed) |
 //! | `head` | path | filled triangle, open angle or hollow triangle by `look-…` |
-//! | `grip` | group | a head that can be dragged, with circle `catch` around it |
+//! | `drag_handle` | group | a head that can be dragged, with circle `catch` around it |
 //! | `dragged-time` | text | the dragged message's new arrival time |
 //! | `copy-label` `held-label` | text | "×2", "held" |
 //! | `event` | group | an event; with a `kind-…`, and `look-…` when it is about a message |
@@ -124,8 +124,8 @@
 //! | `break` | group | a guarantee first found broken: line `break-line`, path `cross` |
 //! | `ticks` | path | many events of a lane at once; `ticks lost` for losses |
 //! | `density` | path | a histogram of where many messages end; `look-…` or `lost` |
-//! | `playhead` | group | line `playhead-line`, at its foot a `playhead-grip`; moves |
-//! | `playhead-grip` | group | the handle: path `playhead-handle` |
+//! | `playhead` | group | line `playhead-line`, at its foot a `playhead-drag_handle`; moves |
+//! | `playhead-drag_handle` | group | the handle: path `playhead-handle` |
 //! | `differs` | group | where this run diverges from another: line `differs-line`, |
 //! | | | path `differs-flag`, text `differs-text` |
 //! | `ghost` | group | that other run: paths `ghost-arrows` `ghost-marks` `ghost-crosses` |
@@ -166,7 +166,7 @@
 //! | `curve-theory` | path | the theoretical curve |
 //! | `legend-text` | text | a name in the legend |
 //!
-//! A group with a [`Grip`] can be dragged.
+//! A group with a [`DragHandle`] can be dragged.
 //!
 //! Event kinds and their marks:
 //!
@@ -296,7 +296,7 @@ pub struct Group {
     /// Its animation between two events.
     pub motion: Option<Motion>,
     /// The thing that dragging this group moves, or `None` if the group cannot be dragged.
-    pub grip: Option<Grip>,
+    pub drag_handle: Option<DragHandle>,
     /// Its shapes, back to front.
     pub shapes: Vec<Shape>,
 }
@@ -359,7 +359,7 @@ pub enum Target {
 
 /// A drag handle: the thing that follows the pointer when a group is dragged.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Grip {
+pub enum DragHandle {
     /// This message's arrowhead. Dragging it along the receiver's lane changes the arrival time.
     Arrowhead(u32),
     /// The point where the cut crosses this node's lane.

@@ -88,7 +88,7 @@ fn long_run(lesson: &dyn AnyLesson, commands: usize) -> Trace {
             intervention.push('.');
             match arg.kind {
                 ArgKind::Word(words) => intervention.push_str(words.first().unwrap_or(&"x")),
-                ArgKind::Row(_, example) => intervention.push_str(example),
+                ArgKind::CardRowName(_, example) => intervention.push_str(example),
                 ArgKind::Number(.., default) => intervention.push_str(&default.to_string()),
                 ArgKind::Node(kind) => {
                     let node = cast.iter().find(|info| info.kind == kind);
@@ -109,14 +109,14 @@ fn the_stage_at_every_event() {
                 [(760.0, 380.0, false), (360.0, 300.0, true), (300.0, 520.0, false)]
             {
                 let selected = Some(Target::Event(cursor / 2));
-                let compared = Some(NodeId(0));
+                let compared_node = Some(NodeId(0));
                 let hovered = None;
                 let options = TopologyOptions {
                     width,
                     height,
                     selected,
                     hovered,
-                    compared,
+                    compared_node,
                     compact,
                     shows_all_nodes: !compact,
                 };
@@ -145,7 +145,7 @@ fn the_diagram_at_every_event_of_the_other_runs() {
 fn check_diagrams(first: usize) {
     for (link, trace) in runs().into_iter().skip(first).step_by(2) {
         for cursor in effort::sample(effort::by_level(10, 30, 30), 0..=trace.last()) {
-            for (axis, from, to, lane_height, selected) in [
+            for (axis, window_start, window_end, lane_height, selected) in [
                 (Axis::Time, 0.0, 1.0, 42.0, None),
                 (Axis::Steps, 0.0, 1.0, 26.0, Some(Target::Event(cursor / 2))),
                 (Axis::Time, 0.2, 0.4, 42.0, Some(Target::Message(0))),
@@ -153,14 +153,17 @@ fn check_diagrams(first: usize) {
             ] {
                 let options = SpacetimeOptions {
                     axis,
-                    from,
-                    to,
+                    window_start,
+                    window_end,
                     lane_height,
                     selected,
                     ..SpacetimeOptions::default()
                 };
                 let scene = spacetime(&trace, cursor, &options);
-                check(&scene, &format!("{link} at {cursor}, {axis:?} {from}..{to}"));
+                check(
+                    &scene,
+                    &format!("{link} at {cursor}, {axis:?} {window_start}..{window_end}"),
+                );
             }
         }
     }
@@ -194,18 +197,18 @@ fn a_long_run_stays_within_the_element_limit() {
     for lesson in crate::patterns::catalog().iter() {
         for &commands in effort::by_level(&COMMANDS[2..3], COMMANDS, COMMANDS) {
             let trace = long_run(lesson, commands);
-            for (from, to) in [(0.0, 1.0), (0.3, 0.5), (0.5, 0.51)] {
+            for (window_start, window_end) in [(0.0, 1.0), (0.3, 0.5), (0.5, 0.51)] {
                 for axis in [Axis::Time, Axis::Steps] {
                     let selected = Some(Target::Event(trace.last() / 2));
                     let options = SpacetimeOptions {
                         axis,
-                        from,
-                        to,
+                        window_start,
+                        window_end,
                         selected,
                         ..SpacetimeOptions::default()
                     };
                     let scene = spacetime(&trace, trace.last() / 2, &options);
-                    let case = format!("{commands} commands, {from}..{to}");
+                    let case = format!("{commands} commands, {window_start}..{window_end}");
                     assert!(
                         scene.element_count() <= ELEMENTS_MAX,
                         "{case}: {}",
@@ -254,8 +257,8 @@ fn extreme_sizes_give_finite_coordinates() {
         let options = SpacetimeOptions {
             width: size,
             lane_height: size,
-            from: size,
-            to: -size,
+            window_start: size,
+            window_end: -size,
             ..Default::default()
         };
         assert_finite(&spacetime(trace, u32::MAX, &options), "odd diagram");
@@ -319,7 +322,7 @@ fn an_arrow_in_flight_is_solid_up_to_the_playhead_and_faint_after() {
             let has = |class: &str| {
                 arrow.iter().any(|group| group.shapes.iter().any(|s| class_of(s) == class))
             };
-            let begun = message.sent_by < cursor;
+            let begun = message.send_event < cursor;
             let waits = has("arrow wait future");
             assert!(has("arrow future") || waits, "{link}: {message:?}");
             assert!(has("arrow") || !begun, "{link}: {message:?}");
@@ -352,7 +355,7 @@ fn nothing_after_the_last_revealed_event_is_drawn() {
                                 }
                                 MessageOutcome::InFlight(_) => false,
                             };
-                            (message.sent_by > revealed, ended)
+                            (message.send_event > revealed, ended)
                         }
                         _ => continue,
                     };
@@ -414,7 +417,7 @@ fn a_selected_event_sorts_all_others_into_past_after_and_concurrent() {
             if group.class.split(' ').next() != Some("event") {
                 continue;
             }
-            let word = match trace.relation(at, chosen) {
+            let word = match trace.causal_relation(at, chosen) {
                 Relation::Same => "selected",
                 Relation::Before => "past",
                 Relation::After => "after",

@@ -29,7 +29,7 @@ const WIDTHS: u32 = 5;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
     /// The tree lines to the left of its label, with its status marker.
-    pub guide: Drawing,
+    pub branch_lines: Drawing,
     /// Its full description, for screen readers.
     pub accessible_label: String,
 }
@@ -38,7 +38,7 @@ pub struct Row {
 pub fn rows(tree: &Tree) -> Vec<Row> {
     let max_weight = tree.operators.iter().map(|it| it.output_volume).max().unwrap_or(0);
     let row = |(at, it): (usize, &Operator)| Row {
-        guide: guide(&tree.operators, at, max_weight),
+        branch_lines: guide(&tree.operators, at, max_weight),
         accessible_label: describe(tree, it),
     };
     tree.operators.iter().enumerate().map(row).collect()
@@ -101,7 +101,7 @@ fn mark(progress: OperatorState, at: Point) -> Shape {
     let cross = |r: f64| {
         let down = [Point::new(at.x - r, at.y - r), Point::new(at.x + r, at.y + r)];
         let up = [Point::new(at.x - r, at.y + r), Point::new(at.x + r, at.y - r)];
-        PathData::through(&down).and(PathData::through(&up))
+        PathData::through(&down).append(PathData::through(&up))
     };
     match progress {
         OperatorState::Waiting => {
@@ -144,7 +144,7 @@ mod tests {
     fn lines_lead_to_the_children_and_end_at_the_last() {
         // A root with two children, the first of which has a child of its own.
         let rows = rows(&tree(&[0, 1, 2, 1]));
-        let lines = |row: &Row| match &row.guide.shapes[0] {
+        let lines = |row: &Row| match &row.branch_lines.shapes[0] {
             Shape::Path { d, .. } => d.clone(),
             other => panic!("{other:?}"),
         };
@@ -152,7 +152,7 @@ mod tests {
         let expected =
             ["M7.5 16.2v7.8", "M7.5 0v24M22.5 16.2v7.8", "M7.5 0v24M22.5 0v12", "M7.5 0v12"];
         assert_eq!(all, expected);
-        let widths: Vec<f64> = rows.iter().map(|row| row.guide.width).collect();
+        let widths: Vec<f64> = rows.iter().map(|row| row.branch_lines.width).collect();
         assert_eq!(widths, [15.0, 30.0, 45.0, 30.0]);
     }
 

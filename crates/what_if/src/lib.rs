@@ -18,14 +18,17 @@ mod tell;
 #[cfg(test)]
 mod tests;
 
-pub use compare::limit::notice as limit_notice;
-pub use compare::{Comparison, broken, first_difference, is_lasting, newly_broken, row_in};
+pub use compare::limit::cutoff_notice as limit_notice;
+pub use compare::{
+    Comparison, broken_verdicts, find_outcome_row, first_difference, is_about_final_state,
+    newly_broken,
+};
 pub use edits::additions::AddedIntervention;
 pub use edits::baselines::Baselines;
-pub use edits::kept_requests::{ConditionalRequests, timed_line};
+pub use edits::kept_requests::{ConditionalRequests, parse_timed_skip};
 pub use edits::{Edits, RULE_SEPARATOR, is_request, scripts};
 pub use explain::fault_texts::FaultTexts;
-pub use explain::impact::sent_just_before;
+pub use explain::impact::in_flight_from_stopped;
 pub use explain::no_change::NoChangeExplainer;
-pub use explain::script_clashes::ClashFinder;
-pub use tell::{PartWriters, first_use, is_result, numbered, tell};
+pub use explain::script_clashes::ScriptConflictFinder;
+pub use tell::{PartWriters, first_event_using_rule, is_outcome_only, numbered_part_id, tell};

@@ -3,7 +3,7 @@
 
 use crate::scripts::{ScriptLocation, unedited_link};
 use crate::{Baselines, ConditionalRequests, Edits, FaultTexts, NoChangeExplainer, PartWriters};
-use crate::{first_difference, tell, timed_line};
+use crate::{first_difference, parse_timed_skip, tell};
 use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::run::Trace;
@@ -40,7 +40,7 @@ fn changed_results(query: &str) -> usize {
 fn a_setting_above_the_scene_is_no_edit() {
     for query in ["", "r=4"] {
         let (_, edits) = edited(query);
-        assert!(!edits.has_what_if() && edits.baseline.is_none(), "{query}");
+        assert!(!edits.has_what_if_card() && edits.baseline.is_none(), "{query}");
     }
 }
 
@@ -78,7 +78,7 @@ fn a_harmless_fault_is_explained_by_what_it_meets() {
         NoChangeExplainer { texts, baseline }.explain(&edits, edits.comparison(story, &trace));
     let message = edits.faults[0].message(&trace).expect("a message");
     let text = text.expect("an explanation");
-    assert!(text.contains(&texts.quoted(message)), "{text}");
+    assert!(text.contains(&texts.quoted_message(message)), "{text}");
 }
 
 #[test]
@@ -112,7 +112,7 @@ fn a_stalled_request_is_kept_as_the_chapters_own_and_can_be_released() {
 #[test]
 fn the_two_latest_baselines_are_reused() {
     let baselines = Baselines::default();
-    let run = |query| baselines.run(lesson(), &link(query));
+    let run = |query| baselines.get_or_run(lesson(), &link(query));
     let [first, second] = ["r=1", "r=2"].map(run);
     assert!(Rc::ptr_eq(&first, &run("r=1")));
     run("r=4");
@@ -129,8 +129,8 @@ fn a_place_that_the_story_lacks_has_no_link() {
 
 #[test]
 fn only_a_skip_with_a_time_is_a_timed_line() {
-    assert_eq!(timed_line("9.1.1s"), Some((9, Time(1_100_000))));
+    assert_eq!(parse_timed_skip("9.1.1s"), Some((9, Time(1_100_000))));
     for other in ["9", "all", "9.1", "x.1s"] {
-        assert_eq!(timed_line(other), None, "{other}");
+        assert_eq!(parse_timed_skip(other), None, "{other}");
     }
 }

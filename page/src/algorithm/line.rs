@@ -23,7 +23,7 @@ pub struct Progress<'s> {
 
 impl<'s> Progress<'s> {
     pub fn of(session: &'s Session) -> Progress<'s> {
-        let (now, shown) = (session.line_now(), session.shown_line());
+        let (now, shown) = (session.highlighted_line(), session.shown_line());
         Progress {
             now,
             shown,
@@ -144,7 +144,7 @@ pub fn ListingLine(props: &Props) -> Html {
                 <span class="number">{ &line.number }</span>
             }
             <span class="code" style={format!("--depth:{}", line.depth)}
-                title={owner.rule.map(|rule| rule.why)}>
+                title={owner.rule.map(|rule| rule.purpose)}>
                 { for line.tokens().into_iter().map(|it| token(panel, it)) }
                 if !status.is_empty() {
                     <span class="hidden">{ format!(" (line {} {status})", line.number) }</span>

@@ -180,7 +180,7 @@ impl Code {
 
 /// Returns the line to scroll to: the one that the story's part is about, or else the running line.
 fn main_line(panel: &Panel) -> Option<&Line> {
-    panel.session.shown_line().or(panel.session.line_now())
+    panel.session.shown_line().or(panel.session.highlighted_line())
 }
 
 /// Explains the line that the user clicked, or else the main line.
@@ -197,9 +197,9 @@ fn remark(panel: &Panel, explained: Option<&'static str>) -> Html {
                 it is for" }{ ending }</p>
         };
     };
-    let is_running = panel.session.line_now().is_none_or(|it| it.number == line.number);
+    let is_running = panel.session.highlighted_line().is_none_or(|it| it.number == line.number);
     let start = if is_running || explained.is_some() { "Line" } else { "This part is about line" };
     html! {
-        <p><b>{ format!("{start} {}. ", line.number) }</b>{ rule.why }</p>
+        <p><b>{ format!("{start} {}. ", line.number) }</b>{ rule.purpose }</p>
     }
 }

@@ -124,7 +124,7 @@ impl TreePanel {
         let job = |alternative: Alternative| {
             let request =
                 Request::Cost(alternatives::link_with_alternative(&self.link, &alternative));
-            let (scope, params) = (ctx.link().clone(), alternative.params);
+            let (scope, params) = (ctx.link().clone(), alternative.settings_query);
             let notify = move |(report, _)| {
                 if let Report::Costs(costs) = report {
                     scope.send_message(Msg::Costs(params.clone(), costs));
@@ -139,7 +139,7 @@ impl TreePanel {
     fn unmeasured(&self, session: &Session) -> Vec<Alternative> {
         let alternatives = session.trace.tree(session.cursor).alternatives.into_iter();
         let is_unmeasured =
-            |it: &Alternative| !it.chosen && !self.measured.contains_key(&it.params);
+            |it: &Alternative| !it.chosen && !self.measured.contains_key(&it.settings_query);
         alternatives.filter(is_unmeasured).collect()
     }
 
@@ -166,7 +166,7 @@ impl TreePanel {
         let chosen = self.chosen.filter(|at| *at < it.operators.len());
         html! {
             <>
-            if let Some(result) = &it.result {
+            if let Some(result) = &it.result_summary {
                 { self.result(ctx, result) }
             }
             if let Some(at) = chosen {
@@ -236,8 +236,8 @@ impl TreePanel {
                 tabindex={if is_tab_stop { "0" } else { "-1" }} data-test="operator"
                 onclick={toggle.reform(|_: MouseEvent| ())} {onkeydown}
                 onpointerenter={enter} onpointerleave={leave}>
-                <span class="guide" style={format!("width:{}px", row.guide.width)}>
-                    { picture(&row.guide) }</span>
+                <span class="guide" style={format!("width:{}px", row.branch_lines.width)}>
+                    { picture(&row.branch_lines) }</span>
                 <span class="what">
                     <span class="label">{ &it.label }</span>
                     if !it.location.is_empty() {
@@ -263,7 +263,7 @@ impl TreePanel {
             let measured = if alternative.chosen {
                 Some(&own)
             } else {
-                self.measured.get(&alternative.params)
+                self.measured.get(&alternative.settings_query)
             };
             let estimate =
                 |at: usize| alternative.estimates.get(at).map_or("", |it| it.text.as_str());

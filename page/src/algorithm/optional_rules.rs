@@ -28,7 +28,8 @@ pub fn off_setting(session: &Session, line: &Line) -> Option<&'static str> {
 
 /// Whether a line is off by default and not explicitly switched off.
 pub(super) fn is_optional(session: &Session, line: &Line) -> bool {
-    line.rule.is_some_and(|rule| rule.on.is_some()) && !is_explicitly_off(session, line)
+    line.rule.is_some_and(|rule| rule.enabling_setting.is_some())
+        && !is_explicitly_off(session, line)
 }
 
 /// Whether the link's `off` parameter names the line.

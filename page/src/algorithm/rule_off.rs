@@ -14,8 +14,8 @@ use crate::workers::{self, Job};
 use lesson::algorithm::{Line, Rule};
 use lesson::link::Link;
 use lesson::run::trace::{Verdict, VerdictStatus};
-use lesson::{CheckResult, Checked, Counterexample, pluralize};
-use measure::variants::{Cell, Line as Metric, Outcome, Variants};
+use lesson::{CheckProgress, CheckResult, Counterexample, pluralize};
+use measure::variants::{Cell, ComparisonLine as Metric, Outcome, VariantComparison};
 use patternscope::guide::offered_links;
 use patternscope::patterns::catalog;
 use session::Session;
@@ -42,7 +42,7 @@ pub enum Msg {
 pub struct RuleOff {
     link: Link,
     /// The current run with and without the switched-off rules, for comparing metrics.
-    comparison: Option<Variants>,
+    comparison: Option<VariantComparison>,
     /// Finds the rule to blame for a violation, by rerunning with one rule at a time back on.
     blame: BlameTrials,
     /// The jobs for `comparison` and `blame`.
@@ -50,7 +50,7 @@ pub struct RuleOff {
     /// The search for the shortest run, while there is one.
     search: Option<Job>,
     /// The rule of the latest search, and that search's progress or result.
-    found: Option<(&'static Rule, Checked)>,
+    found: Option<(&'static Rule, CheckProgress)>,
     /// Whether the search result still has to be scrolled into view.
     needs_scroll: bool,
     /// The event of the violation that the **What if** card reports.
@@ -135,7 +135,8 @@ impl RuleOff {
             .map(|it| BlameTrials::new(it, session, &disabled_lines(session)))
             .unwrap_or_default();
         let lesson = lesson.filter(|_| self.link.param("off").is_some());
-        self.comparison = lesson.and_then(|lesson| Variants::new(lesson, &self.link, "off"));
+        self.comparison =
+            lesson.and_then(|lesson| VariantComparison::new(lesson, &self.link, "off"));
         let on_comparison = ctx.link().callback(|(at, outcome)| Msg::ComparisonDone(at, outcome));
         let jobs =
             self.comparison.as_ref().map(|compared| workers::compare(compared, &on_comparison));
@@ -155,7 +156,7 @@ impl RuleOff {
         let Some(rule) = line.rule else { return html! {} };
         let panel = ctx.props();
         let session = &panel.session;
-        let statements = session.trace.statements();
+        let statements = session.trace.plain_statements();
         // Hide the violation while a question is open, because it would give the answer away.
         let blamed = self
             .blame
@@ -184,7 +185,7 @@ impl RuleOff {
                         line changes." }</p>
                 }
                 <p class="hint"><b>{ format!("What line {} is for. ", line.number) }</b>
-                    { rule.why }</p>
+                    { rule.purpose }</p>
                 <p class="row" hidden={is_exercise}>
                     if !is_blamed && !is_example && !session.has_open_question() {
                         <a class="button small" data-test="needs-it" href={href(&example)}>
@@ -205,7 +206,7 @@ impl RuleOff {
 
     /// A table of the metrics that differ with and without the switched-off rules.
     fn metrics_table(&self, panel: &Panel) -> Html {
-        let ready = |it: &&Variants| it.all.len() == 2 && it.finished_count() == 2;
+        let ready = |it: &&VariantComparison| it.all.len() == 2 && it.finished_count() == 2;
         let Some(variants) = self.comparison.as_ref().filter(ready) else { return html! {} };
         if panel.session.has_open_question() {
             return html! {};
@@ -263,11 +264,12 @@ fn nothing_broken(panel: &Panel) -> Html {
 }
 
 /// The result of the search for the shortest run.
-fn shortest(pattern: &str, rule: &Rule, checked: &Checked) -> Html {
+fn shortest(pattern: &str, rule: &Rule, checked: &CheckProgress) -> Html {
     let lesson = catalog().get(pattern);
-    let title = lesson.map_or(rule.breaks, |lesson| lesson.title_of(rule.breaks));
+    let title =
+        lesson.map_or(rule.protected_guarantee, |lesson| lesson.title_of(rule.protected_guarantee));
     let statements = lesson.map(|lesson| lesson.statements()).unwrap_or_default();
-    let headline = capitalize(&statements.violation_text(rule.breaks, title));
+    let headline = capitalize(&statements.violation_text(rule.protected_guarantee, title));
     match &checked.found {
         None => html! { <p class="soft">{ format!("{} states so far …", checked.states) }</p> },
         Some(CheckResult::Broken(counterexample)) => {

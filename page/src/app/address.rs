@@ -120,7 +120,7 @@ pub fn current() -> Arrival {
         replace(&way_out);
     }
     let entry = Entry::read();
-    let owned = entry.as_ref().filter(|entry| !tab().is_orphan(&entry.owner));
+    let owned = entry.as_ref().filter(|entry| !tab().is_owner_work_cleared(&entry.owner));
     let moment = owned.and_then(|entry| moments::find(&entry.id));
     let origin = match &moment {
         Some(moment) if moment.is_playing => Origin::LeftPlaying,

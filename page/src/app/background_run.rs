@@ -10,7 +10,7 @@ use gloo_timers::callback::Timeout;
 use lesson::link::Link;
 use lesson::run::{IncrementalRun, Trace};
 use session::{Action, Route};
-use view::number;
+use view::format_length;
 use yew::prelude::*;
 
 /// Main-thread time slice, in ms: half a frame.
@@ -107,7 +107,7 @@ impl App {
     /// The progress bar of the run being computed.
     pub(super) fn progress_bar(&self) -> Html {
         let Some(pending) = &self.pending else { return Html::default() };
-        let percent = number(100.0 * pending.run.progress());
+        let percent = format_length(100.0 * pending.run.progress());
         html! {
             <div class="coming" role="status" data-test="coming">
                 <span>{ "Working out the run…" }</span>

@@ -114,7 +114,7 @@ impl App {
         let mut next = speed::applied_to(next);
         if !are_loaded(&next.missing_chunks()) {
             // Playing on would leave the action's moment, and so cancel it.
-            self.route = Route::Lesson(Session::clone(&before).at_rest().into());
+            self.route = Route::Lesson(Session::clone(&before).without_playback().into());
             self.postpone(next.missing_chunks(), action);
             return true;
         }
@@ -127,14 +127,15 @@ impl App {
             }
             return true;
         }
-        let is_acting = matches!(action, Action::AddIntervention(_)) && !next.is_presented();
+        let is_acting =
+            matches!(action, Action::AddIntervention(_)) && !next.is_in_presentation_mode();
         if self.play.is_waiting && is_acting && !reduced_motion() {
             next.playing = !next.has_reached_limit();
         }
         self.play.is_waiting &= !next.playing && next.live.is_some();
         let (has_changed, next) = (next != *before, Rc::new(next));
         self.route = Route::Lesson(next.clone());
-        if matches!(action, Action::Tick | Action::Advance(_) | Action::Hover(_)) {
+        if matches!(action, Action::Tick | Action::AdvanceLiveClock(_) | Action::Hover(_)) {
             address::follow(&next);
             if before.playing && !next.playing {
                 address::write_soon();
@@ -240,11 +241,11 @@ impl App {
         let mut next = self.as_linked(opened, Link::parse(&text), &view).with_pacing();
         next = speed::applied_to(crate::example::with_way_back(next, before.as_deref()));
         // A found run rests at its failure.
-        let has_clock = next.live.is_some() && !next.embedded() && !next.is_at_finding();
+        let has_clock = next.live.is_some() && !next.embedded() && !next.is_at_found_violation();
         let is_moment = origin == Origin::Outside && next.link.cursor_event.is_some();
         self.play.is_waiting = has_clock && (is_moment || origin == Origin::LeftPaused);
         // In a presentation, the session decides how far the clock runs.
-        if has_clock && !next.is_presented() {
+        if has_clock && !next.is_in_presentation_mode() {
             let plays = next.playing || origin == Origin::LeftPlaying || !reduced_motion();
             next.playing = plays && !self.play.is_waiting && !next.has_reached_limit();
         }

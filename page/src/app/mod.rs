@@ -158,7 +158,11 @@ impl Component for App {
             // already holds that link.
             Msg::Do(_) if self.loading.is_some() => false,
             // Free play's clock waits while a changed run is computed.
-            Msg::Do(Action::Advance(_)) if self.pending.is_some() || self.is_clock_stale => false,
+            Msg::Do(Action::AdvanceLiveClock(_))
+                if self.pending.is_some() || self.is_clock_stale =>
+            {
+                false
+            }
             Msg::Do(action) if !chunks::are_loaded(&chunks::of_action(&self.catalog, &action)) => {
                 self.postpone(chunks::of_action(&self.catalog, &action), action);
                 false
@@ -232,7 +236,7 @@ impl Component for App {
         match &self.route {
             Route::Home(..) => self.player.stop(),
             // The page of a challenge sets its own title.
-            Route::Lesson(session) if session.link.pattern == code::PATTERN => {
+            Route::Lesson(session) if session.link.pattern == code::PATTERN_NAME => {
                 self.player.show(session);
             }
             Route::Lesson(session) => {

@@ -33,7 +33,7 @@ pub fn Found(panel: &Panel) -> Html {
         Some((session.found_run(lesson)?, session.fix_by_resetting(lesson), story))
     });
     use_start(panel, experiment);
-    let is_story = session.tells_finding();
+    let is_story = session.follows_found_run_story();
     let is_due = !is_story || session.is_at_story_end() && !session.is_part_still_moving();
     use_effect_with(is_due && is_story, |_| scroll_into_view(".column > .found", (0.0, 0.0)));
     let Some((run, remedy, story)) = (*content).as_ref().filter(|_| is_due) else {
@@ -72,7 +72,8 @@ fn missing_rule(session: &Session) -> Html {
     let story = catalog().get(&session.link.pattern).and_then(|lesson| lesson.story());
     let broken = session.found_verdict().map(|verdict| verdict.name);
     let lines = rules_off(session);
-    let protecting = lines.iter().filter(|line| line.rule.map(|rule| rule.breaks) == broken);
+    let protecting =
+        lines.iter().filter(|line| line.rule.map(|rule| rule.protected_guarantee) == broken);
     let rule = protecting.chain(&lines).find_map(|line| story?.rule_off_text(line.id));
     html! {
         if let Some(rule) = rule.filter(|_| session.found_time().is_some()) {
@@ -89,14 +90,18 @@ fn use_start(panel: &Panel, experiment: Rc<Link>) {
     let (Panel { session, send }, drawer) = (panel.clone(), use_drawer());
     use_effect_with(experiment, move |_| {
         let is_unmoved = session.link.cursor_event.is_none() && !session.can_pause();
-        let starts = session.tells_finding() && is_unmoved;
+        let starts = session.follows_found_run_story() && is_unmoved;
         // The search may have started in the drawer.
         let change = if starts { Change::Close } else { Change::MoveOn };
         if let Some(drawer) = drawer {
             drawer.dispatch(change);
         }
         if let Some(last) = session.stops().last().filter(|_| starts) {
-            send.emit(if reduced_motion() { Action::Go(last.event) } else { Action::TogglePlay });
+            send.emit(if reduced_motion() {
+                Action::GoToEvent(last.event)
+            } else {
+                Action::TogglePlay
+            });
         }
     });
 }

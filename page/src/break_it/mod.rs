@@ -67,11 +67,11 @@ pub fn warning(session: &Session) -> Option<Warning> {
     if session.exercise.is_some() || session.embedded() || is_explained {
         return None;
     }
-    if session.lacks_promise() {
+    if session.lacks_earlier_guarantee() {
         // An experiment is about its own run, which may break nothing.
         let is_harmless = session.experiment().is_some()
             && !is_own
-            && session.trace.records.iter().all(|record| record.breaks.is_empty());
+            && session.trace.records.iter().all(|record| record.violated_guarantees.is_empty());
         return (!is_harmless).then_some(Warning::LacksPromise);
     }
     let counts = is_own || session.experiment().is_none() || session.link.param("off").is_some();

@@ -4,8 +4,8 @@
 use super::search::Props;
 use crate::browser::href;
 use fault_search::{
-    DEFAULT_RUNS, FAULTS_TRIED_TEXT, FEWER_RUNS_TEXT, Finding, KnownRun, NOT_COUNTED_TEXT,
-    SearchProgress,
+    DEFAULT_RUNS, FAULTS_TRIED_TEXT, Finding, IGNORED_VIOLATIONS_TEXT, KnownRun, SearchProgress,
+    WORK_LIMIT_REACHED_TEXT,
 };
 use patternscope::patterns::catalog;
 use yew::prelude::*;
@@ -54,7 +54,7 @@ fn none_found(props: &Props, searched: &SearchProgress) -> Html {
     let all = lesson.guarantees(&lesson.params().resolve(&props.link.params).0);
     let mut checked = Vec::from_iter(&all);
     checked.retain(|verdict| searched.checked.iter().any(|name| name == verdict.name));
-    let untested = searched.untested(lesson, &props.link);
+    let untested = searched.untested_guarantees(lesson, &props.link);
     let what = match (props.guarantees.as_slice(), checked.as_slice()) {
         ([_, ..], [only]) => format!("“{}”", only.title),
         _ if untested.is_empty() => "a guarantee".to_string(),
@@ -92,10 +92,10 @@ fn none_found(props: &Props, searched: &SearchProgress) -> Html {
             <details>
                 <summary>{ "This is a test, not a proof. " }<u>{ "What was tried?" }</u></summary>
                 if searched.is_over && searched.runs < DEFAULT_RUNS {
-                    <p>{ FEWER_RUNS_TEXT }</p>
+                    <p>{ WORK_LIMIT_REACHED_TEXT }</p>
                 }
                 <p>{ format!("The runs had random requests, and {FAULTS_TRIED_TEXT}. \
-                              {NOT_COUNTED_TEXT}") }
+                              {IGNORED_VIOLATIONS_TEXT}") }
                     { " Tested:" }</p>
                 <ul>{ for checked.iter().map(|verdict| html! { <li>{ verdict.title }</li> }) }</ul>
                 if !untested.is_empty() {

@@ -71,7 +71,7 @@ pub fn are_loaded(chunks: &[String]) -> bool {
 /// pattern, not an alias.
 pub fn of_run(link: &Link) -> Vec<String> {
     let mut chunks = Session::chunks_for(link);
-    let is_challenge = link.pattern == code::PATTERN;
+    let is_challenge = link.pattern == code::PATTERN_NAME;
     if is_live(link) || is_challenge {
         chunks.push(free_play::CHUNK.name());
     }

@@ -18,7 +18,7 @@ use yew::prelude::*;
 pub fn code_buttons(view: &View) -> Html {
     let has_passed = matches!(view.outcome, Outcome::Passed { .. });
     // A run that fails before its first request has nothing to repeat.
-    let has_case = view.failure.as_ref().is_some_and(|failure| failure.event > 0);
+    let has_case = view.failure.as_ref().is_some_and(|failure| failure.detection_event > 0);
     let offers_case = view.is_edited() && has_case && view.progress.is_none();
     let lead = match view.progress {
         Some((done, all)) => progress(view, done, all),

@@ -1,7 +1,7 @@
 //! Tests a class's programs for **Mark hand-ins**, one after the other, each on all workers.
 
 use crate::workers::{self, Job, Screen, max_workers};
-use challenges::check::Test;
+use challenges::check::ChallengeTest;
 use lesson::link::Link;
 use session::code_grading::{Tested, graded_result, test_for_link};
 use session::jobs::{Report, Request};
@@ -16,7 +16,7 @@ pub type OnTested = Callback<Option<(Link, Tested)>>;
 struct Class {
     /// The links that wait for their test. The last is next.
     waiting: Vec<Link>,
-    current: Option<(Link, Test)>,
+    current: Option<(Link, ChallengeTest)>,
     /// The unfinished jobs of the current test, each with its number.
     jobs: Vec<(u32, Job)>,
     started: u32,

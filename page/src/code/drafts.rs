@@ -39,14 +39,20 @@ pub fn use_draft(challenge: Challenge, running: &Rc<str>) -> Draft {
     use_window_event("storage", Some(refresh.reform(|_| ())));
     let draft = stored.borrow().clone();
     let warn = Callback::from(|event: Event| event.prevent_default());
-    use_window_event("beforeunload", draft.is_at_risk.then_some(warn));
+    use_window_event("beforeunload", draft.is_lost_on_tab_close.then_some(warn));
     let change = use_callback(running.clone(), move |change, running| {
         tab().change_draft(&stored.borrow(), running, change);
         refresh.emit(());
         ON_EDIT.with_borrow(Callback::clone).emit(());
     });
     let (text, is_foreign) = (draft.text(running).into(), draft.is_others_code(running));
-    Draft { text, is_foreign, is_at_risk: draft.is_at_risk, attempt: draft.attempt, change }
+    Draft {
+        text,
+        is_foreign,
+        is_at_risk: draft.is_lost_on_tab_close,
+        attempt: draft.attempt,
+        change,
+    }
 }
 
 /// Listens to the window's events called `name` while there is a `handler`. Keeps the first one.

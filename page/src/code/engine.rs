@@ -112,16 +112,22 @@ impl Engine for Host {
         self.instance = Instance::new(&self.module);
     }
 
-    fn run(&mut self, operation: Operation, node: u32, input: &str, fuel: u32) -> OperationResult {
+    fn run(
+        &mut self,
+        operation: Operation,
+        node: u32,
+        input: &str,
+        remaining_fuel: u32,
+    ) -> OperationResult {
         let Some(instance) = &self.instance else {
-            return OperationResult { output: None, fuel: 0 };
+            return OperationResult { output: None, remaining_fuel: 0 };
         };
         let length = input.len() as u32;
         instance.text(length).copy_from(input.as_bytes());
-        let length = instance.exports.run(operation as u32, node, length, fuel).ok();
+        let length = instance.exports.run(operation as u32, node, length, remaining_fuel).ok();
         let lossy = |error: FromUtf8Error| String::from_utf8_lossy(error.as_bytes()).into_owned();
         let read = |length| String::from_utf8(instance.text(length).to_vec()).unwrap_or_else(lossy);
-        let fuel = instance.fuel.value().as_f64().unwrap_or_default() as i32;
-        OperationResult { output: length.map(read), fuel }
+        let remaining_fuel = instance.fuel.value().as_f64().unwrap_or_default() as i32;
+        OperationResult { output: length.map(read), remaining_fuel }
     }
 }

@@ -8,7 +8,7 @@ use super::screen::View;
 use crate::by_address::ByAddress;
 use crate::free_play::icons::{glyph, tone};
 use crate::widgets::scroll::scroll_into_view;
-use challenges::run_list::{Detail, RunList};
+use challenges::run_list::{Detail, RunEntries};
 use lesson::live::duration;
 use session::Action;
 use sim::Span;
@@ -53,7 +53,7 @@ pub fn Feed(Props { view }: &Props) -> Html {
     let current = list.latest_entries_at(session.cursor.min(view.end));
     let own = browsed.filter(|(cursor, _)| *cursor == session.cursor).map(|(_, index)| index);
     let mut items = Vec::new();
-    for group in list.groups(list.count_until(view.end)) {
+    for group in list.group_routine_entries(list.entry_count_until(view.end)) {
         let is_fold = list.is_routine(group.start);
         let is_open = !is_fold || opened.contains(&group.start);
         let has_current = !session.playing && group.contains(&current.start);
@@ -99,7 +99,7 @@ pub fn Feed(Props { view }: &Props) -> Html {
                     <button aria-expanded={is_open.to_string()} data-test="routine" {onclick}>
                         { outline(if is_open { DOWN } else { RIGHT }) }
                         <span>{ counted(group.len() as u32, "routine step") }{ ": " }
-                            { list.summary(group.clone()) }</span>
+                            { list.routine_group_summary(group.clone()) }</span>
                     </button>
                 </li>
             }
@@ -130,7 +130,7 @@ pub fn Feed(Props { view }: &Props) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct EntryProps {
-    list: ByAddress<RunList>,
+    list: ByAddress<RunEntries>,
     index: usize,
     /// The entry's place relative to the current step.
     place: Ordering,
@@ -161,13 +161,14 @@ fn Entry(EntryProps { list, index, place, is_anchor, send }: &EntryProps) -> Htm
     };
     let kept: Vec<_> = row.details.iter().enumerate().filter(is_kept).collect();
     let (hidden, event) = (row.details.len() - kept.len(), row.event);
-    let [before, code, after] = &row.title;
+    let [before, code, after] = &row.title_parts;
     html! {
         <li class={classes!(tone(row.style), place.is_gt().then_some("is-ahead"))}
             aria-current={place.is_eq().then_some("step")} data-anchor={is_anchor.then_some("")}>
             <i>{ glyph(row.style) }</i>
             <b>{ before }if !code.is_empty() { <code>{ short(code) }</code> }{ after }</b>
-            <button title="Go to this step" onclick={send.reform(move |_| Action::Go(event))}>
+            <button title="Go to this step"
+                onclick={send.reform(move |_| Action::GoToEvent(event))}>
                 { duration(Span(row.time.0)) }</button>
             <div>
                 { for kept.into_iter().map(|(_, it)| detail(it)) }

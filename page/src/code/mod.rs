@@ -49,14 +49,14 @@ use lesson::link::Link;
 use lesson::live::LIVE_MODE_PARAM;
 use lesson::split::Chunk;
 use saved_work::ownership::is_too_long;
-use session::code_grading::{self, without_test};
+use session::code_grading::{self, without_test_setting};
 use std::any::Any;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-pub use challenges::PATTERN;
+pub use challenges::PATTERN_NAME;
 
 /// The functions of this page's chunk.
 pub struct Code {
@@ -164,7 +164,7 @@ pub fn draw(run: &Run) -> Html {
 
 /// Returns the chunk's functions if `link` is a challenge's.
 fn chunk_for(link: &Link) -> Option<Code> {
-    if link.pattern == PATTERN { CHUNK.get() } else { None }
+    if link.pattern == PATTERN_NAME { CHUNK.get() } else { None }
 }
 
 fn start_engine(notify: Box<dyn FnOnce()>) {
@@ -184,7 +184,7 @@ fn render(run: &Run) -> Html {
 }
 
 fn complete(link: Link) -> Link {
-    let link = without_test(link).with_param(LIVE_MODE_PARAM.0, Some(LIVE_MODE_PARAM.1));
+    let link = without_test_setting(link).with_param(LIVE_MODE_PARAM.0, Some(LIVE_MODE_PARAM.1));
     tab().with_draft(playback::with_aftermath(link))
 }
 
@@ -194,7 +194,7 @@ fn engine_error() -> Option<String> {
 }
 
 fn task_of(challenge: Challenge) -> &'static texts::TaskTexts {
-    texts::task(challenge.name()).expect("every challenge has a task")
+    texts::task_texts(challenge.name()).expect("every challenge has a task")
 }
 
 /// Returns the position of `challenge` on the ladder, counted from 1.
@@ -204,7 +204,7 @@ fn number_of(challenge: Challenge) -> usize {
 
 /// Returns the address that opens `challenge` with the learner's draft.
 fn address_of(challenge: Challenge) -> String {
-    format!("#/{PATTERN}?challenge={}", challenge.name())
+    format!("#/{PATTERN_NAME}?challenge={}", challenge.name())
 }
 
 /// Renders one of the lab's texts, in which backticks mark code.

@@ -2,7 +2,7 @@
 
 use super::playback::is_case;
 use super::testing::Testing;
-use challenges::Failure;
+use challenges::FirstViolation;
 use challenges::check::{Cost, Verdict};
 use challenges::guarantees::NO_ERROR;
 use challenges::history::Exhibit;
@@ -53,8 +53,11 @@ pub struct Sources<'s> {
 }
 
 /// Returns the run's failure, unless it lies in a future that the learner has not seen.
-pub fn revealed<'f>(session: &Session, failure: Option<&'f Failure>) -> Option<&'f Failure> {
-    let is_reached = |time| session.live.is_some_and(|clock| clock.present >= time);
+pub fn revealed<'f>(
+    session: &Session,
+    failure: Option<&'f FirstViolation>,
+) -> Option<&'f FirstViolation> {
+    let is_reached = |time| session.live.is_some_and(|clock| clock.latest_reached >= time);
     failure.filter(|failure| is_case(&session.link) || is_reached(failure.decisive_time))
 }
 
@@ -62,7 +65,7 @@ impl Outcome {
     /// `failure` is the run's revealed failure.
     pub fn of(
         session: &Session,
-        failure: Option<&Failure>,
+        failure: Option<&FirstViolation>,
         testing: Option<&Testing>,
         sources: Sources<'_>,
     ) -> Outcome {
@@ -92,7 +95,7 @@ impl Outcome {
 
 fn finding(
     session: &Session,
-    failure: Option<&Failure>,
+    failure: Option<&FirstViolation>,
     testing: Option<&Testing>,
     sources: Sources<'_>,
 ) -> Option<Finding> {

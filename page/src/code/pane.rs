@@ -14,7 +14,7 @@ use crate::owner::tab;
 use crate::save::save_text;
 use crate::saved_progress::save_file;
 use saved_work::ownership::Change;
-use script::limits::SOURCE_BYTES;
+use script::limits::SOURCE_BYTES_MAX;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -82,7 +82,7 @@ pub fn Pane(Props { view, target }: &Props) -> Html {
         <section class="write-code" aria-label="Code">
             <div class="write-title">
                 <h2>{ if draft.is_foreign { "Shared code" } else { "Your code" } }</h2>
-                <span>{ format!("runs on {}", task_of(challenge).runs_on) }</span>
+                <span>{ format!("runs on {}", task_of(challenge).servers_text) }</span>
                 { toggle(("API", BOOK), Drawer::ApiBasics) }
                 if !tab().is_assessed() { { toggle(("Hint", BULB), Drawer::Hint(0)) } }
                 { more(view) }
@@ -158,7 +158,8 @@ fn notice(view: &View) -> Html {
             </p>
         } else if is_too_long(&draft.text) {
             <p class="notice warn" data-test="too-long"><span>
-                { format!("The code is longer than {} KB, so it cannot run.", SOURCE_BYTES / 1024) }
+                { format!("The code is longer than {} KB, so it cannot run.",
+                    SOURCE_BYTES_MAX / 1024) }
             </span></p>
         } else if draft.is_at_risk {
             <p class="notice warn" data-test="unsaved">

@@ -9,7 +9,7 @@ use crate::free_play::Clock;
 use crate::stage::Props as Run;
 use crate::widgets::experiment::use_experiment;
 use crate::widgets::player::reduced_motion;
-use challenges::{Failure, RepeatedHandling, challenge_of, notable_events, with_code};
+use challenges::{FirstViolation, RepeatedHandling, challenge_of, notable_events, with_code};
 use fault_search::FINDING_NOTE_PREFIX;
 use lesson::link::Link;
 use lesson::link::intervention::split_time;
@@ -40,27 +40,32 @@ pub fn is_case(link: &Link) -> bool {
 
 /// Returns the failure of `trace`. If the wrong answer was delayed, playback stops at its arrival,
 /// because the events in between are part of the failure.
-pub fn failure_of(trace: &Trace) -> Option<Failure> {
-    let failure = challenges::failure(trace)?;
-    let arrival = trace.record(failure.event).time;
+pub fn failure_of(trace: &Trace) -> Option<FirstViolation> {
+    let failure = challenges::first_failure(trace)?;
+    let arrival = trace.record(failure.detection_event).time;
     if arrival.since(failure.decisive_time).0 <= LEAD_US {
         return Some(failure);
     }
-    Some(Failure { decisive_event: failure.event, decisive_time: arrival, ..failure })
+    Some(FirstViolation {
+        decisive_event: failure.detection_event,
+        decisive_time: arrival,
+        ..failure
+    })
 }
 
 /// Returns the last event that the list and the diagram show. A failing run ends with its failure,
 /// until the learner plays on.
-pub fn end_of(session: &Session, failure: Option<&Failure>) -> u32 {
-    let present = session.live.map_or(Time(0), |clock| clock.present);
-    let is_end = |it: &&Failure| {
-        session.cursor <= it.event && (is_case(&session.link) || present <= it.violation.time)
+pub fn end_of(session: &Session, failure: Option<&FirstViolation>) -> u32 {
+    let present = session.live.map_or(Time(0), |clock| clock.latest_reached);
+    let is_end = |it: &&FirstViolation| {
+        session.cursor <= it.detection_event
+            && (is_case(&session.link) || present <= it.violation.time)
     };
-    failure.filter(is_end).map_or_else(|| session.trace.event_at(present), |it| it.event)
+    failure.filter(is_end).map_or_else(|| session.trace.event_at(present), |it| it.detection_event)
 }
 
 /// Returns the case that repeats the failing run of `session` with `source`.
-pub fn case_with(session: &Session, failure: &Failure, source: &str) -> Link {
+pub fn case_with(session: &Session, failure: &FirstViolation, source: &str) -> Link {
     let notes = vec![format!("{FINDING_NOTE_PREFIX}{}", failure.violation.guarantee)];
     let cursor_event = Some(time_text(failure.violation.time));
     with_code(Link { notes, cursor_event, ..session.link.run_inputs() }, source)
@@ -93,7 +98,7 @@ pub struct Playback {
 #[derive(Clone)]
 struct Latest {
     session: Rc<Session>,
-    failure: Rc<Option<Failure>>,
+    failure: Rc<Option<FirstViolation>>,
     /// The events that a replay shows. Empty unless the run is a case.
     notable: Rc<Vec<u32>>,
     /// The event of the failure's cause, if a replay rests there.
@@ -108,7 +113,7 @@ impl Latest {
         let Latest { session, failure, .. } = self;
         let end = || {
             let run = session.trace.live().filter(|_| is_case(&session.link) && !self.has_acted)?;
-            Some(session.trace.event_at(run.last_action.after(SHOWN_AFTERMATH)))
+            Some(session.trace.event_at(run.last_action_time.after(SHOWN_AFTERMATH)))
         };
         (**failure).as_ref().map(|failure| failure.decisive_event).or_else(end)
     }
@@ -117,25 +122,27 @@ impl Latest {
     fn advance(&self, time: Time) -> Action {
         let (trace, cursor) = (&self.session.trace, self.session.cursor);
         let Some(stop) = self.stop().filter(|stop| *stop > cursor && self.session.playing) else {
-            return Action::Advance(time);
+            return Action::AdvanceLiveClock(time);
         };
         let rest = self.cause.filter(|it| !self.has_acted && cursor < *it && *it < stop);
         let stop = rest.unwrap_or(stop);
         if trace.record(stop).time <= time {
-            return Action::Go(stop);
+            return Action::GoToEvent(stop);
         }
         let (past, ahead) = self.notable.split_at(self.notable.partition_point(|it| *it <= cursor));
         let is_idle = past.last().is_some_and(|it| time.since(trace.record(*it).time).0 > LEAD_US);
         let skips = is_idle && !self.has_acted;
         let next = ahead.first().map_or(stop, |event| stop.min(*event));
         let before_next = Time(trace.record(next).time.0.saturating_sub(LEAD_US));
-        Action::Advance(if skips { time.max(before_next) } else { time })
+        Action::AdvanceLiveClock(if skips { time.max(before_next) } else { time })
     }
 
     /// Returns the actions that replay the run up to its stop.
     fn replay(&self) -> Vec<Action> {
         let (trace, stop) = (&self.session.trace, self.stop().unwrap_or(self.session.cursor));
-        let Some(run) = trace.live().filter(|_| stop > 0) else { return vec![Action::Go(0)] };
+        let Some(run) = trace.live().filter(|_| stop > 0) else {
+            return vec![Action::GoToEvent(0)];
+        };
         let mut shown: Vec<u32> = (0..stop).collect();
         shown.retain(|event| self.notable.is_empty() || self.notable.binary_search(event).is_ok());
         shown.push(stop);
@@ -144,7 +151,7 @@ impl Latest {
         let percent = (shown_us * 100 / run.setup.span_of_screen_ms(REPLAY_MS).0).max(100);
         let speed = SPEEDS.into_iter().find(|speed| u64::from(*speed) >= percent);
         let speed = speed.unwrap_or(SPEEDS[SPEEDS.len() - 1]);
-        vec![Action::Go(0), Action::Speed(speed), Action::TogglePlay]
+        vec![Action::GoToEvent(0), Action::Speed(speed), Action::TogglePlay]
     }
 
     /// Returns the actions with which a run starts when it opens or changes.
@@ -156,11 +163,11 @@ impl Latest {
             let found = (*self.failure).as_ref().map(|failure| failure.violation.time);
             let cursor_event = Some(time_text(found.unwrap_or(session.trace.record(stop).time)));
             let trim = Action::Open(Box::new(Link { cursor_event, ..session.link.clone() }));
-            let rest = if reduced_motion() { vec![Action::Go(stop)] } else { self.replay() };
+            let rest = if reduced_motion() { vec![Action::GoToEvent(stop)] } else { self.replay() };
             return [trim].into_iter().chain(rest).collect();
         }
         if self.stop() == Some(0) {
-            return vec![Action::Go(0)];
+            return vec![Action::GoToEvent(0)];
         }
         // Servers without clients act only every few hundred ms.
         let speed = if challenge_of(&session.link).is_judged_by_state() { 400 } else { 100 };
@@ -186,7 +193,7 @@ async fn resume_after_rest(latest: Weak<RefCell<Latest>>, send: Callback<Action>
 #[hook]
 pub fn use_playback(
     run: &Run,
-    failure: &Rc<Option<Failure>>,
+    failure: &Rc<Option<FirstViolation>>,
     repeat: &Option<RepeatedHandling>,
 ) -> Playback {
     let (session, failure) = (run.session.clone(), failure.clone());
@@ -205,10 +212,10 @@ pub fn use_playback(
         move |action, (send, clock)| {
             *is_acting.borrow_mut() |= matches!(action, Action::AddIntervention(_));
             let action = match action {
-                Action::Advance(time) => latest.borrow().advance(time),
+                Action::AdvanceLiveClock(time) => latest.borrow().advance(time),
                 action => return clock.send_in_time(send, action),
             };
-            if matches!(action, Action::Go(event) if Some(event) != latest.borrow().stop()) {
+            if matches!(action, Action::GoToEvent(event) if Some(event) != latest.borrow().stop()) {
                 spawn_local(resume_after_rest(Rc::downgrade(&latest), send.clone()));
             }
             clock.send_in_time(send, action);

@@ -235,10 +235,10 @@ fn evidence(view: &View, finding: &Finding) -> Html {
 /// Names the latest faults before the failure.
 fn faults(view: &View) -> Html {
     let (Some(failure), list) = (&view.failure, &view.list.0) else { return html! {} };
-    let all = list.fault_indexes(list.count_until(failure.event));
+    let all = list.fault_indexes(list.entry_count_until(failure.detection_event));
     let (earlier, named) = all.split_at(all.len().saturating_sub(FAULTS_MAX));
     let sentence = |index: &usize| {
-        let Row { title: [before, code, after], event, time, .. } = list.row(*index);
+        let Row { title_parts: [before, code, after], event, time, .. } = list.row(*index);
         html! {
             <p>
                 <button class="write-link" title="Go to this step" data-test="go-to-fault"

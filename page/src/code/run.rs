@@ -15,11 +15,12 @@ use crate::stage::Props as Run;
 use crate::stage::scene::Fitted;
 use crate::widgets::icon::icon;
 use challenges::guarantees::NO_ERROR;
-use challenges::scene::{frame, node_labels, show_server};
+use challenges::scene::{frame, node_labels, show_server_tables};
 use challenges::{
-    Failure, HandlerReport, RepeatedHandling, blamed_handler, challenge_of, handler_report_at,
+    FirstViolation, HandlerReport, RepeatedHandling, blamed_handler, challenge_of,
+    handler_report_at,
 };
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Rect, Room, Scene};
 use lesson::live::{ActionStyle, duration};
 use session::{Action, Session};
@@ -33,7 +34,7 @@ const SEARCH_MAX: usize = 60;
 /// Maximum enlargement of the scene.
 const SCALE_MAX: f64 = 1.5;
 /// The scale at which a scene's smallest text has 12 CSS pixels.
-const SCALE_MIN: f64 = 12.0 / MIN_SIZE;
+const SCALE_MIN: f64 = 12.0 / MIN_FONT_SIZE;
 /// The height of a scene's empty margins, which a low stage may cut off.
 const SPARE: f64 = 4.0;
 
@@ -47,11 +48,12 @@ pub struct Step {
 /// Returns the latest call at or before the cursor. At a failure, returns the call that its verdict
 /// is about.
 #[hook]
-pub fn use_step(session: &Session, failure: &Rc<Option<Failure>>) -> Rc<Option<Step>> {
+pub fn use_step(session: &Session, failure: &Rc<Option<FirstViolation>>) -> Rc<Option<Step>> {
     let moment = (ByAddress(session.trace.clone()), session.cursor, session.playing);
     use_memo(moment, |(trace, cursor, is_playing)| {
-        let shown =
-            (**failure).as_ref().filter(|it| [it.decisive_event, it.event].contains(cursor));
+        let shown = (**failure)
+            .as_ref()
+            .filter(|it| [it.decisive_event, it.detection_event].contains(cursor));
         let blamed = shown.and_then(|failure| blamed_handler(&trace.0, failure));
         let blamed = blamed.map(|(event, call)| Step { event, call });
         let own = || Some(Step { event: *cursor, call: handler_report_at(&trace.0, *cursor)? });
@@ -86,7 +88,7 @@ fn fit(session: &Session, (width, height): (f64, f64)) -> Option<Fitted> {
 /// Shows the tables of the selected server, where the scene has room for only one server's.
 fn show_selected_server(session: &Session, scene: &mut Scene) {
     if let Some(Target::Node(node)) = session.selected {
-        show_server(scene, &session.trace, session.cursor, node);
+        show_server_tables(scene, &session.trace, session.cursor, node);
     }
 }
 
@@ -164,10 +166,10 @@ fn status(view: &View) -> Html {
 }
 
 /// Relates the time on the clock to the time in the verdict.
-fn pause_text(failure: &Failure) -> String {
+fn pause_text(failure: &FirstViolation) -> String {
     let [now, found] =
         [failure.decisive_time, failure.violation.time].map(|it| duration(Span(it.0)));
-    if failure.decisive_event != failure.event {
+    if failure.decisive_event != failure.detection_event {
         format!("Paused at {now}. The red message arrives at {found}.")
     } else if failure.decisive_time < failure.violation.time {
         format!("Paused at {now}, the last step before the deadline")
@@ -186,7 +188,7 @@ fn strip(view: &View) -> Html {
         html! {
             <button class="button square" aria-label={label} data-test={test}
                 aria-disabled={event.is_none().to_string()}
-                onclick={event.map(|event| view.panel.on(Action::Go(event)))}>
+                onclick={event.map(|event| view.panel.on(Action::GoToEvent(event)))}>
                 { outline(icon) }</button>
         }
     };

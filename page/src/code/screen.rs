@@ -19,9 +19,10 @@ use crate::stage::{Props as Run, lanes_style};
 use crate::widgets::experiment::use_experiment;
 use crate::widgets::node_picker::node_lists;
 use challenges::protocol::warnings_until;
-use challenges::run_list::RunList;
+use challenges::run_list::RunEntries;
 use challenges::{
-    Challenge, Failure, RepeatedHandling, challenge_of, opening_link, repeat_causing, source_of,
+    Challenge, FirstViolation, RepeatedHandling, challenge_of, new_run_link, repeat_causing,
+    source_of,
 };
 use lesson::link::Link;
 use saved_work::ownership::Change;
@@ -72,12 +73,12 @@ pub struct View {
     /// The code of the run on the stage.
     pub running: Rc<str>,
     /// The run's failure, once the learner may see it.
-    pub failure: Option<Failure>,
+    pub failure: Option<FirstViolation>,
     /// The repeated message that has caused the run's failure, if one has.
     pub repeat: Rc<Option<RepeatedHandling>>,
     /// The latest call of a handler.
     pub step: Rc<Option<Step>>,
-    pub list: ByAddress<RunList>,
+    pub list: ByAddress<RunEntries>,
     /// The last event that the list shows.
     pub end: u32,
     pub outcome: Outcome,
@@ -146,7 +147,7 @@ impl Controls {
             }
             Command::GoToStep(event) => {
                 self.show(Tab::Result);
-                view.panel.send.emit(Action::Go(event));
+                view.panel.send.emit(Action::GoToEvent(event));
             }
             Command::Fold => self.is_folded.set(!view.is_folded),
             Command::Cancel => self.tester.cancel(),
@@ -159,7 +160,7 @@ impl Controls {
                 let is_stale = view.is_edited() || view.failure.is_some() || is_case(&session.link);
                 // The address is the learner's hand-in, so it has to hold the tested code.
                 if is_stale || source_of(&Link::parse(&hash())).is_none() {
-                    start(opening_link(view.challenge, text));
+                    start(new_run_link(view.challenge, text));
                 }
                 self.show(Tab::Result);
                 self.is_folded.set(false);
@@ -169,7 +170,7 @@ impl Controls {
                 let interventions =
                     action.iter().map(|text| format!("{FIRST_ACTION}.{text}")).collect();
                 let cursor_event = Some(FIRST_ACTION.to_string());
-                start(Link { interventions, cursor_event, ..opening_link(view.challenge, text) });
+                start(Link { interventions, cursor_event, ..new_run_link(view.challenge, text) });
                 self.show(Tab::Run);
             }
             Command::RunCase => {
@@ -281,10 +282,10 @@ pub fn Screen(run: &Run) -> Html {
 }
 
 #[hook]
-fn use_list(session: &Session) -> ByAddress<RunList> {
+fn use_list(session: &Session) -> ByAddress<RunEntries> {
     let run = (ByAddress(session.trace.clone()), is_case(&session.link));
     ByAddress(use_memo(run, |(trace, is_case)| {
-        let list = RunList::of(&trace.0).expect("the run of a challenge");
+        let list = RunEntries::of(&trace.0).expect("the run of a challenge");
         if *is_case { list.without_pending_faults() } else { list }
     }))
 }
@@ -292,13 +293,13 @@ fn use_list(session: &Session) -> ByAddress<RunList> {
 #[hook]
 fn use_warnings(
     session: &Session,
-    failure: Option<&Failure>,
+    failure: Option<&FirstViolation>,
     repeat: &Option<RepeatedHandling>,
     outcome: &Outcome,
 ) -> Rc<Vec<(u32, Warning)>> {
     // A run that is over the budget has no failing event.
-    let last_action = session.trace.live().map(|run| session.trace.event_at(run.last_action));
-    let last = failure.map(|failure| failure.event).or(last_action);
+    let last_action = session.trace.live().map(|run| session.trace.event_at(run.last_action_time));
+    let last = failure.map(|failure| failure.detection_event).or(last_action);
     let last = last.filter(|_| matches!(outcome, Outcome::Failed(_)));
     let experiment = use_experiment(&session.link);
     use_memo((experiment, last), |(_, last)| {
@@ -339,7 +340,7 @@ fn use_reactions(view: &View, controls: Controls) {
     let (change, is_replay) = (view.draft.change.clone(), is_case(&view.panel.session.link));
     use_effect_with((has_passed, has_failed), move |_| {
         if has_passed {
-            change.emit(Change::Pass);
+            change.emit(Change::PassedTest);
         }
         if has_passed || has_failed {
             controls.side.set(Tab::Result);

@@ -4,7 +4,7 @@
 use crate::app::navigate;
 use crate::workers::{self, Job, Screen, max_workers};
 use challenges::Challenge;
-use challenges::check::{Test, Version};
+use challenges::check::{ChallengeTest, Version};
 use session::jobs::{Report, Request};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
@@ -13,7 +13,7 @@ use yew::prelude::*;
 /// A test of one version of the code. Dropping it cancels its jobs.
 pub struct Testing {
     pub source: Rc<str>,
-    pub test: Test,
+    pub test: ChallengeTest,
     challenge: Challenge,
     version: Version,
     /// Whether a worker could not load its code, which ends the test without a verdict.
@@ -46,7 +46,7 @@ pub fn use_tester() -> Tester {
 impl Tester {
     pub fn start(&self, challenge: Challenge, source: Rc<str>) {
         let (version, jobs) = (super::VERSION.get(), Vec::new());
-        let test = Test::new(challenge, &source).with_version(version);
+        let test = ChallengeTest::new(challenge, &source).with_version(version);
         let testing =
             Testing { source, test, challenge, version, is_lost: false, jobs, started: 0 };
         self.latest.replace(Some(testing));
@@ -97,7 +97,7 @@ impl Tester {
         testing.jobs.retain(|(other, _)| !is_over && *other != number);
         let found = testing.test.failure().map(|failed| failed.link.clone());
         let passed = (is_over && !testing.is_lost && found.is_none()).then(|| {
-            (challenges::opening_link(testing.challenge, &testing.source), testing.version)
+            (challenges::new_run_link(testing.challenge, &testing.source), testing.version)
         });
         drop(latest);
         passed.into_iter().for_each(super::report_pass);

@@ -50,7 +50,8 @@ pub fn RunChart(props: &Props) -> Html {
     let (session, options) = (&props.drawing.session, &props.options);
     let (trace, number) = (&session.trace, props.chart);
     let curves = {
-        let SpacetimeOptions { from, to, width, lane_height, .. } = *options;
+        let SpacetimeOptions { window_start: from, window_end: to, width, lane_height, .. } =
+            *options;
         let geometry = [from, to, width, lane_height];
         use_memo(CurvesKey(Rc::as_ptr(trace), number, options.axis, geometry), |_| {
             trace.curves(number, &chart::sample_times(trace, options))

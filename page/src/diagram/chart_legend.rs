@@ -86,7 +86,7 @@ fn entry(panel: &Panel, at: usize, line: &ChartSeries, value: String) -> Html {
 
 /// Returns the series of the node that the scene's inset (its close-up box) currently shows.
 fn inset_series(session: &Session, chart: &Chart) -> Option<usize> {
-    match session.scene(Room::Wide)?.item("inset")?.subject? {
+    match session.scene(Room::Wide)?.item("inset")?.click_target? {
         Subject::PartOf(node) => chart::line_of_target(chart, Some(Target::Node(node))),
         Subject::Node(_) | Subject::Message(_) => None,
     }

@@ -8,7 +8,9 @@ use crate::widgets::gesture::{Drag, Gestures, Phase, Pick, Pinch};
 use crate::widgets::wheel::WheelGesture;
 use lesson::run::trace::RecordKind;
 use session::Action;
-use view::{Grip, Target, axis_fraction_at, event_near, frontier_at, time_at, window_edges};
+use view::{
+    DragHandle, Target, axis_fraction_at, event_near, last_node_event_at, time_at, window_edges,
+};
 use yew::prelude::*;
 
 /// Height of the time axis at the top of the diagram. A drag that starts on it moves the playhead.
@@ -33,12 +35,12 @@ impl Render {
             Some(Target::Event(event)) if extends => send.emit(Action::CompareEvents(Some(event))),
             Some(target) => {
                 if let Target::Event(event) = target {
-                    send.emit(Action::Go(event));
+                    send.emit(Action::GoToEvent(event));
                 }
                 let was_selected = self.props.session.selected == Some(target);
                 send.emit(Action::Select((!was_selected).then_some(target)));
             }
-            None => send.emit(Action::Go(event_near(self.trace(), &self.options, at))),
+            None => send.emit(Action::GoToEvent(event_near(self.trace(), &self.options, at))),
         }
     }
 
@@ -48,31 +50,37 @@ impl Render {
         // Dragging a delivery event is the same as dragging its arrowhead.
         let arrival = match target {
             Some(Target::Event(event)) if trace.record(event).kind == RecordKind::Deliver => {
-                trace.record(event).message.map(Grip::Arrowhead)
+                trace.record(event).message.map(DragHandle::Arrowhead)
             }
             _ => None,
         };
         match grip.or(arrival) {
             // Messages in an imported log cannot be delayed.
-            Some(Grip::Arrowhead(_)) if trace.is_imported() => self.pan(last.x - to.x),
-            Some(Grip::Arrowhead(message)) => {
+            Some(DragHandle::Arrowhead(_)) if trace.is_imported() => self.pan(last.x - to.x),
+            Some(DragHandle::Arrowhead(message)) => {
                 let time = time_at(trace, options, to.x);
                 self.dragged.set((phase == Phase::Moving).then_some((message, time)));
                 if phase == Phase::Dropped {
                     send.emit(Action::DeliverAt(message, time));
                 }
             }
-            Some(Grip::CutPoint(node)) => {
+            Some(DragHandle::CutPoint(node)) => {
                 let cut = self.props.session.cut.as_ref();
-                let cut = cut.map(|cut| cut.with(node, frontier_at(trace, options, node, to.x)));
+                let cut = cut.map(|cut| {
+                    cut.with_frontier(node, last_node_event_at(trace, options, node, to.x))
+                });
                 send.emit(Action::Cut(cut));
             }
-            Some(Grip::WholeCut) => {
+            Some(DragHandle::WholeCut) => {
                 let event = event_near(trace, options, to);
                 send.emit(Action::Cut(Some(lesson::run::cut::Cut::at(trace, event))));
             }
-            Some(Grip::Playhead) => send.emit(Action::Go(event_near(trace, options, to))),
-            None if from.y < AXIS_HEIGHT => send.emit(Action::Go(event_near(trace, options, to))),
+            Some(DragHandle::Playhead) => {
+                send.emit(Action::GoToEvent(event_near(trace, options, to)))
+            }
+            None if from.y < AXIS_HEIGHT => {
+                send.emit(Action::GoToEvent(event_near(trace, options, to)))
+            }
             None => self.pan(last.x - to.x),
         }
     }

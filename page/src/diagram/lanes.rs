@@ -18,7 +18,7 @@ use session::Session;
 use sim::{NodeId, Time};
 use std::rc::Rc;
 use view::diagram::part::messages_to_draw;
-use view::diagram::{fold, is_vector, with_labels};
+use view::diagram::{fold, is_vector, spacetime_with_labels};
 use view::{PreviousRun, SpacetimeOptions, Target};
 use yew::prelude::*;
 
@@ -52,7 +52,7 @@ pub(super) fn Lanes(props: &Props) -> Html {
     stored_viewport.replace(if is_growing { viewport.with_axis_of(drawn) } else { viewport });
     let viewport = drawn;
     viewport.mark_shown();
-    let previous_run = session.previous.as_ref().filter(|_| session.shows_previous_run);
+    let previous_run = session.previous_run.as_ref().filter(|_| session.shows_previous_run);
     let show_all = use_state(|| false);
     // The finding about an event takes height away. Scroll then, or the event's lane could vanish.
     let lanes_height = if is_studied(session) { height.max(FIVE_LANES_HEIGHT) } else { height };
@@ -67,7 +67,13 @@ pub(super) fn Lanes(props: &Props) -> Html {
         (Rc::as_ptr(trace), [viewport.from, viewport.to, width], viewport.axis, chosen, lanes),
         |_| {
             let (axis, from, to) = (viewport.axis, viewport.from, viewport.to);
-            let window = SpacetimeOptions { width, axis, from, to, ..Default::default() };
+            let window = SpacetimeOptions {
+                width,
+                axis,
+                window_start: from,
+                window_end: to,
+                ..Default::default()
+            };
             lanes.map(|max_lanes| {
                 Rc::from(fold::most_relevant_nodes(trace, &window, chosen, max_lanes))
             })
@@ -89,20 +95,20 @@ pub(super) fn Lanes(props: &Props) -> Html {
         lane_height: fold::lane_height_within(lane_count, height - band),
         nodes_with_lane: lanes,
         axis: viewport.axis,
-        from: viewport.from,
-        to: viewport.to,
+        window_start: viewport.from,
+        window_end: viewport.to,
         selected: session.selected,
         hovered: session.hovered,
         last_revealed: session.last_revealed_event(),
         hides_future: session.has_open_question(),
         shows_logical_clocks: session.shows_clocks(),
-        compared: session.compared_event,
+        compared_event: session.compared_event,
         cut: session.cut.clone(),
         previous_run: previous_run.and_then(|(trace, differs)| {
             Some(PreviousRun { trace: trace.clone(), divergence_event: (*differs)? })
         }),
         dragged_arrival: *dragged,
-        divergence_event: session.previous.as_ref().and_then(|(_, differs)| *differs),
+        divergence_event: session.previous_run.as_ref().and_then(|(_, differs)| *differs),
     };
     let part = session.part_range();
     let all_messages = use_state(|| false);
@@ -111,9 +117,9 @@ pub(super) fn Lanes(props: &Props) -> Html {
         .filter(|_| follows_part && height > 0.0)
         .and_then(|part| messages_to_draw(trace, &options, part));
     let only = part_messages.as_ref().filter(|_| !*all_messages);
-    let first = only.and_then(|ids| Some(trace.messages[*ids.first()? as usize].sent_by));
+    let first = only.and_then(|ids| Some(trace.messages[*ids.first()? as usize].send_event));
     let viewport = first.map_or(viewport, |first| viewport.starting_at(trace, first));
-    (options.from, options.to) = (viewport.from, viewport.to);
+    (options.window_start, options.window_end) = (viewport.from, viewport.to);
     let set_viewport = Callback::from(move |next: Viewport| {
         *stored_viewport.borrow_mut() = next.pinned();
         update.force_update();
@@ -141,7 +147,8 @@ pub(super) fn Lanes(props: &Props) -> Html {
         }
     });
     let shown = shown.setter();
-    let scene = || Rc::new(with_labels(trace, session.cursor, &render.options, part, only));
+    let scene =
+        || Rc::new(spacetime_with_labels(trace, session.cursor, &render.options, part, only));
     let vectors = use_memo(Rc::as_ptr(trace), |_| {
         let mut chips = trace.records.iter().filter_map(|record| record.badge.as_ref());
         chips.any(|(text, _)| is_vector(text)).then_some("with-vectors")

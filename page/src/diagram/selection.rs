@@ -62,7 +62,7 @@ fn relation(panel: &Panel, related: &EventRelation) -> Html {
         <>
         <div class="words">
         <p role="status" data-test="related">
-            { &related.words }
+            { &related.sentence }
             if !between.is_empty() {
                 <span class="soft">{ " By way of " }
                     { for between.iter().take(STEPS_MAX).map(|at| html! {
@@ -90,10 +90,10 @@ fn event(at: u32) -> String {
 /// Says how two events are ordered according to their logical clocks, and whether that matches
 /// their causal order in the trace.
 fn clocks(order: &ClockComparison) -> Html {
-    let (class, sign) = match order.accord {
+    let (class, sign) = match order.trace_agreement {
         Agreement::Agrees => ("good", Some("check")),
         Agreement::Differs => ("bad", Some("cross")),
-        Agreement::HiddenFromClocks | Agreement::Missing => ("warn", None),
+        Agreement::HiddenFromClocks | Agreement::ClockMissing => ("warn", None),
     };
     html! {
         <p role="status" data-test="clock-words">
@@ -141,17 +141,17 @@ fn crash_menu(panel: &Panel, event: u32) -> Html {
     let Some(node) = session.trace.record(event).node.filter(|_| !points.is_empty()) else {
         return html! {};
     };
-    let name = session.trace.machine_name(node);
+    let name = session.trace.name_in_fault_text(node);
     let onchange = panel.send.reform(move |event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
-        Action::Insert(select.value())
+        Action::AddTimedIntervention(select.value())
     });
     html! {
         <select class="small" aria-label={format!("Crash {name} in event {event}")}
             data-test="crash-here" {onchange}>
             <option value="" selected={true} disabled={true}>{ format!("Crash {name} …") }</option>
             { for points.iter().map(|point| html! {
-                <option value={point.intervention.clone()}>{ &point.words }</option>
+                <option value={point.intervention.clone()}>{ &point.description }</option>
             }) }
         </select>
     }

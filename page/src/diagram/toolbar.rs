@@ -46,7 +46,7 @@ impl Render {
                     onclick={move |_: MouseEvent| fold.set(false)}>
                     <Memo panel={self.props.panel()} view={legend as fn(&Panel) -> Html} />
                     if !is_studied(session) {
-                        <p class="could" data-test="hint">{ session.hint() }</p>
+                        <p class="could" data-test="hint">{ session.next_action_hint() }</p>
                     }
                     { self.options(show_all) }
                 </div>
@@ -76,7 +76,7 @@ impl Render {
         });
         html! {
             <>
-                if let Some((_, Some(_))) = session.previous {
+                if let Some((_, Some(_))) = session.previous_run {
                     <button class="button small" data-test="ghost"
                         aria-pressed={session.shows_previous_run.to_string()}
                         title="Show what the run before did, behind this one"

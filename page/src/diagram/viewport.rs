@@ -286,7 +286,8 @@ fn part_to_follow(session: &Session) -> Option<(u32, u32)> {
 fn recent_action(session: &Session) -> Option<u32> {
     let events = session.trace.interventions.iter().filter_map(|intervention| intervention.event);
     let latest = events.filter(|event| *event <= session.cursor).max()?;
-    (session.is_presented() && session.cursor - latest <= 2 * PAGE_EVENTS).then_some(latest)
+    (session.is_in_presentation_mode() && session.cursor - latest <= 2 * PAGE_EVENTS)
+        .then_some(latest)
 }
 
 /// Whether an exercise lets the user delay a message.

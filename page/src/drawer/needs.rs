@@ -85,7 +85,7 @@ fn needed_place(session: &Session) -> Option<Place> {
         return asks_for_delay(session).then(|| Tab::Diagram.into());
     }
     // The text of a chapter or a counterexample is about the scene alone.
-    if session.chapter().is_some() || session.tells_finding() {
+    if session.chapter().is_some() || session.follows_found_run_story() {
         return None;
     }
     if session.has_rule_off() {

@@ -8,7 +8,7 @@
 use super::solution_search::Solver;
 use crate::browser::{href, window};
 use patternscope::guide::offered_links;
-use session::jobs::SolveResult;
+use session::jobs::SolutionSearchOutcome;
 use std::cell::RefCell;
 use yew::prelude::*;
 
@@ -53,12 +53,12 @@ pub fn AnotherVariant(Props { pattern, id }: &Props) -> Html {
         let exercise = link.exercise.clone().unwrap_or_default();
         let (address, has_given_up) = (href(&link), has_given_up.setter());
         let notify = Callback::from(move |result| match result {
-            SolveResult::With(count) => {
+            SolutionSearchOutcome::With(count) => {
                 FEWEST.with_borrow_mut(|all| all.push((exercise.clone(), count)));
                 candidate.set(None);
                 let _ = window().location().set_hash(&address);
             }
-            SolveResult::Already | SolveResult::Nothing => {
+            SolutionSearchOutcome::Already | SolutionSearchOutcome::Nothing => {
                 let next = Some(number + 1).filter(|next| *next <= solved_number + VARIANTS_MAX);
                 has_given_up.set(next.is_none());
                 candidate.set(next);

@@ -72,7 +72,7 @@ fn page_link(page: Page) -> Html {
 pub fn next_exercise(pattern: &str) -> Html {
     let (catalog, saved) = (catalog_with_exercises(), tab().progress());
     let listed = catalog.listed().iter().find(|it| it.about.name == pattern);
-    let all = listed.map(|it| parse_all(pattern, it.exercises)).unwrap_or_default();
+    let all = listed.map(|it| parse_all(pattern, it.exercises_txt)).unwrap_or_default();
     let is_unsolved =
         |exercise: &&Exercise| saved.exercise(&format!("{pattern}.{}", exercise.id)).is_none();
     let Some(exercise) = all.iter().find(is_unsolved).or(all.first()) else { return html! {} };
@@ -89,11 +89,11 @@ pub fn next_exercise(pattern: &str) -> Html {
 
 fn items(listed: &CatalogEntry, current_id: Option<&str>) -> Html {
     let pattern = listed.about.name;
-    let (saved, all) = (tab().progress(), parse_all(pattern, listed.exercises));
+    let (saved, all) = (tab().progress(), parse_all(pattern, listed.exercises_txt));
     let item = |exercise: Exercise| {
         let link = offered_links::exercise(pattern, &exercise.id);
         let solved = saved.exercise(&format!("{pattern}.{}", exercise.id));
-        let is_practice = is_practice_only(listed.exercises, &exercise.id);
+        let is_practice = is_practice_only(listed.exercises_txt, &exercise.id);
         html! {
             <li>
                 <a href={href(&link)} data-test="exercise-link"
@@ -137,7 +137,7 @@ pub fn AllExercises() -> Html {
                 <div class="problems">
                     { for entries().iter().filter_map(|entry| {
                         catalog.listed().iter().find(|it| it.about.name == entry.pattern)
-                    }).filter(|listed| !listed.exercises.is_empty()).map(|listed| html! {
+                    }).filter(|listed| !listed.exercises_txt.is_empty()).map(|listed| html! {
                         <section class="card">
                             <h2>{ listed.about.title }</h2>
                             { items(listed, None) }
@@ -155,7 +155,7 @@ fn solved_count(catalog: &Catalog) -> (usize, usize) {
     let saved = tab().progress();
     let names = catalog.listed().iter().flat_map(|listed| {
         let pattern = listed.about.name;
-        let all = parse_all(pattern, listed.exercises);
+        let all = parse_all(pattern, listed.exercises_txt);
         all.into_iter().map(move |exercise| format!("{pattern}.{}", exercise.id))
     });
     let names: Vec<String> = names.collect();

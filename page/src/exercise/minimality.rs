@@ -6,7 +6,7 @@
 use crate::workers::{self, Job};
 use course::exercise::proof::{self, Method};
 use lesson::link::Link;
-use lesson::{CheckResult, Checked, format_number};
+use lesson::{CheckProgress, CheckResult, format_number};
 use session::jobs::{Report, Request};
 use yew::prelude::*;
 
@@ -30,7 +30,7 @@ pub struct MinimalityCheck {
     /// this exercise.
     method: Option<Method>,
     job: Option<Job>,
-    checked: Option<Checked>,
+    checked: Option<CheckProgress>,
 }
 
 impl Component for MinimalityCheck {

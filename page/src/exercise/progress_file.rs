@@ -6,7 +6,7 @@ use crate::owner::tab;
 use crate::saved_progress::save_file;
 use lesson::link::Link;
 use patternscope::guide::Page;
-use saved_work::ownership::Import;
+use saved_work::ownership::ImportResult;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -71,23 +71,25 @@ pub(super) fn ProgressFile(ProgressFileProps { on_import }: &ProgressFileProps) 
     }
 }
 
-fn describe(import: Import) -> &'static str {
+fn describe(import: ImportResult) -> &'static str {
     match import {
-        Import::Merged => {
+        ImportResult::Merged => {
             "The file was added to your progress. Your results, code and answers were kept."
         }
-        Import::ReplacedDamaged => {
+        ImportResult::ReplacedDamaged => {
             "Your progress is as it was in the file. The progress in this browser was damaged, \
              and has been replaced."
         }
-        Import::UnreadableFile => {
+        ImportResult::UnreadableFile => {
             "This file holds no progress that this version can read. Nothing was changed."
         }
-        Import::NewerSaved => {
+        ImportResult::NewerSaved => {
             "A newer version of the lab saved the progress in this browser. Nothing was changed. \
              Reload the page, and try again."
         }
-        Import::Refused => "This browser's storage is full or blocked. Nothing was changed.",
+        ImportResult::StorageRefused => {
+            "This browser's storage is full or blocked. Nothing was changed."
+        }
     }
 }
 

@@ -4,7 +4,7 @@
 use crate::widgets::progress_bar::ProgressBar;
 use crate::workers::{self, Job};
 use lesson::link::Link;
-use session::jobs::{Report, Request, SolveResult};
+use session::jobs::{Report, Request, SolutionSearchOutcome};
 use yew::prelude::*;
 
 #[derive(Properties, Clone, PartialEq)]
@@ -12,7 +12,7 @@ pub struct Props {
     /// The exercise. Changing it restarts the search.
     pub link: Link,
     /// Receives the result.
-    pub notify: Callback<SolveResult>,
+    pub notify: Callback<SolutionSearchOutcome>,
 }
 
 /// A progress bar that runs the search. Unmounting it cancels the search.
@@ -44,7 +44,7 @@ impl Component for Solver {
         match report {
             Report::Underway(fraction) => self.progress = fraction,
             Report::Sought(result) => ctx.props().notify.emit(result),
-            _ => ctx.props().notify.emit(SolveResult::Nothing),
+            _ => ctx.props().notify.emit(SolutionSearchOutcome::Nothing),
         }
         true
     }

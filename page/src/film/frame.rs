@@ -23,7 +23,7 @@ use crate::save::{blob, drawing_css};
 use crate::text::capitalize;
 use js_sys::{Object, Promise, Reflect};
 use lesson::draw::Room;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use session::Session;
 use session::footage::Segment;
 use sim::Time;
@@ -87,7 +87,7 @@ impl Layout {
     /// Returns the room of the pattern's scene, or `None` if it has none that is legible.
     pub fn room(self, session: &Session) -> Option<Room> {
         let [_, _, width, height] = self.places().stage;
-        let text_px = if self == Layout::Scene { SCENE_TEXT_PX } else { MIN_SIZE };
+        let text_px = if self == Layout::Scene { SCENE_TEXT_PX } else { MIN_FONT_SIZE };
         Room::legible_in(width, height, text_px).into_iter().find(|it| session.scene(*it).is_some())
     }
 
@@ -190,16 +190,17 @@ impl Renderer {
         let mut options = diagram(session, area, explained_events(session));
         let shown = Viewport::shown(session);
         if !session.follows_story() || shown.is_pinned() || is_studied(session) {
-            (options.axis, options.from, options.to) = (shown.axis, shown.from, shown.to);
+            (options.axis, options.window_start, options.window_end) =
+                (shown.axis, shown.from, shown.to);
         }
         let fixed_diagram = Some(SpacetimeOptions {
             selected: session.selected,
             last_revealed: session.last_revealed_event(),
             hides_future: session.has_open_question(),
             shows_logical_clocks: session.shows_clocks(),
-            compared: session.compared_event,
+            compared_event: session.compared_event,
             cut: session.cut.clone(),
-            divergence_event: session.previous.as_ref().and_then(|(_, differs)| *differs),
+            divergence_event: session.previous_run.as_ref().and_then(|(_, differs)| *differs),
             ..options
         });
         let mut below = session.event_sentence();
@@ -381,8 +382,9 @@ fn diagram(
 ) -> SpacetimeOptions {
     let (trace, zoom) = (&session.trace, diagram_zoom(session));
     let (width, height) = (area_width / zoom, area_height / zoom);
-    let (axis, (from, to)) = diagram_window(trace, events, width);
-    let options = SpacetimeOptions { width, axis, from, to, ..SpacetimeOptions::default() };
+    let (axis, (window_start, window_end)) = diagram_window(trace, events, width);
+    let options =
+        SpacetimeOptions { width, axis, window_start, window_end, ..SpacetimeOptions::default() };
     match trace.cast.len() {
         few if few <= fold::LANES_MAX => {
             SpacetimeOptions { lane_height: lane_height(few, height), ..options }

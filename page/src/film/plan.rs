@@ -76,7 +76,7 @@ impl Plan {
     fn picture(&self, index: usize, share: f64) -> Option<Scene> {
         let Segment { session, clip, .. } = &self.footage[index];
         // A change of layout sets out from whatever is showing, which may be another run.
-        if clip.kind == Kind::Layout && index > 0 {
+        if clip.kind == Kind::LayoutChange && index > 0 {
             let shown = self.footage[index - 1].clip.end_scene()?;
             return clip.frame(&session.trace, shown, share);
         }

@@ -38,14 +38,14 @@ fn Bar(Props { panel, switches }: &Props) -> Html {
     let (session, [traffic, chaos]) = (&panel.session, *switches);
     let Some(run) = session.trace.live() else { return html! {} };
     let mut buttons = session.trace.live_buttons(session.cursor);
-    let is_challenge = session.link.pattern == code::PATTERN;
+    let is_challenge = session.link.pattern == code::PATTERN_NAME;
     // Traffic does nothing in a challenge without requests.
     let has_clients = !is_challenge || buttons.iter().any(|it| it.style == ActionStyle::Request);
     // The bar beside the code editor is narrow.
     if let Some(repair) = buttons.last_mut().filter(|_| is_challenge) {
         repair.label = "Repair".into();
     }
-    let flip_traffic = AnyIntervention::Traffic((!traffic).then_some(run.traffic_version));
+    let flip_traffic = AnyIntervention::SetTraffic((!traffic).then_some(run.traffic_version));
     let flip_chaos = if chaos { AnyIntervention::ChaosOff } else { AnyIntervention::ChaosOn };
     let (in_rows, others) = buttons.split_at(buttons.partition_point(|it| it.node_row.is_some()));
     let has_rows = !in_rows.is_empty();
@@ -61,7 +61,7 @@ fn Bar(Props { panel, switches }: &Props) -> Html {
             }
             { for others.iter().map(|it| button(panel, it)) }
             <div class="live-switches">
-                if run.setup.traffic.is_some() && has_clients {
+                if run.setup.traffic_interval_and_text.is_some() && has_clients {
                     { switch(panel, ("traffic", "Traffic"), traffic, &flip_traffic) }
                 }
                 { switch(panel, ("chaos", "Chaos"), chaos, &flip_chaos) }
@@ -74,8 +74,11 @@ fn Bar(Props { panel, switches }: &Props) -> Html {
 fn node_row(panel: &Panel, buttons: &[Button]) -> Html {
     let Some((node, color)) = buttons[0].node_row else { return html! {} };
     let name = panel.session.trace.name(node);
-    let style =
-        format!("--own: var({}); --own-bg: var({})", color.variable(), color.tint().variable());
+    let style = format!(
+        "--own: var({}); --own-bg: var({})",
+        color.css_variable(),
+        color.tint().css_variable()
+    );
     html! {
         <div class="node-buttons" role="group" aria-label={name.to_string()} {style}>
             <b translate="no">{ name }</b>
@@ -88,7 +91,7 @@ fn button(panel: &Panel, button: &Button) -> Html {
     let action = button.action.as_ref().filter(|_| !panel.session.has_reached_limit());
     action_button(
         button,
-        action.map(|intervention| panel.on(panel.session.add(intervention))),
+        action.map(|intervention| panel.on(panel.session.action_to_add(intervention))),
         None,
     )
 }
@@ -115,7 +118,7 @@ fn switch(
     is_on: bool,
     flip: &AnyIntervention,
 ) -> Html {
-    let action = panel.session.add(flip);
+    let action = panel.session.action_to_add(flip);
     html! {
         <label>
             <input type="checkbox" role="switch" class="switch" data-test={id} checked={is_on}

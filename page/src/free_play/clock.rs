@@ -47,19 +47,19 @@ impl Clock {
     pub fn advance(&self, session: &Session, picture: &mut LivePicture, ms: f64) {
         let Some(run) = session.trace.live() else { return };
         let now_us = picture.advance(session, self.now_us.get(), ms);
-        self.now_us.set(now_us.min((run.horizon.0 + GRAIN_US) as f64));
+        self.now_us.set(now_us.min((run.simulated_until.0 + GRAIN_US) as f64));
     }
 
     /// Tells the session that it is `now`.
     pub fn report(&self, send: &Callback<Action>, now: Time) {
         if self.sent.replace(now) != now {
-            send.emit(Action::Advance(now));
+            send.emit(Action::AdvanceLiveClock(now));
         }
     }
 
     /// Sends `action`, so that it happens at the time on the screen.
     pub fn send_in_time(&self, send: &Callback<Action>, action: Action) {
-        if !matches!(action, Action::Advance(_) | Action::Hover(_)) {
+        if !matches!(action, Action::AdvanceLiveClock(_) | Action::Hover(_)) {
             self.report(send, self.rounded());
         }
         send.emit(action);

@@ -61,7 +61,7 @@ fn all_notices(panel: &Panel) -> Html {
             if session.has_reached_limit() {
                 <p class="notice info" role="status" data-test="full">
                     <span>{ "This run has reached the lab's limit, so its clock has stopped. " }
-                        <a href={href(&session.start_over())}>{ "Start over" }</a></span>
+                        <a href={href(&session.restart_link())}>{ "Start over" }</a></span>
                 </p>
             }
             if session.live.is_some_and(|it| it.is_rewound()) && session.found_verdict().is_none() {

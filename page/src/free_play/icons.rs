@@ -23,7 +23,7 @@ pub fn glyph(style: ActionStyle) -> Html {
         }
         ActionStyle::Crash => ("icon filled", "M9.2 1.8L3.8 9h3.6l-.8 5.2L12.2 7H8.5z"),
         ActionStyle::Pause => ("icon", "M5.5 3.5v9M10.5 3.5v9"),
-        ActionStyle::Split => ("icon", "M9 1.8L6.6 5.6l2.8 4.6L7 14.2M1.5 8H4M12 8h2.5"),
+        ActionStyle::NetworkFault => ("icon", "M9 1.8L6.6 5.6l2.8 4.6L7 14.2M1.5 8H4M12 8h2.5"),
         ActionStyle::Repair => (
             "icon",
             "M13.6 4.6A3.4 3.4 0 0 1 9 8.7l-4.6 4.7a1.3 1.3 0 0 1-1.8-1.8L7.3 7a3.4 3.4 0 0 1 \
@@ -47,7 +47,7 @@ fn drawn(class: &'static str, d: &'static str) -> Html {
 pub fn tone(style: ActionStyle) -> &'static str {
     match style {
         ActionStyle::Request | ActionStyle::Read => "is-request",
-        ActionStyle::Crash | ActionStyle::Pause | ActionStyle::Split => "is-fault",
+        ActionStyle::Crash | ActionStyle::Pause | ActionStyle::NetworkFault => "is-fault",
         ActionStyle::Repair => "is-repair",
         ActionStyle::Notice => "is-notice",
         ActionStyle::Incident => "is-incident",

@@ -96,8 +96,9 @@ impl Component for Motion {
         } else {
             let room = scene.as_ref().map(|scene| scene.room);
             let (trace, event) = (&session.trace, session.cursor);
-            let mut scene = room
-                .and_then(|room| trace.cued_live_scene((event, clock.now()), room, session.cue));
+            let mut scene = room.and_then(|room| {
+                trace.cued_live_scene((event, clock.now()), room, session.free_play_cue)
+            });
             if let Some((framing, scene)) = ctx.props().framing.zip(scene.as_mut()) {
                 (framing.adjust)(session, scene);
             }

@@ -44,11 +44,11 @@ pub fn more_scores(session: &Session) -> Html {
 fn figures(session: &Session, run: &LiveRun) -> impl Iterator<Item = Html> {
     let before = session.scores_before();
     let figure = move |(index, (name, score)): (usize, (ScoreSpec, Score))| {
-        let (value, remark) = score.text(session.intervention_time());
+        let (value, remark) = score.text_and_remark(session.intervention_time());
         let was = before.get(index).and_then(Option::as_ref);
         let remark = was.map_or(remark, |was| format!("was {was}"));
         let tone = match score.tone {
-            _ if matches!(score.value, Figure::None | Figure::Rate(_, 0)) => Some("unknown"),
+            _ if matches!(score.value, Figure::None | Figure::Ratio(_, 0)) => Some("unknown"),
             Tone::Good => Some("tone-good"),
             Tone::Warn => Some("tone-warn"),
             Tone::Bad => Some("tone-bad"),

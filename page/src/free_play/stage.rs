@@ -18,14 +18,14 @@ use crate::stage::scene_patch::{Handle, Handled};
 use crate::stage::{Props as Run, Stage, use_motion};
 use crate::widgets::gesture::{Gestures, Phase, Pick, use_handlers};
 use crate::widgets::size::use_stage_sizes;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Room, Scene};
 use lesson::run::Trace;
 use session::{Action, Session};
 use sim::NodeId;
 use std::rc::Rc;
 use view::ring::overlay::PanelPosition;
-use view::{Target, TopologyOptions, number};
+use view::{Target, TopologyOptions, format_length};
 use yew::prelude::*;
 
 /// The smallest label on a tablet or a phone: 12 CSS pixels, less a margin for rounding.
@@ -78,7 +78,7 @@ pub struct Props {
 /// labels would be too small.
 fn live_rooms(size: (f64, f64), text_px: f64) -> Vec<Room> {
     let mut rooms = rooms(size, text_px);
-    let label_px = |room: Room| room.scale_in(size.0, size.1) * MIN_SIZE;
+    let label_px = |room: Room| room.scale_in(size.0, size.1) * MIN_FONT_SIZE;
     let is_small = |room: &Room| label_px(*room) < LABEL_PX_MIN.min(label_px(Room::Narrow));
     if rooms.first().is_some_and(is_small) && is_narrow() {
         rooms.insert(0, Room::Narrow);
@@ -134,7 +134,7 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
             scene={fitted.as_ref().map(|it| it.scene.clone())} set_held={set_held.clone()}
             {handles} framing={*framing} holds={*is_covered || cut_line.is_some()} />
     };
-    let view_box = [frame.x, frame.y, frame.width, frame.height].map(number).join(" ");
+    let view_box = [frame.x, frame.y, frame.width, frame.height].map(format_length).join(" ");
     let cut_menu = cut_line.filter(|line| line.done).map(|cut_line| CutMenu {
         panel: panel.clone(),
         effect,
@@ -154,7 +154,7 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
     html! {
         <>
             if let Some(scene) = &scene {
-                if framing.is_none() { { key_settings(&panel, session.status(scene)) } }
+                if framing.is_none() { { key_settings(&panel, session.status_line(scene)) } }
             } else {
                 <Stage ..run.clone() />
             }

@@ -5,7 +5,7 @@ use crate::context::PlayContext;
 use crate::saved_progress::has_completed;
 use crate::text::prose;
 use crate::widgets::icon::icon;
-use lesson::live::{LiveRun, Task};
+use lesson::live::{LiveRun, TryThisTask};
 use session::Session;
 use yew::prelude::*;
 
@@ -19,7 +19,8 @@ pub fn use_ticks(session: &Session) -> Vec<bool> {
     let all = session.trace.live().map_or(&[][..], |run| run.setup.tasks);
     let ticks = use_memo((all, session.completed_tasks(), first), |_| {
         let done = session.tasks_completed_from(first);
-        let is_done = |it: &Task| done.contains(it) || has_completed(session.trace.pattern, it.id);
+        let is_done =
+            |it: &TryThisTask| done.contains(it) || has_completed(session.trace.pattern, it.id);
         all.iter().map(is_done).collect::<Vec<_>>()
     });
     ticks.to_vec()
@@ -40,7 +41,7 @@ pub fn tasks(session: &Session, run: &LiveRun, ticks: &[bool]) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct Props {
-    all: &'static [Task],
+    all: &'static [TryThisTask],
     ticks: Vec<bool>,
     note: Option<&'static str>,
 }
@@ -53,7 +54,7 @@ fn Tasks(Props { all, ticks, note }: &Props) -> Html {
     let count = format!("{}/{}", ticks.iter().filter(|it| **it).count(), all.len());
     let next = all.iter().zip(ticks).find(|(_, is_done)| !**is_done);
     let next = next.map_or("All tasks are done", |(task, _)| task.title);
-    let task = |(task, is_done): (&Task, &bool)| {
+    let task = |(task, is_done): (&TryThisTask, &bool)| {
         html! {
             <li key={task.id} class={is_done.then_some("done")}>
                 <details name="hint">

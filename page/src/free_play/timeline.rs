@@ -10,7 +10,7 @@ use lesson::live::{ActionStyle, LiveRun, duration};
 use lesson::run::trace::RecordKind;
 use session::{Action, CRAWL_SPEED_PERCENT, LiveClock, SPEEDS, Session};
 use sim::{Span, Time};
-use view::number;
+use view::format_length;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -64,9 +64,9 @@ fn usual_sentence(session: &Session) -> Html {
     let event = stepped_event(session);
     html! {
         <>
-            <span class={session.is_stepped().then_some("hidden")} aria-live="polite"
+            <span class={session.is_live_after_step().then_some("hidden")} aria-live="polite"
                 data-test="stepped-event">{ event.map(prose) }</span>
-            if event.is_none() && !session.is_stepped() {
+            if event.is_none() && !session.is_live_after_step() {
                 { play_hint(session, "play-hint") }
                 <span data-test="replay-rule">{ REPLAY_RULE }</span>
             }
@@ -151,9 +151,9 @@ fn Speed(SpeedProps { slowdown_tenths, percent, send, test }: &SpeedProps) -> Ht
     let option = |speed: u16| {
         let slowdown = *slowdown_tenths as f64 * 10.0 / f64::from(speed);
         let text = match slowdown {
-            ..0.95 => format!("{}× faster", number(1.0 / slowdown)),
+            ..0.95 => format!("{}× faster", format_length(1.0 / slowdown)),
             ..1.05 => "Real time".to_string(),
-            _ => format!("{}× slower", number(slowdown)),
+            _ => format!("{}× slower", format_length(slowdown)),
         };
         html! { <option value={speed.to_string()} selected={speed == *percent}>{ text }</option> }
     };
@@ -166,14 +166,14 @@ fn Speed(SpeedProps { slowdown_tenths, percent, send, test }: &SpeedProps) -> Ht
 
 fn scrubber(panel: &Panel, run: &LiveRun, clock: LiveClock) -> Html {
     let start = panel.session.live_start();
-    let length = clock.present.since(start).0;
+    let length = clock.latest_reached.since(start).0;
     let step_of = |time: Time| (time.since(start).0 * STEPS).checked_div(length).unwrap_or(STEPS);
     let oninput = panel.send.reform(move |event: InputEvent| {
         let step: u64 =
             event.target_unchecked_into::<HtmlInputElement>().value().parse().unwrap_or(0);
         Action::Seek(Time(start.0 + length * step / STEPS))
     });
-    let marks = run.journal.timeline_marks(clock.present).rev().take(MARKS_MAX);
+    let marks = run.journal.timeline_marks(clock.latest_reached).rev().take(MARKS_MAX);
     let marks: Vec<_> = marks.map(|(time, style)| (step_of(time), style)).collect();
     let done = format!("--done:{}%", percent(step_of(clock.now)));
     html! {
@@ -187,7 +187,7 @@ fn scrubber(panel: &Panel, run: &LiveRun, clock: LiveClock) -> Html {
 }
 
 fn percent(step: u64) -> String {
-    number(step as f64 * 100.0 / STEPS as f64)
+    format_length(step as f64 * 100.0 / STEPS as f64)
 }
 
 #[derive(Properties, PartialEq)]

@@ -27,7 +27,7 @@ pub fn invitation(pattern: &str) -> Html {
             { snippet_of(card).map(|code| raw(code.into_string())) }
             <div>
                 <p class="eyebrow">{ Page::Challenges.title() }</p>
-                <h2>{ card.invitation }</h2>
+                <h2>{ card.invitation_question }</h2>
                 <p>{ card.summary }{ " The lab tests your code in 1,000 runs with faults." }</p>
             </div>
             <nav aria-label="Challenges">

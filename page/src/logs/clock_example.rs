@@ -45,7 +45,7 @@ impl LogViewer {
     pub(super) fn show_clocks(&mut self) {
         self.dispatch(0, Action::ToggleClocks);
         if self.logs.last().is_some_and(|log| log.name.starts_with(NAME)) {
-            self.dispatch(0, Action::Go(FIRST_RECEIPT));
+            self.dispatch(0, Action::GoToEvent(FIRST_RECEIPT));
         }
         let scroll =
             || find(".logged").into_iter().for_each(|it| it.scroll_into_view_with_bool(true));

@@ -7,7 +7,7 @@ use super::event_links::{events, list};
 use super::msg::Msg;
 use super::pane::Pane;
 use logs::Execution;
-use logs::compare::{Difference, compare, trace_with_flags};
+use logs::compare::{ExecutionDiff, compare, trace_with_flagged_events};
 use logs::timestamps::with_vector_clocks;
 use session::{Action, Session};
 use std::rc::Rc;
@@ -77,20 +77,20 @@ impl LogViewer {
             let trace = if only.is_empty() {
                 pane.execution.trace.clone()
             } else {
-                trace_with_flags(&pane.execution, only)
+                trace_with_flagged_events(&pane.execution, only)
             };
             let stamped = with_vector_clocks(&trace).map(Rc::new);
             pane.session = Rc::new(Session::of_log(stamped.unwrap_or(trace)));
         }
         // Move both panes to their first difference.
         for (pane, event) in first.into_iter().flatten().enumerate() {
-            event.map(|event| self.dispatch(pane, Action::Go(event)));
+            event.map(|event| self.dispatch(pane, Action::GoToEvent(event)));
         }
     }
 
     /// Returns the events that only one pane has, with each pane's name.
     pub(super) fn comparison(&self) -> Option<Comparison<'_>> {
-        let Difference { only_in_first, only_in_second, shared_count } =
+        let ExecutionDiff { only_in_first, only_in_second, shared_count } =
             self.difference.as_ref()?;
         let [one, other] = self.panes.as_slice() else { return None };
         let only = [(one, only_in_first), (other, only_in_second)]

@@ -37,8 +37,8 @@ use comparison::comparison_lists;
 use course::catalog::Catalog;
 use gloo_timers::callback::Timeout;
 use lesson::link::Link;
-use logs::compare::Difference;
-use logs::{Columns, Execution, Expressions, LogFile};
+use logs::compare::ExecutionDiff;
+use logs::{Columns, Execution, LogFile, LogRegexes};
 use msg::{Msg, RegexField};
 use open_form::{DropListener, FormState, open_form};
 use opening::{Job, Selection};
@@ -73,7 +73,7 @@ struct OpenLog {
 /// The log viewer.
 pub struct LogViewer {
     catalog: Rc<Catalog>,
-    expressions: Expressions,
+    expressions: LogRegexes,
     /// The files or pasted text that were opened most recently, even if parsing them failed.
     last_sources: Vec<LogFile>,
     /// The beginning of the log that was most recently opened or pasted. The form previews the
@@ -85,7 +85,7 @@ pub struct LogViewer {
     selection: Selection,
     logs: Vec<OpenLog>,
     panes: Vec<Pane>,
-    difference: Option<Difference>,
+    difference: Option<ExecutionDiff>,
     /// The index of the pane that the user interacted with last. It receives keyboard actions.
     active_pane: usize,
     job: Option<Job>,
@@ -110,7 +110,7 @@ impl Component for LogViewer {
         set_title(&format!("{} · patternscope", Page::Log.title()));
         let mut viewer = LogViewer {
             catalog: ctx.props().context.catalog.clone(),
-            expressions: Expressions::default(),
+            expressions: LogRegexes::default(),
             last_sources: Vec::new(),
             sample: AttrValue::default(),
             has_parse_failed: false,
@@ -161,7 +161,7 @@ impl Component for LogViewer {
             Msg::Show(pane, place) => self.set_pane(pane, place),
             Msg::Do(pane, action) => return self.dispatch(pane, action),
             Msg::Reveal(pane, event) => {
-                self.dispatch(pane, Action::Go(event));
+                self.dispatch(pane, Action::GoToEvent(event));
                 self.dispatch(pane, Action::Select(Some(Target::Event(event))));
                 // Scroll to the pane only after the next render. Until the lists below the diagram
                 // are rendered, the page may be too short to scroll that far.
@@ -170,12 +170,12 @@ impl Component for LogViewer {
             Msg::Search(pane, query) => {
                 if let Some(event) = self.panes.get_mut(pane).and_then(|pane| pane.set_query(query))
                 {
-                    self.dispatch(pane, Action::Go(event));
+                    self.dispatch(pane, Action::GoToEvent(event));
                 }
             }
             Msg::Next(pane, direction) => {
                 if let Some(event) = self.panes.get(pane).and_then(|pane| pane.next(direction)) {
-                    self.dispatch(pane, Action::Go(event));
+                    self.dispatch(pane, Action::GoToEvent(event));
                 }
             }
             Msg::ToggleHost(pane, node) => {

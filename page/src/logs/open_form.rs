@@ -7,7 +7,7 @@ use super::clock_example;
 use super::msg::{Msg, RegexField};
 use super::regex_preview::Preview;
 use crate::browser::window;
-use logs::Expressions;
+use logs::LogRegexes;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
@@ -69,7 +69,7 @@ impl Drop for DropListener {
 
 /// The part of the viewer's state that the form shows.
 pub struct FormState<'a> {
-    pub expressions: &'a Expressions,
+    pub expressions: &'a LogRegexes,
     pub sample: &'a AttrValue,
     pub has_parse_failed: bool,
     /// Whether there is an earlier log that can be parsed again.

@@ -6,7 +6,7 @@ use super::msg::Msg;
 use super::sliced_parsing::Loader;
 use super::{LogViewer, OpenLog};
 use crate::browser::read_file;
-use logs::{Expressions, Log, LogFile, LogReader, Meaning, size_error};
+use logs::{Log, LogFile, LogReader, LogRegexes, Meaning, size_error};
 use std::rc::Rc;
 use web_sys::File;
 use yew::Context;
@@ -107,7 +107,7 @@ impl LogViewer {
         };
         columns.assign_meaning(meaning, column);
         let columns = Some(columns.clone());
-        let reader = LogReader::new(sources.clone(), Expressions::default(), columns);
+        let reader = LogReader::new(sources.clone(), LogRegexes::default(), columns);
         let name = name.clone();
         self.start(ctx, name, reader, Some(place));
     }

@@ -14,7 +14,7 @@ pub fn past_and_future(
     execution: &Execution,
     event: u32,
 ) -> Html {
-    let relations = execution.trace.relations(event);
+    let relations = execution.trace.causal_relations(event);
     let is = |relation: Relation, at: u32| relations[at as usize] == relation;
     let (earlier, later) = ((1..event).rev(), event..=execution.trace.last());
     let past: Vec<u32> = earlier.filter(|at| is(Relation::Before, *at)).collect();

@@ -3,7 +3,7 @@
 
 use super::regex_search::RegexSearch;
 use gloo_timers::callback::Timeout;
-use logs::{Expressions, Match, Search, SearchMatches};
+use logs::{LogRegexes, RegexMatch, RegexSearchRequest, SearchMatches};
 use yew::prelude::*;
 
 /// Pause in typing after which the search starts, in milliseconds.
@@ -17,7 +17,7 @@ const CHARS_MAX: usize = 200;
 pub struct Props {
     /// The start of the log.
     pub text: AttrValue,
-    pub expressions: Expressions,
+    pub expressions: LogRegexes,
 }
 
 pub enum Msg {
@@ -33,7 +33,7 @@ pub struct Preview {
 }
 
 /// The names of the expression's capture groups and its matches, or an error message.
-type SearchResult = Result<(Vec<String>, Vec<Match>), String>;
+type SearchResult = Result<(Vec<String>, Vec<RegexMatch>), String>;
 
 impl Component for Preview {
     type Message = Msg;
@@ -55,7 +55,7 @@ impl Component for Preview {
         let Props { text, expressions } = ctx.props();
         match msg {
             Msg::Search if expressions.event.trim().is_empty() => self.result = None,
-            Msg::Search => match Search::preview(text, expressions) {
+            Msg::Search => match RegexSearchRequest::preview(text, expressions) {
                 Ok(search) => {
                     let running = RegexSearch::start(&search, &ctx.link().callback(Msg::Found));
                     self.search = running.map(|running| (running, search.names));
@@ -76,7 +76,7 @@ impl Component for Preview {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let lines: Vec<String> = ctx.props().text.lines().take(LINES).map(truncate).collect();
-        let row = |Match(line, _, groups): &Match| {
+        let row = |RegexMatch(line, _, groups): &RegexMatch| {
             let cell =
                 |it: &Option<String>| html! { <td>{ truncate(it.as_deref().unwrap_or("")) }</td> };
             html! { <tr><td class="soft">{ line }</td>{ for groups.iter().map(cell) }</tr> }

@@ -2,7 +2,7 @@
 //! expression that is invalid or exceeds the time limit gets an error message.
 
 use gloo_timers::callback::Timeout;
-use logs::{Answer, Search, SearchMatches};
+use logs::{Answer, RegexSearchRequest, SearchMatches};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Event, MessageEvent, Worker};
@@ -29,7 +29,7 @@ impl RegexSearch {
     /// Starts a search. `notify` receives the matches or an error message. Returns `None` if the
     /// worker cannot be started.
     pub fn start(
-        search: &Search,
+        search: &RegexSearchRequest,
         notify: &Callback<Result<SearchMatches, String>>,
     ) -> Option<RegexSearch> {
         let worker = Worker::new("./expressions.js").ok()?;

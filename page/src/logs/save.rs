@@ -110,7 +110,7 @@ fn save_picture(log: &SaveLogProps, name: String, status: &UseStateSetter<String
         nodes_with_lane: log.lanes.clone(),
         axis: Axis::Steps,
         selected: session.selected,
-        compared: session.compared_event,
+        compared_event: session.compared_event,
         cut: session.cut.clone(),
         shows_logical_clocks: session.shows_clocks(),
         ..whole_run_options(trace)

@@ -3,7 +3,7 @@
 use super::kept::with_kept;
 use super::place::{EACH, sweep_id, values_id};
 use lesson::{Kind, Sweep};
-use measure::variants::Variants;
+use measure::variants::VariantComparison;
 use patternscope::patterns::{catalog, trade_offs};
 use session::Session;
 use session::change::setting_label;
@@ -95,7 +95,8 @@ pub fn of_settings(session: &Session) -> Vec<Chart> {
         let Some(param) = params.get(setting.name).filter(|it| it.applies(values)) else {
             continue;
         };
-        let names = (setting.picture)(values).grid.map_or(vec![setting.name], Vec::from);
+        let names =
+            (setting.picture)(values).grid_axis_settings.map_or(vec![setting.name], Vec::from);
         let label = |name: &&str| Some(setting_label(session.storyboard(), params.get(name)?));
         let labels = names.iter().filter_map(label).collect();
         if all.iter().all(|entry| entry.names != names) {
@@ -120,10 +121,10 @@ fn compared_setting(session: &Session, wanted: &str) -> Option<&'static str> {
     let (params, values) = (&session.declared.params, &session.declared.values);
     let last =
         with_kept(session.trace.pattern, |kept| Some(kept.comparison.shown.as_ref()?.param_name));
-    let choices = Variants::comparable_params(params, values);
+    let choices = VariantComparison::comparable_params(params, values);
     let offered = |name: &str| choices.iter().copied().find(|it| *it == name);
     let chosen = [wanted.strip_prefix(EACH), last].into_iter().flatten().find_map(offered);
     chosen.or_else(|| {
-        Variants::default_param(params, values, session.declared.study.compared_setting)
+        VariantComparison::default_param(params, values, session.declared.study.compared_setting)
     })
 }

@@ -14,7 +14,9 @@ use crate::text::prose;
 use crate::workers::{self, Job};
 use lesson::Tone;
 use lesson::link::Link;
-use measure::variants::{Cell, Line, Outcome, Topic, Variant, Variants};
+use measure::variants::{
+    Cell, ComparisonCategory, ComparisonLine, Outcome, Variant, VariantComparison,
+};
 use patternscope::patterns::catalog;
 use session::Action;
 use yew::prelude::*;
@@ -43,7 +45,7 @@ pub enum Msg {
 pub struct Comparison {
     /// The displayed results. When the run changes, they stay until the new ones are complete. When
     /// the user chooses another setting, the table starts with placeholders.
-    pub shown: Option<Variants>,
+    pub shown: Option<VariantComparison>,
     /// Whether rows that are equal in all runs are shown.
     shows_same: bool,
     /// Whether the user has already seen these results. If so, they stay visible when the story
@@ -55,7 +57,7 @@ pub struct Compare {
     link: Link,
     state: Comparison,
     /// The results being computed to replace those shown.
-    pending: Option<Variants>,
+    pending: Option<VariantComparison>,
     /// The jobs for `pending`.
     jobs: Vec<Job>,
 }
@@ -128,7 +130,7 @@ impl Component for Compare {
 
 impl Compare {
     /// The result in plain words, once all runs have finished.
-    fn verdict(&self, variants: &Variants) -> Html {
+    fn verdict(&self, variants: &VariantComparison) -> Html {
         let lesson = catalog().get(&self.link.pattern);
         let Some(lesson) = lesson.filter(|_| variants.finished_count() == variants.all.len())
         else {
@@ -158,7 +160,7 @@ impl Compare {
         let old = self.state.shown.as_ref().filter(|old| old.param_name == name);
         self.pending = match old {
             Some(old) => old.for_new_run(lesson, &self.link),
-            None => Variants::new(lesson, &self.link, name),
+            None => VariantComparison::new(lesson, &self.link, name),
         };
         let is_complete =
             self.pending.as_ref().is_some_and(|it| it.finished_count() == it.all.len());
@@ -185,10 +187,12 @@ impl Compare {
         format!("{verb} {count} {rows} not differ")
     }
 
-    fn table(&self, ctx: &Context<Self>, variants: &Variants) -> Html {
+    fn table(&self, ctx: &Context<Self>, variants: &VariantComparison) -> Html {
         let (panel, lines) = (&ctx.props().panel, variants.lines());
-        let (differing, same): (Vec<&Line>, Vec<&Line>) =
-            lines.iter().filter(|line| line.topic != Topic::End).partition(|line| line.differs);
+        let (differing, same): (Vec<&ComparisonLine>, Vec<&ComparisonLine>) = lines
+            .iter()
+            .filter(|line| line.topic != ComparisonCategory::End)
+            .partition(|line| line.differs);
         let onclick = ctx.link().callback(|_: MouseEvent| Msg::ToggleSame);
         let all = variants.all.len();
         let busy = self.pending.is_some().to_string();
@@ -241,13 +245,13 @@ fn settings(Props { panel, name: chosen, choose }: &Props) -> Html {
     };
     html! {
         <select aria-label="Setting" data-test="variants-param" {onchange}>
-            { for Variants::comparable_params(params, values).into_iter().map(option) }
+            { for VariantComparison::comparable_params(params, values).into_iter().map(option) }
         </select>
     }
 }
 
 /// A column header. Clicking it applies the column's value.
-fn head(panel: &Panel, variants: &Variants, variant: &Variant) -> Html {
+fn head(panel: &Panel, variants: &VariantComparison, variant: &Variant) -> Html {
     let send = panel.send.clone();
     let typed = variant.link.param(variants.param_name).map(str::to_string);
     let action = Action::SetParam(variants.param_name, typed);
@@ -271,7 +275,7 @@ fn head(panel: &Panel, variants: &Variants, variant: &Variant) -> Html {
     }
 }
 
-fn row(variants: &Variants, line: &Line) -> Html {
+fn row(variants: &VariantComparison, line: &ComparisonLine) -> Html {
     let here = variants.current_index().and_then(|at| line.cells[at].as_ref());
     let cell = |(variant, cell): (&Variant, &Option<Cell>)| {
         let other = cell.as_ref().map(|it| &it.text) != here.map(|it| &it.text);
@@ -304,7 +308,7 @@ fn content(variant: &Variant, cell: Option<&Cell>) -> Html {
     }
 }
 
-fn same_in_all_row(line: &Line, all: usize) -> Html {
+fn same_in_all_row(line: &ComparisonLine, all: usize) -> Html {
     let cell = line.cells.first().and_then(Option::as_ref);
     html! {
         <tr>
@@ -326,7 +330,7 @@ fn tone(cell: &Cell) -> Option<&'static str> {
 
 /// Lists the side effects of each value: other parameters that changed with it, and interventions
 /// that had no effect.
-fn remarks(variants: &Variants) -> Html {
+fn remarks(variants: &VariantComparison) -> Html {
     let line = |variant: &Variant| {
         let all = variants.remarks(variant);
         html! {

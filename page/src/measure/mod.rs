@@ -79,9 +79,9 @@ pub fn Measure(panel: &Panel) -> Html {
 #[component]
 pub fn Presented(panel: &Panel) -> Html {
     let session = &panel.session;
-    use_back(panel.send.reform(|()| Action::ShowValues(None)));
+    use_back(panel.send.reform(|()| Action::ShowAllValues(None)));
     let charts = chart::of_settings(session);
-    let wanted = session.all_values_setting.map(place::values_id).unwrap_or_default();
+    let wanted = session.setting_in_all_values.map(place::values_id).unwrap_or_default();
     let Some(shown) = charts.iter().find(|it| it.has_id(&wanted)).or(charts.first()) else {
         return html! {};
     };
@@ -89,12 +89,12 @@ pub fn Presented(panel: &Panel) -> Html {
     let choose = Callback::from(move |id: String| {
         let chosen = all.iter().find(|chart| chart.has_id(&id));
         if let Some(Chart::Values(entry)) = chosen {
-            send.emit(Action::ShowValues(Some(entry.names[0])));
+            send.emit(Action::ShowAllValues(Some(entry.names[0])));
         }
     });
     let onclick = panel.send.reform(|_: MouseEvent| {
         return_focus();
-        Action::ShowValues(None)
+        Action::ShowAllValues(None)
     });
     html! {
         <div class="measure-cover">
@@ -142,7 +142,7 @@ fn use_escape(close: Option<Callback<()>>) {
     use_effect_with(close, |close| {
         let listener = close.clone().map(|close| {
             intercept(Callback::from(move |action| {
-                let is_escape = matches!(action, Action::Escape);
+                let is_escape = matches!(action, Action::ClearSelectionOrCut);
                 if is_escape {
                     close.emit(());
                 }

@@ -26,36 +26,36 @@ pub fn of(id: String) -> Place {
     Place { tab: Tab::Measure, section: Some(id.into()) }
 }
 
-/// Hands the chart that `Action::ShowValues` asks for over to the drawer. It stays with the session
-/// during a presentation, and until a demonstration ends.
+/// Hands the chart that `Action::ShowAllValues` asks for over to the drawer. It stays with the
+/// session during a presentation, and until a demonstration ends.
 #[hook]
 pub fn use_requested_values(panel: &Panel, drawer: &Drawer) {
     let Panel { session, send } = panel;
-    let has_drawer = !session.is_presented() && session.demonstration_spec().is_none();
+    let has_drawer = !session.is_in_presentation_mode() && session.demonstration_spec().is_none();
     let (drawer, send) = (drawer.dispatcher(), send.clone());
-    use_effect_with(session.all_values_setting.filter(|_| has_drawer), move |name| {
+    use_effect_with(session.setting_in_all_values.filter(|_| has_drawer), move |name| {
         if let Some(name) = name {
             drawer.dispatch(Change::Show(of(values_id(name))));
-            send.emit(Action::ShowValues(None));
+            send.emit(Action::ShowAllValues(None));
         }
     });
 }
 
 /// Covers the scene of a presentation with **All values**, while that is open.
 pub fn values_cover(panel: &Panel) -> Html {
-    let is_open = panel.session.all_values_setting.is_some();
+    let is_open = panel.session.setting_in_all_values.is_some();
     html! { if is_open { { trade_off(Part::AllValues, panel) } } }
 }
 
 /// Returns the panel's `send`, which also uncovers the scene when the story moves to another part.
 pub fn uncovering(Panel { session, send }: &Panel) -> Callback<Action> {
     let send = send.clone();
-    if session.all_values_setting.is_none() || session.demonstration_spec().is_some() {
+    if session.setting_in_all_values.is_none() || session.demonstration_spec().is_some() {
         return send;
     }
     Callback::from(move |action| {
         if matches!(action, Action::NextPart | Action::Part(_)) {
-            send.emit(Action::ShowValues(None));
+            send.emit(Action::ShowAllValues(None));
         }
         send.emit(action);
     })

@@ -8,7 +8,7 @@ use crate::break_it::search::button;
 use crate::browser::adopt_styles;
 use crate::drawer::{PROOFS, Place, Tab, on_show, use_drawer};
 use crate::panel::{Highlight, Panel, event_button};
-use crate::stage::subtitle::sentence;
+use crate::stage::subtitle::to_sentence;
 use crate::text;
 use crate::widgets::icon::icon;
 use lesson::run::trace::{Verdict, VerdictStatus};
@@ -113,10 +113,10 @@ fn allowed_item(panel: &Panel, verdict: &Verdict) -> Html {
             data-test="guarantee" onpointerenter={enter} onpointerleave={leave}>
             <details>
                 <summary>{ verdict.title }</summary>
-                <p class="hint">{ verdict.about }</p>
+                <p class="hint">{ verdict.description }</p>
             </details>
             if let Err(why) = &verdict.promised {
-                <p class="hint">{ sentence(why) }</p>
+                <p class="hint">{ to_sentence(why) }</p>
             }
             <div class="with-search" role="group" aria-label={verdict.title}>
                 if is_broken {
@@ -141,10 +141,10 @@ fn item(panel: &Panel, verdict: &Verdict) -> Html {
     let (class, icon_name) = match status.icon {
         StatusIcon::Holds if promised => ("holds", "check"),
         StatusIcon::Broken => ("broken", "cross"),
-        StatusIcon::Open if promised => ("open", "circle"),
-        StatusIcon::Holds | StatusIcon::Open => ("unpromised", "bar"),
+        StatusIcon::Undecided if promised => ("open", "circle"),
+        StatusIcon::Holds | StatusIcon::Undecided => ("unpromised", "bar"),
     };
-    let is_awaited = promised && status.icon == StatusIcon::Open && !is_unjudged;
+    let is_awaited = promised && status.icon == StatusIcon::Undecided && !is_unjudged;
     let Highlight { enter, leave, class: highlight_class } =
         panel.highlight(status.event.map(Target::Event));
     html! {
@@ -162,16 +162,17 @@ fn item(panel: &Panel, verdict: &Verdict) -> Html {
                 </summary>
                 <p class="hint">
                     if status.icon == StatusIcon::Broken {
-                        <b>{ panel.session.trace.statements().violation_headline(verdict) }{ ". " }
+                        <b>{ panel.session.trace.plain_statements().violation_headline(verdict) }
+                            { ". " }
                             </b>
                     }
                     { status_text(panel, &status) }
                 </p>
                 if let Err(why) = &verdict.promised {
-                    <p class="hint"><em>{ "Not guaranteed here. " }</em>{ sentence(why) }</p>
+                    <p class="hint"><em>{ "Not guaranteed here. " }</em>{ to_sentence(why) }</p>
                 }
                 if status.icon != StatusIcon::Broken {
-                    <p class="hint">{ verdict.about }</p>
+                    <p class="hint">{ verdict.description }</p>
                 }
             </details>
         </li>
@@ -182,7 +183,7 @@ fn item(panel: &Panel, verdict: &Verdict) -> Html {
 fn status_text(panel: &Panel, status: &GuaranteeStatus) -> Html {
     html! {
         <>
-            { text::prose(&sentence(&status.words)) }
+            { text::prose(&to_sentence(&status.words)) }
             if let Some(event) = status.event { { " " }{ event_button(panel, event) } }
         </>
     }

@@ -137,7 +137,7 @@ fn rows(panel: &Panel, node: NodeId, card: &Card, old: Option<&Card>) -> Html {
 /// user picks. Empty if no other node has a comparable row.
 fn comparison(panel: &Panel, node: NodeId) -> Html {
     let session = &panel.session;
-    let others = session.comparable(node);
+    let others = session.comparable_nodes(node);
     if others.is_empty() {
         return html! {};
     }

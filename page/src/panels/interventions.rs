@@ -86,7 +86,8 @@ fn item(
     let label = format!("{verb}: {description}");
     let text = match planned.event {
         Some(event) => html! {
-            <button class="plain" onclick={panel.on(Action::Go(event))}>{ &description }</button>
+            <button class="plain"
+                onclick={panel.on(Action::GoToEvent(event))}>{ &description }</button>
         },
         None => html! { <span>{ &description }</span> },
     };

@@ -24,7 +24,7 @@ pub fn message_card(panel: &Panel, at: u32) -> Html {
         <div class="letter" data-test="letter" onpointerenter={enter} onpointerleave={leave}>
             <h3>{ text::prose(trace.message_title(message)) }</h3>
             <p>{ format!("From {from} to {to}. Sent at {} in ", text::time(message.sent_at)) }
-                { event_button(panel, message.sent_by) }{ ". " }{ ending(panel, message) }</p>
+                { event_button(panel, message.send_event) }{ ". " }{ ending(panel, message) }</p>
             <div class="row">
                 if !choices.is_empty() && !is_in_flight(&panel.session, at) {
                     <span class="soft">{ "When it is sent:" }</span>
@@ -39,8 +39,10 @@ fn ending(panel: &Panel, message: &Message) -> Html {
     let (text, event) = match message.outcome {
         MessageOutcome::Arrived(event) => ("Arrives in ", event),
         MessageOutcome::Lost(event, LossReason::Random) => ("Lost by chance in ", event),
-        MessageOutcome::Lost(event, LossReason::Cut) => ("Lost on a cut connection in ", event),
-        MessageOutcome::Lost(event, LossReason::Down) => ("Its receiver was down in ", event),
+        MessageOutcome::Lost(event, LossReason::LinkCut) => ("Lost on a cut connection in ", event),
+        MessageOutcome::Lost(event, LossReason::ReceiverDown) => {
+            ("Its receiver was down in ", event)
+        }
         MessageOutcome::Lost(event, LossReason::Dropped) => ("Dropped by hand in ", event),
         MessageOutcome::InFlight(_) => return html! { "Still on its way when the run ends." },
     };

@@ -9,8 +9,8 @@ use crate::widgets::progress_bar::ProgressBar;
 use crate::workers::{self, Job};
 use lesson::link::Link;
 use lesson::{
-    AnyLesson, Bounds, Check, CheckResult, Checked, Counterexample, DeliveryMode, Expected,
-    SortedMap, TimedBounds, Timers, format_number,
+    AnyLesson, Bounds, Check, CheckProgress, CheckResult, Counterexample, DeliveryMode,
+    ExpectedResult, SortedMap, TimedBounds, TimerModel, format_number,
 };
 use session::Session;
 use session::jobs::{Report, Request};
@@ -76,7 +76,7 @@ pub struct Checks {
     /// Every check, with its result texts and the description of its bounds.
     all: Vec<(&'static Check, Headlines, AttrValue)>,
     running: SortedMap<usize, Job>,
-    checked: SortedMap<usize, Checked>,
+    checked: SortedMap<usize, CheckProgress>,
 }
 
 impl Component for Checks {
@@ -154,7 +154,7 @@ impl Checks {
                 </div>
                 // Only a check that is expected to hold declares its number of states, so only it
                 // gets a progress bar.
-                if let (true, Expected::Holds(all)) = (running, check.expected) {
+                if let (true, ExpectedResult::HoldsInStates(all)) = (running, check.expected) {
                     <ProgressBar label="States tried"
                         fraction={f64::from(states) / f64::from(all)} />
                 }
@@ -174,13 +174,20 @@ impl Checks {
 
 /// Describes a check's bounds, such as "Clinic B: read the record; up to 1 message lost".
 fn bounds(check: &Check, requests: &[String]) -> String {
-    let Bounds { opening_moves, crashes, restarts, drops, duplicates, delivery_mode, timers } =
-        check.bounds;
+    let Bounds {
+        opening_moves,
+        max_crashes,
+        max_restarts,
+        max_drops,
+        max_duplicates,
+        delivery_mode,
+        timers,
+    } = check.bounds;
     let limits = [
-        (crashes, "crash", "crashes"),
-        (restarts, "restart", "restarts"),
-        (drops, "message lost", "messages lost"),
-        (duplicates, "message twice", "messages twice"),
+        (max_crashes, "crash", "crashes"),
+        (max_restarts, "restart", "restarts"),
+        (max_drops, "message lost", "messages lost"),
+        (max_duplicates, "message twice", "messages twice"),
     ];
     let limits = limits.into_iter().filter(|(count, ..)| *count > 0);
     let mut parts: Vec<String> = limits
@@ -190,11 +197,11 @@ fn bounds(check: &Check, requests: &[String]) -> String {
         parts.push("messages lost, late and repeated at will".to_string());
     }
     match timers {
-        Timers::Never => {}
-        Timers::Any => parts.push("timers at any moment".to_string()),
-        Timers::AtMost(1) => parts.push("1 timer at any moment".to_string()),
-        Timers::AtMost(limit) => parts.push(format!("{limit} timers at any moment")),
-        Timers::DiscreteTime(pace) => parts.extend(time_bounds(pace)),
+        TimerModel::Never => {}
+        TimerModel::FireAnytime => parts.push("timers at any moment".to_string()),
+        TimerModel::AtMost(1) => parts.push("1 timer at any moment".to_string()),
+        TimerModel::AtMost(limit) => parts.push(format!("{limit} timers at any moment")),
+        TimerModel::DiscreteTime(pace) => parts.extend(time_bounds(pace)),
     }
     let begins = match opening_moves.len() {
         0 => String::new(),
@@ -208,8 +215,9 @@ fn bounds(check: &Check, requests: &[String]) -> String {
 
 /// Describes the bounds of a check with discrete time.
 fn time_bounds(pace: &TimedBounds) -> Vec<String> {
-    let TimedBounds { tick, ticks, max_delay_ticks, clock_rates, fallible_nodes, pauses } = pace;
-    let mut parts = vec![format!("{ticks} ticks of {tick}")];
+    let TimedBounds { tick, last_tick, max_delay_ticks, clock_rates, fallible_nodes, max_pauses } =
+        pace;
+    let mut parts = vec![format!("{last_tick} ticks of {tick}")];
     parts.push(match max_delay_ticks {
         0 => "messages within their tick".to_string(),
         max_delay_ticks => format!("messages {max_delay_ticks} late"),
@@ -219,8 +227,8 @@ fn time_bounds(pace: &TimedBounds) -> Vec<String> {
         let clock_rates: Vec<String> = clock_rates.iter().map(percent).collect();
         parts.push(format!("the clock of {code} at {}", clock_rates.join(" or ")));
     }
-    if *pauses > 0 {
-        parts.push(format!("{pauses} pause{}", if *pauses == 1 { "" } else { "s" }));
+    if *max_pauses > 0 {
+        parts.push(format!("{max_pauses} pause{}", if *max_pauses == 1 { "" } else { "s" }));
     }
     if !fallible_nodes.is_empty() {
         parts.push(format!("only {} fails", fallible_nodes.join(", ")));
@@ -228,7 +236,12 @@ fn time_bounds(pace: &TimedBounds) -> Vec<String> {
     parts
 }
 
-fn result(headlines: &Headlines, check: &Check, checked: &Checked, session: &Session) -> Html {
+fn result(
+    headlines: &Headlines,
+    check: &Check,
+    checked: &CheckProgress,
+    session: &Session,
+) -> Html {
     let others = session.differing_settings(check.params);
     let headline = |text: &str| match &others {
         Some(others) => format!("Not your settings. With {others}, {text}"),

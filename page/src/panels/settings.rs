@@ -32,7 +32,7 @@ pub fn SettingsTab(panel: &Panel) -> Html {
     super::add_styles();
     let root = use_node_ref();
     // On a phone, the card about a change takes some of the list's height.
-    let changed = panel.session.noted_setting();
+    let changed = panel.session.rejected_value_setting();
     let (_, height) = use_size(&root);
     use_effect_with(height, move |_| {
         scroll_into_view(&format!(".above-card .settings [data-test=param-{changed}]"), (0.0, 0.0));

@@ -5,7 +5,7 @@ use crate::owner::tab;
 use crate::storage_warning::STORAGE_WARNING;
 use lesson::with_thousands_separators;
 use patternscope::guide::interview::Question;
-use saved_work::ownership::{OpenReply, Unsaved};
+use saved_work::ownership::{OpenReply, UnsavedReason};
 use saved_work::progress::Reply;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -90,15 +90,15 @@ fn limit() -> String {
     with_thousands_separators(Reply::CHARS_MAX)
 }
 
-fn explain(why: Unsaved, text: &str) -> String {
+fn explain(why: UnsavedReason, text: &str) -> String {
     let reason = match why {
-        Unsaved::TooLong => format!(
+        UnsavedReason::TooLong => format!(
             "An answer can have {} characters, and yours has {}.",
             limit(),
             with_thousands_separators(text.chars().count())
         ),
-        Unsaved::Refused => "This browser's storage is full or blocked.".to_string(),
-        Unsaved::Unreadable => "This version cannot read your saved progress.".to_string(),
+        UnsavedReason::Refused => "This browser's storage is full or blocked.".to_string(),
+        UnsavedReason::Unreadable => "This version cannot read your saved progress.".to_string(),
     };
     format!("{reason} Your latest changes stay only in this tab, so copy them before you leave.")
 }

@@ -29,7 +29,7 @@ pub fn Reason(panel: &Panel) -> Html {
             }
         }
     });
-    let close = panel.on(Action::Notes(session.notes().to_vec()));
+    let close = panel.on(Action::SetNotes(session.notes().to_vec()));
     html! {
         <>
             <section class="why" aria-label="Why this run" data-test="reason">
@@ -79,7 +79,8 @@ fn moment(panel: &Panel, event: u32) -> Html {
     html! {
         <>
             { if session.cursor < event { "The run stops at " } else { "The run showed it at " } }
-            <span class="inline" role="button" tabindex="0" onclick={panel.on(Action::Go(event))}>
+            <span class="inline" role="button" tabindex="0"
+                onclick={panel.on(Action::GoToEvent(event))}>
                 { time(session.trace.record(event).time) }</span>
             { if session.cursor < event { ", where it shows this." } else { "." } }
         </>

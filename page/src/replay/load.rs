@@ -62,7 +62,7 @@ fn load(
     let link = context.catalog.resolve_alias(excerpt.link.clone());
     let Some(lesson) = context.catalog.get(&link.pattern) else { return done.emit(None) };
     derive(lesson.derive(&context.catalog.normalize(link)), move |trace| {
-        sides.push(excerpt.side(lesson, trace));
+        sides.push(excerpt.demonstration_run(lesson, trace));
         load(context, excerpts, sides, done);
     });
 }

@@ -19,7 +19,7 @@ use crate::speed::use_speed;
 use clock::{Msg, Opening, use_clock};
 use lesson::link::Link;
 use session::Action;
-use session::trade_offs::{Excerpt, Phase, Playback};
+use session::trade_offs::{Excerpt, FirstPlayPhase, Playback};
 use sides::Sides;
 use staging::use_staged;
 use yew::prelude::*;
@@ -36,12 +36,12 @@ pub struct Props {
     pub context: AppContext,
     pub excerpts: Vec<Excerpt>,
     /// The player follows a change of the phase.
-    #[prop_or(Phase::Playing)]
-    pub phase: Phase,
+    #[prop_or(FirstPlayPhase::Playing)]
+    pub phase: FirstPlayPhase,
     /// Receives the phase to which the user or the clock has moved on. A player with this callback
     /// is the page's subject, and takes the keys of playback.
     #[prop_or_default]
-    pub on_phase: Option<Callback<Phase>>,
+    pub on_phase: Option<Callback<FirstPlayPhase>>,
     #[prop_or_default]
     pub view: Option<scene::View>,
 }
@@ -72,33 +72,37 @@ pub fn Replay(props: &Props) -> Html {
 #[derive(Properties, PartialEq)]
 struct LoadedProps {
     playback: Shared,
-    phase: Phase,
-    on_phase: Option<Callback<Phase>>,
+    phase: FirstPlayPhase,
+    on_phase: Option<Callback<FirstPlayPhase>>,
     view: Option<scene::View>,
 }
 
 #[component]
 fn Loaded(LoadedProps { playback, phase, on_phase, view }: &LoadedProps) -> Html {
     let opening = match phase {
-        Phase::Waiting => Opening::Start,
-        Phase::Playing => Opening::Playing,
-        Phase::Stopped => Opening::Stop,
+        FirstPlayPhase::Waiting => Opening::Start,
+        FirstPlayPhase::Playing => Opening::Playing,
+        FirstPlayPhase::Stopped => Opening::Stop,
     };
     let staged = use_staged(playback, view);
     let (speed, set_speed) = use_speed();
     let clock = use_clock(&staged.playback, opening, speed);
     let reached = match clock.position {
-        position if position >= clock.playback.0.stop_position => Phase::Stopped,
-        position if position > 0.0 => Phase::Playing,
-        _ => Phase::Waiting,
+        position if position >= clock.playback.0.stop_position => FirstPlayPhase::Stopped,
+        position if position > 0.0 => FirstPlayPhase::Playing,
+        _ => FirstPlayPhase::Waiting,
     };
     let send = clock.send.clone();
     use_effect_with(*phase, move |phase| match (phase, reached) {
-        (Phase::Playing, Phase::Waiting) => send.emit(Msg::Open(opening)),
-        (Phase::Stopped, Phase::Waiting | Phase::Playing) => send.emit(Msg::Open(opening)),
+        (FirstPlayPhase::Playing, FirstPlayPhase::Waiting) => send.emit(Msg::Open(opening)),
+        (FirstPlayPhase::Stopped, FirstPlayPhase::Waiting | FirstPlayPhase::Playing) => {
+            send.emit(Msg::Open(opening))
+        }
         _ => {}
     });
-    let news = on_phase.clone().filter(|_| *phase != Phase::Stopped && reached != Phase::Waiting);
+    let news = on_phase
+        .clone()
+        .filter(|_| *phase != FirstPlayPhase::Stopped && reached != FirstPlayPhase::Waiting);
     use_effect_with(reached, move |reached| news.iter().for_each(|it| it.emit(*reached)));
     use_effect_with(on_phase.is_some().then(|| clock.send.clone()), |send| {
         let keys = send.clone().map(|send| {

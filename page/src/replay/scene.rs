@@ -11,7 +11,7 @@ use lesson::draw::{Rect, Scene};
 use patternscope::guide::event_clocks;
 use session::trade_offs::{CustomPicture, DemonstrationRun};
 use std::rc::Rc;
-use view::{TopologyOptions, number};
+use view::{TopologyOptions, format_length};
 use yew::prelude::*;
 
 /// A scene is enlarged as for a projector, if there is room.
@@ -41,7 +41,7 @@ pub struct Props {
 pub fn SideView(Props { playback, index, event, scene }: &Props) -> Html {
     let container = use_node_ref();
     let size @ (width, height) = use_size(&container);
-    let trace = &playback.0.demonstration.sides[*index].trace;
+    let trace = &playback.0.demonstration.runs[*index].trace;
     let redraw = use_force_update();
     let on_ring_loaded = use_callback((), move |(), ()| redraw.force_update());
     let mut label = scene.as_ref().map_or(&trace.record(*event).text, |it| &it.summary).clone();
@@ -75,7 +75,7 @@ pub struct Fade {
 
 /// Shows `area` of `scene`.
 fn svg(scene: &Rc<Scene>, area: Rect, fade: Option<Fade>) -> Html {
-    let view_box = [area.x, area.y, area.width, area.height].map(number).join(" ");
+    let view_box = [area.x, area.y, area.width, area.height].map(format_length).join(" ");
     let Fade { event, ms } = fade.unwrap_or(Fade { event: 0, ms: 0.0 });
     html! {
         // Keyed, so that a resize is not animated.

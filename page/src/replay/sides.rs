@@ -25,9 +25,9 @@ pub struct Props {
 #[component]
 pub fn Sides(props @ Props { clock, staged }: &Props) -> Html {
     let (playback, position) = (&*clock.playback.0, clock.position);
-    let sides = || playback.demonstration.sides.iter().enumerate();
+    let sides = || playback.demonstration.runs.iter().enumerate();
     let (has_ended, is_pair) = (position >= playback.stop_position, sides().len() > 1);
-    let is_change = playback.kind == PlaybackKind::Change;
+    let is_change = playback.kind == PlaybackKind::SettingChange;
     let actor = playback.subtitled_side(position);
     // The reader's choice holds until another side acts.
     let occasion = (ByAddress(playback.demonstration.clone()), actor);
@@ -44,7 +44,7 @@ pub fn Sides(props @ Props { clock, staged }: &Props) -> Html {
                 data-test={format!("show-switch-{index}")}
                 onclick={move |_: MouseEvent| switched.set(Some((occasion.clone(), index)))}>
                 <span>{ name(playback, index) }{ " " }<b>{ &side.label }</b></span>
-                if playback.has_outcome(index, position) { <small>{ ending }</small> }
+                if playback.is_outcome_revealed(index, position) { <small>{ ending }</small> }
             </button>
         }
     };
@@ -75,7 +75,7 @@ fn spoken(clock: &Clock) -> String {
     }
     let words = words(clock);
     // Other playbacks open at their start.
-    if words.is_empty() && position == 0.0 && playback.kind == PlaybackKind::Change {
+    if words.is_empty() && position == 0.0 && playback.kind == PlaybackKind::SettingChange {
         return "At the start.".to_string();
     }
     match speaker(clock) {
@@ -89,15 +89,17 @@ fn outcomes(playback: &Playback) -> String {
         let name = name(playback, index).map_or_else(String::new, |name| format!("{name}, "));
         format!("{name}{}: {} ", side.label, side.outcome.text)
     };
-    let sides = playback.demonstration.sides.iter().enumerate();
+    let sides = playback.demonstration.runs.iter().enumerate();
     sides.filter(|(_, side)| !side.outcome.text.is_empty()).map(told).collect()
 }
 
 /// Returns the words before the label of a side.
 fn name(playback: &Playback, index: usize) -> Option<&'static str> {
     match playback.kind {
-        PlaybackKind::Change if playback.demonstration.sides.len() > 1 => Some(SIDE_LABELS[index]),
-        PlaybackKind::Change => Some("One of the counted runs"),
+        PlaybackKind::SettingChange if playback.demonstration.runs.len() > 1 => {
+            Some(SIDE_LABELS[index])
+        }
+        PlaybackKind::SettingChange => Some("One of the counted runs"),
         PlaybackKind::Excerpts => None,
     }
 }
@@ -105,24 +107,25 @@ fn name(playback: &Playback, index: usize) -> Option<&'static str> {
 /// The side with this `index`. `chosen` is the one that shows if there is no room for both.
 fn side(Props { clock, staged }: &Props, index: usize, chosen: usize) -> Html {
     let (playback, position) = (&*clock.playback.0, clock.position);
-    let side = &playback.demonstration.sides[index];
+    let side = &playback.demonstration.runs[index];
     let (event, _) = playback.event_and_time(index, position);
-    let scene = playback.picture(index, position);
+    let scene = playback.scene_at(index, position);
     let props = scene::Props { playback: clock.playback.clone(), index, event, scene };
     let picture = match &staged.view {
         _ if !staged.is_measured => html! { <div class="show-scene"></div> },
         Some(view) => view.show.emit(props),
         None => html! { <SideView ..props /> },
     };
-    let is_idle = playback.is_idle(index, position);
-    let is_acting = playback.demonstration.sides.len() > 1 && playback.is_idle(1 - index, position);
+    let is_idle = playback.is_side_waiting(index, position);
+    let is_acting =
+        playback.demonstration.runs.len() > 1 && playback.is_side_waiting(1 - index, position);
     let class = classes!(
         "show-side",
-        (playback.kind == PlaybackKind::Change && index == 1).then_some("now"),
+        (playback.kind == PlaybackKind::SettingChange && index == 1).then_some("now"),
         (index == chosen).then_some("chosen"),
         is_idle.then_some("idle"),
         is_acting.then_some("acting"),
-        playback.has_outcome(index, position).then_some("arrived"),
+        playback.is_outcome_revealed(index, position).then_some("arrived"),
         (position >= playback.stop_position).then_some("ended"),
         side.is_worse.then_some("worse"),
     );
@@ -132,7 +135,7 @@ fn side(Props { clock, staged }: &Props, index: usize, chosen: usize) -> Html {
                 <h3>
                     <span>{ name }</span>{ " " }<b>{ &side.label }</b>
                     if let Some(time) = playback.resting_time(index, position) {
-                        <small>{ " at " }{ playback.text(time) }</small>
+                        <small>{ " at " }{ playback.format_time(time) }</small>
                     }
                 </h3>
             } else if !side.label.is_empty() {
@@ -156,7 +159,7 @@ pub fn words(clock: &Clock) -> String {
 fn speaker(clock: &Clock) -> Option<&str> {
     let playback = &*clock.playback.0;
     let actor = playback.subtitled_side(clock.position).filter(|_| !words(clock).is_empty())?;
-    Some(name(playback, actor).unwrap_or(&playback.demonstration.sides[actor].label))
+    Some(name(playback, actor).unwrap_or(&playback.demonstration.runs[actor].label))
 }
 
 /// The subtitle below the sides.

@@ -8,7 +8,7 @@ use crate::stage::scene::rooms;
 use crate::widgets::player::reduced_motion;
 use crate::widgets::size::use_size;
 use lesson::draw::Room;
-use session::trade_offs::{DemonstrationRun, Staging};
+use session::trade_offs::{DemonstrationRun, DrawingOptions};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -32,7 +32,7 @@ pub struct Staged {
 pub fn use_staged(playback: &Shared, view: &Option<View>) -> Staged {
     let area = use_node_ref();
     let (width, height) = use_size(&area);
-    let sides = &playback.0.demonstration.sides;
+    let sides = &playback.0.demonstration.runs;
     let is_alone =
         *use_memo(playback.clone(), |_| sides.len() == 1 || sides.iter().any(needs_width));
     let is_measured = width > 0.0;
@@ -43,7 +43,11 @@ pub fn use_staged(playback: &Shared, view: &Option<View>) -> Staged {
         let Some(rooms) = wanted.clone() else { return playback.clone() };
         let picture = |side: &DemonstrationRun| view.as_ref()?.picture.emit(side.clone());
         let custom_pictures = sides.iter().map(picture).collect();
-        let staging = Staging { rooms, custom_pictures, reduces_motion: reduced_motion() };
+        let staging = DrawingOptions {
+            preferred_rooms: rooms,
+            custom_pictures,
+            reduces_motion: reduced_motion(),
+        };
         ByAddress(Rc::new(playback.0.with_staging(&staging)))
     });
     Staged { area, playback: Shared::clone(&staged), is_measured, is_alone, view: view.clone() }

@@ -37,8 +37,8 @@ impl Format {
     /// Returns the suffix of the file name.
     fn suffix(self) -> String {
         match self {
-            Format::Svg(sheet) => format!("{}.svg", sheet.word()),
-            Format::Png(sheet) => format!("{}.png", sheet.word()),
+            Format::Svg(sheet) => format!("{}.svg", sheet.css_class()),
+            Format::Png(sheet) => format!("{}.png", sheet.css_class()),
             Format::Json => "json".to_string(),
             Format::Mermaid => "mmd".to_string(),
             Format::Shiviz => "shiviz.log".to_string(),

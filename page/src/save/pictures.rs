@@ -9,7 +9,7 @@ use js_sys::Function;
 use lesson::run::Trace;
 use session::Session;
 use std::fmt::Write;
-use view::svg::raster::Pixels;
+use view::svg::raster::PixelSize;
 use view::{
     Drawing, DrawingKind, SpacetimeOptions, TopologyOptions, diagram_with_charts, svg, topology,
 };
@@ -40,7 +40,7 @@ pub(super) fn save_svg(
     notify: Callback<String>,
 ) {
     if name.ends_with(".png") {
-        png(name, text, Pixels::of(width, height), notify);
+        png(name, text, PixelSize::of(width, height), notify);
     } else {
         notify.emit(save_text(&name, "image/svg+xml", &text));
     }
@@ -66,8 +66,15 @@ pub(super) fn scene(session: &Session, sheet: DrawingKind) -> Drawing {
             let Viewport { axis, from, to, .. } = Viewport::shown(session);
             let whole = whole_run_options(trace);
             let width = if to - from < 1.0 { RANGE_WIDTH } else { whole.width };
-            let options =
-                SpacetimeOptions { selected, shows_logical_clocks, axis, from, to, width, ..whole };
+            let options = SpacetimeOptions {
+                selected,
+                shows_logical_clocks,
+                axis,
+                window_start: from,
+                window_end: to,
+                width,
+                ..whole
+            };
             diagram_with_charts(trace, trace.last(), &options)
         }
     }
@@ -95,7 +102,7 @@ pub fn drawing_css() -> String {
 }
 
 /// Rasterizes an SVG on a canvas and saves it as a PNG.
-fn png(name: String, text: String, size: Pixels, notify: Callback<String>) {
+fn png(name: String, text: String, size: PixelSize, notify: Callback<String>) {
     let failed = (name.clone(), notify.clone());
     let rasterize = move |image: &HtmlImageElement| -> Result<(), JsValue> {
         let document = window().document().ok_or(JsValue::NULL)?;

@@ -16,7 +16,7 @@ const TALL_HEIGHT: u32 = 740;
 /// Returns the iframe code for embedding the run. The link omits the digest, because an embed does
 /// not report whether the run was reproduced exactly.
 fn iframe(shared: &Shared, part: Embed) -> String {
-    let link = Link { run: None, embed: Some(part.word().to_string()), ..shared.link() };
+    let link = Link { run: None, embed: Some(part.link_keyword().to_string()), ..shared.link() };
     let address = url(&link.to_url_safe());
     let (address, title) = (Escaped(&address), Escaped(shared.session.declared.about.title));
     let is_tall = part == Embed::Chart || shared.session.exercise.is_some();
@@ -48,7 +48,7 @@ pub(super) fn EmbedCode(Props { shared, on_copied }: &Props) -> Html {
         let choose = chosen.setter();
         html! {
             <button class="chip" aria-pressed={(*chosen == part).to_string()}
-                data-test={format!("embed-{}", part.word())}
+                data-test={format!("embed-{}", part.link_keyword())}
                 onclick={move |_: MouseEvent| choose.set(part)}>{ word }</button>
         }
     };

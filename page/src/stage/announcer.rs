@@ -112,7 +112,7 @@ fn spoken_event(session: &Session) -> String {
 }
 
 fn spoken_line(session: &Session) -> String {
-    let Some(line) = session.line_now() else { return String::new() };
+    let Some(line) = session.highlighted_line() else { return String::new() };
     let code = line.text(&session.declared.params, &session.declared.values);
     format!(" Line {} runs: {code}.", line.number)
 }
@@ -174,7 +174,7 @@ fn choice(question: &Question) -> Option<String> {
 }
 
 fn verdict(GradedAnswer { question, reason }: &GradedAnswer) -> Option<String> {
-    let right = question.question.options[question.answer?.0];
+    let right = question.question.options[question.correct_option_and_event?.0];
     let verdict = match choice(question) {
         Some(choice) if question.is_correct() == Some(true) => format!("{choice} That is right."),
         Some(choice) => format!("{choice} The answer is “{right}”."),

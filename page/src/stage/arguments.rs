@@ -77,10 +77,10 @@ pub fn use_arguments(
         let options = options(session, to, arg);
         let text = match (&typed[at], arg.kind) {
             (None, ArgKind::Number(least, _, usual)) => {
-                session.suggested_number_at(to, spec.verb, (least, usual)).to_string()
+                session.number_field_default_at(to, spec.verb, (least, usual)).to_string()
             }
             // The chosen row may no longer be on the node's card.
-            (text, ArgKind::Row(..)) => {
+            (text, ArgKind::CardRowName(..)) => {
                 let chosen = options.iter().find(|option| Some(&option.text) == text.as_ref());
                 chosen.or(options.first()).map(|option| option.text.clone()).unwrap_or_default()
             }
@@ -97,7 +97,9 @@ pub fn use_arguments(
 impl Arguments {
     /// Whether an argument must name a row, and the node has none.
     pub fn lacks_option(&self) -> bool {
-        self.all.iter().any(|it| matches!(it.spec.kind, ArgKind::Row(..)) && it.options.is_empty())
+        self.all
+            .iter()
+            .any(|it| matches!(it.spec.kind, ArgKind::CardRowName(..)) && it.options.is_empty())
     }
 
     pub fn on_submit(&self, send: &Callback<AnyIntervention>) -> Callback<SubmitEvent> {
@@ -131,7 +133,7 @@ impl Argument {
                     </>
                 }
             }
-            ArgKind::Row(..) => self.list(),
+            ArgKind::CardRowName(..) => self.list(),
             ArgKind::Number(least, most, _) => html! {
                 <input class="text mono" type="number" aria-label={label} min={least.to_string()}
                     max={most.to_string()} title={label} required=true {value} {oninput} />
@@ -165,7 +167,7 @@ impl Argument {
 /// Returns the argument that the text of its field stands for.
 fn read(trace: &Trace, arg: &ArgSpec, text: &str) -> Option<Arg> {
     match arg.kind {
-        ArgKind::Row(..) => Some(Arg::Word(text.to_string())),
+        ArgKind::CardRowName(..) => Some(Arg::Word(text.to_string())),
         // Replace dots, which separate arguments in a link.
         ArgKind::Word(_) => Some(Arg::Word(text.trim().replace('.', " "))),
         ArgKind::Number(..) => text.trim().parse().ok().map(Arg::Number),
@@ -180,7 +182,7 @@ fn options(session: &Session, to: NodeId, arg: &ArgSpec) -> Vec<ListOption> {
             let option = |word: &&str| ListOption { text: (*word).into(), label: (*word).into() };
             words.iter().map(option).collect()
         }
-        ArgKind::Row(prefix, _) => {
+        ArgKind::CardRowName(prefix, _) => {
             let option = |row: Row| {
                 let text = row.name.strip_prefix(prefix)?.trim_start().to_string();
                 Some(ListOption { label: format!("{text}: {}", row.value), text })
@@ -194,7 +196,7 @@ fn options(session: &Session, to: NodeId, arg: &ArgSpec) -> Vec<ListOption> {
 
 /// Returns the first of `words` that no intervention ends with, or else the first of all.
 fn unused_word(session: &Session, words: &[&'static str]) -> &'static str {
-    let interventions = session.link.interventions.iter().chain(&session.link.given);
+    let interventions = session.link.interventions.iter().chain(&session.link.given_interventions);
     let used: Vec<&str> = interventions.filter_map(|text| text.rsplit('.').next()).collect();
     words.iter().find(|word| !used.contains(word)).or(words.first()).copied().unwrap_or("")
 }
@@ -216,7 +218,7 @@ fn defaults(session: &Session, spec: &CommandSpec, to: Option<NodeId>) -> Vec<Op
             unused_word(session, words).to_string()
         }
         ArgKind::Word(words) => words.first().copied().unwrap_or("").to_string(),
-        ArgKind::Number(..) | ArgKind::Row(..) => String::new(),
+        ArgKind::Number(..) | ArgKind::CardRowName(..) => String::new(),
         ArgKind::Node(kind) if let Some(info) = suggested.filter(|it| it.kind == kind) => {
             info.code.clone()
         }

@@ -66,7 +66,8 @@ impl Component for VerdictBanner {
 
 /// Returns the headline of the banner, if this mode has one. Other texts then leave it out.
 pub fn banner_headline(session: &Session) -> Option<String> {
-    let is_in_frame = session.live.is_none() && !session.embedded() && !session.is_presented();
+    let is_in_frame =
+        session.live.is_none() && !session.embedded() && !session.is_in_presentation_mode();
     if !is_in_frame || session.has_what_if() {
         return None;
     }
@@ -75,7 +76,7 @@ pub fn banner_headline(session: &Session) -> Option<String> {
 
 /// Whether the run breaks a guarantee while a rule is off, and the banner is to report it.
 fn may_blame_a_rule(session: &Session) -> bool {
-    if session.has_what_if() || session.tells_violations() {
+    if session.has_what_if() || session.story_reports_violations() {
         return false;
     }
     let is_broken = |verdict: &Verdict| matches!(verdict.status, VerdictStatus::Broken(..));
@@ -101,14 +102,14 @@ fn banner(panel: &Panel, blame: &BlameTrials) -> Html {
                 <p>{ prose(&violation.reason) }</p>
                 <p class="verdict-notes">
                     <button class="quiet" data-test="to-violation"
-                        onclick={panel.on(Action::Go(violation.event))}>
+                        onclick={panel.on(Action::GoToEvent(violation.event))}>
                         { format!("Go to event {}", violation.event) }</button>
                     if let Some(why) = &violation.why_not_promised {
                         <span title={capitalize(why)}>{ "Not guaranteed here" }</span>
                     }
                 </p>
             </details>
-            if let Some(line) = violation.culprit {
+            if let Some(line) = violation.blamed_line_id {
                 <button class="quiet" data-test="switch-back"
                     onclick={panel.on(Action::SwitchLine(line, true))}>
                     { "Switch the rule back on" }</button>

@@ -48,7 +48,7 @@ impl Choice {
         match self.intervention {
             AnyIntervention::Heal => self.label.clone(),
             AnyIntervention::Command(..)
-            | AnyIntervention::Message(_, MessageFault::Delay(_) | MessageFault::Deliver) => {
+            | AnyIntervention::MessageFault(_, MessageFault::Delay(_) | MessageFault::Deliver) => {
                 format!("{}: {subject}", self.label)
             }
             _ => format!("{} {subject}", self.label),
@@ -69,8 +69,8 @@ impl Choice {
 /// Returns the action that adds `intervention` to the run, at `time` or else at the current moment.
 pub fn action(session: &Session, intervention: &AnyIntervention, time: Option<Time>) -> Action {
     match time {
-        Some(time) => Action::Insert(intervention.text_at(time, &session.trace.cast)),
-        None => session.add(intervention),
+        Some(time) => Action::AddTimedIntervention(intervention.text_at(time, &session.trace.cast)),
+        None => session.action_to_add(intervention),
     }
 }
 
@@ -131,11 +131,13 @@ fn status_choices(session: &Session, node: NodeId) -> Vec<Choice> {
 
 /// Returns the choices for a node's status and for its connections.
 pub fn node_choices(session: &Session, node: NodeId) -> Vec<Choice> {
-    let (cast, cuts) = (&session.trace.cast, session.trace.state_queries().cuts(session.cursor));
+    let (cast, cuts) =
+        (&session.trace.cast, session.trace.state_queries().cut_connections(session.cursor));
     let is_connected = cuts.iter().filter(|(from, _)| *from == node).count() + 1 < cast.len();
     let network = [
-        is_connected
-            .then(|| Choice::new("Cut off", ActionStyle::Split, AnyIntervention::split([node]))),
+        is_connected.then(|| {
+            Choice::new("Cut off", ActionStyle::NetworkFault, AnyIntervention::partition([node]))
+        }),
         (!cuts.is_empty())
             .then(|| Choice::new("Heal the network", ActionStyle::Repair, AnyIntervention::Heal)),
     ];
@@ -168,7 +170,7 @@ pub fn message_choices(session: &Session, id: u32, message: &Message) -> Vec<Cho
     let time = session.fault_time(id, message).filter(|_| session.live.is_none());
     let fault = |label: &str, style, fault| Choice {
         time,
-        ..Choice::new(label, style, AnyIntervention::Message(message.name, fault))
+        ..Choice::new(label, style, AnyIntervention::MessageFault(message.name, fault))
     };
     let delay = suggested_delay(session, message).map(|span| {
         fault(
@@ -181,14 +183,14 @@ pub fn message_choices(session: &Session, id: u32, message: &Message) -> Vec<Cho
     let all = [
         Some(fault("Drop", ActionStyle::Crash, MessageFault::Drop)),
         Some(fault("Hold", ActionStyle::Pause, MessageFault::Hold)),
-        Some(fault("Duplicate", ActionStyle::Split, MessageFault::Duplicate)),
+        Some(fault("Duplicate", ActionStyle::NetworkFault, MessageFault::Duplicate)),
         delay,
         is_in_flight.then_some(Choice { time: None, ..deliver }),
     ];
     let allowed =
         all.into_iter().flatten().filter(|choice| session.budget_allows(&choice.intervention));
     let is_futile = |intervention: &AnyIntervention| match intervention {
-        AnyIntervention::Message(_, fault) => !can_affect(message, *fault),
+        AnyIntervention::MessageFault(_, fault) => !can_affect(message, *fault),
         _ => false,
     };
     allowed

@@ -78,7 +78,7 @@ fn effects(twin: Trace) -> Effects {
             ClickEffect::Menu(_) => true,
             // In a story, these parts of a node open its menu.
             ClickEffect::Rewind(..)
-            | ClickEffect::Cue(..)
+            | ClickEffect::SetSceneCue(..)
             | ClickEffect::ShowOperatorRows(..)
             | ClickEffect::DragSetting(..) => false,
         });
@@ -89,9 +89,9 @@ fn effects(twin: Trace) -> Effects {
 /// Returns the effects in `scene` after `event` of the live run `trace`: those of the top-level
 /// items, and those of the parts of nodes, of acting items and of the inset.
 pub fn clicks_in(trace: &Trace, event: u32, scene: &Scene) -> Vec<(String, ClickEffect)> {
-    let mut clicks = trace.live_clicks(event, scene);
+    let mut clicks = trace.live_click_effects(event, scene);
     let responds = |item: &&Item| {
-        matches!(item.subject, Some(Subject::Node(_)))
+        matches!(item.click_target, Some(Subject::Node(_)))
             || item.key == "inset"
             || clicks.iter().any(|it| it.0 == item.key)
     };
@@ -100,7 +100,7 @@ pub fn clicks_in(trace: &Trace, event: u32, scene: &Scene) -> Vec<(String, Click
         let part = |child: &Item| Item::new(part_name(&item.key, &child.key), child.bounds);
         parts.items.extend(item.children.iter().map(part));
     }
-    clicks.extend(trace.live_clicks(event, &parts));
+    clicks.extend(trace.live_click_effects(event, &parts));
     clicks
 }
 
@@ -150,9 +150,9 @@ pub fn apply(panel: &Panel, effect: Effect, click: &ClickEffect) {
             panel.send.emit(Action::Select(None));
             panel.send.emit(Action::Seek(session.trace.record(*event).time));
         }
-        ClickEffect::Cue(_, cue) => panel.send.emit(Action::Cue(cue)),
+        ClickEffect::SetSceneCue(_, cue) => panel.send.emit(Action::Cue(cue)),
         ClickEffect::ShowOperatorRows(_, node, operator) => {
-            panel.send.emit(Action::ShowRows(*node, *operator))
+            panel.send.emit(Action::ShowOperatorRows(*node, *operator))
         }
         ClickEffect::DragSetting(_, setting) => focus_setting(setting),
     }
@@ -172,13 +172,13 @@ fn aim(intervention: &AnyIntervention) -> Option<&Aim> {
     match intervention {
         AnyIntervention::Command(it, ..)
         | AnyIntervention::CrashAfter(it, _)
-        | AnyIntervention::Clock(it, ..)
-        | AnyIntervention::Disk(it, _) => Some(it),
+        | AnyIntervention::SetClock(it, ..)
+        | AnyIntervention::SetFsyncLatency(it, _) => Some(it),
         AnyIntervention::Crash(it)
         | AnyIntervention::Restart(it)
         | AnyIntervention::Pause(it)
         | AnyIntervention::Resume(it) => Some(it),
-        AnyIntervention::Split(groups) => groups.first().filter(|it| it.len() == 1)?.first(),
+        AnyIntervention::Partition(groups) => groups.first().filter(|it| it.len() == 1)?.first(),
         _ => None,
     }
 }
@@ -187,12 +187,12 @@ fn aim(intervention: &AnyIntervention) -> Option<&Aim> {
 fn has_arguments(intervention: &AnyIntervention) -> bool {
     match intervention {
         AnyIntervention::Command(.., args) => !args.is_empty(),
-        AnyIntervention::Split(groups) => groups.len() > 1,
+        AnyIntervention::Partition(groups) => groups.len() > 1,
         _ => matches!(
             intervention,
             AnyIntervention::CrashAfter(..)
-                | AnyIntervention::Clock(..)
-                | AnyIntervention::Disk(..)
+                | AnyIntervention::SetClock(..)
+                | AnyIntervention::SetFsyncLatency(..)
         ),
     }
 }
@@ -221,7 +221,7 @@ fn all_handles(session: &Session, scene: &Scene, clicks: &[(String, ClickEffect)
     let acting = clicks.iter().enumerate().map(|(index, (key, click))| {
         let is_same =
             |(key, other): &(String, ClickEffect)| other == click && !key.starts_with('/');
-        let own = match scene.item(key).and_then(|item| item.subject) {
+        let own = match scene.item(key).and_then(|item| item.click_target) {
             Some(Subject::Node(node)) => {
                 selectable.iter().find(|it| it.of == Handled::Target(Target::Node(node)))
             }

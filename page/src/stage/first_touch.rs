@@ -49,7 +49,7 @@ pub fn use_first_touch(panel: &Panel, effect: Effect, scene: Option<&Rc<Scene>>)
             let (early_tap, items) = (early_tap.clone(), scene.clone());
             let remember = move |key: String| {
                 // A node opens its menu instead.
-                let subject = items.item(&key).and_then(|item| item.subject);
+                let subject = items.item(&key).and_then(|item| item.click_target);
                 let has_menu = matches!(subject, Some(Subject::Node(_) | Subject::PartOf(_)));
                 early_tap.replace((!has_menu).then_some((key, cursor)));
                 false

@@ -39,7 +39,8 @@ pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
         <div class={classes!("key-settings", fields)} data-test="key-settings">
             <Settings panel={panel.clone()} {shown} />
             if let Some((text, color)) = verdict {
-                <strong data-test="live-verdict" style={format!("color:var({})", color.variable())}>
+                <strong data-test="live-verdict"
+                    style={format!("color:var({})", color.css_variable())}>
                     { match color {
                         Color::Answer => icon("check"),
                         Color::Bad => icon("cross"),
@@ -48,7 +49,7 @@ pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
                     { clauses(&text) }
                 </strong>
             }
-            <MoreSettings way_to_settings={session.way_to_key_settings()} />
+            <MoreSettings way_to_settings={session.key_settings_shortcut()} />
         </div>
     }
 }
@@ -106,7 +107,8 @@ struct Props {
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         self.panel.session.has_same_change(&other.panel.session)
-            && self.panel.session.setting_note() == other.panel.session.setting_note()
+            && self.panel.session.rejected_value_reason()
+                == other.panel.session.rejected_value_reason()
             && self.shown == other.shown
     }
 }
@@ -118,7 +120,7 @@ fn Settings(Props { panel, shown }: &Props) -> Html {
     let params = params.filter(|(param, _)| param.applies(&declared.values));
     let mut changed = Vec::new();
     if let Some(change) = panel.session.settings_change() {
-        changed.extend(change.settings.iter().map(|it| it.name).chain(change.moved));
+        changed.extend(change.settings.iter().map(|it| it.name).chain(change.side_effect_settings));
     }
     params.map(|(param, label)| setting(panel, param, label, &changed)).collect()
 }

@@ -107,7 +107,7 @@ pub fn Stage(props: &Props) -> Html {
     let rooms = scene::rooms(undivided, props.text_px);
     let planned = session.clip().and_then(|clip| clip.end_scene()).cloned().map(ByAddress);
     let style = (planned, use_motion(), session.narration_source() == NarrationSource::Step);
-    let scene = use_memo((moment, style, session.direction(), rooms), |(.., rooms)| {
+    let scene = use_memo((moment, style, session.scene_options(), rooms), |(.., rooms)| {
         rooms.iter().find_map(|room| session.scene(*room)).map(Rc::new)
     });
     props.player.set_room((*scene).as_ref().map(|scene| scene.room));
@@ -126,7 +126,7 @@ pub fn Stage(props: &Props) -> Html {
         height: height / zoom,
         selected: session.selected,
         hovered: session.hovered,
-        compared: session.compared_node,
+        compared_node: session.compared_node,
         compact: width < 460.0 || height < 230.0,
         shows_all_nodes: !session.follows_story(),
     };
@@ -168,7 +168,7 @@ pub fn Stage(props: &Props) -> Html {
     };
     let side =
         ring.map_or(PanelPosition::Top, |ring| (ring.best_side)(&session.trace, &options, size));
-    let verdict = (*scene).as_ref().and_then(|scene| session.status(scene));
+    let verdict = (*scene).as_ref().and_then(|scene| session.status_line(scene));
     html! {
         <>
         { key_settings(&panel, verdict) }

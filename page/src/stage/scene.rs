@@ -8,13 +8,13 @@ use super::animation::Animation;
 use super::clicks::{Acting, use_listeners};
 use super::scene_patch::{Handle, Handled};
 use crate::widgets::gesture::{Gestures, Phase, use_handlers};
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Capsule, DeliveryProgress, Point, Rect, Room, Scene};
 use session::{Emphasis, NarrationSource, Session};
 use sim::{NodeId, Status};
 use std::rc::Rc;
 use view::stage::sides_of_line;
-use view::{Target, labels, number};
+use view::{Target, format_length, labels};
 use yew::prelude::*;
 
 /// Maximum enlargement of a scene: its smallest text may grow to this multiple of the minimum text
@@ -51,7 +51,8 @@ pub struct Fitted {
 
 impl Fitted {
     pub fn new(scene: Rc<Scene>, (width, height): (f64, f64), text_px: f64) -> Fitted {
-        let scale = scene.room.scale_in(width, height).min(ENLARGEMENT_MAX * text_px / MIN_SIZE);
+        let scale =
+            scene.room.scale_in(width, height).min(ENLARGEMENT_MAX * text_px / MIN_FONT_SIZE);
         let frame = Rect::around(scene.room.area().center(), width / scale, height / scale);
         Fitted { scene, scale, frame }
     }
@@ -59,7 +60,7 @@ impl Fitted {
     /// Returns the `viewBox` of an `<svg>` that covers the stage.
     pub fn view_box(&self) -> String {
         let Rect { x, y, width, height } = self.frame;
-        [x, y, width, height].map(number).join(" ")
+        [x, y, width, height].map(format_length).join(" ")
     }
 
     /// Returns the nodes on either side of a line that the user draws to split the network. The
@@ -128,7 +129,7 @@ fn duration_ms(before: &Session, session: &Session) -> f64 {
     let is_edited = if session.live.is_some() {
         before.live.is_some() && session.link.params != before.link.params
     } else {
-        session.previous.is_some() && !Rc::ptr_eq(&session.trace, &before.trace)
+        session.previous_run.is_some() && !Rc::ptr_eq(&session.trace, &before.trace)
     };
     let has_skipped = before.narration_source() == NarrationSource::Title
         && session.narration_source() == NarrationSource::Part
@@ -153,7 +154,7 @@ pub fn handles(session: &Session, scene: &Scene) -> Rc<[Handle]> {
         };
         Handle { of: Handled::Target(target), class: format!("{kind}{mark}"), label }
     };
-    let names = labels::nodes(trace, cursor, &scene.summary);
+    let names = labels::scene_node_labels(trace, cursor, &scene.summary);
     let states = names.into_iter().zip(trace.state_queries().statuses(cursor));
     let nodes = (0..).map(NodeId).zip(states).map(|(node, (name, status))| {
         let kind = match status {

@@ -6,7 +6,7 @@ use crate::widgets::patch::{Drawn, Markup, Node, sync};
 use lesson::draw::{Capsule, Geometry, Item, Rect, Scene, Shape, Subject};
 use view::Target;
 use view::diff::Key;
-use view::stage::{Fate, element, group_element};
+use view::stage::{ItemFate, element, group_element};
 use view::svg::element::{Element, Value};
 use yew::{Html, NodeRef, html};
 
@@ -48,7 +48,7 @@ struct Layer {
     root: NodeRef,
     nodes: Vec<Node>,
     items: Vec<Item>,
-    fates: Vec<Fate>,
+    fates: Vec<ItemFate>,
     handles: Vec<Handle>,
 }
 
@@ -60,11 +60,14 @@ impl Layers {
 
     /// Updates the DOM to match `scene`, which is `target` or a frame of the transition to it.
     pub fn draw(&mut self, scene: &Scene, target: &Scene, handles: &[Handle]) {
-        let parts = |draw: fn(&Capsule) -> Item| -> Vec<(Item, Fate)> {
-            scene.visible_capsules().map(|it| (draw(it), Fate::of_message(it, target))).collect()
+        let parts = |draw: fn(&Capsule) -> Item| -> Vec<(Item, ItemFate)> {
+            scene
+                .visible_capsules()
+                .map(|it| (draw(it), ItemFate::of_message(it, target)))
+                .collect()
         };
-        let (trails, messages) = (parts(Capsule::trail), parts(Capsule::item));
-        let items = scene.items.iter().map(|item| (item, Fate::of(item, &target.items)));
+        let (trails, messages) = (parts(Capsule::trail_item), parts(Capsule::to_item));
+        let items = scene.items.iter().map(|item| (item, ItemFate::of(item, &target.items)));
         let (mut backdrops, foreground): (Vec<_>, Vec<_>) =
             items.partition(|(item, _)| item.is_backdrop);
         backdrops.extend(trails.iter().map(|(item, fate)| (item, fate.clone())));
@@ -76,7 +79,7 @@ impl Layers {
 }
 
 impl Layer {
-    fn draw(&mut self, items: Vec<(&Item, Fate)>, handles: &[Handle]) {
+    fn draw(&mut self, items: Vec<(&Item, ItemFate)>, handles: &[Handle]) {
         let Some(root) = self.root.cast::<web_sys::Element>() else { return };
         let old = self.items.iter().zip(&self.fates);
         let old: Vec<Part> = old.map(|(item, fate)| Part::of(item, fate, &self.handles)).collect();
@@ -105,7 +108,7 @@ enum Part<'s> {
     /// An item with its fate, its handle, and the handles of its children by their keys. Its `<g>`
     /// contains, in this order: a tooltip and a halo if it has a handle, its shapes, and its
     /// children.
-    Group(&'s Item, &'s Fate, Option<&'s Handle>, Vec<(&'s str, &'s Handle)>),
+    Group(&'s Item, &'s ItemFate, Option<&'s Handle>, Vec<(&'s str, &'s Handle)>),
     /// The halo around these bounds.
     Halo(Rect),
     Shape(&'s Shape),
@@ -113,8 +116,8 @@ enum Part<'s> {
 
 impl<'s> Part<'s> {
     /// Returns the part for a top-level item.
-    fn of(item: &'s Item, fate: &'s Fate, handles: &'s [Handle]) -> Part<'s> {
-        let target = match item.subject {
+    fn of(item: &'s Item, fate: &'s ItemFate, handles: &'s [Handle]) -> Part<'s> {
+        let target = match item.click_target {
             Some(Subject::Node(node)) => Some(Target::Node(node)),
             Some(Subject::Message(id)) => Some(Target::Message(id)),
             Some(Subject::PartOf(_)) | None => None,
@@ -158,7 +161,7 @@ impl<'s> Drawn for Part<'s> {
     fn markup(&self, (): ()) -> Markup<'_, Part<'s>> {
         match *self {
             Part::Group(item, fate, handle, ref of_children) => {
-                let handle = handle.filter(|_| *fate != Fate::Leaves);
+                let handle = handle.filter(|_| *fate != ItemFate::FadesOut);
                 let halo = handle.map(|_| Part::Halo(item.bounds));
                 let children = item.children.iter().enumerate().map(|(index, child)| {
                     let found = of_children.iter().find(|(key, _)| *key == child.key);
@@ -186,9 +189,9 @@ impl<'s> Drawn for Part<'s> {
     }
 }
 
-fn group<'s>(item: &'s Item, fate: &Fate, handle: Option<&'s Handle>) -> Element<'s> {
-    let is_leaving = *fate == Fate::Leaves;
-    let subject = item.subject.filter(|_| !is_leaving);
+fn group<'s>(item: &'s Item, fate: &ItemFate, handle: Option<&'s Handle>) -> Element<'s> {
+    let is_leaving = *fate == ItemFate::FadesOut;
+    let subject = item.click_target.filter(|_| !is_leaving);
     let target = subject.map(|subject| match subject {
         Subject::Node(node) | Subject::PartOf(node) => Target::Node(node),
         Subject::Message(id) => Target::Message(id),

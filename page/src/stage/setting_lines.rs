@@ -9,7 +9,7 @@ use crate::panel::Panel;
 use crate::widgets::dom;
 use crate::widgets::gesture::position_in;
 use crate::widgets::svg::number;
-use lesson::draw::{Scene, SettingLine};
+use lesson::draw::{DraggableSettingLine, Scene};
 use session::Action;
 use std::rc::Rc;
 use view::stage::foot_and_opacity;
@@ -17,7 +17,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 struct Drag {
-    line: SettingLine,
+    line: DraggableSettingLine,
     pointer: i32,
     /// The pointer's x when the drag began, in CSS pixels.
     from: f64,
@@ -41,7 +41,7 @@ pub fn use_setting_lines(
         let (root, lines, scale) = (root.clone(), lines.clone(), fitted.scale);
         Callback::from(move |picture: Rc<Scene>| follow_lines(&root, &lines, &picture, scale))
     });
-    let grip = |line: SettingLine| {
+    let grip = |line: DraggableSettingLine| {
         let Fitted { scale, frame, .. } = *fitted;
         let [left, top, height, knob] = [
             line.lower_end.x - frame.x,
@@ -53,7 +53,7 @@ pub fn use_setting_lines(
         let style = format!(
             "left:{left}px;top:{top}px;height:{height}px;--knob:{knob}px;color:var({});\
              translate:var(--{name}-shift);opacity:var(--{name}-opacity)",
-            line.color.variable(),
+            line.color.css_variable(),
             name = line.setting,
         );
         let (setting, root, drag) = (line.setting, root.clone(), drag.clone());
@@ -96,7 +96,7 @@ pub fn use_setting_lines(
 
 /// Moves each knob to where `picture` has its line. The variables are on the root, because a knob
 /// may not have been rendered yet.
-fn follow_lines(root: &NodeRef, lines: &[SettingLine], picture: &Scene, scale: f64) {
+fn follow_lines(root: &NodeRef, lines: &[DraggableSettingLine], picture: &Scene, scale: f64) {
     let Some(root) = root.cast::<Element>() else { return };
     let mut style = String::new();
     for line in lines {
@@ -123,7 +123,7 @@ impl Drag {
             return None;
         }
         let (least, most) = param.range_for(&declared.values);
-        let value = (self.line.value_at)(self.line.lower_end.x + moved).clamp(least, most);
+        let value = (self.line.value_at_x)(self.line.lower_end.x + moved).clamp(least, most);
         let is_new = self.sent.replace(value) != Some(value);
         is_new
             .then(|| Action::SetParam(param.name, Some(param.text(param.value_from_amount(value)))))

@@ -9,12 +9,12 @@ use crate::after_paint::use_after_scene;
 use crate::by_address::ByAddress;
 use crate::story::paragraph::colored;
 use crate::text;
-use session::what_if::is_result;
+use session::what_if::is_outcome_only;
 use session::{Passage, Session, Subtitle, ViewOptions};
 use view::stage::describe_cuts;
 use yew::prelude::*;
 
-pub use session::clip::sentence;
+pub use session::clip::to_sentence;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -62,7 +62,7 @@ pub fn subtitle(run: &Run) -> Html {
             <span class="fast-forward" data-test="fast-forward">{ label }</span>
         },
         // The column has the result in place of this title.
-        Subtitle::Title(_) if session.part().is_some_and(is_result) => html! {},
+        Subtitle::Title(_) if session.part().is_some_and(is_outcome_only) => html! {},
         Subtitle::Title(title) => html! { <span class="part-title" key={*title}>{ *title }</span> },
         Subtitle::Blank | Subtitle::NotStarted => html! {},
     };

@@ -94,9 +94,9 @@ fn on_the_way(panel: &Panel, page: &PanelContent) -> Html {
     let session = &panel.session;
     let title = page.parts.first().map_or(session.declared.about.scenario, |part| part.title);
     // In the other layouts, the subtitle takes the text's place.
-    let has_column = !is_narrow() && !session.is_presented() && !session.embedded();
+    let has_column = !is_narrow() && !session.is_in_presentation_mode() && !session.embedded();
     let behind = if has_column { session.last_told_parts() } else { Vec::new() };
-    let ahead = (behind.is_empty() && session.is_heading_for(page)).then_some("ahead");
+    let ahead = (behind.is_empty() && session.is_part_still_untold(page)).then_some("ahead");
     html! {
         <section class={classes!("telling", "on-the-way", ahead)} aria-label="The story so far">
             { announcement(panel) }
@@ -117,7 +117,7 @@ fn on_the_way(panel: &Panel, page: &PanelContent) -> Html {
 /// The extras below `part`: its "More detail" text and its links to other runs.
 fn extras(panel: &Panel, part: &ToldPart) -> Html {
     let run = |(label, query): &(&'static str, &'static str)| {
-        let link = panel.session.offered_link(query);
+        let link = panel.session.part_button_link(query);
         html! { <a class="button" data-test="offered-run" href={href(&link)}>{ *label }</a> }
     };
     let runs = panel.session.offered_runs(part);

@@ -52,7 +52,7 @@ fn Story(panel: &Panel) -> Html {
     let is_question_below = use_scrolling(session, &page, &column);
     let onscroll = is_question_below.then(|| on_scroll(is_question_below.setter()));
     let show_question = is_question_below.then(|| on_show_question(is_question_below.setter()));
-    let note = session.notes_now().first().map(|note| note.event);
+    let note = session.current_notes().first().map(|note| note.event);
     use_effect_with(note, |_| scroll_into_view(".column .own-note", (0.0, 12.0)));
     // When the run changes, scroll to the notice about the change, which is above the story. The
     // selector skips the notice for teachers below an exercise, which is always there.
@@ -93,7 +93,9 @@ fn Story(panel: &Panel) -> Html {
                     if is_told {
                         { ways_on(session) }
                     }
-                    if is_over && session.detour_origin().is_none() && !session.tells_finding() {
+                    if is_over && session.detour_origin().is_none()
+                        && !session.follows_found_run_story()
+                    {
                         { lazy(LazyView::End, panel) }
                     }
                 }

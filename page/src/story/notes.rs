@@ -17,7 +17,7 @@ pub fn announcement(panel: &Panel) -> Html {
         <div class="notice info has-notes" data-test="has-notes">
             <span>{ format!("This link comes with {count}. ") }
                 <button class="inline" data-test="first-note"
-                    onclick={panel.on(Action::Go(first.event))}>{ "Go to note 1" }</button>
+                    onclick={panel.on(Action::GoToEvent(first.event))}>{ "Go to note 1" }</button>
             </span>
         </div>
     }
@@ -25,7 +25,7 @@ pub fn announcement(panel: &Panel) -> Html {
 
 /// The notes for the current event.
 pub fn notes(panel: &Panel) -> Html {
-    let (all, now) = (panel.session.notes(), panel.session.notes_now());
+    let (all, now) = (panel.session.notes(), panel.session.current_notes());
     if now.is_empty() {
         return html! {};
     }

@@ -55,7 +55,7 @@ fn shared(panel: &Panel) -> Option<Html> {
         DigestMatch::Same => {
             ("good", html! { "Reproduced: this is exactly the run that was shared." })
         }
-        DigestMatch::Differs(first, last) => {
+        DigestMatch::DiffersBetween(first, last) => {
             let location = if first == last {
                 html! { <>{ "first differs at " }{ event_button(panel, first) }</> }
             } else {
@@ -87,7 +87,7 @@ fn shared(panel: &Panel) -> Option<Html> {
 
 /// Says where the run diverges from the one before the last change.
 fn divergence(panel: &Panel) -> Option<Html> {
-    let (_, differs) = panel.session.previous.as_ref()?;
+    let (_, differs) = panel.session.previous_run.as_ref()?;
     if panel.session.has_changed_setting() || panel.session.found_verdict().is_some() {
         return None;
     }

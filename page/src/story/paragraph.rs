@@ -74,7 +74,7 @@ pub fn colored(panel: &Panel, word: Passage, color: Color) -> Html {
     let target = word.node.map(Target::Node);
     let Highlight { enter, leave, class } = panel.highlight(target);
     let tint = if color == Color::Ink { Color::METAL } else { color.tint() };
-    let (ink, tint) = (color.variable(), tint.variable());
+    let (ink, tint) = (color.css_variable(), tint.css_variable());
     html! {
         <span class={classes!("word", class)} onpointerenter={enter} onpointerleave={leave}
             style={format!("color:var({ink});background:var({tint})")}>

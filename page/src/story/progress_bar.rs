@@ -30,7 +30,8 @@ pub fn progress(panel: &Panel, page: &PanelContent) -> Html {
     };
     let segments = (1..).zip(&stops).map(bar);
     let has_chapter = session.chapter().is_some();
-    let has_own_story = session.original_experiment().is_some() || session.tells_finding();
+    let has_own_story =
+        session.original_experiment().is_some() || session.follows_found_run_story();
     // Hidden from screen readers, because Back and Next lead to the same parts.
     let bars = html! { <div class="bars" aria-hidden="true">{ for segments }</div> };
     html! {
@@ -54,7 +55,7 @@ pub fn progress(panel: &Panel, page: &PanelContent) -> Html {
 fn go_to_stop(panel: &Panel, stop: &Stop) -> Action {
     match panel.session.link_to_part(stop.parts[0].name) {
         Some(link) => Action::Open(Box::new(link)),
-        None => Action::Go(stop.event),
+        None => Action::GoToEvent(stop.event),
     }
 }
 
@@ -62,7 +63,7 @@ fn go_to_stop(panel: &Panel, stop: &Stop) -> Action {
 pub fn part_number(session: &Session, page: &PanelContent) -> String {
     match (page.stop_number, page.total_stops) {
         (0, all) => pluralize(all as u64, "part"),
-        (number, all) if session.is_heading_for(page) => {
+        (number, all) if session.is_part_still_untold(page) => {
             format!("On the way to part {number} of {all}")
         }
         (number, all)

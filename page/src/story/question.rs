@@ -67,7 +67,7 @@ pub fn prediction(
 
 /// A graded answer: the right option, the reader's choice if it was wrong, and the reason.
 pub fn graded_answer(panel: &Panel, judged: &GradedAnswer) -> Html {
-    let Question { question, guess, answer, .. } = judged.question;
+    let Question { question, guess, correct_option_and_event: answer, .. } = judged.question;
     let Some((right, event)) = answer else { return html! {} };
     let chosen = chosen(guess);
     let run = judged.alternate_run().zip(chosen).map(|(run, chosen)| {

@@ -64,7 +64,7 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
     let is_note = session.notes().iter().any(|note| note.event == next && note.stops_playback);
     let more = !session.hides_story() && session.stops().iter().any(|stop| stop.event == next);
     let plays_again =
-        is_at_end && !is_under_way && (session.hides_story() || session.tells_finding());
+        is_at_end && !is_under_way && (session.hides_story() || session.follows_found_run_story());
     let label = match question {
         Some(_) => "Skip question",
         None if is_under_way => "Skip the wait",
@@ -90,7 +90,7 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
         _ => Action::NextPart,
     };
     // After a found run, its remedy is the way on.
-    let is_primary = question.is_none() && !(plays_again && session.tells_finding());
+    let is_primary = question.is_none() && !(plays_again && session.follows_found_run_story());
     let class = classes!("button", "next", is_primary.then_some("primary"));
     let reading =
         session.is_in_reading_pause().then(|| format!("--reading:{}ms", session.clip_ms() as u32));

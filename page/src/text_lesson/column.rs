@@ -9,7 +9,7 @@ use crate::story::question::{prediction, verdict};
 use crate::widgets::icon::icon;
 use lesson::link::Link;
 use patternscope::guide::text_lessons::Part;
-use session::trade_offs::Phase;
+use session::trade_offs::FirstPlayPhase;
 use yew::prelude::*;
 
 pub(super) fn progress(reader: &Reader, current: &Part) -> Html {
@@ -50,13 +50,13 @@ pub(super) fn progress(reader: &Reader, current: &Part) -> Html {
 
 /// The part's title and setup. Its question follows until the stop, and then its text.
 pub(super) fn telling(reader: &Reader, part: &Part) -> Html {
-    let is_told = reader.phase() == Phase::Stopped;
+    let is_told = reader.phase() == FirstPlayPhase::Stopped;
     let question = part.prediction.as_ref().map(|it| {
         let text = |option: usize| it.options[option].0;
         let chosen = reader.reading.choice(part).map(text);
         let option = |index| (text(index), reader.on(move |reader| reader.choose(index)));
         match reader.phase() {
-            Phase::Stopped => verdict(it.question, text(it.answer), chosen, html! {}),
+            FirstPlayPhase::Stopped => verdict(it.question, text(it.answer), chosen, html! {}),
             _ if chosen.is_none() && !reader.has_open_question() => html! {},
             _ => prediction(it.question, chosen, (0..it.options.len()).map(option).collect()),
         }
@@ -88,9 +88,9 @@ pub(super) fn next_button(reader: &Reader, part: &Part) -> Html {
         return button;
     }
     let label = match (reader.phase(), reader.lesson.part(part.number + 1)) {
-        (Phase::Waiting, _) if reader.has_open_question() => "Skip question",
-        (Phase::Waiting, _) => "Play the runs",
-        (Phase::Playing, _) => "Skip the wait",
+        (FirstPlayPhase::Waiting, _) if reader.has_open_question() => "Skip question",
+        (FirstPlayPhase::Waiting, _) => "Play the runs",
+        (FirstPlayPhase::Playing, _) => "Skip the wait",
         (_, Some(next)) if next.chapter == part.chapter => "Next part",
         (_, Some(_)) => "Next chapter",
         (_, None) => "What you have seen",

@@ -28,7 +28,7 @@ use patternscope::guide::text_lessons::reading::Reading;
 use patternscope::guide::text_lessons::{Part, TextLesson, markup};
 use patternscope::guide::write::UrlContext;
 use reader::{Reader, use_reader};
-use session::trade_offs::Phase;
+use session::trade_offs::FirstPlayPhase;
 use yew::prelude::*;
 
 /// Renders the part of `lesson` that `link` names.
@@ -67,7 +67,7 @@ fn Lesson(Props { context, lesson, number }: &Props) -> Html {
         scroll_into_view(".column > :first-child", (20.0, 0.0));
         scroll_into_view(".column :is(.predict, [data-test=beat-text])", (0.0, 4.0));
         scroll_into_view(".column .verdict", (0.0, 4.0));
-        if phase == Phase::Stopped {
+        if phase == FirstPlayPhase::Stopped {
             tab().change_progress(|progress| lesson.record(progress, number));
         }
         tab().change_progress(|progress| progress.visit(lesson.name));

@@ -6,7 +6,7 @@ use patternscope::guide::text_lessons::Part;
 use patternscope::guide::text_lessons::pictures::{Pictures, SCENE};
 use session::trade_offs::DemonstrationRun;
 use std::rc::Rc;
-use view::number;
+use view::format_length;
 use yew::prelude::*;
 
 /// The time in which the strip follows an event of the scene, in ms.
@@ -35,7 +35,7 @@ fn SidePictures(Props { part, side }: &Props) -> Html {
     let container = use_node_ref();
     let size = use_size(&container);
     let pictures =
-        use_memo((), |()| Pictures::of(&side.playback.0.demonstration.sides[side.index], part));
+        use_memo((), |()| Pictures::of(&side.playback.0.demonstration.runs[side.index], part));
     let event = side.event;
     let strip = use_memo((event, size), |_| {
         let pictures = (*pictures).as_ref().filter(|_| size.0 > 0.0 && size.1 > 0.0)?;
@@ -50,7 +50,7 @@ fn SidePictures(Props { part, side }: &Props) -> Html {
         let fade = Fade { event, ms: STRIP_MS };
         html! {
             <div class={classes!("two-pictures", layout.is_beside.then_some("in-a-row"))}
-                style={format!("--strip:{}px", number(extent * layout.scale))}>
+                style={format!("--strip:{}px", format_length(extent * layout.scale))}>
                 { fixed_picture("plain-scene", scene, SCENE, None) }
                 { fixed_picture("operations", strip, layout.area, Some(fade)) }
             </div>

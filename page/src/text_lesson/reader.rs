@@ -9,7 +9,7 @@ use crate::widgets::player::reduced_motion;
 use patternscope::guide::text_lessons::reading::Reading;
 use patternscope::guide::text_lessons::worksheet::Position;
 use patternscope::guide::text_lessons::{Part, TextLesson};
-use session::trade_offs::Phase;
+use session::trade_offs::FirstPlayPhase;
 use session::{Action, Guess};
 use yew::prelude::*;
 
@@ -60,19 +60,21 @@ impl Reader {
 
     /// Returns how far the part has played. Its runs wait until the reader has read its setup and
     /// starts them, unless reduced motion shows their outcome at once.
-    pub fn phase(&self) -> Phase {
-        match self.part().map_or(Phase::Stopped, |part| self.reading.phase(part)) {
-            Phase::Playing if *self.started != self.number && !reduced_motion() => Phase::Waiting,
+    pub fn phase(&self) -> FirstPlayPhase {
+        match self.part().map_or(FirstPlayPhase::Stopped, |part| self.reading.phase(part)) {
+            FirstPlayPhase::Playing if *self.started != self.number && !reduced_motion() => {
+                FirstPlayPhase::Waiting
+            }
             phase => phase,
         }
     }
 
     pub fn has_open_question(&self) -> bool {
-        self.part().is_some_and(|part| self.reading.phase(part) == Phase::Waiting)
+        self.part().is_some_and(|part| self.reading.phase(part) == FirstPlayPhase::Waiting)
     }
 
     /// Moves the part on to `phase`, which skips an open question.
-    pub fn advance(&self, phase: Phase) {
+    pub fn advance(&self, phase: FirstPlayPhase) {
         if let Some(part) = self.part() {
             self.started.set(self.number);
             self.change(|reading| reading.advanced(part, phase));
@@ -80,7 +82,7 @@ impl Reader {
     }
 
     pub fn position(&self) -> Position {
-        let is_told = self.phase() == Phase::Stopped;
+        let is_told = self.phase() == FirstPlayPhase::Stopped;
         Position { lesson: self.lesson.name, number: self.number, is_told }
     }
 
@@ -116,10 +118,10 @@ impl Reader {
         }
         let link = self.lesson.link(self.number + 1);
         match self.phase() {
-            Phase::Waiting => self.advance(Phase::Playing),
-            Phase::Playing => self.advance(Phase::Stopped),
-            Phase::Stopped if self.number == self.lesson.parts.len() => navigate(&link),
-            Phase::Stopped => reopen(&href(&link)),
+            FirstPlayPhase::Waiting => self.advance(FirstPlayPhase::Playing),
+            FirstPlayPhase::Playing => self.advance(FirstPlayPhase::Stopped),
+            FirstPlayPhase::Stopped if self.number == self.lesson.parts.len() => navigate(&link),
+            FirstPlayPhase::Stopped => reopen(&href(&link)),
         }
     }
 

@@ -17,7 +17,7 @@ use crate::widgets::icon::icon;
 use crate::widgets::live_region::Announcement;
 use crate::widgets::scroll::scroll_into_view;
 use gloo_timers::callback::Timeout;
-use session::change::{Change, Changed};
+use session::change::{Change, ChangedSetting};
 use session::showing::Subject;
 use session::trade_offs::{Claim, OwnRunComparison, Role, SettingsChange};
 use session::{Action, Session};
@@ -91,7 +91,7 @@ pub fn Card(panel: &Panel) -> Html {
     adopt_styles(include_str!("card.css"));
     let session = &panel.session;
     let same = SameChange(session.clone());
-    let state = session.free_play_state(super::declared(session));
+    let state = session.free_play_start_query(super::declared(session));
     let is_resting = use_rest(same.clone()) || !session.has_changed_setting();
     let content = use_memo((same.clone(), state, is_resting), |(same, ..)| {
         if is_resting {
@@ -114,7 +114,7 @@ pub fn Card(panel: &Panel) -> Html {
     }
     let is_news = is_resting && !*is_folded && may_scroll.get() && !session.has_open_question();
     // Free play's column and a slide give the card a place of its own.
-    let is_below_text = is_phone() || session.live.is_none() && !session.is_presented();
+    let is_below_text = is_phone() || session.live.is_none() && !session.is_in_presentation_mode();
     use_effect_with(is_news.then_some(same), move |change| {
         if change.is_some() && is_below_text {
             show_gain_and_price();
@@ -232,9 +232,9 @@ fn use_folding(change: SameChange, session: &Session) -> UseStateHandle<bool> {
     let part = session.live.is_none().then(|| session.panel_content().stop_number);
     let changed_in = *use_memo(change.clone(), |_| part);
     let is_older = session.has_later_fault_edits();
-    let is_folded = use_state_eq(|| is_older || session.is_presented());
+    let is_folded = use_state_eq(|| is_older || session.is_in_presentation_mode());
     // On a slide, the open card takes room from the scene, so only the presenter unfolds it.
-    let stays_folded = is_older || (session.is_presented() && *is_folded);
+    let stays_folded = is_older || (session.is_in_presentation_mode() && *is_folded);
     let fold = is_folded.setter();
     use_effect_with((change, part), move |_| fold.set(stays_folded || part != changed_in));
     is_folded
@@ -242,7 +242,7 @@ fn use_folding(change: SameChange, session: &Session) -> UseStateHandle<bool> {
 
 /// The heading that names the change, and folds or unfolds the card.
 fn title(change: &Change, is_folded: &UseStateHandle<bool>) -> Html {
-    let setting = |Changed { label, from, to, is_choice, .. }: &Changed| {
+    let setting = |ChangedSetting { label, from, to, is_choice, .. }: &ChangedSetting| {
         // Options with names of their own, such as protocols, need no label.
         let is_name =
             |it: &&String| it.starts_with(char::is_uppercase) && !["On", "Off"].contains(&&***it);
@@ -313,7 +313,7 @@ fn last_row(panel: &Panel, Content { risk, pictured, .. }: &Content) -> Html {
 fn on_all_values(panel: &Panel, name: &'static str) -> Callback<MouseEvent> {
     panel.send.reform(move |_| {
         cover::push();
-        Action::ShowValues(Some(name))
+        Action::ShowAllValues(Some(name))
     })
 }
 

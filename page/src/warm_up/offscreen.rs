@@ -134,7 +134,7 @@ fn draw(panel: &Panel, fitted: &Fitted) -> Html {
     let scene = &fitted.scene;
     html! {
         <>
-            { key_settings(panel, scene.verdict.as_ref()) }
+            { key_settings(panel, scene.verdict_line.as_ref()) }
             <svg class="scene" viewBox={fitted.view_box()}>
                 <Animation scene={scene.clone()} handles={handles(&panel.session, scene)}
                     position={(0, 0)} duration_ms={0.0} />

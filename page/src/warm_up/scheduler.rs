@@ -115,7 +115,7 @@ impl Scheduler {
         let until = js_sys::Date::now() + SLICE_MS;
         match self.rehearsal.step(|| js_sys::Date::now() < until) {
             WarmUpStep::Working => {}
-            WarmUpStep::Changed(session) => self.offscreen.start(session),
+            WarmUpStep::Precomputed(session) => self.offscreen.start(session),
             WarmUpStep::Done if self.round < ROUNDS => {
                 self.rehearsal = new_rehearsal(ctx);
                 self.round += 1;

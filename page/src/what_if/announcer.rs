@@ -4,7 +4,7 @@ use super::table::FAILS;
 use crate::widgets::live_region::LiveRegion;
 use gloo_timers::callback::Timeout;
 use session::Session;
-use session::what_if::{Row, WhatIf};
+use session::what_if::{Row, WhatIfCard};
 use yew::prelude::*;
 
 /// Delay in ms, which lets the story's text come first. A live region is also silent about the
@@ -12,10 +12,10 @@ use yew::prelude::*;
 const DELAY_MS: u32 = 300;
 
 /// Returns one text for each thing that the card has revealed.
-pub fn revealed_sentences(session: &Session, card: &WhatIf) -> Vec<String> {
+pub fn revealed_sentences(session: &Session, card: &WhatIfCard) -> Vec<String> {
     let [without, with] = card.column_labels();
     let spoken = |row @ Row { subject, usual_result, now, cause, .. }: &Row| {
-        let trend = row.trend.word();
+        let trend = row.trend.label();
         let usual_mark = if row.usually_fails { format!(" ({FAILS})") } else { String::new() };
         let now_mark = if row.fails { format!("{trend}, {FAILS}") } else { trend.to_string() };
         format!(
@@ -24,13 +24,14 @@ pub fn revealed_sentences(session: &Session, card: &WhatIf) -> Vec<String> {
     };
     let rows = card.shown_rows(session).into_iter().filter(|row| session.card_reveals(row.event));
     let broken = card.broken_guarantee.as_ref().filter(|broken| session.card_reveals(broken.event));
-    let mut all = Vec::from_iter(card.is_fault_late.then(|| WhatIf::LATE_FAULT_REMARK.to_string()));
+    let mut all =
+        Vec::from_iter(card.is_fault_late.then(|| WhatIfCard::LATE_FAULT_REMARK.to_string()));
     all.extend(rows.map(spoken));
     all.extend(broken.map(|broken| format!("Now broken: {}.", broken.title)));
     all.extend(broken.and_then(|broken| broken.remark.clone()));
-    all.extend(card.revealed_harmless_rule(session).map(|luck| luck.text.to_string()));
+    all.extend(card.revealed_rule_remark(session).map(|luck| luck.text.to_string()));
     let remarks = card.revealed_remarks(session).into_iter();
-    all.extend(remarks.map(|remark| format!("{} {}", remark.lead, remark.text)));
+    all.extend(remarks.map(|remark| format!("{} {}", remark.prefix, remark.text)));
     all
 }
 

@@ -16,7 +16,7 @@ use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::live::ActionStyle;
 use patternscope::patterns::catalog;
-use session::what_if::{Remark, WhatIf};
+use session::what_if::{Remark, WhatIfCard};
 use session::{Action, Session};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -31,7 +31,7 @@ pub fn Card(panel: &Panel) -> Html {
     let is_folded = use_folding(session, card.as_deref());
     let is_open = !*is_folded;
     use_news_in_view(session, card.as_deref().filter(|_| is_open));
-    let is_in_column = !session.is_presented() && !session.embedded();
+    let is_in_column = !session.is_in_presentation_mode() && !session.embedded();
     let Some(card) = &*card else {
         let has_earlier = is_in_column && session.has_earlier_what_if();
         return html! { if has_earlier { <Earlier ..panel.clone() /> } };
@@ -55,7 +55,8 @@ pub fn Card(panel: &Panel) -> Html {
                 <button class="quiet" data-test="undo-fault" onclick={on_undo(panel, card)}
                     title="Go back to the run as it was before your last change">
                     { card.undo_label() }</button>
-                if let Some(summary) = card.summary(session).filter(|_| is_open && is_in_column) {
+                if let Some(summary) = card.changed_count_text(session)
+                    .filter(|_| is_open && is_in_column) {
                     <p class="fault-summary" data-test="fault-summary">{ summary }</p>
                 }
             </div>
@@ -92,7 +93,7 @@ pub fn Card(panel: &Panel) -> Html {
 /// Returns whether the card is folded. It makes room for a newer card until the next part, unless
 /// every result is already revealed: a setting may have changed them, and no part may follow.
 #[hook]
-fn use_folding(session: &Session, card: Option<&WhatIf>) -> UseStateHandle<bool> {
+fn use_folding(session: &Session, card: Option<&WhatIfCard>) -> UseStateHandle<bool> {
     let run = ByAddress(session.trace.clone());
     let part = session.panel_content().stop_number;
     let changed_in = *use_memo(run.clone(), |_| part);
@@ -106,10 +107,10 @@ fn use_folding(session: &Session, card: Option<&WhatIf>) -> UseStateHandle<bool>
     is_folded
 }
 
-fn on_undo(panel: &Panel, card: &Rc<WhatIf>) -> Callback<MouseEvent> {
+fn on_undo(panel: &Panel, card: &Rc<WhatIfCard>) -> Callback<MouseEvent> {
     let (panel, card) = (panel.clone(), card.clone());
     Callback::from(move |_| {
-        if let Some(action) = card.undo(&panel.session) {
+        if let Some(action) = card.undo_action(&panel.session) {
             panel.send.emit(action);
         }
     })
@@ -118,8 +119,8 @@ fn on_undo(panel: &Panel, card: &Rc<WhatIf>) -> Callback<MouseEvent> {
 /// Returns the handler that opens a link. Finding the link takes runs, so it waits for the click.
 fn on_open(
     panel: &Panel,
-    card: &Rc<WhatIf>,
-    link: fn(&WhatIf, &Catalog, &Session) -> Option<Link>,
+    card: &Rc<WhatIfCard>,
+    link: fn(&WhatIfCard, &Catalog, &Session) -> Option<Link>,
 ) -> Callback<MouseEvent> {
     let (panel, card) = (panel.clone(), card.clone());
     Callback::from(move |_| {
@@ -129,7 +130,7 @@ fn on_open(
     })
 }
 
-fn remark(Remark { lead, text, .. }: &Remark) -> Html {
+fn remark(Remark { prefix: lead, text, .. }: &Remark) -> Html {
     html! {
         <p class="fault-remark fault-fate" data-test="fate">
             <b>{ *lead }</b>{ " " }{ prose(text) }
@@ -137,21 +138,21 @@ fn remark(Remark { lead, text, .. }: &Remark) -> Html {
     }
 }
 
-fn late_remark(panel: &Panel, card: &Rc<WhatIf>) -> Html {
+fn late_remark(panel: &Panel, card: &Rc<WhatIfCard>) -> Html {
     html! {
         <div class="fault-remark" data-test="late">
-            <p>{ WhatIf::LATE_FAULT_REMARK }</p>
+            <p>{ WhatIfCard::LATE_FAULT_REMARK }</p>
             if card.can_move_fault_earlier(&panel.session) {
                 <button class="quiet" data-test="move-earlier"
-                    onclick={on_open(panel, card, WhatIf::link_with_earlier_fault)}>
+                    onclick={on_open(panel, card, WhatIfCard::link_with_earlier_fault)}>
                     { outline(LEFT_ARROW) }{ "Try it before the last request" }</button>
             }
         </div>
     }
 }
 
-fn luck_remark(session: &Session, card: &WhatIf) -> Html {
-    let Some(luck) = card.revealed_harmless_rule(session) else { return html! {} };
+fn luck_remark(session: &Session, card: &WhatIfCard) -> Html {
+    let Some(luck) = card.revealed_rule_remark(session) else { return html! {} };
     let link = Link { embed: session.link.embed.clone(), ..luck.counterexample.clone() };
     html! {
         <div class="fault-remark" data-test="luck">
@@ -162,7 +163,7 @@ fn luck_remark(session: &Session, card: &WhatIf) -> Html {
     }
 }
 
-fn buttons(panel: &Panel, card: &Rc<WhatIf>) -> Html {
+fn buttons(panel: &Panel, card: &Rc<WhatIfCard>) -> Html {
     let session = &panel.session;
     let can_repair = card.can_repair(session);
     // The column has no room for both labels in full.
@@ -173,7 +174,7 @@ fn buttons(panel: &Panel, card: &Rc<WhatIf>) -> Html {
                 if can_repair {
                     <button class="quiet" data-test="repair-fault"
                         title="End your faults at this moment. What has happened so far stays."
-                        onclick={on_open(panel, card, WhatIf::link_with_repairs)}>
+                        onclick={on_open(panel, card, WhatIfCard::link_with_repairs)}>
                         { glyph(ActionStyle::Repair) }{ "Repair from here" }</button>
                 }
                 if session.can_branch() {

@@ -9,7 +9,10 @@ use session::Session;
 use session::what_if::{ChangeHeading, ChangeIcon};
 use yew::prelude::*;
 
-pub fn heading(session: &Session, ChangeHeading { mark, text, repaired }: &ChangeHeading) -> Html {
+pub fn heading(
+    session: &Session,
+    ChangeHeading { icon: mark, text, repair: repaired }: &ChangeHeading,
+) -> Html {
     let repaired = repaired.filter(|repaired| repaired.event <= session.cursor);
     let (class, sign) = sign(*mark);
     html! {
@@ -30,12 +33,17 @@ fn sign(mark: ChangeIcon) -> (&'static str, Html) {
     let fault = match mark {
         ChangeIcon::Request => return ("is-request", glyph(ActionStyle::Request)),
         ChangeIcon::Fault(
-            FaultKind::Restart | FaultKind::Resume | FaultKind::Repair | FaultKind::Delivery,
+            FaultKind::Restart
+            | FaultKind::Resume
+            | FaultKind::Repair
+            | FaultKind::ImmediateDelivery,
         ) => return ("is-repair", glyph(ActionStyle::Repair)),
-        ChangeIcon::Rule => outline(FORBIDDEN),
+        ChangeIcon::RuleOff => outline(FORBIDDEN),
         ChangeIcon::FaultCommand | ChangeIcon::Fault(FaultKind::Crash) => glyph(ActionStyle::Crash),
         ChangeIcon::Fault(FaultKind::Pause | FaultKind::Delay) => glyph(ActionStyle::Pause),
-        ChangeIcon::Fault(FaultKind::Split | FaultKind::Cut) => glyph(ActionStyle::Split),
+        ChangeIcon::Fault(FaultKind::Partition | FaultKind::CutConnections) => {
+            glyph(ActionStyle::NetworkFault)
+        }
         ChangeIcon::Fault(FaultKind::Clock) => outline(CLOCK),
         ChangeIcon::Fault(FaultKind::Disk) => outline(DISK),
         ChangeIcon::Fault(FaultKind::Loss) => icon("cross"),

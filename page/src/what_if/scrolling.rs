@@ -5,7 +5,7 @@ use crate::by_address::ByAddress;
 use crate::widgets::scroll::scroll_into_view;
 use gloo_timers::callback::Timeout;
 use session::Session;
-use session::what_if::WhatIf;
+use session::what_if::WhatIfCard;
 use yew::prelude::*;
 
 /// Room for the buttons, which stick to the column's lower edge, in pixels.
@@ -30,7 +30,7 @@ fn show_text() {
 /// stays in view, or else the row that the current part tells, or else the first new change. On
 /// a phone, the part's text outranks the rows that it does not tell.
 #[hook]
-pub fn use_news_in_view(session: &Session, card: Option<&WhatIf>) {
+pub fn use_news_in_view(session: &Session, card: Option<&WhatIfCard>) {
     let revealed = card.map(|card| {
         let rows = card.rows.iter().filter(|row| session.card_reveals(row.event));
         (rows.count(), card.revealed_remarks(session).len())

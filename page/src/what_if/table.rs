@@ -6,7 +6,7 @@ use crate::by_address::ByAddress;
 use crate::panel::Panel;
 use crate::text::prose;
 use crate::widgets::icon::icon;
-use session::what_if::{Row, Trend, WhatIf};
+use session::what_if::{Row, Trend, WhatIfCard};
 use session::{Action, Guess, Session};
 use yew::prelude::*;
 
@@ -16,7 +16,7 @@ pub const FAILS: &str = "goes wrong";
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub panel: Panel,
-    pub card: ByAddress<WhatIf>,
+    pub card: ByAddress<WhatIfCard>,
     /// The keys of the rows whose causes are open, until the reader chooses.
     #[prop_or_default]
     pub explained: Vec<String>,
@@ -25,7 +25,7 @@ pub struct Props {
 /// The reader's choice of causes, which holds for one event of one run.
 #[derive(PartialEq)]
 struct Chosen {
-    card: ByAddress<WhatIf>,
+    card: ByAddress<WhatIfCard>,
     event: u32,
     /// The keys of the rows whose causes are open.
     keys: Vec<String>,
@@ -36,7 +36,7 @@ struct Chosen {
 #[component]
 pub fn Table(Props { panel, card, explained }: &Props) -> Html {
     let session = &panel.session;
-    let completed = use_state(|| None::<ByAddress<WhatIf>>);
+    let completed = use_state(|| None::<ByAddress<WhatIfCard>>);
     let state = use_state(|| None::<Chosen>);
     let chosen = state.as_ref().filter(|it| it.card == *card && it.event == session.cursor);
     let explained = chosen.map_or(explained, |chosen| &chosen.keys);
@@ -111,7 +111,7 @@ fn covered(panel: &Panel, row: &Row) -> Html {
         if let Some((part, _)) = session.question() {
             send.emit(Action::Guess(part.name, Guess::Skipped));
         }
-        send.emit(Action::Go(event));
+        send.emit(Action::GoToEvent(event));
     };
     html! {
         <tbody data-test="fault-row">
@@ -158,7 +158,7 @@ fn revealed(
                     if row.usually_fails { { failure_mark() } }
                 </td>
                 <td>
-                    <div class={classes!("fault-now", row.is_changed.then(|| row.trend.word()))}>
+                    <div class={classes!("fault-now", row.is_changed.then(|| row.trend.label()))}>
                         <b data-test="now">{ prose(&row.now) }</b>
                         { trend_mark(row.trend) }
                         if row.fails && row.trend != Trend::Worse { { failure_mark() } }
@@ -184,5 +184,5 @@ fn trend_mark(trend: Trend) -> Html {
         Trend::Worse => "▼",
         Trend::Different => "◆",
     };
-    html! { <small data-test="trend"><i aria-hidden="true">{ sign }</i>{ trend.word() }</small> }
+    html! { <small data-test="trend"><i aria-hidden="true">{ sign }</i>{ trend.label() }</small> }
 }

@@ -6,7 +6,7 @@
 use crate::text::prose;
 use crate::widgets::size::use_size;
 use lesson::inspect::{CellDiff, diff_cells, has_groups, mark_names};
-use lesson::{Durability, Mark, Row, Tone};
+use lesson::{CellMarker, Durability, Row, Tone};
 use session::Column;
 use sim::NodeId;
 use view::group_class;
@@ -79,11 +79,12 @@ pub fn Cells(props: &Props) -> Html {
 
 /// The position markers at cell `at` (1-based), or `None` if there are none. Markers with the same
 /// name are merged: "match B C" stands for the match indexes of nodes B and C.
-fn markers(marks: &[Mark], old: &[Mark], at: u32) -> Option<Html> {
-    let here: Vec<&Mark> = marks.iter().filter(|mark| mark.at == at).collect();
+fn markers(marks: &[CellMarker], old: &[CellMarker], at: u32) -> Option<Html> {
+    let here: Vec<&CellMarker> = marks.iter().filter(|mark| mark.at == at).collect();
     let names = mark_names(here.iter().copied());
     let label = |name: &&str| {
-        let named: Vec<&Mark> = here.iter().filter(|mark| mark.name == *name).copied().collect();
+        let named: Vec<&CellMarker> =
+            here.iter().filter(|mark| mark.name == *name).copied().collect();
         let whose: Vec<&str> = named.iter().map(|mark| mark.whose.as_str()).collect();
         html! { <span>{ name.to_string() }{ " " }<b>{ whose.join(" ") }</b></span> }
     };
@@ -119,15 +120,15 @@ fn show_changed(list: &NodeRef, is_log: bool) {
 }
 
 fn cell(diff: &CellDiff<'_>, on_click: &Callback<String>) -> Html {
-    let Some(shown) = diff.is.or(diff.was) else { return html! {} };
+    let Some(shown) = diff.after.or(diff.before) else { return html! {} };
     let keep = match shown.keep {
         Durability::Durable => "durable",
         Durability::Volatile => "volatile",
     };
     let changed = diff.changed().then_some("changed");
-    let gone = diff.is.is_none().then_some("gone");
-    let old = diff.was.filter(|was| diff.is.is_none_or(|is| is.value != was.value));
-    let change = match (diff.changed(), diff.is) {
+    let gone = diff.after.is_none().then_some("gone");
+    let old = diff.before.filter(|was| diff.after.is_none_or(|is| is.value != was.value));
+    let change = match (diff.changed(), diff.after) {
         (false, _) => "",
         (true, Some(_)) => " (changed in this step)",
         (true, None) => " (gone in this step)",
@@ -144,7 +145,8 @@ fn cell(diff: &CellDiff<'_>, on_click: &Callback<String>) -> Html {
     html! {
         <li>
             <button class={classes!("box", keep, tone(shown.tone), changed, gone)} {title} {onclick}
-                data-test={changed.map_or("cell", |_| "changed-cell")} disabled={diff.is.is_none()}>
+                data-test={changed.map_or("cell", |_| "changed-cell")}
+                    disabled={diff.after.is_none()}>
                 <span class="of">{ &shown.label }</span>
                 if let Some(group) = shown.group {
                     <span class={classes!("group", group_class(shown.group))}>{ group }</span>
@@ -153,7 +155,7 @@ fn cell(diff: &CellDiff<'_>, on_click: &Callback<String>) -> Html {
                     if let Some(old) = old.filter(|_| diff.changed()) {
                         <del>{ prose(&old.value) }</del>{ " " }
                     }
-                    { prose(diff.is.map_or("", |is| &is.value)) }
+                    { prose(diff.after.map_or("", |is| &is.value)) }
                 </span>
                 if !change.is_empty() || !shown.about.is_empty() {
                     <span class="hidden">{ format!("{change} {}", shown.about) }</span>

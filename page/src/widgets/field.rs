@@ -52,7 +52,8 @@ impl Editor {
     /// value that stays the same causes no render that would do so.
     pub fn enter(&self, input: &HtmlInputElement) {
         let text = input.value();
-        let value = self.param.nearest(&text, self.values()).ok().filter(|_| !self.is_locked());
+        let value =
+            self.param.nearest_valid(&text, self.values()).ok().filter(|_| !self.is_locked());
         input.set_value(&self.param.text(value.unwrap_or_else(|| self.value())));
         self.set_text(text);
     }
@@ -93,7 +94,8 @@ fn render(editor: &Editor, id_prefix: &str, example: Html) -> Html {
     adopt_base_styles(include_str!("field.css"));
     let Editor { panel, param } = editor;
     let value = editor.value();
-    let has_no_effect = !param.applies(editor.values()) || !param.offers(editor.values(), value);
+    let has_no_effect =
+        !param.applies(editor.values()) || !param.is_option_available(editor.values(), value);
     let id = format!("{id_prefix}-{}", param.name);
     // A main setting has the same label as above the scene.
     let short = setting_label(panel.session.storyboard(), param);
@@ -197,7 +199,7 @@ pub fn choice(
     });
     let (param, values) = (&editor.param, editor.values());
     let offered = |word: &'static str| {
-        param.offers(values, Value::Choice(word)) || value == Value::Choice(word)
+        param.is_option_available(values, Value::Choice(word)) || value == Value::Choice(word)
     };
     let offered: Vec<&'static str> =
         words.iter().map(|(word, _)| *word).filter(|word| offered(word)).collect();

@@ -2,8 +2,8 @@
 //! `diagram/gestures.rs` decides what each gesture does in the diagram.
 //!
 //! A press is a click until it has moved by `CLICK_TOLERANCE`, and then becomes a drag. A drag that
-//! starts on a handle (`Grip`), such as an arrowhead, moves that handle. Any other drag moves the
-//! whole drawing.
+//! starts on a handle (`DragHandle`), such as an arrowhead, moves that handle. Any other drag moves
+//! the whole drawing.
 //!
 //! The listeners are on the drawing's root element, so the shapes inside it need no listeners of
 //! their own.
@@ -11,7 +11,7 @@
 use sim::NodeId;
 use std::cell::RefCell;
 use std::rc::Rc;
-use view::{Grip, Point, Target};
+use view::{DragHandle, Point, Target};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -43,7 +43,7 @@ pub enum Phase {
 pub struct Drag {
     pub phase: Phase,
     /// The dragged handle, or `None` for the drawing itself.
-    pub grip: Option<Grip>,
+    pub grip: Option<DragHandle>,
     /// The object under the pointer when the drag began.
     pub target: Option<Target>,
     /// The starting, previous and current positions.
@@ -267,13 +267,13 @@ pub fn read_target(event: &web_sys::Event) -> Option<Target> {
     }
 }
 
-fn read_grip(event: &web_sys::Event) -> Option<Grip> {
+fn read_grip(event: &web_sys::Event) -> Option<DragHandle> {
     let text = closest_attribute(event, "data-grip")?;
     match text.split_at_checked(1)? {
-        ("c", "") => Some(Grip::WholeCut),
-        ("p", "") => Some(Grip::Playhead),
-        ("c", node) => node.parse().ok().map(|id| Grip::CutPoint(NodeId(id))),
-        ("h", message) => message.parse().ok().map(Grip::Arrowhead),
+        ("c", "") => Some(DragHandle::WholeCut),
+        ("p", "") => Some(DragHandle::Playhead),
+        ("c", node) => node.parse().ok().map(|id| DragHandle::CutPoint(NodeId(id))),
+        ("h", message) => message.parse().ok().map(DragHandle::Arrowhead),
         _ => None,
     }
 }

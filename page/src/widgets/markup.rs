@@ -51,7 +51,7 @@ fn interactive<'s>(element: Element<'s>, group: &Group, input_mode: InputMode) -
         .with("transform", if is_placed { Value::Translate(group.at) } else { Value::Absent })
         .with("data-motion", group.motion.map_or(Value::Absent, |_| Value::Word("")))
         .with("data-target", group.target.map_or(Value::Absent, Value::Target))
-        .with("data-grip", group.grip.map_or(Value::Absent, Value::Grip))
+        .with("data-grip", group.drag_handle.map_or(Value::Absent, Value::DragHandle))
         .with("role", for_button("button"))
         .with("tabindex", for_button("0"))
 }

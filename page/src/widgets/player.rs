@@ -17,7 +17,7 @@ use session::{Action, Session, ViewOptions};
 use sim::Time;
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
-use view::{Dial, Motion, number};
+use view::{Dial, Motion, format_length};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::Element;
@@ -60,9 +60,9 @@ impl Mover {
         let (name, value) = match &self.animation {
             Animation::Motion(motion, _) => {
                 let at = motion.at(now);
-                ("transform", format!("translate({} {})", number(at.x), number(at.y)))
+                ("transform", format!("translate({} {})", format_length(at.x), format_length(at.y)))
             }
-            Animation::Dial(dial) => ("stroke-dashoffset", number(dial.elapsed_length(now))),
+            Animation::Dial(dial) => ("stroke-dashoffset", format_length(dial.elapsed_length(now))),
         };
         if value == self.written {
             return;

@@ -104,5 +104,5 @@ fn draw(shape: &Shape) -> Html {
 
 /// Formats a length as an attribute value.
 pub fn number(x: f64) -> AttrValue {
-    AttrValue::from(view::number(x))
+    AttrValue::from(view::format_length(x))
 }

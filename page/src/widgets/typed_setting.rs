@@ -49,13 +49,13 @@ pub fn TypedSetting(Props { editor, id, class }: &Props) -> Html {
         },
     );
     let session = &editor.panel.session;
-    let is_noted = *entries > 0 && session.noted_setting() == editor.param.name;
+    let is_noted = *entries > 0 && session.rejected_value_setting() == editor.param.name;
     html! {
         <>
             <input ref={input} type="text" class={*class} id={id.clone()} autocomplete="off"
                 aria-describedby={format!("{id}-hint")} {onchange} />
             <span class="setting-note" aria-live="polite">
-                if let Some(note) = session.setting_note().filter(|_| is_noted) {
+                if let Some(note) = session.rejected_value_reason().filter(|_| is_noted) {
                     <span data-test="setting-note">{ note }</span>
                 }
             </span>

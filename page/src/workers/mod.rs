@@ -19,7 +19,7 @@ use js_sys::Function;
 use lesson::chunk;
 use lesson::link::Link;
 use lesson::split::Chunk;
-use measure::variants::{Outcome, Variants};
+use measure::variants::{Outcome, VariantComparison};
 use session::jobs::{Report, Request};
 use std::sync::atomic::{AtomicU32, Ordering};
 use wasm_bindgen::prelude::*;
@@ -90,7 +90,7 @@ pub fn start_behind(screen: Screen, request: Request, notify: OnProgress) -> Job
 
 /// Starts the runs of a comparison that have no result yet. `notify` gets the index and the
 /// outcome of each.
-pub fn compare(variants: &Variants, notify: &Callback<(usize, Outcome)>) -> Vec<Job> {
+pub fn compare(variants: &VariantComparison, notify: &Callback<(usize, Outcome)>) -> Vec<Job> {
     outcomes(variants.pending_runs(), notify)
 }
 

@@ -15,7 +15,7 @@ use challenges::check::Version;
 use course::worksheet::{Submission, Worksheet};
 use lesson::link::Link;
 use patternscope::guide::text_lessons::worksheet::shown_title;
-use saved_work::ownership::{Recorded, lab_link};
+use saved_work::ownership::{RecordAnswerResult, item_link};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -59,7 +59,7 @@ impl Component for Bar {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Bar {
-        let sheet = tab().nearby_sheet().and_then(|fingerprint| tab().sheet(&fingerprint));
+        let sheet = tab().sheet_to_return_to().and_then(|fingerprint| tab().sheet(&fingerprint));
         let worksheet_href =
             sheet.as_ref().map_or_else(String::new, |it| format!("#{}", it.to_link()));
         let mut bar = Bar {
@@ -109,7 +109,7 @@ impl Component for Bar {
                 let Some((at, answer)) = self.shown.zip(tab().passed_answer(&link)) else {
                     return false;
                 };
-                tab().record(sheet, at, answer);
+                tab().record_answer(sheet, at, answer);
                 self.work = tab().submission(sheet);
                 true
             }
@@ -135,7 +135,7 @@ impl Component for Bar {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        if tab().nearby_sheet().is_none() {
+        if tab().sheet_to_return_to().is_none() {
             return html! {};
         }
         let at = self.shown.or(self.opened);
@@ -183,7 +183,7 @@ impl Bar {
     /// Finds the item that the current run belongs to, and makes it this tab's current item.
     fn locate(&mut self, ctx: &Context<Self>) {
         let Some(sheet) = &self.sheet else { return };
-        let position = tab().position().filter(|(it, _)| *it == sheet.fingerprint());
+        let position = tab().worksheet_position().filter(|(it, _)| *it == sheet.fingerprint());
         let is_student = tab().student_sheet().is_some();
         // After the storage was cleared, the student stays until they type or go on.
         let saved = tab().submission(sheet).or_else(|| self.work.take().filter(|_| is_student));
@@ -211,9 +211,9 @@ impl Bar {
         let Props { context, subject } = ctx.props();
         let answer = subject.answer(&context.catalog, &sheet.items[at], &work.student_id);
         let Some(answer) = answer else { return false };
-        let recorded = tab().record(sheet, at, answer);
+        let recorded = tab().record_answer(sheet, at, answer);
         self.work = tab().submission(sheet);
-        self.is_withheld = recorded == Recorded::AwaitingClaim;
+        self.is_withheld = recorded == RecordAnswerResult::AwaitingClaim;
         true
     }
 
@@ -233,7 +233,7 @@ impl Bar {
     /// the lab, or if it has instructions, which only the worksheet displays.
     fn next_item(&self, next: usize, onclick: Callback<MouseEvent>) -> Option<Html> {
         let (sheet, work) = self.sheet.as_ref().zip(self.work.as_ref())?;
-        let link = lab_link(sheet, work, next).filter(|_| sheet.items[next].text.is_empty());
+        let link = item_link(sheet, work, next).filter(|_| sheet.items[next].text.is_empty());
         let href = link.map_or_else(|| self.worksheet_href.clone(), |link| href(&link));
         let is_done = self.shown.is_some_and(|at| work.has_answered(sheet, at));
         Some(html! {

@@ -88,7 +88,7 @@ pub struct Props {
 /// Loads the bar only if the user is working on a worksheet, so that other visitors never download
 /// its chunk.
 pub fn bar_above(context: &AppContext, subject: Subject) -> Html {
-    let Some(sheet) = tab().nearby_sheet() else { return html! {} };
+    let Some(sheet) = tab().sheet_to_return_to() else { return html! {} };
     html! { <Lazy view={LazyView::Worksheet(context.clone(), View::Bar(subject, sheet))} /> }
 }
 

@@ -22,7 +22,7 @@ pub struct Props {
 #[component]
 pub fn Review(Props { submission }: &Props) -> Html {
     use_effect_with((), |()| set_title("Hand-in · patternscope"));
-    let known = [Some(tab().builder_draft()), tab().sheet(&submission.worksheet)];
+    let known = [Some(tab().builder_draft()), tab().sheet(&submission.worksheet_fingerprint)];
     let sheet = known.into_iter().flatten().find(|sheet| submission.is_for(sheet));
     let is_for_student = sheet.as_ref().is_some_and(|it| it.is_assessed)
         && !submission.is_for(&tab().builder_draft());

@@ -15,7 +15,7 @@ use course::worksheet::limits::TEXT_CHARS_MAX;
 use course::worksheet::{Answer, Item, Kind, PAGE_NAME, Submission, Worksheet};
 use patternscope::guide::text_lessons::worksheet::{shown_title, unknown_target};
 use patternscope::patterns::catalog_with_exercises;
-use saved_work::ownership::{PracticeCodePolicy, lab_link};
+use saved_work::ownership::{PracticeCodePolicy, item_link};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -98,7 +98,7 @@ impl Component for Student {
         }
         let sheet = &ctx.props().sheet;
         set_title(&format!("{} · patternscope", sheet.title));
-        let position = tab().position().filter(|(it, _)| *it == sheet.fingerprint());
+        let position = tab().worksheet_position().filter(|(it, _)| *it == sheet.fingerprint());
         // A student who comes back from the lab returns to the item that this tab had open.
         match position.and_then(|(_, item)| item).filter(|_| self.work.is_some()) {
             Some(at) if at < sheet.items.len() => _ = focus(&card_selector(at)),
@@ -232,7 +232,7 @@ impl Student {
         let toggled = if is_done { Answer::Blank } else { Answer::Seen };
         html! {
             <p class="actions">
-                if let Some(link) = lab_link(sheet, submission, at) {
+                if let Some(link) = item_link(sheet, submission, at) {
                     <a {class} href={href(&link)} aria-describedby={heading.to_string()}
                         data-test="open-item"
                         onclick={ctx.link().callback(move |_: MouseEvent| Msg::Open(at))}>

@@ -41,7 +41,7 @@ impl Subject {
         opened: Option<usize>,
     ) -> Option<usize> {
         match self {
-            Subject::Run(session) => session.worksheet_item(sheet, student, opened),
+            Subject::Run(session) => session.worksheet_item_index(sheet, student, opened),
             Subject::TextLesson(position) => position.worksheet_item(sheet, opened),
         }
     }

@@ -55,7 +55,7 @@ fn loop_faults(film: &Plan) -> Vec<String> {
     if film.ms() > 25_000 {
         faults.push(format!("it lasts {} ms", film.ms()));
     }
-    let picture = |frame: &Frame| film.scene(frame).map(|scene| scene.layers());
+    let picture = |frame: &Frame| film.scene(frame).map(|scene| scene.items_back_to_front());
     let first = picture(&film.frames[0]);
     let mut early = film.frames.iter().take_while(|frame| frame.at_ms <= 1_000);
     if first.is_some() && early.all(|frame| picture(frame) == first) {
@@ -110,7 +110,7 @@ fn the_default_film_of_any_other_run_is_fit_for_a_slide() {
     for lesson in catalog().iter() {
         let name = lesson.about().name;
         let adaptive = open(&format!("{name}?seed=1"));
-        let middle = adaptive.update(&catalog(), Action::Go(adaptive.trace.last() / 2));
+        let middle = adaptive.update(&catalog(), Action::GoToEvent(adaptive.trace.last() / 2));
         sessions.extend([middle.update(&catalog(), Action::LeaveStory), middle, adaptive]);
         let experiment = lesson.experiments().last().map(|it| it.opening_link(name));
         sessions.extend(experiment.map(|link| open(&link.to_string())));
@@ -249,8 +249,8 @@ fn a_message_is_slow_enough_to_follow() {
     let (from, to) = (12, 20);
     let film = film(&session, FilmExtent::Events(from, to));
     let within = session.trace.messages.iter().filter_map(|message| match message.outcome {
-        MessageOutcome::Arrived(end) if message.sent_by >= from && end <= to => {
-            Some((message.sent_by, end))
+        MessageOutcome::Arrived(end) if message.send_event >= from && end <= to => {
+            Some((message.send_event, end))
         }
         _ => None,
     });
@@ -291,7 +291,7 @@ fn a_film_asks_nothing() {
     let session = open("quorum");
     let film = film(&session, FilmExtent::Whole);
     let asking = session.trace.parts.iter().filter(|part| part.question.is_some());
-    let asking: Vec<_> = asking.filter(|part| part.at.is_some()).collect();
+    let asking: Vec<_> = asking.filter(|part| part.trigger_event.is_some()).collect();
     assert!(!asking.is_empty());
     for part in asking {
         let question = part.question.as_ref().map_or("", |asked| asked.question.as_str());
@@ -322,8 +322,8 @@ fn a_part_leads_to_its_stop() {
     }
     let raft = open("state-machine-replication?seed=1");
     let elected = raft.trace.parts.iter().find(|part| part.name == "leads");
-    let elected = elected.and_then(|part| part.at).expect("an election");
-    let film = film(&raft.update(&catalog(), Action::Go(elected)), FilmExtent::Loop);
+    let elected = elected.and_then(|part| part.trigger_event).expect("an election");
+    let film = film(&raft.update(&catalog(), Action::GoToEvent(elected)), FilmExtent::Loop);
     let (from, to) = film.events_of(&raft);
     assert!(from < elected && to == elected, "{from} to {to}");
     assert_eq!(film.footage[film.footage.len() - 1].title, "A leader is elected");

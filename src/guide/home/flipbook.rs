@@ -36,7 +36,7 @@ pub(super) struct Flipbook {
 impl Flipbook {
     /// Starts with `scene`.
     pub(super) fn new(scene: Scene) -> Flipbook {
-        let layers = scene.layers();
+        let layers = scene.items_back_to_front();
         let mut book = Flipbook { cels: Vec::new(), scene, now: 0 };
         book.add_frame(&layers);
         book
@@ -53,7 +53,7 @@ impl Flipbook {
         for step in 1..=count {
             self.now += FRAME_MS;
             let fraction = f64::from(step) / f64::from(count);
-            self.add_frame(&frame(&self.scene, &next, fraction).layers());
+            self.add_frame(&frame(&self.scene, &next, fraction).items_back_to_front());
         }
         self.scene = next;
     }
@@ -141,7 +141,7 @@ mod tests {
             let (event, time) = (step / 4, step * FRAME_MS);
             let moment = frame(&at(event), &at(event + 1), f64::from(step % 4) / 4.0);
             let mut expected = Vec::new();
-            flatten(&moment.layers(), 1.0, &mut expected);
+            flatten(&moment.items_back_to_front(), 1.0, &mut expected);
             let is_shown = |cel: &&Cel| cel.from <= time && cel.until.is_none_or(|end| time < end);
             let shown = book.cels.iter().filter(is_shown);
             let shown: Vec<_> = shown.map(|cel| (cel.markup.clone(), cel.opacity)).collect();

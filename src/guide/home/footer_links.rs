@@ -25,7 +25,8 @@ fn features(catalog: &Catalog) -> [Feature; 4] {
     let problems: usize = sections(WHICH).iter().map(|section| section.items.len()).sum();
     let questions = interview::questions("").len();
     let patterns = catalog.listed().iter();
-    let exercises: usize = patterns.map(|it| parse_all(it.about.name, it.exercises).len()).sum();
+    let exercises: usize =
+        patterns.map(|it| parse_all(it.about.name, it.exercises_txt).len()).sum();
     [
         Feature {
             link: Link::of(Page::Which.name()),

@@ -14,7 +14,7 @@ use lesson::run::Trace;
 use lesson::run::trace::RecordKind;
 use maud::{Markup, PreEscaped, html};
 use sim::{NodeId, Status};
-use view::{number, stage};
+use view::{format_length, stage};
 
 /// The key that [`home`](super::home) passes to its `picture` callback to get the [`live_scene`].
 pub const LIVE: &str = "live";
@@ -113,7 +113,7 @@ fn inset(part: Rect, whole: Rect) -> String {
         1.0 - part.bottom() / whole.height,
         part.x / whole.width,
     ];
-    sides.map(|share| number(100.0 * share) + "%").join(" ")
+    sides.map(|share| format_length(100.0 * share) + "%").join(" ")
 }
 
 #[cfg(test)]
@@ -125,7 +125,7 @@ mod tests {
     fn the_scene_waits_with_a_message_in_flight_and_the_crash_breaks_a_guarantee() {
         let transfer = Transfer::new(&catalog()).expect("a run with a crash");
         assert_eq!(transfer.trace.node_by_code("C"), Some(transfer.victim));
-        assert!(!transfer.trace.record(transfer.crash).breaks.is_empty());
+        assert!(!transfer.trace.record(transfer.crash).violated_guarantees.is_empty());
         assert_ne!(transfer.trace.record(transfer.crash - 1).kind, RecordKind::Fault);
         for room in [Room::Wide, Room::Narrow] {
             let waiting = transfer.scene(transfer.crash - 1, room).expect("a scene");

@@ -42,7 +42,7 @@ pub(super) fn of(catalog: &Catalog, lesson: &dyn AnyLesson) -> Vec<Label> {
     };
     let opened = |link: &Link| {
         let session = Session::open(catalog, link.clone());
-        session.map(|it| names(&it.trace, it.cursor, &it.direction())).unwrap_or_default()
+        session.map(|it| names(&it.trace, it.cursor, &it.scene_options())).unwrap_or_default()
     };
     for chapter in storyboard.chapters {
         let trace = lesson.run(&chapter.link(pattern));
@@ -94,7 +94,7 @@ fn kinds_of_settings(link: &Link) -> Vec<String> {
 pub(super) fn names(trace: &Trace, event: u32, direction: &SceneOptions) -> Vec<String> {
     let mut all = Vec::new();
     if let Some(scene) = scene(trace, event, Room::Wide, direction) {
-        collect(&scene.layers(), &mut all);
+        collect(&scene.items_back_to_front(), &mut all);
     }
     all
 }

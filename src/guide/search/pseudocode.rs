@@ -50,8 +50,9 @@ pub(super) fn names(lesson: &dyn AnyLesson) -> Vec<Name> {
 /// Returns the first event that runs one of `lines`, or else a line near them. The listing
 /// scrolls to the running line, and many lines are never marked as running.
 fn first_event(trace: &Trace, lines: &[&Line]) -> Option<u32> {
-    let runs =
-        |line: &Line| (0..=trace.last()).find(|at| trace.record(*at).lines.intersects(line.bit));
+    let runs = |line: &Line| {
+        (0..=trace.last()).find(|at| trace.record(*at).pseudocode_lines.intersects(line.bit))
+    };
     let all: Vec<&Line> = trace.algorithm.all_lines().collect();
     let place = all.iter().position(|line| lines.contains(line))?;
     let near =

@@ -88,7 +88,7 @@ pub fn places(session: &Session) -> Places<'_> {
 
 /// Returns the names of the main settings and the design choices.
 fn listed_names(session: &Session) -> Vec<&'static str> {
-    let main = session.storyboard().map_or(&[][..], |storyboard| storyboard.settings);
+    let main = session.storyboard().map_or(&[][..], |storyboard| storyboard.shown_settings);
     let mut names: Vec<&str> = main.iter().map(|(name, _)| *name).collect();
     let entries = entries(session.trace.pattern);
     if entries.is_empty() {

@@ -195,8 +195,11 @@ impl Part {
         let side = |item: &Item<'static>| {
             let run = *item.shown.first()?;
             let (label, outcome_text) = (item.part(1), item.part(2));
-            let is_bad = item.part(3) == "bad";
-            Some((Excerpt { link: Link::parse(run.link), start, label, outcome_text, is_bad }, run))
+            let is_bad_outcome = item.part(3) == "bad";
+            Some((
+                Excerpt { link: Link::parse(run.link), start, label, outcome_text, is_bad_outcome },
+                run,
+            ))
         };
         let options = || lines(section, "option");
         let prediction = lines(section, "predict").next().map(|item| Prediction {

@@ -4,7 +4,7 @@
 use super::{Part, TextLesson};
 use saved_work::progress::Progress;
 use session::Guess;
-use session::trade_offs::Phase;
+use session::trade_offs::FirstPlayPhase;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Reading {
@@ -51,19 +51,19 @@ impl Reading {
     }
 
     /// Returns how far `part` has played. An open question holds it back.
-    pub fn phase(&self, part: &Part) -> Phase {
+    pub fn phase(&self, part: &Part) -> FirstPlayPhase {
         if part.prediction.is_some() && self.guess(part).is_none() {
-            Phase::Waiting
+            FirstPlayPhase::Waiting
         } else if self.told == part.number {
-            Phase::Stopped
+            FirstPlayPhase::Stopped
         } else {
-            Phase::Playing
+            FirstPlayPhase::Playing
         }
     }
 
     /// Answers the question of `part`, if it is open. Its runs then play.
     pub fn guessed(mut self, part: &Part, guess: Guess) -> Reading {
-        if self.phase(part) == Phase::Waiting {
+        if self.phase(part) == FirstPlayPhase::Waiting {
             self.guesses.push((part.number, guess));
             self.told = 0;
         }
@@ -71,9 +71,9 @@ impl Reading {
     }
 
     /// Moves `part` on to `phase`, which skips an open question.
-    pub fn advanced(self, part: &Part, phase: Phase) -> Reading {
+    pub fn advanced(self, part: &Part, phase: FirstPlayPhase) -> Reading {
         let next = self.guessed(part, Guess::Skipped);
-        if phase == Phase::Stopped { next.returned(part.number) } else { next }
+        if phase == FirstPlayPhase::Stopped { next.returned(part.number) } else { next }
     }
 
     /// Lets the part with this number open at its stop, unless its question is open.

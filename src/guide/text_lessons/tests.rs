@@ -5,7 +5,7 @@ use super::*;
 use crate::guide::reasons::explanation;
 use saved_work::progress::Progress;
 use session::Guess;
-use session::trade_offs::Phase;
+use session::trade_offs::FirstPlayPhase;
 
 fn consistency() -> &'static TextLesson {
     named("consistency").expect("a lesson")
@@ -75,13 +75,16 @@ fn the_glossary_leads_to_the_part_that_teaches_a_term() {
 fn a_question_holds_its_part_back_and_keeps_its_answer() {
     let (lesson, reading) = (consistency(), Reading::default());
     let [plain, asked] = [&lesson.parts[3], &lesson.parts[4]];
-    assert_eq!([plain, asked].map(|it| reading.phase(it)), [Phase::Playing, Phase::Waiting]);
+    assert_eq!(
+        [plain, asked].map(|it| reading.phase(it)),
+        [FirstPlayPhase::Playing, FirstPlayPhase::Waiting]
+    );
     let returned = reading.returned(asked.number);
-    assert_eq!(returned.phase(asked), Phase::Waiting);
+    assert_eq!(returned.phase(asked), FirstPlayPhase::Waiting);
     let answered = returned.guessed(asked, Guess::Chose(1)).guessed(asked, Guess::Chose(0));
-    assert_eq!((answered.phase(asked), answered.choice(asked)), (Phase::Playing, Some(1)));
-    let skipped = answered.advanced(&lesson.parts[5], Phase::Stopped);
-    assert_eq!(skipped.phase(&lesson.parts[5]), Phase::Stopped);
+    assert_eq!((answered.phase(asked), answered.choice(asked)), (FirstPlayPhase::Playing, Some(1)));
+    let skipped = answered.advanced(&lesson.parts[5], FirstPlayPhase::Stopped);
+    assert_eq!(skipped.phase(&lesson.parts[5]), FirstPlayPhase::Stopped);
     assert_eq!(skipped.results(lesson), [true]);
     assert_eq!(Reading::read(&skipped.text(), lesson), skipped);
     assert_eq!(Reading::read("x 4=0 5=9 99=1 =", lesson).results(lesson), [false; 0]);

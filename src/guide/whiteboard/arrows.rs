@@ -36,7 +36,8 @@ pub(super) fn span(board: &Whiteboard, arrow: &Arrow, grid: &Grid) -> [Point; 2]
 pub(super) fn line(board: &Whiteboard, arrow: &Arrow, grid: &Grid) -> Vec<Shape> {
     let [tail, tip] = span(board, arrow, grid);
     let width = if arrow.is_marked { 2.4 } else { 1.6 };
-    let stroke = |points: &[Point]| Shape::line(points).stroke(color(arrow, Color::Soft), width);
+    let stroke =
+        |points: &[Point]| Shape::line(points).stroke(color(arrow, Color::SecondaryText), width);
     let shaft = stroke(&[tail, tip]);
     match arrow.flow {
         Flow::OneWay => vec![shaft, stroke(&head(tail, tip))],
@@ -82,7 +83,8 @@ pub(super) fn label(board: &Whiteboard, arrow: &Arrow, grid: &Grid) -> Vec<Shape
         ((LINE_HEIGHT - height) / 2.0, LINE_HEIGHT)
     };
     let line = |(at, text): (usize, &&str)| {
-        let shape = Shape::label(center.offset(0.0, top + step * at as f64), *text, SMALL_TEXT);
+        let shape =
+            Shape::centered_label(center.offset(0.0, top + step * at as f64), *text, SMALL_TEXT);
         shape.anchor(anchor).fill(color(arrow, Color::Ink))
     };
     arrow.label.iter().enumerate().map(line).collect()

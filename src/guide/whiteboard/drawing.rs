@@ -5,7 +5,7 @@ use super::grid::Grid;
 use super::{Kind, Node, Whiteboard, Zone, arrows};
 use lesson::draw::things::{Mood, Outfit, person};
 use lesson::draw::{Anchor, Color, Dash, Geometry, Point, Rect, Shape, Sign};
-use view::number;
+use view::format_length;
 
 /// The font size of notes and labels.
 pub(super) const SMALL_TEXT: f64 = 13.0;
@@ -17,7 +17,7 @@ pub(super) fn shapes(board: &Whiteboard, grid: &Grid) -> Vec<Shape> {
     // Nodes keep their order, so the cells after theirs are still empty.
     let coming = board.final_cells.iter().skip(board.nodes.len());
     let mut all: Vec<Shape> =
-        coming.map(|cell| outline(grid.frame(*cell), Color::Edge, 0.8)).collect();
+        coming.map(|cell| outline(grid.frame(*cell), Color::ThinLine, 0.8)).collect();
     all.extend(board.zones.iter().flat_map(|it| zone(it, grid)));
     all.extend(board.nodes.iter().flat_map(|it| node(it, grid)));
     all.extend(board.arrows.iter().flat_map(|it| arrows::line(board, it, grid)));
@@ -35,7 +35,7 @@ fn outline(frame: Rect, color: Color, width: f64) -> Shape {
 /// Puts a background behind a text, so that no line runs through it.
 fn on_plate(text: Shape) -> [Shape; 2] {
     let bounds = text.as_text().map(|it| it.bounds().grown(1.4)).unwrap_or_default();
-    [Shape::rect(bounds, 4.0).solid(Color::Panel), text]
+    [Shape::rect(bounds, 4.0).fill_without_stroke(Color::Panel), text]
 }
 
 fn zone(zone: &Zone, grid: &Grid) -> [Shape; 3] {
@@ -69,7 +69,7 @@ fn node(node: &Node, grid: &Grid) -> Vec<Shape> {
     let frame = grid.frame(node.cell);
     let mut all = Vec::new();
     if node.played_by.is_some() || node.problem.is_some() {
-        all.push(Shape::rect(frame.grown(7.0), 13.0).solid(ink(node).tint()));
+        all.push(Shape::rect(frame.grown(7.0), 13.0).fill_without_stroke(ink(node).tint()));
     }
     let width = if node.is_marked { 2.2 } else { 1.5 };
     let paint = |shape: Shape| shape.fill(fill(node)).stroke(ink(node), width);
@@ -83,7 +83,7 @@ fn node(node: &Node, grid: &Grid) -> Vec<Shape> {
     all.extend(texts(node, grid));
     if node.problem.is_some() {
         let corner = frame.at(frame.width - 2.0, 0.0);
-        all.push(Shape::circle(corner, 9.5).solid(Color::Bad));
+        all.push(Shape::circle(corner, 9.5).fill_without_stroke(Color::Bad));
         all.push(Sign::Cross.shape(corner, Color::TextOnFill, 0.7));
     }
     all
@@ -100,9 +100,9 @@ fn body(kind: Kind, frame: Rect) -> Vec<Shape> {
 
 /// Returns a database's cylinder, moved up and to the right by `shift`.
 fn drum(frame: Rect, shift: f64) -> Shape {
-    let arc = format!("a{} 5 0 0 1", number(frame.width / 2.0));
-    let width = number(frame.width);
-    let side = number(frame.height - 3.0);
+    let arc = format!("a{} 5 0 0 1", format_length(frame.width / 2.0));
+    let width = format_length(frame.width);
+    let side = format_length(frame.height - 3.0);
     let path = format!("M0 0{arc} {width} 0v{side}{arc} -{width} 0zM{width} 0{arc} -{width} 0");
     Shape::path(frame.at(shift, 2.0 - shift), path)
 }
@@ -129,12 +129,12 @@ pub(super) fn texts(node: &Node, grid: &Grid) -> Vec<Shape> {
         Kind::Service | Kind::Cache => center,
     };
     let size = if grid.is_upright { 14.0 } else { 15.0 };
-    let name = |dy| Shape::label(center.offset(0.0, dy), node.name, size).fill(ink(node));
+    let name = |dy| Shape::centered_label(center.offset(0.0, dy), node.name, size).fill(ink(node));
     let below =
         |text: &str| Shape::text(center.offset(0.0, 13.5), text, SMALL_TEXT).anchor(Anchor::Middle);
     match node.problem {
         Some(problem) => vec![name(-7.5), below(problem).bold().fill(Color::Bad)],
         None if node.note.is_empty() => vec![name(0.0)],
-        None => vec![name(-7.5), below(node.note).fill(Color::Soft)],
+        None => vec![name(-7.5), below(node.note).fill(Color::SecondaryText)],
     }
 }

@@ -2,8 +2,8 @@
 //! depend on the compiler that built the engine, so a site's own file comes before a new build.
 
 use crate::native::serve::build_page::{self, engine_in};
-use script::native::{self, FILE_NAME, install_from_checkout};
-use script::{Call, Input, Program};
+use script::native::{self, ENGINE_FILE_NAME, install_from_checkout};
+use script::{HandlerInput, Input, Program};
 use std::fs;
 use std::path::Path;
 
@@ -16,10 +16,12 @@ pub(in crate::native) enum Build {
 
 /// Loads the engine in `file` and tries it, because a damaged one would fail every program.
 fn install_file(file: &Path) -> Result<(), String> {
-    native::install_file(file)?;
+    native::install_engine_file(file)?;
     let program = Program::new("on('add', (msg) => { disk = { n: msg.n + 1 }; });", &["A"], &[]);
     let input = Input::Message { kind: "add", from: "A", fields: r#"{"n":41}"# };
-    match program.step(&Call { node: 0, disk: "{}", memory: "{}", now: 0, input }, &mut |_| 0) {
+    match program
+        .run_handler(&HandlerInput { node: 0, disk: "{}", memory: "{}", now: 0, input }, &mut |_| 0)
+    {
         Ok(step) if step.disk.contains("42") => Ok(()),
         _ => Err(format!("the engine {} is damaged, or of another version", file.display())),
     }
@@ -54,7 +56,9 @@ pub(in crate::native) fn install_engine(build: Build) -> Result<(), String> {
         Some(file) if is_clone && is_inside(&file, &sources.join("dist")) => {
             // A clone's `dist` has a copy of the clone's engine, unless that has been edited since.
             install_from_checkout()?;
-            if fs::read(&file).ok() != fs::read(sources.join("target/code").join(FILE_NAME)).ok() {
+            if fs::read(&file).ok()
+                != fs::read(sources.join("target/code").join(ENGINE_FILE_NAME)).ok()
+            {
                 eprintln!(
                     "patternscope: the engine in dist differs from that of the sources, which is \
                      used; to use the one in dist, add --engine dist"

@@ -3,7 +3,7 @@
 
 use crate::native::challenge::finish_on_all_cores;
 use crate::native::threads::{cores, in_given_order};
-use challenges::check::{Test, Verdict};
+use challenges::check::{ChallengeTest, Verdict};
 use course::challenge::Tested;
 use course::exercise::gradebook::Grader;
 use lesson::link::Link;
@@ -64,8 +64,11 @@ fn test_all(
     sender: &mpsc::Sender<Progress>,
 ) {
     // A thread that keeps to one program makes the best use of the engine's cache.
-    let (threads, finish): (usize, fn(Test) -> Verdict) =
-        if links.len() >= cores() { (cores(), Test::finish) } else { (1, finish_on_all_cores) };
+    let (threads, finish): (usize, fn(ChallengeTest) -> Verdict) = if links.len() >= cores() {
+        (cores(), ChallengeTest::finish)
+    } else {
+        (1, finish_on_all_cores)
+    };
     let run = |link: &Link, seeds: Option<&RangeInclusive<u32>>| {
         or_ungraded(|| match (test_for_link(link), seeds) {
             (Ok(test), Some(seeds)) => graded_result(link, &finish(test.with_seeds(seeds.clone()))),

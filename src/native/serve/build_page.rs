@@ -15,7 +15,7 @@
 //!   engine-build.lock, engine-build/
 //! ```
 
-use script::native::FILE_NAME;
+use script::native::ENGINE_FILE_NAME;
 use std::fs::{self, File, TryLockError};
 use std::hash::{DefaultHasher, Hasher};
 use std::ops::RangeInclusive;
@@ -65,7 +65,7 @@ pub(in crate::native) fn local_folders() -> impl Iterator<Item = PathBuf> {
 
 /// Returns the engine in a site's `folder`.
 pub(in crate::native) fn engine_in(folder: &Path) -> Option<PathBuf> {
-    code_file(folder, FILE_NAME)
+    code_file(folder, ENGINE_FILE_NAME)
 }
 
 /// Returns the file `name` in `folder`, with or without a hash before its extension. An upload can
@@ -86,7 +86,8 @@ fn code_file(folder: &Path, name: &str) -> Option<PathBuf> {
 
 /// Returns whether `folder` has a page with the challenges' engine and editor.
 fn is_complete(folder: &Path) -> bool {
-    is_page(folder) && [FILE_NAME, EDITOR].iter().all(|name| code_file(folder, name).is_some())
+    is_page(folder)
+        && [ENGINE_FILE_NAME, EDITOR].iter().all(|name| code_file(folder, name).is_some())
 }
 
 fn is_page(folder: &Path) -> bool {
@@ -182,13 +183,13 @@ impl Installation {
             return Ok(file);
         }
         let _lock = self.begin("engine-build.lock", check_tools)?;
-        let (file, work) = (folder.join(FILE_NAME), self.cache.join("engine-build"));
+        let (file, work) = (folder.join(ENGINE_FILE_NAME), self.cache.join("engine-build"));
         if !file.is_file() {
             eprintln!("Building the JavaScript engine. This happens once and needs the internet.");
             let copy = self.fresh_copy(&work)?;
             build(&copy, &work.join("target"))
                 .map_err(|why| format!("the engine was not built: {why}"))?;
-            let built = copy.join("target/code").join(FILE_NAME);
+            let built = copy.join("target/code").join(ENGINE_FILE_NAME);
             fs::create_dir_all(&folder).map_err(with_path(&folder))?;
             fs::rename(&built, &file).map_err(with_path(&built))?;
             clean_up(&work);

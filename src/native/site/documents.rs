@@ -12,7 +12,7 @@ use course::catalog::Catalog;
 use lesson::{About, SceneOptions};
 use maud::{DOCTYPE, Markup, html};
 use session::trade_offs::{DemonstrationRun, Excerpt};
-use view::icons::icon;
+use view::icons::class_and_path;
 
 /// The Content Security Policy of the static pages. Their only scripts are the search, the Print
 /// button and the choice of colors.
@@ -96,8 +96,9 @@ fn pattern(catalog: &Catalog, about: &About) -> Markup {
 fn text_lesson(catalog: &Catalog, lesson: &TextLesson) -> Markup {
     let context = UrlContext::Document;
     let sides = |part: &Part| -> Vec<DemonstrationRun> {
-        let side =
-            |it: &Excerpt| Some(it.side(catalog.get(&it.link.pattern)?, catalog.run(&it.link)?));
+        let side = |it: &Excerpt| {
+            Some(it.demonstration_run(catalog.get(&it.link.pattern)?, catalog.run(&it.link)?))
+        };
         part.sides.iter().filter_map(|(it, _)| side(it)).collect()
     };
     html! {
@@ -141,7 +142,7 @@ fn top_bar() -> Markup {
             }
             (search::button("Search"))
             button.button.square.bare.theme aria-label="Colors" data-test="theme" {
-                @for (class, path) in ["system", "sun", "moon"].map(icon) {
+                @for (class, path) in ["system", "sun", "moon"].map(class_and_path) {
                     svg class=(class) viewBox="0 0 16 16" aria-hidden="true" { path d=(path) {} }
                 }
             }

@@ -23,7 +23,7 @@ mod story;
 mod tests;
 
 use course::catalog::{Catalog, CatalogEntry};
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Room, Scene};
 use lesson::link::Link;
 use maud::{Markup, html};
@@ -102,7 +102,7 @@ fn render(session: &Session) -> Option<Value> {
     };
     Some(json!({
         "html": frame::page(session, part).into_string(),
-        "smallestText": MIN_SIZE,
+        "smallestText": MIN_FONT_SIZE,
         "scenes": scenes.iter().map(scene).collect::<Vec<_>>(),
     }))
 }
@@ -113,7 +113,7 @@ fn live_selector(name: &str) -> String {
 }
 
 fn icon(name: &str) -> Markup {
-    let (class, d) = icons::icon(name);
+    let (class, d) = icons::class_and_path(name);
     html! {
         svg class=(class) viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" {
             path d=(d) {}

@@ -3,7 +3,7 @@
 use lesson::check::run_on_threads;
 use lesson::link::Link;
 use lesson::run::trace::VerdictStatus;
-use lesson::{Bounds, Check, CheckResult, Expected, Lesson, Timers};
+use lesson::{Bounds, Check, CheckResult, ExpectedResult, Lesson, TimerModel};
 use patternscope::patterns::quorum::{self, Quorum, guarantees::FRESH};
 use patternscope::patterns::two_phase_commit::{self, TwoPhaseCommit};
 use sim::{Checker, DeliveryMode, NodeId};
@@ -41,7 +41,7 @@ fn compare<L: Lesson>(checker: &Checker<L>) -> usize {
         let (full, reduced) = (checker.explore(&remaining), checker.explore_reduced(&remaining));
         assert!(full.complete && reduced.complete, "{} states", full.states);
         let found = |it: &sim::SearchOutcome<L>| {
-            format!("{:?}", (&it.violation, &it.reached_guarantees, it.depth))
+            format!("{:?}", (&it.violation, &it.reached_sometimes_guarantees, it.depth))
         };
         assert_eq!(found(&reduced), found(&full));
         let Some(violation) = full.violation else {
@@ -54,8 +54,9 @@ fn compare<L: Lesson>(checker: &Checker<L>) -> usize {
 
 #[test]
 fn quorums_have_the_same_verdicts_and_counterexamples() {
-    let crash = |checker| Checker { crashes: 1, restarts: 1, max_crashes_per_node: 1, ..checker };
-    let twice = |checker| Checker { duplicates: 1, ..checker };
+    let crash =
+        |checker| Checker { max_crashes: 1, max_restarts: 1, max_crashes_per_node: 1, ..checker };
+    let twice = |checker| Checker { max_duplicates: 1, ..checker };
     let timed = |checker| Checker { timers_enabled: true, max_timer_firings: 2, ..checker };
     let violated = [
         clinics("n=3&r=2&w=2", &[0]),
@@ -73,7 +74,8 @@ fn quorums_have_the_same_verdicts_and_counterexamples() {
 #[test]
 fn commits_have_the_same_verdicts_and_counterexamples() {
     let timed = |checker| Checker { max_timer_firings: 1, ..checker };
-    let crash = |checker| Checker { crashes: 1, restarts: 1, timers_enabled: false, ..checker };
+    let crash =
+        |checker| Checker { max_crashes: 1, max_restarts: 1, timers_enabled: false, ..checker };
     let violated = [
         Checker {
             delivery_mode: DeliveryMode::Redeliverable,
@@ -111,16 +113,16 @@ fn a_reduced_counterexample_replays_on_any_number_of_threads() {
         title: "A stale read among five clinics",
         params: "n=5&r=2&w=2&read_repair=off",
         commands: &["write.A.latex", "read.B"],
-        bounds: Bounds { timers: Timers::Never, ..Bounds::NO_FAULTS_OR_TIMERS },
+        bounds: Bounds { timers: TimerModel::Never, ..Bounds::NO_FAULTS_OR_TIMERS },
         guarantee: FRESH,
-        expected: Expected::Breaks(10),
+        expected: ExpectedResult::BreaksInMoves(10),
     };
     let [one, four] = [1, 4].map(|threads| {
         run_on_threads(lesson, &check, 100_000, NonZeroUsize::new(threads).expect("not 0"))
     });
     assert_eq!(format!("{four:?}"), format!("{one:?}"));
     let Some(CheckResult::Broken(counterexample)) = one.found else { panic!("{one:?}") };
-    assert_eq!(Expected::Breaks(counterexample.moves.len()), check.expected);
+    assert_eq!(ExpectedResult::BreaksInMoves(counterexample.moves.len()), check.expected);
     let trace = lesson.run(&counterexample.run.expect("a link").0);
     let fresh = trace.verdicts.iter().find(|verdict| verdict.name == FRESH).expect("a verdict");
     assert!(matches!(fresh.status, VerdictStatus::Broken(..)), "{fresh:?}");

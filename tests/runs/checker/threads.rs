@@ -1,7 +1,7 @@
 //! Tests that a model check gives the same result on any number of threads.
 
 use lesson::check::run_on_threads;
-use lesson::{AnyLesson, Check, CheckResult, Expected};
+use lesson::{AnyLesson, Check, CheckResult, ExpectedResult};
 use std::num::NonZeroUsize;
 use test_catalog::catalog;
 
@@ -34,7 +34,7 @@ fn every_check_has_the_same_result_on_three_threads() {
 #[test]
 fn the_state_limit_ends_a_search_at_the_same_state() {
     for lesson in catalog().iter() {
-        let is_proof = |check: &&Check| matches!(check.expected, Expected::Holds(_));
+        let is_proof = |check: &&Check| matches!(check.expected, ExpectedResult::HoldsInStates(_));
         let proof = lesson.checks().iter().find(is_proof);
         for check in proof.into_iter().chain(lesson.checks().iter().find(|it| !is_proof(it))) {
             let all = run_on_threads(

@@ -13,14 +13,14 @@ fn a_message_stops_in_front_of_a_cut() {
     let catalog = catalog();
     for lesson in catalog.iter().filter_map(|it| catalog.get(it.about().name)) {
         let mut game = Game::open(lesson, "");
-        if game.live().setup.traffic.is_some() {
+        if game.live().setup.traffic_interval_and_text.is_some() {
             game.start_traffic();
         }
         let code = game.trace.cast[0].code.clone();
         game.act(&format!("split.{code}"));
         for _ in 0..40 {
             let scene = game.wait(0.4).scene(Room::Wide).expect("a scene");
-            let cuts = game.trace.state_queries().cuts(game.event());
+            let cuts = game.trace.state_queries().cut_connections(game.event());
             let items = scene.items.iter().filter(|item| item.key.starts_with("cut-"));
             let rings = items.flat_map(|item| &item.shapes).filter_map(|it| match it.geometry {
                 Geometry::Rect(ring, _) if ring.width <= 20.0 => Some(ring.center()),
@@ -31,10 +31,10 @@ fn a_message_stops_in_front_of_a_cut() {
                 let name = game.trace.messages[capsule.message.id as usize].name;
                 if cuts.contains(&(name.from, name.to)) {
                     let shares = (0..100).map(|step| f64::from(step) / 100.0);
-                    let is_ahead = shares.filter(|it| *it > capsule.fraction).any(|share| {
+                    let is_ahead = shares.filter(|it| *it > capsule.track_fraction).any(|share| {
                         rings.iter().any(|it| it.distance(capsule.track.at(share)) < 10.0)
                     });
-                    assert!(is_ahead || capsule.fraction < 0.5, "{name:?} in {}", game.link);
+                    assert!(is_ahead || capsule.track_fraction < 0.5, "{name:?} in {}", game.link);
                     seen += 1;
                 }
             }
@@ -49,13 +49,13 @@ fn a_recorded_message_is_in_front_of_its_cut_or_drawn_as_lost() {
     let trace = catalog().get(&link.pattern).unwrap().run(&link);
     let mut seen = 0;
     for event in 0..=trace.last() {
-        let cuts = trace.state_queries().cuts(event);
+        let cuts = trace.state_queries().cut_connections(event);
         for room in [Room::Wide, Room::Narrow] {
             let scene = stage::scene(&trace, event, room, &SceneOptions::default()).unwrap();
             for capsule in scene.visible_capsules().filter(|it| it.message.is_in_transit()) {
                 let name = trace.messages[capsule.message.id as usize].name;
                 if cuts.contains(&(name.from, name.to)) {
-                    assert!(capsule.fraction < 0.5, "{name:?} at {event} in {room:?}");
+                    assert!(capsule.track_fraction < 0.5, "{name:?} at {event} in {room:?}");
                     seen += 1;
                 }
             }
@@ -69,7 +69,7 @@ fn a_story_shows_only_the_latest_retry_in_each_direction() {
     let link = Link::parse("two-phase-commit?do=19.544ms.split.C");
     let trace = catalog().get(&link.pattern).unwrap().run(&link);
     let direction =
-        SceneOptions { losses_after: Some(trace.last() / 2), ..SceneOptions::default() };
+        SceneOptions { show_losses_after: Some(trace.last() / 2), ..SceneOptions::default() };
     let scene = stage::scene(&trace, trace.last(), Room::Wide, &direction).unwrap();
     // Each of the two banks asks for the decision, and the coordinator sends it to each.
     assert_eq!(scene.capsules.len(), 4);

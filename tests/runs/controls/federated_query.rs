@@ -23,7 +23,7 @@ pub(super) fn check(board: &Board<'_>) {
     };
     assert("results", &|it| *it == Figure::Count(results as u64));
     let (recent, partial) = (results.min(20), at_most("partial"));
-    assert("partial", &|it| matches!(*it, Figure::Rate(n, all) if all == recent && n <= partial));
+    assert("partial", &|it| matches!(*it, Figure::Ratio(n, all) if all == recent && n <= partial));
     let stale = results.min(at_most("stale")) as u64;
     assert("stale", &|it| matches!(*it, Figure::Count(count) if count <= stale));
     let is_equal = |it: &Verdict| it.name == "equal" && matches!(it.status, Broken(..));

@@ -55,7 +55,7 @@ impl Screen {
             self.now_us = self.picture.advance(&self.session, self.now_us, FRAME_MS);
             let now = Time(self.now_us as u64);
             if self.session.trace.event_at(now) > self.session.cursor {
-                self.send(Action::Advance(now));
+                self.send(Action::AdvanceLiveClock(now));
             } else {
                 self.draw();
             }
@@ -78,10 +78,10 @@ impl Screen {
         let (first, last) = (self.frames[0].event, self.session.cursor);
         (0..).zip(&self.session.trace.messages).filter_map(move |(id, message)| {
             let MessageOutcome::Arrived(arrival) = message.outcome else { return None };
-            let frame = self.frames.iter().find(|frame| frame.event >= message.sent_by)?;
+            let frame = self.frames.iter().find(|frame| frame.event >= message.send_event)?;
             let is_labeled =
                 capsule(&frame.target, id).is_some_and(|it| !it.content.label.is_empty());
-            let is_watched = message.sent_by > first && arrival <= last && !message.is_routine;
+            let is_watched = message.send_event > first && arrival <= last && !message.is_routine;
             (is_watched && is_labeled).then_some((id, message, arrival))
         })
     }
@@ -108,10 +108,13 @@ fn check_flights(screen: &Screen) {
         let context = format!("{} in {}", message.label, screen.session.link);
         let flight: Vec<&Capsule> = screen.flight(id).into_iter().map(|(_, it)| it).collect();
         assert!(flight.len() as f64 * FRAME_MS >= 500.0, "{} frames: {context}", flight.len());
-        assert!(flight.is_sorted_by(|a, b| a.fraction <= b.fraction), "{context}");
-        assert!(flight[0].fraction < 0.1 && flight[flight.len() - 1].fraction > 0.9, "{context}");
-        let label = texts(&[flight[0].item()]);
-        assert!(flight.iter().all(|it| texts(&[it.item()]) == label), "{label:?}: {context}");
+        assert!(flight.is_sorted_by(|a, b| a.track_fraction <= b.track_fraction), "{context}");
+        assert!(
+            flight[0].track_fraction < 0.1 && flight[flight.len() - 1].track_fraction > 0.9,
+            "{context}"
+        );
+        let label = texts(&[flight[0].to_item()]);
+        assert!(flight.iter().all(|it| texts(&[it.to_item()]) == label), "{label:?}: {context}");
         assert_ne!(flight[0].detail, CapsuleDetail::Dot, "{context}");
         let kind = message.label.split(|letter: char| !letter.is_alphabetic()).next();
         assert!(
@@ -125,7 +128,7 @@ fn check_flights(screen: &Screen) {
 /// Asserts that the texts which an event changes are drawn before its messages leave.
 fn check_order(screen: &Screen) {
     for (id, message, _) in screen.messages() {
-        let sending = screen.frames.partition_point(|frame| frame.event < message.sent_by);
+        let sending = screen.frames.partition_point(|frame| frame.event < message.send_event);
         let [old, new] = [sending - 1, sending].map(|at| texts(&screen.frames[at].target.items));
         let (leaving, _) = screen.flight(id)[0];
         let (wanted, drawn) = (texts(&leaving.target.items), texts(&leaving.drawn.items));

@@ -9,7 +9,7 @@ pub(super) fn check(board: &Board<'_>) {
     let count = |fact| notes.clone().filter(|note| note.fact_id == fact).count();
     board.assert_count("charges", count("charged"));
     board.assert_count("parcels", count("ships"));
-    let sent = trace.messages.iter().filter(|it| it.sent_by <= event && it.copy_of.is_none());
+    let sent = trace.messages.iter().filter(|it| it.send_event <= event && it.copy_of.is_none());
     let is_phone = |node: usize| matches!(trace.cast[node].kind, "phone" | "crowd");
     let requests = sent.filter(|it| is_phone(it.name.from.index())).count();
     board.assert_count("requests", requests);

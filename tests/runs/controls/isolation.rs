@@ -7,7 +7,7 @@ use lesson::{SceneOptions, pluralize};
 pub(super) fn check(board: &Board<'_>) {
     let Board { link, trace, event } = *board;
     let scene = trace.state_queries().scene(trace, event, Room::Narrow, &SceneOptions::default());
-    let (verdict, _) = scene.and_then(|scene| scene.verdict).expect("a verdict");
+    let (verdict, _) = scene.and_then(|scene| scene.verdict_line).expect("a verdict");
     let commits = pluralize(board.facts("db-commit") as u64, "commit");
     let aborts = pluralize(board.facts("db-abort") as u64, "abort");
     assert!(verdict.starts_with(&format!("{commits}, {aborts}, ")), "{verdict}: {link}");

@@ -15,7 +15,7 @@ pub(super) fn check(board: &Board<'_>) {
         board.assert_count("lost", 0);
     }
     assert_eq!(board.figure("save-wait") == Some(Figure::None), saved == 0, "{at:?}");
-    let Some(Figure::Rate(outdated, reloads)) = board.figure("outdated") else { panic!("{at:?}") };
+    let Some(Figure::Ratio(outdated, reloads)) = board.figure("outdated") else { panic!("{at:?}") };
     assert_eq!(reloads, count("shown").min(Journal::RECENT_REQUESTS), "{at:?}");
     assert!(outdated == 0 || saved > 0, "{at:?}");
 }

@@ -26,7 +26,7 @@ pub(super) fn check(board: &Board<'_>) {
     board.assert_count("renewals", count("is-renewed"));
     let has_overlap = board.figure("overlaps") != Some(Figure::Count(0));
     let began = |bar: usize| trace.state_intervals[bar].start_event <= *event;
-    let mut overlaps = trace.overlaps().into_iter().map(|it| it.intervals.1 as usize);
+    let mut overlaps = trace.overlaps().into_iter().map(|it| it.interval_indexes.1 as usize);
     assert_eq!(has_overlap, overlaps.any(began), "event {event} of {link}");
     if board.figure("rejected").is_some() {
         board.assert_count("rejected", count("rejects-write"));

@@ -60,7 +60,7 @@ fn a_step_is_a_move_with_a_halo_and_a_subtitle_and_can_be_taken_back() {
                 (next.intervention_time(), next.cursor)
                     > (session.intervention_time(), session.cursor)
             );
-            if !next.is_stepped() {
+            if !next.is_live_after_step() {
                 break;
             }
             assert!(next.clip().is_some() && !next.can_pause(), "{}", next.link);
@@ -75,9 +75,9 @@ fn a_step_is_a_move_with_a_halo_and_a_subtitle_and_can_be_taken_back() {
             events.push(session.cursor);
         }
         assert!(!events.is_empty(), "{}", session.link);
-        assert!(after(&session, Action::Speed(50)).is_stepped());
-        assert!(!after(&session, Action::TogglePlay).is_stepped());
-        assert!(!after(&session, Action::Home).is_stepped());
+        assert!(after(&session, Action::Speed(50)).is_live_after_step());
+        assert!(!after(&session, Action::TogglePlay).is_live_after_step());
+        assert!(!after(&session, Action::Home).is_live_after_step());
         for event in events.into_iter().rev() {
             assert_eq!(session.cursor, event, "{}", session.link);
             session = after(&session, Action::Step(-1));
@@ -143,9 +143,9 @@ fn a_run_that_began_in_free_play_never_mentions_the_story() {
 #[test]
 fn free_play_warns_only_of_guarantees_that_its_opening_settings_promise() {
     for lesson in catalog().iter() {
-        assert!(!open(lesson.free_play()).lacks_promise(), "{}", lesson.about().name);
+        assert!(!open(lesson.free_play()).lacks_earlier_guarantee(), "{}", lesson.about().name);
     }
-    assert!(open(Link::parse("quorum?live=on&r=1&w=1")).lacks_promise());
+    assert!(open(Link::parse("quorum?live=on&r=1&w=1")).lacks_earlier_guarantee());
 }
 
 #[test]

@@ -12,7 +12,7 @@ pub(super) fn check(board: &Board<'_>) {
     let stale = trace.metrics.iter().find(|it| it.name == "stale_reads").and_then(|it| it.value);
     let stale = stale.expect("a count") as usize;
     match board.figure("outdated") {
-        Some(Figure::Rate(outdated, all)) => {
+        Some(Figure::Ratio(outdated, all)) => {
             assert_eq!(all, reads.min(Journal::RECENT_REQUESTS), "{at:?}");
             let is_complete = board.event == trace.last() && all == reads;
             // The metric also counts the read inside each add, and the scoreboard does not.

@@ -65,7 +65,7 @@ fn a_value_beyond_the_range_becomes_its_end() {
     for (text, tenths) in [("100", 160), ("1e30", 160), ("2.449", 24)] {
         let session = set(open("failure-detector?phi=1"), &[("phi", text)]);
         assert_eq!(numbers(&session, ["phi"]), [tenths], "{text}");
-        assert!(session.setting_note().is_some(), "{text}");
+        assert!(session.rejected_value_reason().is_some(), "{text}");
     }
     assert_eq!(numbers(&set(open("quorum"), &[("r", "-4")]), ["r"]), [1]);
 }
@@ -75,7 +75,7 @@ fn text_that_is_no_value_changes_nothing() {
     let before = open("quorum?r=2");
     let after = set(before.clone(), &[("r", "many")]);
     assert_eq!(after.link, before.link);
-    assert!(after.setting_note().is_some());
+    assert!(after.rejected_value_reason().is_some());
 }
 
 #[test]

@@ -10,7 +10,7 @@ pub(super) fn check(board: &Board<'_>) {
         || records.iter().flat_map(|it| it.notes.iter().map(|note| (it.time, note.fact_id)));
     let answered = facts().filter(|(_, fact)| fact.ends_with("-answered")).count();
     board.assert_count("answered", answered);
-    board.assert_count("messages", trace.messages.partition_point(|it| it.sent_by <= *event));
+    board.assert_count("messages", trace.messages.partition_point(|it| it.send_event <= *event));
     assert_eq!(board.figure("wait") == Some(Figure::None), answered == 0, "{link}");
     let sent = facts().filter(|(_, fact)| fact.starts_with("sends-")).count();
     let Some(Figure::Count(waiting)) = board.figure("waiting") else { panic!("{link}") };

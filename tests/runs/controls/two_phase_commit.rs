@@ -17,7 +17,7 @@ pub(super) fn check(board: &Board<'_>) {
     if begun == 0 {
         assert_eq!(board.figure("wait"), Some(Figure::None), "event {event} of {link}");
     }
-    let sent = trace.messages.iter().filter(|it| it.sent_by <= event && it.copy_of.is_none());
+    let sent = trace.messages.iter().filter(|it| it.send_event <= event && it.copy_of.is_none());
     let Some(Figure::Text(cost)) = board.figure("cost") else { panic!("no cost in {link}") };
     assert!(cost.starts_with(&format!("{} / ", sent.count())), "{cost} at event {event} of {link}");
     let is_calm =

@@ -83,7 +83,7 @@ impl Walk {
         self.edit(if session.can_branch() {
             Action::Open(branch().into())
         } else {
-            session.add(intervention)
+            session.action_to_add(intervention)
         });
     }
 
@@ -103,8 +103,9 @@ impl Walk {
     fn flip_switch(&mut self) {
         let Some(run) = self.session.trace.live() else { return };
         let [traffic, chaos] = run.journal.traffic_and_chaos_at(self.session.intervention_time());
-        let intervention = if run.setup.traffic.is_some() && !self.dice.one_in(3) {
-            AnyIntervention::Traffic((!traffic).then_some(run.traffic_version))
+        let intervention = if run.setup.traffic_interval_and_text.is_some() && !self.dice.one_in(3)
+        {
+            AnyIntervention::SetTraffic((!traffic).then_some(run.traffic_version))
         } else if chaos {
             AnyIntervention::ChaosOff
         } else {
@@ -117,10 +118,10 @@ impl Walk {
     fn touch_scene(&mut self) {
         let Session { trace, cursor, .. } = self.session.clone();
         let node = NodeId(self.dice.between(0, trace.cast.len() as u64 - 1) as u16);
-        let latest = trace.messages.iter().rfind(|it| it.sent_by <= cursor);
+        let latest = trace.messages.iter().rfind(|it| it.send_event <= cursor);
         match (self.dice.between(0, 3), latest) {
             (0, Some(message)) => {
-                self.act(&AnyIntervention::Message(message.name, MessageFault::Hold))
+                self.act(&AnyIntervention::MessageFault(message.name, MessageFault::Hold))
             }
             (1, _) => self.act(&AnyIntervention::crash(node)),
             _ => self.apply(Action::Select(Some(Target::Node(node)))),
@@ -129,7 +130,7 @@ impl Walk {
 
     fn change_setting(&mut self) {
         let declared = self.session.declared.clone();
-        let names = self.lesson.storyboard().unwrap().settings.iter();
+        let names = self.lesson.storyboard().unwrap().shown_settings.iter();
         let shown = names.filter_map(|(name, _)| declared.params.get(name));
         let shown: Vec<&Param> = shown.filter(|it| it.applies(&declared.values)).collect();
         let Some(param) = self.dice.pick(&shown) else { return };
@@ -148,7 +149,7 @@ impl Walk {
     fn wait(&mut self) {
         let Some(run) = self.session.trace.live() else {
             let event = self.dice.between(0, self.session.trace.last().into());
-            return self.apply(Action::Go(event as u32));
+            return self.apply(Action::GoToEvent(event as u32));
         };
         let time = self
             .session
@@ -157,7 +158,7 @@ impl Walk {
         if !self.session.playing {
             self.apply(Action::TogglePlay);
         }
-        self.apply(Action::Advance(time));
+        self.apply(Action::AdvanceLiveClock(time));
     }
 
     fn reopen(&self) {

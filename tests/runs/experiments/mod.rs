@@ -29,7 +29,7 @@ fn next(session: &Session) -> Session {
 fn faults(lesson: &dyn AnyLesson, experiment: &Experiment) -> Vec<String> {
     let (id, link) = (experiment.id, experiment_link(lesson, experiment));
     let trace = lesson.run(&link);
-    let declared = match stops::declared(trace.experiment_stops(), &trace, id) {
+    let declared = match stops::parse_declared_stops(trace.experiment_stops_text(), &trace, id) {
         Ok(declared) => declared,
         Err(why) => return vec![why],
     };
@@ -39,8 +39,14 @@ fn faults(lesson: &dyn AnyLesson, experiment: &Experiment) -> Vec<String> {
     let shown: Vec<_> = session.stops().into_iter().flat_map(|stop| stop.parts).collect();
     let mut faults = Vec::new();
     if !declared.is_empty() {
-        assert!(shown.iter().map(|it| it.at).eq(declared.iter().map(|it| it.at)), "{id}");
-        assert!(Some(session.cursor) <= declared[0].at, "{id} opens after its first stop");
+        assert!(
+            shown.iter().map(|it| it.trigger_event).eq(declared.iter().map(|it| it.trigger_event)),
+            "{id}"
+        );
+        assert!(
+            Some(session.cursor) <= declared[0].trigger_event,
+            "{id} opens after its first stop"
+        );
         if !(2..=5).contains(&declared.len()) {
             faults.push(format!("{id} declares {} stops", declared.len()));
         }
@@ -52,7 +58,9 @@ fn faults(lesson: &dyn AnyLesson, experiment: &Experiment) -> Vec<String> {
         faults.push(format!("{id} has only faults and an ending"));
     }
     for part in shown {
-        if EVENT_LINES.contains(&part.name) || part.text == trace.record(part.at.unwrap()).text {
+        if EVENT_LINES.contains(&part.name)
+            || part.text == trace.record(part.trigger_event.unwrap()).text
+        {
             faults.push(format!("{id} has an event line: {}", part.text));
         }
         let is_long =
@@ -70,7 +78,7 @@ fn every_experiment_has_a_few_stops_that_its_run_reaches_in_order() {
     let lessons: Vec<_> = catalog.iter().filter(|it| !is_example(it.about().name)).collect();
     let faults = crate::parallel_map(&lessons, |lesson| {
         let name = lesson.about().name;
-        let text = lesson.run(&Link::of(name)).experiment_stops();
+        let text = lesson.run(&Link::of(name)).experiment_stops_text();
         for heading in text.lines().filter(|line| line.starts_with('[')) {
             assert!(
                 lesson.experiment(heading.trim_matches(['[', ']'])).is_some(),
@@ -108,8 +116,8 @@ fn a_moment_is_named_by_a_fact_and_its_occurrence() {
     // Clinic E crashes at event 1, and the write is requested at event 2.
     let trace = catalog().run(&Link::of("quorum")).unwrap();
     let events = |text| {
-        let found = stops::declared(text, &trace, "x")?;
-        Ok::<Vec<u32>, String>(found.iter().filter_map(|stop| stop.at).collect())
+        let found = stops::parse_declared_stops(text, &trace, "x")?;
+        Ok::<Vec<u32>, String>(found.iter().filter_map(|stop| stop.trigger_event).collect())
     };
     let text =
         "[w]\nend | A | B\n[x]\nevent crash at E | A | B\nevent request #2 | A | B\n[y]\nstart";
@@ -127,7 +135,8 @@ fn a_moment_is_named_by_a_fact_and_its_occurrence() {
     ] {
         assert!(events(text).unwrap_err().contains(why), "{text}");
     }
-    let counted = stops::declared("[x]\nend | A | {operations completed} requests", &trace, "x");
+    let counted =
+        stops::parse_declared_stops("[x]\nend | A | {operations completed} requests", &trace, "x");
     assert_eq!(counted.unwrap()[0].text, "2 requests");
 }
 
@@ -160,7 +169,7 @@ fn a_run_that_a_part_opens_leads_back_to_that_part_from_both_ends() {
     let mut detours = 0;
     for (link, query) in effort::thin(40, buttons) {
         let from = open(link);
-        let mut away = from.update(&catalog, Action::Open(Box::new(from.offered_link(query))));
+        let mut away = from.update(&catalog, Action::Open(Box::new(from.part_button_link(query))));
         if away.chapter().is_some() || !away.follows_story() {
             continue;
         }

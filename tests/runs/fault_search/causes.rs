@@ -46,7 +46,8 @@ fn a_forgotten_promise_is_told_at_the_restart_and_at_the_accept_that_breaks_it()
         "paxos?off=save-promise&skip=all&note=breaks.agreement&do=40ms.propose.M.purple~\
          40ms.propose.T.gold~50ms.crash.A~52ms.restart.A~55.802ms.crash.C~58ms.restart.C",
     );
-    let fact = |part: &&StoryPart| session.trace.record(part.at.unwrap()).notes[0].fact_id;
+    let fact =
+        |part: &&StoryPart| session.trace.record(part.trigger_event.unwrap()).notes[0].fact_id;
     let causes = named(&session, "found-cause");
     assert_eq!(causes.iter().map(fact).collect::<Vec<_>>(), ["forgot", "forgot", "accepted"]);
     assert!(causes[0].text.starts_with("Acceptor A restarts, and has forgotten"), "{causes:?}");
@@ -97,7 +98,7 @@ fn a_story_about_a_first_misstep_plays_on_to_the_harm() {
          &do=3ms.collect.C.N1.1000~16.719ms.crash.N1",
     );
     let last = session.trace.parts.last().unwrap();
-    let broken = &session.trace.record(last.at.unwrap()).breaks;
+    let broken = &session.trace.record(last.trigger_event.unwrap()).violated_guarantees;
     let names: Vec<_> = broken.iter().map(|it| session.trace.verdicts[*it as usize].name).collect();
     assert_eq!((last.name, names), ("found-harm", vec!["money"]));
 }
@@ -108,9 +109,9 @@ fn a_later_violation_with_another_cause_is_not_told_as_the_harm() {
         "failure-detector?off=two-thresholds&do=10.579203s.split.S2&skip=all&note=breaks.founded",
     );
     let failure = session.trace.parts.last().unwrap();
-    let later = &session.trace.records[failure.at.unwrap() as usize + 1..];
+    let later = &session.trace.records[failure.trigger_event.unwrap() as usize + 1..];
     assert_eq!(failure.name, "found-failure");
-    assert!(later.iter().any(|record| !record.breaks.is_empty()));
+    assert!(later.iter().any(|record| !record.violated_guarantees.is_empty()));
 }
 
 #[test]
@@ -142,7 +143,8 @@ fn the_example_of_every_rule_is_told_with_a_cause_of_its_own() {
             let Some(general) = lesson.story().and_then(|it| it.rule_off_text(rule.line)) else {
                 continue;
             };
-            let query = format!("{}&off={}&note=breaks.{}", rule.run, rule.line, rule.breaks);
+            let query =
+                format!("{}&off={}&note=breaks.{}", rule.run, rule.line, rule.protected_guarantee);
             let link = Link::parse(&format!("{}?{query}", link.pattern));
             let story = Session::open(&catalog(), link.clone()).unwrap().printed_story();
             let is_told = endings(&link.pattern, rule.line).any(|ending| story.contains(ending));

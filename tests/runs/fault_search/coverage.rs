@@ -38,7 +38,7 @@ fn lacks_its_command(lesson: &dyn AnyLesson, link: &Link, guarantee: &str) -> bo
 
 fn check_reasons(lesson: &dyn AnyLesson, link: &Link) {
     let searched = after_one_run(lesson, link, &[]);
-    let untested = searched.untested(lesson, link);
+    let untested = searched.untested_guarantees(lesson, link);
     for verdict in guarantees(lesson, link) {
         let name = verdict.name;
         let is_checked = searched.checked.iter().any(|it| it == name);
@@ -127,7 +127,7 @@ fn a_guarantee_is_not_called_tested_without_its_command() {
     let both = ["fresh".to_string(), "complete".to_string()];
     for (text, wanted) in [("quorum", &[][..]), ("quorum?conflict=siblings", &both)] {
         let link = Link::parse(text);
-        let untested = after_one_run(lesson, &link, wanted).untested(lesson, &link);
+        let untested = after_one_run(lesson, &link, wanted).untested_guarantees(lesson, &link);
         let complete = guarantees(lesson, &link).into_iter().find(|it| it.name == "complete");
         let title = complete.unwrap().title;
         assert!(untested.iter().any(|it| it.0 == title), "{text}");

@@ -22,7 +22,7 @@ pub(super) fn check(trace: &Trace, text: &Text<'_>) -> Result<(), String> {
 
 fn is_in_flight(message: &Message, at: u32) -> bool {
     let has_ended = message.outcome.has_ended_by(at);
-    message.sent_by <= at && !has_ended
+    message.send_event <= at && !has_ended
 }
 
 /// Whether the message that the text calls "the KIND from NODE" has arrived. Returns `None` if the
@@ -43,7 +43,7 @@ fn has_arrived(trace: &Trace, text: &Text<'_>) -> Option<bool> {
     }
     let since = rounds.last().copied().unwrap_or(0);
     let mut current = of_kind.iter().filter(|it| {
-        it.copy_of.map_or(it.sent_by, |id| trace.messages[id as usize].sent_by) > since
+        it.copy_of.map_or(it.send_event, |id| trace.messages[id as usize].send_event) > since
     });
     Some(current.any(|it| match it.outcome {
         MessageOutcome::Arrived(end) => end <= text.at && !has_restarted(trace, text, end),

@@ -15,7 +15,7 @@ pub(super) fn check(trace: &Trace, text: &Text<'_>) -> Result<(), String> {
         let group = groups.iter().position(|it| it.contains(&format!(", {}, ", info.name)));
         group_of.push(group.ok_or_else(|| format!("{} is in no group", info.name))?);
     }
-    let cuts = trace.state_queries().cuts(text.at);
+    let cuts = trace.state_queries().cut_connections(text.at);
     let nodes = || (0..).map(NodeId).zip(&group_of);
     let mut is_cut_inside = false;
     for ((from, one), (to, other)) in nodes().flat_map(|a| nodes().map(move |b| (a, b))) {

@@ -42,7 +42,7 @@ fn texts(trace: &Trace) -> Vec<Text<'_>> {
         }));
     }
     all.extend(trace.parts.iter().filter_map(|part| {
-        let at = part.at?;
+        let at = part.trigger_event?;
         Some(Text { at, node: trace.record(at).node, id: part.name, words: &part.text })
     }));
     all

@@ -25,7 +25,7 @@ pub(super) fn reliances(pattern: &str) -> Vec<Reliance> {
 pub(super) fn status_line(trace: &Trace) -> String {
     let scene =
         trace.state_queries().scene(trace, trace.last(), Room::Wide, &SceneOptions::default());
-    scene.and_then(|scene| scene.verdict).map(|(line, _)| line).unwrap_or_default()
+    scene.and_then(|scene| scene.verdict_line).map(|(line, _)| line).unwrap_or_default()
 }
 
 pub(super) fn check(trace: &Trace, texts: &[Text<'_>]) -> Vec<Falsehood> {

@@ -32,7 +32,7 @@ fn median(mut values: Vec<usize>) -> usize {
 /// Crashes a running node at the chapter's middle part, preferably the one that acts there.
 fn crashed_halfway(start: &Session) -> Session {
     let stops = start.stops();
-    let before = start.update(&catalog(), Action::Go(stops[(stops.len() - 1) / 2].event));
+    let before = start.update(&catalog(), Action::GoToEvent(stops[(stops.len() - 1) / 2].event));
     let cast = &start.trace.cast;
     let acting = start.trace.record(before.cursor).node.map(|node| &cast[node.index()]);
     let crash =
@@ -59,7 +59,7 @@ fn after_a_crash_in_each_chapter_the_story_is_short_and_the_card_has_the_causes(
                 let repeats = |id: &str| text(&crashed, id).contains(&row.cause);
                 assert!(!parts.iter().any(|part| repeats(part.id)), "{story}");
             }
-            let end = crashed.update(&catalog(), Action::Go(parts.last().unwrap().event));
+            let end = crashed.update(&catalog(), Action::GoToEvent(parts.last().unwrap().event));
             for row in card.rows.iter().filter(|row| row.is_changed) {
                 changed_rows += 1;
                 assert!(card.explained_rows(&end).contains(&row), "{}: {story}", row.subject);
@@ -169,12 +169,13 @@ fn after_any_crash_no_part_shows_a_lost_message_twice() {
         for chapter in lesson.storyboard().unwrap().chapters {
             let start = open(chapter.link(lesson.about().name));
             let stops = start.stops();
-            let before = start.update(&catalog(), Action::Go(stops[(stops.len() - 1) / 2].event));
+            let before =
+                start.update(&catalog(), Action::GoToEvent(stops[(stops.len() - 1) / 2].event));
             for info in &start.trace.cast {
                 let crash = Action::AddIntervention(format!("crash.{}", info.code));
                 let crashed = send(&catalog(), &before, crash);
                 for stop in crashed.stops().iter().filter(|it| it.event > before.cursor) {
-                    let session = crashed.update(&catalog(), Action::Go(stop.event));
+                    let session = crashed.update(&catalog(), Action::GoToEvent(stop.event));
                     let mut lost = lost_labels(&session);
                     losses += lost.len();
                     lost.sort();

@@ -220,7 +220,7 @@ fn a_rule_that_the_chapter_had_off_counts_as_a_setting_when_it_is_switched_on() 
     let changed = set(&own, "off", "wait-for-cart");
     let card = changed.what_if().unwrap();
     assert_eq!((card.headings.len(), card.usual_column_label), (1, "With the rule"));
-    assert_eq!(card.undo(&changed), Some(Action::SwitchLine("wait-for-cart", true)));
+    assert_eq!(card.undo_action(&changed), Some(Action::SwitchLine("wait-for-cart", true)));
 }
 
 #[test]
@@ -250,7 +250,7 @@ fn a_changed_setting_hides_no_fault_of_the_chapter() {
             changes.retain(|_| !start.trace.fault_intervals.is_empty());
             for (name, value) in effort::thin(6, changes) {
                 let changed = set(&start, name, &value);
-                let told = changed.trace.parts.iter().filter(|part| part.at.is_some());
+                let told = changed.trace.parts.iter().filter(|part| part.trigger_event.is_some());
                 let told: String = told.map(|it| format!("{} {} ", it.title, it.text)).collect();
                 for interval in &changed.trace.fault_intervals {
                     let words: &[&str] = match interval.kind {

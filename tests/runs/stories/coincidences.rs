@@ -202,5 +202,5 @@ fn a_message_that_is_dropped_twice_is_told_once() {
 #[test]
 fn another_price_is_not_better_for_coming_sooner() {
     let look = row(&at("caching?chapter=2&do=520ms.pause.D"), "Ana's second look");
-    assert!(look.is_changed && look.trend.word() == "different", "{look:?}");
+    assert!(look.is_changed && look.trend.label() == "different", "{look:?}");
 }

@@ -34,7 +34,8 @@ fn variants(lesson: &dyn AnyLesson) -> Vec<Session> {
     let storyboard = lesson.storyboard().expect("a storyboard");
     let start = open(storyboard.chapters[1].link(lesson.about().name));
     let values = &start.declared.values;
-    let params = storyboard.settings.iter().filter_map(|(name, _)| start.declared.params.get(name));
+    let params =
+        storyboard.shown_settings.iter().filter_map(|(name, _)| start.declared.params.get(name));
     let mut all = vec![start.clone()];
     for param in params.filter(|it| it.applies(values)) {
         all.extend(values_to_try(param, values).iter().map(|text| set(&start, param.name, text)));

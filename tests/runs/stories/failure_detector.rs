@@ -154,9 +154,10 @@ fn has_indirect_ack(trace: &Trace, event: u32) -> bool {
     let asker = trace.record(event).node;
     let deadline = time(trace, event) + PERIOD - PERIOD / 3;
     let is_ack = |message: &Message| message.label.starts_with("ACK");
-    let trigger =
-        |message: &Message| Some(&trace.messages[trace.record(message.sent_by).message? as usize]);
-    let mut acks = trace.messages.iter().filter(|it| it.sent_by > event && is_ack(it));
+    let trigger = |message: &Message| {
+        Some(&trace.messages[trace.record(message.send_event).message? as usize])
+    };
+    let mut acks = trace.messages.iter().filter(|it| it.send_event > event && is_ack(it));
     acks.any(|it| {
         Some(it.name.to) == asker
             && time(trace, arrival(it)) <= deadline
@@ -198,12 +199,12 @@ fn open(query: &str) -> Session {
 }
 
 fn told<'t>(trace: &'t Trace, id: &str) -> Vec<&'t StoryPart> {
-    trace.parts.iter().filter(|part| part.name == id && part.at.is_some()).collect()
+    trace.parts.iter().filter(|part| part.name == id && part.trigger_event.is_some()).collect()
 }
 
 fn answer(part: &StoryPart) -> &'static str {
     let question = part.question.as_ref().expect("a question");
-    question.options[question.answer.expect("an answer").0]
+    question.options[question.answer_and_reveal_event.expect("an answer").0]
 }
 
 #[test]
@@ -215,10 +216,10 @@ fn an_alert_and_a_suspicion_at_one_threshold_have_their_own_answer() {
 #[test]
 fn a_crash_after_a_false_alarm_is_detected_and_failed_over() {
     let trace = &open("phi=4&seed=1").trace;
-    let crash = told(trace, "crash")[0].at;
+    let crash = told(trace, "crash")[0].trigger_event;
     for id in ["suspected", "start", "failover", "restored"] {
         let [false_alarm, real] = told(trace, id)[..] else { panic!("{id} is not told twice") };
-        assert!(false_alarm.at < crash && crash < real.at, "{id}");
+        assert!(false_alarm.trigger_event < crash && crash < real.trigger_event, "{id}");
         assert!(real.text.contains("Service 3"), "{}", real.text);
     }
 }

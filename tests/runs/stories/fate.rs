@@ -22,7 +22,7 @@ fn rows_with_one_title_do_not_share_a_part() {
     let parts = &session.chapter().unwrap().1.parts;
     let mut told = 0;
     for row in session.what_if().unwrap().rows {
-        for part in parts.iter().filter(|part| part.rows.contains(&row.key)) {
+        for part in parts.iter().filter(|part| part.outcome_row_keys.contains(&row.key)) {
             assert_eq!(part.event, row.event, "{}", session.printed_story());
             told += 1;
         }
@@ -69,7 +69,7 @@ fn only_a_retry_counts_as_the_same_message() {
 
 #[test]
 fn the_card_says_when_the_script_overrides_a_fault() {
-    let label = |session: Session| session.what_if().unwrap().headings[0].repaired.unwrap().label;
+    let label = |session: Session| session.what_if().unwrap().headings[0].repair.unwrap().label;
     assert_eq!(label(with_faults("quorum", 3, &["0.pause.C"])), "Ended by the chapter");
     let cut = with_faults("version-vector", 3, &["50ms.split.C"]);
     assert!(label(cut).ends_with("by the chapter"));
@@ -101,7 +101,10 @@ fn a_run_at_its_limit_names_the_unreached_fault_and_has_no_final_state() {
     assert_remarked(&session, unreached);
     let last = session.trace.last();
     assert!(session.what_if().unwrap().rows.iter().all(|row| row.event < last));
-    assert_eq!(session.trace.parts.iter().filter(|part| part.at == Some(last)).count(), 1);
+    assert_eq!(
+        session.trace.parts.iter().filter(|part| part.trigger_event == Some(last)).count(),
+        1
+    );
 }
 
 #[test]

@@ -51,7 +51,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
 /// Returns the number of rows in the next reply of the node that `event` is at.
 fn reply_size(trace: &Trace, event: u32) -> u32 {
     let is_own = |it: &&Message| Some(it.name.from) == trace.record(event).node;
-    let mut sent = trace.messages.iter().filter(is_own).filter(|it| it.sent_by > event);
+    let mut sent = trace.messages.iter().filter(is_own).filter(|it| it.send_event > event);
     sent.find_map(|it| it.label.split_once(" ROW")?.0.parse().ok()).unwrap()
 }
 
@@ -70,7 +70,7 @@ fn next_result(trace: &Trace, lost: u32, (end, result): (u32, &str)) -> &'static
         all.find(|it| it.name.from == replica && it.label.contains("ROW") && arrives(it, end));
     let has_caught_up = |rows: &Message| {
         let mut updates = trace.messages.iter().filter(|it| it.label.starts_with("UPDATE"));
-        updates.any(|it| it.name.to == replica && arrives(it, rows.sent_by))
+        updates.any(|it| it.name.to == replica && arrives(it, rows.send_event))
     };
     match rows {
         _ if result.contains("partial") => "Partial: it names what is missing",
@@ -84,7 +84,7 @@ fn next_result(trace: &Trace, lost: u32, (end, result): (u32, &str)) -> &'static
 fn received(trace: &Trace) -> Vec<(u32, &str)> {
     let computed = notes(trace, "has-result");
     let result = |(at, _)| {
-        let sent_by = trace.messages[trace.record(at).message? as usize].sent_by;
+        let sent_by = trace.messages[trace.record(at).message? as usize].send_event;
         Some((at, computed.iter().find(|(event, _)| *event == sent_by)?.1))
     };
     notes(trace, "receives-result").into_iter().filter_map(result).collect()
@@ -119,7 +119,7 @@ fn answer(query: &str, part: &str) -> &'static str {
     let trace = run(query);
     let question =
         trace.parts.iter().find(|it| it.name == part).unwrap().question.as_ref().unwrap();
-    question.options[question.answer.unwrap().0]
+    question.options[question.answer_and_reveal_event.unwrap().0]
 }
 
 #[test]

@@ -109,12 +109,12 @@ fn the_leader_still_crashes_while_a_majority_remains() {
     assert!(one.chapter().unwrap().1.parts.iter().any(|part| part.id == "new-leader"));
     let card = one.what_if().unwrap();
     assert_eq!(card.headings.len(), 1);
-    assert!(after(&one, card.undo(&one).unwrap()).link.same_run(&start.link));
+    assert!(after(&one, card.undo_action(&one).unwrap()).link.same_run(&start.link));
     assert_eq!(crashes(&super::open(one.live_link_until(one.trace.last()))), ["B", "E", "C"]);
 
     let two = with(&one, "crash.A");
     assert_eq!(crashes(&two), ["B", "A", "E"], "{}", two.link);
-    let undone = after(&two, two.what_if().unwrap().undo(&two).unwrap());
+    let undone = after(&two, two.what_if().unwrap().undo_action(&two).unwrap());
     assert!(undone.link.same_run(&one.link));
     assert_eq!(crashes(&set(&one, "nodes", "3")).len(), 2);
     assert_eq!(crashes(&set(&one, "nodes", "7")).len(), 3);

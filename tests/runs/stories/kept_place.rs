@@ -78,13 +78,13 @@ fn at_each_part(lesson: &dyn AnyLesson, index: usize) -> Vec<Session> {
 fn step_at_each_part(lesson: &dyn AnyLesson) -> Vec<Step> {
     let (storyboard, mut all) = (lesson.storyboard().unwrap(), Vec::new());
     let layout = |session: &Session| {
-        let mut cues = session.direction().cues;
+        let mut cues = session.scene_options().cues;
         cues.retain(|cue| lesson.story().unwrap().layout_cues().contains(cue));
         cues
     };
     for (index, chapter) in storyboard.chapters.iter().enumerate() {
         let shown =
-            storyboard.settings.iter().filter(|it| !chapter.hidden_settings.contains(&it.0));
+            storyboard.shown_settings.iter().filter(|it| !chapter.hidden_settings.contains(&it.0));
         for (position, start) in at_each_part(lesson, index).iter().enumerate() {
             let (params, values) = (&start.declared.params, &start.declared.values);
             let params = shown.clone().filter_map(|(name, _)| params.get(name));
@@ -130,7 +130,7 @@ fn every_option_of_a_setting_keeps_the_chapter() {
         let storyboard = lesson.storyboard().unwrap();
         for (index, chapter) in storyboard.chapters.iter().enumerate() {
             let start = open(chapter.link(lesson.about().name));
-            let shown = storyboard.settings.iter();
+            let shown = storyboard.shown_settings.iter();
             let shown = shown.filter(|(name, _)| !chapter.hidden_settings.contains(name));
             for param in shown.filter_map(|(name, _)| start.declared.params.get(name)) {
                 let Kind::Choice(options) = param.kind else { continue };
@@ -176,7 +176,8 @@ fn a_changed_chapter_leads_on_to_the_next_which_has_its_own_settings() {
         let start = open(Link::of(lesson.about().name));
         let Some(next) = lesson.storyboard().unwrap().chapters.get(2) else { continue };
         let (params, values) = (&start.declared.params, &start.declared.values);
-        let params = start.storyboard().unwrap().settings.iter().filter_map(|it| params.get(it.0));
+        let params =
+            start.storyboard().unwrap().shown_settings.iter().filter_map(|it| params.get(it.0));
         let mut changes = params.filter_map(|it| Some((it.name, steps(it, values).pop()?)));
         let (name, text) = changes.next().unwrap_or(("seed", "2".to_string()));
         let mut session = set(&start, name, &text);

@@ -55,7 +55,7 @@ fn failures(trace: &Trace) -> Vec<String> {
 /// Returns the first timeout of each kind, and the events at which a guarantee first breaks.
 fn turns(trace: &Trace) -> Vec<u32> {
     let first = |fact| events(trace, fact).first().copied();
-    let breaks = (0..=trace.last()).filter(|at| !trace.record(*at).breaks.is_empty());
+    let breaks = (0..=trace.last()).filter(|at| !trace.record(*at).violated_guarantees.is_empty());
     ["save-times-out", "reload-times-out"].into_iter().filter_map(first).chain(breaks).collect()
 }
 

@@ -41,7 +41,7 @@ fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> boo
                 "denied" if note.text.contains("holds it") => Some("Its request is rejected"),
                 "holds"
                     if trace.overlaps().iter().any(|it| {
-                        trace.state_intervals[it.intervals.1 as usize].start_event == at
+                        trace.state_intervals[it.interval_indexes.1 as usize].start_event == at
                     }) =>
                 {
                     Some("It gets the lease too")
@@ -50,12 +50,12 @@ fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> boo
             })
         }
         "update" => {
-            let new = trace.record(event).notes.iter().find_map(|note| note.flag.as_ref());
+            let new = trace.record(event).notes.iter().find_map(|note| note.flag_label.as_ref());
             let mut reads = later().filter(|(_, it)| it.fact_id == "asks-for-price");
             let (asked, read) = reads.find(|(_, it)| it.text.contains("Node B")).expect("a read");
             let is_own = |it: &EventNote| it.node == read.node && !it.text.contains("Node A");
             notes(trace, asked).filter(|(_, it)| is_own(it)).find_map(|(_, it)| match it.fact_id {
-                "trades" if it.flag.as_ref() == new => Some("The new price"),
+                "trades" if it.flag_label.as_ref() == new => Some("The new price"),
                 "trades" => Some("An older price"),
                 "unanswered" => Some("Nothing"),
                 _ => None,
@@ -145,7 +145,8 @@ fn open(link: &str) -> Session {
 }
 
 fn told<'s>(session: &'s Session, id: &str) -> &'s str {
-    let part = session.trace.parts.iter().find(|part| part.name == id && part.at.is_some());
+    let part =
+        session.trace.parts.iter().find(|part| part.name == id && part.trigger_event.is_some());
     &part.unwrap_or_else(|| panic!("{id} is not told in {}", session.link)).text
 }
 

@@ -78,7 +78,7 @@ fn walk(lesson: &dyn AnyLesson, oracle: Option<&Oracle>) -> Vec<String> {
         }
         all.extend(faults.iter().map(|fault| format!("{link}\n    {fault}")));
         for stop in session.stops() {
-            let direction = session.direction_at(stop.event, stop.parts[0].name);
+            let direction = session.scene_options_at(stop.event, stop.parts[0].name);
             let scene = |room| stage::scene(&session.trace, stop.event, room, &direction);
             for scene in Room::ALL.into_iter().filter_map(scene) {
                 layout.check(&scene, &trace, &format!("{link} at {}", stop.event));
@@ -118,7 +118,7 @@ fn setting_an_option_back_leads_back_to_the_chapter() {
         for chapter in storyboard.chapters {
             let start = open(chapter.link(lesson.about().name));
             let (params, values) = (&start.declared.params, &start.declared.values);
-            for param in storyboard.settings.iter().filter_map(|(name, _)| params.get(name)) {
+            for param in storyboard.shown_settings.iter().filter_map(|(name, _)| params.get(name)) {
                 let lesson::Kind::Choice(options) = param.kind else { continue };
                 let set = |session: &Session, text: String| {
                     session.update(&catalog, Action::SetParam(param.name, Some(text)))

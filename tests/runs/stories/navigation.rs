@@ -143,20 +143,23 @@ fn a_stored_link_keeps_its_event_when_its_part_is_gone() {
 /// Returns `session` after answering its open question rightly, at the part that shows the answer.
 fn answered(session: &Session) -> Session {
     let (part, question) = session.question().unwrap();
-    next_part(&after(session, Action::Guess(part.name, Guess::Chose(question.answer.unwrap().0))))
+    next_part(&after(
+        session,
+        Action::Guess(part.name, Guess::Chose(question.answer_and_reveal_event.unwrap().0)),
+    ))
 }
 
 #[test]
 fn an_answer_is_graded_by_the_run_in_which_it_was_given() {
     let limits = at("caching").storyboard().unwrap().chapters[2];
     let asking = open(limits.part_link("caching", 2));
-    let usual = asking.question().unwrap().1.answer.unwrap().0;
+    let usual = asking.question().unwrap().1.answer_and_reveal_event.unwrap().0;
     let leased = set(&asking, "leases", "on");
-    assert_ne!(leased.question().unwrap().1.answer.unwrap().0, usual);
+    assert_ne!(leased.question().unwrap().1.answer_and_reveal_event.unwrap().0, usual);
     let graded = answered(&leased);
     assert_eq!(graded.panel_content().recent_answers[0].question.is_correct(), Some(true));
     let elsewhere = after(&graded, Action::Open(Box::new(Link::of("caching"))));
-    assert_eq!([graded.chapter_answers(), elsewhere.chapter_answers()], [[true], [true]]);
+    assert_eq!([graded.answer_correctness(), elsewhere.answer_correctness()], [[true], [true]]);
 }
 
 #[test]

@@ -99,7 +99,7 @@ pub fn outcome(trace: &Trace) -> (Vec<&str>, bool) {
 /// Whether the chapter has words that the unchanged one, `own`, lacks. If the most important
 /// violation is new and happens during the run, they must come at its event or later.
 fn tells_other_outcome(session: &Session, own: &Session) -> bool {
-    let worst = session.trace.statements().most_important(broken(&session.trace));
+    let worst = session.trace.plain_statements().most_important(broken(&session.trace));
     let new = worst.filter(|verdict| broken(&own.trace).all(|it| it.name != verdict.name));
     let (pattern, guarantee, phrase) = TOLD_BEFOREHAND;
     if session.trace.pattern == pattern && new.is_some_and(|verdict| verdict.name == guarantee) {
@@ -147,7 +147,7 @@ fn has_hidden_change(session: &Session, own: &Session) -> bool {
 fn unknown_figures(session: &Session, part: &ToldPart, written: &Part) -> Vec<String> {
     let (trace, storyboard) = (&session.trace, session.storyboard().unwrap());
     let marked = part.text_segments().filter(|(_, is_marked)| *is_marked);
-    let nodes = marked.filter_map(|(text, _)| storyboard.word(text)).map(|word| word.node);
+    let nodes = marked.filter_map(|(text, _)| storyboard.colored_word(text)).map(|word| word.node);
     let absent = nodes.filter(|code| !code.is_empty() && trace.node_by_code(code).is_none());
     let notes = trace.records.iter().flat_map(|record| &record.notes);
     let chips = trace.records.iter().filter_map(|record| Some(&record.badge.as_ref()?.0));
@@ -234,7 +234,7 @@ fn a_server_that_adds_totals_is_not_said_to_take_the_newer_copy() {
 fn a_result_without_rows_is_not_said_to_include_new_prices() {
     let tells_prices = |link: &str| {
         let trace = open(Link::parse(link)).trace;
-        trace.parts.iter().any(|part| part.name == "new-prices" && part.at.is_some())
+        trace.parts.iter().any(|part| part.name == "new-prices" && part.trigger_event.is_some())
     };
     assert!(tells_prices("federated-query?replicas=1&seed=66"));
     assert!(!tells_prices("federated-query?replicas=1&seed=66&do=1.6s.crash.P1"));

@@ -43,7 +43,7 @@ fn replies<'t>(trace: &'t Trace, at: u32, kind: &str) -> Vec<&'t Message> {
     let is_reply = |it: &&Message| {
         it.label.starts_with(kind)
             && matches!(it.outcome, MessageOutcome::Arrived(end) if end <= at)
-            && request(trace, it.sent_by) == request(trace, at)
+            && request(trace, it.send_event) == request(trace, at)
     };
     trace.messages.iter().filter(is_reply).collect()
 }
@@ -147,7 +147,7 @@ fn last_chapter_with(name: &'static str, value: u16) -> Session {
 }
 
 fn told<'s>(session: &'s Session, name: &str) -> Vec<&'s StoryPart> {
-    session.trace.parts.iter().filter(|it| it.name == name && it.at.is_some()).collect()
+    session.trace.parts.iter().filter(|it| it.name == name && it.trigger_event.is_some()).collect()
 }
 
 #[test]
@@ -167,7 +167,7 @@ fn the_stories_of_adds_are_true_with_any_quorums() {
 fn read_answer(link: &str) -> Option<&'static str> {
     let session = open(link);
     let question = told(&session, "read")[0].question.as_ref()?;
-    Some(question.options[question.answer?.0])
+    Some(question.options[question.answer_and_reveal_event?.0])
 }
 
 #[test]
@@ -185,7 +185,7 @@ fn a_read_of_a_recent_write_is_not_credited_to_the_overlap() {
     let run = |id| lesson.run(&lesson.experiment(id).unwrap().opening_link("quorum"));
     let tells = |trace: &Trace, read: usize, words: &str| {
         let at = events(trace, "answered").nth(read);
-        trace.parts.iter().any(|part| part.at == at && part.text.contains(words))
+        trace.parts.iter().any(|part| part.trigger_event == at && part.text.contains(words))
     };
     assert!(tells(&run("write-back"), 0, "wrote it back"));
     assert!(tells(&run("new-then-old"), 0, "as soon as it has it"));
@@ -203,7 +203,7 @@ fn a_read_without_a_confirmed_write_is_not_the_latest_confirmed_write() {
 #[test]
 fn a_second_read_that_loses_the_allergy_is_told_with_both_broken_guarantees() {
     let session = super::without_chapter(last_chapter_with("r", 2));
-    assert!(session.trace.records.iter().any(|record| !record.breaks.is_empty()));
+    assert!(session.trace.records.iter().any(|record| !record.violated_guarantees.is_empty()));
     let [first, second] = told(&session, "answer")[..] else { panic!("two reads") };
     assert!(first.text.contains("sees “penicillin”") && second.text.contains("sees no allergies"));
     let ending = &told(&session, "ending")[0].text;

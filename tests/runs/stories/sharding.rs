@@ -44,7 +44,9 @@ fn failures(trace: &Trace) -> Vec<String> {
 /// Returns the first view that lacks an item.
 fn turns(trace: &Trace) -> Vec<u32> {
     let is_fresh = |verdict: &u32| trace.verdicts[*verdict as usize].name == "fresh";
-    (0..=trace.last()).filter(|at| trace.record(*at).breaks.iter().any(is_fresh)).collect()
+    (0..=trace.last())
+        .filter(|at| trace.record(*at).violated_guarantees.iter().any(is_fresh))
+        .collect()
 }
 
 fn open(link: &str) -> Session {

@@ -193,13 +193,13 @@ fn run(query: &str) -> Trace {
 
 /// Returns the text of each telling of the part `id`.
 fn told<'t>(trace: &'t Trace, id: &str) -> Vec<&'t str> {
-    let parts = trace.parts.iter().filter(|part| part.name == id && part.at.is_some());
+    let parts = trace.parts.iter().filter(|part| part.name == id && part.trigger_event.is_some());
     parts.map(|part| part.text.as_str()).collect()
 }
 
 fn answer(trace: &Trace, id: &str) -> Option<&'static str> {
     let question = trace.parts.iter().find(|part| part.name == id)?.question.as_ref()?;
-    Some(question.options[question.answer?.0])
+    Some(question.options[question.answer_and_reveal_event?.0])
 }
 
 #[test]

@@ -97,9 +97,9 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         ]),
         "doubt" => {
             let decision = |is_sender: fn(NodeId) -> bool| {
-                let all = sent(&["COMMIT", "ABORT"]).filter(|it| it.sent_by > event);
+                let all = sent(&["COMMIT", "ABORT"]).filter(|it| it.send_event > event);
                 let mut own = all.filter(|it| it.name.to == node() && is_sender(it.name.from));
-                own.next().map(|it| it.sent_by)
+                own.next().map(|it| it.send_event)
             };
             is_first(&[
                 ("The coordinator sends the decision", decision(|from| from == C)),
@@ -157,7 +157,11 @@ fn changed(query: &str, protocol: &str) -> Session {
 
 #[track_caller]
 fn told<'t>(trace: &'t Trace, id: &str) -> &'t StoryPart {
-    trace.parts.iter().find(|part| part.name == id && part.at.is_some()).expect("a told part")
+    trace
+        .parts
+        .iter()
+        .find(|part| part.name == id && part.trigger_event.is_some())
+        .expect("a told part")
 }
 
 const CHAPTERS: [&str; 3] = [
@@ -171,12 +175,12 @@ fn the_first_record_is_that_of_the_named_node() {
     let trace = &open("amount=3000").trace;
     let question = told(trace, "order").question.as_ref().unwrap();
     assert!(question.question.starts_with("Node 1 "));
-    assert_eq!(question.options[question.answer.unwrap().0], "A refusal");
+    assert_eq!(question.options[question.answer_and_reveal_event.unwrap().0], "A refusal");
 }
 
 #[test]
 fn a_yes_after_a_no_is_told() {
-    assert_eq!(told(&open("amount=3000").trace, "yes").at, Some(5));
+    assert_eq!(told(&open("amount=3000").trace, "yes").trigger_event, Some(5));
 }
 
 #[test]
@@ -230,8 +234,10 @@ fn an_abort_that_a_crash_interrupts_still_has_its_reason() {
 fn an_audit_runs_no_line_about_a_debit_or_a_credit() {
     for protocol in ["none", "saga"] {
         let trace = &open(&format!("protocol={protocol}&skip=all&do=5ms.audit.C")).trace;
-        let lines =
-            trace.records.iter().filter_map(|it| trace.algorithm.current_occurrence(it.lines));
+        let lines = trace
+            .records
+            .iter()
+            .filter_map(|it| trace.algorithm.current_occurrence(it.pseudocode_lines));
         let code: Vec<String> = lines.map(|line| format!("{:?}", line.parts)).collect();
         assert_eq!(code.len(), 5, "{protocol}");
         assert!(code.iter().all(|line| line.to_lowercase().contains("read")), "{code:?}");

@@ -86,13 +86,13 @@ fn seven_clinics_miss_the_allergy_and_undo_leads_to_the_chapter() {
     let clicked = set(&set(&set(&open("quorum"), "n", "7"), "r", "2"), "w", "2");
     assert_same_lesson("quorum?w=2&r=2&n=7&chapter=2", &clicked);
     let typed = open("quorum?chapter=2&n=7&r=2&w=2");
-    assert!(typed.trace.records.iter().any(|record| !record.breaks.is_empty()));
+    assert!(typed.trace.records.iter().any(|record| !record.violated_guarantees.is_empty()));
     assert_eq!(typed.settings_change().unwrap().undo, Link::of("quorum"));
 }
 
 #[test]
 fn a_short_link_keeps_its_faults_its_notes_and_its_view() {
-    let action = Action::Insert("0.crash.A".into());
+    let action = Action::AddTimedIntervention("0.crash.A".into());
     let clicked = send(&catalog(), &open("quorum"), action);
     assert_same_lesson("quorum?chapter=2&do=0.crash.A", &clicked);
 
@@ -136,7 +136,7 @@ fn a_part_is_counted_in_the_run_as_it_is_told() {
 fn a_chapter_without_main_settings_leads_to_them() {
     for lesson in catalog().iter() {
         let first = open(&format!("{}?chapter=1", lesson.about().name));
-        match first.way_to_key_settings() {
+        match first.key_settings_shortcut() {
             Some((_, link)) => {
                 let next = main_values(&super::open(link));
                 assert_ne!(next, []);
@@ -146,9 +146,9 @@ fn a_chapter_without_main_settings_leads_to_them() {
             None => assert_ne!(main_values(&first), [], "{}", first.link),
         }
     }
-    let (label, _) = open("quorum?chapter=1&r=3&w=3").way_to_key_settings().expect("a link");
+    let (label, _) = open("quorum?chapter=1&r=3&w=3").key_settings_shortcut().expect("a link");
     assert_eq!(label, "Set N, R and W");
-    let (label, _) = open("failure-detector?chapter=1").way_to_key_settings().expect("a link");
+    let (label, _) = open("failure-detector?chapter=1").key_settings_shortcut().expect("a link");
     assert_eq!(label, "Set φ");
 }
 
@@ -189,7 +189,7 @@ fn a_mistake_or_a_guess_is_reported() {
 fn every_label_above_a_scene_names_its_setting() {
     for lesson in catalog().iter() {
         let params = lesson.params();
-        for (name, label) in lesson.storyboard().unwrap().settings {
+        for (name, label) in lesson.storyboard().unwrap().shown_settings {
             assert_eq!(
                 params.find_by_any_spelling(label).map(|it| it.name),
                 Some(*name),
@@ -295,8 +295,8 @@ fn a_worksheet_takes_a_short_link() {
     let short = "quorum?chapter=2&n=7&r=2&w=2";
     let mut sheet = Worksheet::default();
     sheet.items.push(Item::new("From a file", Kind::Run(Link::parse(short))));
-    assert_eq!(open(short).worksheet_item(&sheet, "ada", None), Some(0));
-    assert_eq!(open("quorum?chapter=1").worksheet_item(&sheet, "ada", None), None);
+    assert_eq!(open(short).worksheet_item_index(&sheet, "ada", None), Some(0));
+    assert_eq!(open("quorum?chapter=1").worksheet_item_index(&sheet, "ada", None), None);
 }
 
 #[test]

@@ -45,7 +45,7 @@ pub fn changed_links(lesson: &dyn AnyLesson) -> Vec<Link> {
     for chapter in storyboard.chapters {
         let start = Session::open(&catalog(), chapter.link(pattern)).unwrap();
         let (params, values) = (&start.declared.params, &start.declared.values);
-        for (name, _) in storyboard.settings {
+        for (name, _) in storyboard.shown_settings {
             let Some(param) = params.get(name).filter(|it| it.applies(values)) else { continue };
             values_to_try(param, values).iter().for_each(|text| add(set(&start, name, text)));
         }
@@ -67,7 +67,11 @@ pub fn faults(oracle: &Oracle, trace: &Trace) -> Vec<String> {
         all.extend(question_faults(oracle, trace, part));
     }
     for event in (oracle.turns)(trace) {
-        if !trace.parts.iter().any(|part| part.at == Some(event) && part.name != "ending") {
+        if !trace
+            .parts
+            .iter()
+            .any(|part| part.trigger_event == Some(event) && part.name != "ending")
+        {
             all.push(format!("no part tells event {event}: {}", trace.record(event).text));
         }
     }
@@ -75,8 +79,8 @@ pub fn faults(oracle: &Oracle, trace: &Trace) -> Vec<String> {
 }
 
 pub fn question_faults(oracle: &Oracle, trace: &Trace, part: &StoryPart) -> Option<String> {
-    let (question, event) = (part.question.as_ref()?, part.at?);
-    let marked = question.options[question.answer?.0];
+    let (question, event) = (part.question.as_ref()?, part.trigger_event?);
+    let marked = question.options[question.answer_and_reveal_event?.0];
     let asked = Asked { trace, part: part.name, event, question: &question.question };
     let options = question.options.iter().copied();
     let right: Vec<&str> = options.filter(|option| (oracle.is_true)(&asked, option)).collect();
@@ -94,7 +98,8 @@ fn failures(oracle: &Oracle, trace: &Trace) -> Vec<String> {
 
 fn ending_faults(oracle: &Oracle, trace: &Trace) -> Vec<String> {
     let mut endings = trace.parts.iter().filter(|part| part.name == "ending");
-    let Some(ending) = endings.next().filter(|part| part.at == Some(trace.last())) else {
+    let Some(ending) = endings.next().filter(|part| part.trigger_event == Some(trace.last()))
+    else {
         return vec!["the story has no ending".to_string()];
     };
     let says = |words: &str| ending.text.to_lowercase().contains(&words.to_lowercase());
@@ -102,7 +107,7 @@ fn ending_faults(oracle: &Oracle, trace: &Trace) -> Vec<String> {
     missing.retain(|words| !says(words));
     for verdict in &trace.verdicts {
         let mut own = oracle.harms.iter().filter(|(name, _)| *name == verdict.name);
-        let is_told = says(&trace.statements().violation_text(verdict.name, verdict.title))
+        let is_told = says(&trace.plain_statements().violation_text(verdict.name, verdict.title))
             || own.any(|(_, words)| says(words));
         if matches!(verdict.status, VerdictStatus::Broken(..)) && !is_told {
             missing.push(verdict.name.to_string());
@@ -113,7 +118,7 @@ fn ending_faults(oracle: &Oracle, trace: &Trace) -> Vec<String> {
 
 /// Returns each broken guarantee that the story leaves out, for a pattern without an oracle.
 pub fn untold_violations(trace: &Trace) -> Vec<String> {
-    let is_told = |event: u32| trace.parts.iter().any(|part| part.at >= Some(event));
+    let is_told = |event: u32| trace.parts.iter().any(|part| part.trigger_event >= Some(event));
     let untold = trace.verdicts.iter().filter(|verdict| match verdict.status {
         VerdictStatus::Broken(event, _) => !is_told(event),
         _ => false,
@@ -128,11 +133,14 @@ pub fn page_faults(oracle: &Oracle, link: &Link) -> Vec<String> {
     let session = Session::open(&catalog, link.clone()).unwrap();
     let (trace, mut all) = (&session.trace, Vec::new());
     for part in trace.parts.iter().filter(|part| !is_chapter_question(&session, part)) {
-        let Some((_, event)) = part.question.as_ref().and_then(|it| it.answer) else { continue };
+        let Some((_, event)) = part.question.as_ref().and_then(|it| it.answer_and_reveal_event)
+        else {
+            continue;
+        };
         let answered = session
-            .update(&catalog, Action::Go(part.at.unwrap()))
+            .update(&catalog, Action::GoToEvent(part.trigger_event.unwrap()))
             .update(&catalog, Action::Guess(part.name, Guess::Chose(0)))
-            .update(&catalog, Action::Go(event));
+            .update(&catalog, Action::GoToEvent(event));
         let page = answered.panel_content();
         let graded = page.recent_answers.iter().find(|it| it.question.part.name == part.name);
         let shown = graded.and_then(|it| it.reason.as_deref().or(Some(&page.parts.first()?.text)));
@@ -142,7 +150,7 @@ pub fn page_faults(oracle: &Oracle, link: &Link) -> Vec<String> {
             all.push(format!("the answer in “{}” is explained by {shown:?}", part.name));
         }
     }
-    let is_broken = trace.records.iter().any(|record| !record.breaks.is_empty());
+    let is_broken = trace.records.iter().any(|record| !record.violated_guarantees.is_empty());
     if !is_broken && session.trace.has_failed_request() == failures(oracle, trace).is_empty() {
         all.push("the story is wrong about whether a request failed".to_string());
     }

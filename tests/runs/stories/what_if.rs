@@ -23,7 +23,7 @@ fn with(session: &Session, fault: &str) -> Session {
 }
 
 fn undone(session: &Session) -> Session {
-    session.update(&catalog(), session.what_if().unwrap().undo(session).unwrap())
+    session.update(&catalog(), session.what_if().unwrap().undo_action(session).unwrap())
 }
 
 fn repaired_at_the_end(session: &Session) -> Session {
@@ -44,7 +44,7 @@ fn a_fault_opens_at_its_part_and_gives_no_result_away() {
     let card = crashed.what_if().unwrap();
     assert!(card.rows.iter().all(|row| !crashed.card_reveals(row.event)));
     assert!(card.explained_rows(&crashed).is_empty());
-    let read = crashed.update(&catalog(), Action::Go(card.rows[0].event));
+    let read = crashed.update(&catalog(), Action::GoToEvent(card.rows[0].event));
     assert!(card.explained_rows(&read)[0].cause.contains("Clinics A, C, and D"));
     assert_eq!(undone(&read).link, at("quorum?at=10").link);
 }
@@ -95,7 +95,7 @@ fn several_faults_share_one_comparison_and_undo_removes_the_latest() {
     assert_eq!(two.part().unwrap().title, "Clinic C pauses");
     assert_eq!(undone(&two).link, one.link);
     let repaired = repaired_at_the_end(&two);
-    let marks = repaired.what_if().unwrap().headings.into_iter().map(|it| it.repaired.unwrap());
+    let marks = repaired.what_if().unwrap().headings.into_iter().map(|it| it.repair.unwrap());
     assert!(marks.map(|mark| mark.label).eq(["Repaired"; 2]));
     assert!(undone(&repaired).link.same_run(&two.link));
 }
@@ -129,7 +129,7 @@ fn the_rows_of_one_event_are_revealed_by_one_part() {
     let blocked = at("2pc?do=29.544ms.crash.C&note=chapter.2");
     let rows = blocked.what_if().unwrap().rows;
     assert_eq!(rows[0].event, rows[1].event);
-    let shown = blocked.update(&catalog(), Action::Go(rows[1].event));
+    let shown = blocked.update(&catalog(), Action::GoToEvent(rows[1].event));
     assert_eq!(shown.part().unwrap().title, rows[0].subject);
     assert!(rows.iter().all(|row| row.is_newly_revealed(&shown)));
 }
@@ -137,9 +137,9 @@ fn the_rows_of_one_event_are_revealed_by_one_part() {
 #[test]
 fn a_fault_that_the_script_ends_is_marked_so() {
     let crashed = with(&at("quorum"), "crash.E");
-    let repaired = crashed.what_if().unwrap().headings[0].repaired.unwrap();
+    let repaired = crashed.what_if().unwrap().headings[0].repair.unwrap();
     assert_eq!(repaired.label, "Repaired by the chapter");
-    assert!(crashed.trace.parts.iter().any(|part| part.at >= Some(repaired.event)));
+    assert!(crashed.trace.parts.iter().any(|part| part.trigger_event >= Some(repaired.event)));
 }
 
 #[test]
@@ -155,9 +155,9 @@ fn a_late_fault_moves_before_the_last_request() {
 #[test]
 fn a_rule_that_breaks_nothing_offers_a_run_that_needs_it() {
     let card = at("lease?off=reject-lower&note=chapter.2").what_if().unwrap();
-    let example = open(card.harmless_rule.unwrap().counterexample);
+    let example = open(card.harmless_rule_remark.unwrap().counterexample);
     assert_eq!(example.link.param("off"), Some("reject-lower"));
-    assert!(example.trace.records.iter().any(|record| !record.breaks.is_empty()));
+    assert!(example.trace.records.iter().any(|record| !record.violated_guarantees.is_empty()));
 }
 
 #[test]
@@ -216,7 +216,7 @@ fn requests_that_fail_at_the_same_event_are_each_explained() {
 fn the_card_counts_and_shows_every_changed_result() {
     let end = at_end("caching?chapter=2&do=0.crash.D");
     let card = end.what_if().unwrap();
-    assert_eq!(card.summary(&end).unwrap(), "5 of 5 results changed.");
+    assert_eq!(card.changed_count_text(&end).unwrap(), "5 of 5 results changed.");
     assert_eq!(card.explained_rows(&end).len(), 5);
     let crashed = at("leader-follower?chapter=2&do=0.crash.Ana");
     let card = crashed.what_if().unwrap();
@@ -258,7 +258,7 @@ fn undoing_a_setting_after_a_fault_opens_the_same_time_without_a_warning() {
     let larger = set(&at("two-phase-commit"), "participants", "6");
     for event in 1..=larger.trace.last() {
         for fault in ["crash.N1", "crash.N3"] {
-            let moment = larger.update(&catalog(), Action::Go(event));
+            let moment = larger.update(&catalog(), Action::GoToEvent(event));
             let crashed = send(&catalog(), &moment, Action::AddIntervention(fault.into()));
             let change = crashed.settings_change().unwrap();
             assert_eq!(change.side_effects_text, "", "{}", crashed.link);
@@ -328,12 +328,12 @@ fn the_rows_keep_their_places_and_the_summary_counts_the_revealed_ones() {
     let link = "quorum?do=20.411ms.split.E&note=chapter.2";
     let start = at(link);
     let card = start.what_if().unwrap();
-    assert_eq!(card.summary(&start), None);
+    assert_eq!(card.changed_count_text(&start), None);
     assert_eq!(card.shown_rows(&start)[0].subject, READ);
-    let read = start.update(&catalog(), Action::Go(card.rows[0].event));
-    assert_eq!(card.summary(&read).unwrap(), "No result has changed so far.");
+    let read = start.update(&catalog(), Action::GoToEvent(card.rows[0].event));
+    assert_eq!(card.changed_count_text(&read).unwrap(), "No result has changed so far.");
     let end = at_end(link);
-    assert_eq!(card.summary(&end).unwrap(), "1 of 2 results changed.");
+    assert_eq!(card.changed_count_text(&end).unwrap(), "1 of 2 results changed.");
     assert_eq!(card.shown_rows(&end)[0].subject, READ);
 }
 

@@ -23,7 +23,7 @@ fn played(pattern: &str, actions: &[&str]) -> Session {
     let link = catalog().get(pattern).expect("a pattern").free_play();
     actions.iter().fold(after(&open(link), Action::TogglePlay), |session, action| {
         let acted = after(&session, Action::AddIntervention(action.to_string()));
-        after(&acted, Action::Advance(Time(acted.intervention_time().0 + 1_000_000)))
+        after(&acted, Action::AdvanceLiveClock(Time(acted.intervention_time().0 + 1_000_000)))
     })
 }
 
@@ -39,11 +39,12 @@ fn notice(session: &Session) -> Option<String> {
 #[test]
 fn the_card_quotes_the_limit_that_the_scene_shows() {
     let story = open(Link::parse("failure-detector"));
-    let starts = [0, 40, 80].map(|event| after(&story, Action::Go(event)));
+    let starts = [0, 40, 80].map(|event| after(&story, Action::GoToEvent(event)));
     for start in starts.into_iter().chain([played("failure-detector", &["jitter.S3"])]) {
         for (phi, row) in [("0.5", 0), ("3", 0), ("16", 1)] {
             let session = set(&start, "phi", phi);
-            let verdict = session.scene(Room::Wide).and_then(|it| it.verdict).expect("a verdict").0;
+            let verdict =
+                session.scene(Room::Wide).and_then(|it| it.verdict_line).expect("a verdict").0;
             let limit = verdict.split_once(" after ").map(|(_, limit)| limit);
             let sentence = &card(&session)[row];
             assert_eq!(sentence.contains("here after"), limit.is_some(), "{verdict}: {sentence}");
@@ -102,7 +103,10 @@ fn only_free_play_with_a_past_announces_a_replay() {
     let replayed = notice(&set(&sent, "amount", "2000"));
     assert_eq!(replayed.as_deref(), Some("Your action was replayed, with the same result."));
     let fresh = played("failure-detector", &[]);
-    assert!(notice(&set(&after(&fresh, Action::Advance(Time(20_000_000))), "phi", "1")).is_some());
+    assert!(
+        notice(&set(&after(&fresh, Action::AdvanceLiveClock(Time(20_000_000))), "phi", "1"))
+            .is_some()
+    );
     for session in [fresh, open(Link::parse("failure-detector?at=40"))] {
         assert_eq!(notice(&set(&session, "phi", "1")), None);
     }

@@ -72,7 +72,7 @@ fn the_grid_agrees_with_a_survey_of_the_same_seeds() {
         let link = format!("quorum?n=3&r={r}&w={w}&workload=probe&latency=exponential");
         let mut survey = Survey::new(quorum.lesson, &Link::parse(&link), None, RUNS);
         while survey.advance(quorum.lesson) {}
-        let stale: f64 = survey.lines[0].rows[0].samples[&"stale_reads"].figures.iter().sum();
+        let stale: f64 = survey.curves[0].rows[0].samples[&"stale_reads"].figures.iter().sum();
         assert_eq!(figure(&grid, index, "outdated"), stale / f64::from(RUNS), "{link}");
     }
 }

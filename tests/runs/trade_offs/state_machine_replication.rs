@@ -37,7 +37,7 @@ fn each_change_has_its_gain_and_price() {
 fn the_node_that_pauses_is_the_leader_on_both_sides() {
     for nodes in 3..=9 {
         let pair = subject(RAFT).pair(&format!("nodes={nodes}"), "election", "100ms", "200ms");
-        for side in pair.demonstration(&pair.claims()[0]).unwrap().sides {
+        for side in pair.demonstration(&pair.claims()[0]).unwrap().runs {
             let mut notes = side.trace.records.iter().flat_map(|record| &record.notes);
             let leader = notes.find(|note| note.fact_id == "leads").map(|note| note.node);
             assert_eq!(leader, side.trace.node_by_code("A"), "{}", side.link);
@@ -66,7 +66,7 @@ fn each_need_outlasts_its_pause() {
     for (need, pause_ms) in needs.iter().zip([100, 500, 1_000]) {
         let pair =
             raft.pair("", "election", "50ms", need.settings_query.split_once('=').unwrap().1);
-        let kept = &pair.demonstration(&pair.claims()[0]).unwrap().sides[1];
+        let kept = &pair.demonstration(&pair.claims()[0]).unwrap().runs[1];
         let pause = &kept.trace.fault_intervals[0];
         let [from, to] =
             [pause.start_event, pause.end_event.unwrap()].map(|at| kept.trace.record(at).time);

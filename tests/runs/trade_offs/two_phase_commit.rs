@@ -40,10 +40,8 @@ fn the_audit_of_a_saga_misses_the_amount_that_can_be_paid() {
         let price = &pair.claims()[1];
         assert!(price.text.contains(&format!("**{found}**")), "{query}: {}", price.text);
         let shown = pair.demonstration(price).unwrap();
-        assert_eq!(shown.sides[1].outcome.timeline_label, found, "{query}");
-        assert!(
-            shown.stop_time == shown.sides[1].time() && shown.stop_time < shown.sides[0].time()
-        );
+        assert_eq!(shown.runs[1].outcome.timeline_label, found, "{query}");
+        assert!(shown.stop_time == shown.runs[1].time() && shown.stop_time < shown.runs[0].time());
         assert_eq!(claim_faults(&pair), [""; 0], "{query}");
     }
 }

@@ -206,6 +206,6 @@ fn checker(managers: u16) -> Checker<TwoPhase> {
 
 fn graph(found: &SearchOutcome<TwoPhase>) -> Graph {
     assert!(found.complete && found.violation.is_none(), "{:?}", found.violation);
-    assert_eq!(found.reached_guarantees.len(), 2, "all can commit, and all can abort");
+    assert_eq!(found.reached_sometimes_guarantees.len(), 2, "all can commit, and all can abort");
     Graph { states: found.states, levels: found.depth + 1 }
 }

@@ -17,7 +17,7 @@ use crate::protocol::{ChallengeProtocol, MESSAGE_DELAY, Note};
 use fault_search::Scenario;
 use lesson::link::Link;
 use lesson::live::AnyIntervention;
-use lesson::run::trial::Trial;
+use lesson::run::trial::TrialRunner;
 use sim::fault::MessageFault;
 use sim::{Effect, Envelope, Event, MessageName, NodeId, Span, Status, Step, Time};
 
@@ -321,7 +321,9 @@ impl Hunt {
 
     /// Makes `server` fail for good, if the challenge allows it.
     pub(super) fn kill(&mut self, server: NodeId, ms: u64) {
-        if self.nemesis.death.is_none() && self.challenge.spec().may_be_down.contains(&server.0) {
+        if self.nemesis.death.is_none()
+            && self.challenge.spec().servers_allowed_down.contains(&server.0)
+        {
             self.nemesis.kill(server, at(ms));
         }
     }
@@ -330,9 +332,9 @@ impl Hunt {
     /// or with the faults.
     pub(super) fn begin_outage(&mut self, fault: AnyIntervention, from: u64, to: u64) {
         self.end_outage(from);
-        self.repair = Some((to, fault.undo()));
+        self.repair = Some((to, fault.inverse()));
         let kind =
-            if matches!(fault, AnyIntervention::Split(_)) { Kind::Split } else { Kind::Crash };
+            if matches!(fault, AnyIntervention::Partition(_)) { Kind::Split } else { Kind::Crash };
         self.nemesis.add(kind, at(from), fault);
     }
 
@@ -359,7 +361,7 @@ impl Hunt {
     }
 
     pub(super) fn release(&mut self, name: MessageName, ms: u64) {
-        self.nemesis.follow_up(at(ms), AnyIntervention::Message(name, MessageFault::Deliver));
+        self.nemesis.follow_up(at(ms), AnyIntervention::MessageFault(name, MessageFault::Deliver));
     }
 }
 

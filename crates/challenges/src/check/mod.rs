@@ -2,8 +2,9 @@
 //! requests and faults, and the shortening of the first failures. `nemesis.rs` generates the runs
 //! of version 1, and `hunt.rs` those of version 2.
 //!
-//! A [`Test`] hands out [`Task`]s, which may run anywhere and finish in any order. It reads their
-//! results in the order of the seeds, so the verdict does not depend on how the work was divided.
+//! A [`ChallengeTest`] hands out [`Task`]s, which may run anywhere and finish in any order. It
+//! reads their results in the order of the seeds, so the verdict does not depend on how the work
+//! was divided.
 
 pub(crate) mod costs;
 mod hunt;
@@ -21,7 +22,7 @@ pub use task::{Task, TaskInProgress, TaskResult, begin};
 pub use verdict::{FailedRun, Verdict};
 
 use crate::challenge::Challenge;
-use crate::links::opening_link;
+use crate::links::new_run_link;
 use lesson::link::Link;
 use nemesis::Tried;
 use serde::{Deserialize, Serialize};
@@ -61,7 +62,7 @@ pub enum Version {
 
 /// The state of a test.
 #[derive(Clone, Debug)]
-pub struct Test {
+pub struct ChallengeTest {
     /// The challenge and the code.
     link: Link,
     version: Version,
@@ -87,10 +88,10 @@ pub struct Test {
     fatal: Option<FailedRun>,
 }
 
-impl Test {
-    pub fn new(challenge: Challenge, source: &str) -> Test {
-        Test {
-            link: opening_link(challenge, source),
+impl ChallengeTest {
+    pub fn new(challenge: Challenge, source: &str) -> ChallengeTest {
+        ChallengeTest {
+            link: new_run_link(challenge, source),
             version: Version::default(),
             seeds: 1..=RUNS_WITH_FAULTS,
             has_started: false,
@@ -109,13 +110,13 @@ impl Test {
     }
 
     /// Replaces the version of a test that has not started.
-    pub fn with_version(self, version: Version) -> Test {
-        Test { version, ..self }
+    pub fn with_version(self, version: Version) -> ChallengeTest {
+        ChallengeTest { version, ..self }
     }
 
     /// Replaces the seeds of a test that has not started. They must be below `u32::MAX`.
-    pub fn with_seeds(self, seeds: RangeInclusive<u32>) -> Test {
-        Test { next_seed: *seeds.start(), seeds, ..self }
+    pub fn with_seeds(self, seeds: RangeInclusive<u32>) -> ChallengeTest {
+        ChallengeTest { next_seed: *seeds.start(), seeds, ..self }
     }
 
     /// Returns a task that has not been handed out yet. There may be more after the next result.

@@ -14,7 +14,7 @@ use fault_search::Scenario;
 use lesson::link::Link;
 use lesson::live::{AnyIntervention, Dice};
 use lesson::run::limits::INTERVENTIONS_MAX;
-use lesson::run::trial::Trial;
+use lesson::run::trial::TrialRunner;
 use serde::{Deserialize, Serialize};
 use sim::fault::MessageFault;
 use sim::sorted::sort_by_key;
@@ -193,7 +193,7 @@ impl Nemesis {
             self.add(
                 Kind::Clock,
                 Time(0),
-                AnyIntervention::Clock(server.into(), offset_us, rate_ppm),
+                AnyIntervention::SetClock(server.into(), offset_us, rate_ppm),
             );
         }
     }
@@ -203,7 +203,7 @@ impl Nemesis {
     }
 
     pub(super) fn plan_death(&mut self) {
-        let (mortal, end) = (&self.challenge.spec().may_be_down, self.end);
+        let (mortal, end) = (&self.challenge.spec().servers_allowed_down, self.end);
         if !mortal.is_empty() && chance(&mut self.dice, 40) {
             let server = NodeId(self.dice.between(0, u64::from(mortal.end) - 1) as u16);
             let time = at(if self.dice.one_in(2) { end } else { self.dice.between(1, end) });
@@ -220,7 +220,7 @@ impl Nemesis {
     pub(super) fn split_around(&mut self, server: NodeId) -> AnyIntervention {
         let is_large = self.challenge.spec().servers.len() > 3;
         let joins = |it: &NodeId| *it == server || is_large && chance(&mut self.dice, 30);
-        AnyIntervention::split(self.challenge.servers().filter(joins))
+        AnyIntervention::partition(self.challenge.servers().filter(joins))
     }
 
     /// Plans a crash, a pause or a split, with its repair.
@@ -267,7 +267,7 @@ impl Nemesis {
     }
 
     pub(super) fn react(&mut self, runner: &Runner<'_>, step: &Step<ChallengeProtocol>) {
-        if let (Some(Event::Deliver { to, .. }), Outcome::Done) =
+        if let (Some(Event::Deliver { to, .. }), Outcome::TookEffect) =
             (&step.event, step.applied.outcome)
         {
             self.release(*to, step.time);
@@ -325,25 +325,25 @@ impl Nemesis {
     pub(super) fn lose(&mut self, name: MessageName, sent: Time) {
         if self.may_lose(name) {
             self.lost.push(name);
-            self.add(Kind::Loss, sent, AnyIntervention::Message(name, MessageFault::Drop));
+            self.add(Kind::Loss, sent, AnyIntervention::MessageFault(name, MessageFault::Drop));
         }
     }
 
     pub(super) fn delay(&mut self, name: MessageName, sent: Time, lateness: Span) {
         let delay = MessageFault::Delay(Span(MESSAGE_DELAY.0 + lateness.0));
-        self.add(Kind::Delay, sent, AnyIntervention::Message(name, delay));
+        self.add(Kind::Delay, sent, AnyIntervention::MessageFault(name, delay));
     }
 
     pub(super) fn copy(&mut self, name: MessageName, sent: Time, lateness: Span) {
         self.add(
             Kind::Copy,
             sent.after(Span::ms(1)),
-            AnyIntervention::Message(name, MessageFault::Duplicate),
+            AnyIntervention::MessageFault(name, MessageFault::Duplicate),
         );
         // The original has arrived by then, so the delay applies only to the copy.
         self.follow_up(
             sent.after(MESSAGE_DELAY),
-            AnyIntervention::Message(name, MessageFault::Delay(lateness)),
+            AnyIntervention::MessageFault(name, MessageFault::Delay(lateness)),
         );
     }
 
@@ -380,7 +380,7 @@ impl Nemesis {
                 && now >= earliest
                 && chance(&mut self.dice, self.release_percent)
             {
-                self.follow_up(arrival, AnyIntervention::Message(name, MessageFault::Deliver));
+                self.follow_up(arrival, AnyIntervention::MessageFault(name, MessageFault::Deliver));
             } else {
                 self.lurking.push((name, earliest, latest));
             }

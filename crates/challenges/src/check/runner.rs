@@ -11,9 +11,9 @@ use lesson::link::Link;
 use lesson::live::{AnyIntervention, shown_time};
 use lesson::run::recorder::cast;
 use lesson::run::trace::NodeInfo;
-use lesson::run::trial::{Breach, Observation, Trial};
+use lesson::run::trial::{Breach, StepObservation, TrialRunner};
 use lesson::{Lesson, intervention, limits};
-use sim::simulation::Priority;
+use sim::simulation::SameTimePriority;
 use sim::{Effect, Envelope, Intervention, NodeId, Simulation, Span, Step, Time, World};
 
 /// An idle call counts for this fraction of its steps. Nearly all of them come from the cache, and
@@ -163,7 +163,7 @@ impl<'p> Runner<'p> {
     }
 }
 
-impl Trial for Runner<'_> {
+impl TrialRunner for Runner<'_> {
     fn cast(&self) -> &[NodeInfo] {
         &self.cast
     }
@@ -186,11 +186,16 @@ impl Trial for Runner<'_> {
         };
         let is_request = matches!(intervention, Intervention::Command(..));
         self.horizon = self.horizon.max(if is_request { time.after(PATIENCE) } else { time });
-        self.simulation.schedule_intervention((time, Priority::User), intervention, 0, None);
+        self.simulation.schedule_intervention(
+            (time, SameTimePriority::User),
+            intervention,
+            0,
+            None,
+        );
         true
     }
 
-    fn step(&mut self, seen: &mut Observation) -> bool {
+    fn step(&mut self, seen: &mut StepObservation) -> bool {
         let step = self.next_step();
         seen.time = self.simulation.now();
         step.is_some()

@@ -84,7 +84,7 @@ impl Shortener {
             .iter()
             .filter(|(_, intervention)| matches!(intervention, AnyIntervention::Command(..)))
             .count();
-        let (requests, faults) = (requests as u32, run.faults(lesson()).len() as u32);
+        let (requests, faults) = (requests as u32, run.fault_kinds(lesson()).len() as u32);
         FailedRun { requests, faults, ..FailedRun::new(violation, link(&run)) }
     }
 }
@@ -93,7 +93,7 @@ impl Shortener {
 /// is more than a second.
 fn link(run: &Scenario) -> Link {
     let text = |(time, intervention): &(Time, AnyIntervention)| match intervention {
-        AnyIntervention::Clock(Target::Node(node), offset_us, rate_ppm) => {
+        AnyIntervention::SetClock(Target::Node(node), offset_us, rate_ppm) => {
             let (code, percent) = (&run.cast[node.index()].code, rate_ppm / 10_000);
             format!("{}.clock.{code}.{}ms,{percent}%", time.exact(), offset_us / 1_000)
         }
@@ -128,8 +128,8 @@ fn prune(runner: &mut Runner<'_>, mut run: Scenario, mut breach: Breach) -> (Sce
 /// a replay shows both together.
 fn with_timely_faults(runner: &mut Runner<'_>, run: Scenario) -> Scenario {
     let before = runner.play(&run).map(|(_, breach)| breach.clone());
-    let moved = run.with_faults_at_sending(|name| {
-        runner.messages().iter().find(|it| it.name == name).map(|it| it.sent)
+    let moved = run.with_faults_at_send_time(|name| {
+        runner.messages().iter().find(|it| it.name == name).map(|it| it.sent_at)
     });
     if runner.play(&moved).map(|(_, breach)| breach) == before.as_ref() { moved } else { run }
 }
@@ -138,12 +138,12 @@ fn with_timely_faults(runner: &mut Runner<'_>, run: Scenario) -> Scenario {
 /// guarantee breaks. A waiting delay misses a copy, so it then follows the original's arrival.
 fn in_true_order(runner: &mut Runner<'_>, mut run: Scenario) -> Scenario {
     let name_of = |(_, intervention): &(Time, AnyIntervention)| match intervention {
-        AnyIntervention::Message(name, _) => Some(*name),
+        AnyIntervention::MessageFault(name, _) => Some(*name),
         _ => None,
     };
     for name in run.interventions.iter().filter_map(name_of).collect::<Vec<_>>() {
         let guarantee = runner.play(&run).map(|(_, breach)| breach.guarantee);
-        let Some(sent) = runner.messages().iter().find(|it| it.name == name).map(|it| it.sent)
+        let Some(sent) = runner.messages().iter().find(|it| it.name == name).map(|it| it.sent_at)
         else {
             continue;
         };
@@ -151,11 +151,11 @@ fn in_true_order(runner: &mut Runner<'_>, mut run: Scenario) -> Scenario {
         let is_early = |it: &&mut (Time, AnyIntervention)| name_of(it) == Some(name) && it.0 < sent;
         for (time, intervention) in moved.interventions.iter_mut().filter(is_early) {
             *time = match intervention {
-                AnyIntervention::Message(_, MessageFault::Duplicate) => {
+                AnyIntervention::MessageFault(_, MessageFault::Duplicate) => {
                     is_copied = true;
                     sent.after(Span::ms(1))
                 }
-                AnyIntervention::Message(_, MessageFault::Delay(delay)) if is_copied => {
+                AnyIntervention::MessageFault(_, MessageFault::Delay(delay)) if is_copied => {
                     *delay = Span(delay.0.saturating_sub(MESSAGE_DELAY.0).max(1_000));
                     sent.after(MESSAGE_DELAY)
                 }
@@ -180,8 +180,8 @@ fn with_plain_delays(interventions: &[(Time, AnyIntervention)]) -> Vec<(Time, An
         let its_delay =
             plain.iter_mut().rev().find_map(|(start, earlier)| match (earlier, intervention) {
                 (
-                    AnyIntervention::Message(delayed, MessageFault::Delay(delay)),
-                    AnyIntervention::Message(name, MessageFault::Deliver),
+                    AnyIntervention::MessageFault(delayed, MessageFault::Delay(delay)),
+                    AnyIntervention::MessageFault(name, MessageFault::Deliver),
                 ) if delayed == name => Some((*start, delay)),
                 _ => None,
             });

@@ -160,7 +160,7 @@ fn isolate(hunt: &mut Hunt, server: NodeId) -> Option<NodeId> {
     if !hunt.challenge.suffers(Kind::Split) {
         hunt.restart(server, 1);
     } else if from < hunt.end() {
-        hunt.begin_outage(AnyIntervention::split([server]), from, from + 1_000);
+        hunt.begin_outage(AnyIntervention::partition([server]), from, from + 1_000);
     }
     Some(server)
 }

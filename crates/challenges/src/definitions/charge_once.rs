@@ -5,7 +5,7 @@ use lesson::kit::words::dollars;
 use sim::SortedSet;
 
 pub(super) const DEFINITION: Definition = Definition {
-    spec: Spec {
+    spec: ChallengeSpec {
         servers: servers!("server", "Server": A),
         clients: &["Ana", "Ben"],
         requests: &[
@@ -28,7 +28,7 @@ pub(super) const DEFINITION: Definition = Definition {
                 phrases: ["ask for the total", "Checking", "The total is ${total}."],
             },
         ],
-        may_be_down: 0..0,
+        servers_allowed_down: 0..0,
         grace_period: Span::ms(100),
         faults: &[],
         feature: Feature::LossyClients,
@@ -69,7 +69,7 @@ pub(super) const DEFINITION: Definition = Definition {
 const TASK: TaskTexts = TaskTexts {
     text: "A phone repeats its payment until it gets a receipt. Charge each payment once, give \
            every repeat the same receipt, and never forget a confirmed charge.",
-    runs_on: "Server A",
+    servers_text: "Server A",
     requests: &[("pay {key, amount}", "{receipt}"), ("total", "{total}")],
     guarantees: &[
         "Each key has one receipt of its own.",
@@ -78,7 +78,7 @@ const TASK: TaskTexts = TaskTexts {
     ],
     faults: &[
         (
-            ActionStyle::Split,
+            ActionStyle::NetworkFault,
             "Messages get lost, arrive late or arrive twice. A phone retries every 200\u{a0}ms.",
         ),
         (ActionStyle::Crash, "The server crashes, and restarts up to 20\u{a0}s later."),

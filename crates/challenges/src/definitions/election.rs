@@ -9,11 +9,11 @@ use lesson::draw::Color;
 use sim::SortedMap;
 
 pub(super) const DEFINITION: Definition = Definition {
-    spec: Spec {
+    spec: ChallengeSpec {
         servers: servers!("controller", "Controller": A B C),
         clients: &[],
         requests: &[],
-        may_be_down: 0..3,
+        servers_allowed_down: 0..3,
         grace_period: Span::ms(2_000),
         faults: &[Kind::Split, Kind::Pause],
         feature: Feature::None,
@@ -48,7 +48,7 @@ const TASK: TaskTexts = TaskTexts {
            leaders. When the leader fails, the others must agree on a new one within two seconds \
            and keep it. There are no requests, because the lab watches `disk.term` and \
            `memory.leader`.",
-    runs_on: "A, B and C",
+    servers_text: "A, B and C",
     requests: &[],
     guarantees: &[
         "All controllers name the same leader for a term, or `null`.",
@@ -90,7 +90,7 @@ fn finding(server: &Server, code: &str) -> Option<(String, Color)> {
     Some(match unquoted(member(&server.memory, "leader")?) {
         "null" => (format!("has no leader in term {term}"), Color::Warn),
         leader if leader == code => (format!("leads term {term}"), Color::Answer),
-        leader => (format!("follows {} in term {term}", cut(leader, 6)), Color::Soft),
+        leader => (format!("follows {} in term {term}", cut(leader, 6)), Color::SecondaryText),
     })
 }
 

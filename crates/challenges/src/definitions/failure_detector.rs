@@ -9,11 +9,11 @@ use lesson::draw::Color;
 use lesson::kit::words::english_list;
 
 pub(super) const DEFINITION: Definition = Definition {
-    spec: Spec {
+    spec: ChallengeSpec {
         servers: servers!("server", "Server": A B C),
         clients: &[],
         requests: &[],
-        may_be_down: 0..3,
+        servers_allowed_down: 0..3,
         grace_period: Span::ms(1_500),
         faults: &[Kind::Clock],
         feature: Feature::Timely,
@@ -47,7 +47,7 @@ const TASK: TaskTexts = TaskTexts {
     text: "List the servers that are down in `memory.suspects`. Notice a crash within 1.5 seconds, \
            and never accuse a server that has been running that long. There are no requests, \
            because the lab watches that list.",
-    runs_on: "A, B and C",
+    servers_text: "A, B and C",
     requests: &[],
     guarantees: &[
         "No suspect has been running for the last 1.5\u{a0}s, or since the run began.",
@@ -55,7 +55,7 @@ const TASK: TaskTexts = TaskTexts {
     ],
     faults: &[
         (
-            ActionStyle::Split,
+            ActionStyle::NetworkFault,
             "Messages arrive up to 300\u{a0}ms late or arrive twice, and two in a row can be lost.",
         ),
         CRASHES,
@@ -90,7 +90,7 @@ fn finding(server: &Server, _: &str) -> Option<(String, Color)> {
     let suspects = members(member(&server.memory, "suspects")?);
     let names: Vec<_> = suspects.iter().take(3).map(|it| cut(unquoted(it.json), 6)).collect();
     Some(match names[..] {
-        [] => ("suspects nobody".to_string(), Color::Soft),
+        [] => ("suspects nobody".to_string(), Color::SecondaryText),
         _ => (format!("suspects {}", english_list(&names)), Color::Warn),
     })
 }

@@ -4,7 +4,7 @@ use super::*;
 use lesson::kit::words::dollars;
 
 pub(super) const DEFINITION: Definition = Definition {
-    spec: Spec {
+    spec: ChallengeSpec {
         servers: &[
             ("Worker A", "worker"),
             ("Worker B", "worker"),
@@ -18,7 +18,7 @@ pub(super) const DEFINITION: Definition = Definition {
             args: &[at("worker"), number("price", 91)],
             phrases: ["record ${price}", "Adding ${price}", "I added ${price}."],
         }],
-        may_be_down: 0..2,
+        servers_allowed_down: 0..2,
         grace_period: Span::ms(1_000),
         faults: &[Kind::Split, Kind::Pause, Kind::Clock, Kind::Drift],
         feature: Feature::Store,
@@ -64,7 +64,7 @@ const TASK: TaskTexts = TaskTexts {
            can coordinate them, but cannot reach `\"store\"`. The store answers `refused` if a \
            `token` is below the highest that it has seen. The token is optional. Give each request \
            to the store an `id` of your own: its answer repeats that `id`, and has none otherwise.",
-    runs_on: "A, B and C",
+    servers_text: "A, B and C",
     requests: &[
         ("record {price} at A or B", "{}"),
         ("get {id, token} to the store", "{id, prices}"),
@@ -79,7 +79,7 @@ const TASK: TaskTexts = TaskTexts {
     faults: &[
         NETWORK,
         (
-            ActionStyle::Split,
+            ActionStyle::NetworkFault,
             "Messages to and from the store also get lost, arrive late or arrive twice.",
         ),
         CRASHES,

@@ -3,7 +3,7 @@
 use super::*;
 
 pub(super) const DEFINITION: Definition = Definition {
-    spec: Spec {
+    spec: ChallengeSpec {
         servers: servers!("server", "Server": A B C D E F G H I),
         clients: &["Ana", "Ben"],
         requests: &[
@@ -22,7 +22,7 @@ pub(super) const DEFINITION: Definition = Definition {
                 phrases: ["read", "Reading", "I read {texts}."],
             },
         ],
-        may_be_down: 0..9,
+        servers_allowed_down: 0..9,
         grace_period: Span::ms(2_000),
         faults: &[Kind::Split],
         feature: Feature::None,
@@ -66,7 +66,7 @@ const TASK: TaskTexts = TaskTexts {
     text: "Spread each post to nine servers within two seconds, using at most eight messages per \
            post. One server may fail for good. Whatever a surviving server has, all survivors must \
            get.",
-    runs_on: "A to I",
+    servers_text: "A to I",
     requests: &[("post {text}", "{}"), ("read", "{texts}")],
     guarantees: &[
         "No post is invented or listed twice.",

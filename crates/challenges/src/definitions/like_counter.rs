@@ -4,7 +4,7 @@ use super::*;
 use lesson::pluralize;
 
 pub(super) const DEFINITION: Definition = Definition {
-    spec: Spec {
+    spec: ChallengeSpec {
         servers: servers!("server", "Server": A B C),
         clients: &["Ana", "Ben"],
         requests: &[
@@ -23,7 +23,7 @@ pub(super) const DEFINITION: Definition = Definition {
                 phrases: ["count the likes", "Counting", "Likes: {count}"],
             },
         ],
-        may_be_down: 0..0,
+        servers_allowed_down: 0..0,
         grace_period: Span::ms(1_000),
         faults: &[Kind::Split],
         feature: Feature::None,
@@ -67,7 +67,7 @@ const TASK: TaskTexts = TaskTexts {
     text: "Three servers count the likes of a post, and each answers by itself. A count must never \
            fall or include a like twice. When the network recovers, every server must show every \
            like.",
-    runs_on: "A, B and C",
+    servers_text: "A, B and C",
     requests: &[("like", "{}"), ("count", "{count}")],
     guarantees: &[
         "A count never exceeds the number of likes.",

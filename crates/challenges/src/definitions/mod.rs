@@ -17,7 +17,7 @@ mod transfer;
 pub(crate) use election::Terms;
 pub(crate) use fenced_lease::stored;
 
-use crate::challenge::{Challenge, Feature, Kind, Spec};
+use crate::challenge::{Challenge, ChallengeSpec, Feature, Kind};
 use crate::check::costs::Costs;
 use crate::check::costs::Measure::{DiskWrites, Lines, Messages, Wait};
 use crate::check::workloads::{
@@ -27,7 +27,7 @@ use crate::guarantees::*;
 use crate::history::{Exhibit, History, Outcome, Request, Violation};
 use crate::json::show;
 use crate::judges::*;
-use crate::requests::{Field, RequestKind, at, number, word};
+use crate::requests::{RequestArg, RequestKind, at, number, word};
 use crate::texts::TaskTexts;
 use crate::texts::phrases::{clock, money};
 use lesson::draw::things::Outfit;
@@ -37,7 +37,7 @@ use sim::{NodeId, Span, Status, Time};
 
 /// Everything about a challenge except its card.
 struct Definition {
-    spec: Spec,
+    spec: ChallengeSpec,
     judge: Judge,
     controls: Controls,
     plan: Plan,
@@ -105,7 +105,7 @@ macro_rules! parts {
 }
 
 parts! {
-    pub spec: Spec;
+    pub spec: ChallengeSpec;
     pub(crate) judge: Judge;
     pub(crate) controls: Controls;
     pub(crate) plan: Plan;
@@ -125,7 +125,7 @@ const B: NodeId = NodeId(1);
 const C: NodeId = NodeId(2);
 
 const NETWORK: (ActionStyle, &str) = (
-    ActionStyle::Split,
+    ActionStyle::NetworkFault,
     "Messages between servers get lost, arrive late or arrive twice, and the network splits, for \
      up to 20\u{a0}s.",
 );

@@ -3,7 +3,7 @@
 use super::*;
 
 pub(super) const DEFINITION: Definition = Definition {
-    spec: Spec {
+    spec: ChallengeSpec {
         servers: servers!("checkout", "Checkout": A B C),
         clients: &["Ana", "Ben"],
         requests: &[RequestKind {
@@ -13,7 +13,7 @@ pub(super) const DEFINITION: Definition = Definition {
             args: &[at("checkout")],
             phrases: ["take a number", "Ordering", "I got number\u{a0}{number}."],
         }],
-        may_be_down: 0..0,
+        servers_allowed_down: 0..0,
         grace_period: Span::ms(100),
         faults: &[Kind::Split],
         feature: Feature::None,
@@ -54,7 +54,7 @@ pub(super) const DEFINITION: Definition = Definition {
 const TASK: TaskTexts = TaskTexts {
     text: "Three checkouts hand out order numbers from 1 to 9999. No number may be used twice, \
            even after a crash. A checkout must answer when it cannot reach the others.",
-    runs_on: "A, B and C",
+    servers_text: "A, B and C",
     requests: &[("take", "{number}")],
     guarantees: &[
         "Every number is a whole number from 1 to 9999.",

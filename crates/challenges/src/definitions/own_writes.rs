@@ -5,7 +5,7 @@ use super::*;
 use crate::check::Version;
 
 pub(super) const DEFINITION: Definition = Definition {
-    spec: Spec {
+    spec: ChallengeSpec {
         servers: &[("Leader A", "server"), ("Follower B", "server"), ("Follower C", "server")],
         clients: &["Ana", "Ben", "Cleo"],
         requests: &[
@@ -24,7 +24,7 @@ pub(super) const DEFINITION: Definition = Definition {
                 phrases: ["load the address", "Loading", "I see {address}."],
             },
         ],
-        may_be_down: 0..0,
+        servers_allowed_down: 0..0,
         grace_period: Span::ms(1_000),
         faults: &[Kind::Split, Kind::Clock],
         feature: Feature::Tokens,
@@ -68,7 +68,7 @@ const TASK: TaskTexts = TaskTexts {
     text: "Customers save an address at the leader, A, and load it from any server. Nobody may see \
            an older address than one they saved or saw. The address is `null` at first. If a reply \
            has a `token`, the customer sends it with each later request.",
-    runs_on: "A, B and C",
+    servers_text: "A, B and C",
     requests: &[("save {address, token} at A", "{token}"), ("load {token}", "{address, token}")],
     guarantees: &[
         "No customer goes back to an older address, or sees an invented one.",

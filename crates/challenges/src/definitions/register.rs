@@ -5,7 +5,7 @@ use sim::linearizable::{Operation, Register, RegisterCall, Verdict, check_linear
 use sim::sorted::sort_by_key;
 
 pub(super) const DEFINITION: Definition = Definition {
-    spec: Spec {
+    spec: ChallengeSpec {
         servers: servers!("clinic", "Clinic": A B C),
         clients: &["Doctor 1", "Doctor 2"],
         requests: &[
@@ -24,7 +24,7 @@ pub(super) const DEFINITION: Definition = Definition {
                 phrases: ["read", "Reading", "I read {value}."],
             },
         ],
-        may_be_down: 0..3,
+        servers_allowed_down: 0..3,
         grace_period: Span::ms(500),
         faults: &[Kind::Split, Kind::Clock],
         feature: Feature::None,
@@ -66,7 +66,7 @@ const TASK: TaskTexts = TaskTexts {
     text: "Three clinics keep a patient’s allergy record, which is `null` at first. Reads and \
            writes at any clinic must behave as if there were one copy. Keep working when one \
            clinic fails for good.",
-    runs_on: "A, B and C",
+    servers_text: "A, B and C",
     requests: &[("write {value}", "{}"), ("read", "{value}")],
     guarantees: &[
         "Each request takes effect at one moment between its start and its answer \
@@ -145,8 +145,8 @@ fn operation(
     } else {
         (RegisterCall::Read, Some(version))
     };
-    let returned = request.is_confirmed().then_some((request.order.1, answer));
-    Operation { call, invocation_index: request.order.0, returned }
+    let response = request.is_confirmed().then_some((request.order.1, answer));
+    Operation { call, invocation_index: request.order.0, response }
 }
 
 /// Describes requests that have no valid order.

@@ -3,7 +3,7 @@
 use super::*;
 
 pub(super) const DEFINITION: Definition = Definition {
-    spec: Spec {
+    spec: ChallengeSpec {
         servers: servers!("controller", "Controller": A B C),
         clients: &["Ana", "Ben"],
         requests: &[RequestKind {
@@ -13,7 +13,7 @@ pub(super) const DEFINITION: Definition = Definition {
             args: &[at("controller"), word("entry", STEPS)],
             phrases: ["append {entry}", "Adding {entry}", "The log is {log}."],
         }],
-        may_be_down: 0..3,
+        servers_allowed_down: 0..3,
         grace_period: Span::ms(1_500),
         faults: &[Kind::Split, Kind::Pause],
         feature: Feature::None,
@@ -58,7 +58,7 @@ const TASK: TaskTexts = TaskTexts {
            the log up to that step. No two answers may disagree. Keep working when one controller \
            fails for good. Every entry is unique, and you may `refuse` one while there is no \
            leader.",
-    runs_on: "A, B and C",
+    servers_text: "A, B and C",
     requests: &[("append {entry}", "{log}")],
     guarantees: &[
         "Of any two answers, one begins with the other.",

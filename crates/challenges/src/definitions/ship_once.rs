@@ -5,7 +5,7 @@ use super::*;
 use sim::SortedSet;
 
 pub(super) const DEFINITION: Definition = Definition {
-    spec: Spec {
+    spec: ChallengeSpec {
         servers: &[("Shop A", "shop"), ("Warehouse B", "warehouse")],
         clients: &["Ana", "Ben"],
         requests: &[
@@ -24,7 +24,7 @@ pub(super) const DEFINITION: Definition = Definition {
                 phrases: ["list the parcels", "Checking", "Shipped: {items}"],
             },
         ],
-        may_be_down: 0..0,
+        servers_allowed_down: 0..0,
         grace_period: Span::ms(1_000),
         faults: &[Kind::Split],
         feature: Feature::None,
@@ -66,7 +66,7 @@ const TASK: TaskTexts = TaskTexts {
     text: "The shop, A, confirms orders at once, even when the warehouse, B, is out of reach. The \
            warehouse must ship every confirmed order exactly once, in the order in which the shop \
            took them. Two orders can name the same item.",
-    runs_on: "A and B",
+    servers_text: "A and B",
     requests: &[("order {item} at A", "{}"), ("shipped at B", "{items}")],
     guarantees: &[
         "The shipped items follow the orders, without gaps or extras.",

@@ -7,7 +7,7 @@ use sim::linearizable::{Model, Operation, Verdict, check_linearizable};
 use sim::sorted::sort_by_key;
 
 pub(super) const DEFINITION: Definition = Definition {
-    spec: Spec {
+    spec: ChallengeSpec {
         servers: &[("Bank A", "bank"), ("Bank B", "bank"), ("Coordinator C", "coordinator")],
         clients: &["Ana", "Ben"],
         requests: &[
@@ -15,7 +15,7 @@ pub(super) const DEFINITION: Definition = Definition {
                 verb: "transfer",
                 label: "Transfer",
                 only_server: Some(C),
-                args: &[Field { label: "payer", ..at("bank") }, number("amount", 40)],
+                args: &[RequestArg { label: "payer", ..at("bank") }, number("amount", 40)],
                 phrases: [
                     "move ${amount} from {payer} to {payee}",
                     "Moving ${amount}",
@@ -30,7 +30,7 @@ pub(super) const DEFINITION: Definition = Definition {
                 phrases: ["ask for the balance", "Checking", "Balance: ${balance}"],
             },
         ],
-        may_be_down: 0..0,
+        servers_allowed_down: 0..0,
         grace_period: Span::ms(1_000),
         faults: &[Kind::Split],
         feature: Feature::Amounts,
@@ -73,7 +73,7 @@ const TASK: TaskTexts = TaskTexts {
            Nobody may see half a transfer, and no balance may go below zero. You may `refuse` a \
            request that cannot be served now. A bank with no transfer in progress must show its \
            balance without help.",
-    runs_on: "A, B and C",
+    servers_text: "A, B and C",
     requests: &[("transfer {payer, payee, amount} at C", "{}"), ("balance at A or B", "{balance}")],
     guarantees: &[
         "A transfer takes effect at both banks at one moment, or not at all.",
@@ -222,7 +222,7 @@ fn is_easy(history: &History, request: &Request) -> bool {
     }
     let others = relevant(history).into_iter().filter(|it| it.id != request.id);
     let overdraft =
-        Operation { returned: Some((request.order.1, Answer::Overdrawn)), ..operation(request) };
+        Operation { response: Some((request.order.1, Answer::Overdrawn)), ..operation(request) };
     let operations: Vec<_> = others.map(operation).chain([overdraft]).collect();
     matches!(check_linearizable(&Banks, &operations, SEARCH_STEPS), Verdict::NotLinearizable(_))
 }
@@ -248,8 +248,8 @@ fn operation(request: &Request) -> Operation<Call, Answer> {
             if request.server == NodeId(0) { shown } else { ALL_MONEY.saturating_sub(shown) };
         (Call::Balance, Answer::BalanceOfA(of_a))
     };
-    let returned = request.is_confirmed().then_some((request.order.1, answer));
-    Operation { call, invocation_index: request.order.0, returned }
+    let response = request.is_confirmed().then_some((request.order.1, answer));
+    Operation { call, invocation_index: request.order.0, response }
 }
 
 /// Describes requests that have no valid order.

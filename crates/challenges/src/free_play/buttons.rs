@@ -87,7 +87,7 @@ fn target(challenge: Challenge, world: &World<ChallengeProtocol>) -> Option<Node
 }
 
 fn split(shot: &Shot<'_, ChallengeProtocol>, nodes: &[NodeId]) -> Button {
-    let button = Button::new("split", "Split", ActionStyle::Split);
+    let button = Button::new("split", "Split", ActionStyle::NetworkFault);
     if !shot.world.cut_links().is_empty() {
         return button.unavailable("already split");
     }
@@ -101,7 +101,7 @@ fn lose(
     (from, to): (NodeId, NodeId),
 ) -> Button {
     let all = &shot.trace.messages;
-    let mut sent = all[..all.partition_point(|it| it.sent_by <= shot.event)].iter();
+    let mut sent = all[..all.partition_point(|it| it.send_event <= shot.event)].iter();
     let latest = sent.rfind(|it| (it.name.from, it.name.to, it.copy_of) == (from, to, None));
     let (ordinal, which) = match latest.map(|it| (it.name.ordinal, it.outcome)) {
         None => (1, "the next one"),
@@ -112,6 +112,6 @@ fn lose(
         }
         Some((ordinal, _)) => (ordinal, "the one in flight"),
     };
-    let loss = AnyIntervention::Message(MessageName { from, to, ordinal }, MessageFault::Drop);
-    Button::new("lose", label, ActionStyle::Split).with_action(loss, which)
+    let loss = AnyIntervention::MessageFault(MessageName { from, to, ordinal }, MessageFault::Drop);
+    Button::new("lose", label, ActionStyle::NetworkFault).with_action(loss, which)
 }

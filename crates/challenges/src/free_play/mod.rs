@@ -21,7 +21,7 @@ impl Play<ChallengeProtocol> for FreePlay {
         opens_at: Time(0),
         slowdown_tenths: 500,
         greeting: "Your code started.",
-        traffic: Some((4, "The clients now keep making requests.")),
+        traffic_interval_and_text: Some((4, "The clients now keep making requests.")),
         tasks: &[],
         scores: &[],
         request_bars_label: "",
@@ -53,16 +53,16 @@ impl Play<ChallengeProtocol> for FreePlay {
         let last = challenge.spec().servers.len() as u64 - 1;
         let node = NodeId(dice.between(0, last) as u16);
         let fault = match dice.between(0, 2) {
-            0 if !challenge.has(Feature::Timely) => AnyIntervention::split([node]),
+            0 if !challenge.has(Feature::Timely) => AnyIntervention::partition([node]),
             1 if challenge.suffers(Kind::Pause) => AnyIntervention::pause(node),
             _ => AnyIntervention::crash(node),
         };
-        let repair = fault.undo();
+        let repair = fault.inverse();
         let (least, most) = if challenge.is_judged_by_state() { (500, 1_800) } else { (100, 500) };
         vec![(Span(0), fault), (Span::ms(dice.between(least, most)), repair)]
     }
 
-    /// The page lists the run from its trace, with `RunList`.
+    /// The page lists the run from its trace, with `RunEntries`.
     fn observe(&mut self, _: &Moment<'_, ChallengeProtocol>, _: &mut Journal) {}
 }
 

@@ -1,8 +1,8 @@
 //! Plays the challenges with their buttons, as the page does.
 
 use crate::challenge::Challenge;
-use crate::run_list::{Detail, RunList};
-use crate::texts::task;
+use crate::run_list::{Detail, RunEntries};
+use crate::texts::task_texts;
 use lesson::link::Link;
 use lesson::run::Trace;
 use sim::{Span, Time};
@@ -18,12 +18,12 @@ pub(crate) struct Game {
 impl Game {
     pub(crate) fn with_source(challenge: Challenge, source: &str) -> Game {
         script::native::install_from_checkout().expect("the engine");
-        let link = crate::opening_link(challenge, source);
+        let link = crate::new_run_link(challenge, source);
         Game { trace: crate::lesson().run(&link).into(), link, now: Time(2_000) }
     }
 
     pub(crate) fn with_starter(challenge: Challenge) -> Game {
-        Game::with_source(challenge, task(challenge.name()).expect("a task").starter_code)
+        Game::with_source(challenge, task_texts(challenge.name()).expect("a task").starter_code)
     }
 
     pub(crate) fn event(&self) -> u32 {
@@ -33,7 +33,7 @@ impl Game {
     pub(crate) fn wait(&mut self, ms: u64) -> &mut Game {
         self.now = self.now.after(Span::ms(ms));
         self.link.cursor_event = Some(self.now.exact().to_string());
-        self.trace = self.trace.continued(&self.link).expect("the same past").into();
+        self.trace = self.trace.extend_live_run(&self.link).expect("the same past").into();
         assert_eq!(self.trace.complaints, [], "{:?}", self.link.interventions);
         self
     }
@@ -53,14 +53,16 @@ impl Game {
     /// Returns the titles and the details of the run's list so far.
     pub(crate) fn lines(&self) -> Vec<String> {
         use Detail::{Change, Effect, Error, Log, Text, Warning};
-        let list = RunList::of(&self.trace).expect("a challenge");
+        let list = RunEntries::of(&self.trace).expect("a challenge");
         let text = |detail| match detail {
             Text(it) | Change(it) | Effect(it) | Log(it) | Error(it) => it,
             Warning(it) => it.to_string(),
         };
-        let rows = (0..list.count_until(self.event())).map(|index| list.row(index));
-        rows.flat_map(|it| [it.title.concat()].into_iter().chain(it.details.into_iter().map(text)))
-            .collect()
+        let rows = (0..list.entry_count_until(self.event())).map(|index| list.row(index));
+        rows.flat_map(|it| {
+            [it.title_parts.concat()].into_iter().chain(it.details.into_iter().map(text))
+        })
+        .collect()
     }
 }
 
@@ -82,7 +84,7 @@ fn every_button_gets_an_entry_at_once() {
 fn the_buttons_make_the_starter_charge_twice() {
     let mut game = Game::with_starter(Challenge::ChargeOnce);
     let lines = game.press("lose").press("pay").wait(300).press("total").wait(30).lines();
-    assert!(crate::failure(&game.trace).is_some());
+    assert!(crate::first_failure(&game.trace).is_some());
     let steps = [
         "total 0 → 40",
         "was lost",
@@ -113,8 +115,11 @@ fn traffic_and_chaos_stay_within_what_the_judges_cover() {
     for &challenge in Challenge::ALL {
         let mut game = Game::with_starter(challenge);
         game.act("traffic.on").act("chaos.on").wait(600);
-        let list = RunList::of(&game.trace).expect("a challenge");
-        assert!(!list.fault_indexes(list.count_until(game.event())).is_empty(), "{challenge:?}");
+        let list = RunEntries::of(&game.trace).expect("a challenge");
+        assert!(
+            !list.fault_indexes(list.entry_count_until(game.event())).is_empty(),
+            "{challenge:?}"
+        );
         let found = game.trace.with_shot::<crate::ChallengeProtocol, _>(game.event(), |_, shot| {
             (shot.world.history().unjudged_reason, shot.world.history().requests.is_empty())
         });

@@ -66,7 +66,7 @@ impl Faults {
         }
         let mut stopped = self.nodes.iter().filter(|(_, (status, _))| *status != Status::Up);
         let is_tolerated = stopped.next().is_none_or(|(node, (status, _))| {
-            *status == Status::Down && challenge.spec().may_be_down.contains(&node.0)
+            *status == Status::Down && challenge.spec().servers_allowed_down.contains(&node.0)
         });
         let are_nodes_fine = is_tolerated && stopped.next().is_none();
         self.is_troubled = self.is_split || !self.wild_clocks.is_empty() || !are_nodes_fine;
@@ -163,7 +163,7 @@ impl Faults {
         }
         let is_in_time = it
             .arrives_at
-            .is_some_and(|due| due <= it.sent.after(MESSAGE_DELAY).after(DETECTOR_DELAY));
+            .is_some_and(|due| due <= it.sent_at.after(MESSAGE_DELAY).after(DETECTOR_DELAY));
         (!is_in_time).then_some("a message was held, or more than 300\u{a0}ms late")
     }
 }

@@ -105,10 +105,10 @@ impl History {
                 self.judge(|it| definitions::stored(it, *by, &prices));
                 self.prices = Rc::new(prices);
             }
-            Note::Unexpected(why) => {
+            Note::UnexpectedMessage(why) => {
                 self.report_error(Violation::new(NO_ERROR, "A message cannot be handled", why));
             }
-            Note::StateJudged | Note::Busy | Note::Retried(_) | Note::Fenced { .. } => {}
+            Note::StateJudged | Note::ClientBusy | Note::Retried(_) | Note::Fenced { .. } => {}
         }
     }
 

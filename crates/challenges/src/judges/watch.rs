@@ -9,7 +9,7 @@ use crate::json;
 use crate::protocol::Server;
 use crate::texts::phrases::clock;
 use lesson::draw::Color;
-use script::Step;
+use script::HandlerOutput;
 use serde_json::Value;
 use sim::{NodeId, SortedMap, Span, Time};
 
@@ -59,7 +59,7 @@ pub(crate) struct Seen<'s> {
     pub(crate) challenge: Challenge,
     pub(crate) now: Time,
     pub(crate) server: NodeId,
-    pub(crate) step: &'s Step,
+    pub(crate) step: &'s HandlerOutput,
 }
 
 impl Seen<'_> {

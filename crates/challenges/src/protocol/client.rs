@@ -66,7 +66,7 @@ impl Client {
         let challenge = protocol.challenge;
         let has_tokens = challenge.has(Feature::Tokens);
         if has_tokens && !self.open_requests.is_empty() {
-            return io.note(Note::Busy);
+            return io.note(Note::ClientBusy);
         }
         let random = if protocol.has_random_ids { io.roll(u32::MAX / RANDOM_STEP) } else { 0 };
         let id = random * RANDOM_STEP + id_of(challenge, io.me(), self.request_count);
@@ -121,7 +121,7 @@ impl Client {
                 io.note(Note::Answered { id, message });
                 self.close(id, io);
             }
-            _ => io.note(Note::Unexpected(format!(
+            _ => io.note(Note::UnexpectedMessage(format!(
                 "{} sent {} to {}, which answers none of that client’s requests. Answer a request \
                  with reply or refuse.",
                 challenge.node_name(from),

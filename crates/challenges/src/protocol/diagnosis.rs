@@ -4,7 +4,7 @@
 use super::{ChallengeProtocol, HandlerCall, Note, Trigger};
 use lesson::link::Link;
 use lesson::run::Trace;
-use script::{Call, Diagnosis, Input, Warning};
+use script::{Diagnosis, HandlerInput, Input, Warning};
 use std::cell::OnceCell;
 use std::rc::Rc;
 
@@ -46,7 +46,7 @@ impl HandlerCall {
             }
         };
         let Inputs { node, ref disk, ref memory, now, ref rolls, .. } = *inputs;
-        let call = Call { node, disk, memory, now, input };
+        let call = HandlerInput { node, disk, memory, now, input };
         inputs.diagnosis.get_or_init(|| Rc::new(program.diagnose(&call, rolls))).clone()
     }
 }
@@ -82,7 +82,8 @@ pub fn warnings_until(trace: &Trace, event: u32) -> Vec<(u32, Warning)> {
 /// Plays the link of a failed run, and returns the warnings to show with its verdict.
 pub fn warnings_of(link: &Link) -> Vec<Warning> {
     let trace = crate::lesson().run(link);
-    let event = crate::failure(&trace).map_or(trace.last(), |failure| failure.event);
+    let event =
+        crate::first_failure(&trace).map_or(trace.last(), |failure| failure.detection_event);
     warnings_until(&trace, event).into_iter().map(|(_, warning)| warning).collect()
 }
 

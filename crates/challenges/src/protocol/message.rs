@@ -7,7 +7,7 @@ use std::fmt;
 use std::rc::Rc;
 
 /// The type of the message that `refuse` sends.
-pub const REFUSED: &str = "refused";
+pub const REFUSAL_KIND: &str = "refused";
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Message {
@@ -24,7 +24,7 @@ impl Message {
     }
 
     pub fn is_refusal(&self) -> bool {
-        *self.kind == *REFUSED
+        *self.kind == *REFUSAL_KIND
     }
 
     /// Returns the type and every field: `pay_ok {receipt: 1, id: 3}`.

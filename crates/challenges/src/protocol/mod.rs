@@ -11,7 +11,7 @@ mod store;
 pub use client::Client;
 pub(crate) use client::{PATIENCE, PROMPT};
 pub use diagnosis::{diagnosis, warnings_of, warnings_until};
-pub use message::{Command, Message, REFUSED, Timer};
+pub use message::{Command, Message, REFUSAL_KIND, Timer};
 pub use note::{HandlerCall, Note, Trigger};
 pub use server::Server;
 pub use store::Store;
@@ -148,7 +148,7 @@ impl Protocol for ChallengeProtocol {
     fn fingerprint(node: &Node) -> u64 {
         match node {
             Node::Server(server) => fingerprint(&(&*server.disk, &*server.memory)),
-            Node::Store(store) => fingerprint(&(&*store.prices, store.highest_token)),
+            Node::Store(store) => fingerprint(&(&*store.price_history, store.highest_token)),
             Node::Client(client) => {
                 fingerprint(&(client.request_count, client.open_requests.len() as u32))
             }

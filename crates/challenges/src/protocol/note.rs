@@ -3,7 +3,7 @@
 use super::diagnosis::Inputs;
 use super::{Command, Message};
 use crate::challenge::Challenge;
-use script::{Action, Error, Step};
+use script::{Action, Error, HandlerOutput};
 use sim::NodeId;
 use std::fmt;
 use std::rc::Rc;
@@ -24,7 +24,7 @@ pub enum Note {
     /// A client sent a new request.
     Requested { id: u32, command: Command },
     /// A client sent nothing, because it makes one request at a time.
-    Busy,
+    ClientBusy,
     /// A client sent a request again.
     Retried(u32),
     /// A client got the first answer or refusal for a request.
@@ -40,7 +40,7 @@ pub enum Note {
     /// The store refused a worker's token, because it has seen a higher one.
     Fenced { by: NodeId, token: i64 },
     /// A client or the store got a message that it cannot handle, for this reason.
-    Unexpected(String),
+    UnexpectedMessage(String),
 }
 
 /// One call of the learner's code.
@@ -50,7 +50,7 @@ pub struct HandlerCall {
     /// The first and last line of the handler, if there is one.
     pub line_range: Option<(u32, u32)>,
     /// The new state and the effects. After an error, nothing was saved or sent.
-    pub result: Result<Rc<Step>, Error>,
+    pub result: Result<Rc<HandlerOutput>, Error>,
     pub changes_disk: bool,
     pub changes_memory: bool,
     /// Number of engine steps that the call took.
@@ -77,7 +77,8 @@ impl HandlerCall {
         let is_timer = |action: &Action| {
             matches!(action, Action::SetTimer { .. } | Action::CancelTimer { .. })
         };
-        let is_silent = |step: &Rc<Step>| step.effects.iter().all(|it| is_timer(&it.action));
+        let is_silent =
+            |step: &Rc<HandlerOutput>| step.effects.iter().all(|it| is_timer(&it.action));
         !self.changes_disk && !self.changes_memory && self.result.as_ref().is_ok_and(is_silent)
     }
 }
@@ -89,7 +90,9 @@ impl fmt::Display for Note {
             Note::Handled(handled) => handled.fmt(f),
             Note::StateJudged => f.write_str("The lab looks at its state."),
             Note::Requested { command, .. } => write!(f, "It sends {command}."),
-            Note::Busy => f.write_str("It is still waiting for an answer, so it sends nothing."),
+            Note::ClientBusy => {
+                f.write_str("It is still waiting for an answer, so it sends nothing.")
+            }
             Note::Retried(_) => f.write_str("It repeats the request."),
             Note::Answered { message, .. } if message.is_refusal() => {
                 f.write_str("The request is refused.")
@@ -100,7 +103,7 @@ impl fmt::Display for Note {
             Note::TimedOut(_) => f.write_str("It stops waiting, so the outcome is unknown."),
             Note::Stored { .. } => f.write_str("It replaces its prices."),
             Note::Fenced { token, .. } => write!(f, "It refuses the old token {token}."),
-            Note::Unexpected(why) => f.write_str(why),
+            Note::UnexpectedMessage(why) => f.write_str(why),
         }
     }
 }

@@ -3,7 +3,7 @@
 
 use super::diagnosis::Inputs;
 use super::{ChallengeProtocol, HandlerCall, Message, Note, Timer, Trigger};
-use script::{Action, Call, Error, ErrorKind, Handler, Outline, Step};
+use script::{Action, Error, ErrorKind, Handler, HandlerInput, HandlerOutput, Outline};
 use sim::{Context, Input, NodeId, Span};
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -19,7 +19,7 @@ const STEPS: Limit = Limit { burst: 8_000_000, per_ms: 4_000 };
 const ACTIONS: Limit = Limit { burst: 2_000, per_ms: 2 };
 
 /// The inputs of a call, and its result.
-type Called = (Option<Inputs>, Result<Rc<Step>, Error>);
+type Called = (Option<Inputs>, Result<Rc<HandlerOutput>, Error>);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
@@ -128,14 +128,14 @@ impl Server {
     ) -> Called {
         let (node, now) = (io.me().index(), io.now().0.div_euclid(1_000));
         let (disk, memory, mut rolls) = (self.disk.clone(), self.memory.clone(), Vec::new());
-        let call = Call { node, disk: &disk, memory: &memory, now, input };
+        let call = HandlerInput { node, disk: &disk, memory: &memory, now, input };
         let mut roll = |sides| {
             let number = io.roll(sides);
             rolls.push(number);
             number
         };
         let steps_before = script::steps_used();
-        let result = protocol.program().and_then(|program| program.step(&call, &mut roll));
+        let result = protocol.program().and_then(|program| program.run_handler(&call, &mut roll));
         self.load.latest_steps = script::steps_used() - steps_before;
         let result = result.and_then(|step| {
             self.load.add(io.monotonic_now().0 / 1_000, step.effects.len() as u64 + 1)?;

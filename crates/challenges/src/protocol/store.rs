@@ -1,6 +1,6 @@
 //! The store of the fenced lease: a list of prices behind `get` and `put`, with fencing tokens.
 
-use super::{ChallengeProtocol, Message, Note, REFUSED};
+use super::{ChallengeProtocol, Message, Note, REFUSAL_KIND};
 use crate::challenge::Challenge;
 use crate::json;
 use serde_json::Value;
@@ -10,14 +10,14 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Store {
     /// The history of prices, as a JSON array.
-    pub prices: Rc<str>,
+    pub price_history: Rc<str>,
     /// The highest token so far, or 0.
     pub highest_token: i64,
 }
 
 impl Default for Store {
     fn default() -> Store {
-        Store { prices: "[]".into(), highest_token: 0 }
+        Store { price_history: "[]".into(), highest_token: 0 }
     }
 }
 
@@ -32,8 +32,9 @@ impl Store {
         let fields = json::parse(&message.fields);
         if let Some(why) = misuse(challenge.node_kind(from), &message.kind, &fields) {
             let sender = challenge.node_name(from);
-            return io
-                .note(Note::Unexpected(format!("{sender} sent {message} to the store. {why}")));
+            return io.note(Note::UnexpectedMessage(format!(
+                "{sender} sent {message} to the store. {why}"
+            )));
         }
         let (kind, answer) = self.serve(from, &message.kind, &fields, io);
         let id = fields.get("id").map(|id| format!("\"id\":{id}"));
@@ -53,16 +54,16 @@ impl Store {
         match fields["token"].as_i64() {
             Some(token) if token < self.highest_token => {
                 io.note(Note::Fenced { by, token });
-                return (REFUSED, None);
+                return (REFUSAL_KIND, None);
             }
             Some(token) => self.highest_token = token,
             None => {}
         }
         if kind == "get" {
-            return ("get_ok", Some(format!("\"prices\":{}", self.prices)));
+            return ("get_ok", Some(format!("\"prices\":{}", self.price_history)));
         }
-        self.prices = fields["prices"].to_string().into();
-        io.note(Note::Stored { by, prices: self.prices.clone() });
+        self.price_history = fields["prices"].to_string().into();
+        io.note(Note::Stored { by, prices: self.price_history.clone() });
         ("put_ok", None)
     }
 }

@@ -7,7 +7,7 @@ mod quickjs_tests;
 
 use crate::heartbeats::notable_events;
 use crate::history::Violation;
-use crate::inspect::failure;
+use crate::inspect::first_failure;
 use crate::protocol::{ChallengeProtocol, HandlerCall, MESSAGE_DELAY, Message, Note, Trigger};
 use lesson::run::Trace;
 use lesson::run::trace::{FaultIntervalKind, MessageOutcome, RecordKind};
@@ -45,7 +45,7 @@ struct Entry {
 }
 
 /// The entries of a whole trace.
-pub struct RunList {
+pub struct RunEntries {
     trace: Rc<Trace>,
     protocol: ChallengeProtocol,
     entries: Vec<Entry>,
@@ -53,14 +53,14 @@ pub struct RunList {
     contents: Vec<Option<Message>>,
 }
 
-impl RunList {
+impl RunEntries {
     /// Returns `None` if `trace` is not the run of a challenge.
-    pub fn of(trace: &Rc<Trace>) -> Option<RunList> {
+    pub fn of(trace: &Rc<Trace>) -> Option<RunEntries> {
         let (mut list, is_unjudged) =
             trace.with_shot::<ChallengeProtocol, _>(trace.last(), |it, shot| {
                 let (protocol, contents) = (it.clone(), vec![None; trace.messages.len()]);
                 let mut list =
-                    RunList { trace: trace.clone(), protocol, entries: vec![], contents };
+                    RunEntries { trace: trace.clone(), protocol, entries: vec![], contents };
                 for (event, sent) in shot.deliveries() {
                     let id = trace.record(event).message.unwrap_or_default();
                     list.contents[id as usize] = Some(sent.message.clone());
@@ -81,19 +81,19 @@ impl RunList {
     }
 
     /// Leaves out the faults that wait for a message. Each is still listed when it strikes.
-    pub fn without_pending_faults(mut self) -> RunList {
+    pub fn without_pending_faults(mut self) -> RunEntries {
         self.entries.retain(|it| !matches!(it.subject, Subject::Prepared));
         self
     }
 
     /// Returns the number of entries up to and including `event`.
-    pub fn count_until(&self, event: u32) -> usize {
+    pub fn entry_count_until(&self, event: u32) -> usize {
         self.entries.partition_point(|entry| entry.event <= event)
     }
 
     /// Returns the indexes of the entries of the latest event that has any, up to `event`.
     pub fn latest_entries_at(&self, event: u32) -> Range<usize> {
-        let past = &self.entries[..self.count_until(event)];
+        let past = &self.entries[..self.entry_count_until(event)];
         let last = past.last().map_or(0, |entry| entry.event);
         past.partition_point(|entry| entry.event < last)..past.len()
     }
@@ -109,7 +109,7 @@ impl RunList {
     }
 
     /// Divides the first `count` entries into single entries and stretches of routine ones.
-    pub fn groups(&self, count: usize) -> Vec<Range<usize>> {
+    pub fn group_routine_entries(&self, count: usize) -> Vec<Range<usize>> {
         let mut end = 0;
         let chunks = self.entries[..count].chunk_by(|a, b| a.is_routine && b.is_routine);
         let range = |chunk: &[Entry]| {
@@ -129,7 +129,7 @@ impl RunList {
     }
 
     fn add_notes(&mut self, notes: &[(u32, NodeId, Note)]) {
-        let (trace, store) = (self.trace.clone(), self.protocol.challenge.store());
+        let (trace, store) = (self.trace.clone(), self.protocol.challenge.store_node());
         for (event, node, note) in notes {
             match note {
                 Note::Handled(call) if call.line_range.is_some() || call.result.is_err() => {
@@ -176,10 +176,10 @@ impl RunList {
             }
         }
         // For each message, the event at which its arrival was last decided.
-        let mut decided: Vec<u32> = trace.messages.iter().map(|it| it.sent_by).collect();
+        let mut decided: Vec<u32> = trace.messages.iter().map(|it| it.send_event).collect();
         for (event, record) in (0..).zip(&trace.records) {
             let is_fault = matches!(record.kind, RecordKind::Fault | RecordKind::MessageFault);
-            match record.message.filter(|id| trace.messages[*id as usize].sent_by < event) {
+            match record.message.filter(|id| trace.messages[*id as usize].send_event < event) {
                 Some(id) if is_fault && record.sent.is_empty() => decided[id as usize] = event,
                 None if is_fault && !explained.contains(&event) => {
                     self.add(event, Subject::Prepared);
@@ -189,7 +189,7 @@ impl RunList {
         }
         for (id, message) in (0..).zip(&trace.messages) {
             if message.copy_of.is_some() {
-                self.add(message.sent_by, Subject::Duplicated(id));
+                self.add(message.send_event, Subject::Duplicated(id));
             }
             if self.is_delayed(id) {
                 self.add(decided[id as usize], Subject::Delayed(id));
@@ -220,7 +220,10 @@ impl RunList {
     fn add_violations(&mut self, all: &[Violation]) {
         for (index, violation) in all.iter().enumerate() {
             if all[..index].iter().all(|earlier| earlier.title != violation.title) {
-                let first = (index == 0).then(|| failure(&self.trace)).flatten().map(|it| it.event);
+                let first = (index == 0)
+                    .then(|| first_failure(&self.trace))
+                    .flatten()
+                    .map(|it| it.detection_event);
                 let event = first.unwrap_or_else(|| self.trace.event_at(violation.time));
                 self.add(event, Subject::Violation(violation.clone()));
             }
@@ -254,7 +257,7 @@ impl RunList {
                         if seen.insert((node.0, Some(message.kind.clone()))));
                     is_first || effects.any(|effect| matches!(effect.action, Action::Log(_)))
                 }
-                Subject::Lost(id, LossReason::Cut | LossReason::Down) => {
+                Subject::Lost(id, LossReason::LinkCut | LossReason::ReceiverDown) => {
                     seen.insert((trace.messages[*id as usize].name.to.0, None))
                 }
                 _ => true,
@@ -262,7 +265,7 @@ impl RunList {
         }
         for (event, record) in trace.records.iter().enumerate().rev() {
             if let Some(id) = record.message.filter(|_| matters[event]) {
-                matters[trace.messages[id as usize].sent_by as usize] = true;
+                matters[trace.messages[id as usize].send_event as usize] = true;
             }
         }
         self.entries.iter_mut().for_each(|it| it.is_routine = !matters[it.event as usize]);

@@ -1,6 +1,6 @@
 //! Checks that the list has every handler, and each fault in its true place.
 
-use super::RunList;
+use super::RunEntries;
 use crate::challenge::Challenge;
 use crate::free_play::quickjs_tests::Game;
 use crate::handler_report_at;
@@ -49,9 +49,9 @@ fn a_fault_follows_its_message_and_only_a_second_arrival_is_again() {
     let arrivals = ["from Shop A and changed", "from Shop A again"];
     assert_in_order(&lines, &["Sent ship", "was duplicated", arrivals[0], arrivals[1]]);
     assert_in_order(&lines, &["Sent ship", "was delayed until 82", "It was sent at 32"]);
-    let list = RunList::of(&game.trace).unwrap().without_pending_faults();
-    assert_eq!(list.fault_indexes(list.count_until(game.event())).len(), 2);
-    assert!(list.row(0).title[0].ends_with(" sent "), "{:?}", list.row(0));
+    let list = RunEntries::of(&game.trace).unwrap().without_pending_faults();
+    assert_eq!(list.fault_indexes(list.entry_count_until(game.event())).len(), 2);
+    assert!(list.row(0).title_parts[0].ends_with(" sent "), "{:?}", list.row(0));
 }
 
 #[test]
@@ -60,10 +60,11 @@ fn heartbeats_fold_but_no_handler_is_left_out() {
     let source = include_str!("../../tests/solutions/election/reference.js");
     let mut game = Game::with_source(Challenge::Election, source);
     let (end, trace) = (game.wait(2_000).event(), &game.trace);
-    let list = RunList::of(trace).unwrap();
+    let list = RunEntries::of(trace).unwrap();
     let all = (0..=end).filter(|event| handler_report_at(trace, *event).is_some());
     assert!(list.handler_events().take_while(|event| *event <= end).eq(all));
-    let (count, groups) = (list.count_until(end), list.groups(list.count_until(end)));
+    let (count, groups) =
+        (list.entry_count_until(end), list.group_routine_entries(list.entry_count_until(end)));
     assert!(groups.len() * 3 < count, "{} of {count}", groups.len());
     assert!(groups.into_iter().flatten().eq(0..count));
 }
@@ -76,10 +77,12 @@ fn a_timers_message_that_changes_nothing_is_unfolded_if_it_has_consequences() {
         on("ask", (msg) => reply(msg, { n: msg.n }));
         on("ask_ok", (msg) => { if (msg.n == 4) disk.done = true; });"#;
     let mut game = Game::with_source(Challenge::ChargeOnce, source);
-    let (end, list) = (game.wait(200).event(), RunList::of(&game.trace).unwrap());
-    let single =
-        list.groups(list.count_until(end)).into_iter().filter(|it| !list.is_routine(it.start));
-    let shown: Vec<_> = single.map(|it| list.row(it.start).title[1].clone()).collect();
+    let (end, list) = (game.wait(200).event(), RunEntries::of(&game.trace).unwrap());
+    let single = list
+        .group_routine_entries(list.entry_count_until(end))
+        .into_iter()
+        .filter(|it| !list.is_routine(it.start));
+    let shown: Vec<_> = single.map(|it| list.row(it.start).title_parts[1].clone()).collect();
     assert!(shown.contains(&"ask {n: 4}".into()) && !shown.contains(&"ask {n: 7}".into()));
 }
 
@@ -97,9 +100,10 @@ fn a_failing_run_ends_before_a_step_that_comes_too_late() {
         on('start', () => after(me == 'A' ? 1000 : 2005, 'follow'));
         on('follow', () => { memory.leader = 'A'; });";
     let mut game = Game::with_source(Challenge::Election, source);
-    let failure = crate::failure(&game.wait(2_100).trace).unwrap();
-    let list = RunList::of(&game.trace).unwrap();
-    let rows = (0..list.count_until(failure.event)).map(|it| list.row(it).title.concat());
+    let failure = crate::first_failure(&game.wait(2_100).trace).unwrap();
+    let list = RunEntries::of(&game.trace).unwrap();
+    let rows = (0..list.entry_count_until(failure.detection_event))
+        .map(|it| list.row(it).title_parts.concat());
     let rows: Vec<_> = rows.skip(3).collect();
     let expected =
         ["Controller A ran the timer follow.", "The controllers do not agree on a leader."];

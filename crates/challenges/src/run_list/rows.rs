@@ -1,7 +1,7 @@
 //! Words the entries of the list. No sentence names an actor for a fault or a request, so each is
 //! true for the learner, for Chaos and for the test.
 
-use super::{RunList, Subject};
+use super::{RunEntries, Subject};
 use crate::inspect::{Effect, describe};
 use crate::presentation::describe_split;
 use crate::protocol::{HandlerCall, MESSAGE_DELAY, Note, Trigger};
@@ -24,7 +24,7 @@ pub struct Row {
     pub time: Time,
     pub style: ActionStyle,
     /// A sentence whose middle part is code, and may be empty.
-    pub title: [String; 3],
+    pub title_parts: [String; 3],
     pub details: Vec<Detail>,
 }
 
@@ -48,16 +48,18 @@ fn plain(style: ActionStyle, title: String, text: &str) -> Wording {
     (style, [title, String::new(), String::new()], details.into_iter().collect())
 }
 
-impl RunList {
+impl RunEntries {
     /// Returns the entry with this index.
     pub fn row(&self, index: usize) -> Row {
         let (event, trace) = (self.entries[index].event, &self.trace);
-        let (style, title, details) = match &self.entries[index].subject {
+        let (style, title_parts, details) = match &self.entries[index].subject {
             Subject::Call(node, call) => self.call(index, *node, call),
             Subject::Other(node, note) => self.other(event, *node, note.as_ref()),
             Subject::Began(interval) => self.began(event, &trace.fault_intervals[*interval].kind),
             Subject::Ended(interval) => self.ended(&trace.fault_intervals[*interval].kind),
-            Subject::Prepared => plain(ActionStyle::Split, trace.record(event).text.clone(), ""),
+            Subject::Prepared => {
+                plain(ActionStyle::NetworkFault, trace.record(event).text.clone(), "")
+            }
             Subject::Duplicated(id) => self.struck(*id, "was duplicated"),
             Subject::Delayed(id) => self.delayed(*id),
             Subject::Lost(id, loss) => self.lost(*id, *loss),
@@ -81,11 +83,11 @@ impl RunList {
             Subject::Violation(violation) => violation.time,
             _ => trace.record(event).time,
         };
-        Row { event, time, style, title, details }
+        Row { event, time, style, title_parts, details }
     }
 
     /// Returns the names of the handlers in a stretch of routine entries: "every 100 ms, beat".
-    pub fn summary(&self, group: Range<usize>) -> String {
+    pub fn routine_group_summary(&self, group: Range<usize>) -> String {
         let mut names: Vec<&str> = Vec::new();
         for entry in &self.entries[group] {
             let name = match &entry.subject {
@@ -240,9 +242,11 @@ impl RunList {
             }
             FaultIntervalKind::Cut(pairs) => match describe_split(self.protocol.challenge, pairs) {
                 Some(names) => {
-                    plain(ActionStyle::Split, format!("The network cut off {names}."), "")
+                    plain(ActionStyle::NetworkFault, format!("The network cut off {names}."), "")
                 }
-                None => plain(ActionStyle::Split, "The network was split.".to_string(), caption),
+                None => {
+                    plain(ActionStyle::NetworkFault, "The network was split.".to_string(), caption)
+                }
             },
         }
     }
@@ -269,7 +273,7 @@ impl RunList {
         let kind = cut(content.split(" {").next().unwrap_or_default(), 40);
         let details = Vec::from_iter((kind != content).then_some(Detail::Change(content)));
         (
-            ActionStyle::Split,
+            ActionStyle::NetworkFault,
             [String::new(), kind, format!(" from {from} to {to} {message_fault}.")],
             details,
         )
@@ -288,8 +292,8 @@ impl RunList {
 
     fn lost(&self, id: u32, loss: LossReason) -> Wording {
         let message_fault = match loss {
-            LossReason::Cut => "was lost in the split",
-            LossReason::Down => "was lost, because its receiver was down",
+            LossReason::LinkCut => "was lost in the split",
+            LossReason::ReceiverDown => "was lost, because its receiver was down",
             LossReason::Dropped | LossReason::Random => "was lost",
         };
         self.struck(id, message_fault)

@@ -111,7 +111,7 @@ pub(super) fn items(ctx: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
         };
         things::bubble(&key, Rect { x, width, ..space }, &lines.join("\n"), color, tail)
     });
-    [person].into_iter().chain(speech.map(|speech| speech.part_of(id))).collect()
+    [person].into_iter().chain(speech.map(|speech| speech.with_click_node(id))).collect()
 }
 
 /// Returns the lines of a bubble. The words about the `previous` request come first if they fit.

@@ -5,7 +5,7 @@ use super::SceneContext;
 use super::values::cut_to_width;
 use crate::judges::Judge;
 use crate::protocol::Node;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Color, Item, things};
 use sim::{NodeId, Status};
 
@@ -28,11 +28,11 @@ pub(super) fn item(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let color = if blamed == Some(id) { Color::Bad } else { color };
     let (code, layout) = (ctx.challenge.node_code(id), &ctx.layout);
     let label = if layout.is_ring() {
-        cut_to_width(&format!("{code} {text}"), MIN_SIZE, 300.0)
+        cut_to_width(&format!("{code} {text}"), MIN_FONT_SIZE, 300.0)
     } else {
         let text = text.trim_start_matches("has ");
-        cut_to_width(text, MIN_SIZE, layout.server(id.index()).width - 10.0)
+        cut_to_width(text, MIN_FONT_SIZE, layout.server(id.index()).width - 10.0)
     };
     let key = format!("finding-{code}");
-    Some(things::chip(&key, layout.finding(id.index()), &label, color, None).part_of(id))
+    Some(things::chip(&key, layout.finding(id.index()), &label, color, None).with_click_node(id))
 }

@@ -19,7 +19,7 @@ use crate::inspect::{breaking_event, first_violation};
 use crate::protocol::{ChallengeProtocol, MESSAGE_DELAY, Node, Note, Trigger};
 use layout::{Layout, Place};
 use lesson::Shot;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Anchor, Color, Item, Rect, Room, Scene, Shape, things};
 use lesson::run::Trace;
 use server::Versions;
@@ -68,7 +68,7 @@ pub(crate) fn draw(
     scene.items.extend(ctx.challenge.servers().filter_map(|id| findings::item(&ctx, id)));
     network::add_messages(&ctx, &mut scene);
     // Outside a live run, the stage highlights the node of the event.
-    if let Some(id) = ctx.active().filter(|_| shot.has_cue(lesson::live::CUE)) {
+    if let Some(id) = ctx.active().filter(|_| shot.has_cue(lesson::live::LIVE_SCENE_CUE)) {
         scene.highlight(&ctx.key(id));
     }
     scene.summary = ctx.summary();
@@ -77,13 +77,13 @@ pub(crate) fn draw(
 
 fn advice(details: Rect) -> Item {
     let below = details.at(details.width / 2.0, details.height + 24.0);
-    let text = Shape::text(below, "Click a server to see its data.", MIN_SIZE);
-    Item::of_text("advice", text.anchor(Anchor::Middle).fill(Color::Soft))
+    let text = Shape::text(below, "Click a server to see its data.", MIN_FONT_SIZE);
+    Item::of_text("advice", text.anchor(Anchor::Middle).fill(Color::SecondaryText))
 }
 
 /// Makes `node` the server that shows its tables, if `scene` has room for only one. `scene` shows
 /// `event` of `trace`.
-pub fn show_server(scene: &mut Scene, trace: &Trace, event: u32, node: NodeId) {
+pub fn show_server_tables(scene: &mut Scene, trace: &Trace, event: u32, node: NodeId) {
     let room = scene.room;
     let Some(item) = scene.items.iter_mut().find(|item| item.key == DETAILS) else { return };
     trace.with_shot::<ChallengeProtocol, _>(event, |protocol, shot| {
@@ -97,7 +97,7 @@ pub fn show_server(scene: &mut Scene, trace: &Trace, event: u32, node: NodeId) {
 pub fn node_labels(trace: &Trace, event: u32) -> Vec<(NodeId, String)> {
     let labels = trace.with_shot::<ChallengeProtocol, _>(event, |protocol, shot| {
         let (ctx, challenge) = (SceneContext::new(protocol, shot, Room::Wide), protocol.challenge);
-        let nodes = challenge.servers().chain(challenge.store()).chain(challenge.clients());
+        let nodes = challenge.servers().chain(challenge.store_node()).chain(challenge.clients());
         nodes.map(|id| (id, ctx.label(id))).collect()
     });
     labels.unwrap_or_default()
@@ -125,7 +125,7 @@ impl<'s> SceneContext<'s> {
     ) -> Self {
         let (challenge, spec) = (protocol.challenge, protocol.challenge.spec());
         let (servers, clients) = (spec.servers.len(), spec.clients.len());
-        let layout = Layout { room, servers, clients, has_store: challenge.store().is_some() };
+        let layout = Layout { room, servers, clients, has_store: challenge.store_node().is_some() };
         SceneContext { protocol, challenge, shot, layout, violation: shown_violation(shot) }
     }
 
@@ -164,7 +164,7 @@ impl<'s> SceneContext<'s> {
     }
 
     fn details(&self, id: NodeId) -> Item {
-        self.marked_if_stopped(self.server_with_tables(DETAILS, id), id).part_of(id)
+        self.marked_if_stopped(self.server_with_tables(DETAILS, id), id).with_click_node(id)
     }
 
     fn server_with_tables(&self, key: &str, id: NodeId) -> Item {
@@ -246,7 +246,7 @@ impl<'s> SceneContext<'s> {
                 self.status(id) + &value("Disk", &server.disk) + &memory.unwrap_or_default()
             }
             Node::Store(store) => {
-                let prices = value("Prices", &store.prices);
+                let prices = value("Prices", &store.price_history);
                 format!("{}{prices} Highest token: {}.", self.status(id), store.highest_token)
             }
             Node::Client(_) => client::summary(self, id).unwrap_or_else(|| {
@@ -256,7 +256,7 @@ impl<'s> SceneContext<'s> {
     }
 
     fn summary(&self) -> String {
-        let nodes = self.challenge.servers().chain(self.challenge.store());
+        let nodes = self.challenge.servers().chain(self.challenge.store_node());
         let running = nodes.filter(|id| self.shot.status(*id) == Status::Up);
         let sentences = running.map(|id| self.status(id));
         let clients = self.challenge.clients().filter_map(|id| client::summary(self, id));

@@ -3,7 +3,7 @@
 use super::values::{cut_to_width, members, shortened};
 use super::{SceneContext, client};
 use crate::protocol::{MESSAGE_DELAY, Message};
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{
     CapsuleContent, Color, Dash, DeliveryProgress, Item, Point, Rect, Scene, Shape, Track,
 };
@@ -25,7 +25,7 @@ pub(super) fn add_connections(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let mut pairs = Vec::new();
     for first in challenge.servers().filter(|_| servers <= 3) {
         pairs.extend(challenge.servers().filter(|it| *it > first).map(|second| (first, second)));
-        pairs.extend(challenge.store().filter(|_| first.0 < 2).map(|store| (first, store)));
+        pairs.extend(challenge.store_node().filter(|_| first.0 < 2).map(|store| (first, store)));
     }
     for id in challenge.clients() {
         let server = client::requests(ctx, id).next().map(|request| request.server);
@@ -34,7 +34,7 @@ pub(super) fn add_connections(ctx: &SceneContext<'_>, scene: &mut Scene) {
     for (from, to) in pairs {
         let key = format!("track-{}-{}", from.0, to.0);
         if ctx.shot.is_cut(from, to) {
-            scene.add_cut(&key, &track(ctx, from, to));
+            scene.add_cut_link(&key, &track(ctx, from, to));
         } else {
             scene.add(track(ctx, from, to).dotted_item(key));
         }
@@ -50,7 +50,7 @@ fn split_mark(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     if layout.is_ring() {
         let cuts = ctx.challenge.servers().filter(|other| ctx.shot.is_cut(id, *other)).count();
         let fence = Shape::rect(frame.grown(6.0), 14.0).tinted(Color::Bad).dash(Dash::Dashed);
-        let item = Item::new(key, frame.grown(6.0)).shape(fence).backdrop();
+        let item = Item::new(key, frame.grown(6.0)).shape(fence).into_backdrop();
         return (layout.servers > 3 && 2 * cuts > layout.servers).then_some(item);
     }
     let left = NodeId(id.0.checked_sub(1)?);
@@ -61,7 +61,7 @@ fn split_mark(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     };
     let crack = Shape::line(&(0..=14).map(corner).collect::<Vec<_>>()).stroke(Color::Bad, 2.5);
     let item = Item::new(key, Rect::new(x - 4.0, frame.y, 8.0, frame.height)).shape(crack);
-    ctx.shot.is_cut(left, id).then(|| item.backdrop())
+    ctx.shot.is_cut(left, id).then(|| item.into_backdrop())
 }
 
 pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
@@ -104,7 +104,7 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
 
 /// Returns the longest label of `message` that is at most `max_width` wide.
 fn content(message: &Message, max_width: f64) -> CapsuleContent {
-    let kind = cut_to_width(&message.kind, MIN_SIZE, max_width);
+    let kind = cut_to_width(&message.kind, MIN_FONT_SIZE, max_width);
     let first = members(&message.fields).into_iter().find(|field| field.path != "id");
     let mut labels = first.into_iter().flat_map(|field| {
         let values = [16, 9].map(|columns| shortened(field.json, columns));
@@ -118,7 +118,7 @@ fn content(message: &Message, max_width: f64) -> CapsuleContent {
         };
         named.map(|it| format!("{kind} {it}")).into_iter().chain(short)
     });
-    let fitting = labels.find(|label| text::width(label, MIN_SIZE) <= max_width);
+    let fitting = labels.find(|label| text::width(label, MIN_FONT_SIZE) <= max_width);
     let label = fitting.unwrap_or_else(|| kind.clone());
     CapsuleContent::new(label.clone(), label)
 }

@@ -1,6 +1,6 @@
 //! Checks the layout of every challenge in every room, and the marks in the tables.
 
-use super::{frame, node_labels, show_server};
+use super::{frame, node_labels, show_server_tables};
 use crate::challenge::Challenge;
 use crate::free_play::quickjs_tests::Game;
 use lesson::draw::{Color, Item, Room, Scene};
@@ -81,7 +81,7 @@ fn a_wrong_answer_is_red_and_labeled_from_the_moment_it_is_sent() {
     let scene = scene(game.press("take").wait(10), Room::Wide);
     let answer = scene.visible_capsules().next().expect("an answer");
     assert_eq!(answer.content.color, Some(Color::Bad));
-    assert_eq!(texts(&answer.item()), ["take_ok number: 1"]);
+    assert_eq!(texts(&answer.to_item()), ["take_ok number: 1"]);
 }
 
 #[test]
@@ -91,7 +91,7 @@ fn a_late_answer_that_conflicts_is_shown_and_marked_with_the_other_one() {
     let scene = scene(game.act("delay.A-c1.1.300ms").press("pay").wait(320), Room::Wide);
     let bubble = texts(scene.item("speech-0").expect("a bubble"));
     assert_eq!(bubble, ["I got receipt\u{a0}2.", "I got receipt\u{a0}1."]);
-    let failure = crate::failure(&game.trace).expect("a failure");
+    let failure = crate::first_failure(&game.trace).expect("a failure");
     let (event, step) = crate::blamed_handler(&game.trace, &failure).expect("a step");
     assert_eq!(game.trace.record(event).time, Time(212_000), "the second charge");
     let [(_, first), (_, second)] = &step.effects[..] else { panic!("{step:?}") };
@@ -116,7 +116,7 @@ fn the_selected_one_of_nine_servers_shows_its_tables() {
     let mut scene = scene(game.press("post").wait(30), Room::Wide);
     let title = |scene: &Scene| texts(scene.item(super::DETAILS).expect("tables"))[0].to_string();
     assert_eq!(title(&scene), "Server A");
-    show_server(&mut scene, &game.trace, game.event(), NodeId(4));
+    show_server_tables(&mut scene, &game.trace, game.event(), NodeId(4));
     assert_eq!(title(&scene), "Server E");
 }
 

@@ -2,7 +2,7 @@
 //! that the server's latest handler changed are marked.
 
 use super::values::{Row, Wordings, cut, length, lookup, members, rows};
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::things::{self, TITLE_HEIGHT};
 use lesson::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign};
 use sim::Status;
@@ -44,26 +44,31 @@ pub(super) fn with_tables(
     let upper = frame.sub_rect(GAP, TITLE_HEIGHT + GAP, width, height(on_disk));
     let lower = upper.sub_rect(0.0, upper.height + GAP, width, height(rows - on_disk));
     let disk = heading("disk", upper)
-        .shape(Sign::Disk.shape(upper.at(13.0, 12.0), Color::Soft, 0.75))
+        .shape(Sign::Disk.shape(upper.at(13.0, 12.0), Color::SecondaryText, 0.75))
         .children(table(upper, on_disk, &disk));
     let memory_rows = match status {
         Status::Down => vec![remark(row_frame(lower, 0), "lost in the crash", Color::Bad)],
         Status::Up | Status::Paused => table(lower, rows - on_disk, &memory),
     };
     let mut memory = heading("memory", lower)
-        .shape(Shape::path(lower.at(13.0, 12.0), CHIP).stroke(Color::Soft, 1.2))
+        .shape(Shape::path(lower.at(13.0, 12.0), CHIP).stroke(Color::SecondaryText, 1.2))
         .children(memory_rows);
-    memory.shapes[0] = Shape::rect(lower, 7.0).stroke(Color::Edge, 1.0).dash(Dash::Dashed);
+    memory.shapes[0] = Shape::rect(lower, 7.0).stroke(Color::ThinLine, 1.0).dash(Dash::Dashed);
     things::server(key, frame, name, Color::Ink, status).children([disk, memory])
 }
 
 /// Returns a server as a small box with its letter and its status.
 pub(super) fn compact(key: &str, frame: Rect, letter: &str, status: Status) -> Item {
     let light = frame.at(frame.width * 0.72, frame.height / 2.0);
-    let label = Shape::label(frame.at(frame.width * 0.32, frame.height / 2.0), letter, 15.0);
+    let label =
+        Shape::centered_label(frame.at(frame.width * 0.32, frame.height / 2.0), letter, 15.0);
     let outline = Shape::rect(frame, 9.0);
     Item::new(key, frame).shapes(match things::outage_label(status) {
-        None => [outline.fill(Color::METAL), label, Shape::circle(light, 4.0).solid(Color::Answer)],
+        None => [
+            outline.fill(Color::METAL),
+            label,
+            Shape::circle(light, 4.0).fill_without_stroke(Color::Answer),
+        ],
         Some((_, color, sign)) => [
             outline.tinted(color).dash(Dash::Dashed),
             label.fill(color),
@@ -100,8 +105,8 @@ fn disk_rows(disk: &str, memory: &str, total: usize, columns: usize) -> usize {
 
 fn heading(name: &str, frame: Rect) -> Item {
     Item::new(name, frame).shapes([
-        Shape::rect(frame, 7.0).solid(Color::WALL),
-        Shape::text(frame.at(25.0, 16.5), name, MIN_SIZE).bold().fill(Color::Soft),
+        Shape::rect(frame, 7.0).fill_without_stroke(Color::WALL),
+        Shape::text(frame.at(25.0, 16.5), name, MIN_FONT_SIZE).bold().fill(Color::SecondaryText),
     ])
 }
 
@@ -111,14 +116,15 @@ fn row_frame(table: Rect, index: usize) -> Rect {
 }
 
 fn remark(frame: Rect, text: &str, color: Color) -> Item {
-    Item::new("remark", frame).shape(Shape::text(frame.at(5.0, 13.5), text, MIN_SIZE).fill(color))
+    Item::new("remark", frame)
+        .shape(Shape::text(frame.at(5.0, 13.5), text, MIN_FONT_SIZE).fill(color))
 }
 
 /// Returns at most `capacity` rows. If some are left out, changed rows are kept first.
 fn table(frame: Rect, capacity: usize, state: &Versions<'_>) -> Vec<Item> {
     let mut all = rows(state.now, capacity, columns(frame.width));
     if all.is_empty() {
-        return vec![remark(row_frame(frame, 0), "empty", Color::Soft)];
+        return vec![remark(row_frame(frame, 0), "empty", Color::SecondaryText)];
     }
     let old = |row: &Row<'_>| match row.path.as_str() {
         "" => Some(state.before),
@@ -138,8 +144,8 @@ fn table(frame: Rect, capacity: usize, state: &Versions<'_>) -> Vec<Item> {
         lines.map(|(index, row)| line(index, row_frame(frame, index), row, old(row))).collect();
     if hidden > 0 {
         let more = format!("+{}", hidden.min(999));
-        let more = Shape::text(frame.at(frame.width - 7.0, 16.5), more, MIN_SIZE);
-        items.push(Item::of_text("more", more.anchor(Anchor::End).fill(Color::Soft)));
+        let more = Shape::text(frame.at(frame.width - 7.0, 16.5), more, MIN_FONT_SIZE);
+        items.push(Item::of_text("more", more.anchor(Anchor::End).fill(Color::SecondaryText)));
     }
     items
 }
@@ -148,24 +154,25 @@ fn table(frame: Rect, capacity: usize, state: &Versions<'_>) -> Vec<Item> {
 pub(super) fn line(index: usize, frame: Rect, row: &Row<'_>, old: Option<&str>) -> Item {
     let is_changed = old != Some(row.json);
     // Wide letters need more room than a column.
-    let fits = |texts: &[String; 3]| text::width(&texts.concat(), MIN_SIZE) <= frame.width - 15.0;
+    let fits =
+        |texts: &[String; 3]| text::width(&texts.concat(), MIN_FONT_SIZE) <= frame.width - 15.0;
     let (path, new) = (cut(&row.path, 40), Wordings::of(row.json));
     let old = old.filter(|_| is_changed).map(Wordings::of);
     let widths = (4..=columns(frame.width + 4.0)).rev();
     let mut wordings = widths.map(|columns| row_texts(&path, &new, old.as_ref(), columns));
     let [path, from, value] = wordings.find(fits).unwrap_or_default();
     let (ink, soft) =
-        if is_changed { (Color::Request, Color::Ink) } else { (Color::Ink, Color::Soft) };
+        if is_changed { (Color::Request, Color::Ink) } else { (Color::Ink, Color::SecondaryText) };
     let mark = Shape::rect(frame, 4.0).tinted(Color::Request).stroke(Color::Request, 1.0);
     let mark = if is_changed { mark } else { Shape { fill: None, stroke: None, ..mark } };
     let end = frame.at(frame.width - 5.0, 13.5);
-    let value_width = text::width(&value, MIN_SIZE).max(length(&value) as f64 * COLUMN_WIDTH);
-    let from = Shape::text(end.offset(-value_width - 4.0, 0.0), from, MIN_SIZE);
+    let value_width = text::width(&value, MIN_FONT_SIZE).max(length(&value) as f64 * COLUMN_WIDTH);
+    let from = Shape::text(end.offset(-value_width - 4.0, 0.0), from, MIN_FONT_SIZE);
     Item::new(format!("data-{index}"), frame).shapes([
         mark,
-        Shape::text(frame.at(5.0, 13.5), path, MIN_SIZE).fill(soft),
-        Shape::text(end, value, MIN_SIZE).bold().anchor(Anchor::End).fill(ink),
-        from.anchor(Anchor::End).fill(Color::Soft),
+        Shape::text(frame.at(5.0, 13.5), path, MIN_FONT_SIZE).fill(soft),
+        Shape::text(end, value, MIN_FONT_SIZE).bold().anchor(Anchor::End).fill(ink),
+        from.anchor(Anchor::End).fill(Color::SecondaryText),
     ])
 }
 

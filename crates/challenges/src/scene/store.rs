@@ -8,10 +8,10 @@ use lesson::draw::{Color, Item, things};
 use sim::World;
 
 pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
-    let (id, frame) = (ctx.challenge.store()?, ctx.layout.store());
+    let (id, frame) = (ctx.challenge.store_node()?, ctx.layout.store());
     let values = |world: &World<ChallengeProtocol>| match world.node(id) {
-        Node::Store(Store { prices, highest_token }) => {
-            Some([prices.to_string(), highest_token.to_string()])
+        Node::Store(Store { price_history, highest_token }) => {
+            Some([price_history.to_string(), highest_token.to_string()])
         }
         Node::Server(_) | Node::Client(_) => None,
     };

@@ -12,4 +12,4 @@ mod tests;
 
 pub use api::{API, ApiEntry, BASIC_API_COUNT};
 pub use cards::{CARDS, Card, GROUP_HEADINGS, card};
-pub use tasks::{TaskTexts, task};
+pub use tasks::{TaskTexts, task_texts};

@@ -9,7 +9,7 @@ pub struct TaskTexts {
     /// The statement of the task.
     pub text: &'static str,
     /// The servers that run the code, to follow "runs on".
-    pub runs_on: &'static str,
+    pub servers_text: &'static str,
     /// Each request with the fields of its answer. Empty if the challenge has no clients.
     pub requests: &'static [(&'static str, &'static str)],
     /// The guarantees that a test checks.
@@ -27,6 +27,6 @@ pub struct TaskTexts {
 }
 
 /// Returns the task of the challenge called `name`.
-pub fn task(name: &str) -> Option<&'static TaskTexts> {
+pub fn task_texts(name: &str) -> Option<&'static TaskTexts> {
     Challenge::named(name).map(Challenge::task)
 }

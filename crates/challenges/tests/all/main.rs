@@ -13,7 +13,7 @@ mod quickjs {
     mod versions;
 }
 
-use challenges::check::{FailedRun, Test};
+use challenges::check::{ChallengeTest, FailedRun};
 use challenges::{Challenge, texts};
 use effort::Effort;
 use std::fs;
@@ -25,7 +25,7 @@ fn install_engine() {
 /// Returns the code of the `starter`, the `reference`, or a wrong solution such as `wrong-1`.
 fn solution(challenge: Challenge, name: &str) -> String {
     if name == "starter" {
-        return texts::task(challenge.name()).unwrap().starter_code.to_string();
+        return texts::task_texts(challenge.name()).unwrap().starter_code.to_string();
     }
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/solutions");
     fs::read_to_string(format!("{folder}/{}/{name}.js", challenge.name())).unwrap()
@@ -35,7 +35,7 @@ fn solution(challenge: Challenge, name: &str) -> String {
 #[track_caller]
 fn failure_of(challenge: Challenge, source: &str) -> FailedRun {
     install_engine();
-    let mut test = Test::new(challenge, source);
+    let mut test = ChallengeTest::new(challenge, source);
     while test.verdict().is_none() && (test.failure().is_none() || effort::level() == Effort::Deep)
     {
         let task = test.next_task().expect("an unfinished test has a task");

@@ -32,7 +32,7 @@ impl AlteredParts {
     }
 
     /// Returns the changed parts for a sentence, such as "goal and budget", if there are any.
-    pub fn parts(self) -> Option<String> {
+    pub fn describe(self) -> Option<String> {
         let parts: Vec<&str> = self.changed().map(|(_, label)| label).collect();
         let (last, others) = parts.split_last()?;
         Some(match others {
@@ -58,7 +58,7 @@ fn is_record(entry: &str) -> bool {
 }
 
 /// Returns `link`'s goals without the record of changes.
-pub fn goal_without_altered(link: &Link) -> Option<String> {
+pub fn goal_without_change_record(link: &Link) -> Option<String> {
     let goals: Vec<&str> = entries(link).filter(|entry| !is_record(entry)).collect();
     (!goals.is_empty()).then(|| goals.join("~"))
 }
@@ -74,7 +74,7 @@ impl Exercise {
         fn differ<T: PartialEq>(one: &[T], other: &[T]) -> bool {
             one.len() != other.len() || other.iter().any(|it| !one.contains(it))
         }
-        let has_goal = goal_without_altered(link).is_some();
+        let has_goal = goal_without_change_record(link).is_some();
         // A link that has a goal and names no built-in exercise must spell out the whole
         // definition. For such a link, a missing `may` or `given` is a change too.
         let is_complete = has_goal && link.exercise.is_none();
@@ -84,8 +84,8 @@ impl Exercise {
             goal || has_goal && differ(&defined.goals, &self.goals),
             may || (is_complete || link.budget.is_some()) && differ(&defined.budget, &self.budget),
             given
-                || (is_complete || !link.given.is_empty())
-                    && differ(&link.given, &self.start.given),
+                || (is_complete || !link.given_interventions.is_empty())
+                    && differ(&link.given_interventions, &self.start.given_interventions),
         ])
     }
 }

@@ -76,7 +76,7 @@ pub fn practice_reason<'t>(text: &'t str, name: &str) -> Option<&'t str> {
 /// Returns the link to a run that solves a variant, or `None` if `exercise` declares no solution.
 pub fn reference_solution(exercise: &Exercise) -> Option<Link> {
     let solution = exercise.solution.as_ref()?;
-    Some(exercise.hand_in_link(&exercise.run(solution)))
+    Some(exercise.hand_in_link(&exercise.attempt_link(solution)))
 }
 
 /// Returns the number of variants that students can get of the exercise `name`.

@@ -55,7 +55,8 @@ impl Exercise {
         let complaint = trace.complaints.first().map(|it| format!("not understood: {it}"));
         let outcome =
             Outcome { metrics: &trace.metrics, verdicts: &trace.verdicts, end: trace.end_reason };
-        attempt(self, spent, complaint, &outcome, trace.statements()).check_conditions(self, trace)
+        attempt(self, spent, complaint, &outcome, trace.plain_statements())
+            .check_conditions(self, trace)
     }
 }
 

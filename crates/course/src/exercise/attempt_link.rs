@@ -8,7 +8,7 @@ use lesson::link::Link;
 impl Exercise {
     /// Returns the link to run: the exercise's start, plus the learner's changes from `link`.
     /// Changes to locked settings are kept, so that they can be reported.
-    pub fn run(&self, link: &Link) -> Link {
+    pub fn attempt_link(&self, link: &Link) -> Link {
         let mut run = self.start.clone();
         // An attempt is a finished run, so it cannot be live.
         for (name, value) in
@@ -22,8 +22,8 @@ impl Exercise {
         run.interventions.clone_from(&link.interventions);
         // Do not apply the exercise's own interventions twice. A link made outside the exercise has
         // them in its `do=` list.
-        if link.exercise.is_none() && link.given.is_empty() {
-            for given in &self.start.given {
+        if link.exercise.is_none() && link.given_interventions.is_empty() {
+            for given in &self.start.given_interventions {
                 if let Some(at) =
                     run.interventions.iter().position(|intervention| intervention == given)
                 {
@@ -48,7 +48,7 @@ impl Exercise {
             cursor_event: link.cursor_event.clone(),
             select: link.select.clone(),
             with: link.with.clone(),
-            cut: link.cut.clone(),
+            diagram_cut: link.diagram_cut.clone(),
             show_clocks: link.show_clocks.clone(),
             embed: link.embed.clone(),
             run: link.run.clone(),
@@ -63,7 +63,7 @@ impl Exercise {
         }
         let mut brief = link.clone();
         brief.params.retain(|pair| !self.start.params.contains(pair));
-        brief.given.clear();
+        brief.given_interventions.clear();
         if brief.skipped_script_lines == self.start.skipped_script_lines {
             brief.skipped_script_lines.clear();
         }

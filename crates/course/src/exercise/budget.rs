@@ -322,10 +322,11 @@ pub(super) fn forbidden_repair(exercise: &Exercise, trace: &Trace) -> Option<Str
             // source does not say who caused the crash. Look for the crash among the exercise's
             // given interventions instead.
             FaultIntervalKind::Down(node)
-                if trace.record(interval.start_event).kind.is_a_step() =>
+                if trace.record(interval.start_event).kind.runs_protocol_code() =>
             {
                 let prefix = format!("{}.", trace.cast[node.index()].code);
-                let mut given = exercise.start.given.iter().filter_map(|it| verb_and_args(it));
+                let mut given =
+                    exercise.start.given_interventions.iter().filter_map(|it| verb_and_args(it));
                 given.any(|(verb, args)| verb == "crash" && args.starts_with(&prefix))
             }
             _ => matches!(

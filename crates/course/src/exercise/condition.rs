@@ -78,7 +78,7 @@ impl Condition {
                 let causes = trace.records.iter().filter(|record| announces(record, fact));
                 causes
                     .filter_map(|it| it.message)
-                    .any(|at| trace.messages[at as usize].sent_by <= crash)
+                    .any(|at| trace.messages[at as usize].send_event <= crash)
             }
             Kind::OneWay => {
                 let cuts = cuts(trace);

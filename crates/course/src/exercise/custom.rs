@@ -12,7 +12,7 @@ impl Exercise {
             parts.map(str::trim).filter(|part| !part.is_empty()).map(str::to_string).collect()
         };
         let (mut goals, mut budget, mut definition_errors) = (Vec::new(), Vec::new(), Vec::new());
-        for text in read(&altered::goal_without_altered(link)) {
+        for text in read(&altered::goal_without_change_record(link)) {
             match Goal::read(&text) {
                 Ok(goal) => goals.push(goal),
                 Err(why) => definition_errors.push(why),
@@ -30,7 +30,7 @@ impl Exercise {
         let mut start = Link {
             pattern: link.pattern.clone(),
             params: link.params.clone(),
-            given: link.given.clone(),
+            given_interventions: link.given_interventions.clone(),
             skipped_script_lines: link.skipped_script_lines.clone(),
             ..Link::default()
         };

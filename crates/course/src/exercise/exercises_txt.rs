@@ -92,8 +92,8 @@ impl<'t> Section<'t> {
             for (name, value) in &like.params {
                 link = link.with_param(name, Some(value));
             }
-            if !like.given.is_empty() {
-                link.given = like.given;
+            if !like.given_interventions.is_empty() {
+                link.given_interventions = like.given_interventions;
             }
             if !like.skipped_script_lines.is_empty() {
                 link.skipped_script_lines = like.skipped_script_lines;
@@ -103,9 +103,18 @@ impl<'t> Section<'t> {
             link = link.with_param("seed", Some(&seed.to_string()));
         }
         let least = self.value("least");
-        let count = least.split(' ').next().and_then(|count| count.parse().ok());
-        let least = count.map(|count| Par { count, proved: least.ends_with("proved") });
-        let par = solution.as_ref().map(|solution| solution.interventions.len() as u32).or(count);
+        let fewest_interventions = least
+            .split(' ')
+            .next()
+            .and_then(|fewest_interventions| fewest_interventions.parse().ok());
+        let least = fewest_interventions.map(|fewest_interventions| Par {
+            fewest_interventions,
+            proved: least.ends_with("proved"),
+        });
+        let par = solution
+            .as_ref()
+            .map(|solution| solution.interventions.len() as u32)
+            .or(fewest_interventions);
         let mut exercise = Exercise::from_link(&link);
         for line in self.values("need") {
             match Condition::parse(line, par) {

@@ -191,7 +191,7 @@ pub fn describe_goals(goals: &[Goal], trace: &Trace) -> Vec<String> {
     let describe = |goal: &Goal| match goal {
         Goal::Break(name) => {
             let verdict = verdict(trace, name)?;
-            Some(trace.statements().violation_text(verdict.name, verdict.title))
+            Some(trace.plain_statements().violation_text(verdict.name, verdict.title))
         }
         Goal::Keep(name) => Some(describe_keep(trace, verdict(trace, name)?)),
         Goal::MetricAtLeast(name, bound) => {
@@ -214,7 +214,7 @@ pub fn verdict<'t>(trace: &'t Trace, name: &str) -> Option<&'t Verdict> {
 }
 
 fn describe_keep(trace: &Trace, verdict: &Verdict) -> String {
-    let statements = trace.statements();
+    let statements = trace.plain_statements();
     let fact = match verdict.when {
         "sometimes" => statements.happened_text(verdict.name),
         _ => statements.absent_text(verdict.name),
@@ -225,7 +225,7 @@ fn describe_keep(trace: &Trace, verdict: &Verdict) -> String {
 
 fn describe_bound(trace: &Trace, name: &str, qualifier: &str, bound: f64) -> Option<String> {
     let metric = trace.metrics.iter().find(|metric| metric.name == name)?;
-    Some(match trace.statements().metric_statement(name) {
+    Some(match trace.plain_statements().metric_statement(name) {
         Some(quantity) => quantity.describe_bound(qualifier, bound),
         None => {
             format!("the figure “{}” is {qualifier} {}", metric.label, format_number(Some(bound)))

@@ -78,7 +78,7 @@ impl ExerciseGrader {
 
     /// Splits a list into hand-ins, skipping its header and blank rows. Returns at most
     /// [`LINES_MAX`] + 1 of them, so that the caller can tell that a list is too long.
-    pub fn read(&self, text: &str) -> Vec<HandIn> {
+    pub fn split_hand_ins(&self, text: &str) -> Vec<HandIn> {
         let (mut list, text) = (List::default(), wrapped::rejoin(text));
         while list.hand_ins.len() <= LINES_MAX && list.read(&text, &self.cast, 1) {}
         list.drop_lecturers_links();
@@ -87,14 +87,14 @@ impl ExerciseGrader {
     }
 
     /// Grades a single line; returns `None` for a blank one. For a whole list, use
-    /// [`ExerciseGrader::read`].
-    pub fn mark(&mut self, catalog: &Catalog, line: u32, text: &str) -> Option<Row> {
+    /// [`ExerciseGrader::split_hand_ins`].
+    pub fn grade_line(&mut self, catalog: &Catalog, line: u32, text: &str) -> Option<Row> {
         let hand_in = list::read_one(line, text, &self.cast)?;
-        Some(self.mark_hand_in(catalog, &hand_in))
+        Some(self.grade_hand_in(catalog, &hand_in))
     }
 
     /// Grades one entry of a list.
-    pub fn mark_hand_in(&mut self, catalog: &Catalog, hand_in: &HandIn) -> Row {
+    pub fn grade_hand_in(&mut self, catalog: &Catalog, hand_in: &HandIn) -> Row {
         let student = hand_in.identity(&claimed_id).id;
         let is_valid = |link: &Link| self.judge.understands(catalog, link);
         let links = hand_in.links.iter().map(|it| it.parse(catalog, is_valid)).collect();

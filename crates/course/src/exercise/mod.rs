@@ -45,7 +45,7 @@ pub const LIST_PAGE: &str = "exercises";
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Par {
     /// Number of interventions in the best known solution.
-    pub count: u32,
+    pub fewest_interventions: u32,
     /// Whether a [`proof`] shows that one fewer is not enough.
     pub proved: bool,
 }

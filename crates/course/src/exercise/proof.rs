@@ -12,13 +12,13 @@ mod settings;
 use super::Exercise;
 use interleavings::Interleavings;
 use lesson::AnyLesson;
-use lesson::check::{AnyRunningCheck, Check, CheckResult, Checked};
+use lesson::check::{AnyRunningCheck, Check, CheckProgress, CheckResult};
 
 /// The kind of search that a proof makes.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Method {
-    /// Grades the run for every allowed change of settings. [`Checked::states`] counts the runs. If
-    /// the search finds a counterexample, it is a solution of the exercise.
+    /// Grades the run for every allowed change of settings. [`CheckProgress::states`] counts the
+    /// runs. If the search finds a counterexample, it is a solution of the exercise.
     EnumerateSettings,
     /// Model checks every choice of commands. The checks allow more than a student may do, so a
     /// counterexample proves nothing.
@@ -37,7 +37,7 @@ pub fn method(lesson: &dyn AnyLesson, exercise: &Exercise) -> Option<Method> {
 
 /// Starts a search that ends with [`CheckResult::Holds`] only if `count` or fewer interventions
 /// cannot solve `exercise`. Returns `None` if there is no [`method`] for it.
-pub fn begin(
+pub fn start_proof(
     lesson: &'static dyn AnyLesson,
     exercise: &Exercise,
     count: u32,
@@ -56,7 +56,7 @@ pub fn begin(
 }
 
 /// Returns a single check whose success proves that `count` interventions cannot solve `exercise`.
-/// Returns `None` if one check is not enough. [`begin`] also handles proofs that need several
+/// Returns `None` if one check is not enough. [`start_proof`] also handles proofs that need several
 /// checks.
 pub fn check(lesson: &dyn AnyLesson, exercise: &Exercise, count: u32) -> Option<Check> {
     match Interleavings::new(lesson, exercise)?.checks(count)?[..] {
@@ -73,7 +73,7 @@ struct Cases {
     pending: Box<dyn Iterator<Item = Box<dyn AnyRunningCheck>>>,
     current: Option<Box<dyn AnyRunningCheck>>,
     /// The totals of the finished cases, and the result.
-    done: Checked,
+    done: CheckProgress,
 }
 
 impl Cases {
@@ -84,13 +84,17 @@ impl Cases {
     ) -> Box<dyn AnyRunningCheck> {
         let found = cases.is_none().then_some(CheckResult::TooMany);
         let pending = Box::new(cases.into_iter().flatten().map(begin));
-        Box::new(Cases { pending, current: None, done: Checked { states: 0, depth: 0, found } })
+        Box::new(Cases {
+            pending,
+            current: None,
+            done: CheckProgress { states: 0, depth: 0, found },
+        })
     }
 }
 
 impl AnyRunningCheck for Cases {
     /// Advances at most one case per call, because even a case with few states can be slow.
-    fn advance(&mut self, more: u32) -> Checked {
+    fn advance(&mut self, more: u32) -> CheckProgress {
         if self.done.found.is_some() {
             return self.done.clone();
         }
@@ -104,12 +108,12 @@ impl AnyRunningCheck for Cases {
         let found = match checked.found {
             None => {
                 self.current = Some(case);
-                return Checked { states, depth, found: None };
+                return CheckProgress { states, depth, found: None };
             }
             Some(CheckResult::Holds) => (states > STATES_MAX).then_some(CheckResult::TooMany),
             found => found,
         };
-        self.done = Checked { states, depth, found };
+        self.done = CheckProgress { states, depth, found };
         self.done.clone()
     }
 }

@@ -86,7 +86,7 @@ impl Solver {
     }
 
     /// Whether the exercise is solved without any intervention.
-    pub fn is_solved_already(&self, lesson: &dyn AnyLesson) -> bool {
+    pub fn is_solved_at_start(&self, lesson: &dyn AnyLesson) -> bool {
         self.solves(lesson, &[]).is_some()
     }
 
@@ -293,7 +293,7 @@ impl Generator<'_> {
                     numbers.iter().map(i64::to_string).collect()
                 }
                 ArgKind::Node(kind) => codes_of(kind),
-                ArgKind::Row(..) => Vec::new(),
+                ArgKind::CardRowName(..) => Vec::new(),
             };
             let with = |text: &String| {
                 values.iter().map(|value| format!("{text}.{value}")).collect::<Vec<_>>()
@@ -313,8 +313,9 @@ fn sample_values(param: &Param, values: &Values) -> Vec<String> {
     };
     match param.kind {
         Kind::Choice(words) => {
-            let offered =
-                words.iter().filter(|(word, _)| param.offers(values, Value::Choice(word)));
+            let offered = words
+                .iter()
+                .filter(|(word, _)| param.is_option_available(values, Value::Choice(word)));
             offered.map(|(word, _)| (*word).to_string()).collect()
         }
         Kind::Subset(words) => words.iter().map(|(word, _)| (*word).to_string()).collect(),

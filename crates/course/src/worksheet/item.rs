@@ -102,7 +102,7 @@ impl Item {
             {
                 Item::new(chapter.title, Kind::Chapter(chapter.link(&link.pattern)))
             }
-            (Kind::Exercise(link), _) if link.pattern == challenge::PATTERN => {
+            (Kind::Exercise(link), _) if link.pattern == challenge::PATTERN_NAME => {
                 let title = challenge::name(&link).map(challenge::title).unwrap_or_default();
                 Item::new(&title, Kind::Exercise(link))
             }
@@ -127,7 +127,7 @@ impl Item {
             item.title = format!("{}: {what}", lesson.about().title);
         }
         let why = item.link().and_then(|link| {
-            let run = challenge::without_test(link.clone());
+            let run = challenge::without_test_setting(link.clone());
             // Errors in a link are reported when its run starts, so simulating one event is enough.
             let start = || lesson.run_within(&catalog.normalize(run.clone()), 1);
             let complaint = || start().complaints.first().map(ToString::to_string);
@@ -166,13 +166,13 @@ impl Item {
         if let Some(name) = challenge::name(&own) {
             return challenge::name(solution) == Some(name);
         }
-        (&own.pattern, &own.exercise, &own.goal, &own.budget, &own.given)
+        (&own.pattern, &own.exercise, &own.goal, &own.budget, &own.given_interventions)
             == (
                 &solution.pattern,
                 &solution.exercise,
                 &solution.goal,
                 &solution.budget,
-                &solution.given,
+                &solution.given_interventions,
             )
     }
 
@@ -234,8 +234,11 @@ impl Item {
             Kind::Exercise(link) => {
                 let asked =
                     Link { task: None, notes: Vec::new(), origin: None, ..unsolved(link.clone()) };
-                let asked =
-                    if self.uses_legacy_test() { challenge::without_test(asked) } else { asked };
+                let asked = if self.uses_legacy_test() {
+                    challenge::without_test_setting(asked)
+                } else {
+                    asked
+                };
                 vec!["solve".into(), asked.to_url_safe()]
             }
             Kind::Choice { options, .. } => {

@@ -85,7 +85,7 @@ impl Answer {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Submission {
     /// The [fingerprint](Worksheet::fingerprint) of the worksheet.
-    pub worksheet: String,
+    pub worksheet_fingerprint: String,
     /// The student ID, as the student entered it. Use
     /// [`normalize_id`](crate::exercise::assignment::normalize_id) before comparing it.
     pub student_id: String,
@@ -99,7 +99,7 @@ impl Submission {
     /// Creates a submission to `sheet` in which nothing is answered.
     pub fn new(sheet: &Worksheet) -> Submission {
         let answers = vec![Answer::Blank; sheet.items.len()];
-        Submission { worksheet: sheet.fingerprint(), answers, ..Submission::default() }
+        Submission { worksheet_fingerprint: sheet.fingerprint(), answers, ..Submission::default() }
     }
 
     /// Whether `text` contains the start of a worksheet's hand-in.
@@ -124,7 +124,7 @@ impl Submission {
         let mut submission = Submission::default();
         for (name, value) in &fields {
             match name.as_str() {
-                "sheet" => submission.worksheet = clean(value),
+                "sheet" => submission.worksheet_fingerprint = clean(value),
                 "id" => submission.student_id = clean(value),
                 "name" => submission.name = clean(value),
                 _ if submission.answers.len() == ITEMS_MAX => {
@@ -133,7 +133,7 @@ impl Submission {
                 _ => submission.answers.push(Answer::read(name, value)?),
             }
         }
-        if submission.worksheet.is_empty() || !end.starts_with(&submission.end()) {
+        if submission.worksheet_fingerprint.is_empty() || !end.starts_with(&submission.end()) {
             return Err("a part of the hand-in's link is missing".to_string());
         }
         Ok(submission)
@@ -141,7 +141,11 @@ impl Submission {
 
     /// Returns the hand-in, `/worksheet?hand-in=1&…`.
     pub fn to_link(&self) -> String {
-        let about = [("sheet", &self.worksheet), ("id", &self.student_id), ("name", &self.name)];
+        let about = [
+            ("sheet", &self.worksheet_fingerprint),
+            ("id", &self.student_id),
+            ("name", &self.name),
+        ];
         let about = about.into_iter().map(|(name, text)| (name, clean(text)));
         let fields: Vec<Field> = about.chain(self.answers.iter().map(Answer::field)).collect();
         link_format::write(HAND_IN, &fields, &self.end())
@@ -155,7 +159,7 @@ impl Submission {
 
     /// Whether this submission answers `sheet`.
     pub fn is_for(&self, sheet: &Worksheet) -> bool {
-        self.worksheet == sheet.fingerprint() && self.answers.len() == sheet.items.len()
+        self.worksheet_fingerprint == sheet.fingerprint() && self.answers.len() == sheet.items.len()
     }
 
     /// Whether the item at index `at` of `sheet` has an answer. An unsolved attempt does not count,

@@ -142,7 +142,7 @@ impl Item {
             return Some(format!("there is no pattern {}", excerpt(&link.pattern)));
         };
         let id = link.exercise.as_deref()?;
-        let is_known = named(listed.about.name, listed.exercises, id).is_some();
+        let is_known = named(listed.about.name, listed.exercises_txt, id).is_some();
         (!is_known).then(|| format!("{} has no exercise {}", listed.about.title, excerpt(id)))
     }
 }

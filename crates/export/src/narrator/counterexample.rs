@@ -34,7 +34,7 @@ pub struct Cause {
 
 /// Returns the story of `trace` about the guarantee of `verdict`. If the run keeps that guarantee,
 /// the story leads to the run's ending. `harm` is a guarantee that the failure breaks later.
-pub fn counterexample(
+pub fn counterexample_story(
     trace: &Trace,
     verdict: &Verdict,
     causes: &[Cause],
@@ -43,11 +43,14 @@ pub fn counterexample(
     let last = match &verdict.status {
         VerdictStatus::Broken(event, why) => failure(trace, *event, why, causes),
         _ => {
-            let own = trace.parts.iter().find(|it| it.name == ENDING_PART_ID && it.at.is_some());
+            let own = trace
+                .parts
+                .iter()
+                .find(|it| it.name == ENDING_PART_ID && it.trigger_event.is_some());
             own.cloned().unwrap_or_else(|| ending(trace))
         }
     };
-    let end = last.at.unwrap_or(trace.last());
+    let end = last.trigger_event.unwrap_or(trace.last());
     let mut parts = fault_parts(trace, end);
     let mut requests: Vec<u32> = (1..end).filter(|at| is_request(trace, *at)).collect();
     // The first request usually starts the trouble, and the last ones reveal it.
@@ -58,16 +61,16 @@ pub fn counterexample(
         add_cause(trace, &mut parts, cause);
     }
     for request in requests.into_iter().rev() {
-        let is_told = |part: &StoryPart| part.at == Some(request) && part.name == CAUSE;
+        let is_told = |part: &StoryPart| part.trigger_event == Some(request) && part.name == CAUSE;
         if !parts.iter().any(is_told) {
-            let later = parts.iter().filter_map(|it| it.at).filter(|at| *at >= request);
+            let later = parts.iter().filter_map(|it| it.trigger_event).filter(|at| *at >= request);
             let told = tell_request(trace, request, later.fold(end, u32::min));
             parts.insert(0, told);
         }
     }
     parts.push(last);
     parts.extend(harm.and_then(|harm| tell_harm(trace, harm)));
-    sort_by_key(&mut parts, |part| part.at);
+    sort_by_key(&mut parts, |part| part.trigger_event);
     (0..)
         .zip(parts)
         .map(|(declared_index, part)| StoryPart { declared_index, question: None, ..part })
@@ -82,7 +85,7 @@ fn is_request(trace: &Trace, event: u32) -> bool {
 /// pattern's own often say why a fault does no harm.
 fn fault_parts(trace: &Trace, end: u32) -> Vec<StoryPart> {
     let mut parts = untold_fault_parts(trace, &[]);
-    parts.retain(|fault| fault.at <= Some(end) && fault.name != UNREPAIRED);
+    parts.retain(|fault| fault.trigger_event <= Some(end) && fault.name != UNREPAIRED);
     let is_loss = |part: &StoryPart| part.name == LOSS;
     let rows = parts.chunk_by(|one, next| is_loss(one) && is_loss(next));
     let mut parts: Vec<StoryPart> = rows.flat_map(join_losses).collect();
@@ -101,12 +104,14 @@ fn join_losses(row: &[StoryPart]) -> Vec<StoryPart> {
 /// fault, the cause tells the fault too, and replaces its general part.
 fn add_cause(trace: &Trace, parts: &mut Vec<StoryPart>, cause: &Cause) {
     let Cause { event, title, text } = cause.clone();
-    if let Some(told) = parts.iter_mut().find(|it| it.at == Some(event) && it.name == CAUSE) {
+    if let Some(told) =
+        parts.iter_mut().find(|it| it.trigger_event == Some(event) && it.name == CAUSE)
+    {
         told.text += &format!(" {text}");
         return;
     }
     if matches!(trace.record(event).kind, RecordKind::Fault | RecordKind::Lost) {
-        parts.retain(|fault| fault.at != Some(event));
+        parts.retain(|fault| fault.trigger_event != Some(event));
     }
     let title = if is_request(trace, event) { request_title(trace, event).0 } else { title };
     parts.insert(0, part(CAUSE, title, text, event));
@@ -144,6 +149,7 @@ fn failure(trace: &Trace, event: u32, why: &str, causes: &[Cause]) -> StoryPart 
 
 fn tell_harm(trace: &Trace, harm: &Verdict) -> Option<StoryPart> {
     let VerdictStatus::Broken(event, why) = &harm.status else { return None };
-    let text = format!("{}. {}.", trace.statements().violation_headline(harm), capitalize(why));
+    let text =
+        format!("{}. {}.", trace.plain_statements().violation_headline(harm), capitalize(why));
     Some(part("found-harm", "The harm that follows", text, *event))
 }

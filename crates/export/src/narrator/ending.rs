@@ -41,7 +41,7 @@ fn missed_requests(trace: &Trace, node: NodeId) -> Option<(u32, String)> {
         no_effect.filter_map(|intervention| intervention.event).filter(is_request).collect();
     let last = *missed.iter().max()?;
     let requests = pluralize(missed.len() as u64, "request");
-    Some((last, format!("{} missed {requests} while down.", trace.machine_name(node))))
+    Some((last, format!("{} missed {requests} while down.", trace.name_in_fault_text(node))))
 }
 
 /// Tells the requests that are queued at a paused node. No other intervention can be due and still
@@ -65,7 +65,7 @@ fn verdicts(trace: &Trace) -> Vec<String> {
     let all = trace.verdicts.iter();
     let broken = all.filter(|it| matches!(it.status, VerdictStatus::Broken(..)));
     let mut sentences: Vec<String> = broken
-        .map(|verdict| format!("{}.", trace.statements().violation_headline(verdict)))
+        .map(|verdict| format!("{}.", trace.plain_statements().violation_headline(verdict)))
         .collect();
     if sentences.is_empty() {
         sentences.push("No guarantee was broken in this run.".to_string());

@@ -74,7 +74,9 @@ fn losses(trace: &Trace, shown: &[StoryPart]) -> Vec<Fault> {
 
 /// Returns the parts at `event`, without the ending, which is about the whole run.
 fn parts_at(shown: &[StoryPart], event: u32) -> impl Iterator<Item = &StoryPart> {
-    shown.iter().filter(move |part| part.at == Some(event) && part.name != ENDING_PART_ID)
+    shown
+        .iter()
+        .filter(move |part| part.trigger_event == Some(event) && part.name != ENDING_PART_ID)
 }
 
 fn is_told(trace: &Trace, shown: &[StoryPart], fault: Fault) -> bool {
@@ -87,7 +89,7 @@ fn is_told(trace: &Trace, shown: &[StoryPart], fault: Fault) -> bool {
 }
 
 fn tells_crash(trace: &Trace, part: &StoryPart) -> bool {
-    part.name == CRASH || trace.statements().crash_parts.contains(&part.name)
+    part.name == CRASH || trace.plain_statements().crash_part_ids.contains(&part.name)
 }
 
 /// Tells faults of one kind at consecutive events, at the last of them.
@@ -101,8 +103,9 @@ fn tell(trace: &Trace, shown: &[StoryPart], burst: &[Fault]) -> StoryPart {
 /// Returns the event that decides the question that is open at `event`, or else `event`. Scripts
 /// delay messages to stage the very race that a question is about, which must not interrupt it.
 fn after_open_question(shown: &[StoryPart], event: u32) -> u32 {
-    let asked = shown.iter().filter(|part| part.at.is_some_and(|at| at < event));
-    let decided = asked.filter_map(|part| part.question.as_ref()?.answer).map(|(_, at)| at);
+    let asked = shown.iter().filter(|part| part.trigger_event.is_some_and(|at| at < event));
+    let decided =
+        asked.filter_map(|part| part.question.as_ref()?.answer_and_reveal_event).map(|(_, at)| at);
     decided.filter(|at| *at > event).min().unwrap_or(event)
 }
 
@@ -113,8 +116,8 @@ fn heading(trace: &Trace, kind: FaultKind, event: u32) -> (&'static str, &'stati
         FaultKind::Restart => ("fault-restart", "A restart"),
         FaultKind::Pause => ("fault-pause", "A pause"),
         FaultKind::Resume => ("fault-resume", "The pause ends"),
-        FaultKind::Split => ("fault-split", "The network splits"),
-        FaultKind::Cut => ("fault-cut", "A connection is cut"),
+        FaultKind::Partition => ("fault-split", "The network splits"),
+        FaultKind::CutConnections => ("fault-cut", "A connection is cut"),
         FaultKind::Repair if trace.record(event).node.is_none() => {
             ("fault-heal", "The network is repaired")
         }
@@ -123,13 +126,13 @@ fn heading(trace: &Trace, kind: FaultKind, event: u32) -> (&'static str, &'stati
         FaultKind::Loss => (LOSS, "A message is lost"),
         FaultKind::Duplicate => ("fault-duplicate", "A message is duplicated"),
         FaultKind::Delay => ("fault-delay", "A message is delayed"),
-        FaultKind::Delivery => ("fault-deliver", "A message is delivered at once"),
+        FaultKind::ImmediateDelivery => ("fault-deliver", "A message is delivered at once"),
     }
 }
 
 fn text(trace: &Trace, kind: FaultKind, burst: &[Fault]) -> String {
     let nodes = burst.iter().filter_map(|fault| trace.record(fault.event).node);
-    let names: Vec<String> = nodes.map(|node| trace.machine_name(node)).collect();
+    let names: Vec<String> = nodes.map(|node| trace.name_in_fault_text(node)).collect();
     let (who, count) = (english_list(&names), burst.len());
     match (kind, count) {
         (FaultKind::Crash, 1) => {
@@ -155,7 +158,7 @@ fn sentence(trace: &Trace, Fault { kind, event }: Fault) -> String {
             Some(id) => loss(trace, &trace.messages[id as usize]),
             None => record.text.clone(),
         },
-        FaultKind::Split | FaultKind::Cut => cut(trace, event),
+        FaultKind::Partition | FaultKind::CutConnections => cut(trace, event),
         _ => record.text.clone(),
     }
 }
@@ -180,7 +183,7 @@ fn cut(trace: &Trace, event: u32) -> String {
     match isolated_nodes(trace, pairs.unwrap_or_default())[..] {
         [node] => format!(
             "{} is cut off from the rest of the network, so messages to it and from it are lost.",
-            trace.machine_name(node)
+            trace.name_in_fault_text(node)
         ),
         _ => format!("{} Messages that cross the cut are lost.", trace.record(event).text),
     }
@@ -194,7 +197,7 @@ mod tests {
     fn each_adaptive_story_has_the_crash_parts_that_it_declares() {
         for lesson in catalog().iter().filter(|it| !it.phrases().parts.is_empty()) {
             let name = lesson.about().name;
-            for id in lesson.statements().crash_parts {
+            for id in lesson.statements().crash_part_ids {
                 assert!(lesson.phrases().parts.iter().any(|part| part.id == *id), "{name}: {id}");
             }
         }

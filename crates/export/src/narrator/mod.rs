@@ -12,7 +12,7 @@ use lesson::run::trace::{StoryPart, Trace};
 use sim::sorted::sort_by_key;
 use unrepaired::UNREPAIRED;
 
-pub use counterexample::{Cause, counterexample};
+pub use counterexample::{Cause, counterexample_story};
 pub use faults::untold_fault_parts;
 pub use outcomes::untold_outcome_parts;
 
@@ -23,7 +23,7 @@ const FAULT_PREFIX: &str = "fault-";
 pub(crate) fn parts(trace: &Trace) -> Vec<StoryPart> {
     let mut all = untold_fault_parts(trace, &trace.parts);
     all.extend(untold_outcome_parts(trace));
-    sort_by_key(&mut all, |part| part.at);
+    sort_by_key(&mut all, |part| part.trigger_event);
     all
 }
 
@@ -34,7 +34,7 @@ pub fn is_about_faults(part: &StoryPart) -> bool {
 
 /// Inserts `parts` into `story`, each after the parts that its event has already. Only the ending
 /// stays behind them, because they may be its cause.
-pub fn insert(story: &mut Vec<StoryPart>, mut parts: Vec<StoryPart>) {
+pub fn insert_parts(story: &mut Vec<StoryPart>, mut parts: Vec<StoryPart>) {
     let first_place = story.iter().map(|part| part.declared_index + 1).max().unwrap_or(0);
     let rank = |part: &StoryPart| match part.name {
         ENDING_PART_ID => 1,
@@ -43,7 +43,7 @@ pub fn insert(story: &mut Vec<StoryPart>, mut parts: Vec<StoryPart>) {
     };
     let is_early_ending = |told: &StoryPart| {
         told.name == ENDING_PART_ID
-            && parts.iter().any(|part| part.at == told.at && rank(part) == 0)
+            && parts.iter().any(|part| part.trigger_event == told.trigger_event && rank(part) == 0)
     };
     if let Some(index) = story.iter().position(is_early_ending) {
         parts.push(story.remove(index));
@@ -54,7 +54,7 @@ pub fn insert(story: &mut Vec<StoryPart>, mut parts: Vec<StoryPart>) {
             .zip(parts)
             .map(|(declared_index, part)| StoryPart { declared_index, ..part }),
     );
-    sort_by_key(story, |part| (part.at.unwrap_or(u32::MAX), part.declared_index));
+    sort_by_key(story, |part| (part.trigger_event.unwrap_or(u32::MAX), part.declared_index));
 }
 
 /// Whether the run has a story. Free play and imported logs have none.
@@ -63,5 +63,5 @@ fn is_narrated(trace: &Trace) -> bool {
 }
 
 fn part(name: &'static str, title: &'static str, text: String, event: u32) -> StoryPart {
-    StoryPart { name, title, text, at: Some(event), declared_index: 0, question: None }
+    StoryPart { name, title, text, trigger_event: Some(event), declared_index: 0, question: None }
 }

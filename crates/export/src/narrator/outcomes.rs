@@ -28,7 +28,7 @@ pub fn untold_outcome_parts(trace: &Trace) -> Vec<StoryPart> {
 }
 
 fn flagged(record: &Record) -> impl Iterator<Item = &EventNote> {
-    record.notes.iter().filter(|note| note.flag.is_some())
+    record.notes.iter().filter(|note| note.flag_label.is_some())
 }
 
 /// Continues `caption` with the notes of `record`.
@@ -43,7 +43,8 @@ fn flagged_notes(trace: &Trace) -> Vec<StoryPart> {
         let Some(note) = flagged(record).find(|it| !told.contains(&(it.fact_id, it.tone))) else {
             continue;
         };
-        let declared = trace.statements().facts.iter().find(|it| it.id == note.fact_id);
+        let declared =
+            trace.plain_statements().fact_phrases.iter().find(|it| it.id == note.fact_id);
         let title = match (declared, note.tone) {
             (Some(phrase), _) => phrase.title,
             (None, Tone::Bad) => GOES_WRONG,
@@ -85,8 +86,8 @@ fn part_at<'p>(
     name: &'static str,
     title: &'static str,
 ) -> &'p mut StoryPart {
-    let index = parts.partition_point(|part| part.at < Some(event));
-    if parts.get(index).is_none_or(|part| part.at != Some(event)) {
+    let index = parts.partition_point(|part| part.trigger_event < Some(event));
+    if parts.get(index).is_none_or(|part| part.trigger_event != Some(event)) {
         let record = trace.record(event);
         parts.insert(index, part(name, title, report(&record.text, record), event));
     }
@@ -99,7 +100,7 @@ fn last_request(trace: &Trace) -> Option<StoryPart> {
     let request = (0..=trace.last()).rfind(|at| trace.record(*at).kind == RecordKind::Command)?;
     let follows = consequences(trace, request);
     let own_parts = trace.parts.iter().filter(|part| part.name != ENDING_PART_ID);
-    if own_parts.filter_map(|part| part.at).any(|event| follows[event as usize]) {
+    if own_parts.filter_map(|part| part.trigger_event).any(|event| follows[event as usize]) {
         return None;
     }
     let outcome = outcome_of(trace, request)?;

@@ -80,5 +80,5 @@ fn held_messages(trace: &Trace) -> Option<String> {
 
 fn names(trace: &Trace, nodes: &[NodeId]) -> String {
     let nodes: SortedSet<NodeId> = nodes.iter().copied().collect();
-    english_list(&nodes.iter().map(|node| trace.machine_name(*node)).collect::<Vec<_>>())
+    english_list(&nodes.iter().map(|node| trace.name_in_fault_text(*node)).collect::<Vec<_>>())
 }

@@ -7,7 +7,7 @@
 use super::{GENERATOR, Nemesis, Run, Scenario, drift, one_of};
 use lesson::link::Link;
 use lesson::live::{AnyIntervention, Dice};
-use lesson::run::trial::{Observation, Trial};
+use lesson::run::trial::{StepObservation, TrialRunner};
 use sim::time::{NodeId, Span};
 
 /// The random stream of the first chase. Ordinary runs use the streams below it.
@@ -15,7 +15,7 @@ const FIRST_STREAM: u64 = 1 << 32;
 
 impl Nemesis {
     /// Simulates chase `number` to its end. Returns `base` with its requests and faults.
-    pub(crate) fn chase(&self, trial: &mut dyn Trial, base: &Link, number: u64) -> Scenario {
+    pub(crate) fn chase(&self, trial: &mut dyn TrialRunner, base: &Link, number: u64) -> Scenario {
         let mut dice = Dice::new(self.seed, GENERATOR, FIRST_STREAM + number);
         // Half of the chases strike every new role from the start, and nothing else.
         let is_mixed = dice.one_in(2);
@@ -38,7 +38,7 @@ impl Nemesis {
             let time = self.ready + chase.run.duration();
             chase.run.request(time);
         }
-        let mut seen = Observation::default();
+        let mut seen = StepObservation::default();
         while chase.run.trial.step(&mut seen) {
             chase.react(&seen);
         }
@@ -70,7 +70,7 @@ struct Chase<'r> {
 }
 
 impl Chase<'_> {
-    fn react(&mut self, seen: &Observation) {
+    fn react(&mut self, seen: &StepObservation) {
         let now = seen.time.0;
         if self.isolated.is_some_and(|(_, end)| end <= now) {
             self.heal(now);
@@ -95,18 +95,26 @@ impl Chase<'_> {
 
     /// Returns the rate of a strike after the step `seen`. A node takes a new role when a message
     /// makes it broadcast another kind of message than it did last time.
-    fn strike_rate(&mut self, node: NodeId, seen: &Observation) -> u64 {
+    fn strike_rate(&mut self, node: NodeId, seen: &StepObservation) -> u64 {
         let Some(first) = seen.sent.first() else {
-            return if seen.has_note && seen.arrived.is_some() { self.after_note } else { 0 };
+            return if seen.has_note && seen.arrival_kind_and_delay.is_some() {
+                self.after_note
+            } else {
+                0
+            };
         };
         let cast = &self.run.nemesis.cast;
-        if seen.sent.iter().any(|it| it.kind == first.kind && it.name.to != first.name.to) {
-            let last = self.broadcasts[node.index()].replace(first.kind);
-            if last != Some(first.kind) && seen.arrived.is_some() {
+        if seen
+            .sent
+            .iter()
+            .any(|it| it.variant_index == first.variant_index && it.name.to != first.name.to)
+        {
+            let last = self.broadcasts[node.index()].replace(first.variant_index);
+            if last != Some(first.variant_index) && seen.arrival_kind_and_delay.is_some() {
                 return self.after_role;
             }
         }
-        if !seen.has_note || seen.arrived.is_none() {
+        if !seen.has_note || seen.arrival_kind_and_delay.is_none() {
             return 0;
         }
         let is_client = |to: NodeId| cast[to.index()].kind != cast[node.index()].kind;
@@ -125,7 +133,7 @@ impl Chase<'_> {
         if self.clock < 100 {
             self.run.add(now, drift(node, self.clock));
         }
-        self.run.add(now, AnyIntervention::split([node]));
+        self.run.add(now, AnyIntervention::partition([node]));
         self.isolated = Some((node, now + self.run.nemesis.scales.longest() * 4));
     }
 
@@ -134,9 +142,9 @@ impl Chase<'_> {
         let scales = &self.run.nemesis.scales;
         let wait = scales.rounded(scales.latency * self.run.dice.between(4, 10));
         let back = scales.rounded(now + wait + scales.latency / 8);
-        self.run.add(now, AnyIntervention::Disk(node.into(), Some(Span(wait * 2))));
+        self.run.add(now, AnyIntervention::SetFsyncLatency(node.into(), Some(Span(wait * 2))));
         self.run.add(now + wait, AnyIntervention::crash(node));
-        self.run.add(back, AnyIntervention::Disk(node.into(), None));
+        self.run.add(back, AnyIntervention::SetFsyncLatency(node.into(), None));
         self.run.add(back, AnyIntervention::restart(node));
         self.heal(back);
         self.busy_until = back;

@@ -37,7 +37,7 @@
 //! finished link is returned only if its run violates the checked guarantee.
 
 use crate::link::Link;
-use crate::run::recorder::{OtherMessages, ProbeEvent, ProbeMessage};
+use crate::run::recorder::{ProbeEvent, ProbeMessage, UntargetedMessages};
 use crate::run::trace::{NodeInfo, RecordKind, Verdict, VerdictStatus};
 use sim::fault::{Fault, MessageName};
 use sim::protocol::Protocol;
@@ -114,7 +114,7 @@ pub(crate) trait LinkRunner {
     fn probe(
         &self,
         link: &Link,
-        rest: OtherMessages,
+        rest: UntargetedMessages,
         keep_going: &mut dyn FnMut(ProbeEvent) -> bool,
     ) -> Vec<ProbeMessage>;
     /// Runs `link` to the end and returns its verdicts.
@@ -319,7 +319,7 @@ impl LinkBuilder<'_> {
             };
             let messages = self.runner.probe(
                 &self.link(&SortedSet::new()),
-                OtherMessages::Held,
+                UntargetedMessages::Held,
                 &mut keep_going,
             );
             let move_time = move_time?;
@@ -375,7 +375,7 @@ impl LinkBuilder<'_> {
         loop {
             let link = self.link(&held);
             let mut keep_going = |event: ProbeEvent| event.time <= self.now;
-            let messages = self.runner.probe(&link, OtherMessages::Delivered, &mut keep_going);
+            let messages = self.runner.probe(&link, UntargetedMessages::Delivered, &mut keep_going);
             let sent = messages.into_iter().filter(|message| message.sent_at <= self.now);
             let names = sent.map(|message| self.name(&message));
             let known = |name: &Name| {

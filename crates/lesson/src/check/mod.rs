@@ -19,15 +19,15 @@ pub use limits::STATES_MAX;
 #[cfg(not(target_arch = "wasm32"))]
 pub use parallel::run_on_threads;
 pub use plan::describe_commands;
-pub use result::{CheckResult, Checked, Counterexample};
+pub use result::{CheckProgress, CheckResult, Counterexample};
 pub use sim::checker::DeliveryMode;
-pub use spec::{Bounds, Check, Expected, TimedBounds, Timers};
-pub use start::{begin, begin_timed};
+pub use spec::{Bounds, Check, ExpectedResult, TimedBounds, TimerModel};
+pub use start::{start_maybe_timed_check, start_untimed_check};
 
 /// A running check.
 pub trait AnyRunningCheck {
     /// Continues the search for about `more` new states.
-    fn advance(&mut self, more: u32) -> Checked;
+    fn advance(&mut self, more: u32) -> CheckProgress;
     /// Sets the state limit, which defaults to [`STATES_MAX`].
     fn set_states_max(&mut self, _states: u32) {}
     /// Converts a check that has not run yet into one thread's share of a parallel search.

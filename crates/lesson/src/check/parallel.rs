@@ -8,11 +8,11 @@
 mod round;
 
 use super::plan::Plan;
-use super::{Check, Checked};
+use super::{Check, CheckProgress};
 use crate::lesson::{AnyLesson, Lesson};
 use round::Round;
 use sim::search::Space;
-use sim::search::tree::{Batch, SearchEndReason, VisitedTree};
+use sim::search::tree::{SearchEndReason, VisitedTree, WorkerRoundResults};
 use sim::search::worker::Worker;
 use std::num::NonZeroUsize;
 use std::sync::RwLock;
@@ -33,11 +33,11 @@ pub trait AnyWorker {
     fn initial_tree(&mut self) -> VisitedTree;
     /// Starts a round and empties `batch`, which holds the states found in this worker's last
     /// round. The worker first records the ids that `tree` gave them.
-    fn begin_round(&mut self, tree: &VisitedTree, batch: &mut Batch);
+    fn begin_round(&mut self, tree: &VisitedTree, batch: &mut WorkerRoundResults);
     /// Expands state `id` into `batch`.
-    fn expand(&mut self, tree: &VisitedTree, id: u32, batch: &mut Batch);
+    fn expand(&mut self, tree: &VisitedTree, id: u32, batch: &mut WorkerRoundResults);
     /// Returns the result of the check.
-    fn conclude(&mut self, tree: &VisitedTree, ending: SearchEndReason) -> Checked;
+    fn conclude(&mut self, tree: &VisitedTree, ending: SearchEndReason) -> CheckProgress;
 }
 
 impl<L: Lesson, S: Space<Protocol = L>> AnyWorker for (Plan<L>, Worker<S>) {
@@ -45,18 +45,18 @@ impl<L: Lesson, S: Space<Protocol = L>> AnyWorker for (Plan<L>, Worker<S>) {
         self.1.initial_tree()
     }
 
-    fn begin_round(&mut self, tree: &VisitedTree, batch: &mut Batch) {
+    fn begin_round(&mut self, tree: &VisitedTree, batch: &mut WorkerRoundResults) {
         self.1.begin_round(tree, batch);
     }
 
-    fn expand(&mut self, tree: &VisitedTree, id: u32, batch: &mut Batch) {
+    fn expand(&mut self, tree: &VisitedTree, id: u32, batch: &mut WorkerRoundResults) {
         self.1.expand(tree, id, batch);
     }
 
-    fn conclude(&mut self, tree: &VisitedTree, ending: SearchEndReason) -> Checked {
+    fn conclude(&mut self, tree: &VisitedTree, ending: SearchEndReason) -> CheckProgress {
         let explored = self.1.conclude(tree, ending);
         let found = Some(self.0.result(&explored));
-        Checked { states: explored.states, depth: explored.depth, found }
+        CheckProgress { states: explored.states, depth: explored.depth, found }
     }
 }
 
@@ -67,14 +67,14 @@ pub fn run_on_threads(
     check: &Check,
     states_max: u32,
     threads: NonZeroUsize,
-) -> Checked {
+) -> CheckProgress {
     match threads.get() - 1 {
         0 => run_single_threaded(lesson, check, states_max),
         spare => run_on_idle_cores(lesson, check, states_max, &AtomicUsize::new(spare)),
     }
 }
 
-fn run_single_threaded(lesson: &dyn AnyLesson, check: &Check, states_max: u32) -> Checked {
+fn run_single_threaded(lesson: &dyn AnyLesson, check: &Check, states_max: u32) -> CheckProgress {
     let mut checking = lesson.check(check);
     checking.set_states_max(states_max);
     checking.advance(u32::MAX)
@@ -87,14 +87,14 @@ pub fn run_on_idle_cores(
     check: &Check,
     states_max: u32,
     spare: &AtomicUsize,
-) -> Checked {
+) -> CheckProgress {
     let Some(mut worker) = lesson.check(check).into_worker() else {
         return run_single_threaded(lesson, check, states_max);
     };
     let shared = RwLock::new(Round::new(worker.initial_tree(), states_max));
     let claim_core = || spare.fetch_update(Relaxed, Relaxed, |it| it.checked_sub(1)).is_ok();
     thread::scope(|scope| {
-        let (mut helpers, mut batches) = (Vec::new(), vec![Batch::default()]);
+        let (mut helpers, mut batches) = (Vec::new(), vec![WorkerRoundResults::default()]);
         let ending = loop {
             let mut round = shared.write().expect(NO_PANIC);
             let useful_threads = (round.advance() / STATES_PER_THREAD_MIN).max(1);
@@ -102,7 +102,7 @@ pub fn run_on_idle_cores(
                 let helper = Helper::spawn(scope, lesson, check, &shared, batches.len());
                 let Some(helper) = helper else { break };
                 helpers.push(helper);
-                batches.push(Batch::default());
+                batches.push(WorkerRoundResults::default());
             }
             // If a helper is not needed in this round, its batch stays untouched until a round that
             // needs it.
@@ -134,8 +134,8 @@ pub fn run_on_idle_cores(
 /// A handle to a helper thread. Sending it a batch starts its work on the current round, and it
 /// sends the filled batch back.
 struct Helper {
-    requests: Sender<Batch>,
-    results: Receiver<Batch>,
+    requests: Sender<WorkerRoundResults>,
+    results: Receiver<WorkerRoundResults>,
 }
 
 impl Helper {

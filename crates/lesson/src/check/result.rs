@@ -6,14 +6,14 @@ use super::counterexample::{LinkMove, LinkRunner, build_link};
 use super::plan::Plan;
 use crate::lesson::Lesson;
 use crate::link::Link;
-use crate::run::recorder::{OtherMessages, ProbeEvent, ProbeMessage, measure, run_probe};
+use crate::run::recorder::{ProbeEvent, ProbeMessage, UntargetedMessages, measure, run_probe};
 use crate::run::trace::{NodeInfo, Verdict};
 use serde::{Deserialize, Serialize};
 use sim::search::{Move, SearchOutcome};
 
 /// The progress of a check.
 #[derive(Clone, Debug, Deserialize, Serialize)]
-pub struct Checked {
+pub struct CheckProgress {
     /// Number of distinct states visited.
     pub states: u32,
     /// The search depth: the distance to the farthest visited state, in moves. A move is one step
@@ -78,7 +78,7 @@ impl<L: Lesson> LinkRunner for Plan<L> {
     fn probe(
         &self,
         link: &Link,
-        others: OtherMessages,
+        others: UntargetedMessages,
         keep_going: &mut dyn FnMut(ProbeEvent) -> bool,
     ) -> Vec<ProbeMessage> {
         run_probe::<L>(link, others, keep_going)

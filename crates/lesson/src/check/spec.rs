@@ -22,7 +22,7 @@ pub struct Check {
     /// The name of the guarantee to check.
     pub guarantee: &'static str,
     /// The expected result.
-    pub expected: Expected,
+    pub expected: ExpectedResult,
 }
 
 /// The initial state of a check, and the total number of faults that it may inject.
@@ -32,24 +32,24 @@ pub struct Bounds {
     /// Faults among them do not count against the limits below. Not supported in timed checks.
     pub opening_moves: &'static [&'static str],
     /// Maximum number of crashes.
-    pub crashes: u8,
+    pub max_crashes: u8,
     /// Maximum number of restarts.
-    pub restarts: u8,
+    pub max_restarts: u8,
     /// Maximum number of dropped messages.
-    pub drops: u8,
+    pub max_drops: u8,
     /// Maximum number of duplicated messages. Ignored in timed checks.
-    pub duplicates: u8,
+    pub max_duplicates: u8,
     /// Whether a delivered message stays in the network. Ignored in timed checks.
     pub delivery_mode: DeliveryMode,
     /// The timer model.
-    pub timers: Timers,
+    pub timers: TimerModel,
 }
 
 /// The timer model of a check.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Timers {
+pub enum TimerModel {
     /// Timers may fire at any moment.
-    Any,
+    FireAnytime,
     /// Timers may fire at any moment. The field limits the total number of firings.
     AtMost(u8),
     /// Timers never fire.
@@ -65,7 +65,7 @@ pub struct TimedBounds {
     /// The length of a tick in simulated time, regardless of any node's clock.
     pub tick: Span,
     /// The last tick to explore.
-    pub ticks: u32,
+    pub last_tick: u32,
     /// The maximum duration of a message delivery or an fsync, in ticks.
     pub max_delay_ticks: u32,
     /// Pairs of a node's code and the rates that its clock may have, in parts per million.
@@ -73,27 +73,27 @@ pub struct TimedBounds {
     /// The codes of the nodes that may crash or pause. Empty means all nodes.
     pub fallible_nodes: &'static [&'static str],
     /// Maximum number of pauses.
-    pub pauses: u8,
+    pub max_pauses: u8,
 }
 
 impl Bounds {
     /// No faults and no timers.
     pub const NO_FAULTS_OR_TIMERS: Bounds = Bounds {
         opening_moves: &[],
-        crashes: 0,
-        restarts: 0,
-        drops: 0,
-        duplicates: 0,
+        max_crashes: 0,
+        max_restarts: 0,
+        max_drops: 0,
+        max_duplicates: 0,
         delivery_mode: DeliveryMode::Consumed,
-        timers: Timers::Never,
+        timers: TimerModel::Never,
     };
 }
 
 /// The expected result of a check.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Expected {
+pub enum ExpectedResult {
     /// The guarantee holds in every execution, and the search visits this many distinct states.
-    Holds(u32),
+    HoldsInStates(u32),
     /// The shortest counterexample has this many moves, including those of the opening.
-    Breaks(usize),
+    BreaksInMoves(usize),
 }

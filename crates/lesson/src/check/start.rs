@@ -2,7 +2,7 @@
 //! untimed checker tries every order of events, and the timed checker also models clocks.
 
 use super::plan::{Plan, plan};
-use super::{AnyRunningCheck, Bounds, Check, CheckResult, Checked, STATES_MAX, Timers};
+use super::{AnyRunningCheck, Bounds, Check, CheckProgress, CheckResult, STATES_MAX, TimerModel};
 use crate::lesson::Lesson;
 use sim::checker::Checker;
 use sim::search::{Memoized, Search, Space};
@@ -16,22 +16,29 @@ use sim::timed_checker::TimedChecker;
 ///
 /// If the check is timed, or its settings, commands or guarantee are invalid. To get an invalid
 /// command's error without a panic, use [`describe_commands`](super::describe_commands).
-pub fn begin<L: Lesson>(check: &Check) -> Box<dyn AnyRunningCheck> {
+pub fn start_untimed_check<L: Lesson>(check: &Check) -> Box<dyn AnyRunningCheck> {
     let plan = plan::<L>(check);
-    let Bounds { opening_moves, crashes, restarts, drops, duplicates, delivery_mode, timers } =
-        check.bounds;
-    let is_timed = matches!(timers, Timers::DiscreteTime(_));
+    let Bounds {
+        opening_moves,
+        max_crashes,
+        max_restarts,
+        max_drops,
+        max_duplicates,
+        delivery_mode,
+        timers,
+    } = check.bounds;
+    let is_timed = matches!(timers, TimerModel::DiscreteTime(_));
     assert!(!is_timed, "{}: a timed check needs `begin_timed`", check.title);
     let checker = Checker {
         opening_moves,
-        crashes,
-        restarts,
-        drops,
-        duplicates,
+        max_crashes,
+        max_restarts,
+        max_drops,
+        max_duplicates,
         delivery_mode,
-        timers_enabled: timers != Timers::Never,
+        timers_enabled: timers != TimerModel::Never,
         max_timer_firings: match timers {
-            Timers::AtMost(most) => most,
+            TimerModel::AtMost(most) => most,
             _ => u8::MAX,
         },
         states_max: STATES_MAX,
@@ -43,8 +50,10 @@ pub fn begin<L: Lesson>(check: &Check) -> Box<dyn AnyRunningCheck> {
 /// Starts `check` on `L`, with the timed checker if the check's bounds ask for it. A lesson that
 /// depends on timing overrides [`Lesson::begin_check`] with this function. Other lessons keep the
 /// default, so their WebAssembly does not include the timed checker.
-pub fn begin_timed<L: Lesson>(check: &Check) -> Box<dyn AnyRunningCheck> {
-    let Timers::DiscreteTime(pace) = check.bounds.timers else { return begin::<L>(check) };
+pub fn start_maybe_timed_check<L: Lesson>(check: &Check) -> Box<dyn AnyRunningCheck> {
+    let TimerModel::DiscreteTime(pace) = check.bounds.timers else {
+        return start_untimed_check::<L>(check);
+    };
     let plan = plan::<L>(check);
     let node = |code: &str| {
         let at = plan.cast.iter().position(|info| info.code == code);
@@ -56,17 +65,17 @@ pub fn begin_timed<L: Lesson>(check: &Check) -> Box<dyn AnyRunningCheck> {
         .iter()
         .map(|(code, clock_rates)| (node(code), clock_rates.to_vec()))
         .collect();
-    let Bounds { crashes, restarts, drops, .. } = check.bounds;
+    let Bounds { max_crashes, max_restarts, max_drops, .. } = check.bounds;
     let checker = TimedChecker {
         tick: pace.tick,
-        ticks: pace.ticks,
+        last_tick: pace.last_tick,
         max_delay_ticks: pace.max_delay_ticks,
         clock_rates,
         fallible_nodes: pace.fallible_nodes.iter().map(|code| node(code)).collect(),
-        crashes,
-        restarts,
-        drops,
-        pauses: pace.pauses,
+        max_crashes,
+        max_restarts,
+        max_drops,
+        max_pauses: pace.max_pauses,
         states_max: STATES_MAX,
         ..TimedChecker::new(plan.lesson.clone(), plan.commands.clone())
     };
@@ -80,12 +89,12 @@ struct RunningCheck<L: Lesson, S: Space<Protocol = L>> {
 }
 
 impl<L: Lesson, S: Space<Protocol = L> + 'static> AnyRunningCheck for RunningCheck<L, S> {
-    fn advance(&mut self, more: u32) -> Checked {
+    fn advance(&mut self, more: u32) -> CheckProgress {
         if self.found.is_none() && self.search.advance(more) {
-            self.found = Some(self.plan.result(&self.search.explored));
+            self.found = Some(self.plan.result(&self.search.outcome_so_far));
         }
-        let explored = &self.search.explored;
-        Checked { states: explored.states, depth: explored.depth, found: self.found.clone() }
+        let explored = &self.search.outcome_so_far;
+        CheckProgress { states: explored.states, depth: explored.depth, found: self.found.clone() }
     }
 
     fn set_states_max(&mut self, states: u32) {

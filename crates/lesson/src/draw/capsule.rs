@@ -8,13 +8,13 @@ use super::geometry::{Anchor, Point, Rect};
 use super::item::{Item, Subject};
 use super::shape::{Dash, Shape};
 use super::sign::Sign;
-use super::text::{self, MIN_SIZE};
+use super::text::{self, MIN_FONT_SIZE};
 use super::track::Track;
 
 const HEIGHT: f64 = 28.0;
 const DOT: f64 = 12.0;
 const CELL: f64 = 20.0;
-/// Room for the key icon that precedes `CapsuleContent::key`.
+/// Room for the key icon that precedes `CapsuleContent::carried_key`.
 const KEY_ICON: f64 = 29.0;
 /// Width and height of the tip: the arrowhead or the sign in front of a capsule.
 const TIP: f64 = 12.0;
@@ -67,12 +67,12 @@ pub struct CapsuleContent {
     /// The label to use when the full one does not fit.
     pub short_label: String,
     /// A sign before the label.
-    pub sign: Option<Sign>,
+    pub leading_sign: Option<Sign>,
     /// A key that the message carries, such as an idempotency key. It follows the full or short
     /// label, with a key icon.
-    pub key: Option<String>,
+    pub carried_key: Option<String>,
     /// Small cells after the full label, such as the entries of a vector.
-    pub cells: Vec<(String, Color)>,
+    pub trailing_cells: Vec<(String, Color)>,
     /// Replaces the usual color of a request or a reply.
     pub color: Option<Color>,
 }
@@ -116,7 +116,7 @@ pub struct Capsule {
     /// Its level of detail.
     pub detail: CapsuleDetail,
     /// Its position, as a fraction of the track's length.
-    pub fraction: f64,
+    pub track_fraction: f64,
     /// From 0 (invisible) to 1.
     pub opacity: f64,
 }
@@ -125,20 +125,20 @@ impl Capsule {
     /// Creates a capsule at its preferred position. A moving or held message is around the middle
     /// of the track, and any other message is at the receiver's end.
     ///
-    /// If the track has a fixed position for messages (`Track::fixed_position`), moving, held and
-    /// arrived messages are placed there instead.
+    /// If the track has a fixed position for messages (`Track::pinned_message_fraction`), moving,
+    /// held and arrived messages are placed there instead.
     pub(super) fn new(message: SceneMessage, track: Track, content: CapsuleContent) -> Capsule {
-        let fraction = match message.progress {
+        let track_fraction = match message.progress {
             DeliveryProgress::Moving(elapsed) => {
-                track.fixed_position().unwrap_or(0.45 + 0.35 * elapsed)
+                track.pinned_message_fraction().unwrap_or(0.45 + 0.35 * elapsed)
             }
-            DeliveryProgress::Held => track.fixed_position().unwrap_or(0.5),
-            DeliveryProgress::Arrived => track.fixed_position().unwrap_or(1.0),
+            DeliveryProgress::Held => track.pinned_message_fraction().unwrap_or(0.5),
+            DeliveryProgress::Arrived => track.pinned_message_fraction().unwrap_or(1.0),
             DeliveryProgress::QueuedAtPausedNode | DeliveryProgress::Lost => 1.0,
         };
         let detail =
             if content.label.is_empty() { CapsuleDetail::Dot } else { CapsuleDetail::Full };
-        Capsule { message, track, content, detail, fraction, opacity: 1.0 }
+        Capsule { message, track, content, detail, track_fraction, opacity: 1.0 }
     }
 
     /// Returns whether the message has disappeared into its receiver. It is then visible only
@@ -155,7 +155,7 @@ impl Capsule {
         forms: &[CapsuleDetail],
         is_free: impl Fn(Rect) -> bool,
     ) -> bool {
-        let preferred = self.fraction;
+        let preferred = self.track_fraction;
         let steps = (0..=SEARCH_STEPS).map(|step| f64::from(step) / f64::from(SEARCH_STEPS));
         let fractions = steps.flat_map(|step| [preferred + step, preferred - step]);
         let fractions = fractions.filter(|fraction| (0.0..=1.0).contains(fraction));
@@ -163,19 +163,20 @@ impl Capsule {
             self.detail = form;
             let size = self.body_bounds();
             for fraction in fractions.clone() {
-                self.fraction = fraction;
+                self.track_fraction = fraction;
                 let body = Rect::around(self.track.at(fraction), size.width, size.height);
                 if is_free(body) && !self.hides_tip(body) && is_free(self.with_tip(body)) {
                     return true;
                 }
             }
         }
-        (self.detail, self.fraction) = (CapsuleDetail::Dot, preferred.min(0.9));
+        (self.detail, self.track_fraction) = (CapsuleDetail::Dot, preferred.min(0.9));
         false
     }
 
     /// Returns the bounding box of the capsule, including its tip: the arrowhead or sign in front
-    /// of it. The arrowhead of a message that has arrived is part of its [trail](Capsule::trail).
+    /// of it. The arrowhead of a message that has arrived is part of its
+    /// [trail](Capsule::trail_item).
     pub fn bounds(&self) -> Rect {
         self.with_tip(self.body_bounds())
     }
@@ -203,19 +204,20 @@ impl Capsule {
     }
 
     /// Returns the part of the track that the message has traveled.
-    pub fn trail(&self) -> Item {
+    pub fn trail_item(&self) -> Item {
         let key = format!("trail-{}", self.message.id);
         let is_arrow = self.has_arrived() && self.detail != CapsuleDetail::Dot;
-        let end = if is_arrow { 1.0 - TIP / 2.0 / self.track.length() } else { self.fraction };
+        let end =
+            if is_arrow { 1.0 - TIP / 2.0 / self.track.length() } else { self.track_fraction };
         let trail = Item::new(key, self.body_bounds())
             .shape(self.track.trail(end, self.color()))
             .shapes(is_arrow.then(|| self.tip_shape()));
         let strength = if self.detail == CapsuleDetail::Dot { 0.3 } else { 1.0 };
-        Item { opacity: self.opacity * strength, ..trail.backdrop() }
+        Item { opacity: self.opacity * strength, ..trail.into_backdrop() }
     }
 
     /// Returns the capsule as an item.
-    pub fn item(&self) -> Item {
+    pub fn to_item(&self) -> Item {
         let (body, color) = (self.body_bounds(), self.color());
         let is_filled = !self.message.is_reply && !self.is_stopped();
         let mut outline = Shape::rect(body, body.height / 2.0).tinted(color).stroke(color, 1.8);
@@ -231,7 +233,11 @@ impl Capsule {
             let tip = (!self.has_arrived() && !self.says_lost()).then(|| self.tip_shape());
             item = item.shapes(tip).shapes(self.content_shapes(body, ink));
         }
-        Item { subject: Some(Subject::Message(self.message.id)), opacity: self.opacity, ..item }
+        Item {
+            click_target: Some(Subject::Message(self.message.id)),
+            opacity: self.opacity,
+            ..item
+        }
     }
 
     /// Whether even the short label reports the message's loss, so that it needs no cross.
@@ -269,9 +275,10 @@ impl Capsule {
     }
 
     fn cells(&self) -> impl Iterator<Item = (&str, Color, f64)> {
-        let cells = self.content.cells.iter().filter(|_| self.detail == CapsuleDetail::Full);
+        let cells =
+            self.content.trailing_cells.iter().filter(|_| self.detail == CapsuleDetail::Full);
         cells.map(|(value, color)| {
-            (value.as_str(), *color, (text::width(value, MIN_SIZE) + 6.0).max(CELL))
+            (value.as_str(), *color, (text::width(value, MIN_FONT_SIZE) + 6.0).max(CELL))
         })
     }
 
@@ -281,15 +288,19 @@ impl Capsule {
 
     /// Returns the box around the label or the dot, without the tip.
     pub fn body_bounds(&self) -> Rect {
-        let center = self.track.at(self.fraction);
+        let center = self.track.at(self.track_fraction);
         if self.detail == CapsuleDetail::Dot {
             return Rect::around(center, DOT, DOT);
         }
-        let sign = if self.content.sign.is_some() { 19.0 } else { 0.0 };
+        let sign = if self.content.leading_sign.is_some() { 19.0 } else { 0.0 };
         let cells: f64 = self.cells().map(|(.., width)| width + 2.0).sum();
         let cells = if cells > 0.0 { cells + 3.0 } else { 0.0 };
-        let key = self.content.key.as_ref().map_or(0.0, |it| KEY_ICON + text::width(it, MIN_SIZE));
-        let label = text::width(&self.label(), MIN_SIZE);
+        let key = self
+            .content
+            .carried_key
+            .as_ref()
+            .map_or(0.0, |it| KEY_ICON + text::width(it, MIN_FONT_SIZE));
+        let label = text::width(&self.label(), MIN_FONT_SIZE);
         let width = 2.0 * self.padding() + sign + label + key + cells;
         Rect::around(center, width.max(HEIGHT), HEIGHT)
     }
@@ -297,25 +308,28 @@ impl Capsule {
     fn content_shapes(&self, body: Rect, ink: Color) -> Vec<Shape> {
         let mut at = body.at(self.padding(), HEIGHT / 2.0);
         let mut shapes = Vec::new();
-        if let Some(sign) = self.content.sign {
+        if let Some(sign) = self.content.leading_sign {
             shapes.push(sign.shape(at.offset(7.0, 0.0), ink, 0.85));
             at.x += 19.0;
         }
         let label = self.label();
-        let width = text::width(&label, MIN_SIZE);
-        shapes.push(Shape::label(at, label, MIN_SIZE).anchor(Anchor::Start).fill(ink));
+        let width = text::width(&label, MIN_FONT_SIZE);
+        shapes
+            .push(Shape::centered_label(at, label, MIN_FONT_SIZE).anchor(Anchor::Start).fill(ink));
         at.x += width;
-        if let Some(key) = &self.content.key {
+        if let Some(key) = &self.content.carried_key {
             shapes.push(Sign::Key.shape(at.offset(KEY_ICON / 2.0 + 1.0, 0.0), Color::Ink, 0.85));
             at.x += KEY_ICON;
-            shapes.push(Shape::label(at, key, MIN_SIZE).anchor(Anchor::Start).fill(ink));
-            at.x += text::width(key, MIN_SIZE);
+            shapes.push(
+                Shape::centered_label(at, key, MIN_FONT_SIZE).anchor(Anchor::Start).fill(ink),
+            );
+            at.x += text::width(key, MIN_FONT_SIZE);
         }
         at.x += 5.0;
         for (value, color, width) in self.cells() {
             let cell = Rect::new(at.x, at.y - CELL / 2.0, width, CELL);
             shapes.push(Shape::rect(cell, 5.0).tinted(color));
-            shapes.push(Shape::label(cell.center(), value, MIN_SIZE).fill(color));
+            shapes.push(Shape::centered_label(cell.center(), value, MIN_FONT_SIZE).fill(color));
             at.x += width + 2.0;
         }
         shapes
@@ -334,7 +348,7 @@ impl Capsule {
             return at(length - TIP / 2.0);
         }
         let radius = body.height / 2.0;
-        let mut distance = self.fraction * length + radius + TIP_DISTANCE;
+        let mut distance = self.track_fraction * length + radius + TIP_DISTANCE;
         for _ in 0..TIP_STEPS {
             let point = at(distance).0;
             let x = point.x.max(body.x + radius).min(body.right() - radius);
@@ -358,11 +372,11 @@ impl Capsule {
             DeliveryProgress::QueuedAtPausedNode => Sign::Wait.shape(tip, color, 0.8),
             DeliveryProgress::Arrived => {
                 let corners = [corner(5.0, 0.0), corner(-6.0, 7.0), corner(-6.0, -7.0)];
-                Shape::polygon(&corners).solid(color)
+                Shape::polygon(&corners).fill_without_stroke(color)
             }
             DeliveryProgress::Moving(_) => {
                 let corners = [corner(5.0, 0.0), corner(-4.0, 6.0), corner(-4.0, -6.0)];
-                Shape::polygon(&corners).solid(color)
+                Shape::polygon(&corners).fill_without_stroke(color)
             }
         }
     }

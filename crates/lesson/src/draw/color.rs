@@ -8,9 +8,9 @@ pub enum Color {
     /// Text and outlines.
     Ink,
     /// Secondary text.
-    Soft,
+    SecondaryText,
     /// Thin lines and idle tracks. Too pale for text.
-    Edge,
+    ThinLine,
     /// The background of a box or other object.
     Panel,
     /// Text on a filled shape.
@@ -49,7 +49,7 @@ impl Color {
     /// Faces.
     pub const SKIN: Color = Color::Material("--skin");
     /// Eyes and mouths, which are dark in both themes.
-    pub const ON_SKIN: Color = Color::Material("--on-skin");
+    pub const FACE_FEATURES: Color = Color::Material("--on-skin");
     /// Gold or yellow objects, such as keys, padlocks, crowns and helmets.
     pub const GOLD: Color = Color::Material("--gold");
     /// Banknotes and hills.
@@ -58,11 +58,11 @@ impl Color {
     pub const WOOD: Color = Color::Material("--wood");
 
     /// Returns the name of its CSS variable.
-    pub fn variable(self) -> &'static str {
+    pub fn css_variable(self) -> &'static str {
         match self {
             Color::Ink => "--ink",
-            Color::Soft => "--soft",
-            Color::Edge => "--edge",
+            Color::SecondaryText => "--soft",
+            Color::ThinLine => "--edge",
             Color::Panel => "--panel",
             Color::TextOnFill => "--on",
             Color::Request => "--request",

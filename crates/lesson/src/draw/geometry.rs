@@ -31,7 +31,7 @@ impl Point {
     }
 
     /// Returns the point at `distance` from this one, at an angle clockwise from straight up.
-    pub fn polar(self, distance: f64, degrees: f64) -> Point {
+    pub fn polar_offset(self, distance: f64, degrees: f64) -> Point {
         let (sin, cos) = libm::sincos(degrees.to_radians());
         self.offset(distance * sin, -distance * cos)
     }

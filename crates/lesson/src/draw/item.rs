@@ -33,7 +33,7 @@ pub struct Item {
     /// Items drawn on top of its shapes.
     pub children: Vec<Item>,
     /// The node or message that it stands for.
-    pub subject: Option<Subject>,
+    pub click_target: Option<Subject>,
     /// Whether it may lie under other items, as a highlight or a track does.
     pub is_backdrop: bool,
     /// From 0 (invisible) to 1.
@@ -48,7 +48,7 @@ impl Item {
             bounds,
             shapes: Vec::new(),
             children: Vec::new(),
-            subject: None,
+            click_target: None,
             is_backdrop: false,
             opacity: 1.0,
         }
@@ -88,16 +88,16 @@ impl Item {
 
     /// Makes this the item that stands for `node`.
     pub fn node(self, node: NodeId) -> Item {
-        Item { subject: Some(Subject::Node(node)), ..self }
+        Item { click_target: Some(Subject::Node(node)), ..self }
     }
 
     /// Makes a click on this item select `node`. The node's main item is a different one.
-    pub fn part_of(self, node: NodeId) -> Item {
-        Item { subject: Some(Subject::PartOf(node)), ..self }
+    pub fn with_click_node(self, node: NodeId) -> Item {
+        Item { click_target: Some(Subject::PartOf(node)), ..self }
     }
 
     /// Allows other items to lie on top of this one.
-    pub fn backdrop(self) -> Item {
+    pub fn into_backdrop(self) -> Item {
         Item { is_backdrop: true, ..self }
     }
 
@@ -111,5 +111,5 @@ impl Item {
 impl Item {
     /// The key of the child that holds an item's source code. Its text is monospaced, and
     /// translators skip it.
-    pub const CODE_KEY: &str = "source-code";
+    pub const SOURCE_CODE_ITEM_KEY: &str = "source-code";
 }

@@ -5,7 +5,7 @@ use super::capsule::{Capsule, CapsuleDetail};
 use super::geometry::Rect;
 use super::item::Item;
 use super::scene::{Room, Scene};
-use super::text::MIN_SIZE;
+use super::text::MIN_FONT_SIZE;
 
 impl Scene {
     /// Returns a sentence for every layout rule that the scene breaks.
@@ -13,7 +13,7 @@ impl Scene {
         let labeled =
             self.visible_capsules().filter(|capsule| capsule.detail != CapsuleDetail::Dot);
         let items: Vec<Item> =
-            self.items.iter().cloned().chain(labeled.map(Capsule::item)).collect();
+            self.items.iter().cloned().chain(labeled.map(Capsule::to_item)).collect();
         let mut problems = layout_problems(&items, self.room.area());
         let shortest = if self.room == Room::Narrow { 60.0 } else { 90.0 };
         for capsule in self.capsules.iter().filter(|capsule| capsule.track.length() < shortest) {
@@ -30,7 +30,7 @@ pub fn layout_problems(items: &[Item], area: Rect) -> Vec<String> {
     let texts: Vec<_> = items.iter().flat_map(Item::texts).map(|it| (it, it.bounds())).collect();
     for (index, (text, bounds)) in texts.iter().enumerate() {
         let content = &text.content;
-        if text.size < MIN_SIZE {
+        if text.size < MIN_FONT_SIZE {
             problems.push(format!("“{content}” is too small"));
         }
         for (other, _) in texts[index + 1..].iter().filter(|(_, it)| it.overlaps(*bounds)) {

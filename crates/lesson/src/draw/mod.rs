@@ -41,7 +41,7 @@ pub use geometry::{Anchor, Point, Rect};
 pub use item::{Item, Subject};
 pub use layout_check::layout_problems;
 pub use scene::{POSTER, Room, Scene};
-pub use setting_line::SettingLine;
+pub use setting_line::DraggableSettingLine;
 pub use shape::{Dash, Geometry, Shape, Text};
 pub use sign::Sign;
 pub use track::Track;

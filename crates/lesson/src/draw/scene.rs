@@ -11,7 +11,7 @@ use super::geometry::Rect;
 use super::item::{Item, Subject};
 use super::shape::{Dash, Geometry, Shape};
 use super::sign::Sign;
-use super::text::MIN_SIZE;
+use super::text::MIN_FONT_SIZE;
 use super::track::Track;
 use sim::NodeId;
 use sim::sorted::sort_by_key;
@@ -69,7 +69,7 @@ impl Room {
     /// are listed from largest to smallest. The other rooms follow, by descending text size, with a
     /// penalty for the narrow room.
     pub fn legible_in(width: f64, height: f64, text_px: f64) -> Vec<Room> {
-        let size = |room: &Room| room.scale_in(width, height) * MIN_SIZE;
+        let size = |room: &Room| room.scale_in(width, height) * MIN_FONT_SIZE;
         let mut rooms = Room::ALL.to_vec();
         rooms.retain(|room| *room == Room::Narrow || size(room) >= LEGIBLE_PX);
         sort_by_key(&mut rooms, |room| {
@@ -91,7 +91,7 @@ pub struct Scene {
     pub summary: String,
     /// The text and color of the line beside the settings, which sums up their effect or the run's
     /// result.
-    pub verdict: Option<(String, Color)>,
+    pub verdict_line: Option<(String, Color)>,
     /// Its items, back to front. Backdrops lie below all others.
     pub items: Vec<Item>,
     /// The messages, which lie above the items.
@@ -102,7 +102,7 @@ impl Scene {
     /// Creates an empty scene.
     pub fn new(room: Room) -> Scene {
         let (items, capsules) = (Vec::new(), Vec::new());
-        Scene { room, summary: String::new(), verdict: None, items, capsules }
+        Scene { room, summary: String::new(), verdict_line: None, items, capsules }
     }
 
     /// Adds an item on top.
@@ -111,7 +111,7 @@ impl Scene {
     }
 
     /// Adds a track that the network has cut: red and dashed, with a cross.
-    pub fn add_cut(&mut self, key: &str, track: &Track) {
+    pub fn add_cut_link(&mut self, key: &str, track: &Track) {
         let mut item = track.solid_item(format!("cut-{key}"), Color::Bad);
         item.shapes[0] = item.shapes[0].clone().stroke(Color::Bad, 1.5).dash(Dash::Dashed);
         let middle = track.at(0.5);
@@ -135,7 +135,7 @@ impl Scene {
         let capsule = Capsule::new(flight, track, content);
         let has_arrived = flight.progress == DeliveryProgress::Arrived;
         self.capsules.push(if has_arrived {
-            Capsule { fraction: 1.0, opacity: 0.0, ..capsule }
+            Capsule { track_fraction: 1.0, opacity: 0.0, ..capsule }
         } else {
             capsule
         });
@@ -153,7 +153,7 @@ impl Scene {
 
     /// Returns the item that stands for `node`.
     pub fn node(&self, node: NodeId) -> Option<&Item> {
-        self.items.iter().find(|item| item.subject == Some(Subject::Node(node)))
+        self.items.iter().find(|item| item.click_target == Some(Subject::Node(node)))
     }
 
     /// Draws a halo behind the item with this key: red if the item is outlined in red, else blue. A
@@ -166,7 +166,7 @@ impl Scene {
         };
         let color = if item.shapes.iter().any(is_alarming) { Color::Bad } else { Color::Request };
         let halo = self.halo_around(item);
-        let spot = Item::new(format!("focus-{key}"), halo).backdrop();
+        let spot = Item::new(format!("focus-{key}"), halo).into_backdrop();
         let ring = Shape::rect(halo, 14.0).tinted(color).stroke(color, HALO_RING);
         self.items.insert(0, spot.shape(ring));
     }
@@ -233,14 +233,14 @@ impl Scene {
     }
 
     /// Returns everything to draw, back to front: backdrops, trails, items, messages.
-    pub fn layers(&self) -> Vec<Item> {
+    pub fn items_back_to_front(&self) -> Vec<Item> {
         let backdrops = self.items.iter().filter(|item| item.is_backdrop).cloned();
         let solid = self.items.iter().filter(|item| !item.is_backdrop).cloned();
-        let trails = self.visible_capsules().map(Capsule::trail);
+        let trails = self.visible_capsules().map(Capsule::trail_item);
         backdrops
             .chain(trails)
             .chain(solid)
-            .chain(self.visible_capsules().map(Capsule::item))
+            .chain(self.visible_capsules().map(Capsule::to_item))
             .collect()
     }
 }

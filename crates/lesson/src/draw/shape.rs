@@ -130,7 +130,7 @@ impl Shape {
     }
 
     /// Creates bold ink text that is centered on `center` in both directions.
-    pub fn label(center: Point, content: impl Into<String>, size: f64) -> Shape {
+    pub fn centered_label(center: Point, content: impl Into<String>, size: f64) -> Shape {
         Shape::text(center.offset(0.0, 0.36 * size), content, size).bold().anchor(Anchor::Middle)
     }
 
@@ -150,7 +150,7 @@ impl Shape {
     }
 
     /// Fills the shape with `color` and removes the stroke.
-    pub fn solid(self, color: Color) -> Shape {
+    pub fn fill_without_stroke(self, color: Color) -> Shape {
         Shape { fill: Some(color), stroke: None, ..self }
     }
 
@@ -195,11 +195,11 @@ impl Shape {
         self.with_text(|text| text.animates_number = true)
     }
 
-    /// Shrinks a text until it is at most `max_width` wide, but not below [`text::MIN_SIZE`].
-    pub fn fit(self, max_width: f64) -> Shape {
+    /// Shrinks a text until it is at most `max_width` wide, but not below [`text::MIN_FONT_SIZE`].
+    pub fn shrink_text_to_fit(self, max_width: f64) -> Shape {
         self.with_text(|text| {
             let fitting = (text.size * max_width / text.bounds().width.max(1.0)).floor();
-            text.size = text.size.min(fitting).max(text::MIN_SIZE);
+            text.size = text.size.min(fitting).max(text::MIN_FONT_SIZE);
         })
     }
 

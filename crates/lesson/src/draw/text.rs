@@ -2,7 +2,7 @@
 
 /// The smallest font size in a scene, in scene units. Its size on screen depends on how the page
 /// scales the scene (see `Room::legible_in`).
-pub const MIN_SIZE: f64 = 13.5;
+pub const MIN_FONT_SIZE: f64 = 13.5;
 
 /// Advance widths of printable ASCII in Noto Sans Bold, in hundredths of the font size. The other
 /// fonts of the scene's font stack are about as wide or narrower.

@@ -10,22 +10,22 @@ use super::color::Color;
 use super::geometry::{Point, Rect};
 use super::item::Item;
 use super::shape::Shape;
-use super::text::MIN_SIZE;
+use super::text::MIN_FONT_SIZE;
 
 pub use bubble::bubble_color;
 pub use bubble::{Tail, bubble};
-pub use chip_and_record::{CHIP_HEIGHT, Storage, chip, chip_width, record, record_width};
+pub use chip_and_record::{CHIP_HEIGHT, Storage, chip, chip_width, log_record, record_width};
 pub use person::is_person;
 pub use person::{Mood, Outfit, person};
 pub use server::{TITLE_HEIGHT, outage_label, server};
 
 /// Returns an empty panel with a title, for an explanation or a worked example. The border is thin
-/// if `border` is [`Color::Edge`], and thick otherwise.
+/// if `border` is [`Color::ThinLine`], and thick otherwise.
 pub fn titled_panel(key: &str, frame: Rect, title: &str, border: Color) -> Item {
-    let width = if border == Color::Edge { 1.0 } else { 2.0 };
-    Item::new(key, frame)
-        .shape(Shape::rect(frame, 12.0).stroke(border, width))
-        .shape(Shape::text(frame.at(12.0, 22.0), title, MIN_SIZE).bold().fill(Color::Soft))
+    let width = if border == Color::ThinLine { 1.0 } else { 2.0 };
+    Item::new(key, frame).shape(Shape::rect(frame, 12.0).stroke(border, width)).shape(
+        Shape::text(frame.at(12.0, 22.0), title, MIN_FONT_SIZE).bold().fill(Color::SecondaryText),
+    )
 }
 
 /// Returns a closed padlock, 16 × 20 units at scale 1.

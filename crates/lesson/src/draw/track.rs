@@ -54,7 +54,7 @@ impl Track {
     }
 
     /// Returns the fraction of the length at which in-flight messages are placed, if one is set.
-    pub fn fixed_position(&self) -> Option<f64> {
+    pub fn pinned_message_fraction(&self) -> Option<f64> {
         self.fixed_position
     }
 
@@ -92,7 +92,7 @@ impl Track {
 
     /// Returns the track as a dotted line.
     pub fn dotted_item(&self, key: impl Into<String>) -> Item {
-        self.item(key, Shape::line(&self.points).stroke(Color::Edge, 2.0).dash(Dash::Dotted))
+        self.item(key, Shape::line(&self.points).stroke(Color::ThinLine, 2.0).dash(Dash::Dotted))
     }
 
     /// Returns the track as a solid line, to show that it was used.
@@ -102,7 +102,7 @@ impl Track {
 
     fn item(&self, key: impl Into<String>, shape: Shape) -> Item {
         let dots = self.points.iter().map(|point| Rect::around(*point, 0.0, 0.0));
-        Item::new(key, dots.reduce(Rect::union).unwrap_or_default()).shape(shape).backdrop()
+        Item::new(key, dots.reduce(Rect::union).unwrap_or_default()).shape(shape).into_backdrop()
     }
 
     /// Returns the number of vertices before this fraction of the length, and the point there.

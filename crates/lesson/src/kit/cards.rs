@@ -6,7 +6,7 @@ use sim::Status;
 
 /// Returns `card` as it is shown for a node with `status`. A crashed node has lost its memory, so
 /// only its durable rows remain.
-pub fn with_status(mut card: Card, status: Status) -> Card {
+pub fn adjust_for_node_status(mut card: Card, status: Status) -> Card {
     if status == Status::Down {
         card.tone = Tone::Bad;
         card.rows.retain(|row| row.keep == Durability::Durable);

@@ -2,14 +2,15 @@
 //! rule that is switched off. The common fault bounds allow one lost message, one duplicated
 //! message or one crash.
 
-use crate::lesson::{Bounds, Check, Expected};
+use crate::lesson::{Bounds, Check, ExpectedResult};
 
 /// One message may be lost.
-pub const ONE_LOST_MESSAGE: Bounds = Bounds { drops: 1, ..Bounds::NO_FAULTS_OR_TIMERS };
+pub const ONE_LOST_MESSAGE: Bounds = Bounds { max_drops: 1, ..Bounds::NO_FAULTS_OR_TIMERS };
 /// One message may arrive twice.
-pub const ONE_DUPLICATE: Bounds = Bounds { duplicates: 1, ..Bounds::NO_FAULTS_OR_TIMERS };
+pub const ONE_DUPLICATE: Bounds = Bounds { max_duplicates: 1, ..Bounds::NO_FAULTS_OR_TIMERS };
 /// One node may crash and restart.
-pub const ONE_CRASH: Bounds = Bounds { crashes: 1, restarts: 1, ..Bounds::NO_FAULTS_OR_TIMERS };
+pub const ONE_CRASH: Bounds =
+    Bounds { max_crashes: 1, max_restarts: 1, ..Bounds::NO_FAULTS_OR_TIMERS };
 
 /// The user commands of a check. Each is issued once, in this order, at any moment.
 pub type Commands = &'static [&'static str];
@@ -24,7 +25,7 @@ pub const fn expect_holds(
     guarantee: &'static str,
     states: u32,
 ) -> Check {
-    let expected = Expected::Holds(states);
+    let expected = ExpectedResult::HoldsInStates(states);
     Check { id: "", title, params, commands, bounds, guarantee, expected }
 }
 
@@ -38,7 +39,7 @@ pub const fn expect_violation(
     guarantee: &'static str,
     moves: usize,
 ) -> Check {
-    let expected = Expected::Breaks(moves);
+    let expected = ExpectedResult::BreaksInMoves(moves);
     Check { id: "", title, params, commands, bounds, guarantee, expected }
 }
 

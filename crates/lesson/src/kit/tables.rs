@@ -29,12 +29,12 @@ pub const fn citation(authors: &'static str, title: &'static str, year: u16) -> 
 }
 
 /// Declares a run in which the question of story part `part` has a particular correct answer.
-/// `answer` is the index of the correct option, and `run` is the run's link query. The link must
-/// open at the event where the question is asked.
+/// `correct_answer_index` is the index of the correct option, and `run_query` is the run's link
+/// query. The link must open at the event where the question is asked.
 pub const fn alternate_answer(
     part: &'static str,
-    answer: usize,
-    run: &'static str,
+    correct_answer_index: usize,
+    run_query: &'static str,
 ) -> AlternateAnswer {
-    AlternateAnswer { part, answer, run }
+    AlternateAnswer { part, correct_answer_index, run_query }
 }

@@ -57,7 +57,7 @@ pub trait LineEnum: Copy + Into<Lines> + 'static {
     const ALL: &'static [(Self, &'static str)];
 
     /// Returns the line with this id.
-    fn named(id: &str) -> Option<Self> {
+    fn from_id(id: &str) -> Option<Self> {
         Self::ALL.iter().find(|(_, name)| *name == id).map(|(line, _)| *line)
     }
 }
@@ -122,14 +122,14 @@ pub struct Line {
     /// The indentation level.
     pub depth: u8,
     /// The line's text.
-    pub parts: Vec<Part>,
+    pub parts: Vec<LineSegment>,
     /// The rule, if the line can be switched off.
     pub rule: Option<&'static Rule>,
 }
 
 /// A part of a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Part {
+pub enum LineSegment {
     /// Literal text.
     Text(String),
     /// The current value of the named parameter.
@@ -339,14 +339,14 @@ impl Line {
 
     /// Returns whether this is the code that runs in place of a rule that is off.
     pub fn is_replacement(&self) -> bool {
-        matches!(self.parts.last(), Some(Part::Text(text)) if text == REPLACEMENT_COMMENT)
+        matches!(self.parts.last(), Some(LineSegment::Text(text)) if text == REPLACEMENT_COMMENT)
     }
 
     /// Returns the line's text, with parameter values substituted.
     pub fn text(&self, params: &Params, values: &Values) -> String {
-        let part = |part: &Part| match part {
-            Part::Text(text) => text.clone(),
-            Part::Param(name) => {
+        let part = |part: &LineSegment| match part {
+            LineSegment::Text(text) => text.clone(),
+            LineSegment::Param(name) => {
                 let value = values.get(name);
                 params.get(name).map_or_else(String::new, |param| param.text(value))
             }
@@ -368,14 +368,14 @@ fn depth(text: &str) -> u8 {
     ((text.len() - text.trim_start().len()) / 2) as u8
 }
 
-fn parts(mut text: &str) -> Vec<Part> {
+fn parts(mut text: &str) -> Vec<LineSegment> {
     let mut parts = Vec::new();
     while let Some((before, rest)) = text.split_once('{') {
         let (name, after) = rest.split_once('}').expect("every { must have a closing }");
-        parts.extend([Part::Text(before.to_string()), Part::Param(name.to_string())]);
+        parts.extend([LineSegment::Text(before.to_string()), LineSegment::Param(name.to_string())]);
         text = after;
     }
-    parts.push(Part::Text(text.to_string()));
-    parts.retain(|part| *part != Part::Text(String::new()));
+    parts.push(LineSegment::Text(text.to_string()));
+    parts.retain(|part| *part != LineSegment::Text(String::new()));
     parts
 }

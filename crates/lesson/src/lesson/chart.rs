@@ -88,7 +88,7 @@ pub struct Distribution {
 
 /// The samples of one line over a time range.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Curve {
+pub struct SampledSeries {
     /// The samples in time order, to be joined by straight segments.
     pub samples: Vec<CurveSample>,
     /// The numbers of the events that are marked as ticks.

@@ -14,13 +14,13 @@ pub struct SceneOptions {
     pub focus: &'static [&'static str],
     /// The short names, such as "A", of the nodes that the story's text mentions, in order of
     /// mention.
-    pub named: Vec<&'static str>,
+    pub mentioned_nodes: Vec<&'static str>,
     /// Messages that were lost after this event stay visible in the scene. With `None`, a lost
     /// message is visible only at the event in which it is lost.
-    pub losses_after: Option<u32>,
+    pub show_losses_after: Option<u32>,
 }
 
 impl SceneOptions {
     /// The cue of a scene that shows only a part of the network, and so offers no split.
-    pub const CLOSE_UP: &'static str = "close-up";
+    pub const CLOSE_UP_CUE: &'static str = "close-up";
 }

@@ -18,14 +18,14 @@ use super::telling::AnyStory;
 use crate::check::{AnyRunningCheck, Check};
 use crate::lesson::telling::link_params;
 use crate::link::Link;
-use crate::link::intervention::{AnyIntervention, CommandSpec, SubstituteCommand, split_time};
+use crate::link::intervention::{AnyIntervention, CommandSpec, SearchSubstitute, split_time};
 use crate::link::params::{Params, Values};
 use crate::live::{self, Button, DefaultPlay, FaultName, LiveEntryPoints, Setup};
 use crate::run::IncrementalRun;
 use crate::run::limits::EVENTS_MAX;
 use crate::run::recorder::{MEASURED_S, derive_with, initial_verdicts, start_recording};
 use crate::run::trace::{Trace, Verdict};
-use crate::run::trial::Trial;
+use crate::run::trial::TrialRunner;
 use sim::time::NodeId;
 use std::marker::PhantomData;
 
@@ -84,7 +84,7 @@ pub trait AnyLesson: Sync {
         &[]
     }
     /// Returns the command that **Break it** draws only on request.
-    fn optional_command(&self) -> Option<SubstituteCommand> {
+    fn optional_command(&self) -> Option<SearchSubstitute> {
         None
     }
     /// Returns the experiment with this id.
@@ -184,7 +184,8 @@ pub trait AnyLesson: Sync {
     }
     /// Calls `visit` with a simulator for the settings of `link`, whose runs have at most `events`
     /// events. Does nothing if the pattern has no protocol to simulate.
-    fn with_trial(&self, _link: &Link, _events: u32, _visit: &mut dyn FnMut(&mut dyn Trial)) {}
+    fn with_trial(&self, _link: &Link, _events: u32, _visit: &mut dyn FnMut(&mut dyn TrialRunner)) {
+    }
 }
 
 type Derive = fn(&Link, u32) -> IncrementalRun;
@@ -214,7 +215,7 @@ impl<L: Lesson> LessonAdapter<L> {
         begin_check: fn(&Check) -> Box<dyn AnyRunningCheck>,
     ) -> LessonAdapter<L> {
         let narrating = || Some(start_recording::<L> as Derive);
-        LessonAdapter::with_parts(
+        LessonAdapter::with_entry_points(
             begin_check,
             live::live_entry_points::<L, DefaultPlay>,
             narrating,
@@ -225,7 +226,7 @@ impl<L: Lesson> LessonAdapter<L> {
 
     /// Creates an adapter with the pattern's own free play. That and the adaptive story can also
     /// load on demand.
-    pub const fn with_parts(
+    pub const fn with_entry_points(
         begin_check: fn(&Check) -> Box<dyn AnyRunningCheck>,
         engine: fn() -> LiveEntryPoints,
         narrating: fn() -> Option<Derive>,
@@ -320,7 +321,7 @@ impl<L: Lesson> AnyLesson for LessonAdapter<L> {
         L::bulk_commands()
     }
 
-    fn optional_command(&self) -> Option<SubstituteCommand> {
+    fn optional_command(&self) -> Option<SearchSubstitute> {
         L::optional_command()
     }
 
@@ -421,14 +422,14 @@ impl<L: Lesson> AnyLesson for LessonAdapter<L> {
         initial_verdicts(&L::new(values))
     }
 
-    fn with_trial(&self, link: &Link, events: u32, visit: &mut dyn FnMut(&mut dyn Trial)) {
+    fn with_trial(&self, link: &Link, events: u32, visit: &mut dyn FnMut(&mut dyn TrialRunner)) {
         ((self.engine)().with_trial)(link, events, visit);
     }
 }
 
 /// Returns the sentence that reports a violation of the guarantee with this title. It takes a title
 /// instead of an id, because surveys and comparisons identify guarantees by title.
-pub fn violation_by_title(lesson: &dyn AnyLesson, title: &str) -> String {
+pub fn violation_text_by_title(lesson: &dyn AnyLesson, title: &str) -> String {
     let phrase = lesson.phrases().guarantees.iter().find(|phrase| phrase.title == title);
     lesson.statements().violation_text(phrase.map_or(title, |phrase| phrase.id), title)
 }

@@ -103,7 +103,7 @@ impl Cell {
 /// A symbol in badges or flags that the diagram's legend explains.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Symbol {
+pub enum LegendSymbol {
     /// A vector of counters, such as `[2, 1]`.
     Vector,
     /// `<`, for a version that is older than another.
@@ -119,7 +119,7 @@ pub fn has_groups(cells: &[Cell]) -> bool {
 
 /// A position in a row of cells, such as the commit index or a follower's match index.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Mark {
+pub struct CellMarker {
     /// The name, such as "commit". Marks with the same name are drawn alike.
     pub name: String,
     /// The node that the mark is about, such as "B" in "match of B". Empty for a node's own mark,
@@ -132,25 +132,25 @@ pub struct Mark {
     pub at: u32,
 }
 
-impl Mark {
+impl CellMarker {
     /// Creates a node's own mark, such as its commit index. `at` is the cell's 1-based index.
-    pub fn new(name: &str, value: impl ToString, at: u32) -> Mark {
-        Mark { name: name.to_string(), whose: String::new(), value: value.to_string(), at }
+    pub fn new(name: &str, value: impl ToString, at: u32) -> CellMarker {
+        CellMarker { name: name.to_string(), whose: String::new(), value: value.to_string(), at }
     }
 
     /// Sets the node that the mark refers to.
-    pub fn of(self, whose: impl ToString) -> Mark {
-        Mark { whose: whose.to_string(), ..self }
+    pub fn of(self, whose: impl ToString) -> CellMarker {
+        CellMarker { whose: whose.to_string(), ..self }
     }
 
     /// Returns the mark in `others` with the same name and node.
-    pub fn among<'m>(&self, others: &'m [Mark]) -> Option<&'m Mark> {
+    pub fn among<'m>(&self, others: &'m [CellMarker]) -> Option<&'m CellMarker> {
         others.iter().find(|other| (&other.name, &other.whose) == (&self.name, &self.whose))
     }
 
     /// Whether the mark's value differs from that of the same mark in `before`. Returns false if
     /// `before` does not have the mark.
-    pub fn moved(&self, before: &[Mark]) -> bool {
+    pub fn moved(&self, before: &[CellMarker]) -> bool {
         self.among(before).is_some_and(|old| old.value != self.value)
     }
 
@@ -165,7 +165,7 @@ impl Mark {
 }
 
 /// Returns the distinct names of `marks`, in order of first appearance.
-pub fn mark_names<'m>(marks: impl IntoIterator<Item = &'m Mark>) -> Vec<&'m str> {
+pub fn mark_names<'m>(marks: impl IntoIterator<Item = &'m CellMarker>) -> Vec<&'m str> {
     let mut names: Vec<&str> = Vec::new();
     for mark in marks {
         if !names.contains(&mark.name.as_str()) {
@@ -203,7 +203,7 @@ pub struct Row {
     pub cells: Vec<Cell>,
     /// Marked positions in the cells.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub marks: Vec<Mark>,
+    pub marks: Vec<CellMarker>,
     /// Whether the value survives a crash.
     pub keep: Durability,
     /// The row's tone.
@@ -228,7 +228,7 @@ impl Row {
     }
 
     /// Sets the marked positions in the cells.
-    pub fn marks(self, marks: Vec<Mark>) -> Row {
+    pub fn marks(self, marks: Vec<CellMarker>) -> Row {
         Row { marks, ..self }
     }
 
@@ -321,7 +321,7 @@ pub struct Card {
     pub cells: Vec<Cell>,
     /// Marked positions in the cells.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub marks: Vec<Mark>,
+    pub marks: Vec<CellMarker>,
     /// The tone of the node as a whole.
     pub tone: Tone,
     /// The detailed state, shown in the inspector.
@@ -332,20 +332,20 @@ pub struct Card {
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct CellDiff<'c> {
     /// The old cell, or `None` if the cell was added.
-    pub was: Option<&'c Cell>,
+    pub before: Option<&'c Cell>,
     /// The new cell, or `None` if the cell was removed.
-    pub is: Option<&'c Cell>,
+    pub after: Option<&'c Cell>,
 }
 
 impl<'c> CellDiff<'c> {
     /// Returns the cell's label.
     pub fn label(&self) -> &'c str {
-        self.is.or(self.was).map_or("", |cell| &cell.label)
+        self.after.or(self.before).map_or("", |cell| &cell.label)
     }
 
     /// Whether the cell changed.
     pub fn changed(&self) -> bool {
-        self.was != self.is
+        self.before != self.after
     }
 }
 
@@ -358,11 +358,11 @@ pub fn diff_cells<'c>(before: &'c [Cell], after: &'c [Cell]) -> Vec<CellDiff<'c>
         cells.get(at).filter(same).or_else(|| cells.iter().find(same))
     };
     let present = after.iter().enumerate();
-    let present =
-        present.map(|(at, cell)| CellDiff { was: find(before, at, &cell.label), is: Some(cell) });
+    let present = present
+        .map(|(at, cell)| CellDiff { before: find(before, at, &cell.label), after: Some(cell) });
     let removed = before.iter().enumerate();
     let removed = removed.filter(|(at, cell)| find(after, *at, &cell.label).is_none());
-    present.chain(removed.map(|(_, cell)| CellDiff { was: Some(cell), is: None })).collect()
+    present.chain(removed.map(|(_, cell)| CellDiff { before: Some(cell), after: None })).collect()
 }
 
 /// Returns the names of the rows in `after` that are new or differ from `before`. A row's tone is
@@ -389,7 +389,7 @@ mod tests {
             let value = |cell: Option<&Cell>| cell.map_or("-".to_string(), |it| it.value.clone());
             let all = diff_cells(&before, &after);
             let changed = all.iter().filter(|one| one.changed());
-            changed.map(|one| format!("{}>{}", value(one.was), value(one.is))).collect()
+            changed.map(|one| format!("{}>{}", value(one.before), value(one.after))).collect()
         };
         assert_eq!(diff(&[("S1", "1"), ("S2", "0")], &[("S1", "1"), ("S2", "3")]), ["0>3"]);
         assert_eq!(diff(&[("1", "x"), ("2", "y")], &[("2", "y"), ("3", "z")]), ["->z", "x>-"]);

@@ -4,12 +4,12 @@ use super::about::About;
 use super::algorithm::Algorithm;
 use super::chart::{Chart, Distribution};
 use super::experiment::Experiment;
-use super::inspect::{Card, NodeState, Symbol, Tone};
+use super::inspect::{Card, LegendSymbol, NodeState, Tone};
 use super::message_role::MessageRole;
 use super::metric::{Costs, Metric, Milestone, TheoreticalMean};
 use super::narration::Narration;
 use super::narration_table::NarrationTable;
-use super::outline::Outline;
+use super::outline::NodeGroupOutline;
 use super::phrase::{Phrase, Phrases};
 use super::shot::Shot;
 use super::statement::Statements;
@@ -20,9 +20,9 @@ use super::sweep::Sweep;
 use super::telling::Story;
 use super::tree::{OperatorDetail, Tree};
 use crate::check::{AnyRunningCheck, Check};
-use crate::draw::{Item, Room, Scene, SettingLine};
+use crate::draw::{DraggableSettingLine, Item, Room, Scene};
 use crate::kit::trade_offs::TradeOffs;
-use crate::link::intervention::{AnyIntervention, Arg, CommandSpec, SubstituteCommand};
+use crate::link::intervention::{AnyIntervention, Arg, CommandSpec, SearchSubstitute};
 use crate::link::params::{Params, Values};
 use crate::run::digest::Release;
 use sim::network::Network;
@@ -39,7 +39,7 @@ pub struct Run<'r, L: Lesson> {
     /// Every message.
     pub envelopes: &'r [Envelope<L>],
     /// The time of every event.
-    pub times: &'r [Time],
+    pub event_times: &'r [Time],
     /// The run's costs.
     pub costs: Costs,
 }
@@ -299,7 +299,7 @@ pub trait Lesson: Protocol {
     }
 
     /// Returns the command that **Break it** draws only on request.
-    fn optional_command() -> Option<SubstituteCommand> {
+    fn optional_command() -> Option<SearchSubstitute> {
         None
     }
 
@@ -357,7 +357,7 @@ pub trait Lesson: Protocol {
     }
 
     /// Returns the lines in `scene`, the scene of `shot`, that the reader can drag.
-    fn setting_lines(&self, _shot: &Shot<'_, Self>, _scene: &Scene) -> Vec<SettingLine> {
+    fn setting_lines(&self, _shot: &Shot<'_, Self>, _scene: &Scene) -> Vec<DraggableSettingLine> {
         Vec::new()
     }
 
@@ -382,7 +382,7 @@ pub trait Lesson: Protocol {
     }
 
     /// Returns the groups of nodes to outline, such as a completed quorum.
-    fn outlines(&self, _world: &World<Self>) -> Vec<Outline> {
+    fn outlines(&self, _world: &World<Self>) -> Vec<NodeGroupOutline> {
         Vec::new()
     }
 
@@ -431,7 +431,7 @@ pub trait Lesson: Protocol {
     }
 
     /// Returns the symbols that the legend must explain in a run that announces `note`.
-    fn symbols(&self, _note: &Self::Note) -> &'static [Symbol] {
+    fn symbols(&self, _note: &Self::Note) -> &'static [LegendSymbol] {
         &[]
     }
 
@@ -581,7 +581,7 @@ pub trait Lesson: Protocol {
     /// of events and ignores durations. A pattern with timed checks overrides this with
     /// [`begin_timed`](crate::check::begin_timed).
     fn begin_check(check: &Check) -> Box<dyn AnyRunningCheck> {
-        crate::check::begin::<Self>(check)
+        crate::check::start_untimed_check::<Self>(check)
     }
 
     /// Whether the protocol depends on timing. If so, results of the untimed model checker do not
@@ -592,7 +592,7 @@ pub trait Lesson: Protocol {
 
     /// Whether the untimed model checker can find every possible violation of `guarantee` under
     /// these settings. Proofs for exercises rely on this. Return false if the guarantee depends on
-    /// timing, or if [`may_restore`](Protocol::may_restore) applies to it.
+    /// timing, or if [`message_may_restore`](Protocol::message_may_restore) applies to it.
     fn checker_covers(&self, _guarantee: &str) -> bool {
         !Self::rests_on_time()
     }

@@ -54,7 +54,7 @@ fn convert<L: Lesson>(
         AnyIntervention::Command(Target::Node(node), verb, args) => {
             Intervention::Command(*node, lesson.command(verb, args)?)
         }
-        AnyIntervention::Message(message, message_fault) => {
+        AnyIntervention::MessageFault(message, message_fault) => {
             Intervention::MessageFault(*message, *message_fault)
         }
         _ => Intervention::Fault(
@@ -78,12 +78,12 @@ fn fault(intervention: &AnyIntervention, cast: &[NodeInfo]) -> Option<Fault> {
         AnyIntervention::Pause(it) => Fault::Pause(it.node()?),
         AnyIntervention::Resume(it) => Fault::Resume(it.node()?),
         AnyIntervention::Heal => Fault::Heal,
-        AnyIntervention::Clock(it, offset_us, rate_ppm) => {
+        AnyIntervention::SetClock(it, offset_us, rate_ppm) => {
             Fault::Clock(it.node()?, *offset_us, *rate_ppm)
         }
-        AnyIntervention::Disk(it, latency) => Fault::Disk(it.node()?, *latency),
-        AnyIntervention::Cut(from, to) => Fault::Cut(pairs(&nodes(from)?, &nodes(to)?)),
-        AnyIntervention::Split(groups) => {
+        AnyIntervention::SetFsyncLatency(it, latency) => Fault::Disk(it.node()?, *latency),
+        AnyIntervention::CutConnections(from, to) => Fault::Cut(pairs(&nodes(from)?, &nodes(to)?)),
+        AnyIntervention::Partition(groups) => {
             let groups = groups.iter().map(|it| nodes(it)).collect::<Option<Vec<_>>>()?;
             let group = |node: &NodeId| groups.iter().rposition(|all| all.contains(node));
             let all: Vec<NodeId> = (0..).map(NodeId).take(cast.len()).collect();

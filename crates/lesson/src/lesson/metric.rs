@@ -44,7 +44,7 @@ pub struct TheoreticalMean {
     /// The expected mean.
     pub mean: f64,
     /// The derivation or source, in a few words.
-    pub source: &'static str,
+    pub derivation: &'static str,
 }
 
 /// The start or the end of a client operation.

@@ -35,14 +35,14 @@ pub mod tree;
 pub use about::{About, Citation, TradeOff};
 pub use algorithm::{Algorithm, Rule, lines};
 pub use chart::{
-    Chart, ChartSeries, ChartThreshold, Curve, CurveSample, Distribution, ShadedState,
+    Chart, ChartSeries, ChartThreshold, CurveSample, Distribution, SampledSeries, ShadedState,
 };
 pub use direction::SceneOptions;
 pub use erased::{AnyLesson, LessonAdapter};
 pub use experiment::AT_SETUP;
 pub use experiment::{Experiment, ExperimentPurpose};
 pub use inspect::{
-    Card, Cell, Durability, Mark, NodeState, Picture, Row, Symbol, Tone, clock_cells,
+    Card, Cell, CellMarker, Durability, LegendSymbol, NodeState, Picture, Row, Tone, clock_cells,
 };
 pub(crate) use interface::has_scene;
 pub use interface::{Lesson, Run};
@@ -52,7 +52,7 @@ pub use metric::{
 };
 pub use narration_table::NarrationTable;
 pub use number_format::{group_digits, with_thousands_separators};
-pub use outline::Outline;
+pub use outline::NodeGroupOutline;
 pub use phrase::{AlternateAnswer, Phrase, Phrases, phrase};
 pub use shot::{SentMessage, Shot};
 pub use story::{Beat, Cue, Moment};
@@ -65,8 +65,8 @@ pub use tree::{
 
 // Types from other modules that appear in the signatures of `Lesson`.
 pub use crate::check::{
-    AnyRunningCheck, Bounds, Check, CheckResult, Checked, Counterexample, DeliveryMode, Expected,
-    TimedBounds, Timers,
+    AnyRunningCheck, Bounds, Check, CheckProgress, CheckResult, Counterexample, DeliveryMode,
+    ExpectedResult, TimedBounds, TimerModel,
 };
 pub use crate::link::choice::{self, Choice, Switch, choice};
 pub use crate::link::intervention::{Arg, ArgKind, ArgSpec, CommandSpec};

@@ -119,7 +119,7 @@ impl<P: Protocol> Question<P> {
 
     /// Closes the question after the first step at which `is_over` holds, for example when its
     /// node crashes. Later steps make no answer true.
-    pub fn until(self, is_over: impl Fn(&Moment<'_, P>) -> bool + 'static) -> Self {
+    pub fn closing_when(self, is_over: impl Fn(&Moment<'_, P>) -> bool + 'static) -> Self {
         Question { until: Some(Box::new(is_over)), ..self }
     }
 
@@ -162,7 +162,8 @@ impl Epilogue {
     }
 
     /// Sets the sentence for these guarantees, which is shown once if any of them is broken. A
-    /// broken guarantee without a sentence gets its [statement](super::statement::statement).
+    /// broken guarantee without a sentence gets its
+    /// [statement](super::statement::guarantee_statement).
     pub fn set_violation_text(&mut self, guarantees: &[&'static str], sentence: &str) {
         self.harms.extend(guarantees.iter().map(|name| (*name, sentence.to_string())));
     }

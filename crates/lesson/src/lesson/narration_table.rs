@@ -36,7 +36,7 @@ impl<L: Lesson> NarrationTable<L> {
     }
 
     /// Sets the function that names a node as the scene does, if that name changes during a run.
-    pub fn with_names(self, name: Name<L>) -> Self {
+    pub fn with_node_names(self, name: Name<L>) -> Self {
         NarrationTable { name: Some(name), ..self }
     }
 

@@ -26,9 +26,9 @@ pub struct AlternateAnswer {
     /// The id of the story part that asks the question.
     pub part: &'static str,
     /// The index of the answer that is correct in this run.
-    pub answer: usize,
+    pub correct_answer_index: usize,
     /// The run's link, without the pattern's name.
-    pub run: &'static str,
+    pub run_query: &'static str,
 }
 
 /// The wording for the ids of a pattern's guarantees and story parts.

@@ -67,7 +67,7 @@ pub struct AppliedChange {
     /// The indexes in the old link of the interventions that were removed.
     pub removed_indexes: Vec<usize>,
     /// Number of interventions that were replaced by their counterparts.
-    pub adapted_count: usize,
+    pub adapted_interventions: usize,
 }
 
 /// Gives each of the named settings of `link` the valid value nearest to its text, or its default
@@ -87,7 +87,7 @@ pub fn apply(
     let mut link = link.clone();
     for (name, text) in changes {
         match (params.get(name), text) {
-            (Some(param), Some(text)) => drop(param.nearest(text, &before)?),
+            (Some(param), Some(text)) => drop(param.nearest_valid(text, &before)?),
             (Some(_), None) => {}
             // Free text, such as a program, is no setting.
             (None, _) => link = link.with_param(name, *text),
@@ -102,8 +102,12 @@ pub fn apply(
         requested_settings =
             requested_settings.with_param(param.name, Some(&param.text(now.get(param.name))));
     }
-    let mut applied =
-        AppliedChange { link, requested_settings, removed_indexes: Vec::new(), adapted_count: 0 };
+    let mut applied = AppliedChange {
+        link,
+        requested_settings,
+        removed_indexes: Vec::new(),
+        adapted_interventions: 0,
+    };
     let Link { interventions, skipped_script_lines, .. } = &applied.link;
     let names_anything =
         !interventions.is_empty() || skipped_script_lines.iter().any(|text| text != "all");
@@ -148,13 +152,13 @@ impl AppliedChange {
                 }
                 Some(it) => {
                     self.link.interventions.push(it.text_at(time, &new.cast));
-                    self.adapted_count += 1;
+                    self.adapted_interventions += 1;
                     let lasts = (old.duration_of)(&intervention)
                         .filter(|_| (new.duration_of)(&it).is_none());
                     if let Some(end) = lasts.map(|span| time.after(span)) {
                         // An action in the future of a live run would rewind it.
                         let now = live::shown_time(&self.link).unwrap_or(end).max(time);
-                        self.link.interventions.push(it.undo().text_at(end.min(now), &new.cast));
+                        self.link.interventions.push(it.inverse().text_at(end.min(now), &new.cast));
                     }
                 }
             }

@@ -53,8 +53,8 @@ impl<'s, P: Protocol> Shot<'s, P> {
 
     /// Returns the nodes that the story's text names at this moment, in the order of the text. A
     /// panel that shows one of several nodes should show one of these.
-    pub fn named(&self) -> impl Iterator<Item = NodeId> + '_ {
-        self.direction.named.iter().filter_map(|code| self.trace.node_by_code(code))
+    pub fn mentioned_nodes(&self) -> impl Iterator<Item = NodeId> + '_ {
+        self.direction.mentioned_nodes.iter().filter_map(|code| self.trace.node_by_code(code))
     }
 
     /// Returns whether `node` is up, paused or down.
@@ -74,7 +74,10 @@ impl<'s, P: Protocol> Shot<'s, P> {
     }
 
     /// Returns the first result of `find` for a note of the current event and its node.
-    pub fn note_now<T>(&self, find: impl Fn(NodeId, &'s P::Note) -> Option<T>) -> Option<T> {
+    pub fn find_current_note<T>(
+        &self,
+        find: impl Fn(NodeId, &'s P::Note) -> Option<T>,
+    ) -> Option<T> {
         let first = self.notes.partition_point(|(event, ..)| *event < self.event);
         self.notes()[first..].iter().find_map(|(_, node, note)| find(*node, note))
     }
@@ -110,7 +113,7 @@ impl<'s, P: Protocol> Shot<'s, P> {
         let visible = visible.filter(|flight| {
             let message = &self.trace.messages[flight.id as usize];
             flight.is_in_transit()
-                || !matches!(message.outcome, MessageOutcome::Lost(_, LossReason::Down))
+                || !matches!(message.outcome, MessageOutcome::Lost(_, LossReason::ReceiverDown))
                 || self.status(message.name.to) == Status::Down
         });
         let with_content = visible.map(|mut flight| {
@@ -126,12 +129,12 @@ impl<'s, P: Protocol> Shot<'s, P> {
     }
 
     fn sent(&self, id: u32) -> SentMessage<'s, P> {
-        let Message { name, sent_by, .. } = self.trace.messages[id as usize];
+        let Message { name, send_event, .. } = self.trace.messages[id as usize];
         SentMessage {
             from: name.from,
             to: name.to,
             message: &self.payloads[id as usize],
-            send_event: sent_by,
+            send_event,
         }
     }
 }
@@ -141,12 +144,12 @@ fn visible_flights(
     (event, now): (u32, Time),
     direction: &SceneOptions,
 ) -> Vec<SceneMessage> {
-    let losses_after = direction.losses_after.unwrap_or(event.saturating_sub(1));
+    let losses_after = direction.show_losses_after.unwrap_or(event.saturating_sub(1));
     let blocks = trace.message_blocks().iter();
     let open =
         blocks.filter(|it| it.last_event.is_none_or(|last| last >= event || last > losses_after));
     let all = open.flat_map(|block| block.ids.clone()).map(|id| (id, &trace.messages[id as usize]));
-    let sent = all.take_while(|(_, message)| message.sent_by <= event);
+    let sent = all.take_while(|(_, message)| message.send_event <= event);
     let envelopes = sent.filter_map(|(id, message)| {
         let progress = match message.outcome {
             MessageOutcome::Arrived(end) if end == event => DeliveryProgress::Arrived,

@@ -11,7 +11,7 @@
 //! settings.
 
 use super::Phrase;
-pub use super::erased::violation_by_title;
+pub use super::erased::violation_text_by_title;
 use super::number_format::format_grouped;
 use super::text::capitalize;
 use crate::run::verdict::Verdict;
@@ -19,17 +19,17 @@ use crate::run::verdict::Verdict;
 /// A pattern's statements about its guarantees and metrics.
 #[derive(Copy, Clone, Debug, Default)]
 pub struct Statements {
-    pub guarantees: &'static [Statement],
+    pub guarantees: &'static [GuaranteeStatement],
     metrics: &'static [MetricStatement],
     /// The shared narrator's title for each fact, and a sentence that it adds, which may be empty.
-    pub facts: &'static [Phrase],
+    pub fact_phrases: &'static [Phrase],
     /// The ids of the adaptive story's parts that tell a crash.
-    pub crash_parts: &'static [&'static str],
+    pub crash_part_ids: &'static [&'static str],
 }
 
 /// The statements for the two outcomes of a guarantee: it was broken, or it was not.
 #[derive(Copy, Clone, Debug)]
-pub struct Statement {
+pub struct GuaranteeStatement {
     guarantee: &'static str,
     happened: &'static str,
     absent: &'static str,
@@ -42,12 +42,12 @@ pub struct Statement {
 ///
 /// `absent` is the negation of `happened`. It must still read well with "yet" appended, unless the
 /// guarantee is checked only at the end of a run.
-pub const fn statement(
+pub const fn guarantee_statement(
     guarantee: &'static str,
     happened: &'static str,
     absent: &'static str,
-) -> Statement {
-    Statement { guarantee, happened, absent }
+) -> GuaranteeStatement {
+    GuaranteeStatement { guarantee, happened, absent }
 }
 
 /// The sentence template that states a metric's value, for feedback on the goals of exercises.
@@ -146,14 +146,14 @@ impl Statements {
     /// Creates a pattern's statements. List the guarantees by importance: if several are broken,
     /// the first one is reported.
     pub const fn new(
-        guarantees: &'static [Statement],
+        guarantees: &'static [GuaranteeStatement],
         metrics: &'static [MetricStatement],
     ) -> Statements {
-        Statements { guarantees, metrics, facts: &[], crash_parts: &[] }
+        Statements { guarantees, metrics, fact_phrases: &[], crash_part_ids: &[] }
     }
 
     /// Returns the index of a guarantee in `guarantees`. A lower index means more important.
-    pub fn rank(&self, guarantee: &str) -> Option<usize> {
+    pub fn importance_rank(&self, guarantee: &str) -> Option<usize> {
         self.guarantees.iter().position(|it| it.guarantee == guarantee)
     }
 
@@ -163,17 +163,17 @@ impl Statements {
         &self,
         verdicts: impl Iterator<Item = &'v Verdict>,
     ) -> Option<&'v Verdict> {
-        verdicts.min_by_key(|verdict| self.rank(verdict.name))
+        verdicts.min_by_key(|verdict| self.importance_rank(verdict.name))
     }
 
     /// Returns the statement that a guarantee was broken, or that a "sometimes" state was reached.
     pub fn happened_text(&self, guarantee: &str) -> Option<&'static str> {
-        Some(self.guarantees[self.rank(guarantee)?].happened)
+        Some(self.guarantees[self.importance_rank(guarantee)?].happened)
     }
 
     /// Returns the opposite of [`Statements::happened_text`].
     pub fn absent_text(&self, guarantee: &str) -> Option<&'static str> {
-        Some(self.guarantees[self.rank(guarantee)?].absent)
+        Some(self.guarantees[self.importance_rank(guarantee)?].absent)
     }
 
     /// Returns the statement that a guarantee was broken. If the pattern declares none, returns a

@@ -22,7 +22,7 @@ pub enum Cue<P: Protocol> {
     At(Time, Intervention<P>),
     /// An intervention that happens a fixed delay after the first step at which the condition
     /// holds.
-    Once(Condition<P>, Span, Intervention<P>),
+    AfterCondition(Condition<P>, Span, Intervention<P>),
     /// A fault for the first message that matches the predicate. The string describes it before
     /// that message exists, as in "the write to Clinic D is slow".
     Sent(MessagePredicate<P>, MessageFault, String),
@@ -36,12 +36,12 @@ impl<P: Protocol> Cue<P> {
 
     /// Schedules `intervention` after the first step at which the condition `when` holds. `wait` is
     /// the delay from that step.
-    pub fn once(
+    pub fn after_condition(
         when: impl Fn(&Moment<'_, P>) -> bool + 'static,
         wait: Span,
         intervention: Intervention<P>,
     ) -> Cue<P> {
-        Cue::Once(Box::new(when), wait, intervention)
+        Cue::AfterCondition(Box::new(when), wait, intervention)
     }
 
     /// Applies the fault `message_fault` to the first message that matches `pick`. `description` is
@@ -58,7 +58,7 @@ impl<P: Protocol> Cue<P> {
     pub fn triggered_by(&self, moment: &Moment<'_, P>) -> Option<(Intervention<P>, Span)> {
         match self {
             Cue::At(..) => None,
-            Cue::Once(when, wait, intervention) => {
+            Cue::AfterCondition(when, wait, intervention) => {
                 when(moment).then(|| (intervention.clone(), *wait))
             }
             Cue::Sent(pick, message_fault, _) => {
@@ -95,9 +95,9 @@ impl<'m, P: Protocol> Moment<'m, P> {
     }
 
     /// Returns the sender, receiver and content of the message that this step delivered, if any.
-    pub fn arrived(&self) -> Option<(NodeId, NodeId, &'m P::Message)> {
+    pub fn delivered_message(&self) -> Option<(NodeId, NodeId, &'m P::Message)> {
         match (&self.step.event, self.step.applied.outcome) {
-            (Some(Event::Deliver { from, to, message }), Outcome::Done) => {
+            (Some(Event::Deliver { from, to, message }), Outcome::TookEffect) => {
                 Some((*from, *to, message))
             }
             _ => None,
@@ -105,7 +105,7 @@ impl<'m, P: Protocol> Moment<'m, P> {
     }
 
     /// Returns the sender, receiver and content of the message that was lost in this step, if any.
-    pub fn lost(&self) -> Option<(NodeId, NodeId, &'m P::Message)> {
+    pub fn lost_message(&self) -> Option<(NodeId, NodeId, &'m P::Message)> {
         match (&self.step.event, self.step.applied.outcome) {
             (Some(Event::Deliver { from, to, message }), Outcome::Lost(_)) => {
                 Some((*from, *to, message))

@@ -19,11 +19,11 @@ pub struct Storyboard {
     pub chapters: &'static [Chapter],
     /// The settings that are shown above the scene, as (parameter name, short label) pairs. A
     /// parameter is left out while it does not [apply](super::Param::applies).
-    pub settings: &'static [(&'static str, &'static str)],
+    pub shown_settings: &'static [(&'static str, &'static str)],
     /// Display names for the values of settings, as (value in a link, display name) pairs. A value
     /// that is written as `setting=value` gets the name only in that setting.
     pub value_names: &'static [(&'static str, &'static str)],
-    /// The colored words. The text of a part refers to one as `[[word]]`.
+    /// The colored words. The text of a part refers to one as `[[colored_word]]`.
     pub colored_words: &'static [ColoredWord],
     /// The ids of the three experiments to try first.
     pub suggested_experiments: &'static [&'static str],
@@ -48,7 +48,7 @@ impl ColoredWord {
     }
 
     /// Creates a word that names the node with this code.
-    pub const fn node(text: &'static str, color: Color, node: &'static str) -> ColoredWord {
+    pub const fn for_node(text: &'static str, color: Color, node: &'static str) -> ColoredWord {
         ColoredWord { text, color, node }
     }
 }
@@ -155,7 +155,7 @@ impl Storyboard {
     }
 
     /// Returns the marked word with this text.
-    pub fn word(&self, text: &str) -> Option<&'static ColoredWord> {
+    pub fn colored_word(&self, text: &str) -> Option<&'static ColoredWord> {
         self.colored_words.iter().find(|word| word.text == text)
     }
 }

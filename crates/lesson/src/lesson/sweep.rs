@@ -41,7 +41,7 @@ pub enum MetricKind {
     /// Quantities of any size.
     Amounts,
     /// Indicators: 1 for a run in which an outcome occurred, and 0 otherwise.
-    Shares,
+    Indicators,
 }
 
 impl Plot {
@@ -52,7 +52,7 @@ impl Plot {
 
     /// Plots the fraction of runs in which `metric` is 1 rather than 0.
     pub const fn share(metric: &'static str) -> Plot {
-        Plot { metric, metric_kind: MetricKind::Shares, y_scale: AxisScale::Linear }
+        Plot { metric, metric_kind: MetricKind::Indicators, y_scale: AxisScale::Linear }
     }
 
     /// Makes the y-axis logarithmic.

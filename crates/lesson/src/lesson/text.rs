@@ -100,7 +100,7 @@ pub fn pluralize(count: impl Into<u64>, noun: &str) -> String {
 /// Splits `text` into pieces. The flag is true for a piece in square brackets, such as the vector
 /// `[1, 0]`, which must not be wrapped across lines. A vector that is too long for a narrow column
 /// counts as ordinary text.
-pub fn split_vectors(text: &str) -> Vec<(&str, bool)> {
+pub fn split_bracketed_spans(text: &str) -> Vec<(&str, bool)> {
     const LENGTH_MAX: usize = 36;
     let (mut pieces, mut start) = (Vec::new(), 0);
     for (close, _) in text.match_indices(']') {

@@ -28,7 +28,7 @@ pub struct Tree {
     pub title: String,
     /// A short summary of the result once it is available, such as "7 rows". The rows are the
     /// root's output.
-    pub result: Option<String>,
+    pub result_summary: Option<String>,
     /// Sentences about the whole tree, such as how it was chosen and its current status.
     pub remarks: Vec<String>,
     /// The names of the statistics that are shown for every operator's output, such as "rows" and
@@ -118,7 +118,7 @@ pub struct Alternative {
     /// Whether this is the tree that runs.
     pub chosen: bool,
     /// The settings that select this tree, in link syntax: `join=hash&pushdown=off`.
-    pub params: String,
+    pub settings_query: String,
 }
 
 /// The details of one operator.

@@ -48,7 +48,9 @@ impl Link {
                 encode_value(value, &unescaped_in_values)
             ));
         }
-        for (name, interventions) in [("given", &self.given), ("do", &self.interventions)] {
+        for (name, interventions) in
+            [("given", &self.given_interventions), ("do", &self.interventions)]
+        {
             if interventions.is_empty() {
                 continue;
             }
@@ -84,7 +86,7 @@ impl Link {
             ("at", &self.cursor_event),
             ("select", &self.select),
             ("with", &self.with),
-            ("cut", &self.cut),
+            ("cut", &self.diagram_cut),
             ("clocks", &self.show_clocks),
             ("embed", &self.embed),
             ("run", &self.run),

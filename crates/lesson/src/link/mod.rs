@@ -78,7 +78,7 @@ pub struct Link {
     /// Parameters as typed, unknown ones included, in the order in which they were typed.
     pub params: Vec<(String, String)>,
     /// The interventions that are part of the exercise's setup (`given=`), as typed.
-    pub given: Vec<String>,
+    pub given_interventions: Vec<String>,
     /// The user's own interventions (`do=`), in order and as typed.
     pub interventions: Vec<String>,
     /// The lines of the story's script to skip, as typed.
@@ -101,7 +101,7 @@ pub struct Link {
     pub with: Option<String>,
     /// A cut through the space-time diagram, given as the last included event of each node, as
     /// typed.
-    pub cut: Option<String>,
+    pub diagram_cut: Option<String>,
     /// Whether the diagram shows each event's vector clock, as typed.
     pub show_clocks: Option<String>,
     /// The compact view to use when the lab is embedded in another page, such as `1` or `story`, as
@@ -140,7 +140,7 @@ impl Link {
         Link {
             pattern: self.pattern.clone(),
             params: self.params.clone(),
-            given: self.given.clone(),
+            given_interventions: self.given_interventions.clone(),
             interventions: self.interventions.clone(),
             skipped_script_lines: self.skipped_script_lines.clone(),
             ..Link::default()
@@ -151,7 +151,7 @@ impl Link {
     pub fn same_run(&self, other: &Link) -> bool {
         self.pattern == other.pattern
             && self.params == other.params
-            && self.given == other.given
+            && self.given_interventions == other.given_interventions
             && self.interventions == other.interventions
             && self.skipped_script_lines == other.skipped_script_lines
     }

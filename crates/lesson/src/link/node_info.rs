@@ -1,7 +1,7 @@
 //! Defines `NodeInfo`, which holds a node's kind and its two names: a short code for links, and a
 //! full name for captions.
 
-use sim::machines::{DevicesByNodeKind, fault_subject};
+use sim::machines::{DevicesByNodeKind, fault_subject_phrase};
 
 /// A node of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,6 +17,6 @@ pub struct NodeInfo {
 impl NodeInfo {
     /// Returns the name for a sentence about a fault. For a person, it names their device.
     pub(crate) fn machine(&self, devices: DevicesByNodeKind) -> String {
-        fault_subject(&self.name, self.kind, devices)
+        fault_subject_phrase(&self.name, self.kind, devices)
     }
 }

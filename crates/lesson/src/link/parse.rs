@@ -26,7 +26,7 @@ impl Link {
             let decoded = || Some(decode(value).trim().to_string());
             match split::reserved_name(&name) {
                 Some("exercise") => link.exercise = decoded(),
-                Some("given") => link.given.extend(split::split_interventions(value)),
+                Some("given") => link.given_interventions.extend(split::split_interventions(value)),
                 Some("do") => link.interventions.extend(split::split_interventions(value)),
                 Some("skip") => link.skipped_script_lines.extend(split::split_skips(value)),
                 Some("goal") => link.goal = decoded(),
@@ -36,7 +36,7 @@ impl Link {
                 Some("at") => link.cursor_event = decoded(),
                 Some("select") => link.select = decoded(),
                 Some("with") => link.with = decoded(),
-                Some("cut") => link.cut = decoded(),
+                Some("cut") => link.diagram_cut = decoded(),
                 Some("clocks") => link.show_clocks = decoded(),
                 Some("embed") => link.embed = decoded(),
                 Some("run") => link.run = decoded(),

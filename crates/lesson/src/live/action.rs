@@ -44,10 +44,10 @@ impl<L: Lesson> Action<L> {
     ) -> Result<Action<L>, String> {
         let resolve = |any: &AnyIntervention| intervention::resolve(lesson, cast, any);
         match any {
-            AnyIntervention::Traffic(_) if P::SETUP.traffic.is_none() => {
+            AnyIntervention::SetTraffic(_) if P::SETUP.traffic_interval_and_text.is_none() => {
                 Err("this pattern has no switch for traffic".to_string())
             }
-            AnyIntervention::Traffic(version) => Ok(Action::Switch(Switch::Traffic, *version)),
+            AnyIntervention::SetTraffic(version) => Ok(Action::Switch(Switch::Traffic, *version)),
             AnyIntervention::ChaosOn => Ok(Action::Switch(Switch::Chaos, Some(1))),
             AnyIntervention::ChaosOff => Ok(Action::Switch(Switch::Chaos, None)),
             AnyIntervention::Repair => {
@@ -95,7 +95,7 @@ pub(crate) fn repair_all<L: Lesson, P: Play<L>>(
     let nodes = (0..).map(NodeId).zip(world.slots());
     let nodes = nodes.filter_map(|(node, slot)| repair_node(node, slot.status));
     let network = (!world.cut_links().is_empty()).then_some(AnyIntervention::Heal);
-    network.into_iter().chain(nodes).chain(P::repairs(lesson, world)).collect()
+    network.into_iter().chain(nodes).chain(P::repair_commands(lesson, world)).collect()
 }
 
 /// Returns the intervention that makes a node with this status run again.
@@ -233,14 +233,14 @@ mod tests {
         let (leader, c, d) = (Target::role("leader"), NodeId(2), NodeId(3));
         let node = |role: &str| (role == "leader").then_some(c);
         assert_eq!(
-            with_roles(&AnyIntervention::split([leader, d.into()]), &node),
-            Ok(AnyIntervention::split([c, d]))
+            with_roles(&AnyIntervention::partition([leader, d.into()]), &node),
+            Ok(AnyIntervention::partition([c, d]))
         );
         let write =
             AnyIntervention::command(d, "write", [crate::lesson::Arg::Word("@leader".into())]);
         assert_eq!(with_roles(&write, &node), Ok(write));
         assert_eq!(with_roles(&AnyIntervention::Heal, &node), Ok(AnyIntervention::Heal));
-        let vacant = AnyIntervention::split([Target::role("holder"), d.into()]);
+        let vacant = AnyIntervention::partition([Target::role("holder"), d.into()]);
         assert_eq!(with_roles(&vacant, &node), Err("holder".to_string()));
     }
 

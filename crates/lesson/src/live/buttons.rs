@@ -19,7 +19,7 @@ pub enum ActionStyle {
     /// A pause or a slowdown.
     Pause,
     /// A fault of the network.
-    Split,
+    NetworkFault,
     /// A repair.
     Repair,
     /// The start of the run, or a switch.
@@ -86,7 +86,7 @@ pub enum ClickEffect {
     /// Rewinds free play. The fields are the tooltip and the event.
     Rewind(String, u32),
     /// Gives the scene a cue until the next action. The fields are the tooltip and the cue.
-    Cue(String, &'static str),
+    SetSceneCue(String, &'static str),
     /// Shows the rows of an operator. The fields are the tooltip, the node beside which they
     /// appear, and the operator's index in the [`Tree`](crate::lesson::tree::VisitedTree).
     ShowOperatorRows(String, NodeId, usize),
@@ -102,7 +102,7 @@ impl ClickEffect {
             ClickEffect::Intervention(label, _)
             | ClickEffect::ChangeSetting(label, ..)
             | ClickEffect::Rewind(label, _)
-            | ClickEffect::Cue(label, _)
+            | ClickEffect::SetSceneCue(label, _)
             | ClickEffect::ShowOperatorRows(label, ..)
             | ClickEffect::DragSetting(label, _) => label,
             ClickEffect::Menu(node) => trace.name(*node),
@@ -122,7 +122,7 @@ pub fn nodes_of_kind<'t>(
 pub fn with_partition(button: Button, trace: &Trace, nodes: &[NodeId]) -> Button {
     let codes: Vec<&str> = nodes.iter().map(|id| trace.cast[id.index()].code.as_str()).collect();
     button.with_action(
-        AnyIntervention::split(nodes.iter().copied()),
+        AnyIntervention::partition(nodes.iter().copied()),
         format!("cut off {}", english_list(&codes)),
     )
 }

@@ -6,11 +6,11 @@ use super::picture::fixed_buttons;
 use super::play::Play;
 use crate::lesson::Lesson;
 use crate::link::Link;
-use crate::run::recorder::{start_live_recording, with_trial};
-use crate::run::trial::Trial;
+use crate::run::recorder::{start_live_recording, with_trial_runner};
+use crate::run::trial::TrialRunner;
 use crate::run::{IncrementalRun, Trace};
 
-type WithTrial = fn(&Link, u32, &mut dyn FnMut(&mut dyn Trial));
+type WithTrial = fn(&Link, u32, &mut dyn FnMut(&mut dyn TrialRunner));
 
 /// The entry points into that code.
 pub struct LiveEntryPoints {
@@ -23,7 +23,7 @@ pub struct LiveEntryPoints {
 pub fn live_entry_points<L: Lesson, P: Play<L>>() -> LiveEntryPoints {
     LiveEntryPoints {
         derive: start_live_recording::<L, P>,
-        with_trial: with_trial::<L>,
+        with_trial: with_trial_runner::<L>,
         buttons: fixed_buttons::<L, P>,
     }
 }

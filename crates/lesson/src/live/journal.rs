@@ -21,7 +21,7 @@ pub enum ActionSource {
 
 /// A task of **Try this**.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Task {
+pub struct TryThisTask {
     /// A stable id, under which progress is saved.
     pub id: &'static str,
     /// The goal, such as "Make a transfer abort".
@@ -229,7 +229,7 @@ impl Journal {
 
     /// Completes `task` if `is_done`, unless Chaos may be the cause. `is_done` must be about this
     /// step, not about the run so far, or the task would be completed once Chaos has ended.
-    pub fn complete_task_if(&mut self, task: Task, is_done: bool) {
+    pub fn complete_task_if(&mut self, task: TryThisTask, is_done: bool) {
         let is_calm = || self.time >= self.chaos_until && !self.traffic_and_chaos_at(self.time)[1];
         if is_done && is_calm() && self.completion_event(task).is_none() {
             self.tasks.push((task.id, self.event));
@@ -242,7 +242,7 @@ impl Journal {
     }
 
     /// Returns the event that completes `task`, if the run has one.
-    pub fn completion_event(&self, task: Task) -> Option<u32> {
+    pub fn completion_event(&self, task: TryThisTask) -> Option<u32> {
         self.tasks.iter().find(|(id, _)| *id == task.id).map(|(_, event)| *event)
     }
 
@@ -304,7 +304,8 @@ impl Entry {
 mod tests {
     use super::*;
 
-    const TASK: Task = Task { id: "elect", title: "Elect a leader", hint: "Crash it." };
+    const TASK: TryThisTask =
+        TryThisTask { id: "elect", title: "Elect a leader", hint: "Crash it." };
 
     #[test]
     fn the_feed_shows_only_what_has_happened() {

@@ -25,7 +25,7 @@ pub(super) fn place_messages(scene: &mut Scene, trace: &Trace, event: u32) {
     for capsule in &mut capsules {
         let has_label = capsule.detail != CapsuleDetail::Dot && labels.len() < LABELED_MAX;
         capsule.detail = if has_label { label_form(scene, capsule) } else { CapsuleDetail::Dot };
-        capsule.fraction = match capsule.message.progress {
+        capsule.track_fraction = match capsule.message.progress {
             DeliveryProgress::Moving(elapsed) => elapsed,
             DeliveryProgress::QueuedAtPausedNode | DeliveryProgress::Lost => 0.8,
             DeliveryProgress::Held | DeliveryProgress::Arrived => 0.5,
@@ -46,10 +46,10 @@ pub(super) fn place_messages(scene: &mut Scene, trace: &Trace, event: u32) {
 /// Returns the longest form that has room along the middle of the track. It does not depend on the
 /// message's position, so the label keeps its text on the way.
 fn label_form(scene: &Scene, capsule: &Capsule) -> CapsuleDetail {
-    let fits = |fraction| {
+    let fits = |track_fraction| {
         is_free(
             scene,
-            Capsule { fraction, detail: CapsuleDetail::Full, ..capsule.clone() }.bounds(),
+            Capsule { track_fraction, detail: CapsuleDetail::Full, ..capsule.clone() }.bounds(),
         )
     };
     if fits(0.35) && fits(0.65) { CapsuleDetail::Full } else { CapsuleDetail::Short }
@@ -68,10 +68,10 @@ fn stop_at_cut(capsule: &mut Capsule, scene: &Scene, trace: &Trace, event: u32) 
         })
     };
     let loss = match message.outcome {
-        MessageOutcome::Lost(end, LossReason::Cut) => Some(end),
+        MessageOutcome::Lost(end, LossReason::LinkCut) => Some(end),
         _ => None,
     };
-    let is_doomed = loss.is_some_and(|end| end <= event || is_cut_at(message.sent_by));
+    let is_doomed = loss.is_some_and(|end| end <= event || is_cut_at(message.send_event));
     if !is_doomed && !is_cut_at(event) {
         return;
     }
@@ -81,8 +81,8 @@ fn stop_at_cut(capsule: &mut Capsule, scene: &Scene, trace: &Trace, event: u32) 
     let reach = (body.width * along.x.abs() + body.height * along.y.abs()) / 2.0;
     let tip = if capsule.detail == CapsuleDetail::Dot { 0.0 } else { CROSS * 0.75 };
     let stop = (cross - (reach + tip + CROSS / 2.0) / track.length()).max(cross / 3.0);
-    if capsule.fraction >= stop {
-        capsule.fraction = stop;
+    if capsule.track_fraction >= stop {
+        capsule.track_fraction = stop;
         if loss.is_some() && matches!(capsule.message.progress, DeliveryProgress::Moving(_)) {
             capsule.message.progress = DeliveryProgress::Lost;
         }

@@ -25,7 +25,7 @@ pub(crate) use action::{
 };
 pub use buttons::{ActionStyle, Button, ClickEffect, nodes_of_kind, with_partition};
 pub use engine::{LiveEntryPoints, live_entry_points};
-pub use journal::{ActionSource, EntryId, FeedItem, Journal, Outcome, Task};
+pub use journal::{ActionSource, EntryId, FeedItem, Journal, Outcome, TryThisTask};
 pub(crate) use picture::Typed;
 pub use play::{DefaultPlay, Dice, FaultName, Play, Setup, fault_and_repair};
 pub(crate) use run::Continue;
@@ -41,7 +41,7 @@ use sim::time::{Time, parse_us};
 pub const LIVE_MODE_PARAM: (&str, &str) = ("live", "on");
 
 /// The cue that a scene gets in a live run.
-pub const CUE: &str = "live";
+pub const LIVE_SCENE_CUE: &str = "live";
 
 /// Whether `link` describes a live run.
 pub fn is_live(link: &Link) -> bool {

@@ -6,10 +6,10 @@ use super::buttons::{ActionStyle, Button, ClickEffect};
 use super::messages::place_messages;
 use super::play::Play;
 use super::{
-    AnyIntervention, CUE, Target, hardware_resets, lasting_faults, repair_all, repair_node,
-    with_roles,
+    AnyIntervention, LIVE_SCENE_CUE, Target, hardware_resets, lasting_faults, repair_all,
+    repair_node, with_roles,
 };
-use crate::draw::text::MIN_SIZE;
+use crate::draw::text::MIN_FONT_SIZE;
 use crate::draw::{Color, Item, Point, Rect, Room, Scene, Shape};
 use crate::lesson::{Lesson, SceneOptions, has_scene};
 use crate::run::Trace;
@@ -24,7 +24,7 @@ const LOSS_MS: u64 = 900;
 /// The start of the key of a label that repairs a node. The node's index follows.
 const REPAIR_KEY: &str = "repair-node-";
 
-/// The cue that the learner has [chosen](ClickEffect::Cue), if any.
+/// The cue that the learner has [chosen](ClickEffect::SetSceneCue), if any.
 pub(super) type Cue = Option<&'static str>;
 
 /// The type-erased queries on a live run.
@@ -44,10 +44,10 @@ impl<L: Lesson, P: Play<L>> Controls for Typed<L, P> {
         if !has_scene::<L>() {
             return None;
         }
-        let ((event, now), cues) = (moment, [CUE].into_iter().chain(cue).collect());
+        let ((event, now), cues) = (moment, [LIVE_SCENE_CUE].into_iter().chain(cue).collect());
         let faded = now.0.checked_sub(P::SETUP.span_of_screen_ms(LOSS_MS).0);
-        let losses_after = Some(faded.map_or(0, |time| trace.event_at(Time(time))));
-        let direction = SceneOptions { cues, losses_after, ..SceneOptions::default() };
+        let show_losses_after = Some(faded.map_or(0, |time| trace.event_at(Time(time))));
+        let direction = SceneOptions { cues, show_losses_after, ..SceneOptions::default() };
         let mut scene = self.0.with_shot_at(trace, (event, now), &direction, |shot| {
             self.0.lesson.scene(shot, room)
         })?;
@@ -126,10 +126,10 @@ fn repair_button(
         [] => "see what remains".to_string(),
         [AnyIntervention::Heal] => "heal the network".to_string(),
         [AnyIntervention::Restart(Target::Node(node))] => {
-            format!("restart {}", trace.machine_name(*node))
+            format!("restart {}", trace.name_in_fault_text(*node))
         }
         [AnyIntervention::Resume(Target::Node(node))] => {
-            format!("resume {}", trace.machine_name(*node))
+            format!("resume {}", trace.name_in_fault_text(*node))
         }
         [_] => "undo 1 fault".to_string(),
         all => format!("undo {} faults", all.len()),
@@ -186,7 +186,7 @@ fn add_repair_labels(scene: &mut Scene, statuses: &[Status]) {
         let Some(bounds) = places.find(|place| is_free(scene, *place)) else { continue };
         let outline =
             Shape::rect(bounds, HEIGHT / 2.0).fill(Color::Panel).stroke(Color::Answer, 1.5);
-        let text = Shape::label(bounds.center(), word, MIN_SIZE).fill(Color::Answer);
+        let text = Shape::centered_label(bounds.center(), word, MIN_FONT_SIZE).fill(Color::Answer);
         scene.add(Item::new(format!("{REPAIR_KEY}{}", node.0), bounds).shapes([outline, text]));
     }
 }

@@ -2,7 +2,7 @@
 //! pattern that declares nothing.
 
 use super::buttons::{ActionStyle, Button, ClickEffect};
-use super::journal::{Journal, Task};
+use super::journal::{Journal, TryThisTask};
 use super::scoreboard::ScoreSpec;
 use crate::draw::{Point, Room};
 use crate::lesson::story::Moment;
@@ -28,9 +28,9 @@ pub struct Setup {
     pub greeting: &'static str,
     /// The seconds between two calls of [`Play::traffic`], and a sentence about that traffic, in
     /// which `{}` stands for that interval on the run's clock. `None` hides the switch.
-    pub traffic: Option<(u64, &'static str)>,
+    pub traffic_interval_and_text: Option<(u64, &'static str)>,
     /// The tasks of **Try this**.
-    pub tasks: &'static [Task],
+    pub tasks: &'static [TryThisTask],
     /// The scoreboard's figures.
     pub scores: &'static [ScoreSpec],
     /// The label of the bars that show the latest requests, or "" for no bars.
@@ -102,7 +102,7 @@ pub trait Play<L: Lesson>: Clone + Default + 'static {
 
     /// Returns the commands that undo the pattern's own faults. **Repair everything** adds them to
     /// restarting, resuming and healing.
-    fn repairs(_lesson: &L, _world: &World<L>) -> Vec<AnyIntervention> {
+    fn repair_commands(_lesson: &L, _world: &World<L>) -> Vec<AnyIntervention> {
         Vec::new()
     }
 
@@ -137,7 +137,8 @@ pub trait Play<L: Lesson>: Clone + Default + 'static {
     }
 
     /// Returns the requests of version 1 of Traffic, which stored links start with `traffic.on`.
-    /// If [`traffic`](Play::traffic) has changed since, the switch writes `traffic.on.2`.
+    /// If [`traffic_interval_and_text`](Play::traffic) has changed since, the switch writes
+    /// `traffic.on.2`.
     fn first_traffic(
         &mut self,
         lesson: &L,
@@ -156,7 +157,11 @@ pub trait Play<L: Lesson>: Clone + Default + 'static {
         let nodes: Vec<NodeId> = world.nodes().map(|(id, _)| id).collect();
         let is_crash = dice.one_in(2);
         let fault = |node: &NodeId| {
-            if is_crash { AnyIntervention::crash(*node) } else { AnyIntervention::split([*node]) }
+            if is_crash {
+                AnyIntervention::crash(*node)
+            } else {
+                AnyIntervention::partition([*node])
+            }
         };
         let fault = dice.pick(&nodes).map(fault);
         fault.map_or_else(Vec::new, |fault| fault_and_repair(&Self::SETUP, fault, dice))
@@ -172,7 +177,7 @@ pub fn fault_and_repair(
     fault: AnyIntervention,
     dice: &mut Dice,
 ) -> Vec<(Span, AnyIntervention)> {
-    let repair = fault.undo();
+    let repair = fault.inverse();
     vec![(Span(0), fault), (setup.span_of_screen_ms(dice.between(8_000, 12_000)), repair)]
 }
 
@@ -212,7 +217,7 @@ impl DefaultPlay {
         opens_at: Time(0),
         slowdown_tenths: 500,
         greeting: "The nodes are running.",
-        traffic: None,
+        traffic_interval_and_text: None,
         tasks: &[],
         scores: &[],
         request_bars_label: "",
@@ -255,7 +260,7 @@ fn default_command<'a>(
             ArgKind::Word(words) => Arg::Word(words.first()?.to_string()),
             ArgKind::Number(_, _, usual) => Arg::Number(usual),
             ArgKind::Node(kind) => Arg::Node(running.iter().rfind(|(_, it)| it.kind == kind)?.0),
-            ArgKind::Row(_, sample) => Arg::Word(sample.to_string()),
+            ArgKind::CardRowName(_, sample) => Arg::Word(sample.to_string()),
         });
     }
     Some((AnyIntervention::command(*id, spec.verb, args), to))

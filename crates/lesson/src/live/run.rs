@@ -31,10 +31,10 @@ pub struct LiveRun {
     /// The feed, the figures and the tasks.
     pub journal: Journal,
     /// The time up to which the trace is complete.
-    pub horizon: Time,
+    pub simulated_until: Time,
     /// The time of the link's last action.
-    pub last_action: Time,
-    /// Whether the run reached a limit at `horizon`, and so cannot go on.
+    pub last_action_time: Time,
+    /// Whether the run reached a limit at `simulated_until`, and so cannot go on.
     pub reached_limit: bool,
     pub(crate) controls: Box<dyn Controls>,
     pub(crate) recorder: Option<Rc<dyn Continue>>,
@@ -60,7 +60,7 @@ impl Trace {
 
     /// Returns the trace of a later time or with further actions, without simulating the past
     /// again. Returns `None` if `link` has another past, or if this run is not live.
-    pub fn continued(&self, link: &Link) -> Option<Trace> {
+    pub fn extend_live_run(&self, link: &Link) -> Option<Trace> {
         self.live()?.recorder.clone()?.trace(link, Past::for_successor_of(self))
     }
 
@@ -90,7 +90,7 @@ impl Trace {
     }
 
     /// Returns each top-level item of `scene` that has an effect of its own when it is clicked.
-    pub fn live_clicks(&self, event: u32, scene: &Scene) -> Vec<(String, ClickEffect)> {
+    pub fn live_click_effects(&self, event: u32, scene: &Scene) -> Vec<(String, ClickEffect)> {
         self.live().map_or_else(Vec::new, |live| live.controls.clicks(self, event, scene))
     }
 }

@@ -28,7 +28,7 @@ pub enum Figure {
     /// A duration that grows: its value at the given time, and that time.
     GrowingSpan(Span, Time),
     /// A rate: a part and the whole.
-    Rate(usize, usize),
+    Ratio(usize, usize),
     /// Any other text, such as "2 to 5".
     Text(String),
 }
@@ -44,13 +44,13 @@ pub struct Score {
 
 impl Score {
     /// Returns the figure as text at `now`, and a remark in small print.
-    pub fn text(&self, now: Time) -> (String, String) {
+    pub fn text_and_remark(&self, now: Time) -> (String, String) {
         let text = match &self.value {
-            Figure::None | Figure::Rate(_, 0) => "not yet".to_string(),
+            Figure::None | Figure::Ratio(_, 0) => "not yet".to_string(),
             Figure::Count(count) => count.to_string(),
             Figure::Span(span) => duration(*span),
             Figure::GrowingSpan(span, since) => duration(Span(span.0 + now.since(*since).0)),
-            Figure::Rate(part, whole) => {
+            Figure::Ratio(part, whole) => {
                 let percent = (200 * part + whole) / (2 * whole);
                 return (format!("{percent}%"), format!("{part} of {whole}"));
             }
@@ -103,7 +103,7 @@ impl Journal {
     }
 
     /// Returns the number of the latest requests that went wrong, and the number of all of them.
-    pub fn bad_requests(&self) -> (usize, usize) {
+    pub fn recent_bad_and_total(&self) -> (usize, usize) {
         let recent = || self.requests_at(self.event);
         (recent().filter(|request| request.is_bad).count(), recent().count())
     }

@@ -46,7 +46,7 @@ pub(crate) fn title<L: Lesson, P: Play<L>>(
                 MessageFault::Delay(_) => "delayed",
             };
             let (from, to) = (name(message.from), name(message.to));
-            (ActionStyle::Split, format!("{verb} a message from {from} to {to}"))
+            (ActionStyle::NetworkFault, format!("{verb} a message from {from} to {to}"))
         }
     }
 }
@@ -77,7 +77,7 @@ fn fault_title(
         Fault::Clock(..) => (ActionStyle::Pause, format!("changed the clock of {name}")),
         Fault::Disk(_, None) => (ActionStyle::Repair, format!("restored the disk speed of {name}")),
         Fault::Disk(..) => (ActionStyle::Pause, format!("changed the disk speed of {name}")),
-        Fault::Cut(pairs) => (ActionStyle::Split, cut_title(pairs, cast)),
+        Fault::Cut(pairs) => (ActionStyle::NetworkFault, cut_title(pairs, cast)),
     }
 }
 

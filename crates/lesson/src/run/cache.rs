@@ -79,7 +79,8 @@ impl Trace {
     pub fn faults_and_violations(&self) -> &[u32] {
         self.cache.faults_and_violations.get_or_init(|| {
             let is_notable = |at: &u32| {
-                self.record(*at).kind == RecordKind::Fault || !self.record(*at).breaks.is_empty()
+                self.record(*at).kind == RecordKind::Fault
+                    || !self.record(*at).violated_guarantees.is_empty()
             };
             (0..=self.last()).filter(is_notable).collect()
         })
@@ -87,10 +88,10 @@ impl Trace {
 
     /// Returns the sets of pseudocode lines that the events up to `until` reached: one set per
     /// event, without duplicates.
-    pub fn distinct_lines(&self, until: u32) -> impl Iterator<Item = Lines> {
+    pub fn distinct_pseudocode_lines(&self, until: u32) -> impl Iterator<Item = Lines> {
         let all = self.cache.distinct_lines.get_or_init(|| {
             let mut seen = SortedSet::new();
-            let steps = (0..).zip(self.records.iter().map(|record| record.lines));
+            let steps = (0..).zip(self.records.iter().map(|record| record.pseudocode_lines));
             steps.filter(|(_, lines)| seen.insert(*lines)).collect()
         });
         all.iter().take_while(move |(first, _)| *first <= until).map(|(_, lines)| *lines)
@@ -121,13 +122,13 @@ impl Trace {
     pub fn message_blocks(&self) -> &[MessageBlock] {
         let extended = |last: u32, message: &Message| match message.outcome {
             MessageOutcome::Arrived(end) | MessageOutcome::Lost(end, _) => {
-                Some(last.max(end).max(message.sent_by))
+                Some(last.max(end).max(message.send_event))
             }
             MessageOutcome::InFlight(_) => None,
         };
         let block = |(start, messages): (u32, &[Message])| MessageBlock {
             ids: start..start + messages.len() as u32,
-            first_event: messages.iter().map(|message| message.sent_by).min().unwrap_or(0),
+            first_event: messages.iter().map(|message| message.send_event).min().unwrap_or(0),
             last_event: messages.iter().try_fold(0, extended),
         };
         let all =

@@ -26,7 +26,7 @@ impl Trace {
     /// Returns the messages in flight after event `at`: sent, but not yet delivered or lost.
     pub fn in_flight(&self, at: u32) -> impl Iterator<Item = (u32, &Message)> {
         // Messages are sorted by the event that sent them.
-        let sent = self.messages.partition_point(|message| message.sent_by <= at);
+        let sent = self.messages.partition_point(|message| message.send_event <= at);
         (0..).zip(&self.messages[..sent]).filter(move |(_, message)| match message.outcome {
             MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => event > at,
             MessageOutcome::InFlight(_) => true,
@@ -48,7 +48,7 @@ impl Trace {
 
     /// Returns the happened-before relation of event `a` to event `b`: `Before` if `a` happened
     /// before `b`.
-    pub fn relation(&self, a: u32, b: u32) -> Relation {
+    pub fn causal_relation(&self, a: u32, b: u32) -> Relation {
         let (first, second) = (a.min(b), a.max(b));
         let is_ordered = self.past_mask(second, first)[first.min(self.last()) as usize];
         if a == b {
@@ -63,7 +63,7 @@ impl Trace {
     }
 
     /// Returns the relation of every event to `event`, in event order.
-    pub fn relations(&self, event: u32) -> Vec<Relation> {
+    pub fn causal_relations(&self, event: u32) -> Vec<Relation> {
         let event = event.min(self.last());
         let past = self.past_mask(event, 0);
         let future = self.future_mask(event);
@@ -119,7 +119,7 @@ impl Trace {
         if record.kind != RecordKind::MessageFault || record.sent.is_empty() {
             return None;
         }
-        Some(self.messages.get(record.message? as usize)?.sent_by)
+        Some(self.messages.get(record.message? as usize)?.send_event)
     }
 
     /// Returns, for each event, whether it is in the causal past of `event`. The search goes back

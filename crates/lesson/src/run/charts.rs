@@ -10,7 +10,7 @@
 //! of points is therefore bounded by the grid, however long the run is.
 
 use super::trace::Trace;
-use crate::lesson::chart::{Curve, CurveSample, Distribution, ReplayCursor};
+use crate::lesson::chart::{CurveSample, Distribution, ReplayCursor, SampledSeries};
 use sim::time::Time;
 
 /// Maximum number of samples kept per line and grid interval.
@@ -19,7 +19,7 @@ const SAMPLES_MAX: usize = 4;
 /// A line being sampled: the finished curve, and the samples of the current grid interval.
 #[derive(Default)]
 struct Sampler {
-    curve: Curve,
+    curve: SampledSeries,
     column: Vec<CurveSample>,
 }
 
@@ -66,7 +66,7 @@ impl Trace {
     /// Samples the lines of the chart with index `chart`, from the first to the last moment in
     /// `grid`, which must be sorted. Returns one curve per line, or none if the chart does not
     /// exist.
-    pub fn curves(&self, chart: usize, grid: &[Time]) -> Vec<Curve> {
+    pub fn curves(&self, chart: usize, grid: &[Time]) -> Vec<SampledSeries> {
         let (Some(chart), Some(first)) = (self.charts.get(chart), grid.first()) else {
             return Vec::new();
         };

@@ -35,9 +35,9 @@ pub struct CutVerdict {
     /// Whether no event inside depends on an event outside.
     pub consistent: bool,
     /// The messages that were sent inside the cut, and neither delivered nor lost inside it.
-    pub in_channels: Vec<u32>,
+    pub in_flight_messages: Vec<u32>,
     /// The orphan messages: delivered inside the cut, but sent outside it.
-    pub orphans: Vec<u32>,
+    pub orphan_messages: Vec<u32>,
     /// The events inside the cut that depend on an outside event, but not through a message. An
     /// example is a command that was issued in reaction to the outside event.
     pub dependent_events: Vec<u32>,
@@ -51,7 +51,7 @@ impl Cut {
     }
 
     /// Returns this cut with the frontier of `node` moved to right after `event`.
-    pub fn with(&self, node: NodeId, event: u32) -> Cut {
+    pub fn with_frontier(&self, node: NodeId, event: u32) -> Cut {
         let mut cut = self.clone();
         if let Some(last) = cut.frontier.get_mut(node.index()) {
             *last = event;
@@ -102,7 +102,7 @@ impl Cut {
     pub fn check_consistency(&self, trace: &Trace) -> CutVerdict {
         let inside: Vec<bool> = (0..=trace.last()).map(|at| self.contains(trace, at)).collect();
         let inside = |at: u32| inside[at as usize];
-        let (mut in_channels, mut orphans) = (Vec::new(), Vec::new());
+        let (mut in_flight_messages, mut orphan_messages) = (Vec::new(), Vec::new());
         for (id, message) in (0..).zip(&trace.messages) {
             let sent = inside(origin(trace, message));
             let has_ended = match message.outcome {
@@ -110,14 +110,14 @@ impl Cut {
                 MessageOutcome::InFlight(_) => false,
             };
             match (sent, has_ended, message.outcome) {
-                (true, false, _) if inside(message.sent_by) => in_channels.push(id),
-                (false, true, MessageOutcome::Arrived(_)) => orphans.push(id),
+                (true, false, _) if inside(message.send_event) => in_flight_messages.push(id),
+                (false, true, MessageOutcome::Arrived(_)) => orphan_messages.push(id),
                 _ => {}
             }
         }
-        let dependent_events = outside_dependents(trace, inside, &orphans);
-        let consistent = orphans.is_empty() && dependent_events.is_empty();
-        CutVerdict { consistent, in_channels, orphans, dependent_events }
+        let dependent_events = outside_dependents(trace, inside, &orphan_messages);
+        let consistent = orphan_messages.is_empty() && dependent_events.is_empty();
+        CutVerdict { consistent, in_flight_messages, orphan_messages, dependent_events }
     }
 }
 
@@ -129,11 +129,11 @@ fn is_observed(record: &Record) -> bool {
 /// Returns the event in which a node sent `message`. For a duplicate that an intervention made,
 /// this is the event that sent the original.
 fn origin(trace: &Trace, message: &Message) -> u32 {
-    let is_injected = trace.record(message.sent_by).kind == RecordKind::MessageFault;
+    let is_injected = trace.record(message.send_event).kind == RecordKind::MessageFault;
     let original = message.copy_of.filter(|_| is_injected);
     original
         .and_then(|id| trace.messages.get(id as usize))
-        .map_or(message.sent_by, |message| message.sent_by)
+        .map_or(message.send_event, |message| message.send_event)
 }
 
 /// Returns the events inside the cut that depend on an event outside, except the deliveries of
@@ -167,9 +167,10 @@ fn outside_dependents(trace: &Trace, inside: impl Fn(u32) -> bool, orphans: &[u3
 impl CutVerdict {
     /// Describes the verdict and its reason.
     pub fn sentence(&self, trace: &Trace) -> String {
-        if let Some(message) = self.orphans.first().and_then(|id| trace.messages.get(*id as usize))
+        if let Some(message) =
+            self.orphan_messages.first().and_then(|id| trace.messages.get(*id as usize))
         {
-            let more = match self.orphans.len() - 1 {
+            let more = match self.orphan_messages.len() - 1 {
                 0 => String::new(),
                 1 => " 1 more message arrives before it is sent.".to_string(),
                 more => format!(" {more} more messages arrive before they are sent."),
@@ -196,7 +197,7 @@ impl CutVerdict {
                  {cause_text}, which lies after the cut."
             );
         }
-        let channels = match self.in_channels.len() {
+        let channels = match self.in_flight_messages.len() {
             0 => "No message is in a channel.".to_string(),
             1 => "1 message is in a channel.".to_string(),
             many => format!("{many} messages are in the channels."),

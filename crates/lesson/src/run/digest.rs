@@ -117,7 +117,7 @@ pub enum DigestMatch {
     /// may add events to the end of a story.
     Same,
     /// The first difference lies between these two events, inclusive.
-    Differs(u32, u32),
+    DiffersBetween(u32, u32),
     /// The digest is too short or too damaged to compare.
     Unreadable,
     /// The digest does not match, but it comes from an earlier release. Either it hashes captions,
@@ -178,7 +178,7 @@ pub fn compare(shared: &str, trace: &Trace) -> DigestMatch {
         return earlier.map_or(verdict, DigestMatch::FromEarlierRelease);
     }
     match compare_mangled(shared, &legacy_chains(trace)) {
-        DigestMatch::Differs(..) => {
+        DigestMatch::DiffersBetween(..) => {
             DigestMatch::FromEarlierRelease(event_count(shared).unwrap_or(0))
         }
         same => same,
@@ -191,7 +191,7 @@ impl Corrections {
     fn explain(&self, verdict: DigestMatch, events: u32, made_by: Option<Release>) -> bool {
         match verdict {
             DigestMatch::Same => made_by.is_none() && self.earlier_length == Some(events),
-            DigestMatch::Differs(first, last) => {
+            DigestMatch::DiffersBetween(first, last) => {
                 let first = first.saturating_sub(CHANCE_MATCHES * events.div_ceil(CHECKPOINTS));
                 let mut later = self.events.iter().filter(|(_, release)| Some(*release) > made_by);
                 later.any(|(event, _)| (first..=last).contains(event))
@@ -256,10 +256,10 @@ fn compare_hashes(shared: &str, chains: &[u64]) -> DigestMatch {
     let mut first = 0;
     for (event, mark) in checkpoints(events).zip(marks) {
         if event > last {
-            return DigestMatch::Differs(first.min(last + 1), last + 1);
+            return DigestMatch::DiffersBetween(first.min(last + 1), last + 1);
         }
         if !same(*mark, encode_hash(chains[event as usize] >> 24, 1).next()) {
-            return DigestMatch::Differs(first, event);
+            return DigestMatch::DiffersBetween(first, event);
         }
         first = event + 1;
     }
@@ -274,7 +274,7 @@ fn compare_hashes(shared: &str, chains: &[u64]) -> DigestMatch {
     {
         return DigestMatch::Same;
     }
-    DigestMatch::Differs(first.min(events), events)
+    DigestMatch::DiffersBetween(first.min(events), events)
 }
 
 /// Extends the running hash `before` with `event`.

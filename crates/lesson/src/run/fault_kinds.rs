@@ -12,9 +12,9 @@ pub enum FaultKind {
     Pause,
     Resume,
     /// A cut that partitions the network.
-    Split,
+    Partition,
     /// A cut of single connections.
-    Cut,
+    CutConnections,
     /// The end of all cuts, or of a slow disk.
     Repair,
     Clock,
@@ -24,7 +24,7 @@ pub enum FaultKind {
     /// A message is delayed or held.
     Delay,
     /// A message is delivered at once.
-    Delivery,
+    ImmediateDelivery,
 }
 
 impl FaultKind {
@@ -34,8 +34,8 @@ impl FaultKind {
             Fault::Restart(_) => FaultKind::Restart,
             Fault::Pause(_) => FaultKind::Pause,
             Fault::Resume(_) => FaultKind::Resume,
-            Fault::Cut(pairs) if splits_network(pairs, cast) => FaultKind::Split,
-            Fault::Cut(_) => FaultKind::Cut,
+            Fault::Cut(pairs) if splits_network(pairs, cast) => FaultKind::Partition,
+            Fault::Cut(_) => FaultKind::CutConnections,
             Fault::Heal | Fault::Disk(_, None) => FaultKind::Repair,
             Fault::Clock(..) => FaultKind::Clock,
             Fault::Disk(_, Some(_)) => FaultKind::Disk,
@@ -47,7 +47,7 @@ impl FaultKind {
             MessageFault::Drop => FaultKind::Loss,
             MessageFault::Duplicate => FaultKind::Duplicate,
             MessageFault::Hold | MessageFault::Delay(_) => FaultKind::Delay,
-            MessageFault::Deliver => FaultKind::Delivery,
+            MessageFault::Deliver => FaultKind::ImmediateDelivery,
         }
     }
 }

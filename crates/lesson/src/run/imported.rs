@@ -14,7 +14,7 @@ use crate::lesson::algorithm::Algorithm;
 use crate::lesson::chart::{Chart, Distribution, ReplayCursor};
 use crate::lesson::inspect::{Card, NodeState};
 use crate::lesson::metric::Costs;
-use crate::lesson::outline::Outline;
+use crate::lesson::outline::NodeGroupOutline;
 use crate::lesson::statement::Statements;
 use crate::lesson::tree::{OperatorDetail, Tree};
 use sim::simulation::RunEndReason;
@@ -121,7 +121,7 @@ impl ImportedRun {
 
 impl Trace {
     /// Returns shortened names of an imported host that still distinguish it, the longest first.
-    pub fn abbreviations(&self, node: NodeId) -> &[String] {
+    pub fn short_host_names(&self, node: NodeId) -> &[String] {
         self.imported.as_ref().map_or(&[], |imported| &imported.labels[node.index()])
     }
 
@@ -178,11 +178,11 @@ impl StateQueries for EmptyStage {
         vec![None; self.0]
     }
 
-    fn cuts(&self, _: u32) -> SortedSet<(NodeId, NodeId)> {
+    fn cut_connections(&self, _: u32) -> SortedSet<(NodeId, NodeId)> {
         SortedSet::new()
     }
 
-    fn outlines(&self, _: u32) -> Vec<Outline> {
+    fn node_group_outlines(&self, _: u32) -> Vec<NodeGroupOutline> {
         Vec::new()
     }
 

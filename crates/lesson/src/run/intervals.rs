@@ -47,7 +47,7 @@ impl StateInterval {
 pub struct Overlap {
     /// The two intervals, as indexes into [`Trace::intervals`]. The one that started first comes
     /// first.
-    pub intervals: (u32, u32),
+    pub interval_indexes: (u32, u32),
     /// The start of the overlap.
     pub from: Time,
     /// The end of the overlap.
@@ -73,7 +73,7 @@ impl Trace {
                     && earlier.node != interval.node
                     && to > from
                 {
-                    found.push(Overlap { intervals: (*other, number), from, to });
+                    found.push(Overlap { interval_indexes: (*other, number), from, to });
                 }
             }
             open.push((number, end));

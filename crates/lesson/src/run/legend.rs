@@ -2,13 +2,13 @@
 //! symbols that a run uses are listed. `page/src/diagram/legend.rs` renders them.
 
 use super::trace::Trace;
-use crate::lesson::inspect::{Symbol, has_groups};
+use crate::lesson::inspect::{LegendSymbol, has_groups};
 
 /// Each symbol as it is written, and its meaning.
-const MEANINGS: [(Symbol, &str, &str); 3] = [
-    (Symbol::Vector, "[2, 1]", "for example: changes known of each node"),
-    (Symbol::Older, "<", "older: known to the other"),
-    (Symbol::Concurrent, "∥", "concurrent: neither knew the other"),
+const MEANINGS: [(LegendSymbol, &str, &str); 3] = [
+    (LegendSymbol::Vector, "[2, 1]", "for example: changes known of each node"),
+    (LegendSymbol::Older, "<", "older: known to the other"),
+    (LegendSymbol::Concurrent, "∥", "concurrent: neither knew the other"),
 ];
 
 impl Trace {

@@ -11,11 +11,11 @@ pub const INTERVENTIONS_MAX: usize = 1_000;
 /// Returns the simulator's limits for a whole run. `settle` is how long the run continues after the
 /// last intervention, once only background events remain.
 pub fn limits(settle: Span) -> Limits {
-    limits_within(settle, EVENTS_MAX)
+    limits_with_max_events(settle, EVENTS_MAX)
 }
 
 /// Returns the simulator's limits for a run that stops after the given number of events.
-pub fn limits_within(settle: Span, events: u32) -> Limits {
+pub fn limits_with_max_events(settle: Span, events: u32) -> Limits {
     let time = Time(7 * 86_400_000_000);
     Limits { events, messages: 4 * EVENTS_MAX, time, settle }
 }

@@ -32,5 +32,5 @@ pub use cut::{Cut, CutVerdict};
 pub use incremental::yield_now;
 pub use incremental::{IncrementalRun, in_slices};
 pub use recorder::watch;
-pub use statistics::Summary;
+pub use statistics::SampleSummary;
 pub use trace::Trace;

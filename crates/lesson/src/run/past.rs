@@ -28,7 +28,7 @@ impl Past {
         // The new trace marks its own violations.
         for verdict in &trace.verdicts {
             if let VerdictStatus::Broken(event, _) = verdict.status {
-                trace.records[event as usize].breaks.clear();
+                trace.records[event as usize].violated_guarantees.clear();
             }
         }
         trace.records.truncate(live.past_events);

@@ -2,11 +2,11 @@
 //! trace. `recorder/replay.rs` implements it for simulated runs.
 
 use super::trace::Trace;
-use crate::draw::{Item, Room, Scene, SettingLine};
+use crate::draw::{DraggableSettingLine, Item, Room, Scene};
 use crate::lesson::SceneOptions;
 use crate::lesson::chart::{Chart, Distribution, ReplayCursor};
 use crate::lesson::inspect::{Card, NodeState};
-use crate::lesson::outline::Outline;
+use crate::lesson::outline::NodeGroupOutline;
 use crate::lesson::phrase::Phrase;
 use crate::lesson::tree::{OperatorDetail, Tree};
 use sim::sorted::SortedSet;
@@ -36,9 +36,9 @@ pub trait StateQueries {
     /// Returns every node's fsync latency after event `at`, or `None` where it is not overridden.
     fn fsync_latencies(&self, at: u32) -> Vec<Option<Span>>;
     /// Returns the directed links that are cut after event `at`.
-    fn cuts(&self, at: u32) -> SortedSet<(NodeId, NodeId)>;
+    fn cut_connections(&self, at: u32) -> SortedSet<(NodeId, NodeId)>;
     /// Returns the groups of nodes that are outlined after event `at`.
-    fn outlines(&self, at: u32) -> Vec<Outline>;
+    fn node_group_outlines(&self, at: u32) -> Vec<NodeGroupOutline>;
     /// Returns a hash of the whole cluster's state after event `at`, for replay tests.
     fn digest(&self, at: u32) -> u64;
     /// Returns the value of every line of `chart` at time `now`, in the state after event `at`.
@@ -69,13 +69,13 @@ pub trait StateQueries {
     }
     /// Returns the [lines that the reader can drag](crate::lesson::Lesson::setting_lines) in a
     /// result of `scene`.
-    fn setting_lines(
+    fn draggable_setting_lines(
         &self,
         _trace: &Trace,
         _at: u32,
         _scene: &Scene,
         _with: &SceneOptions,
-    ) -> Vec<SettingLine> {
+    ) -> Vec<DraggableSettingLine> {
         Vec::new()
     }
     /// Draws the pattern's [poster](crate::lesson::Lesson::poster) after event `at` of `trace`.
@@ -91,11 +91,11 @@ pub trait StateQueries {
         Vec::new()
     }
     /// Returns the text of the pattern's [narration table](crate::lesson::NarrationTable).
-    fn narration_rows(&self) -> &'static str {
+    fn narration_table_text(&self) -> &'static str {
         ""
     }
     /// Whether that table's condition `has=NAME` holds for event `at` of `trace`.
-    fn has_condition(&self, _trace: &Trace, _at: u32, _name: &str) -> bool {
+    fn has_narration_condition(&self, _trace: &Trace, _at: u32, _name: &str) -> bool {
         false
     }
     /// Returns the name of `node` in a subtitle about event `at`, unless it is the cast's.

@@ -13,7 +13,7 @@ const SMALL_T: [f64; 8] = [12.7062, 4.3027, 3.1824, 2.7764, 2.5706, 2.4469, 2.36
 
 /// Summary statistics of a sample.
 #[derive(Copy, Clone, Debug, PartialEq)]
-pub struct Summary {
+pub struct SampleSummary {
     /// Number of runs that had a value for the metric.
     pub count: u32,
     /// The sample mean.
@@ -24,10 +24,10 @@ pub struct Summary {
     pub p999: f64,
 }
 
-impl Summary {
+impl SampleSummary {
     /// Summarizes `values` with a Student's t interval, or returns `None` if there are none. A
     /// single value gives an interval of zero width, because its variance is unknown.
-    pub fn of(values: &[f64]) -> Option<Summary> {
+    pub fn of(values: &[f64]) -> Option<SampleSummary> {
         let count = values.len();
         if count == 0 {
             return None;
@@ -38,7 +38,7 @@ impl Summary {
         let squares: f64 = sorted.iter().map(|value| (value - mean) * (value - mean)).sum();
         let freedom = count.saturating_sub(1).max(1) as f64;
         let margin = t_quantile(freedom) * (squares / freedom / count as f64).sqrt();
-        Some(Summary {
+        Some(SampleSummary {
             count: count as u32,
             mean,
             confidence_interval: (mean - margin, mean + margin),
@@ -48,13 +48,13 @@ impl Summary {
 
     /// Summarizes a proportion, where each value is 0 or 1. Uses the Wilson (1927) score interval,
     /// which gives a nonzero upper bound even for an outcome that was never observed.
-    pub fn proportion(values: &[f64]) -> Option<Summary> {
-        let plain = Summary::of(values)?;
+    pub fn proportion(values: &[f64]) -> Option<SampleSummary> {
+        let plain = SampleSummary::of(values)?;
         let (p, n) = (plain.mean, f64::from(plain.count));
         let denominator = 1.0 + Z * Z / n;
         let middle = (p + Z * Z / (2.0 * n)) / denominator;
         let half = Z / denominator * (p * (1.0 - p) / n + Z * Z / (4.0 * n * n)).sqrt();
-        Some(Summary {
+        Some(SampleSummary {
             confidence_interval: ((middle - half).max(0.0), (middle + half).min(1.0)),
             ..plain
         })
@@ -96,12 +96,12 @@ mod tests {
             assert!((t_quantile(freedom) - t).abs() < 1e-3, "{freedom}: {}", t_quantile(freedom));
         }
         let values: Vec<f64> = (0..10).map(f64::from).collect();
-        let summary = Summary::of(&values).expect("ten figures");
+        let summary = SampleSummary::of(&values).expect("ten figures");
         // The standard deviation of 0..9 is 3.0277.
         assert!((summary.margin() - 2.2622 * 3.0277 / 10.0_f64.sqrt()).abs() < 2e-3, "{summary:?}");
         assert_eq!((summary.mean, summary.p999, summary.count), (4.5, 9.0, 10));
-        assert_eq!(Summary::of(&[7.0]).map(|one| one.confidence_interval), Some((7.0, 7.0)));
-        assert_eq!((Summary::of(&[]), Summary::proportion(&[])), (None, None));
+        assert_eq!(SampleSummary::of(&[7.0]).map(|one| one.confidence_interval), Some((7.0, 7.0)));
+        assert_eq!((SampleSummary::of(&[]), SampleSummary::proportion(&[])), (None, None));
     }
 
     /// Integrates the density of Student's t. With x = √ν tan θ, it is proportional to cos^(ν−1) θ.
@@ -124,7 +124,7 @@ mod tests {
     fn an_unobserved_outcome_has_a_nonzero_upper_bound() {
         let share = |hits: usize| {
             let values: Vec<f64> = (0..20).map(|at| f64::from(u8::from(at < hits))).collect();
-            Summary::proportion(&values).expect("twenty figures")
+            SampleSummary::proportion(&values).expect("twenty figures")
         };
         for (hits, low, high) in [(0, 0.0, 0.161), (4, 0.081, 0.416), (20, 0.839, 1.0)] {
             let summary = share(hits);

@@ -12,7 +12,7 @@ pub(crate) struct StoryDetails {
 
 impl Trace {
     /// Returns the pattern's `stops.txt`. It loads with the adaptive story, and is empty before.
-    pub fn experiment_stops(&self) -> &'static str {
+    pub fn experiment_stops_text(&self) -> &'static str {
         self.story.experiment_stops
     }
 

@@ -30,7 +30,7 @@ impl Trace {
     pub fn message_title<'t>(&'t self, message: &'t Message) -> &'t str {
         let Titles { written, write } = &self.titles;
         let titled = &self.messages[..written.len().min(self.messages.len())];
-        let first = titled.partition_point(|other| other.sent_by < message.sent_by);
+        let first = titled.partition_point(|other| other.send_event < message.send_event);
         let id = (first..titled.len()).chain(0..first).find(|id| titled[*id].name == message.name);
         let title = id.and_then(|id| written[id].get_or_init(|| write(id)).as_deref());
         title.unwrap_or(&message.label)

@@ -12,9 +12,9 @@ pub use super::verdict::{Verdict, VerdictStatus};
 pub use crate::lesson::MessageRole;
 use crate::lesson::algorithm::Algorithm;
 use crate::lesson::chart::Chart;
-use crate::lesson::inspect::{Symbol, Tone};
+use crate::lesson::inspect::{LegendSymbol, Tone};
 use crate::lesson::metric::{Costs, Metric};
-use crate::lesson::outline::Outline;
+use crate::lesson::outline::NodeGroupOutline;
 use crate::lesson::statement::Statements;
 use crate::lesson::tree::{OPERATORS_MAX, OperatorDetail, Tree};
 use crate::link::complaint::Complaint;
@@ -52,7 +52,7 @@ pub enum RecordKind {
 
 impl RecordKind {
     /// Whether an event of this kind runs the protocol's code at its node.
-    pub fn is_a_step(self) -> bool {
+    pub fn runs_protocol_code(self) -> bool {
         use RecordKind::{Command, Deliver, Fsynced, Timer};
         matches!(self, Deliver | Timer | Fsynced | Command)
     }
@@ -68,7 +68,7 @@ pub struct EventNote {
     /// The sentence shown to the learner.
     pub text: String,
     /// A short label for a flag on the diagram, if the note has one.
-    pub flag: Option<String>,
+    pub flag_label: Option<String>,
     /// The flag's tone.
     pub tone: Tone,
 }
@@ -106,9 +106,9 @@ pub struct Record {
     /// [`Trace::interventions`].
     pub intervention: Option<u32>,
     /// The pseudocode lines that the step reached, including disabled ones.
-    pub lines: Lines,
+    pub pseudocode_lines: Lines,
     /// The guarantees first violated at this event, as indexes into [`Trace::verdicts`].
-    pub breaks: Vec<u32>,
+    pub violated_guarantees: Vec<u32>,
     /// Digest of this and every earlier event.
     pub running_digest: u64,
 }
@@ -144,7 +144,7 @@ pub struct Message {
     /// Whether it is routine traffic, such as a heartbeat.
     pub is_routine: bool,
     /// The event that sent it.
-    pub sent_by: u32,
+    pub send_event: u32,
     /// The send time.
     pub sent_at: Time,
     /// The time at which an intervention first held the message back, if one did.
@@ -191,7 +191,7 @@ pub struct StoryPart {
     /// The narration, or an explanation of why the part did not occur.
     pub text: String,
     /// The event that triggered the part, or `None` if it did not occur in this run.
-    pub at: Option<u32>,
+    pub trigger_event: Option<u32>,
     /// The part's position in the pattern's declared order, from 0.
     pub declared_index: u32,
     /// A prediction question at which playback stops.
@@ -207,7 +207,7 @@ pub struct Question {
     pub options: Vec<&'static str>,
     /// The index of the correct option, and the event that reveals it. `None` while the run has not
     /// revealed it. The recorder drops a question that is still unanswered at the end.
-    pub answer: Option<(usize, u32)>,
+    pub answer_and_reveal_event: Option<(usize, u32)>,
     /// Runs in which this question has a different answer. Each is (correct option, link query).
     pub alternate_answers: Vec<(usize, &'static str)>,
     /// The reason for the answer. A chapter's question has it in its `Telling` instead.
@@ -318,7 +318,7 @@ pub struct Trace {
     /// The places where earlier releases produced a different run.
     pub(crate) corrections: super::digest::Corrections,
     /// The symbols that the run's badges and flags use.
-    pub(crate) symbols: Vec<Symbol>,
+    pub(crate) symbols: Vec<LegendSymbol>,
     /// The events that inject a fault or a repair.
     pub(crate) fault_kinds: Vec<(u32, super::fault_kinds::FaultKind)>,
     pub(crate) stage: Rc<dyn StateQueries>,
@@ -355,12 +355,12 @@ impl Trace {
     }
 
     /// Returns the name of `node` for a sentence about a fault. For a person, it names the device.
-    pub fn machine_name(&self, node: NodeId) -> String {
+    pub fn name_in_fault_text(&self, node: NodeId) -> String {
         self.cast[node.index()].machine(self.devices)
     }
 
     /// Whether the story needs `node` at event `at`. The main view hides a node until it is needed.
-    pub fn is_needed(&self, node: NodeId, at: u32) -> bool {
+    pub fn is_needed_by_story(&self, node: NodeId, at: u32) -> bool {
         self.entrances[node.index()] <= at
     }
 
@@ -383,7 +383,7 @@ impl Trace {
     }
 
     /// Returns the pattern's plain-language statements about its guarantees and metrics.
-    pub fn statements(&self) -> Statements {
+    pub fn plain_statements(&self) -> Statements {
         self.statements
     }
 
@@ -405,8 +405,8 @@ impl Trace {
 
     /// Returns the groups of nodes, such as quorums, that are drawn with an outline after event
     /// `at`.
-    pub fn outlines(&self, at: u32) -> Vec<Outline> {
-        self.stage.outlines(at.min(self.last()))
+    pub fn node_group_outlines(&self, at: u32) -> Vec<NodeGroupOutline> {
+        self.stage.node_group_outlines(at.min(self.last()))
     }
 
     /// Returns the operator tree, such as a query plan, right after event `at`. It has no operators

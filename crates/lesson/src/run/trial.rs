@@ -1,5 +1,5 @@
-//! [`Trial`], a simulation without the pattern's types. It records no trace, and accepts further
-//! interventions while it runs. `recorder/trial.rs` implements it.
+//! [`TrialRunner`], a simulation without the pattern's types. It records no trace, and accepts
+//! further interventions while it runs. `recorder/trial.rs` implements it.
 
 use crate::link::Link;
 use crate::link::intervention::AnyIntervention;
@@ -8,7 +8,7 @@ use sim::fault::MessageName;
 use sim::time::{NodeId, Span, Time};
 
 /// A simulator for many runs with the same settings.
-pub trait Trial {
+pub trait TrialRunner {
     /// Returns the nodes.
     fn cast(&self) -> &[NodeInfo];
 
@@ -17,7 +17,7 @@ pub trait Trial {
 
     /// Allows the next runs to check no more than these guarantees, because some checks cost far
     /// more than the simulation. A new trial checks all of them.
-    fn watch(&mut self, _guarantees: &[&str]) {}
+    fn limit_checks_to(&mut self, _guarantees: &[&str]) {}
 
     /// Starts a new run with the interventions and the script of `link`.
     fn restart(&mut self, link: &Link);
@@ -26,7 +26,7 @@ pub trait Trial {
     fn schedule(&mut self, time: Time, intervention: &AnyIntervention) -> bool;
 
     /// Executes the next step, and describes it in `seen`. Returns false if the run has ended.
-    fn step(&mut self, seen: &mut Observation) -> bool;
+    fn step(&mut self, seen: &mut StepObservation) -> bool;
 
     /// Returns the guarantees that the run has broken so far, without those that the pattern
     /// excuses because a fault went beyond its assumptions.
@@ -61,17 +61,17 @@ pub struct RunSize {
 
 /// The outside view of one step.
 #[derive(Clone, Debug, Default)]
-pub struct Observation {
+pub struct StepObservation {
     /// The time of the step.
     pub time: Time,
     /// The node that handled a message, a timer, an fsync or a request.
     pub node: Option<NodeId>,
     /// The kind of the message that arrived, and its time in flight.
-    pub arrived: Option<(usize, Span)>,
+    pub arrival_kind_and_delay: Option<(usize, Span)>,
     /// The messages that were sent, without duplicates.
     pub sent: Vec<ObservedMessage>,
     /// The durations of the timers that were armed.
-    pub timers: Vec<Span>,
+    pub armed_timer_durations: Vec<Span>,
     /// Whether the node reported something, such as a vote or a commit.
     pub has_note: bool,
     /// Whether the node started an fsync.
@@ -84,7 +84,7 @@ pub struct ObservedMessage {
     /// The message's name.
     pub name: MessageName,
     /// The message's enum variant, numbered in the order of first use in the run.
-    pub kind: usize,
+    pub variant_index: usize,
 }
 
 /// A violation of a guarantee.

@@ -7,7 +7,7 @@ use sim::vector::row;
 
 impl Trace {
     /// Whether `node` keeps a vector clock.
-    pub fn keeps_clock(&self, node: NodeId) -> bool {
+    pub fn keeps_vector_clock(&self, node: NodeId) -> bool {
         self.cache.vector_clock_nodes.contains(&node)
     }
 

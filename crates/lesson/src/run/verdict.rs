@@ -28,7 +28,7 @@ pub struct Verdict {
     /// The guarantee as a sentence.
     pub title: &'static str,
     /// A longer description.
-    pub about: &'static str,
+    pub description: &'static str,
     /// When the guarantee must hold: "always" (after every event), "sometimes" (at least once) or
     /// "finally" (at the end of the run).
     pub when: &'static str,

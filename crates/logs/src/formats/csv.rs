@@ -284,7 +284,7 @@ impl Iterator for Records<'_> {
         let (start, first_line) = self.position;
         let reader = self.lenient.get_or_insert_with(|| LenientReader::new(&self.text[start..]));
         loop {
-            let line = first_line + reader.line - 1;
+            let line = first_line + reader.line_number - 1;
             let fields = reader.record(&[char::from(self.delimiter)])?;
             if fields.len() > 1 || fields.iter().any(|field| !field.text.is_empty()) {
                 let cells = fields.iter().map(|field| field.text.as_str());

@@ -5,7 +5,7 @@
 use super::errors::{check, diagnose};
 use super::{Guess, Parsed, csv, embedded, jepsen, json_events, lines, maelstrom, noise, shiviz};
 use crate::columns::date_parts;
-use crate::expression::{self, Expressions};
+use crate::expression::{self, LogRegexes};
 use crate::notes::Notes;
 use crate::time_slices::yield_now;
 
@@ -13,7 +13,7 @@ use crate::time_slices::yield_now;
 /// regular expressions that the user entered. The error is a message for the user.
 pub(crate) async fn parse(
     text: &str,
-    typed: &Expressions,
+    typed: &LogRegexes,
     guess: Guess,
     notes: &mut Notes,
 ) -> Result<Parsed, String> {
@@ -45,7 +45,7 @@ pub(crate) async fn parse(
 /// Parses `text` in the first format that its start fits.
 pub(super) async fn read(
     text: &str,
-    typed: &Expressions,
+    typed: &LogRegexes,
     guess: Guess,
     notes: &mut Notes,
 ) -> Result<Parsed, String> {
@@ -61,7 +61,7 @@ pub(super) async fn read(
 
 async fn plain_text(
     text: &str,
-    typed: &Expressions,
+    typed: &LogRegexes,
     guess: Guess,
     notes: &mut Notes,
 ) -> Result<Parsed, String> {

@@ -2,7 +2,7 @@
 
 use super::json_syntax::Object;
 use crate::time_slices::{checkpoint, yield_now};
-use crate::{EVENTS_MAX, EventDetails, Execution, HOSTS_MAX, Mark};
+use crate::{EVENTS_MAX, EventDetails, EventMark, Execution, HOSTS_MAX};
 use lesson::inspect::Tone;
 use lesson::run::imported::ImportedRun;
 use lesson::run::trace::{
@@ -106,9 +106,9 @@ impl Reader<'_> {
         let mut extra_causal_edges: Vec<(u32, u32)> = Vec::new();
         for message in &messages {
             let MessageOutcome::Arrived(event) = message.outcome else { continue };
-            let known = records[event as usize].cause == Some(message.sent_by);
-            if !known && message.sent_by < event {
-                extra_causal_edges.push((event, message.sent_by));
+            let known = records[event as usize].cause == Some(message.send_event);
+            if !known && message.send_event < event {
+                extra_causal_edges.push((event, message.send_event));
             }
         }
         let follows = Vec::<(u32, u32)>::deserialize(&self.document["follows"]).ok()?;
@@ -155,7 +155,7 @@ impl Reader<'_> {
             node: node.unwrap_or(NodeId(0)),
             fact_id: "",
             text: note.as_str().unwrap_or_default().to_string(),
-            flag: None,
+            flag_label: None,
             tone: Tone::Plain,
         };
         let sent = list(event, "sent")?.iter().filter_map(Value::as_u64);
@@ -179,8 +179,8 @@ impl Reader<'_> {
             badge: None,
             clock,
             intervention: None,
-            lines: Lines::NONE,
-            breaks: Vec::new(),
+            pseudocode_lines: Lines::NONE,
+            violated_guarantees: Vec::new(),
             running_digest: 0,
         })
     }
@@ -209,7 +209,7 @@ impl Reader<'_> {
                 _ => MessageRole::Request,
             },
             is_routine: message["routine"] == true,
-            sent_by: event("sent_by")?,
+            send_event: event("sent_by")?,
             sent_at: time(message, "sent_us")?,
             held_at: time(message, "held_us"),
             copy_of: number(message, "copy_of").filter(|copied| (*copied as usize) < message_count),
@@ -239,7 +239,7 @@ impl Reader<'_> {
 /// Restores an event's marks, such as "error" or "never received". An export stores each mark only
 /// as a sentence in the event's `notes`.
 fn restore_marks(record: &mut Record) {
-    for mark in Mark::ALL {
+    for mark in EventMark::ALL {
         if let Some(at) = record.notes.iter().position(|note| note.text == mark.sentence()) {
             record.notes.remove(at);
             mark.add_to(record);
@@ -263,8 +263,8 @@ fn kind(word: &str) -> Option<RecordKind> {
 
 fn loss(text: &str) -> LossReason {
     match text {
-        "the connection is cut" => LossReason::Cut,
-        "the receiver is down" => LossReason::Down,
+        "the connection is cut" => LossReason::LinkCut,
+        "the receiver is down" => LossReason::ReceiverDown,
         "dropped by hand" => LossReason::Dropped,
         _ => LossReason::Random,
     }

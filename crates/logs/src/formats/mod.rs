@@ -27,7 +27,7 @@ pub(super) use errors::missing_columns_error;
 
 use super::Execution;
 use super::draft::Draft;
-use super::expression::Search;
+use super::expression::RegexSearchRequest;
 use super::table::Table;
 use detect::{first_lines, most_lines_match};
 
@@ -40,7 +40,7 @@ pub(super) enum Parsed {
     /// A run that this lab exported as JSON.
     Document(Box<Execution>),
     /// The text must first be searched with a regular expression.
-    Search(Search),
+    Search(RegexSearchRequest),
 }
 
 /// How much the importer may guess if the column names do not identify the host and the event.

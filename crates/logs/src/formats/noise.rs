@@ -9,7 +9,7 @@ use super::lines::{is_replica, split_container};
 use super::{Guess, Parsed, first_lines};
 use super::{csv, detect, edn, json_events, lines, logfmt, maelstrom, shiviz, syslog};
 use crate::columns::are_known;
-use crate::expression::Expressions;
+use crate::expression::LogRegexes;
 use crate::notes::Notes;
 use crate::time_slices::checkpoint;
 use crate::times::split_leading;
@@ -86,7 +86,7 @@ struct Candidate {
 pub(super) async fn read_without(
     text: &str,
     first: Option<&Parsed>,
-    typed: &Expressions,
+    typed: &LogRegexes,
     guess: Guess,
 ) -> Option<(Parsed, Notes)> {
     let start = &text[..text.floor_char_boundary(SEARCHED)];

@@ -24,7 +24,7 @@ use crate::direction::{Role, role_of_text};
 use crate::draft::Draft;
 use crate::entry::Entry;
 use crate::expression::{
-    BANNER, Expressions, Search, UNMATCHED_LINE_NOTE, is_banner, name_executions,
+    BANNER, LogRegexes, RegexSearchRequest, UNMATCHED_LINE_NOTE, is_banner, name_executions,
 };
 use crate::limits::ITEMS_MAX;
 use crate::notes::Notes;
@@ -51,7 +51,7 @@ impl Layout {
     /// Returns the layout that `search` describes, if it uses one of ShiViz's standard expressions.
     /// Such a log is parsed by hand, because a regex engine would take quadratic time on a long
     /// line.
-    pub(super) fn of(search: &Search) -> Option<Layout> {
+    pub(super) fn of(search: &RegexSearchRequest) -> Option<Layout> {
         let is_standard = ["", BANNER].contains(&search.between.as_str());
         match search.event.as_str() {
             TEXT_FIRST if is_standard => Some(Layout::TextFirst),
@@ -62,8 +62,8 @@ impl Layout {
 }
 
 /// Reads a log whose layout must be detected. Returns `None` if it has no vector clocks.
-pub(super) async fn read(text: &str, typed: &Expressions, notes: &mut Notes) -> Option<Parsed> {
-    let search = |event: &str| Search::new(text, event, typed).map(Parsed::Search).ok();
+pub(super) async fn read(text: &str, typed: &LogRegexes, notes: &mut Notes) -> Option<Parsed> {
+    let search = |event: &str| RegexSearchRequest::new(text, event, typed).map(Parsed::Search).ok();
     if sample(text).contains("\n/\\ Clock = \"") {
         return search(TLC);
     }
@@ -72,7 +72,7 @@ pub(super) async fn read(text: &str, typed: &Expressions, notes: &mut Notes) -> 
     }
     let executions = split(text, 1).await;
     let first = executions.iter().find(|execution| !execution.hosts.is_empty())?;
-    let standard = Search::new(sample(text), TEXT_FIRST, typed).ok()?;
+    let standard = RegexSearchRequest::new(sample(text), TEXT_FIRST, typed).ok()?;
     if Layout::of(&standard).is_none() {
         let layout = first.layout(None, &mut Notes::default());
         return search(if layout == Layout::TextFirst { TEXT_FIRST } else { CLOCK_FIRST });
@@ -82,7 +82,7 @@ pub(super) async fn read(text: &str, typed: &Expressions, notes: &mut Notes) -> 
 
 /// Reads a log with a known layout.
 pub(super) async fn read_with(
-    search: &Search,
+    search: &RegexSearchRequest,
     layout: Layout,
     notes: &mut Notes,
 ) -> Result<Parsed, String> {

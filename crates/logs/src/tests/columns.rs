@@ -3,7 +3,7 @@
 
 use super::helpers::{log, only_execution, open};
 use super::{arrows, assert_consistent, events, has_note, hosts, notes};
-use crate::{Columns, Expressions, Meaning, export, read_guessing_columns};
+use crate::{Columns, LogRegexes, Meaning, export, read_guessing_columns};
 
 const REQUESTS: &str = "Timestamp,Service,Message,Request ID,Level
 10:00:00.000,gateway,POST /orders,r1,info
@@ -15,7 +15,7 @@ const REQUESTS: &str = "Timestamp,Service,Message,Request ID,Level
 ";
 
 fn columns(text: &str) -> Columns {
-    log(text, &Expressions::default()).expect("a log").columns.expect("columns")
+    log(text, &LogRegexes::default()).expect("a log").columns.expect("columns")
 }
 
 #[test]
@@ -94,7 +94,7 @@ fn columns_of_unknown_names_are_identified_by_what_they_hold() {
     let objects =
         ["shop", "bank", "shop"].map(|it| format!(r#"{{"who":"{it}","says":"all is well"}}"#));
     for (text, is_timed) in [(table, true), (&objects.join("\n"), false)] {
-        assert!(log(text, &Expressions::default()).is_err(), "nothing is guessed unasked");
+        assert!(log(text, &LogRegexes::default()).is_err(), "nothing is guessed unasked");
         let log = read_guessing_columns(text).expect("a guess");
         assert_eq!(hosts(&log.executions[0]), ["shop", "bank"], "{text}");
         assert_eq!(log.executions[0].trace.is_timed(), is_timed, "{text}");

@@ -4,7 +4,7 @@
 use super::formats::{OTLP, ZIPKIN};
 use super::helpers::open;
 use super::{arrows, events, noted_lines};
-use crate::{Execution, Mark};
+use crate::{EventMark, Execution};
 
 /// Reads a table whose rows are given as `host,event` and separated by `;`. The rows are one second
 /// apart, and all have the same message ID.
@@ -23,7 +23,7 @@ fn queue_words_give_the_direction_between_hosts_only() {
     ] {
         let execution = with_one_id(rows);
         assert_eq!(arrows(&execution), [expected], "{rows}");
-        assert!(Mark::NeverReceived.events(&execution).is_empty(), "{rows}");
+        assert!(EventMark::NeverReceived.marked_events(&execution).is_empty(), "{rows}");
     }
 }
 
@@ -67,7 +67,7 @@ fn a_row_reaches_each_listed_receiver_unless_it_is_lost() {
     );
     assert_eq!(arrows(&execution), ["a 1 → b 2", "a 1 → c 1"]);
     assert_eq!((events(&execution).len(), execution.trace.cast.len()), (5, 3));
-    assert_eq!(Mark::NeverReceived.events(&execution), [1]);
+    assert_eq!(EventMark::NeverReceived.marked_events(&execution), [1]);
     assert_eq!(noted_lines(&execution), [0, 2, 3, 4]);
 }
 

@@ -2,7 +2,7 @@
 
 use super::helpers::{log, open};
 use super::{arrows, events};
-use crate::{Expressions, Mark, suggest_expression};
+use crate::{EventMark, LogRegexes, suggest_expression};
 
 pub const ZIPKIN: &str = r#"[
 {"traceId":"a","id":"1","kind":"CLIENT","name":"get","timestamp":100,"duration":50,
@@ -47,7 +47,7 @@ fn spans_give_calls_and_returns() {
         assert_eq!(arrows(&open(text)), ["db 2 → web 2", "web 1 → db 1"], "{text}");
     }
     assert_eq!(arrows(&open(JAEGER)), ["db 2 → web 3", "web 2 → db 1"]);
-    assert_eq!(Mark::Error.events(&open(ZIPKIN)), [3]);
+    assert_eq!(EventMark::Error.marked_events(&open(ZIPKIN)), [3]);
 }
 
 #[test]
@@ -65,7 +65,7 @@ fn a_history_has_a_lane_per_process() {
             events.len() == 2 && events[0].starts_with("process 0: invoke cas [1 "),
             "{events:?}"
         );
-        assert_eq!(Mark::Error.events(&execution), [2], "{text}");
+        assert_eq!(EventMark::Error.marked_events(&execution), [2], "{text}");
     }
 }
 
@@ -95,12 +95,12 @@ fn nested_messages_are_paired_by_their_content() {
     let execution =
         open([line("Send", "a", 1), line("Send", "a", 2), line("Receive", "b", 2)].concat());
     assert_eq!(arrows(&execution), ["a 2 → b 1"]);
-    assert_eq!(Mark::NeverReceived.events(&execution), [1]);
+    assert_eq!(EventMark::NeverReceived.marked_events(&execution), [1]);
 }
 
 #[test]
 fn the_suggested_expression_reads_a_typical_text_log() {
     let text = "2026-03-01 08:00:01,5 INFO [a] up now\n2026-03-01 08:00:02,5 WARN [b] ready\n";
-    let typed = Expressions { event: suggest_expression(text), execution_separator: String::new() };
+    let typed = LogRegexes { event: suggest_expression(text), execution_separator: String::new() };
     assert_eq!(events(&log(text, &typed).expect("a log").executions[0]), ["a: up now", "b: ready"]);
 }

@@ -1,20 +1,20 @@
 //! Helpers that read test logs through the public entry points.
 
 use crate::native_regex::find;
-use crate::{Execution, Expressions, Input, Log, LogFile, LogReader};
+use crate::{Execution, Input, Log, LogFile, LogReader, LogRegexes};
 
 /// Reads a text without guessing columns.
-pub fn log(text: &str, typed: &Expressions) -> Result<Log, String> {
-    match Input::of(text, typed)? {
+pub fn log(text: &str, typed: &LogRegexes) -> Result<Log, String> {
+    match Input::detect(text, typed)? {
         Input::Log(log) => Ok(log),
-        Input::Search(search) => search.log(find(&search)?),
+        Input::Search(search) => search.build_log(find(&search)?),
     }
 }
 
 /// Reads a text, detecting its format. Asserts that it holds one execution, and returns that.
 #[track_caller]
 pub fn only_execution(text: &str) -> Execution {
-    let log = log(text, &Expressions::default()).expect("a log");
+    let log = log(text, &LogRegexes::default()).expect("a log");
     assert_eq!(log.executions.len(), 1, "{:?}", log.executions);
     log.executions.into_iter().next().expect("one")
 }
@@ -23,7 +23,7 @@ pub fn only_execution(text: &str) -> Execution {
 pub fn files<B: AsRef<[u8]>>(files: &[(&str, B)]) -> Result<Log, String> {
     let sources =
         files.iter().map(|(name, it)| LogFile::new(name.to_string(), it.as_ref().to_vec()));
-    LogReader::new(sources.collect(), Expressions::default(), None).finish()
+    LogReader::new(sources.collect(), LogRegexes::default(), None).finish()
 }
 
 /// Returns the first execution of one file.

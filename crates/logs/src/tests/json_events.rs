@@ -2,7 +2,7 @@
 
 use super::helpers::{log, only_execution};
 use super::{arrows, assert_consistent, notes};
-use crate::Expressions;
+use crate::LogRegexes;
 
 const ORDERS: &str = r#"{"time":"12:00:00Z","host":"shop","msg":"sends order 7","vc":{"shop":1}}
 {"time":"12:00:01Z","host":"stock","msg":"has order 7","vc":{"shop":1,"stock":1}}
@@ -42,6 +42,6 @@ fn lines_that_are_not_objects_are_reported() {
     let execution = only_execution(&ORDERS.replace('\n', "\nstack trace: at main\n"));
     assert_eq!(arrows(&execution).len(), 1);
     assert_eq!(super::noted_lines(&execution), [2, 4]);
-    let why = log(&ORDERS.replace("host", "who"), &Expressions::default()).expect_err("no host");
+    let why = log(&ORDERS.replace("host", "who"), &LogRegexes::default()).expect_err("no host");
     assert!(why.contains("time, who, msg"), "{why}");
 }

@@ -2,7 +2,7 @@
 
 use super::helpers::{merged, open};
 use super::{has_note, hosts, notes};
-use crate::{EVENTS_MAX, Execution, Mark};
+use crate::{EVENTS_MAX, EventMark, Execution};
 use std::ops::Range;
 
 const HEAD: &str = "time_ms,host,event,message_id\n";
@@ -26,7 +26,7 @@ fn lane_lengths(execution: &Execution) -> Vec<usize> {
 }
 
 fn lost(execution: &Execution) -> Vec<&str> {
-    let events = Mark::NeverReceived.events(execution).into_iter();
+    let events = EventMark::NeverReceived.marked_events(execution).into_iter();
     events.map(|at| execution.event_details[at as usize].when.as_str()).collect()
 }
 

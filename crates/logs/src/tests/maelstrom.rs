@@ -2,7 +2,7 @@
 
 use super::helpers::{merged, open};
 use super::{arrows, events, has_note, hosts};
-use crate::Mark;
+use crate::EventMark;
 
 const N0: &str = r#"2026/05/04 10:00:00 Node n0 initialized
 2026/05/04 10:00:00 Sent {"src":"n0","dest":"n1","body":{"type":"add","n":12,"msg_id":4}}
@@ -16,7 +16,7 @@ const N1: &str = r#"2026/05/04 10:00:00 Received {n0 n1 {"msg_id":4,"n":12,"type
 fn node_logs_have_an_arrow_per_message() {
     for execution in [merged(&[("a.log", N0), ("b.log", N1)]), open([N1, N0].concat())] {
         assert_eq!(execution.trace.messages.len(), 2);
-        assert!(Mark::NeverReceived.events(&execution).is_empty());
+        assert!(EventMark::NeverReceived.marked_events(&execution).is_empty());
     }
     let execution = merged(&[("a.log", N0), ("b.log", N1)]);
     assert_eq!(arrows(&execution), ["n0 2 → n1 1", "n1 2 → n0 3"]);
@@ -31,9 +31,12 @@ fn equal_messages_within_one_second_are_paired_in_order() {
 #[test]
 fn a_message_is_lost_only_if_its_receiver_is_in_the_log() {
     let alone = open(N0);
-    assert!(Mark::NeverReceived.events(&alone).is_empty() && has_note(&alone, "not in the log"));
+    assert!(
+        EventMark::NeverReceived.marked_events(&alone).is_empty()
+            && has_note(&alone, "not in the log")
+    );
     let lost = merged(&[("n0.log", N0), ("n1.log", &N1.replace(":12", ":13"))]);
-    assert_eq!(Mark::NeverReceived.events(&lost).len(), 1);
+    assert_eq!(EventMark::NeverReceived.marked_events(&lost).len(), 1);
 }
 
 #[test]
@@ -56,10 +59,13 @@ fn the_network_log_has_an_arrow_per_message() {
         let execution = open(format!("{all}INFO  jepsen.util - 0\t:invoke\t:echo\t1\n"));
         assert_eq!(hosts(&execution), ["c1", "n1", "process 0"]);
         assert_eq!(arrows(&execution), ["c1 1 → n1 1", "n1 2 → c1 2"]);
-        assert_eq!(Mark::NeverReceived.events(&execution), [5]);
+        assert_eq!(EventMark::NeverReceived.marked_events(&execution), [5]);
         assert_eq!(execution.event_details[1].when, "2026-05-04 10:00:00,100");
         let half = open(sends);
-        assert!(Mark::NeverReceived.events(&half).is_empty() && has_note(&half, "--log-net-recv"));
+        assert!(
+            EventMark::NeverReceived.marked_events(&half).is_empty()
+                && has_note(&half, "--log-net-recv")
+        );
     }
 }
 

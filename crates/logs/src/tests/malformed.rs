@@ -2,7 +2,7 @@
 
 use super::helpers::{log, only_execution};
 use super::{arrows, assert_consistent, notes};
-use crate::{BYTES_MAX, EVENTS_MAX, Expressions, HOSTS_MAX, size_error};
+use crate::{BYTES_MAX, EVENTS_MAX, HOSTS_MAX, LogRegexes, size_error};
 use std::fmt::Write;
 
 /// Formats a ShiViz event from a clock such as `a 1 b 2`, which stands for `{"a":1,"b":2}`. The
@@ -178,6 +178,6 @@ fn an_oversized_log_is_refused_with_a_reason() {
     );
     let hosts = only_execution(&table(HOSTS_MAX, |at| at));
     assert_eq!(hosts.trace.cast.len(), HOSTS_MAX);
-    let why = log(&table(HOSTS_MAX + 1, |at| at), &Expressions::default()).expect_err("refused");
+    let why = log(&table(HOSTS_MAX + 1, |at| at), &LogRegexes::default()).expect_err("refused");
     assert!(why.contains("10,001 hosts"), "{why}");
 }

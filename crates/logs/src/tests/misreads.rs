@@ -3,7 +3,7 @@
 
 use super::helpers::{files, open};
 use super::{arrows, events, noted_lines, notes};
-use crate::{EVENTS_MAX, Mark, export};
+use crate::{EVENTS_MAX, EventMark, export};
 use sim::time::NodeId;
 
 #[test]
@@ -32,8 +32,8 @@ fn errors_and_unreceived_messages_are_marked_and_survive_saving() {
     let execution =
         open("host,event,message,level\na,sends,m1,info\nb,no luck,,ERROR\nb,retry failed,,info");
     for execution in [open(export::json(&execution).expect("JSON")), execution] {
-        assert_eq!(Mark::NeverReceived.events(&execution), [1]);
-        assert_eq!(Mark::Error.events(&execution), [2]);
+        assert_eq!(EventMark::NeverReceived.marked_events(&execution), [1]);
+        assert_eq!(EventMark::Error.marked_events(&execution), [2]);
     }
 }
 
@@ -123,7 +123,7 @@ fn a_refusal_names_its_cause() {
 #[test]
 fn lane_labels_keep_the_part_that_differs() {
     let execution = open("host,event\ncheckout-service-7d9-aaaaa,x\ncheckout-service-7d9-bbbbb,x");
-    assert_eq!(execution.trace.abbreviations(NodeId(1)), ["checkout…bbbbb", "…bbbbb"]);
+    assert_eq!(execution.trace.short_host_names(NodeId(1)), ["checkout…bbbbb", "…bbbbb"]);
 }
 
 #[test]

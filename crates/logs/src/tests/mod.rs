@@ -60,7 +60,7 @@ fn arrows(execution: &Execution) -> Vec<String> {
     }
     let arrow = |message: &lesson::run::trace::Message| match message.outcome {
         MessageOutcome::Arrived(event) => {
-            format!("{} → {}", names[message.sent_by as usize], names[event as usize])
+            format!("{} → {}", names[message.send_event as usize], names[event as usize])
         }
         _ => panic!("{message:?}"),
     };
@@ -83,7 +83,7 @@ fn assert_consistent(execution: &Execution) {
     let trace = &execution.trace;
     assert_eq!(execution.event_details.len(), trace.records.len());
     assert!(trace.records.is_sorted_by_key(|record| record.time));
-    assert!(trace.messages.is_sorted_by_key(|message| message.sent_by));
+    assert!(trace.messages.is_sorted_by_key(|message| message.send_event));
     for at in 0..=trace.last() {
         assert!(trace.predecessors(at).all(|reason| reason < at), "event {at}");
     }

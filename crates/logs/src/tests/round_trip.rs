@@ -25,8 +25,8 @@ fn without_pattern_details(mut trace: Trace) -> Trace {
     trace.state_intervals.clear();
     trace.clocks = ClockHistory::default();
     for record in &mut trace.records {
-        (record.badge, record.breaks) = (None, Vec::new());
-        record.notes.iter_mut().for_each(|note| note.flag = None);
+        (record.badge, record.violated_guarantees) = (None, Vec::new());
+        record.notes.iter_mut().for_each(|note| note.flag_label = None);
     }
     trace
 }
@@ -44,7 +44,7 @@ fn a_document_comes_back_as_the_same_diagram() {
         for axis in [Axis::Time, Axis::Steps] {
             let options = SpacetimeOptions {
                 axis,
-                to: 0.4,
+                window_end: 0.4,
                 shows_logical_clocks: true,
                 ..Default::default()
             };
@@ -84,7 +84,7 @@ fn a_log_for_shiviz_comes_back_with_its_events_and_messages() {
                 _ => None,
             };
             let messages = trace.messages.iter();
-            messages.filter_map(|it| Some((name(it.sent_by), name(end(it.outcome)?)))).collect()
+            messages.filter_map(|it| Some((name(it.send_event), name(end(it.outcome)?)))).collect()
         };
         let theirs = ends(&trace, &|at| at);
         let drawn = ends(ours, &|at| events[at as usize]);
@@ -93,7 +93,7 @@ fn a_log_for_shiviz_comes_back_with_its_events_and_messages() {
         for (from, to) in
             theirs.iter().filter(|(from, to)| trace.record(*from).node != trace.record(*to).node)
         {
-            let related = ours.relation(index(from), index(to));
+            let related = ours.causal_relation(index(from), index(to));
             assert_eq!(related, lesson::run::trace::Relation::Before, "{link}: {from} → {to}");
         }
     }

@@ -3,7 +3,7 @@
 
 use super::helpers::{log, only_execution};
 use super::{arrows, assert_consistent, notes};
-use crate::{Execution, Expressions};
+use crate::{Execution, LogRegexes};
 use lesson::run::trace::Relation;
 use sim::random::{Random, StreamPurpose, uniform_below};
 
@@ -26,8 +26,8 @@ fn only_direct_messages_get_arrows() {
     assert_eq!(arrows(&execution), ["alice 1 → bob 1", "bob 2 → carol 1"]);
     assert_eq!(notes(&execution), Vec::<String>::new());
     let trace = &execution.trace;
-    assert_eq!(trace.relation(1, 4), Relation::Before);
-    assert_eq!(trace.relation(4, 5), Relation::Concurrent);
+    assert_eq!(trace.causal_relation(1, 4), Relation::Before);
+    assert_eq!(trace.causal_relation(4, 5), Relation::Concurrent);
     assert_eq!(trace.clock_text(4).as_deref(), Some("[1, 2, 1]"));
     assert_eq!(execution.event_details[4].line, 7);
 }
@@ -39,8 +39,11 @@ fn an_event_may_receive_several_messages() {
     assert_consistent(&execution);
     assert_eq!(arrows(&execution), ["a 1 → c 1", "b 1 → c 1"]);
     let trace = &execution.trace;
-    assert_eq!((trace.relation(1, 3), trace.relation(2, 3)), (Relation::Before, Relation::Before));
-    assert_eq!(trace.relation(1, 2), Relation::Concurrent);
+    assert_eq!(
+        (trace.causal_relation(1, 3), trace.causal_relation(2, 3)),
+        (Relation::Before, Relation::Before)
+    );
+    assert_eq!(trace.causal_relation(1, 2), Relation::Concurrent);
     assert_eq!(trace.causal_past(3).len(), 4);
 }
 
@@ -65,7 +68,7 @@ fn a_log_can_carry_its_own_expression() {
 fn separators_split_executions() {
     let run = "starts\na {\"a\":1}\nhears\nb {\"a\":1, \"b\":1}\n";
     let names = |text: &str, between: &str| {
-        let typed = Expressions { event: String::new(), execution_separator: between.to_string() };
+        let typed = LogRegexes { event: String::new(), execution_separator: between.to_string() };
         let log = log(text, &typed).expect("a log");
         let names = log.executions.iter().map(|it: &Execution| it.name.clone());
         names.collect::<Vec<String>>()
@@ -81,13 +84,13 @@ fn separators_split_executions() {
 #[test]
 fn an_expression_that_does_not_fit_is_reported() {
     let typed =
-        |event: &str| Expressions { event: event.to_string(), execution_separator: String::new() };
+        |event: &str| LogRegexes { event: event.to_string(), execution_separator: String::new() };
     let why = |event: &str| log(THREE_HOSTS, &typed(event)).expect_err("no log");
     assert!(why("(?<host>.*)").contains("(?<event>…)"), "{}", why("(?<host>.*)"));
     assert!(why("nothing (?<event>.*) (?<host>.*)").contains("finds no event"));
-    let unknown = log("only\nsome text\n", &Expressions::default()).expect_err("no log");
+    let unknown = log("only\nsome text\n", &LogRegexes::default()).expect_err("no log");
     assert!(unknown.contains("vector clock") && unknown.contains("“How to read it”"), "{unknown}");
-    assert!(log(" \n", &Expressions::default()).is_err());
+    assert!(log(" \n", &LogRegexes::default()).is_err());
 }
 
 /// An event of a made-up execution: its host, and its clock.

@@ -3,7 +3,7 @@
 use super::formats::{JAEGER, OTLP, ZIPKIN};
 use super::helpers::{files, merged, open};
 use super::{arrows, events, has_note, hosts, noted_lines};
-use crate::Mark;
+use crate::EventMark;
 use serde_json::{Value, json};
 
 type Attributes<'a> = &'a [(&'a str, &'a str)];
@@ -225,7 +225,7 @@ fn pythons_console_spans_have_calls_and_errors() {
     let client = with(client, "status", json!({"status_code": "ERROR", "description": "Timeout"}));
     let failed = open(format!("{client}\n{server}"));
     assert_eq!(arrows(&failed), ["web 1 → db 1"]);
-    assert_eq!(Mark::Error.events(&failed).len(), 1);
+    assert_eq!(EventMark::Error.marked_events(&failed).len(), 1);
 }
 
 #[test]

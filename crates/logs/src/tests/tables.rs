@@ -2,9 +2,9 @@
 
 use super::helpers::{log, only_execution};
 use super::{arrows, assert_consistent, notes};
-use crate::compare::{compare, trace_with_flags};
+use crate::compare::{compare, trace_with_flagged_events};
 use crate::search::{adjacent_match, matching_events};
-use crate::{Expressions, export, text_of};
+use crate::{LogRegexes, export, text_of};
 use sim::time::Time;
 
 const ORDERS: &str = "time,host,event,message
@@ -88,7 +88,7 @@ fn unusable_rows_and_times_are_reported() {
     );
     assert_eq!(execution.trace.cast.len(), 1);
     assert!(!execution.trace.is_timed());
-    let empty = log("host,event\n", &Expressions::default()).expect_err("no event");
+    let empty = log("host,event\n", &LogRegexes::default()).expect_err("no event");
     assert!(empty.contains("has no event"), "{empty}");
 }
 
@@ -150,8 +150,8 @@ fn two_executions_are_compared_event_by_event() {
         (&[4][..], &[4][..])
     );
     assert_eq!(difference.shared_count, 3);
-    let marked = trace_with_flags(&one, &difference.only_in_first);
+    let marked = trace_with_flagged_events(&one, &difference.only_in_first);
     let flags = marked.records.iter().flat_map(|record| &record.notes);
-    assert_eq!(flags.filter(|note| note.flag.is_some()).count(), 1);
+    assert_eq!(flags.filter(|note| note.flag_label.is_some()).count(), 1);
     assert_eq!(compare(&one, &one).only_in_first, Vec::<u32>::new());
 }

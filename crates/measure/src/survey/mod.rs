@@ -18,13 +18,13 @@ mod table;
 mod tally;
 
 use lesson::link::Link;
-use lesson::run::Summary;
-use lesson::statement::violation_by_title;
+use lesson::run::SampleSummary;
+use lesson::statement::violation_text_by_title;
 use lesson::{
     AnyLesson, AxisScale, Kind, MetricKind, Params, Plot, Sweep, TheoreticalMean, Value, Values,
 };
 use sim::sorted::{SortedMap, sort_by_key};
-pub use tally::Tally;
+pub use tally::SeedBatchResults;
 use tally::seeded;
 
 /// Maximum number of runs per row.
@@ -38,11 +38,11 @@ pub struct Survey {
     /// The base link, from which the links of all runs are derived.
     pub link: Link,
     /// The varied parameter, if any.
-    pub over: Option<VariedParam>,
+    pub varied_param: Option<VariedParam>,
     /// The requested number of runs per row.
     pub runs_per_row: u32,
     /// The results. There is at least one line.
-    pub lines: Vec<SurveyLine>,
+    pub curves: Vec<SurveyCurve>,
 }
 
 /// The parameter that is varied.
@@ -58,7 +58,7 @@ pub struct VariedParam {
 
 /// One curve of a survey: runs that differ only in the varied parameter and the seed.
 #[derive(Clone, Debug, PartialEq)]
-pub struct SurveyLine {
+pub struct SurveyCurve {
     /// The line's name. Empty if the survey has only one line.
     pub name: &'static str,
     /// Its link, before the parameter is varied.
@@ -77,12 +77,12 @@ pub struct SurveyRow {
     /// Number of completed runs.
     pub completed_runs: u32,
     /// All measured values, by metric.
-    pub samples: SortedMap<&'static str, Sample>,
+    pub samples: SortedMap<&'static str, MetricSamples>,
     /// Maps the title of each broken guarantee to the number of runs that broke it and the lowest
     /// seed among those runs.
     pub broken_guarantees: SortedMap<&'static str, (u32, u32)>,
     /// The theoretical predictions. Empty before the first run.
-    pub theory: Vec<TheoreticalMean>,
+    pub theoretical_means: Vec<TheoreticalMean>,
     link: Link,
     /// The inclusive ranges of seeds that have been run, in ascending order.
     finished_seeds: Vec<(u32, u32)>,
@@ -102,11 +102,11 @@ pub struct Finding {
 
 /// A batch of pending runs: the row's index in `Survey::rows`, the row's link, and an inclusive
 /// range of seeds.
-pub type Batch = (usize, Link, (u32, u32));
+pub type SeedBatch = (usize, Link, (u32, u32));
 
 /// The measured values of one metric.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Sample {
+pub struct MetricSamples {
     /// The metric's display label.
     pub label: &'static str,
     /// The values, in order of seed.
@@ -123,7 +123,7 @@ impl Survey {
         let (values, _) = params.resolve(&link.params);
         let found =
             vary.and_then(|name| Some((params.get(name)?, values_to_try(&params, &values, name)?)));
-        let (over, texts) = match found {
+        let (varied_param, texts) = match found {
             Some((param, texts)) => {
                 let spacing = match param.kind {
                     Kind::Span => AxisScale::Log,
@@ -134,9 +134,9 @@ impl Survey {
             None => (None, vec![String::new()]),
         };
         let link = link.run_inputs();
-        let rows = texts.into_iter().map(|text| SurveyRow::new(&params, &link, over, text));
-        let lines = vec![SurveyLine { name: "", link: link.clone(), rows: rows.collect() }];
-        Survey { link, over, runs_per_row: runs.clamp(1, RUNS_MAX), lines }
+        let rows = texts.into_iter().map(|text| SurveyRow::new(&params, &link, varied_param, text));
+        let curves = vec![SurveyCurve { name: "", link: link.clone(), rows: rows.collect() }];
+        Survey { link, varied_param, runs_per_row: runs.clamp(1, RUNS_MAX), curves }
     }
 
     /// Creates the survey for a sweep that `lesson` declares.
@@ -148,17 +148,17 @@ impl Survey {
     pub fn from_sweep(lesson: &dyn AnyLesson, sweep: &Sweep) -> Survey {
         let (params, pattern) = (lesson.params(), lesson.about().name);
         let param = params.get(sweep.over).expect("a sweep over a parameter of the pattern");
-        let over =
+        let varied_param =
             Some(VariedParam { name: param.name, label: param.label, spacing: sweep.x_scale });
         let line = |setting| {
             let link = sweep.link(pattern, setting);
-            let row = |text: &&str| SurveyRow::new(&params, &link, over, text.to_string());
+            let row = |text: &&str| SurveyRow::new(&params, &link, varied_param, text.to_string());
             let rows = sweep.values.iter().map(row).collect();
-            SurveyLine { name: setting.name, link, rows }
+            SurveyCurve { name: setting.name, link, rows }
         };
         let link = Link::parse(&format!("{pattern}?{}", sweep.base_query));
-        let lines = sweep.series().iter().map(line).collect();
-        Survey { link, over, runs_per_row: sweep.seeds.clamp(1, RUNS_MAX), lines }
+        let curves = sweep.series().iter().map(line).collect();
+        Survey { link, varied_param, runs_per_row: sweep.seeds.clamp(1, RUNS_MAX), curves }
     }
 
     /// Returns a link that measures the pattern under a workload instead of the story's script.
@@ -186,13 +186,13 @@ impl Survey {
         let Some((at, row, seed)) = pending.min_by_key(|(_, row, _)| row.completed_runs) else {
             return false;
         };
-        let tally = Tally::of(lesson, &row.link, (seed, seed), || false);
+        let tally = SeedBatchResults::of(lesson, &row.link, (seed, seed), || false);
         self.merge(at, tally);
         true
     }
 
     /// Splits the pending runs into batches for about `workers` workers.
-    pub fn batches(&self, workers: usize) -> Vec<Batch> {
+    pub fn batches(&self, workers: usize) -> Vec<SeedBatch> {
         let pending = self.rows().enumerate().flat_map(|(at, row)| {
             row.pending_seeds(self.runs_per_row).map(move |(from, to)| (at, row, from, to))
         });
@@ -202,21 +202,21 @@ impl Survey {
             let size = (to - from + 1).div_ceil(parts).max(1);
             let first = (from..=to).step_by(size as usize);
             let batch = move |first| (at, row.link.clone(), (first, to.min(first + size - 1)));
-            first.map(batch).collect::<Vec<Batch>>()
+            first.map(batch).collect::<Vec<SeedBatch>>()
         };
         pending.into_iter().flat_map(batch).collect()
     }
 
     /// Merges a batch's results into the row with index `at` in `Survey::rows`.
-    pub fn merge(&mut self, at: usize, tally: Tally) {
-        if let Some(row) = self.lines.iter_mut().flat_map(|line| &mut line.rows).nth(at) {
+    pub fn merge(&mut self, at: usize, tally: SeedBatchResults) {
+        if let Some(row) = self.curves.iter_mut().flat_map(|line| &mut line.rows).nth(at) {
             row.merge(tally);
         }
     }
 
     /// Returns the rows of all lines.
     pub fn rows(&self) -> impl Iterator<Item = &SurveyRow> {
-        self.lines.iter().flat_map(|line| &line.rows)
+        self.curves.iter().flat_map(|line| &line.rows)
     }
 
     /// Returns the guarantees that are broken in any row, the most frequent first.
@@ -224,7 +224,7 @@ impl Survey {
         let mut all: Vec<Finding> = Vec::new();
         for row in self.rows() {
             for (title, &(count, seed)) in &row.broken_guarantees {
-                let statement = violation_by_title(lesson, title);
+                let statement = violation_text_by_title(lesson, title);
                 match all.iter_mut().find(|known| known.statement == statement) {
                     Some(known) => known.count += count,
                     None => all.push(Finding { statement, count, example: row.link(seed) }),
@@ -247,20 +247,20 @@ impl Survey {
         labels.into_iter().next().unwrap_or_default()
     }
 
-    /// Returns the formulas or references (`TheoreticalMean::source`) behind a metric's theoretical
-    /// predictions, without duplicates.
+    /// Returns the formulas or references (`TheoreticalMean::derivation`) behind a metric's
+    /// theoretical predictions, without duplicates.
     pub fn theory_sources(&self, metric: &str) -> Vec<&'static str> {
         let mut all: Vec<&str> = Vec::new();
         for theory in self.rows().filter_map(|row| row.prediction_for(metric)) {
-            if !all.contains(&theory.source) {
-                all.push(theory.source);
+            if !all.contains(&theory.derivation) {
+                all.push(theory.derivation);
             }
         }
         all
     }
 
     /// Whether `link` is one of the survey's runs, ignoring the seed.
-    pub fn has(&self, link: &Link) -> bool {
+    pub fn contains_run(&self, link: &Link) -> bool {
         let plain = |link: &Link| link.run_inputs().with_param("seed", None);
         let wanted = plain(link);
         self.rows().any(|row| plain(&row.link) == wanted)
@@ -268,7 +268,7 @@ impl Survey {
 
     /// Returns the names of the parameters that can be varied under the current `values`.
     pub fn variable_params(params: &Params, values: &Values) -> Vec<&'static str> {
-        super::variants::Variants::comparable_params(params, values)
+        super::variants::VariantComparison::comparable_params(params, values)
     }
 }
 
@@ -290,14 +290,14 @@ impl SurveyRow {
     /// Creates a row for the runs of `link`, with nothing varied.
     pub fn of(link: Link) -> SurveyRow {
         let (samples, broken_guarantees) = (SortedMap::new(), SortedMap::new());
-        let (value, theory, finished_seeds) = (String::new(), Vec::new(), Vec::new());
+        let (value, theoretical_means, finished_seeds) = (String::new(), Vec::new(), Vec::new());
         SurveyRow {
             value,
             numeric_value: None,
             completed_runs: 0,
             samples,
             broken_guarantees,
-            theory,
+            theoretical_means,
             link,
             finished_seeds,
         }
@@ -309,11 +309,11 @@ impl SurveyRow {
     }
 
     /// Returns the summary statistics for `plot`, or `None` if no run had its metric.
-    pub fn summary(&self, plot: &Plot) -> Option<Summary> {
+    pub fn summary(&self, plot: &Plot) -> Option<SampleSummary> {
         let figures = &self.samples.get(plot.metric)?.figures;
         match plot.metric_kind {
-            MetricKind::Amounts => Summary::of(figures),
-            MetricKind::Shares => Summary::proportion(figures),
+            MetricKind::Amounts => SampleSummary::of(figures),
+            MetricKind::Indicators => SampleSummary::proportion(figures),
         }
     }
 
@@ -333,7 +333,7 @@ impl SurveyRow {
 
     /// Returns the theoretical prediction for the mean of `metric`.
     pub fn prediction_for(&self, metric: &str) -> Option<&TheoreticalMean> {
-        self.theory.iter().find(|theory| theory.metric == metric)
+        self.theoretical_means.iter().find(|theory| theory.metric == metric)
     }
 }
 
@@ -346,7 +346,8 @@ pub fn values_to_try(params: &Params, values: &Values, name: &str) -> Option<Vec
     let amounts: Vec<i64> = match param.kind {
         Kind::Choice(words) => {
             let words = words.iter().map(|(word, _)| *word);
-            let offered = words.filter(|word| param.offers(values, Value::Choice(word)));
+            let offered =
+                words.filter(|word| param.is_option_available(values, Value::Choice(word)));
             return Some(offered.map(str::to_string).collect());
         }
         Kind::Subset(_) => {

@@ -1,12 +1,12 @@
 //! Formats the results of a parameter sweep as text tables for the command line.
 
-use super::{Survey, SurveyLine, SurveyRow};
+use super::{Survey, SurveyCurve, SurveyRow};
 use lesson::{Plot, Sweep, format_rounded};
 use std::fmt::{self, Write};
 
 impl Survey {
     /// Formats these results of `sweep` with one table per plot. A table has a column for each
-    /// curve of the plot (`SurveyLine`), and a row for each value of the varied parameter.
+    /// curve of the plot (`SurveyCurve`), and a row for each value of the varied parameter.
     pub fn table(&self, sweep: &Sweep) -> String {
         let mut out = String::new();
         // Writing to a String cannot fail.
@@ -16,7 +16,7 @@ impl Survey {
 
     fn write(&self, sweep: &Sweep, out: &mut String) -> fmt::Result {
         writeln!(out, "{}\n{}\n", sweep.title, sweep.watch)?;
-        for line in &self.lines {
+        for line in &self.curves {
             let name = if line.name.is_empty() { "measured" } else { line.name };
             writeln!(out, "{name}: {}", line.link)?;
         }
@@ -32,19 +32,19 @@ impl Survey {
     }
 
     fn write_plot(&self, plot: &Plot, out: &mut String) -> fmt::Result {
-        let over = self.over.map_or("", |over| over.name);
-        let first = &self.lines[0].rows;
-        let head = |line: &SurveyLine| line.name.to_string();
-        let mut rows = vec![(over.to_string(), self.lines.iter().map(head).collect::<Vec<_>>())];
+        let over = self.varied_param.map_or("", |over| over.name);
+        let first = &self.curves[0].rows;
+        let head = |line: &SurveyCurve| line.name.to_string();
+        let mut rows = vec![(over.to_string(), self.curves.iter().map(head).collect::<Vec<_>>())];
         for (at, row) in first.iter().enumerate() {
-            let cells = self.lines.iter().map(|line| cell(&line.rows[at], plot));
+            let cells = self.curves.iter().map(|line| cell(&line.rows[at], plot));
             rows.push((row.value.clone(), cells.collect()));
         }
         let width = |text: &String| text.chars().count();
         let label = rows.iter().map(|(label, _)| width(label)).fold(0, usize::max);
         let widest =
             |at: usize| rows.iter().map(|(_, cells)| width(&cells[at])).fold(0, usize::max);
-        let widths: Vec<usize> = (0..self.lines.len()).map(widest).collect();
+        let widths: Vec<usize> = (0..self.curves.len()).map(widest).collect();
         for (name, cells) in &rows {
             write!(out, "{name:>label$}")?;
             for (cell, cell_width) in cells.iter().zip(&widths) {

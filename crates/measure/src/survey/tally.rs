@@ -2,8 +2,8 @@
 //! a form that a worker can send. Also merges the batches. They may arrive in any order, and a
 //! batch may arrive twice.
 
-use super::{Sample, SurveyRow};
-use lesson::kit::trade_offs::Source;
+use super::{MetricSamples, SurveyRow};
+use lesson::kit::trade_offs::FigureSource;
 use lesson::link::Link;
 use lesson::run::trace::VerdictStatus;
 use lesson::{AnyLesson, RunMeasurements, TheoreticalMean};
@@ -17,7 +17,7 @@ type Name = Cow<'static, str>;
 
 /// The results of a batch of runs.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize)]
-pub struct Tally {
+pub struct SeedBatchResults {
     /// The inclusive range of seeds that were run.
     pub seeds: (u32, u32),
     measures: Vec<Measure>,
@@ -39,7 +39,7 @@ struct Measure {
     figures: Vec<u64>,
 }
 
-impl Tally {
+impl SeedBatchResults {
     /// Runs `link` with the seeds from `first` to `last`. Always runs the first seed, and stops
     /// early once `has_time` returns false.
     pub fn of(
@@ -47,12 +47,12 @@ impl Tally {
         link: &Link,
         (first, last): (u32, u32),
         mut has_time: impl FnMut() -> bool,
-    ) -> Tally {
-        let mut tally = Tally { seeds: (first, first), ..Tally::default() };
+    ) -> SeedBatchResults {
+        let mut tally = SeedBatchResults { seeds: (first, first), ..SeedBatchResults::default() };
         if first == 1 {
             let theory = lesson.theory(&lesson.params().resolve(&link.params).0);
             let serialize =
-                |it: &TheoreticalMean| (it.metric.into(), it.mean.to_bits(), it.source.into());
+                |it: &TheoreticalMean| (it.metric.into(), it.mean.to_bits(), it.derivation.into());
             tally.theory = theory.iter().map(serialize).collect();
         }
         lesson.measure_each(link, (first, last), &mut |seed, run| {
@@ -63,17 +63,18 @@ impl Tally {
         tally
     }
 
-    /// Like [`Tally::of`], but reads only `sources`. Each is a metric named by [`Tally::key`].
+    /// Like [`SeedBatchResults::of`], but reads only `sources`. Each is a metric named by
+    /// [`SeedBatchResults::metric_key`].
     pub fn of_figures(
         lesson: &dyn AnyLesson,
         link: &Link,
-        sources: &[Source],
+        sources: &[FigureSource],
         (first, last): (u32, u32),
         mut has_time: impl FnMut() -> bool,
-    ) -> Tally {
-        let mut tally = Tally { seeds: (first, first), ..Tally::default() };
-        let keys: Vec<String> = sources.iter().map(Tally::key).collect();
-        let mut add = |seed: u32, read: &dyn Fn(&Source) -> Option<f64>| {
+    ) -> SeedBatchResults {
+        let mut tally = SeedBatchResults { seeds: (first, first), ..SeedBatchResults::default() };
+        let keys: Vec<String> = sources.iter().map(SeedBatchResults::metric_key).collect();
+        let mut add = |seed: u32, read: &dyn Fn(&FigureSource) -> Option<f64>| {
             tally.seeds.1 = seed;
             for (key, value) in keys.iter().zip(sources).filter_map(|it| Some((it.0, read(it.1)?)))
             {
@@ -81,7 +82,7 @@ impl Tally {
             }
             has_time()
         };
-        if sources.iter().any(Source::needs_trace) {
+        if sources.iter().any(FigureSource::needs_trace) {
             let _ = (first..=last).all(|seed| {
                 let trace = lesson.run(&seeded(link, seed));
                 add(seed, &|source| source.read(&trace))
@@ -95,7 +96,7 @@ impl Tally {
     }
 
     /// Returns the name under which the figures of `source` are kept.
-    pub fn key(source: &Source) -> String {
+    pub fn metric_key(source: &FigureSource) -> String {
         format!("{source:?}")
     }
 
@@ -141,7 +142,7 @@ impl SurveyRow {
     }
 
     /// Merges a tally into the row. Tallies may arrive in any order, and duplicates are ignored.
-    pub fn merge(&mut self, tally: Tally) {
+    pub fn merge(&mut self, tally: SeedBatchResults) {
         let (first, last) = tally.seeds;
         let at = self.finished_seeds.partition_point(|(from, _)| *from < first);
         let is_new = at == 0 || self.finished_seeds[at - 1].1 < first;
@@ -158,15 +159,19 @@ impl SurveyRow {
         });
         self.completed_runs += last - first + 1;
         for Measure { name, label, seeds, figures } in tally.measures {
-            let sample: &mut Sample = self.samples.entry(intern(name)).or_default();
+            let sample: &mut MetricSamples = self.samples.entry(intern(name)).or_default();
             sample.label = intern(label);
             let at = sample.seeds.partition_point(|seed| *seed < first);
             sample.seeds.splice(at..at, seeds);
             sample.figures.splice(at..at, figures.into_iter().map(f64::from_bits));
         }
-        for (metric, mean, source) in tally.theory {
-            let (metric, source) = (intern(metric), intern(source));
-            self.theory.push(TheoreticalMean { metric, mean: f64::from_bits(mean), source });
+        for (metric, mean, derivation) in tally.theory {
+            let (metric, derivation) = (intern(metric), intern(derivation));
+            self.theoretical_means.push(TheoreticalMean {
+                metric,
+                mean: f64::from_bits(mean),
+                derivation,
+            });
         }
         for (title, count, seed) in tally.broken {
             let broken = self.broken_guarantees.entry(intern(title)).or_insert((0, seed));

@@ -25,8 +25,8 @@ fn measurements_match_the_theory() {
     ] {
         let runs = effort::by_level(400, 2_000, 2_000);
         for row in survey(&query, vary, runs).rows() {
-            assert!(!row.theory.is_empty(), "{query}");
-            for theory in &row.theory {
+            assert!(!row.theoretical_means.is_empty(), "{query}");
+            for theory in &row.theoretical_means {
                 let measured = row.summary(&Plot::of(theory.metric)).expect("measured");
                 // The theoretical value is itself estimated from 5,000 samples, so both values have
                 // a sampling error. Allow four standard errors of their difference. One margin is
@@ -97,7 +97,7 @@ fn a_declared_survey_is_made_of_links() {
     let fresh = metrics.iter().find(|metric| metric.name == "fresh").expect("a metric");
     assert_eq!(survey.label("fresh"), fresh.label);
     let links: Vec<String> =
-        survey.lines.iter().map(|line| line.rows[2].link(1).to_string()).collect();
+        survey.curves.iter().map(|line| line.rows[2].link(1).to_string()).collect();
     let base = "/quorum?workload=probe&latency=exponential&";
     assert_eq!(links[0], format!("{base}n=4&r=1&w=4&seed=1&do=1ms.crash.D"));
     assert_eq!(links[1], format!("{base}n=5&r=1&w=4&seed=1&do=1ms.crash.D~1ms.crash.E"));
@@ -119,10 +119,10 @@ fn a_declared_survey_is_made_of_links() {
                 (value_of_seed - mean).abs() <= least + 1e-9,
                 "{typical}: {value_of_seed}, mean {mean}"
             );
-            assert!(survey.has(&typical));
+            assert!(survey.contains_run(&typical));
         }
     }
-    assert!(!survey.has(&Link::parse("quorum?n=4")));
+    assert!(!survey.contains_run(&Link::parse("quorum?n=4")));
     let mut again = Survey::from_sweep(lesson, &SWEEP);
     while again.advance(lesson) {}
     assert_eq!(survey, again, "the same seeds give the same results");

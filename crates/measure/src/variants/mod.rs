@@ -22,7 +22,7 @@ pub mod values;
 
 use lesson::link::Link;
 use lesson::run::trace::InterventionSource;
-use lesson::statement::violation_by_title;
+use lesson::statement::violation_text_by_title;
 use lesson::{AnyLesson, Group, Kind, Param, Params, Tone, Value, Values};
 use serde::{Deserialize, Serialize};
 use sim::sorted::sort_by_key;
@@ -31,7 +31,7 @@ pub use outcome::Outcome;
 
 /// The runs of one link under several values of a parameter.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Variants {
+pub struct VariantComparison {
     /// The link of the current run, without its view state.
     pub link: Link,
     /// The parameter's name in links.
@@ -61,7 +61,7 @@ pub struct Variant {
 
 /// The category of a line (a row of the comparison table), in display order.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize)]
-pub enum Topic {
+pub enum ComparisonCategory {
     /// A guarantee's final verdict.
     Guarantee,
     /// A metric that the pattern measures.
@@ -87,9 +87,9 @@ pub struct Cell {
 
 /// One line of the comparison.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Line {
+pub struct ComparisonLine {
     /// The line's category.
-    pub topic: Topic,
+    pub topic: ComparisonCategory,
     /// The line's label.
     pub label: String,
     /// One cell per variant. `None` if its run is pending, or has no value for this line.
@@ -98,27 +98,27 @@ pub struct Line {
     pub differs: bool,
 }
 
-impl Variants {
+impl VariantComparison {
     /// Plans a run for each value of `name`, with the seed of `link`. Returns `None` if there is no
     /// such parameter, or it has only one value.
-    pub fn new(lesson: &dyn AnyLesson, link: &Link, name: &str) -> Option<Variants> {
+    pub fn new(lesson: &dyn AnyLesson, link: &Link, name: &str) -> Option<VariantComparison> {
         let params = lesson.params();
         let param = params.get(name)?;
         let values = values::values_to_compare(param, &params.resolve(&link.params).0);
-        (values.len() > 1).then(|| Variants::with_values(&params, link, param, values))
+        (values.len() > 1).then(|| VariantComparison::with_values(&params, link, param, values))
     }
 
     /// Returns the comparison of the same parameter for a new current run, `link`. Keeps the
     /// columns if the value in `link` is one of them, and reuses finished runs.
-    pub fn for_new_run(&self, lesson: &dyn AnyLesson, link: &Link) -> Option<Variants> {
+    pub fn for_new_run(&self, lesson: &dyn AnyLesson, link: &Link) -> Option<VariantComparison> {
         let params = lesson.params();
         let param = params.get(self.param_name)?;
         let values: Vec<Value> = self.all.iter().map(|variant| variant.amount).collect();
         let present = params.resolve(&link.params).0.get(self.param_name);
         let mut next = if values.contains(&present) {
-            Variants::with_values(&params, link, param, values)
+            VariantComparison::with_values(&params, link, param, values)
         } else {
-            Variants::new(lesson, link, self.param_name)?
+            VariantComparison::new(lesson, link, self.param_name)?
         };
         for variant in &mut next.all {
             let known = self.all.iter().find(|old| old.link.same_run(&variant.link));
@@ -127,7 +127,12 @@ impl Variants {
         Some(next)
     }
 
-    fn with_values(params: &Params, link: &Link, param: &Param, values: Vec<Value>) -> Variants {
+    fn with_values(
+        params: &Params,
+        link: &Link,
+        param: &Param,
+        values: Vec<Value>,
+    ) -> VariantComparison {
         let (link, param_name) = (link.run_inputs(), param.name);
         let (present, complaints) = params.resolve(&link.params);
         let default =
@@ -153,7 +158,7 @@ impl Variants {
             Variant { value, about, is_current, link, amount, dependent_changes, outcome: None }
         };
         let all = values.into_iter().map(variant).collect();
-        Variants { link, param_name, param_label: param.label, all }
+        VariantComparison { link, param_name, param_label: param.label, all }
     }
 
     /// Simulates one more variant, starting with the current value. Returns false if none is left.
@@ -210,8 +215,8 @@ impl Variants {
     }
 
     /// Returns the comparison of the finished runs, with the lines that differ first.
-    pub fn lines(&self) -> Vec<Line> {
-        let mut keys: Vec<&(Topic, String)> = Vec::new();
+    pub fn lines(&self) -> Vec<ComparisonLine> {
+        let mut keys: Vec<&(ComparisonCategory, String)> = Vec::new();
         let facts = self.all.iter().filter_map(|variant| variant.outcome.as_ref());
         for fact in facts.flat_map(|outcome| &outcome.facts) {
             if !keys.contains(&&fact.about) {
@@ -219,7 +224,7 @@ impl Variants {
             }
         }
         sort_by_key(&mut keys, |(topic, _)| *topic);
-        let mut lines: Vec<Line> = keys.into_iter().map(|key| self.line(key)).collect();
+        let mut lines: Vec<ComparisonLine> = keys.into_iter().map(|key| self.line(key)).collect();
         sort_by_key(&mut lines, |line| !line.differs);
         lines
     }
@@ -231,12 +236,13 @@ impl Variants {
             return Vec::new();
         }
         let (mut some, mut every) = (Vec::new(), Vec::new());
-        for line in self.lines().iter().filter(|line| line.topic == Topic::Guarantee) {
+        for line in self.lines().iter().filter(|line| line.topic == ComparisonCategory::Guarantee) {
             let cells = self.all.iter().zip(&line.cells);
             let broken =
                 cells.filter(|(_, cell)| cell.as_ref().is_some_and(|it| it.tone == Tone::Bad));
             let values: Vec<&str> = broken.map(|(variant, _)| variant.value.as_str()).collect();
-            let (label, statement) = (self.param_label, violation_by_title(lesson, &line.label));
+            let (label, statement) =
+                (self.param_label, violation_text_by_title(lesson, &line.label));
             match values.as_slice() {
                 [] => {}
                 all if all.len() == self.all.len() => {
@@ -253,14 +259,14 @@ impl Variants {
         some
     }
 
-    fn line(&self, key: &(Topic, String)) -> Line {
+    fn line(&self, key: &(ComparisonCategory, String)) -> ComparisonLine {
         let cells: Vec<Option<Cell>> = self.all.iter().map(|one| one.cell(key)).collect();
         let texts = self.all.iter().zip(&cells).filter(|(variant, _)| variant.is_finished());
         let mut texts = texts.map(|(_, cell)| cell.as_ref().map(|cell| &cell.text));
         let first = texts.next();
         let differs = texts.any(|text| Some(text) != first);
         let (topic, label) = (key.0, key.1.clone());
-        Line { topic, label, cells, differs }
+        ComparisonLine { topic, label, cells, differs }
     }
 
     /// Returns the index of the variant that has the current value.
@@ -293,7 +299,7 @@ impl Variant {
         self.outcome.is_some()
     }
 
-    fn cell(&self, key: &(Topic, String)) -> Option<Cell> {
+    fn cell(&self, key: &(ComparisonCategory, String)) -> Option<Cell> {
         let facts = &self.outcome.as_ref()?.facts;
         facts.iter().find(|fact| fact.about == *key).map(|fact| fact.cell.clone())
     }

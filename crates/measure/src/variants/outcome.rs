@@ -2,7 +2,7 @@
 //! "not judged"), metrics, costs, each node's state "at the end", and how the run ends. Also
 //! explains why an intervention had no effect.
 
-use super::{Cell, Topic};
+use super::{Cell, ComparisonCategory};
 use export::json::end_word;
 use lesson::link::Link;
 use lesson::link::intervention::{self, AnyIntervention};
@@ -23,7 +23,7 @@ pub struct Outcome {
 
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
 pub(super) struct Fact {
-    pub(super) about: (Topic, String),
+    pub(super) about: (ComparisonCategory, String),
     pub(super) cell: Cell,
 }
 
@@ -33,23 +33,37 @@ impl Outcome {
         let plain = |text: String| Cell { text, tone: Tone::Plain, event: None };
         let fact = |topic, label: &str, cell| Fact { about: (topic, label.to_string()), cell };
         let verdicts = trace.verdicts.iter();
-        let mut facts: Vec<Fact> =
-            verdicts.map(|it| fact(Topic::Guarantee, it.title, verdict_cell(it))).collect();
+        let mut facts: Vec<Fact> = verdicts
+            .map(|it| fact(ComparisonCategory::Guarantee, it.title, verdict_cell(it)))
+            .collect();
         let metrics = trace.metrics.iter();
         facts.extend(
-            metrics.map(|it| fact(Topic::Figure, it.label, plain(format_number(it.value)))),
+            metrics.map(|it| {
+                fact(ComparisonCategory::Figure, it.label, plain(format_number(it.value)))
+            }),
         );
         let costs = trace.costs.figures().into_iter();
-        facts.extend(costs.map(|(label, it)| fact(Topic::Cost, label, plain(format_number(it)))));
+        facts
+            .extend(costs.map(|(label, it)| {
+                fact(ComparisonCategory::Cost, label, plain(format_number(it)))
+            }));
         let nodes = (0..).map(NodeId).zip(&trace.cast);
         facts.extend(nodes.filter_map(|(node, info)| {
             let label = format!("{} at the end", info.name);
-            Some(fact(Topic::Node, &label, final_state(trace, node)?))
+            Some(fact(ComparisonCategory::Node, &label, final_state(trace, node)?))
         }));
         let lasts_ms = trace.record(trace.last()).time.0 as f64 / 1_000.0;
-        facts.push(fact(Topic::End, "events", plain(trace.last().to_string())));
-        facts.push(fact(Topic::End, "lasts, ms", plain(format_number(Some(lasts_ms)))));
-        facts.push(fact(Topic::End, "ends", plain(end_word(trace.end_reason).to_string())));
+        facts.push(fact(ComparisonCategory::End, "events", plain(trace.last().to_string())));
+        facts.push(fact(
+            ComparisonCategory::End,
+            "lasts, ms",
+            plain(format_number(Some(lasts_ms))),
+        ));
+        facts.push(fact(
+            ComparisonCategory::End,
+            "ends",
+            plain(end_word(trace.end_reason).to_string()),
+        ));
         let unused = trace.interventions.iter().filter_map(|intervention| {
             Some((intervention.source, unused(link, trace, intervention)?))
         });
@@ -58,8 +72,9 @@ impl Outcome {
 
     /// Returns the result for the guarantee of `verdict`, if this run has that guarantee.
     pub fn guarantee(&self, verdict: &Verdict) -> Option<&Cell> {
-        let is_match =
-            |fact: &&Fact| fact.about.0 == Topic::Guarantee && fact.about.1 == verdict.title;
+        let is_match = |fact: &&Fact| {
+            fact.about.0 == ComparisonCategory::Guarantee && fact.about.1 == verdict.title
+        };
         self.facts.iter().find(is_match).map(|fact| &fact.cell)
     }
 }
@@ -107,7 +122,9 @@ fn unused(link: &Link, trace: &Trace, planned: &PlannedIntervention) -> Option<S
         InterventionSource::Link(index) => {
             link.interventions.get(index as usize).map(String::as_str)
         }
-        InterventionSource::Given(index) => link.given.get(index as usize).map(String::as_str),
+        InterventionSource::Given(index) => {
+            link.given_interventions.get(index as usize).map(String::as_str)
+        }
         InterventionSource::Script(_) => None,
     };
     // A fault on a message that does not exist yet is not rejected: it waits for that message to be
@@ -127,7 +144,8 @@ fn unused(link: &Link, trace: &Trace, planned: &PlannedIntervention) -> Option<S
 
 /// Whether the run has the message that the message fault `text` targets.
 fn is_sent(trace: &Trace, text: &str) -> bool {
-    let Ok((_, AnyIntervention::Message(name, _))) = AnyIntervention::parse(&[], &trace.cast, text)
+    let Ok((_, AnyIntervention::MessageFault(name, _))) =
+        AnyIntervention::parse(&[], &trace.cast, text)
     else {
         return false;
     };

@@ -1,6 +1,6 @@
 //! Formats the "Compare settings" table as text for the command line.
 
-use super::{Cell, Line, Variants};
+use super::{Cell, ComparisonLine, VariantComparison};
 use lesson::Tone;
 use std::fmt;
 
@@ -8,14 +8,14 @@ use std::fmt;
 const LABEL_WIDTH: usize = 32;
 
 /// A table with one column for each value of the compared setting. A star marks the current value.
-impl fmt::Display for Variants {
+impl fmt::Display for VariantComparison {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (lines, all) = (self.lines(), &self.all);
         let heads: Vec<String> = all
             .iter()
             .map(|one| if one.is_current { format!("{}*", one.value) } else { one.value.clone() })
             .collect();
-        let differing: Vec<&Line> = lines.iter().filter(|line| line.differs).collect();
+        let differing: Vec<&ComparisonLine> = lines.iter().filter(|line| line.differs).collect();
         let widest = |at: usize| {
             let cells = differing.iter().map(|line| text(line.cells[at].as_ref()));
             cells.map(|text| width(&text)).fold(width(&heads[at]), usize::max)

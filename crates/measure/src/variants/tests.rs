@@ -4,10 +4,10 @@ use super::*;
 use crate::patterns::catalog;
 use lesson::run::trace::VerdictStatus;
 
-fn compared(query: &str, name: &str) -> Variants {
+fn compared(query: &str, name: &str) -> VariantComparison {
     let (catalog, link) = (catalog(), Link::parse(query));
     let lesson = catalog.get(&link.pattern).expect("a pattern");
-    let mut variants = Variants::new(lesson, &link, name).expect("a parameter");
+    let mut variants = VariantComparison::new(lesson, &link, name).expect("a parameter");
     let count = variants.all.len();
     for made in 1..=count {
         assert!(variants.advance(lesson));
@@ -20,7 +20,7 @@ fn compared(query: &str, name: &str) -> Variants {
 /// Lists the values of the setting `name` that get a column, with the current value in brackets.
 fn values(query: &str, name: &str) -> String {
     let (catalog, link) = (catalog(), Link::parse(query));
-    let found = catalog.get(&link.pattern).and_then(|it| Variants::new(it, &link, name));
+    let found = catalog.get(&link.pattern).and_then(|it| VariantComparison::new(it, &link, name));
     let all = found.map_or_else(Vec::new, |variants| variants.all);
     let text =
         |one: &Variant| if one.is_current { format!("[{}]", one.value) } else { one.value.clone() };
@@ -151,7 +151,8 @@ fn switching_columns_reuses_the_runs() {
     let mut second = first.for_new_run(lesson, &there).expect("the same parameter");
     assert!(!second.advance(lesson), "everything is known already");
     assert_eq!(second.current_index(), Some(3));
-    let values = |of: &Variants| of.all.iter().map(|one| one.value.clone()).collect::<Vec<_>>();
+    let values =
+        |of: &VariantComparison| of.all.iter().map(|one| one.value.clone()).collect::<Vec<_>>();
     assert_eq!(values(&first), values(&second));
     assert_eq!(first.lines(), second.lines());
     assert!(second.remarks(&second.all[2]) != first.remarks(&first.all[2]), "the timeout follows");
@@ -167,10 +168,10 @@ fn a_pattern_can_choose_the_default_parameter() {
     let params = lesson.params();
     let values = params.resolve(&[]).0;
     assert_eq!(
-        Variants::default_param(&params, &values, lesson.study().compared_setting),
+        VariantComparison::default_param(&params, &values, lesson.study().compared_setting),
         lesson.study().compared_setting
     );
-    assert_eq!(Variants::default_param(&params, &values, None), Some("read_repair"));
-    let all = Variants::comparable_params(&params, &values);
+    assert_eq!(VariantComparison::default_param(&params, &values, None), Some("read_repair"));
+    let all = VariantComparison::comparable_params(&params, &values);
     assert!(all.contains(&"mistake") && !all.contains(&"seed"));
 }

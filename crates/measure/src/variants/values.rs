@@ -15,7 +15,9 @@ pub fn values_to_compare(param: &Param, present: &Values) -> Vec<Value> {
     if let Kind::Choice(words) = param.kind {
         let words = words.iter().map(|(word, _)| Value::Choice(word));
         let now = present.get(param.name);
-        return words.filter(|word| *word == now || param.offers(present, *word)).collect();
+        return words
+            .filter(|word| *word == now || param.is_option_available(present, *word))
+            .collect();
     }
     if let Kind::Subset(_) = param.kind {
         // Compare a multi-select parameter's current selection with the empty one.

@@ -40,7 +40,7 @@ use settings::{Action, Detector, Latency, Mistake, Workload};
 pub use settings::{FailureDetector, Model};
 
 use engine::message::{Command, Message, Note};
-use lesson::draw::{Item, Room, Scene, SettingLine};
+use lesson::draw::{DraggableSettingLine, Item, Room, Scene};
 use lesson::live::AnyIntervention;
 use lesson::narration::Narration;
 use lesson::telling::Story;
@@ -103,7 +103,7 @@ impl Lesson for FailureDetector {
         scene::draw(self, shot, room)
     }
 
-    fn setting_lines(&self, shot: &Shot<'_, Self>, scene: &Scene) -> Vec<SettingLine> {
+    fn setting_lines(&self, shot: &Shot<'_, Self>, scene: &Scene) -> Vec<DraggableSettingLine> {
         scene::threshold_lines(self, shot, scene).unwrap_or_default()
     }
 

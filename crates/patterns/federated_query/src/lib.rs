@@ -146,7 +146,7 @@ impl Lesson for Federation {
     }
 
     fn begin_check(check: &Check) -> Box<dyn AnyRunningCheck> {
-        lesson::check::begin_timed::<Federation>(check)
+        lesson::check::start_maybe_timed_check::<Federation>(check)
     }
 
     fn new(values: &Values) -> Federation {

@@ -97,7 +97,7 @@ impl Lesson for LeaderFollower {
 
     fn narration_table() -> NarrationTable<Self> {
         lesson::split_narration_table!(include_str!("text/narration.txt"))
-            .with_names(text::narration::name)
+            .with_node_names(text::narration::name)
     }
 
     fn story() -> Option<&'static Story<Self>> {

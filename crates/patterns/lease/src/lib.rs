@@ -109,7 +109,7 @@ impl Lesson for Lease {
     }
 
     fn begin_check(check: &Check) -> Box<dyn AnyRunningCheck> {
-        lesson::check::begin_timed::<Lease>(check)
+        lesson::check::start_maybe_timed_check::<Lease>(check)
     }
 
     fn new(values: &Values) -> Lease {
@@ -152,7 +152,7 @@ impl Lesson for Lease {
     /// Earlier releases accepted a late grant of a token below one that the node had used, and a
     /// late `Release` after a coordinator's restart.
     fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
-        match moment.arrived() {
+        match moment.delivered_message() {
             Some((_, _, Message::Grant { token, .. })) => {
                 let is_taken = moment.notes().any(|(_, note)| matches!(note, Note::Holds { .. }));
                 !is_taken && moment.world.history().holders.newer_than(*token).is_some()

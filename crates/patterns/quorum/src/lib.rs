@@ -42,13 +42,13 @@ use settings::{Conflict, Contact, Handoff, Mistake, Workload};
 use engine::algorithm::Line;
 use engine::message::{Command, Message, Note};
 use lesson::draw::{Item, Room, Scene};
-use lesson::link::intervention::SubstituteCommand;
+use lesson::link::intervention::SearchSubstitute;
 use lesson::live::AnyIntervention;
 use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, MessageRole, Metric, Milestone,
-    Moment, NarrationTable, Outline, Params, Phrase, Run, Shot, StudyDefaults, Sweep,
+    Moment, NarrationTable, NodeGroupOutline, Params, Phrase, Run, Shot, StudyDefaults, Sweep,
     TheoreticalMean, Tone, Values,
 };
 use pieces::Tables;
@@ -184,10 +184,10 @@ impl Lesson for Quorum {
         Command::parse(verb, args)
     }
 
-    fn optional_command() -> Option<SubstituteCommand> {
-        Some(SubstituteCommand {
+    fn optional_command() -> Option<SearchSubstitute> {
+        Some(SearchSubstitute {
             verb: "add",
-            replaces: "write",
+            replaced_verb: "write",
             guarantee: checks::guarantees::COMPLETE,
         })
     }
@@ -240,7 +240,7 @@ impl Lesson for Quorum {
         text::cards::card(self, world, node)
     }
 
-    fn outlines(&self, world: &World<Self>) -> Vec<Outline> {
+    fn outlines(&self, world: &World<Self>) -> Vec<NodeGroupOutline> {
         text::cards::outlines(self, world)
     }
 

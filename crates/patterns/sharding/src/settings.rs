@@ -35,7 +35,7 @@ settings! {
         carts: u16, range(|_| (1, KEY_MAX.into())), default(|_| Value::Number(12));
         hashes: Hashes, group(Group::More),
             default(|it| Value::Choice(effective_hashes(it, Hashes::Story).word())),
-            offers_when(|it, word| word == Hashes::Random.word() || fits_story(it));
+            options_available_when(|it, word| word == Hashes::Random.word() || fits_story(it));
         traffic: u32, group(Group::More), range(|_| (0, 100)), default(|_| Value::Number(0));
     }
     and {

@@ -44,7 +44,7 @@ settings! {
         standby: u16, applies_when(replicated), range(standby_range),
             default(|_| Value::Number(0));
         /// The activity that runs without user input.
-        workload: Workload, offers_when(is_workload_offered), group(Group::More);
+        workload: Workload, options_available_when(is_workload_offered), group(Group::More);
         /// The method by which a leader avoids stale reads.
         reads: ReadsBy, applies_when(replicated), group(Group::More);
     }

@@ -41,8 +41,8 @@ use lesson::live::AnyIntervention;
 use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, MessageRole, Metric, Milestone,
-    Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, StudyDefaults, Sweep, Symbol,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, LegendSymbol, Lesson, MessageRole, Metric,
+    Milestone, Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, StudyDefaults, Sweep,
     Tone, Values,
 };
 use pieces::Tables;
@@ -216,7 +216,7 @@ impl Lesson for VectorClocks {
         text::flag(note)
     }
 
-    fn symbols(&self, note: &Note) -> &'static [Symbol] {
+    fn symbols(&self, note: &Note) -> &'static [LegendSymbol] {
         text::symbols(note)
     }
 

@@ -52,8 +52,8 @@ use lesson::live::AnyIntervention;
 use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, MessageRole, Metric, Milestone,
-    Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, StudyDefaults, Sweep, Symbol,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, LegendSymbol, Lesson, MessageRole, Metric,
+    Milestone, Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, StudyDefaults, Sweep,
     TheoreticalMean, Tone, Values,
 };
 use pieces::Tables;
@@ -217,7 +217,7 @@ impl Lesson for VersionVectors {
         text::flag(note)
     }
 
-    fn symbols(&self, note: &Note) -> &'static [Symbol] {
+    fn symbols(&self, note: &Note) -> &'static [LegendSymbol] {
         match self.scheme {
             Scheme::LastWriterWins => &[],
             Scheme::VersionVector | Scheme::Dotted => text::symbols(note),

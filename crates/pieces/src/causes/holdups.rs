@@ -1,13 +1,13 @@
 //! Measures how long a result has waited for each fault, along the chain of events that caused it.
 
-use super::{clause, message_obstacle};
+use super::{message_obstacle, obstacle_clause};
 use lesson::Lesson;
 use lesson::run::Trace;
 use lesson::run::trace::{FaultInterval, FaultIntervalKind, RecordKind};
-use lesson::telling::{FaultDelay, Obstacle, Outcome, Run};
+use lesson::telling::{DeliveryObstacle, FaultDelay, Outcome, Run};
 use sim::{NodeId, Span, Time};
 
-/// Gives the row of `outcome` [its wait](Outcome::waited) from `since` to its event, and the
+/// Gives the row of `outcome` [its wait](Outcome::with_wait) from `since` to its event, and the
 /// faults that it has waited for.
 pub fn with_wait_and_holdups<L: Lesson>(
     run: &Run<L>,
@@ -16,12 +16,12 @@ pub fn with_wait_and_holdups<L: Lesson>(
     tolerance: Span,
 ) -> Outcome {
     let wait = run.trace.record(outcome.event).time.since(since);
-    outcome.fault_delays = holdups(run, since, outcome.event);
-    outcome.waited(wait, tolerance)
+    outcome.fault_delays = fault_delays(run, since, outcome.event);
+    outcome.with_wait(wait, tolerance)
 }
 
 /// Returns the faults for which `event` has waited from `since` on, the latest first.
-pub fn holdups<L: Lesson>(run: &Run<L>, since: Time, event: u32) -> Vec<FaultDelay> {
+pub fn fault_delays<L: Lesson>(run: &Run<L>, since: Time, event: u32) -> Vec<FaultDelay> {
     let trace = run.trace;
     let mut all: Vec<FaultDelay> = Vec::new();
     let mut peer = None;
@@ -33,7 +33,7 @@ pub fn holdups<L: Lesson>(run: &Run<L>, since: Time, event: u32) -> Vec<FaultDel
             match all.iter_mut().find(|it| it.obstacle == obstacle) {
                 Some(known) => known.wait.0 += wait.0,
                 None => {
-                    let why = clause(run, obstacle, event);
+                    let why = obstacle_clause(run, obstacle, event);
                     let sentence = format!("The wait is longer because {why}.");
                     all.push(FaultDelay { obstacle, wait, sentence });
                 }
@@ -54,13 +54,13 @@ fn wait_before<L: Lesson>(
     step: u32,
     since: Time,
     peer: Option<NodeId>,
-) -> Option<(Obstacle, u32)> {
+) -> Option<(DeliveryObstacle, u32)> {
     let trace = run.trace;
     let record = trace.record(step);
     let node = record.node?;
     let cause = record.cause.unwrap_or(0);
     if let Some(pause) = pause_until(trace, step) {
-        return Some((Obstacle::Paused(node), pause.start_event.max(cause)));
+        return Some((DeliveryObstacle::Paused(node), pause.start_event.max(cause)));
     }
     let obstacle = match record.kind {
         RecordKind::Deliver => {
@@ -73,7 +73,7 @@ fn wait_before<L: Lesson>(
                 .filter(|it| it.kind == FaultIntervalKind::SlowDisk(node));
             let overlaps =
                 slow.any(|it| it.start_event < step && it.end_event.is_none_or(|end| end > cause));
-            overlaps.then_some(Obstacle::SlowDisk(node))
+            overlaps.then_some(DeliveryObstacle::SlowDisk(node))
         }
         RecordKind::Timer => reason_for_retry(run, step, since, peer),
         _ => {
@@ -81,7 +81,7 @@ fn wait_before<L: Lesson>(
                 it.end_event == Some(step) && it.kind == FaultIntervalKind::Down(node)
             };
             return Some((
-                Obstacle::Down(node),
+                DeliveryObstacle::Down(node),
                 trace.fault_intervals.iter().find(is_ended)?.start_event,
             ));
         }
@@ -107,11 +107,11 @@ fn reason_for_retry<L: Lesson>(
     timer: u32,
     since: Time,
     peer: Option<NodeId>,
-) -> Option<Obstacle> {
+) -> Option<DeliveryObstacle> {
     let record = run.trace.record(timer);
     let running = record.cause?..timer;
     let mut other = None;
-    for message in run.trace.messages.iter().filter(|it| running.contains(&it.sent_by)) {
+    for message in run.trace.messages.iter().filter(|it| running.contains(&it.send_event)) {
         let ends = [message.name.from, message.name.to].map(Some);
         if message.sent_at < since || !ends.contains(&record.node) {
             continue;

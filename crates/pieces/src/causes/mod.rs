@@ -4,22 +4,22 @@
 mod holdups;
 mod wording;
 
-pub use holdups::{holdups, with_wait_and_holdups};
-pub use wording::{because_clause, clause, clauses, noun_for_node};
+pub use holdups::{fault_delays, with_wait_and_holdups};
+pub use wording::{because_clause, noun_for_node, obstacle_clause, obstacle_clauses};
 
 use lesson::Lesson;
 use lesson::run::Trace;
 use lesson::run::trace::{FaultIntervalKind, Message, MessageOutcome};
-use lesson::telling::{Obstacle, Run};
+use lesson::telling::{DeliveryObstacle, Run};
 use sim::NodeId;
 use sim::simulation::LossReason;
 
 /// Returns the first crash or pause of `node` that is in effect between two events.
-pub fn outage(trace: &Trace, node: NodeId, from: u32, to: u32) -> Option<Obstacle> {
+pub fn outage(trace: &Trace, node: NodeId, from: u32, to: u32) -> Option<DeliveryObstacle> {
     let begun = trace.fault_intervals.iter().filter(|it| it.start_event <= to);
     begun.filter(|it| it.end_event.is_none_or(|end| end > from)).find_map(|it| match it.kind {
-        FaultIntervalKind::Down(id) if id == node => Some(Obstacle::Down(id)),
-        FaultIntervalKind::Paused(id) if id == node => Some(Obstacle::Paused(id)),
+        FaultIntervalKind::Down(id) if id == node => Some(DeliveryObstacle::Down(id)),
+        FaultIntervalKind::Paused(id) if id == node => Some(DeliveryObstacle::Paused(id)),
         _ => None,
     })
 }
@@ -30,7 +30,7 @@ pub fn connection_obstacle<L: Lesson>(
     a: NodeId,
     b: NodeId,
     event: u32,
-) -> Option<Obstacle> {
+) -> Option<DeliveryObstacle> {
     one_way_obstacle(run, a, b, event).or(one_way_obstacle(run, b, a, event))
 }
 
@@ -40,8 +40,8 @@ pub fn one_way_obstacle<L: Lesson>(
     from: NodeId,
     to: NodeId,
     event: u32,
-) -> Option<Obstacle> {
-    let cut = run.is_cut_off(from, to, event).then_some(Obstacle::Cut(from, to));
+) -> Option<DeliveryObstacle> {
+    let cut = run.is_cut_off(from, to, event).then_some(DeliveryObstacle::Cut(from, to));
     run.crash_or_pause(from, event).or(run.crash_or_pause(to, event)).or(cut)
 }
 
@@ -52,7 +52,7 @@ pub fn messages<'r, L: Lesson>(
     is_wanted: &dyn Fn(&Message, &L::Message) -> bool,
 ) -> Vec<(&'r Message, &'r L::Message)> {
     let all = run.trace.messages.iter().zip(run.end.payloads);
-    all.filter(|(message, payload)| message.sent_by <= event && is_wanted(message, payload))
+    all.filter(|(message, payload)| message.send_event <= event && is_wanted(message, payload))
         .collect()
 }
 
@@ -62,16 +62,16 @@ pub fn message_obstacle<L: Lesson>(
     run: &Run<L>,
     message: &Message,
     event: u32,
-) -> Option<Obstacle> {
+) -> Option<DeliveryObstacle> {
     let (from, to) = (message.name.from, message.name.to);
-    let delay = run.is_slowed(message, event).then_some(Obstacle::Late(from, to));
+    let delay = run.is_slowed(message, event).then_some(DeliveryObstacle::Late(from, to));
     match message.outcome {
         MessageOutcome::Arrived(at) if at <= event => {
-            holdups::pause_until(run.trace, at).map(|_| Obstacle::Paused(to)).or(delay)
+            holdups::pause_until(run.trace, at).map(|_| DeliveryObstacle::Paused(to)).or(delay)
         }
         MessageOutcome::Lost(at, _) if at <= event => run.obstacle_of(message, event),
-        MessageOutcome::Lost(_, LossReason::Cut) if run.is_cut_off(from, to, event) => {
-            Some(Obstacle::Cut(from, to))
+        MessageOutcome::Lost(_, LossReason::LinkCut) if run.is_cut_off(from, to, event) => {
+            Some(DeliveryObstacle::Cut(from, to))
         }
         _ => run.crash_or_pause(to, event).or(delay),
     }
@@ -83,7 +83,7 @@ pub fn message_obstacles<L: Lesson>(
     run: &Run<L>,
     event: u32,
     is_wanted: &dyn Fn(&Message, &L::Message) -> bool,
-) -> Vec<Obstacle> {
+) -> Vec<DeliveryObstacle> {
     let wanted = messages(run, event, is_wanted);
     wanted.iter().filter_map(|(message, _)| message_obstacle(run, message, event)).collect()
 }

@@ -4,7 +4,7 @@ use super::is_cut_one_way;
 use lesson::Lesson;
 use lesson::kit::words::english_list;
 use lesson::run::Trace;
-use lesson::telling::{AnyStory, Obstacle, Run};
+use lesson::telling::{AnyStory, DeliveryObstacle, Run};
 use sim::NodeId;
 
 #[derive(Copy, Clone, PartialEq, Eq)]
@@ -34,18 +34,22 @@ struct Group {
 /// Returns the name of `node` inside a sentence.
 pub fn noun_for_node<L: Lesson>(run: &Run<L>, node: NodeId) -> String {
     let own = L::story().and_then(|story| AnyStory::noun_for_node(story, run.trace.name(node)));
-    own.map_or_else(|| run.trace.machine_name(node), String::from)
+    own.map_or_else(|| run.trace.name_in_fault_text(node), String::from)
 }
 
 /// Returns a clause such as "the store is down". It is in the past tense if the fault is over at
 /// `event`.
-pub fn clause<L: Lesson>(run: &Run<L>, obstacle: Obstacle, event: u32) -> String {
+pub fn obstacle_clause<L: Lesson>(run: &Run<L>, obstacle: DeliveryObstacle, event: u32) -> String {
     Group::of(run, obstacle, event).clause(&|node| noun_for_node(run, node))
 }
 
-/// Returns the [clauses](clause) about `obstacles`, in their order. Alike crashes, pauses and cuts
-/// share one, and no obstacle is told twice.
-pub fn clauses<L: Lesson>(run: &Run<L>, obstacles: &[Obstacle], event: u32) -> Vec<String> {
+/// Returns the [clauses](obstacle_clause) about `obstacles`, in their order. Alike crashes, pauses
+/// and cuts share one, and no obstacle is told twice.
+pub fn obstacle_clauses<L: Lesson>(
+    run: &Run<L>,
+    obstacles: &[DeliveryObstacle],
+    event: u32,
+) -> Vec<String> {
     let mut groups: Vec<Group> = Vec::new();
     for obstacle in obstacles {
         let single = Group::of(run, *obstacle, event);
@@ -56,20 +60,24 @@ pub fn clauses<L: Lesson>(run: &Run<L>, obstacles: &[Obstacle], event: u32) -> V
     groups.iter().map(|group| group.clause(&|node| noun_for_node(run, node))).collect()
 }
 
-/// Returns ", because" with the [`clause`], or nothing without an obstacle.
-pub fn because_clause<L: Lesson>(run: &Run<L>, obstacle: Option<Obstacle>, event: u32) -> String {
-    obstacle.map(|it| format!(", because {}", clause(run, it, event))).unwrap_or_default()
+/// Returns ", because" with the [`obstacle_clause`], or nothing without an obstacle.
+pub fn because_clause<L: Lesson>(
+    run: &Run<L>,
+    obstacle: Option<DeliveryObstacle>,
+    event: u32,
+) -> String {
+    obstacle.map(|it| format!(", because {}", obstacle_clause(run, it, event))).unwrap_or_default()
 }
 
 impl Group {
-    fn of<L: Lesson>(run: &Run<L>, obstacle: Obstacle, event: u32) -> Group {
+    fn of<L: Lesson>(run: &Run<L>, obstacle: DeliveryObstacle, event: u32) -> Group {
         let lasts = match obstacle {
-            Obstacle::Down(id) | Obstacle::Paused(id) => {
+            DeliveryObstacle::Down(id) | DeliveryObstacle::Paused(id) => {
                 run.crash_or_pause(id, event) == Some(obstacle)
             }
-            Obstacle::Cut(from, to) => run.is_cut_off(from, to, event),
-            Obstacle::Lost(..) | Obstacle::Late(..) => false,
-            Obstacle::SlowDisk(id) => {
+            DeliveryObstacle::Cut(from, to) => run.is_cut_off(from, to, event),
+            DeliveryObstacle::Lost(..) | DeliveryObstacle::Late(..) => false,
+            DeliveryObstacle::SlowDisk(id) => {
                 run.trace.state_queries().fsync_latencies(event)[id.index()].is_some()
             }
         };
@@ -119,20 +127,24 @@ impl Group {
 }
 
 /// Returns the kind of `obstacle`, its node or sender, and its receiver.
-fn classify(trace: &Trace, obstacle: Obstacle, event: u32) -> (Kind, NodeId, Option<NodeId>) {
+fn classify(
+    trace: &Trace,
+    obstacle: DeliveryObstacle,
+    event: u32,
+) -> (Kind, NodeId, Option<NodeId>) {
     match obstacle {
-        Obstacle::Down(id) => (Kind::Down, id, None),
-        Obstacle::Paused(id) => (Kind::Paused, id, None),
-        Obstacle::SlowDisk(id) => (Kind::SlowDisk, id, None),
-        Obstacle::Cut(from, to) if is_cut_one_way(trace, from, to, event) => {
+        DeliveryObstacle::Down(id) => (Kind::Down, id, None),
+        DeliveryObstacle::Paused(id) => (Kind::Paused, id, None),
+        DeliveryObstacle::SlowDisk(id) => (Kind::SlowDisk, id, None),
+        DeliveryObstacle::Cut(from, to) if is_cut_one_way(trace, from, to, event) => {
             (Kind::OneWayCut, from, Some(to))
         }
-        Obstacle::Cut(from, to) => (Kind::Cut, from, Some(to)),
-        Obstacle::Lost(from, to) => (Kind::Lost, from, Some(to)),
-        Obstacle::Late(from, to) if has_held_message(trace, from, to, event) => {
+        DeliveryObstacle::Cut(from, to) => (Kind::Cut, from, Some(to)),
+        DeliveryObstacle::Lost(from, to) => (Kind::Lost, from, Some(to)),
+        DeliveryObstacle::Late(from, to) if has_held_message(trace, from, to, event) => {
             (Kind::Held, from, Some(to))
         }
-        Obstacle::Late(from, to) => (Kind::Delayed, from, Some(to)),
+        DeliveryObstacle::Late(from, to) => (Kind::Delayed, from, Some(to)),
     }
 }
 

@@ -1,7 +1,7 @@
 //! Follows the faults of free play: outages until their repair, and message faults until they hit.
 
 use lesson::Moment;
-use lesson::kit::faults::fault;
+use lesson::kit::faults::fault_in_step;
 use lesson::live::{EntryId, Journal, duration};
 use sim::{Fault, MessageFault, MessageName, NodeId, Outcome, Protocol, Time};
 
@@ -32,7 +32,7 @@ impl OpenOutages {
         crash: fn(&Moment<'_, P>, NodeId) -> String,
         recovery: fn(&Moment<'_, P>, NodeId) -> String,
     ) {
-        let Some(fault) = fault(now) else { return };
+        let Some(fault) = fault_in_step(now) else { return };
         let (text, state) = match fault {
             Fault::Crash(node) => (crash(now, *node), Some("Down")),
             Fault::Pause(_) => ("Messages for it wait until it resumes.".into(), Some("Paused")),
@@ -73,7 +73,7 @@ impl PendingMessageFaults {
         let mut hits = Vec::new();
         if let (Some((name, fault)), Some(entry)) =
             (now.step.message_fault, journal.current_action_entry())
-            && now.step.applied.outcome == Outcome::Done
+            && now.step.applied.outcome == Outcome::TookEffect
         {
             match now.step.envelope_index {
                 Some(id) => hits.push((entry, &now.envelopes[id as usize].message, fault)),

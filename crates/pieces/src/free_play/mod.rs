@@ -12,7 +12,7 @@ use lesson::{Lesson, Moment};
 use requests::Requests;
 use sim::{MessageFault, NodeId, OpId, Span, Status};
 
-/// A pattern's sentences for the [`Observer`].
+/// A pattern's sentences for the [`FeedObserver`].
 pub struct FeedWording<L: Lesson> {
     /// Returns the consequence of a node's crash.
     pub crash: fn(&Moment<'_, L>, NodeId) -> String,
@@ -32,13 +32,13 @@ pub struct FeedWording<L: Lesson> {
 
 /// Follows outages, message faults, and the requests that [`Lesson::milestone`] reports.
 #[derive(Clone, Default)]
-pub struct Observer {
+pub struct FeedObserver {
     outages: OpenOutages,
     message_faults: PendingMessageFaults,
     requests: Requests,
 }
 
-impl Observer {
+impl FeedObserver {
     /// Observes a step, and returns the requests that it has finished.
     pub fn observe<L: Lesson>(
         &mut self,

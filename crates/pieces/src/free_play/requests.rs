@@ -36,7 +36,7 @@ pub struct FinishedRequest {
     /// Whether it is lost or has a bad result.
     pub is_bad: bool,
     /// Whether it has no entry in the feed, because Traffic or a later timer began it.
-    pub is_traffic: bool,
+    pub is_background: bool,
 }
 
 /// The requests that one action began.
@@ -48,7 +48,7 @@ pub struct Batch {
     /// Number of those that are lost or have a bad result.
     pub bad_count: u32,
     /// The time until the last one finished.
-    pub wait: Span,
+    pub time_to_finish: Span,
 }
 
 #[derive(Copy, Clone)]
@@ -119,7 +119,8 @@ impl Requests {
             Some((_, batch)) => batch.count += 1,
             None => {
                 journal.set_pending(entry, state);
-                self.batches.push((entry, Batch { count: 1, bad_count: 0, wait: Span(0) }));
+                self.batches
+                    .push((entry, Batch { count: 1, bad_count: 0, time_to_finish: Span(0) }));
             }
         }
     }
@@ -140,13 +141,13 @@ impl Requests {
         if let Some(at) = self.batches.iter().position(|(id, _)| Some(*id) == entry) {
             let batch = &mut self.batches[at].1;
             batch.bad_count += u32::from(is_bad);
-            batch.wait = wait;
+            batch.time_to_finish = wait;
             if !self.open.iter().any(|other| other.entry == entry) {
                 let text = if batch.count == 1 { verdict.text.clone() } else { summarize(batch) };
                 journal.add_sentence(entry, &text);
                 self.batches.remove(at);
             }
         }
-        FinishedRequest { op, wait, is_bad, is_traffic: entry.is_none() }
+        FinishedRequest { op, wait, is_bad, is_background: entry.is_none() }
     }
 }

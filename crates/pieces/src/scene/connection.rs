@@ -33,7 +33,7 @@ impl Connection {
         let [a, b] = self.ends;
         let key = format!("track-{}-{}", a.0, b.0);
         if shot.is_cut(a, b) {
-            scene.add_cut(&key, &self.track);
+            scene.add_cut_link(&key, &self.track);
         } else {
             scene.add(self.track.dotted_item(key));
         }

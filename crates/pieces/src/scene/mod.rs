@@ -16,7 +16,7 @@ use lesson::draw::{Color, Dash, Item, Rect, Room, Shape, things};
 use sim::{NodeId, Protocol, Status};
 
 /// Returns an empty panel with a title, and the area below that title. The border is thin if it is
-/// [`Color::Edge`].
+/// [`Color::ThinLine`].
 pub fn panel(key: &str, frame: Rect, room: Room, title: &str, border: Color) -> (Item, Rect) {
     let (top, bottom) = if room == Room::Narrow { (26.0, 3.0) } else { (36.0, 10.0) };
     let body = frame.sub_rect(12.0, top, frame.width - 24.0, frame.height - top - bottom);

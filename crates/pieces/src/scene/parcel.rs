@@ -1,6 +1,6 @@
 //! Draws a parcel, and the outline of one that is missing.
 
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Color, Dash, Point, Rect, Shape};
 
 /// Returns a parcel, 30 × 24 units at scale 1.
@@ -19,6 +19,6 @@ pub fn missing_parcel(center: Point, scale: f64) -> [Shape; 2] {
     let outline = Shape::rect(Rect::around(center, 30.0 * scale, 24.0 * scale), 2.0).hollow();
     [
         outline.stroke(Color::Bad, 1.5).dash(Dash::Dashed),
-        Shape::label(center, "?", (14.0 * scale).max(MIN_SIZE)).fill(Color::Bad),
+        Shape::centered_label(center, "?", (14.0 * scale).max(MIN_FONT_SIZE)).fill(Color::Bad),
     ]
 }

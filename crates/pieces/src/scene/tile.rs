@@ -1,6 +1,6 @@
 //! Draws a tile: a box with an icon and a label, which chooses the wording that fits.
 
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
 
 /// The icon in front of a [`Tile`]'s label.
@@ -31,7 +31,7 @@ pub struct Tile {
 
 impl Tile {
     /// Creates a tile that shows the first of `wordings` that fits. Each may have two lines. A tile
-    /// in [`Color::Soft`] is hollow.
+    /// in [`Color::SecondaryText`] is hollow.
     pub fn new(icon: Icon, wordings: &[&str], color: Color) -> Tile {
         let wordings = wordings.iter().map(ToString::to_string).collect();
         Tile { icon, wordings, color, dash: Dash::Solid }
@@ -44,7 +44,7 @@ impl Tile {
 
     /// Creates the placeholder of a row that holds nothing.
     pub fn empty(wordings: &[&str]) -> Tile {
-        Tile::text(wordings, Color::Soft)
+        Tile::text(wordings, Color::SecondaryText)
     }
 
     /// Dashes the outline, to show that the content is missing or not on disk.
@@ -60,8 +60,9 @@ impl Tile {
             Icon::Sign(_) | Icon::Countdown(_) => 19.0,
             Icon::Custom(width, _) => width,
         };
-        let width =
-            |label: &str| label.lines().map(|it| text::width(it, MIN_SIZE)).fold(0.0, f64::max);
+        let width = |label: &str| {
+            label.lines().map(|it| text::width(it, MIN_FONT_SIZE)).fold(0.0, f64::max)
+        };
         let fits = |label: &&String| {
             icon_width + width(label) <= frame.width - 6.0
                 && 16.0 * label.lines().count() as f64 <= frame.height - 4.0
@@ -72,15 +73,16 @@ impl Tile {
         let line = |(row, label): (u32, &str)| {
             let y = top + 16.0 * f64::from(row);
             match self.icon {
-                Icon::Blank => Shape::label(frame.center().offset(0.0, y), label, MIN_SIZE),
-                _ => {
-                    Shape::label(left.offset(icon_width, y), label, MIN_SIZE).anchor(Anchor::Start)
+                Icon::Blank => {
+                    Shape::centered_label(frame.center().offset(0.0, y), label, MIN_FONT_SIZE)
                 }
+                _ => Shape::centered_label(left.offset(icon_width, y), label, MIN_FONT_SIZE)
+                    .anchor(Anchor::Start),
             }
             .fill(self.color)
         };
         let outline = match self.color {
-            Color::Soft => Shape::rect(frame, 7.0).hollow().stroke(Color::Edge, 1.3),
+            Color::SecondaryText => Shape::rect(frame, 7.0).hollow().stroke(Color::ThinLine, 1.3),
             color => Shape::rect(frame, 7.0).tinted(color).stroke(color, 1.4),
         };
         Item::new(format!("{name}: {}", label.replace('\n', " ")), frame)
@@ -96,7 +98,7 @@ impl Tile {
             Icon::Key => vec![Sign::Key.shape(left.offset(12.5, 0.0), Color::Ink, 0.85)],
             Icon::Sign(sign) => vec![sign.shape(center, self.color, 0.8)],
             Icon::Countdown(share) => vec![
-                Shape::circle(center, 6.0).stroke(Color::Edge, 1.0),
+                Shape::circle(center, 6.0).stroke(Color::ThinLine, 1.0),
                 Shape::arc(center, 6.0, (0.0, 330.0 * share)).stroke(self.color, 2.2),
                 Shape::path(center, "M0-3v3h2.5").stroke(self.color, 1.4),
             ],

@@ -7,9 +7,9 @@ use course::exercise::assignment::normalize_id;
 use course::worksheet::{Answer, Submission, Worksheet};
 use lesson::link::Link;
 
-/// The result of [`Tab::record`].
+/// The result of [`Tab::record_answer`].
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Recorded {
+pub enum RecordAnswerResult {
     Saved,
     /// The run came with its address, and waits for [`Tab::claim_run`].
     AwaitingClaim,
@@ -19,7 +19,7 @@ pub enum Recorded {
 
 /// Returns the link that opens the item at index `at`, or the student's solution or attempt.
 /// Returns `None` for a question.
-pub fn lab_link(sheet: &Worksheet, work: &Submission, at: usize) -> Option<Link> {
+pub fn item_link(sheet: &Worksheet, work: &Submission, at: usize) -> Option<Link> {
     let item = sheet.items.get(at)?;
     let is_solved = work.has_answered(sheet, at);
     match &work.answers[at] {
@@ -46,24 +46,29 @@ impl Tab {
     }
 
     /// Saves the work on the screen as the answer to the item at index `at`.
-    pub fn record(&self, sheet: &Worksheet, at: usize, answer: Answer) -> Recorded {
+    pub fn record_answer(
+        &self,
+        sheet: &Worksheet,
+        at: usize,
+        answer: Answer,
+    ) -> RecordAnswerResult {
         let fingerprint = sheet.fingerprint();
         if self.student_sheet().as_ref() != Some(&fingerprint) || self.is_work_removed() {
-            return Recorded::Ignored;
+            return RecordAnswerResult::Ignored;
         }
         self.restore(&fingerprint);
-        let Some(work) = self.submission(sheet) else { return Recorded::Ignored };
+        let Some(work) = self.submission(sheet) else { return RecordAnswerResult::Ignored };
         if work.has_answered(sheet, at) && (answer.is_blank() || answer.is_attempt()) {
-            return Recorded::Ignored;
+            return RecordAnswerResult::Ignored;
         }
         if let Answer::Solution(run) = &answer
             && challenge::name(run).is_none()
             && !self.is_own_run.get()
             && !matches!(&work.answers[at], Answer::Solution(own) if own.same_run(run))
         {
-            return Recorded::AwaitingClaim;
+            return RecordAnswerResult::AwaitingClaim;
         }
         self.edit_submission(sheet, |work| work.record(sheet, at, answer));
-        Recorded::Saved
+        RecordAnswerResult::Saved
     }
 }

@@ -19,7 +19,7 @@ pub enum Change {
     /// The draft is about to run.
     Run,
     /// The draft passed the test.
-    Pass,
+    PassedTest,
 }
 
 /// The learner's work on a challenge, as it was read from storage.
@@ -28,16 +28,16 @@ pub struct Draft {
     challenge: Challenge,
     pub attempt: Rc<Option<Attempt>>,
     /// Whether the draft would be lost with this tab.
-    pub is_at_risk: bool,
+    pub is_lost_on_tab_close: bool,
 }
 
 /// Whether `source` does not fit into a link.
 pub fn is_too_long(source: &str) -> bool {
-    source.len() > script::limits::SOURCE_BYTES
+    source.len() > script::limits::SOURCE_BYTES_MAX
 }
 
 fn starter(challenge: Challenge) -> &'static str {
-    texts::task(challenge.name()).map_or("", |task| task.starter_code)
+    texts::task_texts(challenge.name()).map_or("", |task| task.starter_code)
 }
 
 impl Draft {
@@ -58,8 +58,13 @@ impl Tab {
     /// Returns the work on `challenge` of the owner on the screen.
     pub fn draft(&self, challenge: Challenge) -> Draft {
         let suffix = self.storage_key_suffix();
-        let is_at_risk = self.get(StorageKey::UnsavedCode(challenge.name(), &suffix)).is_some();
-        Draft { challenge, attempt: Rc::new(self.attempt(challenge, &suffix)), is_at_risk }
+        let is_lost_on_tab_close =
+            self.get(StorageKey::UnsavedCode(challenge.name(), &suffix)).is_some();
+        Draft {
+            challenge,
+            attempt: Rc::new(self.attempt(challenge, &suffix)),
+            is_lost_on_tab_close,
+        }
     }
 
     fn unsaved_attempt(&self, challenge: Challenge, suffix: &str) -> Option<Attempt> {
@@ -108,7 +113,7 @@ impl Tab {
             Change::Edit(text) => attempt.draft = text,
             Change::Replace(text) => attempt.replace(&text),
             Change::Run => attempt.record_run(&base),
-            Change::Pass => attempt.record_pass(),
+            Change::PassedTest => attempt.record_pass(),
         }
         self.save(&attempt, &base);
     }

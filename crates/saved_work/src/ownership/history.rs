@@ -94,7 +94,7 @@ impl Tab {
             Visit { sheet: None, ..self.practice(entry) }
         } else if known.is_empty() {
             self.item(&entry.task).unwrap_or_else(|| self.practice(entry))
-        } else if entry.token.is_none() || self.is_orphan(known) {
+        } else if entry.token.is_none() || self.is_owner_work_cleared(known) {
             self.practice(entry)
         } else {
             entry
@@ -106,14 +106,14 @@ impl Tab {
 
     /// Returns a new visit to `task` by this tab's student, if it is one of their items.
     fn item(&self, task: &str) -> Option<Visit> {
-        let sheet = self.position()?.0;
+        let sheet = self.worksheet_position()?.0;
         let last = self.next.borrow();
         // A task stays practice while the learner works on it, though each run is a new entry.
         let is_practiced = last.token.is_none() && last.task == task;
         if is_practiced || !self.is_signed_in(&sheet) || !self.lists(&sheet, task) {
             return None;
         }
-        let token = self.get(StorageKey::Token(&sheet));
+        let token = self.get(StorageKey::StudentToken(&sheet));
         Some(Visit { sheet: Some(sheet), token, deletion: 0, task: task.to_string() })
     }
 
@@ -126,7 +126,7 @@ impl Tab {
         let latest = || {
             self.get(StorageKey::LastOpenedSheet).filter(|it| task.contains(' ') && may_list(it))
         };
-        let lost = || entry.sheet.filter(|it| self.get(StorageKey::Token(it)).is_none());
+        let lost = || entry.sheet.filter(|it| self.get(StorageKey::StudentToken(it)).is_none());
         let sheet = if last.task == task {
             last.sheet.clone()
         } else {
@@ -142,8 +142,10 @@ impl Tab {
 
     /// Whether `owner` is a student whose work was cleared from the browser's storage. Such an
     /// entry opens as practice, and shows only what its address holds.
-    pub fn is_orphan(&self, owner: &str) -> bool {
-        owner.split_once('-').is_some_and(|(sheet, _)| self.get(StorageKey::Token(sheet)).is_none())
+    pub fn is_owner_work_cleared(&self, owner: &str) -> bool {
+        owner
+            .split_once('-')
+            .is_some_and(|(sheet, _)| self.get(StorageKey::StudentToken(sheet)).is_none())
     }
 
     /// Puts the current entry on the screen.
@@ -170,8 +172,8 @@ impl Tab {
     fn way_out_of(&self, visit: &Visit) -> Option<String> {
         let sheet = match visit.sheet.as_ref().zip(visit.token.as_ref()) {
             Some((sheet, token)) => {
-                let is_own =
-                    self.get(StorageKey::Token(sheet))? == *token && self.is_signed_in(sheet);
+                let is_own = self.get(StorageKey::StudentToken(sheet))? == *token
+                    && self.is_signed_in(sheet);
                 (!is_own).then(|| sheet.clone())?
             }
             None => {
@@ -221,11 +223,11 @@ impl Tab {
 
     /// Returns the fingerprint of the worksheet to which the work on the screen belongs.
     pub fn student_sheet(&self) -> Option<String> {
-        self.nearby_sheet().filter(|_| self.shown.borrow().token.is_some())
+        self.sheet_to_return_to().filter(|_| self.shown.borrow().token.is_some())
     }
 
     /// Returns that fingerprint, or in practice that of the worksheet to offer a way back to.
-    pub fn nearby_sheet(&self) -> Option<String> {
+    pub fn sheet_to_return_to(&self) -> Option<String> {
         self.shown.borrow().sheet.clone()
     }
 
@@ -248,7 +250,7 @@ impl Tab {
         let mut sheets = self.student_sheet().into_iter().chain(self.own_sheet());
         // A worksheet that has lost its storage may have been assessed.
         let is_lost =
-            self.nearby_sheet().is_some_and(|it| self.get(StorageKey::Sheet(&it)).is_none());
+            self.sheet_to_return_to().is_some_and(|it| self.get(StorageKey::Sheet(&it)).is_none());
         if is_lost || sheets.any(|it| self.is_assessed_sheet(&it) && self.lists(&it, &task)) {
             return link.with_param("code", None);
         }
@@ -259,7 +261,7 @@ impl Tab {
     pub fn is_last_item(&self) -> Option<bool> {
         let tasks = self.get(StorageKey::Tasks(&self.student_sheet()?))?;
         let task = &self.shown.borrow().task;
-        let opened = self.position().and_then(|(_, item)| item);
+        let opened = self.worksheet_position().and_then(|(_, item)| item);
         // The first line is no item, and the last one is the hand-in.
         let items = || tasks.lines().skip(1);
         let at = opened.filter(|at| items().nth(*at) == Some(task));
@@ -285,7 +287,7 @@ impl Tab {
 
     /// Returns the fingerprint of the worksheet that this tab works on, and the index of the item
     /// that it opened last.
-    pub fn position(&self) -> Option<(String, Option<usize>)> {
+    pub fn worksheet_position(&self) -> Option<(String, Option<usize>)> {
         let text = self.get(StorageKey::TabPosition)?;
         let (sheet, item) = text.split_once(' ').filter(|(_, item)| *item != LEFT)?;
         Some((sheet.to_string(), item.parse().ok()))
@@ -328,7 +330,7 @@ impl Tab {
     /// Makes this the author's tab, and ends any preview: the runs that a lecturer opens to prepare
     /// items are no student's work.
     pub fn open_builder(&self) {
-        self.set(StorageKey::Author, "yes");
+        self.set(StorageKey::IsAuthorTab, "yes");
         self.set(StorageKey::LastOpenedSheet, "");
         self.set(StorageKey::TabPosition, "");
     }
@@ -336,7 +338,8 @@ impl Tab {
     /// Whether `sheet` is the builder's draft, in a tab that came from the builder. Any other tab
     /// may be a student's, and gets no link to the model answers.
     pub fn is_preview(&self, sheet: &Worksheet) -> bool {
-        self.get(StorageKey::Author).is_some() && self.builder_draft().to_link() == sheet.to_link()
+        self.get(StorageKey::IsAuthorTab).is_some()
+            && self.builder_draft().to_link() == sheet.to_link()
     }
 
     /// Returns the worksheet with this fingerprint, if it has been opened in this browser.

@@ -5,7 +5,7 @@ use crate::progress::{Progress, hash};
 
 /// The result of an import.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Import {
+pub enum ImportResult {
     Merged,
     /// The saved progress was damaged, so the file has taken its place. A copy of it is kept.
     ReplacedDamaged,
@@ -14,26 +14,28 @@ pub enum Import {
     /// The saved progress is from a newer version, and must not be overwritten.
     NewerSaved,
     /// The storage is full or blocked.
-    Refused,
+    StorageRefused,
 }
 
 impl Tab {
     /// Imports the text of a progress file.
-    pub fn import_progress(&self, file: &str) -> Import {
-        let Some(mut progress) = Progress::read(file.trim()) else { return Import::UnreadableFile };
+    pub fn import_progress(&self, file: &str) -> ImportResult {
+        let Some(mut progress) = Progress::read(file.trim()) else {
+            return ImportResult::UnreadableFile;
+        };
         let saved = self.progress_text();
         if saved.as_deref().is_some_and(Progress::is_newer) {
-            return Import::NewerSaved;
+            return ImportResult::NewerSaved;
         }
         let damaged = saved.filter(|text| Progress::read(text).is_none());
         let is_backed_up = damaged.as_ref().is_none_or(|text| self.back_up_damaged(text));
         progress.merge(self.progress());
         if !is_backed_up || !self.write_progress(&self.storage_key_suffix(), &progress) {
-            Import::Refused
+            ImportResult::StorageRefused
         } else if damaged.is_some() {
-            Import::ReplacedDamaged
+            ImportResult::ReplacedDamaged
         } else {
-            Import::Merged
+            ImportResult::Merged
         }
     }
 

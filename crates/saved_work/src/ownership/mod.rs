@@ -22,10 +22,10 @@ mod students;
 #[cfg(test)]
 mod tests;
 
-pub use answers::{Recorded, lab_link};
+pub use answers::{RecordAnswerResult, item_link};
 pub use drafts::{Change, Draft, is_too_long};
-pub use import::Import;
-pub use replies::{OpenReply, Unsaved};
+pub use import::ImportResult;
+pub use replies::{OpenReply, UnsavedReason};
 pub use storage::{Area, Storage, StorageKey};
 pub use students::PracticeCodePolicy;
 

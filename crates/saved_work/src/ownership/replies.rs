@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 /// The reason why a reply is not saved.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Unsaved {
+pub enum UnsavedReason {
     TooLong,
     /// The storage is full or blocked.
     Refused,
@@ -52,15 +52,15 @@ impl Tab {
     }
 
     /// Returns why `open` would be lost with this tab, if it would.
-    pub fn why_unsaved(&self, open: &OpenReply) -> Option<Unsaved> {
+    pub fn why_unsaved(&self, open: &OpenReply) -> Option<UnsavedReason> {
         if open.reply == open.base {
             None
         } else if open.reply.is_too_long() {
-            Some(Unsaved::TooLong)
+            Some(UnsavedReason::TooLong)
         } else if self.progress_text().is_some_and(|text| Progress::read(&text).is_none()) {
-            Some(Unsaved::Unreadable)
+            Some(UnsavedReason::Unreadable)
         } else {
-            Some(Unsaved::Refused)
+            Some(UnsavedReason::Refused)
         }
     }
 }

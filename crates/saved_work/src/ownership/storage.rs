@@ -33,17 +33,17 @@ pub trait Storage {
 #[derive(Copy, Clone)]
 pub enum StorageKey<'s> {
     /// The worksheet that the lecturer is editing in the builder, in the file format.
-    Draft,
+    BuilderDraft,
     /// A backup of the draft for undo, made before the draft is replaced or an item is removed.
-    PreviousDraft,
+    BuilderDraftBackup,
     /// The draft's fingerprint when it was last handed out.
-    HandedOut,
+    HandedOutFingerprint,
     /// The link of an opened worksheet.
     Sheet(&'s str),
     /// The current student's answers, encoded as a hand-in link.
     Answers(&'s str),
     /// The current student's token.
-    Token(&'s str),
+    StudentToken(&'s str),
     /// A token that changes whenever the current student does, even to an earlier one.
     StudentSwitchToken(&'s str),
     /// The other students, one on each line: a token, a space and the answers.
@@ -61,9 +61,9 @@ pub enum StorageKey<'s> {
     /// In the tab: its worksheet's fingerprint, and the index of the item that was opened last.
     TabPosition,
     /// In the tab: the token and the turn of the student who entered their ID there.
-    Claim(&'s str),
+    TabStudentClaim(&'s str),
     /// In the tab: set once it has shown the builder.
-    Author,
+    IsAuthorTab,
     /// In the tab: a link that the builder has yet to add as an item.
     PendingLink,
     /// In the tab: code that did not fit into the progress. Holds the challenge and the suffix.
@@ -75,12 +75,12 @@ pub enum StorageKey<'s> {
 impl StorageKey<'_> {
     fn key(self) -> String {
         let (name, end) = match self {
-            StorageKey::Draft => ("draft", ""),
-            StorageKey::PreviousDraft => ("previous-draft", ""),
-            StorageKey::HandedOut => ("handed-out", ""),
+            StorageKey::BuilderDraft => ("draft", ""),
+            StorageKey::BuilderDraftBackup => ("previous-draft", ""),
+            StorageKey::HandedOutFingerprint => ("handed-out", ""),
             StorageKey::Sheet(sheet) => ("sheet-", sheet),
             StorageKey::Answers(sheet) => ("answers-", sheet),
-            StorageKey::Token(sheet) => ("token-", sheet),
+            StorageKey::StudentToken(sheet) => ("token-", sheet),
             StorageKey::StudentSwitchToken(sheet) => ("turn-", sheet),
             StorageKey::OtherStudents(sheet) => ("aside-", sheet),
             StorageKey::Tasks(sheet) => ("tasks-", sheet),
@@ -88,8 +88,8 @@ impl StorageKey<'_> {
             StorageKey::Deletions => ("deletions", ""),
             StorageKey::LastOpenedSheet => ("latest", ""),
             StorageKey::TabPosition => ("tab", ""),
-            StorageKey::Claim(sheet) => ("claim-", sheet),
-            StorageKey::Author => ("author", ""),
+            StorageKey::TabStudentClaim(sheet) => ("claim-", sheet),
+            StorageKey::IsAuthorTab => ("author", ""),
             StorageKey::PendingLink => ("offered", ""),
             StorageKey::UnsavedCode(name, suffix) | StorageKey::UnsavedReply(name, suffix) => {
                 return format!("patternscope-draft-{name}{suffix}");
@@ -105,8 +105,8 @@ impl StorageKey<'_> {
     fn area(self) -> Area {
         match self {
             StorageKey::TabPosition
-            | StorageKey::Claim(_)
-            | StorageKey::Author
+            | StorageKey::TabStudentClaim(_)
+            | StorageKey::IsAuthorTab
             | StorageKey::PendingLink
             | StorageKey::UnsavedCode(..)
             | StorageKey::UnsavedReply(..) => Area::Tab,

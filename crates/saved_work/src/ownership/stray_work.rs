@@ -39,18 +39,18 @@ impl Tab {
         progress.merge(other);
         merge_answers(sheet, &mut work, &stray.work);
 
-        let mut roster = self.roster(&work.worksheet);
-        roster.answers = work.to_link();
+        let mut roster = self.roster(&work.worksheet_fingerprint);
+        roster.current_answers = work.to_link();
         let is_copied = self.change_progress_of(&suffix_of(&token), |own| *own = progress)
-            && self.try_set_all(&roster.slots(&work.worksheet));
-        self.back_up(&work.worksheet);
+            && self.try_set_all(&roster.storage_entries(&work.worksheet_fingerprint));
+        self.back_up(&work.worksheet_fingerprint);
 
-        let mut roster = self.roster(&work.worksheet);
-        roster.remove_from_aside(&stray.token);
+        let mut roster = self.roster(&work.worksheet_fingerprint);
+        roster.remove_other_student(&stray.token);
         if let Some(rest) = leftovers(sheet, &work, &stray) {
-            roster.put_aside(&stray.token, &rest.to_link());
+            roster.add_other_student(&stray.token, &rest.to_link());
         }
-        if !is_copied || !self.try_set_all(&roster.slots(&work.worksheet)) {
+        if !is_copied || !self.try_set_all(&roster.storage_entries(&work.worksheet_fingerprint)) {
             return Err(REFUSED.into());
         }
         self.erase(&suffix_of(&stray.token));

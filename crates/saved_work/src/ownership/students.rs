@@ -34,9 +34,9 @@ fn backed_up(sheet: &str) -> [StorageKey<'_>; 7] {
         StorageKey::Sheet,
         StorageKey::Tasks,
         StorageKey::Answers,
-        StorageKey::Claim,
+        StorageKey::TabStudentClaim,
         StorageKey::StudentSwitchToken,
-        StorageKey::Token,
+        StorageKey::StudentToken,
     ];
     let [link, tasks, answers, claim, turn, token] = of_sheet.map(|slot| slot(sheet));
     [StorageKey::TabPosition, link, tasks, answers, claim, turn, token]
@@ -52,27 +52,27 @@ pub(super) struct Student {
 pub(super) struct Roster {
     aside: String,
     turn: String,
-    pub answers: String,
+    pub current_answers: String,
     token: String,
 }
 
 impl Roster {
     /// Lists the slots in the order of writing. Other tabs react at once, so they must lose their
     /// claim before the answers change.
-    pub fn slots(self, sheet: &str) -> [(StorageKey<'_>, String); 4] {
+    pub fn storage_entries(self, sheet: &str) -> [(StorageKey<'_>, String); 4] {
         [
             (StorageKey::OtherStudents(sheet), self.aside),
             (StorageKey::StudentSwitchToken(sheet), self.turn),
-            (StorageKey::Token(sheet), self.token),
-            (StorageKey::Answers(sheet), self.answers),
+            (StorageKey::StudentToken(sheet), self.token),
+            (StorageKey::Answers(sheet), self.current_answers),
         ]
     }
 
-    pub fn put_aside(&mut self, token: &str, answers: &str) {
+    pub fn add_other_student(&mut self, token: &str, answers: &str) {
         self.aside = format!("{token} {answers}\n{}", self.aside);
     }
 
-    pub fn remove_from_aside(&mut self, token: &str) {
+    pub fn remove_other_student(&mut self, token: &str) {
         let is_other = |line: &&str| line.split(' ').next() != Some(token);
         self.aside = self.aside.split_inclusive('\n').filter(is_other).collect();
     }
@@ -113,14 +113,15 @@ impl Tab {
     fn current_claim(&self, sheet: &str) -> Option<String> {
         Some(format!(
             "{} {}",
-            self.get(StorageKey::Token(sheet))?,
+            self.get(StorageKey::StudentToken(sheet))?,
             self.get(StorageKey::StudentSwitchToken(sheet))?
         ))
     }
 
     pub(super) fn is_signed_in(&self, sheet: &str) -> bool {
         let Some(claim) = self.current_claim(sheet) else { return false };
-        claim == self.backup.borrow().claim || Some(claim) == self.get(StorageKey::Claim(sheet))
+        claim == self.backup.borrow().claim
+            || Some(claim) == self.get(StorageKey::TabStudentClaim(sheet))
     }
 
     pub(super) fn back_up(&self, sheet: &str) {
@@ -133,7 +134,7 @@ impl Tab {
     /// Stores this tab's student again if the storage was cleared, so that new work has an owner.
     pub(super) fn restore(&self, sheet: &str) {
         let backup = self.backup.borrow();
-        if backup.sheet == sheet && self.get(StorageKey::Token(sheet)).is_none() {
+        if backup.sheet == sheet && self.get(StorageKey::StudentToken(sheet)).is_none() {
             for (slot, value) in backed_up(sheet).into_iter().zip(&backup.values) {
                 self.set(slot, value);
             }
@@ -142,20 +143,20 @@ impl Tab {
 
     /// Drops the backup if the storage was cleared. The student has moved on without typing.
     pub(super) fn drop_cleared_backup(&self) {
-        if self.get(StorageKey::Token(&self.backup.borrow().sheet)).is_none() {
+        if self.get(StorageKey::StudentToken(&self.backup.borrow().sheet)).is_none() {
             self.backup.take();
         }
     }
 
     /// Returns the work of this tab's student, or `None` if the tab has to ask who is there.
     pub fn submission(&self, sheet: &Worksheet) -> Option<Submission> {
-        self.readable_answers(sheet).filter(|work| self.is_signed_in(&work.worksheet))
+        self.readable_answers(sheet).filter(|work| self.is_signed_in(&work.worksheet_fingerprint))
     }
 
     /// Returns the current answers as stored. After an interrupted switch, they are still aside.
     fn answers_text(&self, sheet: &str) -> Option<String> {
         self.get(StorageKey::Answers(sheet)).or_else(|| {
-            let start = format!("{} ", self.get(StorageKey::Token(sheet))?);
+            let start = format!("{} ", self.get(StorageKey::StudentToken(sheet))?);
             let aside = self.get(StorageKey::OtherStudents(sheet))?;
             aside.lines().find_map(|line| line.strip_prefix(&start)).map(str::to_string)
         })
@@ -178,8 +179,8 @@ impl Tab {
         Roster {
             aside: text(StorageKey::OtherStudents(sheet)),
             turn: text(StorageKey::StudentSwitchToken(sheet)),
-            answers: self.answers_text(sheet).unwrap_or_default(),
-            token: text(StorageKey::Token(sheet)),
+            current_answers: self.answers_text(sheet).unwrap_or_default(),
+            token: text(StorageKey::StudentToken(sheet)),
         }
     }
 
@@ -189,18 +190,19 @@ impl Tab {
         self.restore(&sheet.fingerprint());
         let Some(mut work) = self.submission(sheet) else { return };
         change(&mut work);
-        let roster = Roster { answers: work.to_link(), ..self.roster(&work.worksheet) };
-        self.set_all(&roster.slots(&work.worksheet));
-        self.back_up(&work.worksheet);
+        let roster =
+            Roster { current_answers: work.to_link(), ..self.roster(&work.worksheet_fingerprint) };
+        self.set_all(&roster.storage_entries(&work.worksheet_fingerprint));
+        self.back_up(&work.worksheet_fingerprint);
     }
 
     pub(super) fn current(&self, sheet: &Worksheet) -> Student {
         let work = self.current_answers(sheet);
-        if let Some(token) = self.get(StorageKey::Token(&work.worksheet)) {
+        if let Some(token) = self.get(StorageKey::StudentToken(&work.worksheet_fingerprint)) {
             return Student { token, work };
         }
         let student = Student { token: self.storage.new_token(), work };
-        self.set(StorageKey::Token(&student.work.worksheet), &student.token);
+        self.set(StorageKey::StudentToken(&student.work.worksheet_fingerprint), &student.token);
         self.inherit_drafts(&student);
         student
     }
@@ -208,7 +210,7 @@ impl Tab {
     /// Returns the students who are put aside, the latest first.
     pub(super) fn others(&self, sheet: &Worksheet) -> Vec<Student> {
         let fingerprint = sheet.fingerprint();
-        let current = self.get(StorageKey::Token(&fingerprint));
+        let current = self.get(StorageKey::StudentToken(&fingerprint));
         let read = |line: &str| {
             let (token, link) =
                 line.split_once(' ').filter(|it| Some(it.0) != current.as_deref())?;
@@ -235,18 +237,20 @@ impl Tab {
 
     /// Returns the roster in which `student` is current, and the one before them is not listed.
     fn roster_with(&self, student: &Student) -> Roster {
-        let mut before = self.roster(&student.work.worksheet);
-        before.remove_from_aside(&before.token.clone());
+        let mut before = self.roster(&student.work.worksheet_fingerprint);
+        before.remove_other_student(&before.token.clone());
         Roster {
             aside: before.aside,
             turn: self.storage.new_token(),
-            answers: student.work.to_link(),
+            current_answers: student.work.to_link(),
             token: student.token.clone(),
         }
     }
 
     fn make_current(&self, sheet: &Worksheet, student: &Student) {
-        self.set_all(&self.roster_with(student).slots(&student.work.worksheet));
+        self.set_all(
+            &self.roster_with(student).storage_entries(&student.work.worksheet_fingerprint),
+        );
         self.begin_turn(sheet, student);
     }
 
@@ -257,22 +261,25 @@ impl Tab {
 
     /// Puts the current student aside, even if their answers are unreadable, for `next`.
     fn switch_to(&self, sheet: &Worksheet, next: &Student) -> Result<(), String> {
-        let fingerprint = &next.work.worksheet;
+        let fingerprint = &next.work.worksheet_fingerprint;
         let current = self.current(sheet);
         let has_work = self.has_work(&current) || self.readable_answers(sheet).is_none();
         let mut roster = self.roster_with(next);
         if has_work {
             let answers = self.answers_text(fingerprint);
-            roster.put_aside(&current.token, &answers.unwrap_or_else(|| current.work.to_link()));
+            roster.add_other_student(
+                &current.token,
+                &answers.unwrap_or_else(|| current.work.to_link()),
+            );
         }
         let was_durable = self.is_durable(StorageKey::Answers(fingerprint));
         // Clear the answers in between, so that they are never stored beside another's token.
-        let [aside, turn, token, answers] = roster.slots(fingerprint);
+        let [aside, turn, token, answers] = roster.storage_entries(fingerprint);
         let slots = [aside, turn, (answers.0, String::new()), token, answers];
         if self.try_set_all(&slots) {
             let mut roster = self.roster(fingerprint);
-            roster.remove_from_aside(&next.token);
-            self.set_all(&roster.slots(fingerprint));
+            roster.remove_other_student(&next.token);
+            self.set_all(&roster.storage_entries(fingerprint));
         } else if has_work && was_durable {
             return Err("this browser’s storage is too full for another student’s work".into());
         } else {
@@ -295,7 +302,7 @@ impl Tab {
             self.make_current(sheet, &current);
         }
         self.set(
-            StorageKey::Claim(&fingerprint),
+            StorageKey::TabStudentClaim(&fingerprint),
             &self.current_claim(&fingerprint).unwrap_or_default(),
         );
         self.activate(sheet, None);
@@ -341,9 +348,12 @@ impl Tab {
         }
         let Student { token, work } = self.current(sheet);
         // A storage that refuses the next student still lets the answers be removed.
-        if self.stored(StorageKey::Token(&work.worksheet)).is_none_or(|stored| stored == token) {
-            self.remove_stored(StorageKey::StudentSwitchToken(&work.worksheet));
-            self.remove_stored(StorageKey::Answers(&work.worksheet));
+        if self
+            .stored(StorageKey::StudentToken(&work.worksheet_fingerprint))
+            .is_none_or(|stored| stored == token)
+        {
+            self.remove_stored(StorageKey::StudentSwitchToken(&work.worksheet_fingerprint));
+            self.remove_stored(StorageKey::Answers(&work.worksheet_fingerprint));
         }
         self.make_current(sheet, &self.new_student(sheet, ""));
         self.withdraw_drafts(&token);
@@ -361,7 +371,7 @@ impl Tab {
 
     fn delete_practice(&self, item: &Item, work: &Submission) {
         if let Some(link) = item.link_for(&work.student_id) {
-            self.close_practice(&work.worksheet, &link);
+            self.close_practice(&work.worksheet_fingerprint, &link);
         }
         if let Some(name) = challenge_of(item) {
             self.change_progress_of("", |all| all.challenges.retain(|it| it.challenge != name));
@@ -390,7 +400,9 @@ impl Tab {
         }
         let list = copied.text();
         let is_copied = self.change_progress_of(&suffix_of(&student.token), |it| it.merge(copied));
-        if is_copied && self.is_durable(StorageKey::Token(&student.work.worksheet)) {
+        if is_copied
+            && self.is_durable(StorageKey::StudentToken(&student.work.worksheet_fingerprint))
+        {
             self.set(StorageKey::InheritedDrafts(&student.token), &list);
         }
     }

@@ -62,7 +62,7 @@ pub struct Progress {
     pub answers: Vec<Answer>,
     /// Exercises that were solved.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub exercises: Vec<Solved>,
+    pub exercises: Vec<SolvedExercise>,
     /// The furthest part reached in each story that has chapters.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     bookmarks: Vec<Bookmark>,
@@ -123,7 +123,7 @@ pub struct Answer {
 
 /// An exercise that was solved.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Solved {
+pub struct SolvedExercise {
     /// The exercise's name, made of its pattern and its id: `quorum.lost-write`.
     pub exercise: String,
     /// The number of interventions in the learner's shortest solution so far.
@@ -284,7 +284,7 @@ impl Progress {
     pub fn solved(&mut self, name: &str, used: u32) {
         match self.exercises.iter_mut().find(|solved| solved.exercise == name) {
             Some(solved) => solved.used = solved.used.min(used),
-            None => self.exercises.push(Solved { exercise: name.to_string(), used }),
+            None => self.exercises.push(SolvedExercise { exercise: name.to_string(), used }),
         }
     }
 

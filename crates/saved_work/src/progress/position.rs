@@ -12,34 +12,34 @@ use sim::sorted::sort_by_key;
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub enum PositionKind {
     /// The first part of a chapter.
-    First,
+    ChapterStart,
     /// A later part of a chapter.
-    Inside,
+    InsideChapter,
     /// A part of a changed chapter, which may lack the parts before it.
-    Changed,
+    InChangedChapter,
     /// A part of a story without chapters.
-    Story,
+    InChapterlessStory,
     /// The closing page, which only earlier versions have saved.
-    End,
+    ClosingPage,
 }
 
 impl PositionKind {
     const ALL: [PositionKind; 5] = [
-        PositionKind::First,
-        PositionKind::Inside,
-        PositionKind::Changed,
-        PositionKind::Story,
-        PositionKind::End,
+        PositionKind::ChapterStart,
+        PositionKind::InsideChapter,
+        PositionKind::InChangedChapter,
+        PositionKind::InChapterlessStory,
+        PositionKind::ClosingPage,
     ];
 
     /// Returns the name that is stored.
     fn name(self) -> &'static str {
         match self {
-            PositionKind::First => "first",
-            PositionKind::Inside => "inside",
-            PositionKind::Changed => "changed",
-            PositionKind::Story => "story",
-            PositionKind::End => "end",
+            PositionKind::ChapterStart => "first",
+            PositionKind::InsideChapter => "inside",
+            PositionKind::InChangedChapter => "changed",
+            PositionKind::InChapterlessStory => "story",
+            PositionKind::ClosingPage => "end",
         }
     }
 }
@@ -89,14 +89,15 @@ impl Progress {
     /// Records that the reader is at `position`, if that counts as progress.
     pub fn reach(&mut self, position: &Position<'_>) {
         let Position { pattern, part, total_parts: of, kind, ends_chapter, ref link } = *position;
-        if matches!(kind, PositionKind::Story | PositionKind::End) {
-            let is_done = kind == PositionKind::End || part == of && self.story(pattern).is_some();
+        if matches!(kind, PositionKind::InChapterlessStory | PositionKind::ClosingPage) {
+            let is_done =
+                kind == PositionKind::ClosingPage || part == of && self.story(pattern).is_some();
             return self.record_part(pattern, (part, of), is_done);
         }
         let known = self.bookmark(pattern).map_or(0, |bookmark| bookmark.part);
         // Following a link into the middle of a chapter does not count as reading up to there.
-        let is_next = part <= known.saturating_add(1) || kind == PositionKind::Changed;
-        if is_next || kind == PositionKind::First {
+        let is_next = part <= known.saturating_add(1) || kind == PositionKind::InChangedChapter;
+        if is_next || kind == PositionKind::ChapterStart {
             self.advance(Bookmark { pattern: pattern.to_string(), part, of, link: link.clone() });
         }
         if let Some(index) = ends_chapter.filter(|_| is_next) {

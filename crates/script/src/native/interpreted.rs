@@ -78,6 +78,9 @@ impl Engine for Interpreted {
     fn run(&mut self, operation: Operation, node: u32, input: &str, fuel: u32) -> OperationResult {
         self.is_used = true;
         let output = self.output(operation, node, input, fuel);
-        OperationResult { output, fuel: self.fuel.get(&self.store).i32().unwrap_or_default() }
+        OperationResult {
+            output,
+            remaining_fuel: self.fuel.get(&self.store).i32().unwrap_or_default(),
+        }
     }
 }

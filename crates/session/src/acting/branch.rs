@@ -10,7 +10,7 @@ use lesson::live::{self, ActionStyle, FeedItem, LIVE_MODE_PARAM, Outcome};
 use lesson::run::trace::InterventionSource;
 use sim::time::Time;
 use std::rc::Rc;
-use what_if::timed_line;
+use what_if::parse_timed_skip;
 
 /// A branch plays so slowly that its whole story would take this long on the screen, in ms.
 const STORY_MS: u64 = 12_000;
@@ -45,7 +45,8 @@ impl Session {
             match planned.source {
                 InterventionSource::Script(line) if is_past => {
                     is_script_used = true;
-                    let is_own = |skip: &&String| timed_line(skip).is_some_and(|it| it.0 == line);
+                    let is_own =
+                        |skip: &&String| parse_timed_skip(skip).is_some_and(|it| it.0 == line);
                     link.skipped_script_lines
                         .extend(self.link.skipped_script_lines.iter().filter(is_own).cloned());
                 }
@@ -54,7 +55,7 @@ impl Session {
                 }
                 _ if !is_past => {}
                 InterventionSource::Given(index) => {
-                    link.interventions.push(self.link.given[index as usize].clone())
+                    link.interventions.push(self.link.given_interventions[index as usize].clone())
                 }
                 InterventionSource::Link(index) => {
                     link.interventions.push(self.link.interventions[index as usize].clone())
@@ -76,7 +77,7 @@ impl Session {
 
     /// Returns the link at which the learner left free play, if they have been there.
     pub fn last_free_play_link(&self) -> Option<&Link> {
-        self.left.free_play.as_deref().map(|(link, _)| link)
+        self.left.free_play_link_and_speed.as_deref().map(|(link, _)| link)
     }
 
     /// Returns the link at which the learner left the story for free play.
@@ -181,17 +182,18 @@ impl Session {
     /// Returns this session, which follows `before`, with the ways back to the story and to free
     /// play, and with a speed that suits its run.
     pub(crate) fn with_ways_back(mut self, before: &Session) -> Session {
-        self.left.free_play.clone_from(&before.left.free_play);
+        self.left.free_play_link_and_speed.clone_from(&before.left.free_play_link_and_speed);
         self.left.changed_story_link.clone_from(&before.left.changed_story_link);
         let has_actions = !self.link.interventions.is_empty();
         match (before.live, self.live) {
             (Some(_), None) => {
-                self.left.free_play = Some(Rc::new((before.moment_link(), before.speed)))
+                self.left.free_play_link_and_speed =
+                    Some(Rc::new((before.moment_link(), before.speed)))
             }
             (None, Some(_)) => {
                 let is_own = before.can_branch() && !before.is_unchanged_original();
                 self.left.changed_story_link = is_own.then(|| Rc::new(before.moment_link()));
-                let left = before.left.free_play.as_deref();
+                let left = before.left.free_play_link_and_speed.as_deref();
                 let left = left.filter(|(link, _)| link.same_run(&self.link));
                 if self.branches_from(before) {
                     self.inherited = self.count_shared().or(Some(0));

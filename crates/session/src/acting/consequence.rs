@@ -31,7 +31,7 @@ pub(crate) struct Clicker {
     /// The times at which it has stopped.
     visited: SortedMap<Time, Cause>,
     /// The moment at which the running clock stops.
-    pub next: Option<Stop>,
+    pub next_stop: Option<Stop>,
 }
 
 /// The moment to which the clock is running.
@@ -93,18 +93,18 @@ fn is_step(trace: &Trace, event: u32) -> bool {
 
 impl Session {
     /// Whether the run is shown in presentation mode.
-    pub fn is_presented(&self) -> bool {
+    pub fn is_in_presentation_mode(&self) -> bool {
         self.is_presented
     }
 
     /// Whether the clock of a live run goes on until it is paused.
-    pub fn runs_freely(&self) -> bool {
-        self.live.is_some() && self.playing && self.clicker.next.is_none()
+    pub fn runs_until_paused(&self) -> bool {
+        self.live.is_some() && self.playing && self.clicker.next_stop.is_none()
     }
 
     /// Returns the speed of a live run's clock, in percent.
     pub fn clock_speed(&self) -> u16 {
-        self.clicker.next.map_or(self.speed, |stop| stop.speed.max(self.speed))
+        self.clicker.next_stop.map_or(self.speed, |stop| stop.speed.max(self.speed))
     }
 
     /// Returns the news at the moment at which a live run is paused.
@@ -148,8 +148,8 @@ impl Session {
     /// Returns the presented live run after `action`, or `None` if presenting makes no difference.
     pub(crate) fn update_presented(&self, action: &Action) -> Option<Session> {
         let paused_at = |time| Session { playing: false, ..self.clone() }.at_time(time);
-        let next = match (action, self.clicker.next) {
-            (Action::Advance(time), Some(stop)) if *time >= stop.time => {
+        let next = match (action, self.clicker.next_stop) {
+            (Action::AdvanceLiveClock(time), Some(stop)) if *time >= stop.time => {
                 return Some(paused_at(stop.time));
             }
             (Action::Speed(speed), Some(stop)) => {
@@ -160,7 +160,8 @@ impl Session {
             (Action::NextPart, None) => self.clone().running_to_next_stop(),
             (Action::Part(1..), None) => {
                 let next = self.clone().running_to_next_stop();
-                let time = next.clicker.next.map_or(next.intervention_time(), |stop| stop.time);
+                let time =
+                    next.clicker.next_stop.map_or(next.intervention_time(), |stop| stop.time);
                 Session { playing: false, ..next }.at_time(time)
             }
             (Action::Part(_), _) => {
@@ -176,7 +177,7 @@ impl Session {
     /// Returns this session, which `action` made of `before`, with the stop that its clock runs to.
     pub(crate) fn with_stop_after(mut self, before: &Session, action: &Action) -> Session {
         self.is_presented =
-            if let Action::Present(it) = action { *it } else { before.is_presented };
+            if let Action::SetPresentationMode(it) = action { *it } else { before.is_presented };
         if !self.is_presented || self.live.is_none() {
             return self.with_stop(None);
         }
@@ -192,14 +193,14 @@ impl Session {
             self.clicker.visited.retain(|time, _| is_action && *time < now);
         }
         // Free play that runs by itself goes on, as it does outside a presentation.
-        let is_stepped = self.is_branch() || !before.runs_freely();
+        let is_stepped = self.is_branch() || !before.runs_until_paused();
         let is_same_moment = self.intervention_time() == before.intervention_time();
         match action {
             Action::AddIntervention(text)
                 if text.starts_with("traffic.") || text.starts_with("chaos.") =>
             {
                 let is_on = !text.ends_with(".off");
-                Session { playing: is_on || before.runs_freely(), ..self }.with_stop(None)
+                Session { playing: is_on || before.runs_until_paused(), ..self }.with_stop(None)
             }
             Action::AddIntervention(_) if is_stepped => self.running_to_consequence(),
             Action::Open(_) if before.live.is_none() && self.is_branch() && is_same_moment => {
@@ -243,7 +244,7 @@ impl Session {
         }
         let link =
             Link { cursor_event: Some(time_text(self.intervention_time())), ..self.link.clone() };
-        if let Some(trace) = self.trace.continued(&link) {
+        if let Some(trace) = self.trace.extend_live_run(&link) {
             self = self.with_trace(trace);
         }
         let step = |trace: &Trace| {
@@ -254,7 +255,9 @@ impl Session {
         if let Some(time) = step(trace).or_else(|| step(&self.run_ahead(&link, FURTHER_S)?)) {
             return self.running_to(time);
         }
-        let end = message().map(|at| trace.record(at).time).or_else(|| Some(trace.live()?.horizon));
+        let end = message()
+            .map(|at| trace.record(at).time)
+            .or_else(|| Some(trace.live()?.simulated_until));
         let end = end.unwrap_or(now);
         self.clicker.visited.insert(end, Cause::Quiet);
         self.running_to(end)
@@ -287,7 +290,7 @@ impl Session {
     }
 
     fn with_stop(mut self, stop: Option<Stop>) -> Session {
-        self.clicker.next = stop;
+        self.clicker.next_stop = stop;
         self
     }
 }

@@ -9,7 +9,7 @@ use sim::time::Time;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CrashPoint {
     /// A description, such as "after 1 of 3 messages".
-    pub words: String,
+    pub description: String,
     /// The intervention that causes this crash, as text for a link: `12ms.crash.B`.
     pub intervention: String,
 }
@@ -22,7 +22,8 @@ impl Session {
     pub fn crash_points(&self, event: u32) -> Vec<CrashPoint> {
         let trace = &self.trace;
         let record = trace.record(event);
-        let can_crash = event <= trace.last() && record.kind.is_a_step() && !trace.is_imported();
+        let can_crash =
+            event <= trace.last() && record.kind.runs_protocol_code() && !trace.is_imported();
         let Some(node) = record.node.filter(|_| can_crash) else {
             return Vec::new();
         };
@@ -35,26 +36,28 @@ impl Session {
         // the same timestamp.
         let same = |at: &u32| {
             let other = trace.record(*at);
-            other.time == record.time && other.node == Some(node) && other.kind.is_a_step()
+            other.time == record.time && other.node == Some(node) && other.kind.runs_protocol_code()
         };
         let earlier = (0..event).rev().take_while(|at| trace.record(*at).time == record.time);
         let sent_earlier: usize = earlier.filter(same).map(sent).sum();
         let count = sent(event);
         let mut points = Vec::new();
-        let mut point = |words: String, time: Time, intervention: AnyIntervention| {
-            points
-                .push(CrashPoint { words, intervention: intervention.text_at(time, &trace.cast) });
+        let mut point = |description: String, time: Time, intervention: AnyIntervention| {
+            points.push(CrashPoint {
+                description,
+                intervention: intervention.text_at(time, &trace.cast),
+            });
         };
         if let Some(before) = record.time.0.checked_sub(1).map(Time) {
             point("before it".to_string(), before, AnyIntervention::crash(node));
             // A count of just the earlier messages would crash the node in the earlier event.
             for sent_count in usize::from(sent_earlier > 0)..count {
-                let words = match sent_count {
+                let description = match sent_count {
                     0 => "in it, before it sends anything".to_string(),
                     _ => format!("after {sent_count} of {count} messages"),
                 };
                 let sends = (sent_earlier + sent_count) as u32;
-                point(words, before, AnyIntervention::CrashAfter(node.into(), sends));
+                point(description, before, AnyIntervention::CrashAfter(node.into(), sends));
             }
         }
         point("after it".to_string(), record.time, AnyIntervention::crash(node));
@@ -88,13 +91,13 @@ mod tests {
             for event in effort::sample(effort::by_level(40, all, all), 0..=session.trace.last()) {
                 let record = session.trace.record(event);
                 let points = session.crash_points(event);
-                assert_eq!(points.is_empty(), !record.kind.is_a_step(), "event {event}");
+                assert_eq!(points.is_empty(), !record.kind.runs_protocol_code(), "event {event}");
                 let letters = record.sent.iter().map(|id| &session.trace.messages[*id as usize]);
                 let sent = letters.filter(|message| message.copy_of.is_none()).count();
                 for (at, point) in points.iter().enumerate() {
-                    let after =
-                        session.update(&catalog, Action::Insert(point.intervention.clone()));
-                    let context = format!("{}: event {event}, {}", after.link, point.words);
+                    let after = session
+                        .update(&catalog, Action::AddTimedIntervention(point.intervention.clone()));
+                    let context = format!("{}: event {event}, {}", after.link, point.description);
                     let node = record.node.expect("points are of a node");
                     let down = after.trace.fault_intervals.iter().find(|interval| {
                         interval.kind == FaultIntervalKind::Down(node)

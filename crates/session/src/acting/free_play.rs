@@ -23,19 +23,19 @@ pub struct LiveClock {
     /// The time on the screen.
     pub now: Time,
     /// The latest time that the run has reached. It is after `now` only after a rewind.
-    pub present: Time,
+    pub latest_reached: Time,
 }
 
 impl LiveClock {
     /// Returns the clock with which `link` opens.
     pub(crate) fn opening(run: &LiveRun, link: &Link) -> LiveClock {
         let now = live::shown_time(link).unwrap_or(run.setup.opens_at);
-        LiveClock { now, present: now.max(run.last_action) }
+        LiveClock { now, latest_reached: now.max(run.last_action_time) }
     }
 
     /// Whether the screen shows the past.
     pub fn is_rewound(&self) -> bool {
-        self.now < self.present
+        self.now < self.latest_reached
     }
 }
 
@@ -43,12 +43,12 @@ impl Session {
     /// Whether the clock has reached a limit of the run, so that it cannot go on.
     pub fn has_reached_limit(&self) -> bool {
         let both = self.trace.live().zip(self.live);
-        both.is_some_and(|(run, clock)| run.reached_limit && clock.now >= run.horizon)
+        both.is_some_and(|(run, clock)| run.reached_limit && clock.now >= run.simulated_until)
     }
 
     /// Returns the link that starts free play again with the same settings. A branch has a
     /// story's settings, which may switch the pattern off, so it starts with the usual ones.
-    pub fn start_over(&self) -> Link {
+    pub fn restart_link(&self) -> Link {
         match self.trace.live().filter(|_| self.is_branch()) {
             Some(run) => live::opening_link(&self.link.pattern, run.setup.opening_query),
             None => Link { interventions: Vec::new(), ..self.link.run_inputs() },
@@ -69,16 +69,18 @@ impl Session {
         }
         let paused = || Session { playing: false, ..self.clone() };
         Some(match action {
-            Action::Advance(time) if self.playing => self.clone().at_time((*time).max(clock.now)),
-            Action::Seek(time) => paused().at_time((*time).min(clock.present)),
+            Action::AdvanceLiveClock(time) if self.playing => {
+                self.clone().at_time((*time).max(clock.now))
+            }
+            Action::Seek(time) => paused().at_time((*time).min(clock.latest_reached)),
             Action::Home => paused().at_time(self.live_start()),
-            Action::End => self.clone().at_time(clock.present),
+            Action::End => self.clone().at_time(clock.latest_reached),
             Action::TogglePlay | Action::NextPart => {
                 Session { playing: !self.playing && !self.has_reached_limit(), ..self.clone() }
             }
             Action::Part(by) => paused().at_time(self.adjacent_entry(clock, *by)?),
             Action::AddIntervention(text) => {
-                Session { cue: None, ..self.acted(catalog, clock, text) }
+                Session { free_play_cue: None, ..self.acted(catalog, clock, text) }
             }
             _ => return None,
         })
@@ -124,9 +126,9 @@ impl Session {
     /// Returns the time of the feed's next entry (`by` is 1) or of its previous one (−1).
     fn adjacent_entry(&self, clock: LiveClock, by: i32) -> Option<Time> {
         let run = self.trace.live()?;
-        let mut times = run.journal.timeline_marks(clock.present).map(|(time, _)| time);
+        let mut times = run.journal.timeline_marks(clock.latest_reached).map(|(time, _)| time);
         Some(if by > 0 {
-            times.find(|time| *time > clock.now).unwrap_or(clock.present)
+            times.find(|time| *time > clock.now).unwrap_or(clock.latest_reached)
         } else {
             times.rfind(|time| *time < clock.now).unwrap_or(self.live_start())
         })
@@ -145,10 +147,10 @@ impl Session {
     fn acted(&self, catalog: &Catalog, clock: LiveClock, intervention: &str) -> Session {
         let link = self.with_live_action(clock, intervention);
         // After a rewind, the page has already derived the run, in slices.
-        let continued = if clock.is_rewound() { None } else { self.trace.continued(&link) };
+        let continued = if clock.is_rewound() { None } else { self.trace.extend_live_run(&link) };
         let Some(trace) = continued.or_else(|| catalog.run(&link)) else { return self.clone() };
-        let live = Some(LiveClock { present: clock.now, ..clock });
-        let next = Session { link, live, previous: None, digest_match: None, ..self.clone() };
+        let live = Some(LiveClock { latest_reached: clock.now, ..clock });
+        let next = Session { link, live, previous_run: None, digest_match: None, ..self.clone() };
         let next = next.without_note().with_trace(trace).at_time(clock.now);
         // A message of the discarded future may no longer exist.
         if clock.is_rewound() { next.with_selection(None).with_cut(None) } else { next }
@@ -175,14 +177,14 @@ impl Session {
     pub(crate) fn with_live_clock(mut self, time: Time) -> Session {
         let (Some(run), Some(clock)) = (self.trace.live(), self.live) else { return self };
         let margin = run.setup.span_of_screen_ms(LOOKAHEAD_S * 1_000 / 3);
-        if !run.reached_limit && time.after(margin) > run.horizon {
+        if !run.reached_limit && time.after(margin) > run.simulated_until {
             let link = Link { cursor_event: Some(time_text(time)), ..self.link.clone() };
-            if let Some(trace) = self.trace.continued(&link) {
+            if let Some(trace) = self.trace.extend_live_run(&link) {
                 self = self.with_trace(trace);
             }
         }
-        let now = self.trace.live().map_or(time, |run| time.min(run.horizon));
-        self.live = Some(LiveClock { now, present: clock.present.max(now) });
+        let now = self.trace.live().map_or(time, |run| time.min(run.simulated_until));
+        self.live = Some(LiveClock { now, latest_reached: clock.latest_reached.max(now) });
         self.link.cursor_event = Some(time_text(now));
         self.playing &= !self.has_reached_limit();
         self
@@ -198,10 +200,10 @@ impl Session {
         }
         self.live = Some(clock);
         let mut next = self.at_time(clock.now);
-        next.live = next
-            .live
-            .zip(next.trace.live())
-            .map(|(clock, run)| LiveClock { present: clock.present.min(run.horizon), ..clock });
+        next.live = next.live.zip(next.trace.live()).map(|(clock, run)| LiveClock {
+            latest_reached: clock.latest_reached.min(run.simulated_until),
+            ..clock
+        });
         next.link.cursor_event = typed;
         next
     }
@@ -209,7 +211,10 @@ impl Session {
     /// Returns this newly opened session with the clock of `before`, whose settings were changed.
     pub(crate) fn with_clock_of(self, before: &Session) -> Session {
         let Some(clock) = before.live.filter(|_| self.live.is_some()) else { return self };
-        Session { cue: before.cue, ..self.at_time(clock.present).at_time(clock.now) }
+        Session {
+            free_play_cue: before.free_play_cue,
+            ..self.at_time(clock.latest_reached).at_time(clock.now)
+        }
     }
 }
 

@@ -35,7 +35,7 @@ impl Session {
 
     /// Returns a hint about what the user can do next. An open prediction question takes precedence
     /// over all other hints. An embedded page gets no other hint, only an empty string.
-    pub fn hint(&self) -> &'static str {
+    pub fn next_action_hint(&self) -> &'static str {
         if self.question().is_some() {
             return "The story asks what comes next: choose an answer, skip it, or play on.";
         }
@@ -100,7 +100,11 @@ mod tests {
             let link = Link::parse(&format!("quorum?goal=break.fresh&may={may}"));
             let session = Session::open(&catalog(), link).expect("a pattern");
             assert_eq!(session.gesture_hints(), expected, "{may}");
-            assert_eq!(session.hint(), expected.first().copied().unwrap_or_default(), "{may}");
+            assert_eq!(
+                session.next_action_hint(),
+                expected.first().copied().unwrap_or_default(),
+                "{may}"
+            );
         }
     }
 
@@ -129,7 +133,7 @@ mod tests {
                 Some(action) => session.update(&catalog, action),
                 None => session,
             };
-            let hint = session.hint();
+            let hint = session.next_action_hint();
             assert!(
                 hint.contains(expected) && (hint.is_empty() == expected.is_empty()),
                 "{query}: {hint}"

@@ -16,7 +16,7 @@ use sim::time::{NodeId, Span, Time};
 
 impl Session {
     /// Returns the action that makes the intervention `intervention` at the current moment.
-    pub fn add(&self, intervention: &AnyIntervention) -> Action {
+    pub fn action_to_add(&self, intervention: &AnyIntervention) -> Action {
         Action::AddIntervention(intervention.text(&self.trace.cast))
     }
 
@@ -73,12 +73,12 @@ impl Session {
     ) -> (usize, String) {
         let time = self.intervention_time();
         let index = self.position_of(&|at, intervention| match intervention {
-            AnyIntervention::Clock(target, ..) => at == time && target.node() == Some(node),
+            AnyIntervention::SetClock(target, ..) => at == time && target.node() == Some(node),
             _ => false,
         });
         (
             index,
-            AnyIntervention::Clock(node.into(), offset_us, rate_ppm)
+            AnyIntervention::SetClock(node.into(), offset_us, rate_ppm)
                 .text_at(time, &self.trace.cast),
         )
     }
@@ -163,7 +163,7 @@ impl Session {
         let (index, text) = self.delay_intervention(message, span);
         let earlier = (index < self.link.interventions.len())
             .then_some(Action::RemoveIntervention(index as u32));
-        earlier.into_iter().chain([Action::Insert(text)]).collect()
+        earlier.into_iter().chain([Action::AddTimedIntervention(text)]).collect()
     }
 
     /// Prepares the delay of a message. Returns its index in `link.interventions` and its text.
@@ -171,12 +171,12 @@ impl Session {
         let message = &self.trace.messages[message as usize];
         let delay = MessageFault::Delay(Span(span.0.max(1)));
         let index = self.position_of(&|_, intervention| match intervention {
-            AnyIntervention::Message(name, MessageFault::Delay(_)) => *name == message.name,
+            AnyIntervention::MessageFault(name, MessageFault::Delay(_)) => *name == message.name,
             _ => false,
         });
         (
             index,
-            AnyIntervention::Message(message.name, delay)
+            AnyIntervention::MessageFault(message.name, delay)
                 .text_at(message.sent_at, &self.trace.cast),
         )
     }
@@ -188,7 +188,7 @@ impl Session {
             let text = self.link.interventions.get(index as usize)?;
             let (_, intervention) =
                 AnyIntervention::parse(&self.declared.commands, &self.trace.cast, text).ok()?;
-            let AnyIntervention::Message(name, _) = intervention else { return None };
+            let AnyIntervention::MessageFault(name, _) = intervention else { return None };
             let message = self.trace.messages.iter().find(|message| message.name == name)?;
             let title = self.trace.message_title(message).replace(['“', '”'], "");
             let (_, route_and_fault) = planned.text.split_once(" from ")?;

@@ -3,7 +3,7 @@
 
 use crate::{Action, Session};
 use lesson::link::Link;
-use lesson::live::Task;
+use lesson::live::TryThisTask;
 use lesson::run::trace::InterventionSource;
 
 /// Maximum number of runs whose author is remembered.
@@ -46,7 +46,7 @@ impl AuthorshipTracker {
             None | Some(Action::Open(_)) => {
                 next.before_branch_from(before).and(link.interventions.last().cloned())
             }
-            Some(Action::AddIntervention(_) | Action::Insert(_)) => {
+            Some(Action::AddIntervention(_) | Action::AddTimedIntervention(_)) => {
                 link.interventions.last().cloned()
             }
             Some(_) if link.interventions.is_empty() => Some(link.run_inputs().to_string()),
@@ -105,17 +105,18 @@ fn remember(list: &mut Vec<String>, link: &Link, mark: Option<String>) {
 
 impl Session {
     /// Returns the tasks that the run has completed so far, whoever caused it.
-    pub fn completed_tasks(&self) -> Vec<Task> {
+    pub fn completed_tasks(&self) -> Vec<TryThisTask> {
         let run = self.trace.live().filter(|_| self.found_verdict().is_none());
         let Some(run) = run else { return Vec::new() };
-        let is_done =
-            |it: &Task| run.journal.completion_event(*it).is_some_and(|at| at <= self.cursor);
+        let is_done = |it: &TryThisTask| {
+            run.journal.completion_event(*it).is_some_and(|at| at <= self.cursor)
+        };
         run.setup.tasks.iter().copied().filter(is_done).collect()
     }
 
     /// Returns the completed tasks that the run would not complete without the actions from the
     /// index `first` on. This may simulate the run again.
-    pub fn tasks_completed_from(&self, first: usize) -> Vec<Task> {
+    pub fn tasks_completed_from(&self, first: usize) -> Vec<TryThisTask> {
         let mut tasks = self.completed_tasks();
         let mut planned = self.trace.interventions.iter();
         let has_script =

@@ -71,7 +71,7 @@ pub fn of_run(trace: &Trace, params: &Params, values: &Values) -> Vec<Evidence> 
     }
     for message in &trace.messages {
         let mut add = |kind, event| all.push(Evidence::message(trace, kind, event, message));
-        add("sent", message.sent_by);
+        add("sent", message.send_event);
         match message.outcome {
             MessageOutcome::Arrived(event) => add("got", event),
             MessageOutcome::Lost(event, _) => add("lost", event),

@@ -140,7 +140,7 @@ impl BlameTrials {
 }
 
 fn protects(line: &Line, verdict: &Verdict) -> bool {
-    line.rule.is_some_and(|rule| rule.breaks == verdict.name)
+    line.rule.is_some_and(|rule| rule.protected_guarantee == verdict.name)
 }
 
 impl Cause {
@@ -228,7 +228,7 @@ mod tests {
             for (name, value) in rule.off.into_iter().chain([("off", rule.line)]) {
                 let text = format!("{pattern}?{}&{name}={value}", rule.run);
                 let shown = blamed(&text, &[rule.line]);
-                assert_eq!(shown, [Some((rule.breaks, Cause::ThisRule))], "{text}");
+                assert_eq!(shown, [Some((rule.protected_guarantee, Cause::ThisRule))], "{text}");
             }
         }
     }

@@ -94,8 +94,8 @@ fn cell_changes(old: &inspect::Row, new: &inspect::Row) -> Vec<Change> {
     let value = |cell: &inspect::Cell| cell.value.clone();
     let cells = changed.into_iter().map(|one| Change {
         name: format!("{} {}", new.name, one.label()),
-        was: one.was.map(value),
-        is: one.is.map(value),
+        was: one.before.map(value),
+        is: one.after.map(value),
     });
     let marks = moved.into_iter().take(CELLS_LISTED_MAX).map(|mark| Change {
         name: mark.title(),

@@ -22,7 +22,7 @@ pub struct EventRelation {
     /// The two event numbers, in ascending order.
     pub events: (u32, u32),
     /// The relation as a sentence.
-    pub words: String,
+    pub sentence: String,
     /// The causal chain between the two events, including both. Empty if there is none.
     pub chain: Vec<u32>,
     /// The comparison of their clocks, or `None` if the run has no clocks or the events are the
@@ -40,7 +40,7 @@ pub struct ClockComparison {
     /// A sentence that says whether the trace confirms that conclusion, and if not, why.
     pub trace_confirmation: String,
     /// Whether the clocks and the trace agree.
-    pub accord: Agreement,
+    pub trace_agreement: Agreement,
 }
 
 /// Agreement between the vector clocks and the causality recorded in the trace.
@@ -52,7 +52,7 @@ pub enum Agreement {
     /// person or through a node without a clock.
     HiddenFromClocks,
     /// An event has no clock.
-    Missing,
+    ClockMissing,
     /// They contradict each other, which means that the pattern maintains its clocks incorrectly.
     Differs,
 }
@@ -69,7 +69,7 @@ impl Session {
 
 /// Returns the causal relation between events `a` and `b`.
 pub fn event_relation(trace: &Trace, a: u32, b: u32) -> EventRelation {
-    let relation = trace.relation(a, b);
+    let relation = trace.causal_relation(a, b);
     let (first, second) = (a.min(b), a.max(b));
     let chain = trace.causal_chain(first, second).unwrap_or_default();
     let sentence = match relation {
@@ -86,13 +86,7 @@ pub fn event_relation(trace: &Trace, a: u32, b: u32) -> EventRelation {
     };
     let clocks = (first != second && !trace.clock_nodes().is_empty())
         .then(|| clocks(trace, first, second, !chain.is_empty()));
-    EventRelation {
-        relation,
-        events: (first, second),
-        words: sentence,
-        chain,
-        clock_comparison: clocks,
-    }
+    EventRelation { relation, events: (first, second), sentence, chain, clock_comparison: clocks }
 }
 
 /// Describes how the events in `chain` are connected: by messages, by a person's actions, or only
@@ -148,7 +142,7 @@ fn clocks(trace: &Trace, first: u32, second: u32, happened_before: bool) -> Cloc
     };
     let columns: Vec<Column> = entries.map(column).collect();
     let order = order(&columns);
-    let (accord, trace_confirmation) = match (order, happened_before) {
+    let (trace_agreement, trace_confirmation) = match (order, happened_before) {
         (Some(Ordering::Less), true) | (None, false) => {
             (Agreement::Agrees, "The clocks say the same as the run's own record.".to_string())
         }
@@ -181,14 +175,15 @@ fn clocks(trace: &Trace, first: u32, second: u32, happened_before: bool) -> Cloc
         None => ": concurrent.".to_string(),
     };
     let verdict = capitalize(&(describe_order(&columns) + &conclusion));
-    ClockComparison { columns, verdict, trace_confirmation, accord }
+    ClockComparison { columns, verdict, trace_confirmation, trace_agreement }
 }
 
 /// Explains why the clocks cannot show that `first` happened before `second`: every causal path
 /// passes through a person or a node without a clock. Returns `None` if some path carries clocks
 /// all the way.
 fn hidden_channel(trace: &Trace, first: u32, second: u32) -> Option<String> {
-    let has_clock = |at: u32| trace.record(at).node.is_some_and(|node| trace.keeps_clock(node));
+    let has_clock =
+        |at: u32| trace.record(at).node.is_some_and(|node| trace.keeps_vector_clock(node));
     if has_path(trace, first, second, |a, b| {
         !is_via_person(trace, a, b) && has_clock(a) && has_clock(b)
     }) {
@@ -202,7 +197,8 @@ fn hidden_channel(trace: &Trace, first: u32, second: u32) -> Option<String> {
         );
     }
     let chain = trace.causal_chain(first, second)?;
-    let clockless = |at: &u32| trace.record(*at).node.filter(|node| !trace.keeps_clock(*node));
+    let clockless =
+        |at: &u32| trace.record(*at).node.filter(|node| !trace.keeps_vector_clock(*node));
     let through = chain.iter().find_map(clockless);
     let through = through.map_or("another node", |node| trace.name(node));
     Some(format!("But the path goes through {through}, which keeps no clock."))
@@ -226,12 +222,17 @@ fn has_path(trace: &Trace, first: u32, second: u32, carries: impl Fn(u32, u32) -
 fn missing_clocks(trace: &Trace, first: u32, second: u32) -> ClockComparison {
     let lacks = [first, second].into_iter().filter(|at| trace.record(*at).clock.is_none());
     let why = |at: u32| match trace.record(at) {
-        Record { node: Some(node), kind, .. } if kind.is_a_step() => {
+        Record { node: Some(node), kind, .. } if kind.runs_protocol_code() => {
             format!("event {at} has no clock: {} keeps none", trace.name(*node))
         }
         _ => format!("event {at} has no clock: it is not a step of a node"),
     };
     let verdict = capitalize(&lacks.map(why).collect::<Vec<String>>().join("; ")) + ".";
     let trace_confirmation = "Only the run's own record can tell.".to_string();
-    ClockComparison { columns: Vec::new(), verdict, trace_confirmation, accord: Agreement::Missing }
+    ClockComparison {
+        columns: Vec::new(),
+        verdict,
+        trace_confirmation,
+        trace_agreement: Agreement::ClockMissing,
+    }
 }

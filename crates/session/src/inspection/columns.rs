@@ -77,7 +77,7 @@ pub struct CounterComparison {
 
 impl Session {
     /// Returns the nodes whose counters can currently be compared with those of `node`.
-    pub fn comparable(&self, node: NodeId) -> Vec<NodeId> {
+    pub fn comparable_nodes(&self, node: NodeId) -> Vec<NodeId> {
         let cards = self.trace.state_queries().brief_cards(self.cursor);
         let kind = |node: NodeId| self.trace.cast[node.index()].kind;
         let own = cards.get(node.index()).and_then(|card| counts(&card.cells));
@@ -124,7 +124,7 @@ impl Session {
         };
         let chosen = self.compared_node.filter(|_| self.selected == Some(Target::Node(node)));
         let other = chosen.or(hovered_node)?;
-        self.comparable(node).contains(&other).then_some(other)
+        self.comparable_nodes(node).contains(&other).then_some(other)
     }
 }
 

@@ -3,7 +3,7 @@
 //! when the user switches a line on or off.
 
 use crate::Session;
-use lesson::algorithm::{Highlights, Line, Part, Row};
+use lesson::algorithm::{Highlights, Line, LineSegment, Row};
 use lesson::link::Link;
 use sim::lines::Lines;
 use what_if::RULE_SEPARATOR;
@@ -11,31 +11,32 @@ use what_if::RULE_SEPARATOR;
 impl Session {
     /// Returns the lines that have executed so far.
     pub fn lines_run_so_far(&self) -> Lines {
-        let executed = self.trace.distinct_lines(self.cursor).fold(Lines::NONE, Lines::with);
+        let executed =
+            self.trace.distinct_pseudocode_lines(self.cursor).fold(Lines::NONE, Lines::with);
         executed.without(self.trace.algorithm.off)
     }
 
     /// Like [`Session::lines_run_so_far`], but for highlighting the listing, so it also covers
     /// lines without an id.
     pub fn executed_highlights(&self) -> Highlights {
-        self.trace.algorithm.highlights(self.trace.distinct_lines(self.cursor))
+        self.trace.algorithm.highlights(self.trace.distinct_pseudocode_lines(self.cursor))
     }
 
     /// Returns the one line to highlight among those that the current event executes.
-    pub fn line_now(&self) -> Option<&Line> {
-        self.trace.algorithm.current_occurrence(self.trace.record(self.cursor).lines)
+    pub fn highlighted_line(&self) -> Option<&Line> {
+        self.trace.algorithm.current_occurrence(self.trace.record(self.cursor).pseudocode_lines)
     }
 
     /// Returns the line whose handler the code box shows. At the event of a story part, this is the
     /// line that the part [declares](lesson::Lesson::part_lines), if it does. Otherwise it
-    /// is the [current line](Session::line_now).
+    /// is the [current line](Session::highlighted_line).
     pub fn shown_line(&self) -> Option<&Line> {
-        let here = self.trace.parts.iter().filter(|told| told.at == Some(self.cursor));
+        let here = self.trace.parts.iter().filter(|told| told.trigger_event == Some(self.cursor));
         let part = self.part().filter(|part| here.clone().any(|told| told.name == part.id));
         let declared = part.and_then(|part| self.part_lines.iter().find(|(id, _)| *id == part.id));
-        let Some((_, name)) = declared else { return self.line_now() };
+        let Some((_, name)) = declared else { return self.highlighted_line() };
         let has_name = |line: &&Line| {
-            line.id == *name || matches!(&line.parts[..], [Part::Text(text)] if text == name)
+            line.id == *name || matches!(&line.parts[..], [LineSegment::Text(text)] if text == name)
         };
         self.trace.algorithm.all_lines().find(has_name).filter(|_| !name.is_empty())
     }
@@ -109,7 +110,10 @@ impl Session {
         // The ids of all optional lines that the same parameter enables, including this one.
         let same_param = || {
             let all = algorithm.lines().filter(|line| {
-                rule.on.is_some() && line.rule.is_some_and(|other| other.on == rule.on)
+                rule.enabling_setting.is_some()
+                    && line
+                        .rule
+                        .is_some_and(|other| other.enabling_setting == rule.enabling_setting)
             });
             all.map(|line| line.id)
         };
@@ -122,7 +126,7 @@ impl Session {
             {
                 link = link.with_param(name, None);
             }
-            if let Some((name, value)) = rule.on
+            if let Some((name, value)) = rule.enabling_setting
                 && self.is_default(name)
                 && link.param(name) != Some(value)
             {
@@ -131,7 +135,7 @@ impl Session {
             }
         } else {
             off.push(id);
-            if let Some((name, value)) = rule.on
+            if let Some((name, value)) = rule.enabling_setting
                 && link.param(name) == Some(value)
                 && same_param().all(|line| off.contains(&line))
             {
@@ -161,7 +165,7 @@ mod tests {
             let declared = &session.declared;
             let words = |line: &super::Line| line.text(&declared.params, &declared.values);
             let first = words(session.shown_handler().first()?);
-            Some([session.handler_heading()?, first, words(session.line_now()?)])
+            Some([session.handler_heading()?, first, words(session.highlighted_line()?)])
         };
         (0..20).filter_map(at).collect()
     }

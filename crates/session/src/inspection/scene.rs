@@ -5,20 +5,23 @@ use crate::playback::on_demand::motion;
 use crate::reducer::on_demand;
 use crate::{NarrationSource, Session, ViewOptions};
 use lesson::SceneOptions;
-use lesson::draw::{Room, Scene, SettingLine};
+use lesson::draw::{DraggableSettingLine, Room, Scene};
 use view::{DrawingKind, TopologyOptions, stage, svg, topology};
 
 impl Session {
     /// Returns the scene at this moment, or `None` if the pattern draws none.
     pub fn scene(&self, room: Room) -> Option<Scene> {
         match self.live {
-            Some(clock) if !self.is_stepped() => {
-                let mut scene =
-                    self.trace.cued_live_scene((self.cursor, clock.now), room, self.cue)?;
+            Some(clock) if !self.is_live_after_step() => {
+                let mut scene = self.trace.cued_live_scene(
+                    (self.cursor, clock.now),
+                    room,
+                    self.free_play_cue,
+                )?;
                 if !self.playing {
                     (on_demand::later().label_messages)(&mut scene, &self.trace, self.cursor);
                 }
-                Some(stage::with_faults(scene, &self.trace, self.cursor))
+                Some(stage::with_fault_summary(scene, &self.trace, self.cursor))
             }
             _ => self.recorded_scene(room),
         }
@@ -26,7 +29,7 @@ impl Session {
 
     fn recorded_scene(&self, room: Room) -> Option<Scene> {
         if !self.pacing.is_on {
-            return stage::scene(&self.trace, self.cursor, room, &self.direction());
+            return stage::scene(&self.trace, self.cursor, room, &self.scene_options());
         }
         let planned =
             self.clip().and_then(|clip| clip.end_scene()).filter(|scene| scene.room == room);
@@ -42,21 +45,26 @@ impl Session {
     /// Returns the scene at the cursor, with the halo on the story's focus.
     pub(crate) fn focused_scene(&self, room: Room) -> Option<Scene> {
         let viewing = ViewOptions { room: Some(room), ..self.pacing.view_options };
-        self.displayed(viewing, self.direction()).focused_scene(self.cursor)
+        self.displayed(viewing, self.scene_options()).focused_scene(self.cursor)
     }
 
     /// Returns the lines that the reader can drag in `scene`, the scene at this moment. An exercise
     /// has none, because it has its own list of settings.
-    pub fn draggable_lines(&self, scene: &Scene) -> Vec<SettingLine> {
+    pub fn draggable_lines(&self, scene: &Scene) -> Vec<DraggableSettingLine> {
         if self.exercise.is_some() || self.live.is_some() {
             return Vec::new();
         }
-        self.trace.state_queries().setting_lines(&self.trace, self.cursor, scene, &self.direction())
+        self.trace.state_queries().draggable_setting_lines(
+            &self.trace,
+            self.cursor,
+            scene,
+            &self.scene_options(),
+        )
     }
 
     /// Whether a line across the scene may split the network. A close-up shows too little of it.
     pub fn offers_split(&self) -> bool {
-        !self.direction().cues.contains(&SceneOptions::CLOSE_UP)
+        !self.scene_options().cues.contains(&SceneOptions::CLOSE_UP_CUE)
     }
 
     /// Whether the story has just left one run for another: at the opening of a later chapter, or
@@ -66,7 +74,7 @@ impl Session {
             return false;
         };
         let is_opening = part.id == chapter.parts[0].id && part.event == self.cursor;
-        let first = self.place.further_run().map(|run| chapter.parts[run.part].id);
+        let first = self.place.further_run().map(|run| chapter.parts[run.first_part_index].id);
         first == Some(part.id) || (index > 0 && is_opening)
     }
 

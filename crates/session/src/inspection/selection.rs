@@ -20,7 +20,7 @@ pub enum Emphasis {
 impl Session {
     pub(crate) fn with_selection(mut self, target: Option<Target>) -> Session {
         let same = self.selected == target;
-        (self.selected, self.shown_operator) = (target, None);
+        (self.selected, self.shown_query_operator) = (target, None);
         self.link.select = target.map(|target| target_text::text(&self.trace, target));
         self.complaints.retain(|complaint| !complaint.part.starts_with("select="));
         match target {
@@ -90,7 +90,7 @@ impl Session {
                     MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => Some(event),
                     MessageOutcome::InFlight(_) => None,
                 };
-                message.sent_by == event || end == Some(event)
+                message.send_event == event || end == Some(event)
             })
         };
         match (focus, target) {

@@ -15,7 +15,7 @@ pub enum StatusIcon {
     /// The guarantee is broken.
     Broken,
     /// The guarantee is still undecided.
-    Open,
+    Undecided,
 }
 
 /// The status of a guarantee at the current event.
@@ -43,23 +43,23 @@ pub struct Violation {
     pub why_not_promised: Option<String>,
     /// The id of a switched-off pseudocode line that is to blame: with that line switched on, the
     /// run keeps the guarantee.
-    pub culprit: Option<&'static str>,
+    pub blamed_line_id: Option<&'static str>,
 }
 
 impl Session {
     /// Whether the story reports violations in its own words, as an unchanged chapter does.
-    pub fn tells_violations(&self) -> bool {
-        self.part().is_some() && !self.is_changed() || self.tells_finding()
+    pub fn story_reports_violations(&self) -> bool {
+        self.part().is_some() && !self.is_changed() || self.follows_found_run_story()
     }
 
     /// Returns the most important guarantee that is broken at the cursor, preferring one that
     /// `blame` attributes to a switched-off line. Returns `None` in unchanged chapters and in
     /// exercises, which report violations in their own words.
     pub fn violation(&self, blame: &BlameTrials) -> Option<Violation> {
-        if self.tells_violations() || self.exercise.is_some() {
+        if self.story_reports_violations() || self.exercise.is_some() {
             return None;
         }
-        let statements = self.trace.statements();
+        let statements = self.trace.plain_statements();
         let broken = self.trace.verdicts.iter().filter_map(|verdict| match &verdict.status {
             VerdictStatus::Broken(event, why) if self.has_shown(*event) => {
                 Some((verdict, *event, why))
@@ -67,14 +67,14 @@ impl Session {
             _ => None,
         });
         let (verdict, event, why) = broken.min_by_key(|(verdict, ..)| {
-            (blame.culprit(verdict).is_none(), statements.rank(verdict.name))
+            (blame.culprit(verdict).is_none(), statements.importance_rank(verdict.name))
         })?;
         Some(Violation {
             headline: statements.violation_headline(verdict),
             reason: format!("{}.", capitalize(why.trim_end_matches('.'))),
             event,
             why_not_promised: verdict.promised.clone().err(),
-            culprit: blame.culprit(verdict),
+            blamed_line_id: blame.culprit(verdict),
         })
     }
 
@@ -82,7 +82,7 @@ impl Session {
     pub fn guarantee_status(&self, verdict: &Verdict) -> GuaranteeStatus {
         let is_at_end = self.cursor == self.trace.last() && self.live.is_none();
         let reached = |event: u32| event <= self.cursor;
-        let statements = self.trace.statements();
+        let statements = self.trace.plain_statements();
         let happened =
             |fallback: &str| capitalize(statements.happened_text(verdict.name).unwrap_or(fallback));
         let absent =
@@ -101,17 +101,19 @@ impl Session {
             // A "sometimes" guarantee only has to be reached in some run, so missing it in this run
             // is not a violation.
             (VerdictStatus::NeverReached, _) if is_at_end => {
-                (StatusIcon::Open, absent("Not in this run"), None)
+                (StatusIcon::Undecided, absent("Not in this run"), None)
             }
-            (_, "sometimes") => (StatusIcon::Open, not_yet("Not reached yet"), None),
+            (_, "sometimes") => (StatusIcon::Undecided, not_yet("Not reached yet"), None),
             (VerdictStatus::Unjudged(why), _) if is_at_end => {
-                (StatusIcon::Open, format!("This run cannot be judged: {why}"), None)
+                (StatusIcon::Undecided, format!("This run cannot be judged: {why}"), None)
             }
             (VerdictStatus::Held, "finally") if is_at_end => {
                 (StatusIcon::Holds, absent("Holds at the end"), None)
             }
-            (_, "finally") => (StatusIcon::Open, "Judged at the end".into(), None),
-            (VerdictStatus::Unjudged(_), _) => (StatusIcon::Open, "Not broken so far".into(), None),
+            (_, "finally") => (StatusIcon::Undecided, "Judged at the end".into(), None),
+            (VerdictStatus::Unjudged(_), _) => {
+                (StatusIcon::Undecided, "Not broken so far".into(), None)
+            }
             _ if is_at_end => (StatusIcon::Holds, absent("Held at every event"), None),
             _ => (StatusIcon::Holds, not_yet("Holds so far"), None),
         };

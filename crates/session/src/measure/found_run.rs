@@ -33,7 +33,7 @@ fn finding(link: &Link) -> Option<&str> {
 pub(crate) fn told_finding(link: &Link) -> Option<&str> {
     let is_exercise = link.exercise.is_some() || link.goal.is_some();
     let has_story = !is_live(link) && !is_exercise && !link.notes.iter().any(|it| is_reserved(it));
-    finding(link).filter(|_| has_story && link.pattern != challenges::PATTERN)
+    finding(link).filter(|_| has_story && link.pattern != challenges::PATTERN_NAME)
 }
 
 /// Returns the link that tells the run of `link`, which shows a found violation, from its start.
@@ -77,13 +77,13 @@ impl Session {
     }
 
     /// Whether free play shows the moment of that violation, at which a found link opens.
-    pub fn is_at_finding(&self) -> bool {
+    pub fn is_at_found_violation(&self) -> bool {
         let both = self.live.zip(self.found_time());
         both.is_some_and(|(clock, time)| clock.now == time.max(Time(1)))
     }
 
     /// Whether the reader follows the short story of a found run.
-    pub fn tells_finding(&self) -> bool {
+    pub fn follows_found_run_story(&self) -> bool {
         matches!(self.place, StoryPlace::Found) && self.follows_story()
     }
 
@@ -101,7 +101,7 @@ impl Session {
 
     /// Explains the run, if it is one that the search found.
     pub fn found_run(&self, lesson: &dyn AnyLesson) -> Option<FoundRun> {
-        let (verdict, statements) = (self.found_verdict()?, self.trace.statements());
+        let (verdict, statements) = (self.found_verdict()?, self.trace.plain_statements());
         let Some(time) = self.found_time() else {
             let kept = statements.absent_text(verdict.name).unwrap_or("the guarantee holds");
             let text = format!("In this run, {kept}.");
@@ -109,7 +109,7 @@ impl Session {
         };
         let mut run = Scenario::parse(lesson, &self.link, &self.trace.cast);
         run.interventions.retain(|(at, _)| *at <= time);
-        let (faults, interventions) = (run.faults(lesson), run.interventions);
+        let (faults, interventions) = (run.fault_kinds(lesson), run.interventions);
         let broken = statements.violation_text(verdict.name, verdict.title);
         let is_scripted = self.trace.interventions.iter().any(|it| {
             let has_happened = it.event.is_some_and(|event| self.trace.record(event).time <= time);

@@ -14,12 +14,12 @@ use course::catalog::Catalog;
 use course::exercise::proof;
 use course::exercise::solver::Solver;
 use fault_search::{Search, SearchProgress};
-use lesson::kit::trade_offs::Source;
+use lesson::kit::trade_offs::FigureSource;
 use lesson::link::Link;
 use lesson::run::{IncrementalRun, Trace};
-use lesson::{AnyLesson, AnyRunningCheck, Checked};
+use lesson::{AnyLesson, AnyRunningCheck, CheckProgress};
 use measure::alternatives;
-use measure::survey::Tally;
+use measure::survey::SeedBatchResults;
 use measure::variants::Outcome;
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
@@ -50,7 +50,7 @@ pub enum Request {
     /// the guarantees and the number of runs, as in `Search::new`.
     Break(Link, Vec<String>, u32),
     /// Like `Measure`, but for these figures only.
-    Figures(Link, Vec<Source>, (u32, u32)),
+    Figures(Link, Vec<FigureSource>, (u32, u32)),
     /// Do a part of the test of a challenge's solution.
     Test(Task),
 }
@@ -61,11 +61,11 @@ pub enum Report {
     /// No result yet. The value is the completed fraction, from 0 to 1.
     Underway(f64),
     /// The progress or result of a check.
-    Checked(Checked),
+    Checked(CheckProgress),
     /// The result of a search for a solution.
-    Sought(SolveResult),
+    Sought(SolutionSearchOutcome),
     /// The tally of the latest batch of runs.
-    Measured(Tally),
+    Measured(SeedBatchResults),
     /// A run's outcome.
     Compared(Outcome),
     /// A run's cost metrics.
@@ -80,7 +80,7 @@ pub enum Report {
 
 /// The result of searching for a solution to an exercise.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
-pub enum SolveResult {
+pub enum SolutionSearchOutcome {
     /// The exercise is solved without any intervention.
     Already,
     /// The exercise can be solved with this many interventions.
@@ -132,7 +132,7 @@ impl Request {
             }
             Request::Fewer(link, count) => {
                 let exercise = catalog.exercise(&catalog.normalize(link))?;
-                Box::new(proof::begin(lesson, &exercise, count)?)
+                Box::new(proof::start_proof(lesson, &exercise, count)?)
             }
             Request::Solve(link) => {
                 let solver = Solver::new(lesson, catalog.exercise(&catalog.normalize(link))?);
@@ -203,17 +203,21 @@ struct SolveJob {
 impl Job for SolveJob {
     fn go(&mut self, has_time: &dyn Fn() -> bool) -> (Report, bool) {
         if !std::mem::replace(&mut self.has_started, true)
-            && self.solver.is_solved_already(self.lesson)
+            && self.solver.is_solved_at_start(self.lesson)
         {
-            return (Report::Sought(SolveResult::Already), true);
+            return (Report::Sought(SolutionSearchOutcome::Already), true);
         }
         while self.solver.advance(self.lesson) {
             if !has_time() {
                 return (Report::Underway(self.solver.progress()), false);
             }
         }
-        let found = self.solver.best_solution.as_ref().map(|(count, _)| SolveResult::With(*count));
-        (Report::Sought(found.unwrap_or(SolveResult::Nothing)), true)
+        let found = self
+            .solver
+            .best_solution
+            .as_ref()
+            .map(|(count, _)| SolutionSearchOutcome::With(*count));
+        (Report::Sought(found.unwrap_or(SolutionSearchOutcome::Nothing)), true)
     }
 }
 
@@ -221,15 +225,17 @@ struct MeasureJob {
     lesson: &'static dyn AnyLesson,
     link: Link,
     /// The figures to read, or `None` for all metrics and guarantees.
-    figures: Option<Vec<Source>>,
+    figures: Option<Vec<FigureSource>>,
     seeds: (u32, u32),
 }
 
 impl Job for MeasureJob {
     fn go(&mut self, has_time: &dyn Fn() -> bool) -> (Report, bool) {
         let tally = match &self.figures {
-            Some(all) => Tally::of_figures(self.lesson, &self.link, all, self.seeds, has_time),
-            None => Tally::of(self.lesson, &self.link, self.seeds, has_time),
+            Some(all) => {
+                SeedBatchResults::of_figures(self.lesson, &self.link, all, self.seeds, has_time)
+            }
+            None => SeedBatchResults::of(self.lesson, &self.link, self.seeds, has_time),
         };
         self.seeds.0 = tally.seeds.1 + 1;
         (Report::Measured(tally), self.seeds.0 > self.seeds.1)
@@ -295,17 +301,17 @@ mod tests {
     use crate::patterns::catalog;
     use lesson::CheckResult;
     use measure::survey::Survey;
-    use measure::variants::Variants;
+    use measure::variants::VariantComparison;
 
     /// A fake model check. The fields are the number of states explored so far, and the number
     /// after which it reports that the guarantee holds.
     struct Holds(u32, u32);
 
     impl AnyRunningCheck for Holds {
-        fn advance(&mut self, more: u32) -> Checked {
+        fn advance(&mut self, more: u32) -> CheckProgress {
             self.0 = (self.0 + more).min(self.1);
             let found = (self.0 == self.1).then_some(CheckResult::Holds);
-            Checked { states: self.0, depth: 1, found }
+            CheckProgress { states: self.0, depth: 1, found }
         }
     }
 
@@ -383,7 +389,7 @@ mod tests {
     fn a_comparison_from_a_worker_equals_a_local_one() {
         let (catalog, link) = (catalog(), Link::of("quorum"));
         let lesson = catalog.get("quorum").expect("a pattern");
-        let mut local = Variants::new(lesson, &link, "w").expect("a choice");
+        let mut local = VariantComparison::new(lesson, &link, "w").expect("a choice");
         let mut remote = local.clone();
         assert!(local.all[remote.pending_runs()[0].0].is_current);
         while local.advance(lesson) {}
@@ -402,17 +408,23 @@ mod tests {
         let link = Link::parse;
         let last = |request: Request| round_trip(&request, true).pop().expect("a report");
         let checked = |request: Request| match last(request) {
-            Report::Checked(Checked { found: Some(CheckResult::Broken(shown)), .. }) => {
+            Report::Checked(CheckProgress { found: Some(CheckResult::Broken(shown)), .. }) => {
                 shown.run.is_some()
             }
-            Report::Checked(Checked { found: Some(CheckResult::Holds), .. }) => false,
+            Report::Checked(CheckProgress { found: Some(CheckResult::Holds), .. }) => false,
             other => panic!("{other:?}"),
         };
         assert!(checked(Request::Shortest(link("quorum"), "wait-for-w".to_string())));
         let exercise = link("quorum?exercise=stale-read");
-        assert!(matches!(last(Request::Solve(exercise)), Report::Sought(SolveResult::With(1))));
+        assert!(matches!(
+            last(Request::Solve(exercise)),
+            Report::Sought(SolutionSearchOutcome::With(1))
+        ));
         let solved = link("quorum?n=3&goal=least.writes.0&may=read");
-        assert!(matches!(last(Request::Solve(solved)), Report::Sought(SolveResult::Already)));
+        assert!(matches!(
+            last(Request::Solve(solved)),
+            Report::Sought(SolutionSearchOutcome::Already)
+        ));
         let costs = last(Request::Cost(link("federated-query")));
         assert!(matches!(costs, Report::Costs(costs) if !costs.is_empty()));
         assert!(matches!(last(Request::Check("quorum".to_string(), 999)), Report::Unknown));

@@ -43,10 +43,10 @@ impl Session {
         let session = Session {
             entered_at: Some(told.cursor),
             speed: self.speed,
-            previous: self.previous.clone(),
+            previous_run: self.previous_run.clone(),
             left: Left {
                 chapters: self.left.chapters.clone(),
-                free_play: self.left.free_play.clone(),
+                free_play_link_and_speed: self.left.free_play_link_and_speed.clone(),
                 ..told.left
             },
             is_presented: self.is_presented,
@@ -61,16 +61,16 @@ impl Session {
         let is_plain = self.follows_story()
             && self.link.exercise.is_none()
             && !self.link.has_notes_or_origin()
-            && self.link.given.is_empty()
+            && self.link.given_interventions.is_empty()
             && self.live.is_none()
-            && self.left.detour.is_none()
+            && self.left.detour_origin.is_none()
             && !self.shows_closing_page();
         let lesson = self.lesson.filter(|_| is_plain)?;
         let story = lesson.story()?;
         let index =
             self.storyboard?.chapter_of(&Link::of(&self.link.pattern)).filter(|it| *it == MAIN)?;
         let edits = Edits::find(lesson, (index, None), &self.link, &self.trace, &self.baselines)?;
-        let faultless = edits.baseline.as_deref().filter(|_| edits.has_what_if());
+        let faultless = edits.baseline.as_deref().filter(|_| edits.has_what_if_card());
         let has_words = || story.tell((index, None), faultless.unwrap_or(&self.trace)).fits;
         Some(edits.first_unscripted_event.is_none() && has_words())
     }

@@ -60,6 +60,6 @@ pub(crate) fn canonical_view(trace: &Trace, mut link: Link) -> Link {
     }
     repair(&mut link.select, &is_target, &target);
     repair(&mut link.with, &is_target, &target);
-    repair(&mut link.cut, &|text| Cut::read(trace, text).is_some(), &with_commas);
+    repair(&mut link.diagram_cut, &|text| Cut::read(trace, text).is_some(), &with_commas);
     link
 }

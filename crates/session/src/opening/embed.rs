@@ -26,7 +26,7 @@ impl Embed {
     ];
 
     /// Returns its keyword in links.
-    pub fn word(self) -> &'static str {
+    pub fn link_keyword(self) -> &'static str {
         let own = Embed::WORDS.iter().find(|(_, part)| *part == self);
         own.map_or("1", |(word, _)| word)
     }

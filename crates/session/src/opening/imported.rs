@@ -42,9 +42,9 @@ impl Session {
             baselines: Default::default(),
             before: None,
             lacks_promise: false,
-            cue: None,
-            all_values_setting: None,
-            shown_operator: None,
+            free_play_cue: None,
+            setting_in_all_values: None,
+            shown_query_operator: None,
             left: Default::default(),
             awaited_part: None,
             entered_at: None,
@@ -67,7 +67,7 @@ impl Session {
             hovered: None,
             guesses: SortedMap::new(),
             digest_match: None,
-            previous: None,
+            previous_run: None,
             shows_previous_run: false,
             compared_event: None,
             compared_node: None,
@@ -92,12 +92,17 @@ impl Action {
     /// Whether the action only changes the view, and neither plays nor changes the run.
     pub fn is_read_only(&self) -> bool {
         use Action::{
-            CompareEvents, CompareHere, Cut, End, Escape, Go, Home, Hover, Select, SelectHere,
-            SelectNext, Step, ToggleClocks, ToggleCut,
+            ClearSelectionOrCut, CompareEvents, CompareWithCurrentEvent, Cut, End, GoToEvent, Home,
+            Hover, Select, SelectCurrentEvent, SelectNext, Step, ToggleClocks, ToggleCut,
         };
-        let navigates =
-            matches!(self, Go(_) | Step(_) | Home | End | Select(_) | Hover(_) | SelectNext(_));
-        let compares = matches!(self, CompareEvents(_) | CompareHere | SelectHere | Escape);
+        let navigates = matches!(
+            self,
+            GoToEvent(_) | Step(_) | Home | End | Select(_) | Hover(_) | SelectNext(_)
+        );
+        let compares = matches!(
+            self,
+            CompareEvents(_) | CompareWithCurrentEvent | SelectCurrentEvent | ClearSelectionOrCut
+        );
         navigates || compares || matches!(self, Cut(_) | ToggleCut | ToggleClocks)
     }
 }

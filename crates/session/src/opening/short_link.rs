@@ -61,8 +61,9 @@ pub(crate) fn expanded(lesson: &dyn AnyLesson, short: &Link) -> Option<Link> {
     let mut run = with_settings(lesson, index, &typed)?;
     if !short.interventions.is_empty() || !short.skipped_script_lines.is_empty() {
         run = with_interventions(run, short);
-        run = ConditionalRequests::of(lesson, origin.place(), &run, &Baselines::default())
-            .pin_requests_after(lesson, run, Time(0));
+        run =
+            ConditionalRequests::of(lesson, origin.script_location(), &run, &Baselines::default())
+                .pin_requests_after(lesson, run, Time(0));
     }
     let Link { params, interventions, skipped_script_lines, .. } = run;
     let mut link = Link { params, interventions, skipped_script_lines, ..short.clone() };

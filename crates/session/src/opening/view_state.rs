@@ -27,19 +27,19 @@ impl Session {
         (self.cursor, self.previous_cursor) = (self.opening(), self.opening());
         (self.selected, self.compared_event, self.compared_node, self.cut) =
             (None, None, None, None);
-        (self.pending_parts, self.shown_operator) = (0, None);
+        (self.pending_parts, self.shown_query_operator) = (0, None);
         self.is_paused_midway =
             self.link.cursor_event.as_deref().and_then(event_under_way).is_some();
         self.pacing.stop();
         self.complaints.clear();
         if let (Some(id), None) = (&self.link.exercise, &self.exercise) {
-            let why = (on_demand::later().unknown_exercise)(id);
+            let why = (on_demand::later().unknown_exercise_message)(id);
             self.complaints.push(Complaint::new(&format!("exercise={id}"), &why));
         }
         let (notes, complaints) = notes::parse(&self.link.notes, last);
         self.notes = notes;
         self.complaints.extend(complaints);
-        let is_named = self.lesson.and_then(|it| Origin::named(it, &self.link)).is_some();
+        let is_named = self.lesson.and_then(|it| Origin::named_in_link(it, &self.link)).is_some();
         if let Some(note) = self.link.origin().filter(|_| !is_named) {
             let why = "this run has no such chapter or experiment, so the note is ignored";
             self.complaints.push(Complaint::new(&format!("note={note}"), why));
@@ -99,7 +99,7 @@ impl Session {
             let why = "it must be 1, story, code or chart; the whole page is shown";
             complain("embed", text, why);
         }
-        if let Some(text) = &self.link.cut {
+        if let Some(text) = &self.link.diagram_cut {
             self.cut = Cut::read(&self.trace, text);
             if self.cut.is_none() {
                 let why = "a cut needs one event number for each node; no cut is shown";
@@ -113,8 +113,8 @@ impl Session {
     /// Returns this session, whose run replaced that of `before`, without the selection, comparison
     /// or cut that the new run lacks.
     pub(crate) fn without_lost_view(mut self, before: &Session) -> Session {
-        let Link { select, with, cut, .. } = &mut self.link;
-        for (prefix, part) in [("select=", select), ("with=", with), ("cut=", cut)] {
+        let Link { select, with, diagram_cut, .. } = &mut self.link;
+        for (prefix, part) in [("select=", select), ("with=", with), ("cut=", diagram_cut)] {
             let is_lost =
                 |it: &Complaint| it.part.starts_with(prefix) && !before.complaints.contains(it);
             if self.complaints.iter().any(is_lost) {
@@ -138,7 +138,7 @@ impl Session {
     }
 
     pub(crate) fn with_cut(mut self, cut: Option<Cut>) -> Session {
-        self.link.cut = cut.as_ref().map(Cut::text);
+        self.link.diagram_cut = cut.as_ref().map(Cut::text);
         self.cut = cut;
         self.complaints.retain(|complaint| !complaint.part.starts_with("cut="));
         self

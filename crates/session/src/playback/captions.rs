@@ -120,7 +120,7 @@ impl EventRange<'_> {
     /// Returns the moves of `groups` at their natural pace. Each has its words, and whether it is
     /// the first of its group.
     fn moves(&self, groups: &[StepGroup], pace: Pace) -> Vec<(Clip, bool)> {
-        let start = self.before.clone().or_else(|| self.run.plain_scene(self.start));
+        let start = self.start_scene.clone().or_else(|| self.run.plain_scene(self.start));
         let layout = start.as_ref().and_then(|it| self.run.layout_clip(self.start, it));
         let mut all: Vec<(Clip, bool)> = layout.into_iter().map(|clip| (clip, true)).collect();
         let picture =
@@ -177,10 +177,10 @@ impl EventRange<'_> {
     fn spoken_clips(&self, speech: &Speech, before: Option<Rc<Scene>>) -> Vec<Clip> {
         let novelty =
             if speech.priority == Priority::Repeat { Novelty::Repeat } else { Novelty::New };
-        let mut clips = self.move_clips(&speech.moves, before, novelty);
+        let mut clips = self.move_clips(&speech.events_by_move, before, novelty);
         let least_ms = if speech.is_key { KEY_MOVE_MS / clips.len() as f64 } else { 0.0 };
         for clip in &mut clips {
-            clip.subtitle = speech.words.as_deref().map(Rc::from);
+            clip.subtitle = speech.subtitle.as_deref().map(Rc::from);
             clip.move_ms = clip.move_ms.max(least_ms);
         }
         if let Some((destination, last)) = self.destination.as_ref().zip(clips.last_mut())

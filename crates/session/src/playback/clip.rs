@@ -8,11 +8,11 @@ use lesson::run::Trace;
 use sim::time::Time;
 use std::rc::Rc;
 use view::stage::{
-    SceneRenderer, Sequence, Transition, frame, rearrangement_frame, remove_labels, with_arrivals,
-    with_earlier_messages,
+    GroupAnimation, SceneRenderer, Transition, frame, rearrangement_frame, remove_labels,
+    with_arrivals, with_earlier_messages,
 };
 
-pub use view::narration::{describe_event, reading_ms, sentence};
+pub use view::narration::{describe_event, reading_ms, to_sentence};
 
 /// Time in which a wait takes over from the picture before it.
 const BLEND_MS: f64 = 350.0;
@@ -29,9 +29,9 @@ pub enum Kind {
     /// The picture changes to that of the event.
     Move,
     /// A move that lights its causes in order.
-    KeyMoment(Sequence),
+    KeyMoment(GroupAnimation),
     /// The picture changes to another layout or another run, while no event happens.
-    Layout,
+    LayoutChange,
     /// A move over many events.
     FastForward,
     /// **Play** rests at a part while its text is read.
@@ -81,7 +81,7 @@ impl Pictures {
     /// Returns the time that the move needs at normal speed.
     pub fn move_ms(&self) -> f64 {
         let Some((transition, lit)) = &self.move_transition else { return 0.0 };
-        transition.ms() + if lit.items == self.end.items { 0.0 } else { SETTLING_MS }
+        transition.duration_ms() + if lit.items == self.end.items { 0.0 } else { SETTLING_MS }
     }
 
     /// Returns the pictures of a wait that comes before this move.
@@ -103,10 +103,10 @@ impl Pictures {
         let Some((transition, lit)) = &self.move_transition else {
             return frame(from, &with_arrivals(from, &self.end, trace, clip.to), share);
         };
-        let settling_ms = self.move_ms() - transition.ms();
+        let settling_ms = self.move_ms() - transition.duration_ms();
         let acting_share = 1.0 - settling_ms / self.move_ms().max(clip.move_ms);
         if share < acting_share {
-            let ms = transition.ms() * share / acting_share;
+            let ms = transition.duration_ms() * share / acting_share;
             transition.frame(from, &with_arrivals(from, lit, trace, clip.to), ms)
         } else {
             frame(lit, &self.end, (share - acting_share) / (1.0 - acting_share))
@@ -144,7 +144,7 @@ impl Clip {
 
     /// Returns the simulated time when the clip has played this `share` of its time.
     pub fn time(&self, trace: &Trace, share: f64) -> Time {
-        if self.kind == Kind::Layout {
+        if self.kind == Kind::LayoutChange {
             return trace.record(self.from).time;
         }
         // The wait before a move has already reached the time of its first event.
@@ -177,7 +177,7 @@ impl Clip {
             let from = waited.as_ref().unwrap_or(start);
             self.move_frame(trace, from, pictures, (ms - self.wait_ms) / self.move_ms)
         };
-        scene.verdict.clone_from(&pictures.before.verdict);
+        scene.verdict_line.clone_from(&pictures.before.verdict_line);
         Some(scene)
     }
 
@@ -186,7 +186,7 @@ impl Clip {
     pub fn reduced_motion_frame(&self, trace: &Trace, start: &Scene, share: f64) -> Option<Scene> {
         let share = match &self.kind {
             Kind::KeyMoment(sequence) => {
-                sequence.end_of_turn(share * sequence.ms()) / sequence.ms()
+                sequence.group_end_ms(share * sequence.duration_ms()) / sequence.duration_ms()
             }
             _ => 1.0,
         };
@@ -199,9 +199,9 @@ impl Clip {
         match &self.kind {
             Kind::KeyMoment(sequence) => {
                 let to = with_arrivals(from, end, trace, self.to);
-                sequence.frame(from, &to, share * sequence.ms())
+                sequence.frame(from, &to, share * sequence.duration_ms())
             }
-            Kind::Layout => {
+            Kind::LayoutChange => {
                 let moving_ms = self.move_ms - LAYOUT_REST_MS.min(self.move_ms / 3.0);
                 rearrangement_frame(from, end, (share * self.move_ms / moving_ms).min(1.0))
             }
@@ -236,8 +236,8 @@ impl Clip {
     }
 
     fn waited(&self, trace: &Trace, start: &Scene, event: u32, now: Time) -> Option<Scene> {
-        let (direction, lit) = &self.pictures.as_ref()?.wait_display;
-        let camera = SceneRenderer { trace, room: start.room, direction, painter: None };
+        let (options, lit) = &self.pictures.as_ref()?.wait_display;
+        let camera = SceneRenderer { trace, room: start.room, options, painter: None };
         let mut scene = camera.scene_during_wait(start, event, now)?;
         for key in lit {
             scene.highlight(key);
@@ -266,10 +266,10 @@ impl Session {
 
     /// Returns the status line above `scene`, this session's scene. It changes only when a move has
     /// ended, so that it gives nothing away.
-    pub fn status<'s>(&'s self, scene: &'s Scene) -> Option<&'s (String, Color)> {
+    pub fn status_line<'s>(&'s self, scene: &'s Scene) -> Option<&'s (String, Color)> {
         let pictures = self.clip().and_then(|clip| clip.pictures.as_ref());
         let is_moving =
             |_: &&Rc<Pictures>| !self.pacing.view_options.reduces_motion || !self.playing;
-        pictures.filter(is_moving).map_or(scene, |it| &it.before).verdict.as_ref()
+        pictures.filter(is_moving).map_or(scene, |it| &it.before).verdict_line.as_ref()
     }
 }

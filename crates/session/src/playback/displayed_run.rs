@@ -9,7 +9,7 @@ use sim::Span;
 use std::cell::RefCell;
 use std::rc::Rc;
 use view::narration::{Importance, Table};
-use view::stage::{Change, Effect, Painter, SceneRenderer, show_action};
+use view::stage::{Change, Effect, ScenePainter, SceneRenderer, highlight_actors};
 
 /// Screen time from which a wait with a single change would look frozen.
 const LONG_GAP_MS: u64 = 500;
@@ -62,15 +62,18 @@ pub(crate) struct DisplayedRun<'r> {
     pub lesson: Option<&'static dyn AnyLesson>,
     pub view_options: ViewOptions,
     /// The scene's display options.
-    pub direction: SceneOptions,
+    pub scene_options: SceneOptions,
     /// Draws other scenes than the pattern's. They do not follow the time between events.
-    pub painter: Option<Painter>,
+    pub painter: Option<ScenePainter>,
     pub cache: &'r RefCell<Cache>,
 }
 
 impl Cache {
     /// Returns the index of the view of `camera`, and adds it if it is new.
-    fn view(&mut self, SceneRenderer { trace, room, direction, .. }: SceneRenderer) -> usize {
+    fn view(
+        &mut self,
+        SceneRenderer { trace, room, options: direction, .. }: SceneRenderer,
+    ) -> usize {
         let found = self.views.iter().position(|it| it.room == room && it.direction == *direction);
         found.unwrap_or_else(|| {
             let (changes, effects) = (vec![None; trace.records.len()], Vec::new());
@@ -90,7 +93,7 @@ impl Cache {
                 _ => camera.scene_after(event.checked_sub(1)?)?,
             };
             let after = camera.scene_after(event)?;
-            *change = Some(camera.change(event, [&previous, &after], long));
+            *change = Some(camera.visible_change(event, [&previous, &after], long));
             known.latest = Some((event, after));
         }
         *change
@@ -102,7 +105,7 @@ impl Cache {
         effects.resize(camera.trace.records.len(), None);
         let effect = effects.get_mut(event as usize)?;
         if effect.is_none() {
-            *effect = camera.effect(event).map(Rc::new);
+            *effect = camera.event_highlight(event).map(Rc::new);
         }
         effect.clone()
     }
@@ -125,77 +128,77 @@ impl Cache {
 }
 
 impl DisplayedRun<'_> {
-    pub fn camera(&self) -> Option<SceneRenderer<'_>> {
-        let DisplayedRun { trace, direction, painter, .. } = self;
+    pub fn renderer(&self) -> Option<SceneRenderer<'_>> {
+        let DisplayedRun { trace, scene_options: direction, painter, .. } = self;
         Some(SceneRenderer {
             trace,
             room: self.view_options.room?,
-            direction,
+            options: direction,
             painter: painter.as_ref(),
         })
     }
 
     /// Returns the pattern's narration table. Call it only once the chunk `narration` has loaded.
-    pub fn table(&self) -> Rc<Table> {
+    pub fn narration_table(&self) -> Rc<Table> {
         let table = &mut self.cache.borrow_mut().table;
         table.get_or_insert_with(|| Rc::new(Table::of(self.trace))).clone()
     }
 
     /// Returns the subtitle that the table gives `event` alone, unless it is quiet or hidden.
     pub fn subtitle(&self, event: u32) -> Option<String> {
-        let table = self.table();
+        let table = self.narration_table();
         let row = table.row(self.trace, event);
         let speaks = row.importance != Importance::Quiet
-            && row.is_shown(self.trace, event, self.change(event));
+            && row.is_shown(self.trace, event, self.scene_change(event));
         speaks.then(|| row.subtitle(self.trace, &[event]))
     }
 
-    pub fn change(&self, event: u32) -> Change {
+    pub fn scene_change(&self, event: u32) -> Change {
         let long = self.lesson.map_or(Span(0), |it| it.play_setup().span_of_screen_ms(LONG_GAP_MS));
-        let change = self.camera().and_then(|it| self.cache.borrow_mut().change(it, event, long));
+        let change = self.renderer().and_then(|it| self.cache.borrow_mut().change(it, event, long));
         change.unwrap_or(Change::WITHOUT_SCENE)
     }
 
     /// Returns the places at which `events` act.
     pub fn effects(&self, events: &[u32]) -> Vec<Rc<Effect>> {
-        let effect = |event: &u32| self.cache.borrow_mut().effect(self.camera()?, *event);
+        let effect = |event: &u32| self.cache.borrow_mut().effect(self.renderer()?, *event);
         events.iter().filter_map(effect).collect()
     }
 
     /// Returns the scene after `event`, without any highlight.
     pub fn plain_scene(&self, event: u32) -> Option<Rc<Scene>> {
-        self.cache.borrow_mut().scene(self.camera()?, event, Detail::Placed)
+        self.cache.borrow_mut().scene(self.renderer()?, event, Detail::Placed)
     }
 
     /// Returns the scene after `event`, with the story's focus highlighted.
     pub fn focused_scene(&self, event: u32) -> Option<Scene> {
         let mut scene = Scene::clone(&*self.plain_scene(event)?);
-        self.camera()?.show_focus(&mut scene, event);
+        self.renderer()?.show_focus(&mut scene, event);
         Some(scene)
     }
 
     /// Returns the scene after the last of `events`, with the action of all of them highlighted.
     pub fn action_scene(&self, events: &[u32]) -> Option<Scene> {
         let mut scene = Scene::clone(&*self.plain_scene(*events.last()?)?);
-        show_action(&mut scene, &self.effects(events));
+        highlight_actors(&mut scene, &self.effects(events));
         Some(scene)
     }
 
     /// Returns the picture of `event` in a fast-forward.
     pub fn fast_forward_scene(&self, event: u32) -> Option<Rc<Scene>> {
-        self.cache.borrow_mut().scene(self.camera()?, event, Detail::Glimpse)
+        self.cache.borrow_mut().scene(self.renderer()?, event, Detail::Glimpse)
     }
 
     /// Returns the messages as the scene after `event` draws them.
-    pub fn messages(&self, event: u32) -> Option<Vec<Item>> {
-        Some(self.plain_scene(event)?.visible_capsules().map(Capsule::item).collect())
+    pub fn message_items(&self, event: u32) -> Option<Vec<Item>> {
+        Some(self.plain_scene(event)?.visible_capsules().map(Capsule::to_item).collect())
     }
 
     /// Returns the screen time between `event` and the one before it, at the pace of free play. It
     /// is zero unless something in the picture follows that time.
     pub fn wait_ms(&self, event: u32) -> f64 {
         let Some(lesson) = self.lesson.filter(|_| self.painter.is_none()) else { return 0.0 };
-        if self.view_options.reduces_motion || !self.change(event).follows_time {
+        if self.view_options.reduces_motion || !self.scene_change(event).moves_with_time {
             return 0.0;
         }
         let gap = self.trace.record(event).time.since(self.trace.record(event - 1).time);

@@ -105,7 +105,7 @@ impl Session {
 
     /// Returns this session at rest, without the reader's answers and the clock of free play.
     fn filmed(&self, room: Option<Room>) -> Session {
-        let mut session = self.clone().at_rest();
+        let mut session = self.clone().without_playback();
         if session.live.take().is_some() {
             // Free play has no story.
             session.story_return_link = Some(Rc::new(session.link.clone()));

@@ -46,9 +46,9 @@ pub(super) struct Speech {
     /// The events that the words are about.
     told: Vec<u32>,
     /// The events of each move: those, and the visible ones between them.
-    pub moves: Vec<Vec<u32>>,
+    pub events_by_move: Vec<Vec<u32>>,
     /// The subtitle. Only a last event may lack one.
-    pub words: Option<String>,
+    pub subtitle: Option<String>,
     pub is_key: bool,
     pub priority: Priority,
 }
@@ -89,7 +89,7 @@ impl StepGroup {
     }
 
     pub fn reading_ms(&self) -> f64 {
-        self.speech().and_then(|speech| speech.words.as_deref()).map_or(0.0, reading_ms)
+        self.speech().and_then(|speech| speech.subtitle.as_deref()).map_or(0.0, reading_ms)
     }
 }
 
@@ -102,7 +102,7 @@ impl EventRange<'_> {
         let mut hidden: Vec<&Row> = Vec::new();
         for (event, &row) in (self.start + 1..).zip(rows) {
             let is_like = |it: &u32| {
-                rows[(it - self.start - 1) as usize] == row && row.repeats(trace, *it, event)
+                rows[(it - self.start - 1) as usize] == row && row.is_repeat(trace, *it, event)
             };
             let muted = silenced.iter().filter(|it| **it < event && is_like(it)).count();
             let kind = if let Some(label) = self.declared_label(event) {
@@ -144,13 +144,13 @@ impl EventRange<'_> {
     /// Returns the number of groups that have spoken about an event like this one.
     fn tellings(&self, groups: &[StepGroup], row: &Row, event: u32) -> usize {
         let is_like = |speech: &&Speech| {
-            speech.row == row.source && row.repeats(self.run.trace, speech.told[0], event)
+            speech.row == row.source && row.is_repeat(self.run.trace, speech.told[0], event)
         };
         groups.iter().filter_map(StepGroup::speech).filter(is_like).count()
     }
 
     fn needs_examples(&self) -> bool {
-        self.destination.as_ref().is_some_and(|it| it.needs_examples)
+        self.destination.as_ref().is_some_and(|it| it.narrates_repeats)
     }
 
     fn tellings_max(&self, row: &Row, event: u32) -> usize {
@@ -182,8 +182,8 @@ impl EventRange<'_> {
         Speech {
             row: row.source,
             told: vec![event],
-            moves: vec![vec![event]],
-            words: Some(row.subtitle(self.run.trace, &[event])),
+            events_by_move: vec![vec![event]],
+            subtitle: Some(row.subtitle(self.run.trace, &[event])),
             is_key: row.importance == Importance::Key,
             priority,
         }
@@ -199,7 +199,7 @@ impl EventRange<'_> {
             None if speaks => return own,
             None => destination.title.clone(),
         };
-        Speech { words, is_key: speaks && own.is_key, ..own }
+        Speech { subtitle: words, is_key: speaks && own.is_key, ..own }
     }
 
     /// Adds `event` to the latest spoken group, if its subtitle can be true of both. Any silent
@@ -222,10 +222,10 @@ impl EventRange<'_> {
         {
             return false;
         }
-        let Some(moves) = self.extended(&speech.moves, event) else { return false };
-        speech.moves = moves;
+        let Some(moves) = self.extended(&speech.events_by_move, event) else { return false };
+        speech.events_by_move = moves;
         speech.told.push(event);
-        speech.words = Some(row.subtitle(self.run.trace, &speech.told));
+        speech.subtitle = Some(row.subtitle(self.run.trace, &speech.told));
         if is_last {
             speech.priority = Priority::Last;
         }
@@ -257,7 +257,8 @@ impl EventRange<'_> {
         let record = self.run.trace.record(event);
         let is_message = matches!(record.kind, RecordKind::Deliver | RecordKind::Lost);
         let is_new = |cause: u32| {
-            events.contains(&cause) || cause > events[0] && self.run.change(event).moves_label
+            events.contains(&cause)
+                || cause > events[0] && self.run.scene_change(event).moves_labeled_message
         };
         let is_their_message = is_message && record.cause.is_some_and(is_new);
         !is_their_message && events.len() < TOGETHER_MAX && self.run.view_options.room.is_some()
@@ -265,7 +266,7 @@ impl EventRange<'_> {
 
     /// Whether the scene shows what the subtitle of `event` says.
     fn is_shown(&self, row: &Row, event: u32) -> bool {
-        let change = self.run.change(event);
+        let change = self.run.scene_change(event);
         let is_crowded_out = change.is_significant() && !self.has_move(event);
         row.is_shown(self.run.trace, event, change) && !is_crowded_out
     }
@@ -273,10 +274,11 @@ impl EventRange<'_> {
     /// Whether `event` changes the picture. A phone's scene may have no room for a message. Finding
     /// that out takes two more scenes, so it is done only in a short range.
     pub(super) fn has_move(&self, event: u32) -> bool {
-        let change = self.run.change(event);
+        let change = self.run.scene_change(event);
         let is_narrow = self.run.view_options.room == Some(Room::Narrow);
         if is_narrow && self.end - self.start <= SHORT_RANGE && !change.changes_items {
-            return change.moves_label && self.run.messages(event - 1) != self.run.messages(event);
+            return change.moves_labeled_message
+                && self.run.message_items(event - 1) != self.run.message_items(event);
         }
         change.is_significant()
     }

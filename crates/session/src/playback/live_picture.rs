@@ -15,7 +15,7 @@ use sim::Time;
 use sim::sorted::{SortedMap, sort_by_key};
 use std::rc::Rc;
 use view::narration::{is_intervention, is_periodic, message_type};
-use view::stage::{Effect, SceneRenderer, frame, show_action};
+use view::stage::{Effect, SceneRenderer, frame, highlight_actors};
 
 /// Duration of the change of items at an event, and of a step back.
 const CHANGE_MS: f64 = 260.0;
@@ -106,7 +106,7 @@ impl LivePicture {
             }
         }
         if (event, chain) != position && !viewing.reduces_motion {
-            let is_step_back = session.is_stepped() && cursor < event;
+            let is_step_back = session.is_live_after_step() && cursor < event;
             self.begin(if is_step_back { ChangeKind::StepBack } else { ChangeKind::Items });
         }
     }
@@ -157,7 +157,7 @@ impl LivePicture {
         if session.playing && !session.is_challenge() {
             self.place_messages(session, &mut scene);
             let effects: Vec<_> = self.actions.iter().map(|(effect, _)| effect.clone()).collect();
-            show_action(&mut scene, &effects);
+            highlight_actors(&mut scene, &effects);
         }
         self.first_new_event = session.cursor + 1;
         self.change.take_if(|it| it.kind != ChangeKind::Step && it.share(session) >= 1.0);
@@ -181,7 +181,7 @@ impl LivePicture {
         let Some(room) = viewing.room else { return };
         let trace = &*session.trace;
         let camera =
-            SceneRenderer { trace, room, direction: &session.step_direction(), painter: None };
+            SceneRenderer { trace, room, options: &session.step_direction(), painter: None };
         let is_followed = |id: u32| self.flights.get(&id).is_some_and(|flight| flight.is_news);
         let interventions = |event: &u32| {
             let record = trace.record(*event);
@@ -190,7 +190,8 @@ impl LivePicture {
             lands || is_intervention(record) || sends_news(trace, *event)
         };
         let events = (first..=session.cursor).rev().filter(interventions).take(LABELED_MAX);
-        let effects: Vec<Effect> = events.filter_map(|event| camera.effect(event)).collect();
+        let effects: Vec<Effect> =
+            events.filter_map(|event| camera.event_highlight(event)).collect();
         self.actions.extend(effects.into_iter().rev().map(|it| (Rc::new(it), HALO_MS)));
     }
 
@@ -214,7 +215,7 @@ impl LivePicture {
             }
         }
         let (trace, is_paced) = (&session.trace, session.paces_messages());
-        let cuts = trace.state_queries().cuts(session.cursor);
+        let cuts = trace.state_queries().cut_connections(session.cursor);
         for capsule in &mut scene.capsules {
             let Some(flight) = self.flights.get_mut(&capsule.message.id) else { continue };
             let message = &trace.messages[capsule.message.id as usize];
@@ -222,13 +223,13 @@ impl LivePicture {
             let is_followed = is_paced && flight.is_news;
             flight.due = trace.message_end_time(message).filter(|_| is_followed && is_moving);
             if !is_followed {
-                (flight.wait_ms, flight.fraction) = (0.0, capsule.fraction);
+                (flight.wait_ms, flight.fraction) = (0.0, capsule.track_fraction);
             }
             let is_stopped = !is_moving || cuts.contains(&(message.name.from, message.name.to));
             if matches!(message.outcome, MessageOutcome::Lost(..)) && !is_stopped {
                 flight.place(capsule, LOST_AT);
             } else {
-                flight.place(capsule, if is_stopped { capsule.fraction } else { 1.0 });
+                flight.place(capsule, if is_stopped { capsule.track_fraction } else { 1.0 });
             }
         }
         // Dots pass under the labels.
@@ -246,7 +247,7 @@ impl LivePicture {
             let fitting = || fitting_form(scene, |other| message_type(trace, other) == kind);
             *self.forms.entry(kind.to_string()).or_insert_with(fitting)
         };
-        let is_new = trace.messages[id as usize].sent_by >= self.first_new_event;
+        let is_new = trace.messages[id as usize].send_event >= self.first_new_event;
         let crossing_ms = CROSSING_MS * capsule.track.length() / Room::Wide.area().width;
         Flight {
             content: capsule.content.clone(),
@@ -254,7 +255,7 @@ impl LivePicture {
             is_news: form != CapsuleDetail::Dot && !is_routine_message(trace, id),
             wait_ms: if is_new { CHANGE_MS } else { 0.0 },
             least_ms: FLIGHT_MS.max(crossing_ms),
-            fraction: if is_new { 0.0 } else { capsule.fraction },
+            fraction: if is_new { 0.0 } else { capsule.track_fraction },
             due: None,
         }
     }
@@ -305,7 +306,7 @@ impl Flight {
         }
         capsule.detail =
             if capsule.content.label.is_empty() { CapsuleDetail::Dot } else { self.form };
-        capsule.fraction = self.fraction.min(end);
+        capsule.track_fraction = self.fraction.min(end);
         if self.wait_ms > 0.0 {
             capsule.opacity = 0.0;
         }
@@ -322,7 +323,7 @@ fn sends_news(trace: &Trace, event: u32) -> bool {
 /// Whether the message `id` is background traffic, such as a heartbeat.
 fn is_routine_message(trace: &Trace, id: u32) -> bool {
     let message = &trace.messages[id as usize];
-    message.is_routine || is_periodic(trace, message.sent_by)
+    message.is_routine || is_periodic(trace, message.send_event)
 }
 
 /// Returns the longest form for which all chosen messages of `scene` have room together.
@@ -330,7 +331,7 @@ fn fitting_form(scene: &Scene, is_chosen: impl Fn(u32) -> bool) -> CapsuleDetail
     let mut resting = scene.clone();
     resting.capsules.retain(|it| is_chosen(it.message.id) && !it.content.label.is_empty());
     for capsule in &mut resting.capsules {
-        (capsule.detail, capsule.fraction) = (CapsuleDetail::Full, 0.5);
+        (capsule.detail, capsule.track_fraction) = (CapsuleDetail::Full, 0.5);
     }
     resting.place_capsules();
     if resting.capsules.iter().all(|it| it.detail == CapsuleDetail::Full) {

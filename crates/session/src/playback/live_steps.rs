@@ -15,21 +15,21 @@ use view::narration::{first_sentence, reading_ms};
 
 impl Session {
     /// Whether this is a live run that a step has led to.
-    pub fn is_stepped(&self) -> bool {
+    pub fn is_live_after_step(&self) -> bool {
         self.live.is_some() && self.pacing.is_on && !self.playing
     }
 
     pub(super) fn is_challenge(&self) -> bool {
-        self.link.pattern == challenges::PATTERN
+        self.link.pattern == challenges::PATTERN_NAME
     }
 
     /// Returns the display options of a step's scene.
     pub(super) fn step_direction(&self) -> SceneOptions {
         if self.live.is_none() {
-            return self.direction();
+            return self.scene_options();
         }
         SceneOptions {
-            cues: [live::CUE].into_iter().chain(self.cue).collect(),
+            cues: [live::LIVE_SCENE_CUE].into_iter().chain(self.free_play_cue).collect(),
             ..SceneOptions::default()
         }
     }
@@ -45,7 +45,7 @@ impl Session {
     ) -> Session {
         match action {
             Action::TogglePlay | Action::NextPart if self.embedded() && self.can_pause() => {
-                self.clone().at_rest()
+                self.clone().without_playback()
             }
             Action::TogglePlay | Action::NextPart if self.embedded() => {
                 self.played_step(catalog, viewing)
@@ -77,7 +77,7 @@ impl Session {
     }
 
     fn before_step(&self, viewing: ViewOptions) -> Session {
-        let mut resting = self.clone().at_rest();
+        let mut resting = self.clone().without_playback();
         // The trace may have grown since the last step.
         (resting.pacing.view_options, resting.pacing.cache) = (viewing, Rc::default());
         resting
@@ -104,7 +104,7 @@ impl Session {
             return None;
         }
         let next = self.stepped_to(catalog, *events.last()?);
-        let clips = (motion().step)(self, &next, &events);
+        let clips = (motion().plan_step)(self, &next, &events);
         Some((next, clips))
     }
 
@@ -118,7 +118,7 @@ impl Session {
     }
 
     fn stepped_to(&self, catalog: &Catalog, event: u32) -> Session {
-        let mut next = self.update(catalog, Action::Go(event));
+        let mut next = self.update(catalog, Action::GoToEvent(event));
         next.pacing.is_on = true;
         next
     }

@@ -72,7 +72,7 @@ impl Session {
                 let part = part.name;
                 self.guesses.insert(part, Guess::Skipped);
             }
-            if self.tells_finding() && self.is_at_story_end() {
+            if self.follows_found_run_story() && self.is_at_story_end() {
                 let opening = self.opening();
                 return self.with_cursor(opening);
             }
@@ -105,7 +105,7 @@ impl Session {
         let events: Vec<u32> = if self.hides_story() {
             self.notes.iter().map(|note| note.event).collect()
         } else {
-            self.trace.parts.iter().filter_map(|part| part.at).collect()
+            self.trace.parts.iter().filter_map(|part| part.trigger_event).collect()
         };
         let mut events = events.into_iter();
         if by > 0 {

@@ -10,8 +10,8 @@ use std::rc::Rc;
 use view::narration::is_intervention;
 use view::narration::reading_ms;
 use view::stage::{
-    MoveContext, Sequence, Transition, actors, add_landings, show_action, with_arrivals,
-    with_earlier_messages,
+    GroupAnimation, Transition, TransitionContext, acting_item_keys, add_arrived_messages,
+    highlight_actors, with_arrivals, with_earlier_messages,
 };
 
 /// The time of a move in a run without a scene, and the least time of a still picture.
@@ -49,29 +49,29 @@ impl DisplayedRun<'_> {
         if rest.is_none() {
             keep_labels(before, &mut lit);
         }
-        show_action(&mut lit, &effects);
-        add_landings(&mut lit, &effects);
+        highlight_actors(&mut lit, &effects);
+        add_arrived_messages(&mut lit, &effects);
         let lit = Rc::new(with_arrivals(before, &lit, self.trace, to));
         let mut pictures = Pictures::between(before.clone(), rest.unwrap_or_else(|| lit.clone()));
-        let actors = actors(&effects);
+        let actors = acting_item_keys(&effects);
         // The halo goes ahead to the node that is about to act.
         let is_announced =
             events.first().is_some_and(|it| !is_intervention(self.trace.record(*it)));
         pictures.wait_display =
-            (self.direction.clone(), if is_announced { actors.clone() } else { Vec::new() });
+            (self.scene_options.clone(), if is_announced { actors.clone() } else { Vec::new() });
         let before = &with_earlier_messages(before, &lit, self.trace, from);
         let moment = destination.and_then(|destination| destination.key_moment);
         let arrived = || with_arrivals(before, &pictures.end, self.trace, to);
-        if let Some(sequence) = moment.and_then(|it| Sequence::new(it, before, &arrived())) {
-            clip.move_ms = sequence.ms();
+        if let Some(sequence) = moment.and_then(|it| GroupAnimation::new(it, before, &arrived())) {
+            clip.move_ms = sequence.duration_ms();
             clip.kind = Kind::KeyMoment(sequence);
         } else {
             let story = self.lesson.and_then(|lesson| lesson.story());
             let kind = events.first().map(|first| self.trace.record(*first).kind);
-            let context = MoveContext {
-                actors: &actors,
+            let context = TransitionContext {
+                acting_item_keys: &actors,
                 order: story.map(|story| story.change_order()).unwrap_or_default(),
-                is_request: kind == Some(RecordKind::Command),
+                starts_with_request: kind == Some(RecordKind::Command),
                 is_repeat: novelty == Novelty::Repeat,
             };
             pictures.move_transition = Some((Transition::new(before, &lit, context), lit));
@@ -86,7 +86,7 @@ impl DisplayedRun<'_> {
     pub(super) fn layout_clip(&self, event: u32, before: &Rc<Scene>) -> Option<Clip> {
         let after = self.plain_scene(event)?;
         let has_moved = after.items.iter().any(|item| {
-            let Some(Subject::Node(node)) = item.subject else { return false };
+            let Some(Subject::Node(node)) = item.click_target else { return false };
             let old = before.node(node).map(|old| old.bounds.center());
             old.is_some_and(|old| old.distance(item.bounds.center()) > REARRANGED)
         });
@@ -101,7 +101,12 @@ impl DisplayedRun<'_> {
 /// Returns a clip that rearranges the picture at `event` for as long as `words` are read.
 pub(super) fn told_layout(event: u32, words: &str, pictures: Option<Pictures>) -> Clip {
     let (subtitle, pictures) = (Some(words.into()), pictures.map(Rc::new));
-    Clip { move_ms: reading_ms(words), subtitle, pictures, ..Clip::new(Kind::Layout, event, event) }
+    Clip {
+        move_ms: reading_ms(words),
+        subtitle,
+        pictures,
+        ..Clip::new(Kind::LayoutChange, event, event)
+    }
 }
 
 /// Gives each message of `scene` that is still in flight the label and the place that it has in
@@ -115,9 +120,9 @@ fn keep_labels(before: &Scene, scene: &mut Scene) {
             continue;
         }
         let content = CapsuleContent { color: new.content.color, ..old.content.clone() };
-        let fraction = new.fraction.max(old.fraction);
-        let ahead = Capsule { content, detail: old.detail, fraction, ..new.clone() };
-        let in_place = Capsule { fraction: old.fraction, ..ahead.clone() };
+        let track_fraction = new.track_fraction.max(old.track_fraction);
+        let ahead = Capsule { content, detail: old.detail, track_fraction, ..new.clone() };
+        let in_place = Capsule { track_fraction: old.track_fraction, ..ahead.clone() };
         let is_free = |kept: &Capsule| {
             let others = scene.visible_capsules().filter(|it| it.message.id != new.message.id);
             let solid = scene.items.iter().filter(|item| !item.is_backdrop);

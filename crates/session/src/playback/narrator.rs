@@ -56,7 +56,7 @@ impl Session {
         let clip = self.clip().filter(|_| !self.is_in_reading_pause());
         if let Some(label) = self.fast_forward_label() {
             Subtitle::FastForward(label)
-        } else if let Some(clip) = clip.filter(|clip| !is_step || clip.kind == Kind::Layout) {
+        } else if let Some(clip) = clip.filter(|clip| !is_step || clip.kind == Kind::LayoutChange) {
             let words = clip.subtitle.as_deref();
             words.map_or(Subtitle::Blank, |words| Subtitle::Sentence(words.to_string()))
         } else if self.narration_source() == NarrationSource::Step || viewing.shows_events {
@@ -83,15 +83,18 @@ impl Session {
     /// Returns the headline of the most important guarantee that the current event breaks, once its
     /// move has ended. A chapter's own text reveals the violation, possibly after a question.
     pub fn violation_headline(&self) -> Option<String> {
-        if self.tells_violations()
+        if self.story_reports_violations()
             || !self.has_shown(self.cursor)
             || self.can_pause() && !self.is_in_reading_pause() && self.live.is_none()
         {
             return None;
         }
-        let (trace, statements) = (&self.trace, self.trace.statements());
-        let broken =
-            trace.record(self.cursor).breaks.iter().map(|at| &trace.verdicts[*at as usize]);
+        let (trace, statements) = (&self.trace, self.trace.plain_statements());
+        let broken = trace
+            .record(self.cursor)
+            .violated_guarantees
+            .iter()
+            .map(|at| &trace.verdicts[*at as usize]);
         Some(format!("{}.", statements.violation_headline(statements.most_important(broken)?)))
     }
 
@@ -105,14 +108,14 @@ impl Session {
         }
         let is_behind = |at: u32| at < self.cursor || at == self.cursor && !is_arriving;
         // A chapter also lists the parts of its other runs.
-        let is_told = |stop: &Stop| stop.parts[0].at.is_some_and(is_behind);
+        let is_told = |stop: &Stop| stop.parts[0].trigger_event.is_some_and(is_behind);
         let last = self.listed_stops().into_iter().rfind(is_told);
         last.map(|stop| stop.parts).unwrap_or_default()
     }
 
     /// Whether the part on `page` is still to be told.
-    pub fn is_heading_for(&self, page: &PanelContent) -> bool {
-        let event = page.parts.first().and_then(|part| part.at);
+    pub fn is_part_still_untold(&self, page: &PanelContent) -> bool {
+        let event = page.parts.first().and_then(|part| part.trigger_event);
         event > Some(self.cursor) || event == Some(self.cursor) && self.is_part_still_moving()
     }
 
@@ -162,16 +165,19 @@ impl Session {
 
     /// Returns the actions that play the range to the current part again, if it has one.
     pub fn replay_actions(&self) -> Option<[Action; 2]> {
-        let part = self.part_now().filter(|part| part.at == Some(self.cursor))?;
+        let part = self.part_now().filter(|part| part.trigger_event == Some(self.cursor))?;
         if self.narration_source() != NarrationSource::Part || self.is_at_start() {
             return None;
         }
-        let back =
-            match self.place.further_run().filter(|run| run.part == part.declared_index as usize) {
-                Some(run) if run.start < self.cursor => Action::Go(run.start),
-                _ if self.part_elsewhere(&Action::Part(-1)).is_some() => return None,
-                _ => Action::Part(-1),
-            };
+        let back = match self
+            .place
+            .further_run()
+            .filter(|run| run.first_part_index == part.declared_index as usize)
+        {
+            Some(run) if run.start < self.cursor => Action::GoToEvent(run.start),
+            _ if self.part_elsewhere(&Action::Part(-1)).is_some() => return None,
+            _ => Action::Part(-1),
+        };
         Some([back, Action::NextPart])
     }
 }

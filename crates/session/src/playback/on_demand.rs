@@ -14,15 +14,15 @@ use view::stage::frame;
 /// The functions behind the split point.
 pub(crate) struct Motion {
     /// Plans the range from the cursor.
-    pub range: fn(&Session) -> Vec<Clip>,
+    pub plan_range: fn(&Session) -> Vec<Clip>,
     /// Prepares that range and the next step, as [`Session::prepare_playback`] does.
     pub prepare: fn(&Session, ViewOptions, &dyn Fn() -> bool) -> bool,
     /// Plans the step over these events, from one resting session to the other.
-    pub step: fn(&Session, &Session, &[u32]) -> Vec<Clip>,
+    pub plan_step: fn(&Session, &Session, &[u32]) -> Vec<Clip>,
     /// Plans the move from one part to the next at the same event.
-    pub move_in_place: fn(&Session, &Session) -> Clip,
+    pub plan_move_in_place: fn(&Session, &Session) -> Clip,
     /// Plans the change to the first picture of another run.
-    pub first_picture: fn(&Session) -> Clip,
+    pub plan_first_picture: fn(&Session) -> Clip,
     /// Draws the scene of the current step.
     pub step_scene: fn(&Session, Room) -> Option<Scene>,
     /// Draws a frame of the current clip, as [`Session::clip_frame`] does.
@@ -33,7 +33,7 @@ const MOTION: Chunk<Motion> = chunk!(
     "narration__motion",
     Motion,
     Motion {
-        range: |session| session.coming_range().plan(),
+        plan_range: |session| session.coming_range().plan(),
         prepare: |session, viewing, has_time| {
             let session = session.seen_as(viewing);
             let is_done = session.range_from(session.cursor, viewing).prepare(has_time);
@@ -42,9 +42,9 @@ const MOTION: Chunk<Motion> = chunk!(
             }
             is_done
         },
-        step: Session::step_clips,
-        move_in_place: Session::move_in_place,
-        first_picture: Session::first_picture,
+        plan_step: Session::step_clips,
+        plan_move_in_place: Session::move_in_place,
+        plan_first_picture: Session::first_picture,
         step_scene: Session::step_scene,
         frame: Session::planned_frame,
     }
@@ -52,14 +52,14 @@ const MOTION: Chunk<Motion> = chunk!(
 
 /// The functions that stand in until the chunk has loaded.
 const PLAIN: Motion = Motion {
-    range: |session| {
+    plan_range: |session| {
         let end = session.range_from(session.cursor, session.pacing.view_options).end;
         Vec::from_iter((end > session.cursor).then(|| plain_move(session.cursor, end)))
     },
     prepare: |_, _, _| true,
-    step: |before, next, _| vec![plain_move(before.cursor, next.cursor)],
-    move_in_place: |_, next| plain_move(next.cursor, next.cursor),
-    first_picture: |session| plain_move(session.cursor, session.cursor),
+    plan_step: |before, next, _| vec![plain_move(before.cursor, next.cursor)],
+    plan_move_in_place: |_, next| plain_move(next.cursor, next.cursor),
+    plan_first_picture: |session| plain_move(session.cursor, session.cursor),
     step_scene: Session::focused_scene,
     frame: plain_frame,
 };

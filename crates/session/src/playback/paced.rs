@@ -87,7 +87,7 @@ impl Session {
             Action::Tick => now.after_clip().with_playback_after(self, &action),
             Action::Step(by @ (1 | -1)) => now.stepped(catalog, by),
             Action::NextPart | Action::Part(1..) if self.is_part_still_moving() => now.settled(),
-            Action::TogglePlay if self.can_pause() => now.at_rest(),
+            Action::TogglePlay if self.can_pause() => now.without_playback(),
             Action::TogglePlay if self.is_part_still_moving() => now.driven_by(Drive::Play),
             Action::TogglePlay if self.has_next_part_elsewhere() => {
                 now.driven_by(Drive::Play).reading_for(0.0)
@@ -123,7 +123,7 @@ impl Session {
     }
 
     /// Returns this session without any playback.
-    pub fn at_rest(mut self) -> Session {
+    pub fn without_playback(mut self) -> Session {
         self.playing = false;
         self.pacing.stop();
         self
@@ -142,7 +142,8 @@ impl Session {
         let is_same_run = Rc::ptr_eq(&self.trace, &before.trace);
         let is_same_event = is_same_run && self.cursor == before.cursor;
         let is_in_place = is_same_event && self.pending_parts == before.pending_parts;
-        let is_aside = matches!(action, Action::Hover(_) | Action::Speed(_) | Action::Present(_));
+        let is_aside =
+            matches!(action, Action::Hover(_) | Action::Speed(_) | Action::SetPresentationMode(_));
         let is_unaffected = is_in_place && self.playing == before.playing;
         if is_aside
             || is_unaffected
@@ -159,7 +160,7 @@ impl Session {
         };
         let goes_on = matches!(action, Action::NextPart | Action::TogglePlay);
         if self.playing && !is_same_event {
-            let clip = (motion().first_picture)(&self);
+            let clip = (motion().plan_first_picture)(&self);
             self.with_clips(vec![clip])
         } else if self.playing {
             self.after_clip()
@@ -170,7 +171,7 @@ impl Session {
         } else if self.is_held {
             self
         } else {
-            self.at_rest()
+            self.without_playback()
         }
     }
 
@@ -178,7 +179,7 @@ impl Session {
     pub(super) fn after_clip(mut self) -> Session {
         self.pacing.clips.pop();
         if self.playing && self.pacing.clips.is_empty() {
-            self.pacing.clips = queue((motion().range)(&self));
+            self.pacing.clips = queue((motion().plan_range)(&self));
         }
         self.at_clip()
     }
@@ -194,7 +195,7 @@ impl Session {
 
     /// Plays the move from `before`, which shows the previous part at the same event.
     pub(super) fn with_move_in_place(self, before: &Session) -> Session {
-        let clip = (motion().move_in_place)(before, &self);
+        let clip = (motion().plan_move_in_place)(before, &self);
         self.with_clips(vec![clip])
     }
 
@@ -218,7 +219,7 @@ impl Session {
     /// Returns the resting session from which the clip sets out.
     pub fn before_clip(&self) -> Option<Session> {
         let clip = self.clip()?;
-        let start = self.clone().at_rest();
+        let start = self.clone().without_playback();
         if clip.from == clip.to && self.pending_parts + 1 < self.parts_at(self.cursor) {
             return Some(start.with_pending_parts(self.pending_parts + 1));
         }
@@ -247,7 +248,7 @@ impl Session {
             && self.question().is_none()
             && !self.has_stopping_note(self.cursor);
         if !plays_on {
-            return self.at_rest();
+            return self.without_playback();
         }
         let page = self.panel_content();
         let texts = page.parts.iter().map(|part| &part.text);

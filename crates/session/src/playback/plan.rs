@@ -39,7 +39,7 @@ pub(crate) struct EventRange<'r> {
     pub start: u32,
     pub end: u32,
     /// The picture at `start`, if it is not the run's plain one.
-    pub before: Option<Rc<Scene>>,
+    pub start_scene: Option<Rc<Scene>>,
     /// The end for which the reader waits. Without one, as in an exercise, the range has no time
     /// limit and is never fast-forwarded.
     pub destination: Option<Destination>,
@@ -69,7 +69,7 @@ pub(crate) struct Destination {
     pub has_text: bool,
     /// Whether no text explains the repeats before it, so that plain events keep their words, and a
     /// loss speaks twice.
-    pub needs_examples: bool,
+    pub narrates_repeats: bool,
 }
 
 /// The time that a range with a destination may take.
@@ -95,7 +95,7 @@ impl<'r> EventRange<'r> {
             run,
             start,
             end,
-            before: None,
+            start_scene: None,
             destination: None,
             opening_ms: 0.0,
             closing_subtitle: None,
@@ -109,7 +109,7 @@ impl<'r> EventRange<'r> {
         if self.end <= self.start {
             return Vec::new();
         }
-        let table = self.run.table();
+        let table = self.run.narration_table();
         let rows = self.rows(&table);
         if self.destination.is_none() {
             return self.clips(&self.groups(&rows, &[]), Pace::USUAL);
@@ -159,13 +159,13 @@ impl<'r> EventRange<'r> {
     /// Classifies the events and draws the scenes that `plan` needs, for as long as `has_time`
     /// allows. Returns whether nothing is left to do.
     pub fn prepare(&self, has_time: &dyn Fn() -> bool) -> bool {
-        let table = self.run.table();
+        let table = self.run.narration_table();
         for event in (self.start + 1..=self.end).take(PREPARED_MAX) {
             let is_quiet = table.row(self.run.trace, event).importance == Importance::Quiet;
             if is_quiet || self.declared_label(event).is_some() {
                 continue;
             }
-            self.run.change(event);
+            self.run.scene_change(event);
             if !has_time() {
                 return false;
             }
@@ -173,7 +173,7 @@ impl<'r> EventRange<'r> {
         self.run.plain_scene(self.start);
         for group in self.groups(&self.rows(&table), &[]) {
             let moves = match group.kind {
-                GroupKind::Spoken(speech) => speech.moves,
+                GroupKind::Spoken(speech) => speech.events_by_move,
                 GroupKind::Silent => self.silent_moves(group.from, group.to).unwrap_or_default(),
                 GroupKind::Declared(_) => Vec::new(),
             };

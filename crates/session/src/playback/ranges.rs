@@ -20,14 +20,21 @@ use view::narration::{first_sentence, reading_ms};
 const IN_PLACE_MS: f64 = 1_200.0;
 
 impl Session {
-    /// Returns this session's run under `direction`.
+    /// Returns this session's run under `scene_options`.
     pub(crate) fn displayed(
         &self,
         view_options: ViewOptions,
-        direction: SceneOptions,
+        scene_options: SceneOptions,
     ) -> DisplayedRun<'_> {
         let (trace, cache) = (&*self.trace, &*self.pacing.cache);
-        DisplayedRun { trace, lesson: self.lesson, view_options, direction, painter: None, cache }
+        DisplayedRun {
+            trace,
+            lesson: self.lesson,
+            view_options,
+            scene_options,
+            painter: None,
+            cache,
+        }
     }
 
     /// Returns the range from the event `start` to the next part or note, without its pictures. An
@@ -51,15 +58,15 @@ impl Session {
         if !has_destination {
             // With no part ahead, only a few events are planned at a time.
             end = end.min(start + SILENT_EVENTS_MAX);
-            let breaks = |event: &u32| !self.trace.record(*event).breaks.is_empty();
+            let breaks = |event: &u32| !self.trace.record(*event).violated_guarantees.is_empty();
             end = (start + 1..end).find(breaks).unwrap_or(end);
         }
         // A part's own cues may apply only at its event.
         let inside = if start + 1 < end { self.under_way_at(start + 1) } else { here };
-        let run = self.displayed(viewing, inside.direction());
+        let run = self.displayed(viewing, inside.scene_options());
         let destination = Destination {
             repetitions: self.repetitions_before(end),
-            needs_examples: plays_result,
+            narrates_repeats: plays_result,
             ..Destination::default()
         };
         let destination = has_destination.then_some(destination);
@@ -69,12 +76,12 @@ impl Session {
     /// Returns the range from the cursor, ready to be played.
     pub(super) fn coming_range(&self) -> EventRange<'_> {
         let range = self.range_from(self.cursor, self.pacing.view_options);
-        let arrived = self.clone().at_rest().played_to(range.end).with_pacing();
+        let arrived = self.clone().without_playback().played_to(range.end).with_pacing();
         let is_midway = range.destination.is_none() && range.end < self.trace.last();
         EventRange {
-            before: self.resting_picture(),
+            start_scene: self.resting_picture(),
             destination: range.destination.as_ref().map(|known| Destination {
-                needs_examples: known.needs_examples,
+                narrates_repeats: known.narrates_repeats,
                 ..arrived.destination()
             }),
             closing_subtitle: arrived.violation_headline().filter(|_| is_midway),
@@ -87,7 +94,7 @@ impl Session {
     /// changes.
     pub(super) fn first_picture(&self) -> Clip {
         self.opening_clip().unwrap_or_else(|| {
-            let clip = Clip::new(Kind::Layout, self.cursor, self.cursor);
+            let clip = Clip::new(Kind::LayoutChange, self.cursor, self.cursor);
             Clip { move_ms: PLAIN_MOVE_MS, pictures: self.own_pictures().map(Rc::new), ..clip }
         })
     }
@@ -99,15 +106,16 @@ impl Session {
 
     /// Returns the pictures of a clip that leads here from whatever is showing.
     fn own_pictures(&self) -> Option<Pictures> {
-        let picture =
-            self.displayed(self.pacing.view_options, self.direction()).plain_scene(self.cursor)?;
+        let picture = self
+            .displayed(self.pacing.view_options, self.scene_options())
+            .plain_scene(self.cursor)?;
         Some(Pictures::between(picture.clone(), picture))
     }
 
     /// Returns the move to `next`, which shows the next part at the same event.
     pub(super) fn move_in_place(&self, next: &Session) -> Clip {
         let (run, destination) =
-            (next.displayed(next.pacing.view_options, next.direction()), next.destination());
+            (next.displayed(next.pacing.view_options, next.scene_options()), next.destination());
         let before = self.resting_picture();
         let clip =
             run.move_clip((&[], next.cursor), before.as_ref(), Some(&destination), Novelty::New);
@@ -124,13 +132,18 @@ impl Session {
 
     /// Returns the picture at the cursor while nothing plays.
     pub(super) fn resting_picture(&self) -> Option<Rc<Scene>> {
-        self.clone().at_rest().with_pacing().scene(self.pacing.view_options.room?).map(Rc::new)
+        self.clone()
+            .without_playback()
+            .with_pacing()
+            .scene(self.pacing.view_options.room?)
+            .map(Rc::new)
     }
 
     /// Returns this resting session as the end of a range.
     pub(super) fn destination(&self) -> Destination {
-        let part =
-            self.part_now().filter(|part| part.at == Some(self.cursor) && self.follows_story());
+        let part = self
+            .part_now()
+            .filter(|part| part.trigger_event == Some(self.cursor) && self.follows_story());
         let title = match part {
             Some(part) => part.title,
             None => first_sentence(&self.trace.record(self.cursor).text),
@@ -142,16 +155,20 @@ impl Session {
             subtitle: self.reveals_outcome_later().then(|| title.to_string()),
             title: Some(title.to_string()),
             has_text: self.follows_story() || self.has_text_at(self.cursor),
-            needs_examples: false,
+            narrates_repeats: false,
         }
     }
 
     /// Whether a later part at this event reveals its outcome, as an answer or in a key moment.
     fn reveals_outcome_later(&self) -> bool {
         let mut later = (0..self.pending_parts).map(|it| self.clone().with_pending_parts(it));
-        let mut all_here = self.trace.parts.iter().filter(|part| part.at == Some(self.cursor));
+        let mut all_here =
+            self.trace.parts.iter().filter(|part| part.trigger_event == Some(self.cursor));
         let is_answered_here = |part: &StoryPart| {
-            part.question.as_ref().and_then(|it| it.answer).is_some_and(|(_, at)| at == self.cursor)
+            part.question
+                .as_ref()
+                .and_then(|it| it.answer_and_reveal_event)
+                .is_some_and(|(_, at)| at == self.cursor)
         };
         self.has_another_part_here()
             && (all_here.any(is_answered_here) || later.any(|it| it.key_moment().is_some()))
@@ -160,7 +177,7 @@ impl Session {
     /// Returns the key moment of the part at the cursor. Most keys name a node, so a changed part
     /// has one only if its title and its focus are still the same.
     pub(super) fn key_moment(&self) -> Option<&'static KeyMoment> {
-        self.part_now().filter(|part| part.at == Some(self.cursor))?;
+        self.part_now().filter(|part| part.trigger_event == Some(self.cursor))?;
         let part = self.part()?;
         let moment =
             self.lesson?.story()?.all_key_moments().iter().find(|it| it.part == part.id)?;
@@ -179,7 +196,7 @@ impl Session {
         // A part with a further run may have a place in the chapter's own run too.
         let own = parts.filter(|it| it.further_run("").is_some() == self.is_further_run());
         let is_here = |id: &str| {
-            let mut placed = self.trace.parts.iter().filter(|it| it.at == Some(event));
+            let mut placed = self.trace.parts.iter().filter(|it| it.trigger_event == Some(event));
             placed.any(|it| it.name == id) && own.clone().any(|it| it.id == id)
         };
         story.fast_forwarded_events().iter().filter(|(id, ..)| is_here(id)).collect()

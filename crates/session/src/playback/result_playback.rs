@@ -32,7 +32,7 @@ impl Session {
         }
         let has_menu = matches!(self.selected, Some(Target::Node(_) | Target::Message(_)));
         match action {
-            Action::Select(_) | Action::SelectNext(_) | Action::Escape => {
+            Action::Select(_) | Action::SelectNext(_) | Action::ClearSelectionOrCut => {
                 let runs = before.playing || before.is_held;
                 (self.playing, self.is_held) = (runs && !has_menu, runs && has_menu);
             }
@@ -45,10 +45,11 @@ impl Session {
         if self.link.interventions != before.link.interventions {
             let is_own = !matches!(action, Action::Open(_)) && !self.link.interventions.is_empty();
             self.awaits_result = is_own;
-            let is_new = matches!(action, Action::AddIntervention(_) | Action::Insert(_));
-            self.playing = is_own && is_new && self.is_before_result();
+            let is_new =
+                matches!(action, Action::AddIntervention(_) | Action::AddTimedIntervention(_));
+            self.playing = is_own && is_new && self.is_before_goal_result();
         }
-        if self.awaits_result && !self.is_before_result() {
+        if self.awaits_result && !self.is_before_goal_result() {
             (self.awaits_result, self.playing) = (false, false);
         }
         self

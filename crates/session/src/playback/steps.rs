@@ -45,7 +45,7 @@ impl Session {
     pub(super) fn stepped(self, catalog: &Catalog, by: i32) -> Session {
         let has_unread_part =
             self.is_part_still_moving() && !self.steps_by_event(self.pacing.view_options);
-        let resting = self.at_rest();
+        let resting = self.without_playback();
         if by < 0 {
             resting.stepped_back(catalog)
         } else if has_unread_part {
@@ -73,7 +73,7 @@ impl Session {
         let is_at_end = self.cursor == self.trace.last();
         let leaves_run = is_at_end || self.has_another_part_here() || !self.steps_by_event(viewing);
         if leaves_run && self.has_next_part_elsewhere() {
-            return self.update(catalog, Action::NextPart).at_rest();
+            return self.update(catalog, Action::NextPart).without_playback();
         }
         if self.has_another_part_here() {
             let next = self.update(catalog, Action::Part(1));
@@ -84,8 +84,8 @@ impl Session {
         }
         let events = self.steps_from(self.cursor, viewing).after(self.cursor);
         let to = events[events.len() - 1];
-        let next = self.update(catalog, Action::Go(to)).at_first_part().with_pacing();
-        let clips = (motion().step)(&self, &next, &events);
+        let next = self.update(catalog, Action::GoToEvent(to)).at_first_part().with_pacing();
+        let clips = (motion().plan_step)(&self, &next, &events);
         next.driven_by(Drive::Step).with_clips(clips)
     }
 
@@ -124,7 +124,8 @@ impl Session {
             return;
         }
         let events = steps.after(self.cursor);
-        let next = self.clone().at_rest().with_cursor(events[events.len() - 1]).with_pacing();
+        let next =
+            self.clone().without_playback().with_cursor(events[events.len() - 1]).with_pacing();
         if let Some(clip) = self.step_clips(&next, &events).first()
             && let Some(start) = clip.start_scene(&self.trace)
         {
@@ -139,7 +140,7 @@ impl Session {
         let Some(previous) = self.cursor.checked_sub(1) else { return self };
         let steps = self.steps_from(previous, self.pacing.view_options);
         let first = steps.ending_at(self.cursor)[0];
-        self.update(catalog, Action::Go(steps.before(first).unwrap_or(0)))
+        self.update(catalog, Action::GoToEvent(steps.before(first).unwrap_or(0)))
     }
 
     /// Whether the previous step is a part at the same event, or in another run.
@@ -181,7 +182,7 @@ impl Session {
     /// run says so, because the event there is not what the picture shows.
     pub(super) fn step_sentence(&self, viewing: ViewOptions) -> String {
         let sentence = self.event_sentence();
-        if self.steps_by_event(viewing) || self.live.is_some() && !self.is_stepped() {
+        if self.steps_by_event(viewing) || self.live.is_some() && !self.is_live_after_step() {
             return sentence;
         }
         if let Some(statement) = self.opening_statement() {
@@ -218,7 +219,7 @@ impl Session {
             || self.experiment().is_some() && [self.intro(), self.setup()].contains(&event)
             || self.has_text_at(event)
             || self.notes.iter().any(|note| note.event == event)
-            || !record.breaks.is_empty() && !self.tells_violations()
+            || !record.violated_guarantees.is_empty() && !self.story_reports_violations()
             || matches!(source, Some(InterventionSource::Link(_))) && !has_script
     }
 }
@@ -256,7 +257,7 @@ impl<'s> Steps<'s> {
     /// step over both would otherwise show nothing with reduced motion.
     fn leaves_a_mark(&self, sending: u32, arrival: u32) -> bool {
         let has_reply = !self.run.trace.record(arrival).sent.is_empty();
-        if has_reply || !self.run.change(arrival).changes_items {
+        if has_reply || !self.run.scene_change(arrival).changes_items {
             return has_reply;
         }
         let previous = (1..sending).rfind(|event| self.is_visible(*event)).unwrap_or(0);
@@ -292,16 +293,17 @@ impl<'s> Steps<'s> {
     }
 
     pub(super) fn is_visible(&self, event: u32) -> bool {
-        let change = self.run.change(event);
+        let change = self.run.scene_change(event);
         // A crowded scene, or a part's cue, may leave a message out.
         let messages = |event: u32| {
             let Some(session) = self.session.filter(|it| it.live.is_none()) else {
-                return self.run.messages(event);
+                return self.run.message_items(event);
             };
-            let resting = session.clone().at_rest().with_cursor(event).with_pacing();
-            session.displayed(self.run.view_options, resting.direction()).messages(event)
+            let resting = session.clone().without_playback().with_cursor(event).with_pacing();
+            session.displayed(self.run.view_options, resting.scene_options()).message_items(event)
         };
-        change.changes_items || change.moves_label && messages(event - 1) != messages(event)
+        change.changes_items
+            || change.moves_labeled_message && messages(event - 1) != messages(event)
     }
 
     pub(super) fn before(&self, event: u32) -> Option<u32> {

@@ -30,7 +30,7 @@ pub enum Guess {
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
     /// Go to this event, or to the last one if the run is shorter.
-    Go(u32),
+    GoToEvent(u32),
     /// Move this many events forward, or back if negative.
     Step(i32),
     /// Go to the next story part (1) or the previous one (−1).
@@ -63,11 +63,11 @@ pub enum Action {
     /// Show or hide the logical clock beside each event.
     ToggleClocks,
     /// Select the current event.
-    SelectHere,
+    SelectCurrentEvent,
     /// Compare the selected event with the current event.
-    CompareHere,
+    CompareWithCurrentEvent,
     /// Clear the selection or, if nothing is selected, remove the cut.
-    Escape,
+    ClearSelectionOrCut,
     /// Select the next message in flight, or the next node.
     SelectNext(SelectionKind),
     /// Set or remove the cut: a line across the diagram's lanes that selects a global state.
@@ -95,7 +95,7 @@ pub enum Action {
     /// replaces the earlier setting.
     SetClock(NodeId, i64, u32),
     /// Add an intervention at the time given in the text: `12ms.crash.E`.
-    Insert(String),
+    AddTimedIntervention(String),
     /// Deliver a message (an index into the trace's `letters`) at this time.
     DeliverAt(u32, Time),
     /// Replace the link's intervention at this index with this text, which includes the time.
@@ -109,7 +109,7 @@ pub enum Action {
     /// Leave the whole script out.
     SkipScript,
     /// Replace the run's notes (a teacher's annotations) with these.
-    Notes(Vec<Note>),
+    SetNotes(Vec<Note>),
     /// Reset all parameters and interventions to the defaults, or to the exercise's starting state.
     Reset,
     /// Discard the previous run, which ends the comparison with it.
@@ -117,19 +117,19 @@ pub enum Action {
     /// Open another link of this pattern.
     Open(Box<Link>),
     /// Move the running clock of free play on to this time.
-    Advance(Time),
+    AdvanceLiveClock(Time),
     /// Pause free play at this time, which it has already reached.
     Seek(Time),
     /// Give the scene of free play this cue, until the next action.
     Cue(&'static str),
     /// Select this node, and show the rows of the operator with this index in place of its menu.
-    ShowRows(NodeId, usize),
+    ShowOperatorRows(NodeId, usize),
     /// Set several parameters as one change. The fields are (name, value) pairs.
     SetParams(Vec<(&'static str, String)>),
     /// Open a demonstration over the run, or close it.
     ShowDemonstration(Option<DemonstrationSpec>),
     /// Open **All values** for the setting with this name, or close it.
-    ShowValues(Option<&'static str>),
+    ShowAllValues(Option<&'static str>),
     /// Enter presentation mode (true), or leave it (false).
-    Present(bool),
+    SetPresentationMode(bool),
 }

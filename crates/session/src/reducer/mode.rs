@@ -4,7 +4,7 @@
 use super::on_demand;
 use crate::story::origin::Origin;
 use crate::{END, Session};
-use challenges::PATTERN as CHALLENGES;
+use challenges::PATTERN_NAME as CHALLENGES;
 use lesson::link::Link;
 use lesson::live::is_live;
 
@@ -24,7 +24,7 @@ impl Session {
     /// Returns the mode of `link`, which belongs to this pattern. A changed run that does not
     /// name its origin stays in `current`.
     pub(crate) fn mode_of(&self, link: &Link, current: &Mode) -> Mode {
-        let Link { pattern, exercise, given, task, .. } = link;
+        let Link { pattern, exercise, given_interventions, task, .. } = link;
         let name = if is_live(link) {
             let challenge =
                 (pattern == CHALLENGES).then(|| (on_demand::later().challenge_name)(link));
@@ -32,8 +32,8 @@ impl Session {
         } else if exercise.is_some() {
             format!("exercise {}", Link { exercise: exercise.clone(), ..Link::of(pattern) })
         } else if link.goal.is_some() {
-            let (given, task) = (given.clone(), task.clone());
-            format!("exercise {}", Link { given, task, ..Link::of(pattern) })
+            let (given_interventions, task) = (given_interventions.clone(), task.clone());
+            format!("exercise {}", Link { given_interventions, task, ..Link::of(pattern) })
         } else if let Some(origin) = self.lesson.and_then(|it| Origin::of(it, link)) {
             match origin {
                 Origin::Chapter(..) => "story".to_string(),

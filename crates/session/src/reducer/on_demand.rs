@@ -26,10 +26,10 @@ impl Session {
     /// resolved first.
     pub fn chunks_for(link: &Link) -> Vec<String> {
         let mut chunks = vec![link.pattern.clone()];
-        if is_live(link) || link.pattern == challenges::PATTERN {
+        if is_live(link) || link.pattern == challenges::PATTERN_NAME {
             chunks.push(format!("{}-live", link.pattern));
         }
-        if Session::needs_later_code(link) {
+        if Session::needs_deferred_chunk(link) {
             chunks.push(LATER.name());
         }
         chunks
@@ -44,7 +44,7 @@ impl Session {
         let is_chapter =
             |link: &Link| matches!(Origin::of(lesson, link), Some(Origin::Chapter(..)));
         let hides_story = link.notes.iter().any(|note| is_reserved(note));
-        let may_leave = Session::needs_later_code(link) || hides_story;
+        let may_leave = Session::needs_deferred_chunk(link) || hides_story;
         // **Reset** leads to the default run.
         if may_leave || !is_chapter(link) || !is_chapter(&Link::of(&link.pattern)) {
             return vec![adaptive];
@@ -74,9 +74,9 @@ impl Session {
 
     /// Whether `link` opens an exercise, free play or a challenge, may open a demonstration, or
     /// names a part by its number.
-    pub fn needs_later_code(link: &Link) -> bool {
+    pub fn needs_deferred_chunk(link: &Link) -> bool {
         let is_exercise = link.exercise.is_some() || link.goal.is_some();
-        let is_played = is_live(link) || link.pattern == challenges::PATTERN;
+        let is_played = is_live(link) || link.pattern == challenges::PATTERN_NAME;
         is_exercise || is_played || link.with.is_some() || has_part(link)
     }
 }
@@ -85,14 +85,14 @@ impl Action {
     /// Returns the names of the chunks that this action needs, besides those of the open run and
     /// of a link that it opens.
     pub fn chunks(&self) -> Vec<String> {
-        if self.needs_later_code() { vec![LATER.name()] } else { Vec::new() }
+        if self.needs_deferred_chunk() { vec![LATER.name()] } else { Vec::new() }
     }
 
     /// Whether this action does more than read a story or change its settings.
-    pub fn needs_later_code(&self) -> bool {
+    pub fn needs_deferred_chunk(&self) -> bool {
         !matches!(
             self,
-            Action::Go(_)
+            Action::GoToEvent(_)
                 | Action::Step(_)
                 | Action::Part(_)
                 | Action::Home
@@ -104,17 +104,17 @@ impl Action {
                 | Action::Select(_)
                 | Action::Hover(_)
                 | Action::ToggleClocks
-                | Action::Escape
+                | Action::ClearSelectionOrCut
                 | Action::ShowPreviousRun(_)
                 | Action::BackToStory
                 | Action::Guess(..)
                 | Action::SetParam(..)
                 | Action::SetParams(_)
                 | Action::ShowDemonstration(_)
-                | Action::ShowValues(_)
-                | Action::Advance(_)
+                | Action::ShowAllValues(_)
+                | Action::AdvanceLiveClock(_)
                 | Action::Seek(_)
-                | Action::Present(_)
+                | Action::SetPresentationMode(_)
                 | Action::Cue(_)
                 | Action::Open(_)
         )
@@ -123,20 +123,20 @@ impl Action {
 
 /// The session's functions in the chunk `later`.
 pub(crate) struct Later {
-    pub explore: fn(&Session, &Catalog, &Action) -> Session,
+    pub apply_deferred_action: fn(&Session, &Catalog, &Action) -> Session,
     pub edited_link: fn(&Session, &Action) -> Option<Link>,
-    pub judge: fn(&Session, &Exercise) -> Attempt,
-    pub refusal: fn(&Session, &Session) -> Option<String>,
+    pub judge_exercise: fn(&Session, &Exercise) -> Attempt,
+    pub refusal_reason: fn(&Session, &Session) -> Option<String>,
     pub setup_end: fn(&Session, &Exercise) -> Option<u32>,
     pub link_to_start: fn(&Session, &Exercise) -> Link,
     pub shortest_link: fn(&Exercise, &Link) -> Link,
-    pub unknown_exercise: fn(&str) -> String,
+    pub unknown_exercise_message: fn(&str) -> String,
     pub update_live: fn(&Session, &Catalog, &Action) -> Option<Session>,
     pub update_paced_live: fn(&Session, &Catalog, Action, ViewOptions, Reducer) -> Session,
     pub with_live_stop: fn(Session, &Session, &Action) -> Session,
     pub with_clock: fn(Session, Time) -> Session,
     pub label_messages: fn(&mut Scene, &Trace, u32),
-    pub restored: fn(&Session, &str) -> Result<Session, &'static str>,
+    pub restore_demonstration: fn(&Session, &str) -> Result<Session, &'static str>,
     pub live_until_now: fn(&Session) -> Link,
     pub challenge_name: fn(&Link) -> &'static str,
     pub open_at_part: fn(&Catalog, Link) -> Option<Session>,
@@ -146,20 +146,20 @@ const LATER: Chunk<Later> = chunk!(
     "later__session",
     Later,
     Later {
-        explore: Session::explore,
+        apply_deferred_action: Session::explore,
         edited_link: Session::edited_link,
-        judge: Session::judge,
-        refusal: Session::refusal,
+        judge_exercise: Session::judge,
+        refusal_reason: Session::refusal,
         setup_end: Session::setup_end,
         link_to_start: Session::link_to_start,
         shortest_link: Exercise::hand_in_link,
-        unknown_exercise: crate::opening::view_state::unknown_exercise,
+        unknown_exercise_message: crate::opening::view_state::unknown_exercise,
         update_live: Session::update_live,
         update_paced_live: Session::update_paced_live,
         with_live_stop: Session::with_live_stop,
         with_clock: Session::with_live_clock,
         label_messages: view::stage::label_messages,
-        restored: Session::restored,
+        restore_demonstration: Session::restored,
         live_until_now: |session| session.live_link_until(session.cursor),
         challenge_name: |link| challenges::challenge_of(link).name(),
         open_at_part: Session::open_at_part,

@@ -32,7 +32,7 @@ impl Session {
             }
             Action::Part(_) => self.part_elsewhere(action)?,
             Action::Open(link) if !link.same_run(&self.link) => (**link).clone(),
-            _ if action.needs_later_code() => (on_demand::later().edited_link)(self, action)?,
+            _ if action.needs_deferred_chunk() => (on_demand::later().edited_link)(self, action)?,
             _ => return None,
         })
     }
@@ -50,7 +50,7 @@ impl Session {
             Action::SetClock(node, offset_us, rate_ppm) => {
                 self.with_intervention(self.clock_intervention(*node, *offset_us, *rate_ppm))
             }
-            Action::Insert(text) => self.with_appended_intervention(text.clone()),
+            Action::AddTimedIntervention(text) => self.with_appended_intervention(text.clone()),
             Action::DeliverAt(message, time) => self.with_arrival(*message, *time),
             Action::EditIntervention(index, text) => {
                 self.with_edited_intervention(*index, Some(text.clone()))
@@ -87,7 +87,7 @@ impl Session {
         };
         let fresh = fresh.without_lost_view(self);
         let has_exercise = self.exercise.is_some() || fresh.exercise.is_some();
-        if has_exercise && let Some(why) = (on_demand::later().refusal)(self, &fresh) {
+        if has_exercise && let Some(why) = (on_demand::later().refusal_reason)(self, &fresh) {
             return Session { refusal_reason: Some(why), ..self.clone() };
         }
         let authorship = self.authorship_of(&fresh);
@@ -95,7 +95,7 @@ impl Session {
         if next.live.is_some() {
             return if keeps_time { next.with_clock_of(self) } else { next };
         }
-        let differs = next.previous.as_ref().and_then(|(_, differs)| *differs);
+        let differs = next.previous_run.as_ref().and_then(|(_, differs)| *differs);
         let cursor = match differs {
             Some(first) if self.cursor >= first => {
                 let now = self.trace.record(self.cursor).time;
@@ -128,17 +128,18 @@ impl Session {
             guesses,
             answered,
             // Free play has no end, so it is not compared with another run.
-            previous: (self.live.or(fresh.live).is_none()).then(|| (self.trace.clone(), differs)),
+            previous_run: (self.live.or(fresh.live).is_none())
+                .then(|| (self.trace.clone(), differs)),
             playing: self.playing && self.live.and(fresh.live).is_some(),
             shows_previous_run: self.shows_previous_run,
-            all_values_setting: fresh
-                .all_values_setting
-                .or(self.all_values_setting)
+            setting_in_all_values: fresh
+                .setting_in_all_values
+                .or(self.setting_in_all_values)
                 .filter(|_| fresh.exercise.is_none()),
             story_return_link: self.story_return_link.clone(),
             choices: self.choices_for(&fresh),
             left: Left {
-                what_if: self.earlier_what_if_for(&fresh),
+                last_what_if_link: self.earlier_what_if_for(&fresh),
                 last_part_link: self.last_part_link(),
                 chapters: self.chapters_left_for(fresh.place.chapter_index()),
                 ..fresh.left
@@ -159,7 +160,7 @@ impl Session {
             let playing = self.playing && self.live.is_some();
             let mut next = Session { link, exercise, authorship, playing, ..self.clone() };
             if next.exercise.is_some() {
-                (next.before, next.all_values_setting) = (None, None);
+                (next.before, next.setting_in_all_values) = (None, None);
             }
             return next.with_view_state();
         }
@@ -176,10 +177,10 @@ impl Session {
                     let has_changes = self.place.has_changed_parts() && !fresh.is_changed();
                     let furthest_seen = fresh.furthest_seen;
                     let mut next = self.carry_over(fresh);
-                    next.left.has_changes = has_changes;
-                    Session { previous: None, furthest_seen, ..next }
+                    next.left.had_custom_settings = has_changes;
+                    Session { previous_run: None, furthest_seen, ..next }
                 } else if fresh.exercise != self.exercise || self.shows_closing_page() {
-                    Session { previous: None, ..self.carry_over(fresh) }
+                    Session { previous_run: None, ..self.carry_over(fresh) }
                 } else {
                     self.carry_over(fresh)
                 }

@@ -48,7 +48,7 @@ impl Session {
             }
             Action::SelectCellOrigin(node, ..)
             | Action::SetClock(node, ..)
-            | Action::ShowRows(node, _) => !self.has_node(*node),
+            | Action::ShowOperatorRows(node, _) => !self.has_node(*node),
             Action::Cut(Some(cut)) => Cut::read(trace, &cut.text()).as_ref() != Some(cut),
             Action::Guess(name, guess) => {
                 let parts = trace.parts.iter().filter(|part| part.name == *name);
@@ -63,7 +63,7 @@ impl Session {
             }
             Action::SetParam(name, _) => !self.has_setting(name),
             Action::SetParams(all) => !all.iter().all(|(name, _)| self.has_setting(name)),
-            Action::ShowValues(Some(name)) => self.declared.params.get(name).is_none(),
+            Action::ShowAllValues(Some(name)) => self.declared.params.get(name).is_none(),
             _ => false,
         }
     }

@@ -45,7 +45,7 @@ impl Session {
             Action::NextPart if self.link_after_chapter().is_some() => self
                 .link_after_chapter()
                 .map_or_else(|| self.clone(), |link| self.opened(catalog, link)),
-            Action::Go(at) => self.clone().seek(at),
+            Action::GoToEvent(at) => self.clone().seek(at),
             Action::Step(by) => self.clone().seek(self.cursor.saturating_add_signed(by)),
             // At either end of the run, seeking would start over with the parts of that event.
             Action::Part(1..) if self.cursor == self.trace.last() => self.clone().seek(self.cursor),
@@ -62,14 +62,16 @@ impl Session {
             Action::Select(target) => self.clone().with_selection(target).with_compared_event(None),
             Action::Hover(hovered) => Session { hovered, ..self.clone() },
             Action::ToggleClocks => self.clone().with_clocks(!self.shows_clocks()),
-            Action::Escape if self.demonstration_spec().is_some() => {
+            Action::ClearSelectionOrCut if self.demonstration_spec().is_some() => {
                 self.clone().with_showing(None)
             }
-            Action::Escape if self.selected.is_some() => self.clone().with_selection(None),
-            Action::Escape if self.all_values_setting.is_some() => {
-                Session { all_values_setting: None, ..self.clone() }
+            Action::ClearSelectionOrCut if self.selected.is_some() => {
+                self.clone().with_selection(None)
             }
-            Action::Escape => self.clone().with_cut(None),
+            Action::ClearSelectionOrCut if self.setting_in_all_values.is_some() => {
+                Session { setting_in_all_values: None, ..self.clone() }
+            }
+            Action::ClearSelectionOrCut => self.clone().with_cut(None),
             Action::ShowPreviousRun(shows_previous_run) => {
                 Session { shows_previous_run, ..self.clone() }
             }
@@ -89,32 +91,35 @@ impl Session {
             Action::SetParam(name, text) => self.with_setting(catalog, name, text.as_deref()),
             Action::SetParams(all) => self.with_settings(catalog, &chosen(&all)).without_note(),
             Action::ShowDemonstration(showing) => self.clone().with_showing(showing.as_ref()),
-            Action::ShowValues(_) if self.exercise.is_some() => self.clone(),
-            Action::ShowValues(all_values_setting) if self.demonstration_spec().is_some() => {
-                Session { all_values_setting, ..self.clone().with_showing(None) }
+            Action::ShowAllValues(_) if self.exercise.is_some() => self.clone(),
+            Action::ShowAllValues(setting_in_all_values) if self.demonstration_spec().is_some() => {
+                Session { setting_in_all_values, ..self.clone().with_showing(None) }
             }
-            Action::ShowValues(all_values_setting) => {
-                Session { all_values_setting, ..self.clone() }
+            Action::ShowAllValues(setting_in_all_values) => {
+                Session { setting_in_all_values, ..self.clone() }
             }
-            Action::Tick | Action::Advance(_) | Action::Seek(_) | Action::Present(_) => {
-                self.clone()
+            Action::Tick
+            | Action::AdvanceLiveClock(_)
+            | Action::Seek(_)
+            | Action::SetPresentationMode(_) => self.clone(),
+            Action::Cue(cue) => {
+                Session { free_play_cue: Some(cue), ..self.clone().with_selection(None) }
             }
-            Action::Cue(cue) => Session { cue: Some(cue), ..self.clone().with_selection(None) },
             Action::Open(link) => self.visited(catalog, catalog.normalize(*link)),
-            _ => (on_demand::later().explore)(self, catalog, &action),
+            _ => (on_demand::later().apply_deferred_action)(self, catalog, &action),
         }
     }
 
-    /// Applies an action that [needs later code](Action::needs_later_code).
+    /// Applies an action that [needs later code](Action::needs_deferred_chunk).
     pub(crate) fn explore(&self, catalog: &Catalog, action: &Action) -> Session {
-        assert!(action.needs_later_code(), "the page would not have loaded this code");
+        assert!(action.needs_deferred_chunk(), "the page would not have loaded this code");
         match action.clone() {
             Action::CompareEvents(event) => self.clone().with_compared_event(event),
-            Action::SelectHere => {
+            Action::SelectCurrentEvent => {
                 let here = Target::Event(self.cursor);
                 self.clone().with_selection(Some(here)).with_compared_event(None)
             }
-            Action::CompareHere => self.clone().with_compared_event(Some(self.cursor)),
+            Action::CompareWithCurrentEvent => self.clone().with_compared_event(Some(self.cursor)),
             Action::CompareNodes(node, other) => self.clone().with_compared_node(node, other),
             Action::SelectCellOrigin(node, row, cell) => {
                 match self.last_cell_change(node, &row, &cell) {
@@ -140,9 +145,9 @@ impl Session {
             Action::NarrateRun => {
                 Session { story_return_link: None, ..self.opened(catalog, self.link.clone()) }
             }
-            Action::Notes(notes) => self.clone().with_notes(&notes),
+            Action::SetNotes(notes) => self.clone().with_notes(&notes),
             Action::AddIntervention(text) => self.intervened(catalog, self.intervention(&text)),
-            Action::Insert(text) if self.exercise.is_some() => {
+            Action::AddTimedIntervention(text) if self.exercise.is_some() => {
                 self.intervened(catalog, (self.link.interventions.len(), text))
             }
             Action::SetClock(node, offset_us, rate_ppm) => {
@@ -150,7 +155,7 @@ impl Session {
             }
             Action::Reset if self.exercise.is_some() => self.restarted(catalog),
             Action::SwitchLine(..)
-            | Action::Insert(_)
+            | Action::AddTimedIntervention(_)
             | Action::DeliverAt(..)
             | Action::EditIntervention(..)
             | Action::RemoveIntervention(_)
@@ -162,13 +167,17 @@ impl Session {
                 Some(link) => self.rerun(catalog, link),
                 None => self.clone(),
             },
-            Action::ShowRows(node, operator) => {
+            Action::ShowOperatorRows(node, operator) => {
                 let next = self.clone().with_selection(Some(Target::Node(node)));
-                Session { shown_operator: Some(operator), ..next }
+                Session { shown_query_operator: Some(operator), ..next }
             }
             Action::DiscardPreviousRun => {
-                let next =
-                    Session { previous: None, before: None, digest_match: None, ..self.clone() };
+                let next = Session {
+                    previous_run: None,
+                    before: None,
+                    digest_match: None,
+                    ..self.clone()
+                };
                 next.with_showing_of(self)
             }
             _ => self.clone(),

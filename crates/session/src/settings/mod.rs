@@ -46,7 +46,7 @@ impl Session {
     /// it has its own list of changeable settings.
     pub fn key_settings(&self) -> Vec<(&'static str, &'static str)> {
         let hidden = self.chapter().map_or(&[][..], |(_, chapter)| chapter.hidden_settings);
-        let all = self.storyboard().map_or(&[][..], |storyboard| storyboard.settings);
+        let all = self.storyboard().map_or(&[][..], |storyboard| storyboard.shown_settings);
         let shown =
             all.iter().filter(|(name, _)| self.exercise.is_none() && !hidden.contains(name));
         shown.copied().collect()
@@ -54,7 +54,7 @@ impl Session {
 
     /// Returns a label such as "Set N, R and W", and the link to the next chapter, if that chapter
     /// has settings above the scene and this one has none of them.
-    pub fn way_to_key_settings(&self) -> Option<(String, Link)> {
+    pub fn key_settings_shortcut(&self) -> Option<(String, Link)> {
         let (index, _) =
             self.chapter().filter(|_| self.follows_story() && self.notes.is_empty())?;
         let storyboard = self.storyboard?;
@@ -63,7 +63,7 @@ impl Session {
         let Declarations { params, values, .. } = &*self.declared;
         let applies = |name, values| params.get(name).is_some_and(|param| param.applies(values));
         let next_values = params.resolve(&link.params).0;
-        let mut wanted = storyboard.settings.to_vec();
+        let mut wanted = storyboard.shown_settings.to_vec();
         wanted.retain(|(name, _)| {
             !next.hidden_settings.contains(name) && applies(name, &next_values)
         });
@@ -81,12 +81,13 @@ impl Session {
     }
 
     /// Returns the reason why the value that the learner typed last was not used as it was typed.
-    pub fn setting_note(&self) -> Option<&str> {
+    pub fn rejected_value_reason(&self) -> Option<&str> {
         self.choices.note.as_deref()
     }
 
-    /// Returns the name of the setting that [`setting_note`](Self::setting_note) is about.
-    pub fn noted_setting(&self) -> &'static str {
+    /// Returns the name of the setting that [`rejected_value_reason`](Self::rejected_value_reason)
+    /// is about.
+    pub fn rejected_value_setting(&self) -> &'static str {
         self.choices.noted
     }
 
@@ -156,7 +157,7 @@ impl Session {
         next.choices.latest = Some(applied.clone());
         let names: Vec<&str> = changes.iter().map(|(name, _)| *name).collect();
         next.choices.touch(&names);
-        next.all_values_setting = next.all_values_setting.and(names.first().copied());
+        next.setting_in_all_values = next.setting_in_all_values.and(names.first().copied());
         next.with_change_from(catalog, self, &names, &applied).with_showing_of(self)
     }
 
@@ -164,7 +165,7 @@ impl Session {
         let (values, label) = (&self.declared.values, self.setting_label(param));
         param.parse(text, values).err()?;
         let (least, most) = param.range_for(values);
-        let note = match param.nearest(text, values) {
+        let note = match param.nearest_valid(text, values) {
             Ok(it) if it == param.value_from_amount(most) => {
                 format!("{label} can be at most {}.", param.text(it))
             }
@@ -193,7 +194,7 @@ impl Session {
         let with = self.link.with.clone().filter(|_| self.demonstration_spec().is_none());
         let (lesson, origin) =
             (self.lesson?, self.place.origin().filter(|_| self.keeps_faults_in_story()));
-        let place = origin.and_then(Origin::place);
+        let place = origin.and_then(Origin::script_location);
         let old = ConditionalRequests::of(lesson, place, &self.link, &self.baselines)
             .unpin_requests_after(self.link.clone(), Time(0));
         let link = Link { params, with, ..old.clone() };
@@ -206,7 +207,7 @@ impl Session {
             applied.link = self.link.clone();
             for (name, text) in changes {
                 let param = params.get(name)?;
-                let value = text.and_then(|text| param.nearest(text, values).ok());
+                let value = text.and_then(|text| param.nearest_valid(text, values).ok());
                 let text = param.text(value.unwrap_or_else(|| param.default_for(values)));
                 applied.link = applied.link.with_param(name, Some(&text));
             }

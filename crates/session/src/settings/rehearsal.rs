@@ -23,7 +23,7 @@ pub type Reducer = fn(&Session, &Catalog, Action) -> Session;
 pub enum WarmUpStep {
     Working,
     /// The session to which one change would lead.
-    Changed(Rc<Session>),
+    Precomputed(Rc<Session>),
     Done,
 }
 
@@ -69,7 +69,7 @@ impl SettingsWarmUp {
                     self.phase = Phase::Apply(action);
                 }
             },
-            Phase::Apply(action) => return WarmUpStep::Changed(self.apply(&action).into()),
+            Phase::Apply(action) => return WarmUpStep::Precomputed(self.apply(&action).into()),
         }
         WarmUpStep::Working
     }

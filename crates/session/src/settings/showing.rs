@@ -46,7 +46,7 @@ pub struct DemonstrationSpec {
     /// The changed settings before the change, or the settings of the counted run.
     pub settings: Settings,
     /// The moved settings before the change, or the changed assumptions.
-    pub further: Settings,
+    pub secondary_settings: Settings,
 }
 
 impl DemonstrationSpec {
@@ -64,9 +64,12 @@ impl DemonstrationSpec {
             let pair = |(name, value): (&str, &str)| (name.to_string(), value.replace(TILDE, "~"));
             group.split(',').map(|text| text.split_once(':').map(pair)).collect()
         };
-        let (settings, further) =
+        let (settings, secondary_settings) =
             (settings(groups.next()?)?, groups.next().map_or(Some(Vec::new()), settings)?);
-        groups.next().is_none().then_some((DemonstrationSpec { subject, settings, further }, time))
+        groups
+            .next()
+            .is_none()
+            .then_some((DemonstrationSpec { subject, settings, secondary_settings }, time))
     }
 
     fn text(&self, changed_at: Option<Time>) -> String {
@@ -77,7 +80,7 @@ impl DemonstrationSpec {
                 WORDS.iter().find(|(_, it)| it == other).map_or("", |it| it.0).to_string()
             }
         };
-        for group in [&self.settings, &self.further] {
+        for group in [&self.settings, &self.secondary_settings] {
             for (index, (name, value)) in group.iter().enumerate() {
                 let value = value.replace('~', TILDE);
                 text += &format!("{}{name}:{value}", if index == 0 { '~' } else { ',' });
@@ -105,9 +108,13 @@ impl Session {
             before.link.param(it.name) != self.link.param(it.name)
                 && typed.iter().all(|typed| typed.name != it.name)
         };
-        let further = self.declared.params.iter().filter(has_moved).map(was).collect();
+        let secondary_settings = self.declared.params.iter().filter(has_moved).map(was).collect();
         let settings: Settings = typed.iter().copied().map(was).collect();
-        (!settings.is_empty()).then_some(DemonstrationSpec { subject, settings, further })
+        (!settings.is_empty()).then_some(DemonstrationSpec {
+            subject,
+            settings,
+            secondary_settings,
+        })
     }
 
     /// Returns the settings before the latest change, in the form of `with=own…` without that word.
@@ -121,7 +128,7 @@ impl Session {
     pub fn with_earlier_settings(&self, text: &str) -> Option<Session> {
         let has_time = !text.split('~').next()?.contains(':');
         let text = format!("own{}{text}", if has_time { '.' } else { '~' });
-        (on_demand::later().restored)(self, &text).ok()
+        (on_demand::later().restore_demonstration)(self, &text).ok()
     }
 
     /// Returns the time of the latest change of settings in free play.
@@ -168,7 +175,7 @@ impl Session {
         let Some(text) = self.link.with.clone().filter(|_| self.asks_to_show()) else {
             return self;
         };
-        (on_demand::later().restored)(&self, &text).unwrap_or_else(|why| {
+        (on_demand::later().restore_demonstration)(&self, &text).unwrap_or_else(|why| {
             let why = format!("{why}, so the run itself is shown");
             self.complaints.push(Complaint::new(&format!("with={text}"), &why));
             self
@@ -176,14 +183,14 @@ impl Session {
     }
 
     pub(crate) fn restored(&self, text: &str) -> Result<Session, &'static str> {
-        if self.exercise.is_some() || self.link.pattern == challenges::PATTERN {
+        if self.exercise.is_some() || self.link.pattern == challenges::PATTERN_NAME {
             return Err("exercises and challenges have no demonstrations");
         }
         let (shown, changed_at) =
             DemonstrationSpec::parse(text).ok_or("that is not the form of a demonstration")?;
         let (params, mut link) = (&self.declared.params, Link { run: None, ..self.own_link() });
         let mut names = Vec::new();
-        for (name, value) in shown.settings.iter().chain(&shown.further) {
+        for (name, value) in shown.settings.iter().chain(&shown.secondary_settings) {
             names.push(params.get(name).ok_or("this pattern has no such setting")?.name);
             link = link.with_param(name, Some(value));
         }
@@ -191,7 +198,7 @@ impl Session {
         let mut next = Session { playing: false, ..self.clone() };
         if matches!(shown.subject, Subject::CountedRun(..)) {
             return Ok(Session {
-                all_values_setting: next.all_values_setting.or(names.pop()),
+                setting_in_all_values: next.setting_in_all_values.or(names.pop()),
                 ..next
             });
         }

@@ -35,7 +35,7 @@ pub(crate) struct Answers {
 /// Returns the question of the part with this id, and the event at which it is asked.
 fn asked<'t>(trace: &'t Trace, id: &str) -> Option<(&'t Question, u32)> {
     let part = trace.parts.iter().find(|part| part.name == id)?;
-    part.question.as_ref().zip(part.at)
+    part.question.as_ref().zip(part.trigger_event)
 }
 
 impl Answer {
@@ -49,7 +49,7 @@ impl Answer {
 impl Session {
     /// Returns, for each question that the reader has answered in any chapter, whether the answer
     /// was right.
-    pub fn chapter_answers(&self) -> Vec<bool> {
+    pub fn answer_correctness(&self) -> Vec<bool> {
         self.verdicts_until(u32::MAX).values().copied().collect()
     }
 
@@ -57,7 +57,8 @@ impl Session {
     fn verdicts_until(&self, event: u32) -> SortedMap<&'static str, bool> {
         let mut verdicts = self.answered.verdicts.clone();
         for (part, guess) in self.guesses.iter().filter(|_| self.place.is_in_chapter()) {
-            let answer = asked(&self.trace, part).and_then(|(question, _)| question.answer);
+            let answer =
+                asked(&self.trace, part).and_then(|(question, _)| question.answer_and_reveal_event);
             if let (Guess::Chose(chosen), Some((right, decided))) = (*guess, answer)
                 && decided <= event
             {
@@ -95,7 +96,7 @@ impl Session {
             };
             if answer.asked_in(fresh).is_some_and(|event| event < until) {
                 // An answer is not graded again if the reader has seen an outcome that has changed.
-                let decided = question.answer.map(|(_, event)| event);
+                let decided = question.answer_and_reveal_event.map(|(_, event)| event);
                 let is_stale = decided.is_some_and(|it| it >= until && it <= self.furthest_seen);
                 guesses.insert(part, if is_stale { Guess::Skipped } else { guess });
             }

@@ -59,9 +59,10 @@ impl Session {
             Some("The next part is another run, with its own settings.")
         } else if self.has_earlier_what_if() && !self.is_changed() {
             Some("This part is another run, without your changes. It follows the original chapter.")
-        } else if self.left.has_changes && self.is_further_run() {
+        } else if self.left.had_custom_settings && self.is_further_run() {
             Some("This part is another run, with its own settings.")
-        } else if self.left.has_changes && self.part().is_some() && self.parts_shown() == 1 {
+        } else if self.left.had_custom_settings && self.part().is_some() && self.parts_shown() == 1
+        {
             Some("This chapter opens with its own settings.")
         } else {
             None
@@ -115,7 +116,7 @@ impl Session {
         let later = &self.trace.parts[self.parts_shown()..];
         // A teacher's notes keep the reader in the chapter's own run.
         if !self.notes.is_empty() && matches!(self.place, StoryPlace::Chapter(_)) {
-            return later.iter().all(|part| part.at.is_none());
+            return later.iter().all(|part| part.trigger_event.is_none());
         }
         self.place.is_in_chapter() && later.is_empty()
     }
@@ -134,23 +135,24 @@ impl Session {
         if let Some(link) = self.link_to_other_run(index) {
             return Some(link);
         }
-        let event = self.trace.parts[index].at?;
-        let number = self.trace.parts[..=index].iter().filter(|it| it.at == Some(event)).count();
+        let event = self.trace.parts[index].trigger_event?;
+        let number =
+            self.trace.parts[..=index].iter().filter(|it| it.trigger_event == Some(event)).count();
         let at = (number < self.parts_at(event)).then(|| format!("{event}.{number}"))?;
         Some(Link { cursor_event: Some(at), ..self.link.clone() })
     }
 
     /// Returns the display options (cues and highlights) that the story gives the scene at this
     /// moment.
-    pub fn direction(&self) -> SceneOptions {
-        let at_rest = || self.direction_at(self.cursor, self.part().map_or("", |part| part.id));
+    pub fn scene_options(&self) -> SceneOptions {
+        let at_rest = || self.scene_options_at(self.cursor, self.part().map_or("", |part| part.id));
         self.coming_direction().unwrap_or_else(at_rest)
     }
 
     /// Returns the scene's display options at `event`. If several story parts share the event,
     /// `part` is the id of the one to use. The default is the first. An event without parts uses
     /// the latest earlier part.
-    pub fn direction_at(&self, event: u32, part: &str) -> SceneOptions {
+    pub fn scene_options_at(&self, event: u32, part: &str) -> SceneOptions {
         let chapter = self.chapter().filter(|_| self.follows_story());
         let Some((storyboard, (_, chapter))) = self.storyboard.zip(chapter) else {
             return SceneOptions::default();
@@ -158,7 +160,7 @@ impl Session {
         let (direction, shown) = match self.place.further_run() {
             Some(run) => {
                 let shown = run.part_at(&self.trace, event, part);
-                let direction = run.direction(storyboard, chapter, &self.trace, shown, event);
+                let direction = run.scene_options(storyboard, chapter, &self.trace, shown, event);
                 (direction, chapter.parts.get(shown.declared_index as usize))
             }
             None => (chapter.scene_options(storyboard, event, part), chapter.part_at(event, part)),
@@ -197,7 +199,7 @@ impl Session {
 
     /// Returns the number of the chapter's parts at this event.
     pub(crate) fn parts_at(&self, event: u32) -> usize {
-        let here = self.trace.parts.iter().filter(|part| part.at == Some(event));
+        let here = self.trace.parts.iter().filter(|part| part.trigger_event == Some(event));
         if self.place.is_in_chapter() && self.follows_story() { here.count() } else { 0 }
     }
 
@@ -206,7 +208,7 @@ impl Session {
     pub(crate) fn sequels_at(&self, event: u32) -> usize {
         let is_own_run = !self.is_changed() && !self.is_further_run() && self.notes.is_empty();
         let chapter = self.written_chapter().filter(|_| is_own_run && self.parts_at(event) > 1);
-        let last = self.trace.parts.iter().rfind(|part| part.at == Some(event));
+        let last = self.trace.parts.iter().rfind(|part| part.trigger_event == Some(event));
         usize::from(
             chapter
                 .zip(last)
@@ -236,7 +238,7 @@ impl Session {
     /// stored, and then shows the last part at that event.
     pub(crate) fn parse_part(&self, text: &str) -> Option<(u32, usize)> {
         let (event, number) = split_part(text)?;
-        let here = self.trace.parts.iter().filter(|part| part.at == Some(event));
+        let here = self.trace.parts.iter().filter(|part| part.trigger_event == Some(event));
         let is_lost = self.is_changed() && event <= self.trace.last();
         let exists = self.place.is_in_chapter() && (here.count() >= number || is_lost);
         exists.then(|| (event, self.parts_at(event).saturating_sub(number)))
@@ -246,7 +248,7 @@ impl Session {
     pub(crate) fn parts_shown(&self) -> usize {
         match self.part_now().filter(|_| self.place.is_in_chapter()) {
             Some(part) => part.declared_index as usize + 1,
-            None => self.place.further_run().map_or(0, |run| run.part + 1),
+            None => self.place.further_run().map_or(0, |run| run.first_part_index + 1),
         }
     }
 }

@@ -32,7 +32,8 @@ impl Session {
         }
         let event = self.next_stop();
         let is_decided_on_the_way = |part: &StoryPart| {
-            let answer = part.question.as_ref().and_then(|question| question.answer);
+            let answer =
+                part.question.as_ref().and_then(|question| question.answer_and_reveal_event);
             matches!(self.guesses.get(part.name), Some(Guess::Chose(_)))
                 && answer.is_some_and(|(_, decided)| self.cursor < decided && decided <= event)
         };
@@ -51,8 +52,9 @@ impl Session {
     /// Returns the scene's display options on the way to a part: its highlights, its layout, and
     /// those of its other cues that are set already.
     pub(crate) fn coming_direction(&self) -> Option<SceneOptions> {
-        let mut direction = self.direction_at(self.next_stop(), self.coming_part()?);
-        let present = self.direction_at(self.cursor, self.part_now().map_or("", |part| part.name));
+        let mut direction = self.scene_options_at(self.next_stop(), self.coming_part()?);
+        let present =
+            self.scene_options_at(self.cursor, self.part_now().map_or("", |part| part.name));
         let layouts = self.lesson?.story()?.layout_cues();
         direction.cues.retain(|cue| layouts.contains(cue) || present.cues.contains(cue));
         Some(direction)

@@ -54,12 +54,12 @@ fn first_own_event(trace: &Trace) -> Option<u32> {
 pub(crate) fn first_told_event(trace: &Trace) -> u32 {
     let parts =
         trace.parts.iter().filter(|part| part.name != ENDING_PART_ID && !is_about_faults(part));
-    let first_part = parts.filter_map(|part| part.at).chain(first_violation(trace));
+    let first_part = parts.filter_map(|part| part.trigger_event).chain(first_violation(trace));
     first_own_event(trace).or(first_part.min()).unwrap_or(0)
 }
 
 fn first_violation(trace: &Trace) -> Option<u32> {
-    (0..=trace.last()).find(|at| !trace.record(*at).breaks.is_empty())
+    (0..=trace.last()).find(|at| !trace.record(*at).violated_guarantees.is_empty())
 }
 
 /// Removes the story parts that add nothing to an experiment: those before `first_own_event`, and
@@ -67,10 +67,10 @@ fn first_violation(trace: &Trace) -> Option<u32> {
 /// The ending always stays.
 pub(crate) fn drop_repeats(trace: &mut Trace, story: &Trace) {
     let first = first_own_event(trace).unwrap_or(0);
-    trace.parts.retain(|part| part.at.is_none_or(|at| at >= first));
-    let answer = |part: &StoryPart| part.question.as_ref()?.answer;
+    trace.parts.retain(|part| part.trigger_event.is_none_or(|at| at >= first));
+    let answer = |part: &StoryPart| part.question.as_ref()?.answer_and_reveal_event;
     let is_repeat = |part: &StoryPart| {
-        story.parts.iter().filter(|it| it.at.is_some() && it.name != ENDING_PART_ID).any(
+        story.parts.iter().filter(|it| it.trigger_event.is_some() && it.name != ENDING_PART_ID).any(
             |original| {
                 let right = |part| answer(part).map(|(option, _)| option);
                 (original.name, &original.text, right(original))
@@ -82,7 +82,9 @@ pub(crate) fn drop_repeats(trace: &mut Trace, story: &Trace) {
     // text explains that answer.
     let own = trace.parts.iter().filter(|part| !is_repeat(part));
     let answers: Vec<u32> = own.filter_map(answer).map(|(_, event)| event).collect();
-    trace.parts.retain(|part| !is_repeat(part) || part.at.is_some_and(|at| answers.contains(&at)));
+    trace.parts.retain(|part| {
+        !is_repeat(part) || part.trigger_event.is_some_and(|at| answers.contains(&at))
+    });
 }
 
 impl Session {
@@ -99,7 +101,7 @@ impl Session {
     /// Returns the result of an experiment in a sentence, once it has been played to its end.
     pub fn experiment_result(&self) -> Option<String> {
         self.experiment().filter(|_| self.cursor == self.trace.last())?;
-        let (statements, verdicts) = (self.trace.statements(), self.trace.verdicts.iter());
+        let (statements, verdicts) = (self.trace.plain_statements(), self.trace.verdicts.iter());
         let broken = verdicts.filter(|it| matches!(it.status, VerdictStatus::Broken(..)));
         let unjudged = self.trace.verdicts.iter().find_map(|it| match &it.status {
             VerdictStatus::Unjudged(why) => Some((it.title, why)),
@@ -142,14 +144,15 @@ impl Session {
 
     /// Returns the event just before the first declared stop, or else the [setup](Self::setup).
     pub(crate) fn intro(&self) -> u32 {
-        let first = self.declared_stops().first().and_then(|stop| stop.at);
+        let first = self.declared_stops().first().and_then(|stop| stop.trigger_event);
         first.map_or_else(|| self.setup(), |event| event.saturating_sub(1))
     }
 
     /// Whether the cursor is at the last event, or has reached an experiment's last declared stop.
     pub fn is_at_story_end(&self) -> bool {
         let is_told = self.follows_story() && self.next_note().is_none();
-        let last_stop = self.declared_stops().last().and_then(|stop| stop.at).filter(|_| is_told);
+        let last_stop =
+            self.declared_stops().last().and_then(|stop| stop.trigger_event).filter(|_| is_told);
         self.cursor >= last_stop.unwrap_or(self.trace.last())
     }
 
@@ -181,16 +184,19 @@ mod tests {
     /// number of omitted parts.
     fn assert_keeps_only_new_parts(experiment: &Session, whole: &Trace, story: &Trace) -> usize {
         let (kept, link) = (&experiment.trace.parts, &experiment.link);
-        let answer = |part: &StoryPart| part.question.as_ref()?.answer;
+        let answer = |part: &StoryPart| part.question.as_ref()?.answer_and_reveal_event;
         let option = |part: &StoryPart| answer(part).map(|(option, _)| option);
         let mut dropped = 0;
-        for (part, at) in whole.parts.iter().filter_map(|part| Some((part, part.at?))) {
-            let mut originals =
-                story.parts.iter().filter(|it| it.at.is_some() && it.name != ENDING_PART_ID);
+        for (part, at) in whole.parts.iter().filter_map(|part| Some((part, part.trigger_event?))) {
+            let mut originals = story
+                .parts
+                .iter()
+                .filter(|it| it.trigger_event.is_some() && it.name != ENDING_PART_ID);
             let original = originals.find(|it| it.name == part.name && it.text == part.text);
             let is_new =
                 original.is_none_or(|it| it.text != part.text || option(it) != option(part));
-            if kept.iter().any(|it| (it.name, it.at) == (part.name, part.at)) {
+            if kept.iter().any(|it| (it.name, it.trigger_event) == (part.name, part.trigger_event))
+            {
                 let explains = kept.iter().filter_map(answer).any(|(_, event)| event == at);
                 assert!(is_new || explains, "{link} repeats {}", part.name);
             } else {
@@ -214,7 +220,7 @@ mod tests {
                 assert_eq!(session.experiment().map(|it| it.id), Some(experiment.id));
                 assert_eq!(session.complaints().count(), 0, "{id}");
                 let past = &session.trace.records[..=session.cursor as usize];
-                assert!(past.iter().all(|record| record.breaks.is_empty()), "{id}");
+                assert!(past.iter().all(|record| record.violated_guarantees.is_empty()), "{id}");
                 assert_eq!(session.experiment_result(), None, "{id}");
                 assert!(session.update(&catalog(), Action::End).experiment_result().is_some());
                 assert_ne!(session.share().cursor_event.as_deref(), Some(INTRO), "{id}");
@@ -241,7 +247,11 @@ mod tests {
             (lesson.run(&Link::of("quorum")), Link::parse("quorum?read_repair=off"));
         let (mut same, mut other) = (lesson.run(&Link::of("quorum")), lesson.run(&link));
         drop_repeats(&mut same, &story);
-        assert!(same.parts.iter().all(|part| part.at.is_none() || part.name == ENDING_PART_ID));
+        assert!(
+            same.parts
+                .iter()
+                .all(|part| part.trigger_event.is_none() || part.name == ENDING_PART_ID)
+        );
         let all = other.parts.len();
         drop_repeats(&mut other, &story);
         assert!((1..all).contains(&other.parts.len()), "{} of {all}", other.parts.len());

@@ -56,7 +56,7 @@ impl Session {
         };
         let mut parts = Vec::new();
         for (part, narrated) in chapter.parts.iter().zip(&self.trace.parts) {
-            if narrated.at.is_some() || !self.is_further_run() {
+            if narrated.trigger_event.is_some() || !self.is_further_run() {
                 parts.push(self.exported_part(part, narrated));
             }
         }
@@ -64,7 +64,7 @@ impl Session {
     }
 
     fn exported_part<'s>(&self, part: &'s ToldPart, narrated: &StoryPart) -> ExportedPart<'s> {
-        let event = narrated.at.unwrap_or(OTHER_RUN_EVENT);
+        let event = narrated.trigger_event.unwrap_or(OTHER_RUN_EVENT);
         let ToldPart { id, title, text, detail, .. } = part;
         let is_elsewhere = event == OTHER_RUN_EVENT || part.further_run("").is_some();
         if is_elsewhere && !self.is_further_run() {
@@ -100,13 +100,13 @@ fn stop_part(part: &StoryPart) -> ExportedPart<'_> {
     let question = part.question.as_ref().map(|question| ExportedQuestion {
         text: &question.question,
         options: &question.options,
-        answer: question.answer.map(|(option, _)| option),
+        answer: question.answer_and_reveal_event.map(|(option, _)| option),
         explanation: None,
     });
     ExportedPart {
         id: part.name,
         title: part.title,
-        event: part.at,
+        event: part.trigger_event,
         text: Some(part.text.clone()),
         marked_text: Some(&part.text),
         question,

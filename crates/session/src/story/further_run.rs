@@ -24,13 +24,13 @@ const PLAYED_EVENTS_MAX: u32 = 32;
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(crate) struct FurtherRun {
     /// The index of its first part in the chapter.
-    pub part: usize,
+    pub first_part_index: usize,
     /// Its index in the unchanged chapter.
     pub written_part: usize,
     /// The event at which playback starts.
     pub start: u32,
     /// The event that shows the first part's picture.
-    pub event: u32,
+    pub first_part_event: u32,
 }
 
 impl FurtherRun {
@@ -48,17 +48,19 @@ impl FurtherRun {
         })
     }
 
-    /// Places the run `trace`, which shows a part of `chapter` at `event`.
+    /// Places the run `trace`, which shows a part of `chapter` at `first_part_event`.
     pub fn new(
         lesson: &dyn AnyLesson,
         chapter: &Chapter,
-        (part, event): (usize, u32),
+        (first_part_index, first_part_event): (usize, u32),
         trace: &Trace,
     ) -> FurtherRun {
         let differs = first_difference(&lesson.run(&chapter.link(trace.pattern)), trace);
-        let shared = differs.filter(|first| *first <= event).unwrap_or(0).saturating_sub(1);
-        let start = shared.max(event.saturating_sub(PLAYED_EVENTS_MAX)).max(trace.opening_event);
-        FurtherRun { part, written_part: part, start, event }
+        let shared =
+            differs.filter(|first| *first <= first_part_event).unwrap_or(0).saturating_sub(1);
+        let start =
+            shared.max(first_part_event.saturating_sub(PLAYED_EVENTS_MAX)).max(trace.opening_event);
+        FurtherRun { first_part_index, written_part: first_part_index, start, first_part_event }
     }
 
     /// Returns the parts of `chapter` in the unchanged further run. Only its own have an event.
@@ -76,13 +78,15 @@ impl FurtherRun {
     /// Returns the part of `trace` that is shown at `event`. Of several there, it is the one with
     /// this `id`.
     pub fn part_at<'t>(self, trace: &'t Trace, event: u32, id: &str) -> &'t StoryPart {
-        let mut reached = trace.parts.iter().filter(|part| part.at.is_some_and(|at| at <= event));
-        let named = reached.clone().find(|part| part.at == Some(event) && part.name == id);
-        named.or(reached.next_back()).unwrap_or(&trace.parts[self.part])
+        let mut reached =
+            trace.parts.iter().filter(|part| part.trigger_event.is_some_and(|at| at <= event));
+        let named =
+            reached.clone().find(|part| part.trigger_event == Some(event) && part.name == id);
+        named.or(reached.next_back()).unwrap_or(&trace.parts[self.first_part_index])
     }
 
     /// Returns the scene's display options at `event`, under the part `shown`.
-    pub fn direction(
+    pub fn scene_options(
         self,
         storyboard: &Storyboard,
         chapter: &Telling,
@@ -92,11 +96,13 @@ impl FurtherRun {
     ) -> SceneOptions {
         let part = &chapter.parts[shown.declared_index as usize];
         let own = chapter.scene_options(storyboard, part.event, part.id);
-        let has_cues = shown.at == Some(event) || part.has_lasting_cues;
+        let has_cues = shown.trigger_event == Some(event) || part.has_lasting_cues;
         let cues = if has_cues { own.cues.clone() } else { chapter.cues.to_vec() };
-        let earlier = trace.parts.iter().filter_map(|part| part.at).rfind(|at| *at < event);
-        let previous = earlier.filter(|_| trace.parts.iter().any(|part| part.at >= Some(event)));
-        SceneOptions { cues, losses_after: Some(previous.unwrap_or(self.start)), ..own }
+        let earlier =
+            trace.parts.iter().filter_map(|part| part.trigger_event).rfind(|at| *at < event);
+        let previous =
+            earlier.filter(|_| trace.parts.iter().any(|part| part.trigger_event >= Some(event)));
+        SceneOptions { cues, show_losses_after: Some(previous.unwrap_or(self.start)), ..own }
     }
 }
 
@@ -108,7 +114,7 @@ impl Session {
 
     /// Whether a further run shows its first part before that part's event.
     pub(crate) fn is_entering_further_run(&self) -> bool {
-        self.place.further_run().is_some_and(|run| self.cursor < run.event)
+        self.place.further_run().is_some_and(|run| self.cursor < run.first_part_event)
     }
 
     /// Returns whether **Next part** opens another run of this chapter.
@@ -129,7 +135,7 @@ impl Session {
             return None;
         }
         let current = self.parts_shown().checked_sub(1)?;
-        let event = self.trace.parts[current].at?;
+        let event = self.trace.parts[current].trigger_event?;
         let index = match action {
             Action::NextPart if self.playing => return None,
             Action::NextPart | Action::Part(1..) if self.cursor >= event => current + 1,
@@ -143,7 +149,7 @@ impl Session {
     pub(crate) fn link_to_other_run(&self, index: usize) -> Option<Link> {
         let (chapter, pattern) = (self.chapter()?.1, &self.link.pattern);
         let further = chapter.parts.get(index)?.further_run(pattern);
-        if self.is_further_run() && self.trace.parts[index].at.is_some() {
+        if self.is_further_run() && self.trace.parts[index].trigger_event.is_some() {
             return None;
         }
         let link = match (further, &self.place) {
@@ -169,10 +175,11 @@ impl Session {
             left.and_then(|left| left.place.changed_chapter())
         };
         let Some((chapter, written)) = changed.zip(self.written_chapter()) else { return self };
-        let part =
+        let first_part_index =
             chapter.telling.parts.iter().position(|it| it.original_index == Some(run.written_part));
-        if let Some((part, trace)) = part.zip(Rc::get_mut(&mut self.trace)) {
-            let run = FurtherRun { part, ..run };
+        if let Some((first_part_index, trace)) = first_part_index.zip(Rc::get_mut(&mut self.trace))
+        {
+            let run = FurtherRun { first_part_index, ..run };
             trace.parts = run.story_parts(written, &chapter.telling);
             self.place = StoryPlace::Further(chapter.clone(), run);
         }
@@ -191,12 +198,19 @@ impl Session {
             _ => (self.part_elsewhere(action)?, matches!(action, Action::NextPart)),
         };
         let next = self.opened(catalog, link);
-        Some(match next.place.further_run().filter(|run| plays && run.start < run.event) {
-            Some(FurtherRun { start, .. }) => {
-                let rewound = next.with_cursor(start);
-                Session { playing: true, previous_cursor: start, furthest_seen: start, ..rewound }
-            }
-            None => next,
-        })
+        Some(
+            match next.place.further_run().filter(|run| plays && run.start < run.first_part_event) {
+                Some(FurtherRun { start, .. }) => {
+                    let rewound = next.with_cursor(start);
+                    Session {
+                        playing: true,
+                        previous_cursor: start,
+                        furthest_seen: start,
+                        ..rewound
+                    }
+                }
+                None => next,
+            },
+        )
     }
 }

@@ -54,7 +54,7 @@ fn outside(lesson: &dyn AnyLesson, link: &Link, trace: &mut Trace) -> StoryPlace
         return StoryPlace::Outside;
     };
     trace.parts = super::found::parts(lesson, link, trace, verdict);
-    let first = trace.parts.iter().find_map(|part| part.at).unwrap_or_default();
+    let first = trace.parts.iter().find_map(|part| part.trigger_event).unwrap_or_default();
     trace.opening_event = trace.opening_event.min(first.saturating_sub(1));
     StoryPlace::Found
 }
@@ -71,7 +71,8 @@ fn experiment(
         return StoryPlace::ChangedExperiment(experiment);
     }
     let stops =
-        crate::stops::declared(trace.experiment_stops(), trace, experiment.id).unwrap_or_default();
+        crate::stops::parse_declared_stops(trace.experiment_stops_text(), trace, experiment.id)
+            .unwrap_or_default();
     tell_experiment(lesson, trace);
     if stops.is_empty() {
         return StoryPlace::Experiment(experiment);
@@ -84,21 +85,21 @@ fn experiment(
 /// Adds the shared narrator's parts to the adaptive story of `trace`.
 fn add_narrator(trace: &mut Trace) {
     let outcomes = narrator::untold_outcome_parts(trace);
-    narrator::insert(&mut trace.parts, outcomes);
+    narrator::insert_parts(&mut trace.parts, outcomes);
     let faults = narrator::untold_fault_parts(trace, &trace.parts);
-    narrator::insert(&mut trace.parts, faults);
+    narrator::insert_parts(&mut trace.parts, faults);
 }
 
 /// Like [`add_narrator`], but leaves out what an experiment does not need.
 pub(crate) fn tell_experiment(lesson: &dyn AnyLesson, trace: &mut Trace) {
     let outcomes = narrator::untold_outcome_parts(trace);
-    narrator::insert(&mut trace.parts, outcomes);
+    narrator::insert_parts(&mut trace.parts, outcomes);
     if lesson.storyboard().is_some() {
         experiments::drop_repeats(trace, &lesson.run(&Link::of(trace.pattern)));
     }
     // An experiment opens with its instructions, which an earlier part would replace.
     let first = experiments::first_told_event(trace);
     let mut faults = narrator::untold_fault_parts(trace, &trace.parts);
-    faults.retain(|part| part.at >= Some(first));
-    narrator::insert(&mut trace.parts, faults);
+    faults.retain(|part| part.trigger_event >= Some(first));
+    narrator::insert_parts(&mut trace.parts, faults);
 }

@@ -28,11 +28,11 @@ impl Origin {
         if told_finding(link).is_some() {
             return None;
         }
-        Origin::named(lesson, link).or_else(|| Origin::matching(lesson, link))
+        Origin::named_in_link(lesson, link).or_else(|| Origin::matching(lesson, link))
     }
 
     /// Returns the origin that `link` names, if the pattern has it and the link tells a story.
-    pub fn named(lesson: &dyn AnyLesson, link: &Link) -> Option<Origin> {
+    pub fn named_in_link(lesson: &dyn AnyLesson, link: &Link) -> Option<Origin> {
         let is_exercise = link.exercise.is_some() || link.goal.is_some();
         let hides_story = link.notes.iter().any(|note| notes::is_reserved(note));
         let note = link.origin().filter(|_| !(is_exercise || hides_story || is_live(link)))?;
@@ -73,7 +73,7 @@ impl Origin {
     }
 
     /// Returns the chapter and its further run, unless this is an experiment.
-    pub fn place(self) -> Option<ScriptLocation> {
+    pub fn script_location(self) -> Option<ScriptLocation> {
         match self {
             Origin::Chapter(index, part) => Some((index, part)),
             Origin::Experiment(_) => None,

@@ -41,7 +41,7 @@ pub struct PanelContent<'s> {
     /// The question that the reader has yet to answer, or that the run has yet to decide.
     pub question: Option<Question<'s>>,
     /// The answers graded earlier.
-    pub earlier: Vec<GradedAnswer<'s>>,
+    pub earlier_answers: Vec<GradedAnswer<'s>>,
 }
 
 impl Session {
@@ -62,7 +62,7 @@ impl Session {
                 index
             };
             page.stop_number = listed + 1;
-            page.earlier.append(&mut page.recent_answers);
+            page.earlier_answers.append(&mut page.recent_answers);
             page.question.take_if(|question| question.guess.is_none());
         }
         page
@@ -72,11 +72,13 @@ impl Session {
     /// question stays under its own title.
     fn before_settling<'s>(&'s self, mut page: PanelContent<'s>) -> PanelContent<'s> {
         let mut questions = page.recent_answers.iter().map(|it| it.question).chain(page.question);
-        let guessed = questions
-            .find(|it| matches!(it.guess, Some(Guess::Chose(_))) && it.part.at < Some(self.cursor));
+        let guessed = questions.find(|it| {
+            matches!(it.guess, Some(Guess::Chose(_))) && it.part.trigger_event < Some(self.cursor)
+        });
         page.recent_answers.clear();
-        page.question = guessed.map(|question| Question { answer: None, ..question });
-        if guessed.is_some_and(|question| question.answer.is_some()) {
+        page.question =
+            guessed.map(|question| Question { correct_option_and_event: None, ..question });
+        if guessed.is_some_and(|question| question.correct_option_and_event.is_some()) {
             let mut stops = self.listed_stops();
             if let Some(index) =
                 stops[..page.stop_number].iter().rposition(|it| it.event < self.cursor)
@@ -102,12 +104,14 @@ impl Session {
         };
         let shown = self.predictions();
         let mut answered = shown.graded;
-        match shown.now {
-            Some(question) if question.answer.is_some() => answered.push(question),
+        match shown.current_question {
+            Some(question) if question.correct_option_and_event.is_some() => {
+                answered.push(question)
+            }
             pending => page.question = pending.filter(|it| it.guess != Some(Guess::Skipped)),
         }
         for question in answered.into_iter().filter(|it| it.guess.is_some()) {
-            let Some((_, event)) = question.answer else { continue };
+            let Some((_, event)) = question.correct_option_and_event else { continue };
             if let Some(reason) = self.question_reason(question.part) {
                 // In a chapter, the verdict is new only in the part that answers the question.
                 let chapter = self.chapter().map(|(_, chapter)| chapter);
@@ -115,13 +119,14 @@ impl Session {
                     .and_then(|it| it.answer_part_index(question.part.declared_index as usize));
                 let is_next = answering.is_some_and(|index| index + 1 == stop_number);
                 let judged = GradedAnswer { question, reason: Some(reason.to_string()) };
-                if is_next { &mut page.recent_answers } else { &mut page.earlier }.push(judged);
+                if is_next { &mut page.recent_answers } else { &mut page.earlier_answers }
+                    .push(judged);
             } else if event > self.previous_cursor || event >= since {
                 let reason = self.reason(question.part, event, &mut page.parts);
                 page.recent_answers.push(GradedAnswer { question, reason });
             } else {
                 let reason = self.reason(question.part, event, &mut Vec::new());
-                page.earlier.push(GradedAnswer { question, reason });
+                page.earlier_answers.push(GradedAnswer { question, reason });
             }
         }
         page
@@ -157,7 +162,7 @@ impl Session {
     /// Returns the text of the first story part at `event`, or else the event's notes. They explain
     /// the answer to a question that was declared without explanations.
     fn text_at(&self, event: u32) -> Option<String> {
-        let parts = self.trace.parts.iter().filter(|part| part.at == Some(event));
+        let parts = self.trace.parts.iter().filter(|part| part.trigger_event == Some(event));
         if let Some(part) = parts.min_by_key(|part| part.declared_index) {
             return Some(part.text.clone());
         }
@@ -190,7 +195,7 @@ mod tests {
             assert!(page.recent_answers.is_empty(), "not before it is seen");
             assert_eq!(page.question.map(|it| it.part.name), Some(name), "it waits for the run");
             let event = session.next_stop();
-            session = session.update(&catalog, Action::Go(event));
+            session = session.update(&catalog, Action::GoToEvent(event));
             let page = session.panel_content();
             let judged = page.recent_answers.last().expect("a verdict");
             assert_eq!(judged.question.is_correct(), Some(chosen == 0));
@@ -200,7 +205,7 @@ mod tests {
             assert_eq!(judged.alternate_run().is_some(), elsewhere);
             // Later it is one of the earlier answers.
             let end = session.update(&catalog, Action::Step(1)).update(&catalog, Action::End);
-            assert_eq!(end.panel_content().earlier.len(), 1, "{chosen}");
+            assert_eq!(end.panel_content().earlier_answers.len(), 1, "{chosen}");
         }
     }
 }

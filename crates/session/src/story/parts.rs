@@ -9,7 +9,7 @@ use sim::sorted::sort_by_key;
 impl Session {
     /// Returns the current story part.
     pub fn part_now(&self) -> Option<&StoryPart> {
-        let past = |part: &&StoryPart| part.at.is_some_and(|at| at <= self.cursor);
+        let past = |part: &&StoryPart| part.trigger_event.is_some_and(|at| at <= self.cursor);
         self.trace.parts.iter().rev().filter(past).nth(self.pending_parts)
     }
 
@@ -19,8 +19,8 @@ impl Session {
     /// is listed only once it has occurred.
     pub fn spoiler_free_parts(&self) -> Vec<&StoryPart> {
         let mut parts: Vec<&StoryPart> = self.trace.parts.iter().collect();
-        parts.retain(|part| !is_about_faults(part) || part.at <= Some(self.cursor));
-        sort_by_key(&mut parts, |part| match part.at {
+        parts.retain(|part| !is_about_faults(part) || part.trigger_event <= Some(self.cursor));
+        sort_by_key(&mut parts, |part| match part.trigger_event {
             Some(at) if at <= self.cursor => (0, at, part.declared_index),
             _ if self.may_reveal_as_missed(part) => (2, 0, part.declared_index),
             _ => (1, 0, part.declared_index),
@@ -36,9 +36,9 @@ impl Session {
         let past = |other: &StoryPart| {
             let is_later =
                 other.declared_index > part.declared_index && self.trace.is_declared_part(other);
-            is_later && other.at.is_some_and(|at| at <= self.cursor)
+            is_later && other.trigger_event.is_some_and(|at| at <= self.cursor)
         };
-        part.at.is_none()
+        part.trigger_event.is_none()
             && (is_at_end || !self.has_open_question() && self.trace.parts.iter().any(past))
     }
 
@@ -46,12 +46,13 @@ impl Session {
     /// part. Parts that share an event are all current. A part about a fault does not count, so a
     /// reader can crash a node and then answer the question, unless the script has gone on by then.
     pub(crate) fn is_current_part(&self, part: &StoryPart) -> bool {
-        let now = self.part_now().and_then(|now| now.at);
+        let now = self.part_now().and_then(|now| now.trigger_event);
         let mut others = self.trace.parts.iter().filter(|other| !is_about_faults(other));
-        let is_over = others.any(|other| part.at < other.at && other.at <= now);
+        let is_over = others
+            .any(|other| part.trigger_event < other.trigger_event && other.trigger_event <= now);
         let is_outdated =
-            part.at.zip(now).is_some_and(|(at, now)| self.script_lines_between(at, now));
-        part.at.is_some_and(|at| at <= self.cursor) && !is_over && !is_outdated
+            part.trigger_event.zip(now).is_some_and(|(at, now)| self.script_lines_between(at, now));
+        part.trigger_event.is_some_and(|at| at <= self.cursor) && !is_over && !is_outdated
     }
 
     /// Whether a changed chapter makes a request or a fault of its own between two events.

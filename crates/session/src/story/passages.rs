@@ -39,7 +39,7 @@ impl Session {
     }
 
     fn marked<'t>(&self, storyboard: &Storyboard, part: &ToldPart, text: &'t str) -> Passage<'t> {
-        let word = storyboard.word(text);
+        let word = storyboard.colored_word(text);
         let own = part.word_colors.iter().find(|(own, _)| own == text).map(|(_, color)| *color);
         let color = own.or(word.map(|word| word.color)).unwrap_or(Color::Ink);
         let named = (0..).map(NodeId).zip(&self.trace.cast).find(|(_, it)| it.name == text);
@@ -56,8 +56,9 @@ impl Session {
     ) -> SceneOptions {
         let text: String = part.text_segments().map(|(piece, _)| piece).collect();
         let nodes = self.passages(&text).into_iter().filter_map(|passage| passage.node);
-        let named = nodes.map(|node| intern_label(&*self.trace.cast[node.index()].code)).collect();
-        SceneOptions { named, ..direction }
+        let mentioned_nodes =
+            nodes.map(|node| intern_label(&*self.trace.cast[node.index()].code)).collect();
+        SceneOptions { mentioned_nodes, ..direction }
     }
 
     /// Returns the names of the nodes and people in the scene. The chapters' other colored words,

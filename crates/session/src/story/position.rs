@@ -28,11 +28,11 @@ impl Session {
         let ends_story = self.ends_chapter() && self.next_chapter().is_none();
         let part = if ends_story { of } else { part };
         let kind = if self.place.has_changed_parts() {
-            PositionKind::Changed
+            PositionKind::InChangedChapter
         } else if self.parts_shown() == 1 {
-            PositionKind::First
+            PositionKind::ChapterStart
         } else {
-            PositionKind::Inside
+            PositionKind::InsideChapter
         };
         let is_own = !self.is_further_run() && !self.place.has_changed_parts();
         let link = match self.bookmarked_link().filter(|_| !is_own) {
@@ -62,7 +62,7 @@ impl Session {
             pattern,
             part: page.stop_number as u32,
             total_parts: page.total_stops as u32,
-            kind: PositionKind::Story,
+            kind: PositionKind::InChapterlessStory,
             ends_chapter: None,
             link: String::new(),
         })

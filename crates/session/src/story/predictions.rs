@@ -25,14 +25,14 @@ pub struct Question<'s> {
     pub guess: Option<Guess>,
     /// The index of the correct option, and the event that decides the question. `None` until the
     /// cursor has reached that event.
-    pub answer: Option<(usize, u32)>,
+    pub correct_option_and_event: Option<(usize, u32)>,
 }
 
 impl Question<'_> {
     /// Whether the reader was right. `None` if the reader has not chosen an option, or the cursor
     /// has not reached the deciding event.
     pub fn is_correct(&self) -> Option<bool> {
-        match (self.guess?, self.answer?) {
+        match (self.guess?, self.correct_option_and_event?) {
             (Guess::Chose(chosen), (right, _)) => Some(chosen == right),
             (Guess::Skipped, _) => None,
         }
@@ -43,7 +43,7 @@ impl Question<'_> {
 #[derive(Clone, Debug, Default)]
 pub struct Predictions<'s> {
     /// The question that is shown with its options.
-    pub now: Option<Question<'s>>,
+    pub current_question: Option<Question<'s>>,
     /// The other questions that have a verdict, oldest first.
     pub graded: Vec<Question<'s>>,
 }
@@ -54,9 +54,10 @@ impl Session {
     pub fn question(&self) -> Option<(&StoryPart, &trace::Question)> {
         let now = self
             .predictions()
-            .now
+            .current_question
             .filter(|_| self.follows_story() && !self.is_part_still_moving())?;
-        (now.answer.is_none() && now.guess.is_none()).then_some((now.part, now.question))
+        (now.correct_option_and_event.is_none() && now.guess.is_none())
+            .then_some((now.part, now.question))
     }
 
     /// Whether a question is open and the run has events left to answer it.
@@ -85,29 +86,33 @@ impl Session {
         // 2. The latest open question.
         // 3. The latest question that the reader has answered but the run has not decided yet.
         // 4. The question that was decided last, unless the story has since reached a new part.
-        let here = |question: &Question| question.part.at == Some(self.cursor);
+        let here = |question: &Question| question.part.trigger_event == Some(self.cursor);
         // A question is open only while its part is current, so moving on without an answer skips
         // it.
         let open = |question: &Question| {
-            question.answer.is_none()
+            question.correct_option_and_event.is_none()
                 && question.guess.is_none()
                 && self.is_current_part(question.part)
         };
-        let is_undecided =
-            |question: &Question| question.answer.is_none() && question.guess.is_some();
-        let now = reached.iter().position(|question| open(question) && here(question));
-        let now = now.or_else(|| reached.iter().rposition(open));
-        let now = now.or_else(|| reached.iter().rposition(is_undecided));
-        let now = now.or_else(|| {
-            let decided_at = |question: &Question| question.answer.map(|(_, event)| event);
+        let is_undecided = |question: &Question| {
+            question.correct_option_and_event.is_none() && question.guess.is_some()
+        };
+        let current_question = reached.iter().position(|question| open(question) && here(question));
+        let current_question = current_question.or_else(|| reached.iter().rposition(open));
+        let current_question = current_question.or_else(|| reached.iter().rposition(is_undecided));
+        let current_question = current_question.or_else(|| {
+            let decided_at =
+                |question: &Question| question.correct_option_and_event.map(|(_, event)| event);
             let last = (0..reached.len()).max_by_key(|at| decided_at(&reached[*at]))?;
-            let part_event = self.part_now().and_then(|part| part.at);
+            let part_event = self.part_now().and_then(|part| part.trigger_event);
             (part_event <= decided_at(&reached[last])).then_some(last)
         });
-        let now = now.map(|at| reached.remove(at));
+        let current_question = current_question.map(|at| reached.remove(at));
         reached.retain(|question| question.is_correct().is_some());
-        sort_by_key(&mut reached, |question| question.answer.map(|(_, event)| event));
-        Predictions { now, graded: reached }
+        sort_by_key(&mut reached, |question| {
+            question.correct_option_and_event.map(|(_, event)| event)
+        });
+        Predictions { current_question, graded: reached }
     }
 
     /// Returns the indexes of a question's options in the order in which they are shown.
@@ -134,7 +139,7 @@ impl Session {
     /// Returns the questions reached so far, in order.
     fn reached(&self) -> impl Iterator<Item = Question<'_>> {
         let seen = |event: u32| event <= self.cursor;
-        let past = self.trace.parts.iter().filter(move |part| part.at.is_some_and(seen));
+        let past = self.trace.parts.iter().filter(move |part| part.trigger_event.is_some_and(seen));
         // A part may wait behind another at its event, and so may the answer that it shows.
         let shown = if self.pending_parts > 0 { self.parts_shown() } else { usize::MAX };
         past.filter(move |part| (part.declared_index as usize) < shown).filter_map(move |part| {
@@ -146,8 +151,9 @@ impl Session {
                 .chapter()
                 .and_then(|(_, it)| it.answer_part_index(part.declared_index as usize));
             let is_shown = self.question_reason(part).is_none() || answering < Some(shown);
-            let answer = question.answer.filter(|(_, event)| seen(*event) && is_shown);
-            Some(Question { part, question, guess, answer })
+            let correct_option_and_event =
+                question.answer_and_reveal_event.filter(|(_, event)| seen(*event) && is_shown);
+            Some(Question { part, question, guess, correct_option_and_event })
         })
     }
 }
@@ -179,7 +185,8 @@ mod tests {
     /// Answers every open question, varying the option so that some answers are wrong.
     fn answered(catalog: &Catalog, mut session: Session) -> Session {
         while let Some((part, question)) = session.question() {
-            let shown = session.predictions().now.expect("what is asked is shown").part.name;
+            let shown =
+                session.predictions().current_question.expect("what is asked is shown").part.name;
             assert_eq!(shown, part.name, "{}: another question is shown", session.link);
             let chosen = session.guesses.iter().count() % question.options.len();
             let guess = Action::Guess(part.name, Guess::Chose(chosen));
@@ -194,7 +201,7 @@ mod tests {
             return session.update(catalog, action);
         }
         let next = crate::tests::send(session, action);
-        if next.playing { next } else { next.at_rest() }
+        if next.playing { next } else { next.without_playback() }
     }
 
     /// A navigation method: its name, and a function that picks the next action.
@@ -221,10 +228,11 @@ mod tests {
                 while session.cursor < session.trace.last() {
                     session = answered(catalog, navigated(catalog, &session, next(&session)));
                     let shown = session.predictions();
-                    let graded = shown.graded.iter().chain(&shown.now);
+                    let graded = shown.graded.iter().chain(&shown.current_question);
                     let graded = graded.filter(|question| question.is_correct().is_some()).count();
                     let due = session.trace.parts.iter().filter(|part| {
-                        let answer = part.question.as_ref().and_then(|asked| asked.answer);
+                        let answer =
+                            part.question.as_ref().and_then(|asked| asked.answer_and_reveal_event);
                         session.guesses.contains_key(part.name)
                             && answer.is_some_and(|(_, event)| event <= session.cursor)
                     });
@@ -261,11 +269,11 @@ mod tests {
             let mut session = answered(&catalog, session);
             let part_name = *session.guesses.iter().next().expect("an answer").0;
             let part = session.trace.parts.iter().find(|part| part.name == part_name);
-            let answer = part.and_then(|part| part.question.as_ref()?.answer);
+            let answer = part.and_then(|part| part.question.as_ref()?.answer_and_reveal_event);
             let (_, event) = answer.expect("the run answers");
             let verdict = |session: &Session| {
                 let shown = session.predictions();
-                let mut all = shown.graded.iter().chain(&shown.now);
+                let mut all = shown.graded.iter().chain(&shown.current_question);
                 all.any(|question| {
                     question.part.name == part_name && question.is_correct().is_some()
                 })
@@ -275,7 +283,7 @@ mod tests {
                 session = session.update(&catalog, Action::Step(1));
             }
             assert!(verdict(&session), "{link}: at the end");
-            let before = session.update(&catalog, Action::Go(event - 1));
+            let before = session.update(&catalog, Action::GoToEvent(event - 1));
             assert!(!verdict(&before), "{link}: nothing is shown before it is seen");
         }
     }

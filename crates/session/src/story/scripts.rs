@@ -56,7 +56,7 @@ impl Session {
             let gained = without(&script.interventions, &before.interventions);
             script.interventions.extend(without(&own.link.interventions, &gained));
         }
-        applied.adapted_count = own.adapted_count;
+        applied.adapted_interventions = own.adapted_interventions;
         applied
             .removed_indexes
             .retain(|index| !before.interventions.contains(&old.interventions[*index]));
@@ -90,7 +90,10 @@ impl Session {
         let (lesson, storyboard) = (self.lesson?, self.storyboard?);
         let values = self.declared.params.resolve(&link.params).0;
         let other_settings = |link: Link| {
-            storyboard.settings.iter().fold(link, |link, (name, _)| link.with_param(name, None))
+            storyboard
+                .shown_settings
+                .iter()
+                .fold(link, |link, (name, _)| link.with_param(name, None))
         };
         let own = other_settings(link.clone());
         (0..storyboard.chapters.len()).rfind(|index| {

@@ -38,7 +38,7 @@ impl Session {
     }
 
     /// Whether the user has changed the run since leaving the story.
-    pub fn is_own_run(&self) -> bool {
+    pub fn is_edited_outside_story(&self) -> bool {
         let left = self.story_return_link.as_ref().filter(|_| self.exercise.is_none());
         left.is_some_and(|left| !left.same_run(&self.link))
     }
@@ -46,7 +46,7 @@ impl Session {
     /// Returns the story's stops, in order. In a chapter, every part is a stop of its own.
     pub fn stops(&self) -> Vec<Stop<'_>> {
         let mut parts: Vec<(u32, &StoryPart)> =
-            self.trace.parts.iter().filter_map(|part| Some((part.at?, part))).collect();
+            self.trace.parts.iter().filter_map(|part| Some((part.trigger_event?, part))).collect();
         sort_by_key(&mut parts, |(event, part)| (*event, part.declared_index));
         let mut stops: Vec<Stop<'_>> = Vec::new();
         for (event, part) in parts {
@@ -65,7 +65,9 @@ impl Session {
         if !self.place.is_in_chapter() {
             return self.stops();
         }
-        let at = |part: &StoryPart| part.at.or(self.place.further_run().map(|run| run.event));
+        let at = |part: &StoryPart| {
+            part.trigger_event.or(self.place.further_run().map(|run| run.first_part_event))
+        };
         let stop = |part| Stop { event: at(part).unwrap_or(OTHER_RUN_EVENT), parts: vec![part] };
         self.trace.parts.iter().map(stop).collect()
     }
@@ -75,9 +77,13 @@ impl Session {
         self.has_stopping_note(at)
             || !self.hides_story()
                 && self.trace.parts.iter().any(|part| {
-                    let answer = part.question.as_ref().and_then(|question| question.answer);
+                    let answer = part
+                        .question
+                        .as_ref()
+                        .and_then(|question| question.answer_and_reveal_event);
                     let guessed = matches!(self.guesses.get(part.name), Some(Guess::Chose(_)));
-                    part.at == Some(at) || guessed && answer.is_some_and(|(_, event)| event == at)
+                    part.trigger_event == Some(at)
+                        || guessed && answer.is_some_and(|(_, event)| event == at)
                 })
     }
 
@@ -85,8 +91,9 @@ impl Session {
     pub fn next_stop(&self) -> u32 {
         let last = self.trace.last();
         let parts = self.trace.parts.iter().flat_map(|part| {
-            let answer = part.question.as_ref().and_then(|question| question.answer);
-            [part.at, answer.map(|(_, event)| event)]
+            let answer =
+                part.question.as_ref().and_then(|question| question.answer_and_reveal_event);
+            [part.trigger_event, answer.map(|(_, event)| event)]
         });
         let candidates = parts.flatten().chain(self.notes.iter().map(|note| note.event));
         let candidates = candidates.chain(self.guide_reference().map(|reason| reason.event));
@@ -98,17 +105,17 @@ impl Session {
     ///
     /// The range starts earlier if that is needed to show where its last message was sent.
     pub fn part_range(&self) -> Option<(u32, u32)> {
-        let stops = self.trace.parts.iter().filter_map(|part| part.at);
+        let stops = self.trace.parts.iter().filter_map(|part| part.trigger_event);
         stops.clone().next().filter(|_| self.follows_story())?;
         // While a question is open, the range is the part that led up to the question.
-        let asked_at = self.question().and_then(|(part, _)| part.at);
+        let asked_at = self.question().and_then(|(part, _)| part.trigger_event);
         let from = stops.clone().filter(|event| *event < asked_at.unwrap_or(self.cursor)).max();
         let next = stops.filter(|event| *event >= self.cursor).min();
         let to = asked_at.map(|_| self.cursor).or(next);
         let start = self.place.further_run().map_or(0, |run| run.start.min(self.cursor));
         let (from, to) = (from.unwrap_or(start), to.unwrap_or(self.trace.last()));
         let arrival = (from..=to).rev().find_map(|event| self.trace.record(event).message);
-        let sent = arrival.map_or(from, |id| self.trace.messages[id as usize].sent_by);
+        let sent = arrival.map_or(from, |id| self.trace.messages[id as usize].send_event);
         Some((from.min(sent), to))
     }
 
@@ -117,7 +124,7 @@ impl Session {
     /// Free play never reveals the future.
     pub fn last_revealed_event(&self) -> Option<u32> {
         if let Some(clock) = self.live {
-            return Some(self.trace.event_at(clock.present));
+            return Some(self.trace.event_at(clock.latest_reached));
         }
         let seen = if self.has_open_question() { self.cursor } else { self.furthest_seen };
         (self.is_guided() && seen < self.trace.last()).then_some(seen)
@@ -185,8 +192,8 @@ mod tests {
         let catalog = catalog();
         let first = open("quorum");
         assert_eq!(first.last_revealed_event(), Some(0));
-        let later = first.update(&catalog, Action::Go(9));
-        let back = later.update(&catalog, Action::Go(3));
+        let later = first.update(&catalog, Action::GoToEvent(9));
+        let back = later.update(&catalog, Action::GoToEvent(3));
         assert_eq!(back.last_revealed_event(), Some(9), "what was seen is known");
         assert_eq!(
             back.update(&catalog, Action::LeaveStory).last_revealed_event(),
@@ -236,7 +243,8 @@ mod tests {
         for lesson in catalog().iter() {
             let session = open(&format!("{}?seed=1", lesson.about().name));
             for question in session.trace.parts.iter().filter_map(|part| part.question.as_ref()) {
-                let (order, Some((right, _))) = (session.option_order(question), question.answer)
+                let (order, Some((right, _))) =
+                    (session.option_order(question), question.answer_and_reveal_event)
                 else {
                     continue;
                 };

@@ -60,7 +60,7 @@ impl Session {
                 self.link.cursor_event.clone().filter(|_| !self.shows_closing_page());
             let link = Link { cursor_event, ..self.link.run_inputs() }.with_notes_of(&self.link);
             let place = self.place.clone();
-            let earlier_what_if = self.left.what_if.clone();
+            let earlier_what_if = self.left.last_what_if_link.clone();
             all.insert(index, Rc::new(LeftChapter { link, place, earlier_what_if }));
         } else {
             all.remove(&index);

@@ -1,28 +1,27 @@
 //! Connects the grader to the test of a challenge, for the command line and for the page.
 
-use challenges::check::{Cost, Test, Verdict, Version};
-use challenges::texts::task;
+use challenges::check::{ChallengeTest, Cost, Verdict, Version};
+use challenges::texts::task_texts;
 use challenges::{challenge_of, source_of};
 use course::challenge::uses_legacy_test;
-pub use course::challenge::{Tested, hand_in, name as challenge_name, without_test};
+pub use course::challenge::{Tested, hand_in, name as challenge_name, without_test_setting};
 use lesson::link::Link;
 use sim::sorted::SortedSet;
 
 /// Returns the test for a link from the grader. If the code cannot be read, returns the result at
 /// once.
-pub fn test_for_link(link: &Link) -> Result<Test, Box<Tested>> {
+pub fn test_for_link(link: &Link) -> Result<ChallengeTest, Box<Tested>> {
     let version = if uses_legacy_test(link) { Version::One } else { Version::Two };
     match source_of(link).transpose() {
-        Ok(source) => {
-            Ok(Test::new(challenge_of(link), &source.unwrap_or_default()).with_version(version))
-        }
+        Ok(source) => Ok(ChallengeTest::new(challenge_of(link), &source.unwrap_or_default())
+            .with_version(version)),
         Err(why) => Err(Box::new(Tested { verdict: why.to_string(), ..Tested::default() })),
     }
 }
 
 /// Returns `source` as links hold it, or `None` if it is too long.
 pub fn pack_for_link(source: &str) -> Option<String> {
-    (source.len() <= script::limits::SOURCE_BYTES).then(|| script::pack(source))
+    (source.len() <= script::limits::SOURCE_BYTES_MAX).then(|| script::pack(source))
 }
 
 /// Returns the result for the code in `link`.
@@ -41,10 +40,10 @@ pub fn graded_result(link: &Link, verdict: &Verdict) -> Tested {
 /// Returns [`Tested::fingerprint`] for the code in `link`.
 pub fn fingerprint(link: &Link) -> Vec<u64> {
     let challenge = challenge_of(link);
-    let (Some(task), Some(Ok(source))) = (task(challenge.name()), source_of(link)) else {
+    let (Some(task), Some(Ok(source))) = (task_texts(challenge.name()), source_of(link)) else {
         return Vec::new();
     };
-    let mut vocabulary = script::Vocabulary::default();
+    let mut vocabulary = script::PrescribedNames::default();
     vocabulary.strings.extend(challenge.nodes().map(|node| challenge.node_code(node)));
     for (request, answer) in task.requests {
         vocabulary.strings.extend(request.split(' ').next());

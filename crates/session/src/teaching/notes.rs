@@ -15,7 +15,7 @@ use lesson::link::Complaint;
 /// Maximum number of notes in a link.
 pub const NOTES_MAX: usize = 20;
 /// Maximum number of characters in a note.
-pub const CHARS_MAX: usize = 280;
+pub const NOTE_CHARS_MAX: usize = 280;
 
 /// The value of `note=` that hides the story. A real note starts with an event number, so this
 /// value cannot clash with a note in an existing link.
@@ -51,7 +51,7 @@ impl Note {
 
     /// Formats the note for a link, truncating a text that is too long.
     pub fn to_link_text(&self) -> String {
-        let text: String = self.text.chars().take(CHARS_MAX).collect();
+        let text: String = self.text.chars().take(NOTE_CHARS_MAX).collect();
         format!("{}{}.{}", self.event, if self.stops_playback { "" } else { "-" }, text.trim())
     }
 }
@@ -67,9 +67,9 @@ pub(crate) fn parse(typed: &[String], last: u32) -> (Vec<Note>, Vec<Complaint>) 
             None => "a note needs an event number and a text, as in note=17.Why?".to_string(),
             Some(note) if note.event > last => format!("the last event is {last}"),
             Some(_) if index >= NOTES_MAX => format!("a link can have at most {NOTES_MAX} notes"),
-            Some(note) if note.text.chars().count() > CHARS_MAX => {
-                notes.push(Note { text: note.text.chars().take(CHARS_MAX).collect(), ..note });
-                format!("a note can have at most {CHARS_MAX} characters; the rest is left out")
+            Some(note) if note.text.chars().count() > NOTE_CHARS_MAX => {
+                notes.push(Note { text: note.text.chars().take(NOTE_CHARS_MAX).collect(), ..note });
+                format!("a note can have at most {NOTE_CHARS_MAX} characters; the rest is left out")
             }
             Some(note) => {
                 notes.push(note);
@@ -106,10 +106,11 @@ impl Session {
 
     /// Returns the notes to show now: those of the latest annotated event up to the cursor. Returns
     /// none if the story has since moved on to a new part.
-    pub fn notes_now(&self) -> &[Note] {
+    pub fn current_notes(&self) -> &[Note] {
         let reached = self.notes.partition_point(|note| note.event <= self.cursor);
         let Some(last) = self.notes[..reached].last() else { return &[] };
-        let part_event = self.part_now().and_then(|part| part.at).filter(|_| self.follows_story());
+        let part_event =
+            self.part_now().and_then(|part| part.trigger_event).filter(|_| self.follows_story());
         if part_event.is_some_and(|at| at > last.event) {
             return &[];
         }
@@ -120,7 +121,7 @@ impl Session {
     /// Replaces the session's notes, and drops its reason.
     pub(crate) fn with_notes(mut self, notes: &[Note]) -> Session {
         let origin = self.link.origin().map(String::from);
-        let is_found = self.tells_finding();
+        let is_found = self.follows_found_run_story();
         self.link.notes.retain(|text| {
             let names_finding = is_found && text.starts_with(fault_search::FINDING_NOTE_PREFIX);
             text == NO_STORY || names_finding

@@ -18,7 +18,7 @@ use lesson::live::is_live;
 impl Session {
     /// Returns the index of the item that this run belongs to. If several fit, it prefers `opened`,
     /// the item that the student opened last.
-    pub fn worksheet_item(
+    pub fn worksheet_item_index(
         &self,
         sheet: &Worksheet,
         student: &str,
@@ -78,7 +78,7 @@ impl Session {
         matches!(Origin::of(lesson, link), Some(Origin::Chapter(index, _)) if index == own)
     }
 
-    /// Returns the student's answer to this session's [item](Session::worksheet_item). For an
+    /// Returns the student's answer to this session's [item](Session::worksheet_item_index). For an
     /// exercise, it is the solution. For a chapter or a run, it is `Answer::Seen`. Returns `None`
     /// until the student has solved the exercise or reached the end.
     pub fn worksheet_answer(

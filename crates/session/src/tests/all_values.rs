@@ -26,12 +26,11 @@ fn choosing_a_value_keeps_the_runs_of_its_picture() {
                 (Some(cell), first.current_cell),
                 "{link}"
             );
-            assert!(next.probes() == first.probes(), "{link}");
+            assert!(next.measurement_plans() == first.measurement_plans(), "{link}");
             let declared = trade_offs(&session.link.pattern);
             let faster = session.setting_chart_reusing(Some(&first), declared, name, &Vec::new());
-            assert!(faster.is_some_and(
-                |it| it.current_cell == next.current_cell && it.probes() == next.probes()
-            ));
+            assert!(faster.is_some_and(|it| it.current_cell == next.current_cell
+                && it.measurement_plans() == next.measurement_plans()));
         }
     }
 }
@@ -46,7 +45,7 @@ fn the_present_value_is_measured_with_the_settings_that_depend_on_it() {
 #[test]
 fn an_assumption_keeps_offering_the_value_at_the_start() {
     let sheet = sheet(&open("quorum?delay=7ms"), "w", &[("delay", "20ms"), ("n", "3")]);
-    let delay = sheet.controls.iter().find(|it| it.name == "delay").expect("a control");
+    let delay = sheet.assumption_controls.iter().find(|it| it.name == "delay").expect("a control");
     assert!(delay.options.iter().any(|(value, _)| value == "7ms"));
     assert_eq!(
         (delay.chosen.as_str(), sheet.changed_assumptions.len(), sheet.cells.len()),
@@ -56,7 +55,8 @@ fn an_assumption_keeps_offering_the_value_at_the_start() {
 
 #[test]
 fn the_rounds_run_each_seed_once() {
-    let (probe, mut all) = (&sheet(&open("quorum"), "w", &[]).probes()[0], Measurements::default());
+    let (probe, mut all) =
+        (&sheet(&open("quorum"), "w", &[]).measurement_plans()[0], Measurements::default());
     all.measure(catalog().get("quorum").expect("a pattern"), probe, 3);
     let batches = (0..Measurements::ROUNDS).filter_map(|round| all.seeds_for_round(probe, round));
     assert!(batches.flat_map(|(first, last)| first..=last).eq(4..=probe.runs));
@@ -66,6 +66,6 @@ fn the_rounds_run_each_seed_once() {
 fn opening_the_picture_does_not_pause_free_play() {
     let catalog = catalog();
     let playing = Session { playing: true, ..open("quorum?live=on&skip=all") };
-    let next = playing.update(&catalog, Action::ShowValues(Some("w")));
-    assert!(next.playing && next.all_values_setting == Some("w"));
+    let next = playing.update(&catalog, Action::ShowAllValues(Some("w")));
+    assert!(next.playing && next.setting_in_all_values == Some("w"));
 }

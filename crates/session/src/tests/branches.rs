@@ -42,7 +42,7 @@ fn each_side_of_a_branch_remembers_the_other() {
     let story = open("quorum?at=12");
     let branch = branched(&story, "crash.B");
     assert_eq!(branch.intervention_time(), story.intervention_time());
-    assert_eq!(branch.start_over(), catalog.get("quorum").expect("a pattern").free_play());
+    assert_eq!(branch.restart_link(), catalog.get("quorum").expect("a pattern").free_play());
     let back = branch.update(&catalog, Action::BackToStory);
     assert_eq!((&back.link, back.follows_story()), (&story.link, true));
     assert_eq!(back.last_free_play_link(), Some(&branch.link));
@@ -51,7 +51,7 @@ fn each_side_of_a_branch_remembers_the_other() {
 #[test]
 fn the_feed_of_a_reopened_branch_credits_the_learner_with_one_action() {
     let story = open("two-phase-commit?latency=constant&do=30ms.crash.C~400ms.restart.C");
-    let story = story.update(&catalog(), Action::Go(story.trace.event_at(Time(30_000))));
+    let story = story.update(&catalog(), Action::GoToEvent(story.trace.event_at(Time(30_000))));
     let link: Link = branched(&story, "pause.N1").share();
     assert_eq!(link.interventions, ["30ms.crash.C", "30ms.pause.N1"]);
     let feed = Session::open(&catalog(), link).expect("a session").feed(10);
@@ -102,8 +102,8 @@ fn repairing_everything_resets_clocks_and_disks() {
 fn a_menu_holds_the_playback_of_a_story() {
     let select = Action::Select(Some(Target::Node(NodeId(1))));
     let held = after("quorum", &[Action::TogglePlay, select.clone()]);
-    assert!(!held.playing && held.update(&catalog(), Action::Escape).playing);
-    assert!(!after("quorum", &[select, Action::Escape]).playing);
+    assert!(!held.playing && held.update(&catalog(), Action::ClearSelectionOrCut).playing);
+    assert!(!after("quorum", &[select, Action::ClearSelectionOrCut]).playing);
 }
 
 #[test]
@@ -111,6 +111,6 @@ fn an_exercise_plays_an_intervention_until_its_result() {
     let session = after("quorum?exercise=stale-read", &[Action::AddIntervention("read.B".into())]);
     assert!(session.playing && session.awaits_result());
     let session = play_out(session);
-    assert!(!session.awaits_result() && !session.is_before_result());
+    assert!(!session.awaits_result() && !session.is_before_goal_result());
     assert!(!open("quorum?exercise=stale-read&do=40ms.read.B").awaits_result(), "a hand-in");
 }

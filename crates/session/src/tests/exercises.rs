@@ -20,7 +20,7 @@ fn an_exercise_allows_only_its_declared_interventions() {
     for action in [
         Action::SetParam("r", Some("2".to_string())),
         Action::AddIntervention("crash.B".to_string()),
-        Action::Insert("2ms.heal".to_string()),
+        Action::AddTimedIntervention("2ms.heal".to_string()),
         Action::SwitchLine("read-repair", false),
     ] {
         let after = start.update(&catalog, action.clone());
@@ -28,10 +28,10 @@ fn an_exercise_allows_only_its_declared_interventions() {
         assert_eq!(after.link, start.link, "{action:?}");
         assert_eq!(refused(&after.update(&catalog, Action::Step(1))), None);
     }
-    let solved = start.update(&catalog, Action::Insert("40ms.read.B".to_string()));
+    let solved = start.update(&catalog, Action::AddTimedIntervention("40ms.read.B".to_string()));
     assert!(solved.attempt().expect("an exercise").is_solved());
     assert_eq!(solved.hand_in_link().to_string(), "/quorum?exercise=stale-read&do=40ms.read.B");
-    let twice = solved.update(&catalog, Action::Insert("50ms.read.C".to_string()));
+    let twice = solved.update(&catalog, Action::AddTimedIntervention("50ms.read.C".to_string()));
     assert_eq!(refused(&twice), Some("this run has 2 × Read, but the task allows 1 × Read"));
     let again = solved.update(&catalog, Action::Reset);
     assert_eq!(again.address().to_string(), "/quorum?exercise=stale-read");
@@ -52,7 +52,7 @@ fn an_intervention_is_accepted_only_on_an_allowed_target_and_within_the_budget()
     assert_eq!(accepted(&start), ["crash.B", "dup.A-B.1", "clock.A.0,90%", "clock.B.0,90%"]);
     let interventions = ["1ms.crash.B", "1ms.dup.A-C.1", "1ms.clock.A.5ms,100%"];
     let spent = interventions.iter().fold(start, |it, intervention| {
-        it.update(&catalog(), Action::Insert(intervention.to_string()))
+        it.update(&catalog(), Action::AddTimedIntervention(intervention.to_string()))
     });
     assert_eq!(accepted(&spent), ["restart.B", "clock.A.0,90%"]);
     assert_eq!(accepted(&open("quorum")).len(), 7);
@@ -61,10 +61,10 @@ fn an_intervention_is_accepted_only_on_an_allowed_target_and_within_the_budget()
 #[test]
 fn the_result_of_a_solution_is_ahead_until_the_guarantee_breaks() {
     let solved = open("quorum?exercise=stale-read&do=40ms.read.B");
-    let breaks = |at: &u32| !solved.trace.record(*at).breaks.is_empty();
+    let breaks = |at: &u32| !solved.trace.record(*at).violated_guarantees.is_empty();
     let event = (0..=solved.trace.last()).find(breaks).expect("a stale read");
-    assert!(solved.update(&catalog(), Action::Go(event - 1)).is_before_result());
-    assert!(!solved.update(&catalog(), Action::Go(event)).is_before_result());
+    assert!(solved.update(&catalog(), Action::GoToEvent(event - 1)).is_before_goal_result());
+    assert!(!solved.update(&catalog(), Action::GoToEvent(event)).is_before_goal_result());
 }
 
 /// Choosing a setting's default normally removes it from the link. In an exercise, that would bring
@@ -119,13 +119,13 @@ fn notes_appear_at_their_events() {
     assert_eq!(session.complaints().count(), 2);
     let texts: Vec<&str> = session.notes().iter().map(|note| note.text.as_str()).collect();
     assert_eq!(texts, ["Look", "Why? +1"]);
-    let at = |event| session.update(&catalog, Action::Go(event)).notes_now().to_vec();
+    let at = |event| session.update(&catalog, Action::GoToEvent(event)).current_notes().to_vec();
     assert_eq!((at(3).len(), at(9)[0].text.as_str()), (0, "Why? +1"));
     // Playback stops at event 9, but not at the non-stopping note at event 4.
     let playing = send(&send(&session, Action::LeaveStory), Action::TogglePlay);
     assert_eq!(play_out(playing).cursor, 9);
     let many = vec![Note { event: 1, text: "x".repeat(999), stops_playback: true }; 99];
-    let written = session.update(&catalog, Action::Notes(many));
+    let written = session.update(&catalog, Action::SetNotes(many));
     assert_eq!(written.notes().len(), NOTES_MAX);
     assert!(written.link.to_url_safe().len() < 7_000);
 }
@@ -180,7 +180,7 @@ fn the_address_of_an_exercise_keeps_every_moment() {
     for text in ["quorum?exercise=stale-read", "quorum?exercise=stale-read&do=40ms.read.B"] {
         let start = open(text);
         for event in 0..=start.trace.last() {
-            let session = start.update(&catalog, Action::Go(event));
+            let session = start.update(&catalog, Action::GoToEvent(event));
             for link in [session.address(), session.share()] {
                 assert_eq!(open(&link.to_string()).cursor, event, "{link}");
             }
@@ -191,13 +191,13 @@ fn the_address_of_an_exercise_keeps_every_moment() {
 
 #[test]
 fn start_again_rewinds_to_the_opening() {
-    let read = Action::Insert("40ms.read.B".to_string());
+    let read = Action::AddTimedIntervention("40ms.read.B".to_string());
     let set = Action::SetParam("r", Some("3".to_string()));
     for (text, action) in [
         ("quorum?exercise=stale-read", read),
         ("quorum?exercise=stale-read", Action::TogglePlay),
         ("quorum?exercise=choose-quorum", set),
-        ("2pc?exercise=blocked", Action::Insert("30ms.crash.C".to_string())),
+        ("2pc?exercise=blocked", Action::AddTimedIntervention("30ms.crash.C".to_string())),
     ] {
         for moved in [Action::Home, Action::End] {
             let (start, again) = (open(text), after(text, &[moved, action.clone(), Action::Reset]));

@@ -18,7 +18,7 @@ fn apply(session: &Session, actions: impl IntoIterator<Item = Action>) -> Sessio
 }
 
 fn until(ms: u64) -> Action {
-    Action::Advance(Time(ms * 1_000))
+    Action::AdvanceLiveClock(Time(ms * 1_000))
 }
 
 fn act(text: &str) -> Action {

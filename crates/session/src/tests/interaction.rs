@@ -12,7 +12,12 @@ fn releasing_a_message_moves_to_its_arrival() {
     let intervention = |text: &str| Action::AddIntervention(text.to_string());
     let session = after(
         "quorum?skip=all&do=6ms.write.A.penicillin",
-        &[Action::Go(1), intervention("hold.A-B.1"), Action::End, intervention("deliver.A-B.1")],
+        &[
+            Action::GoToEvent(1),
+            intervention("hold.A-B.1"),
+            Action::End,
+            intervention("deliver.A-B.1"),
+        ],
     );
     let record = session.trace.record(session.cursor);
     assert_eq!(record.kind, lesson::run::trace::RecordKind::Deliver);
@@ -47,7 +52,7 @@ fn dragging_an_arrow_again_replaces_its_delay() {
 #[test]
 fn setting_a_clock_again_at_one_moment_replaces_the_setting() {
     let catalog = catalog();
-    let mut session = after("quorum?skip=all&do=6ms.write.A.penicillin", &[Action::Go(3)]);
+    let mut session = after("quorum?skip=all&do=6ms.write.A.penicillin", &[Action::GoToEvent(3)]);
     let (node, time) = (sim::time::NodeId(1), session.intervention_time());
     for (offset_us, rate_ppm, intervention) in [
         (1_500_000, 1_000_000, "1.5s,100%"),
@@ -80,10 +85,10 @@ fn editing_a_past_intervention_keeps_the_current_moment() {
         Action::EditIntervention(0, "3ms.pause.C".to_string()),
         Action::EditIntervention(1, "11ms.resume.B".to_string()),
         Action::RemoveIntervention(0),
-        Action::Insert("1ms.crash.D".to_string()),
+        Action::AddTimedIntervention("1ms.crash.D".to_string()),
     ] {
         let next = before.update(&catalog, action.clone());
-        let (_, differs) = next.previous.clone().expect("a run before");
+        let (_, differs) = next.previous_run.clone().expect("a run before");
         assert!(differs.is_some_and(|first| first < before.cursor), "{action:?}");
         let (here, after) = (next.trace.record(next.cursor), next.trace.record(next.cursor + 1));
         assert!(here.time <= now, "{action:?}");
@@ -119,12 +124,12 @@ fn comparing_two_events_reports_their_relation() {
         let session = session.update(&catalog, Action::Select(Some(Target::Event(a))));
         let session = session.update(&catalog, Action::CompareEvents(Some(b)));
         let related = session.event_relation().expect("two events");
-        assert_eq!(related.relation, session.trace.relation(a, b));
+        assert_eq!(related.relation, session.trace.causal_relation(a, b));
         let ordered = matches!(related.relation, Relation::Before | Relation::After);
         assert_eq!(related.chain.len() > 1, ordered);
         let reopened = Session::open(&catalog, session.link.clone()).expect("the same page");
         assert_eq!((reopened.selected, reopened.compared_event), (session.selected, Some(b)));
-        seen.push((related.relation, related.words.replace(char::is_numeric, "")));
+        seen.push((related.relation, related.sentence.replace(char::is_numeric, "")));
     }
     for relation in [Relation::Same, Relation::Before, Relation::After, Relation::Concurrent] {
         assert!(seen.iter().any(|it| it.0 == relation), "{relation:?}");
@@ -141,15 +146,15 @@ fn comparing_two_events_reports_their_relation() {
 #[test]
 fn a_cut_is_stored_in_the_link() {
     let catalog = catalog();
-    let session = after("quorum", &[Action::Go(9), Action::ToggleCut]);
+    let session = after("quorum", &[Action::GoToEvent(9), Action::ToggleCut]);
     assert_eq!(session.link.to_string(), "/quorum?at=9&cut=9");
     let cut = session.cut.clone().expect("a cut");
-    let session = session.update(&catalog, Action::Cut(Some(cut.with(NodeId(0), 3))));
+    let session = session.update(&catalog, Action::Cut(Some(cut.with_frontier(NodeId(0), 3))));
     assert_eq!(session.link.to_string(), "/quorum?at=9&cut=3,9,9,9,9");
     let reopened = Session::open(&catalog, session.link.clone()).expect("the same page");
     assert_eq!(reopened.cut, session.cut);
     assert_eq!(reopened.complaints().count(), 0);
-    assert_eq!(session.update(&catalog, Action::Escape).cut, None);
+    assert_eq!(session.update(&catalog, Action::ClearSelectionOrCut).cut, None);
     assert_eq!(open("quorum?cut=1,2&with=x&embed=yes").complaints().count(), 3);
 }
 
@@ -203,7 +208,7 @@ fn free_play_asks_nothing_and_leads_back() {
 
 #[test]
 fn keys_go_through_nodes_and_messages() {
-    let session = after("quorum?skip=all&do=6ms.write.A.penicillin", &[Action::Go(1)]);
+    let session = after("quorum?skip=all&do=6ms.write.A.penicillin", &[Action::GoToEvent(1)]);
     let nodes = session.trace.cast.len();
     let mut now = session.clone();
     for turn in 0..2 * nodes {
@@ -224,7 +229,7 @@ fn a_steps_changes_are_described_in_a_sentence() {
     let session = open("quorum?skip=all&do=6ms.write.A.penicillin");
     let (mut changed, mut quiet) = (0, 0);
     for at in 1..=session.trace.last() {
-        let here = session.update(&catalog(), Action::Go(at));
+        let here = session.update(&catalog(), Action::GoToEvent(at));
         let Some(node) = here.trace.record(at).node else { continue };
         let sentence = here.describe_changes(node);
         let changes = here.card_changes(node);
@@ -250,14 +255,14 @@ fn a_part_that_was_passed_over_is_no_longer_announced() {
     let link = "two-phase-commit?seed=1";
     let session = open(link);
     let trace = &session.trace;
-    let absent: Vec<_> = trace.parts.iter().filter(|part| part.at.is_none()).collect();
+    let absent: Vec<_> = trace.parts.iter().filter(|part| part.trigger_event.is_none()).collect();
     assert!(!absent.is_empty(), "a story in which nothing is left out shows nothing");
     for at in 0..=trace.last() {
         let session = open(&format!("{link}&at={at}"));
         for part in &absent {
             let later = trace.parts.iter().any(|other| {
                 other.declared_index > part.declared_index
-                    && other.at.is_some_and(|there| there <= at)
+                    && other.trigger_event.is_some_and(|there| there <= at)
             });
             let known = at == trace.last() || later && !session.has_open_question();
             assert_eq!(session.may_reveal_as_missed(part), known, "event {at}: {}", part.title);

@@ -84,7 +84,7 @@ fn view_changes_update_the_link_without_a_rerun() {
     let first = open("quorum?n=4");
     let catalog = catalog();
     for (action, link) in [
-        (Action::Go(3), "/quorum?n=4&at=3"),
+        (Action::GoToEvent(3), "/quorum?n=4&at=3"),
         (Action::Step(1), "/quorum?n=4&at=1"),
         (Action::Step(-1), "/quorum?n=4"),
         (Action::Select(Some(Target::Node(NodeId(2)))), "/quorum?n=4&select=C"),
@@ -113,16 +113,16 @@ fn message_names_round_trip() {
 
 #[test]
 fn a_change_keeps_the_moment_and_finds_the_first_difference() {
-    let before = after("quorum", &[Action::Go(9)]);
+    let before = after("quorum", &[Action::GoToEvent(9)]);
     let now = before.trace.record(9).time;
     let changed = before.update(&catalog(), Action::SetParam("w", Some("5".to_string())));
     assert_eq!(changed.link.param("w"), Some("5"));
-    let (_, differs) = changed.previous.clone().expect("there was a run before");
+    let (_, differs) = changed.previous_run.clone().expect("there was a run before");
     let differs = differs.expect("waiting for five is not waiting for three");
     assert_eq!(Some(differs), first_difference(&before.trace, &changed.trace));
     assert!(changed.trace.record(changed.cursor).time <= now);
     let same = changed.update(&catalog(), Action::SetParam("w", Some("5".to_string())));
-    assert_eq!(same.previous.map(|(_, differs)| differs), Some(None));
+    assert_eq!(same.previous_run.map(|(_, differs)| differs), Some(None));
 }
 
 #[test]
@@ -144,7 +144,7 @@ fn an_intervention_is_made_now_and_changes_nothing_before() {
     let catalog = catalog();
     let first = open("quorum?skip=all&do=6ms.write.A.penicillin");
     for at in 0..=first.trace.last() {
-        let before = first.update(&catalog, Action::Go(at));
+        let before = first.update(&catalog, Action::GoToEvent(at));
         let intervention = Action::AddIntervention("crash.C".to_string());
         let after = before.update(&catalog, intervention);
         let diverges = first_difference(&before.trace, &after.trace).expect("C crashes");
@@ -162,7 +162,7 @@ fn an_intervention_at_a_script_line_comes_after_it() {
     let catalog = catalog();
     let first = open("quorum");
     for at in 0..=first.trace.last() {
-        let before = first.update(&catalog, Action::Go(at));
+        let before = first.update(&catalog, Action::GoToEvent(at));
         let after = before.update(&catalog, Action::AddIntervention("pause.B".to_string()));
         let diverges = first_difference(&before.trace, &after.trace);
         assert!(diverges.is_some_and(|diverges| diverges > at), "event {at}: {diverges:?}");
@@ -195,7 +195,9 @@ fn the_player_stops_at_story_parts_and_at_the_end() {
     for _ in 0..2 * session.trace.last() {
         session = play_out(session);
         if session.cursor < session.trace.last() {
-            assert!(session.trace.parts.iter().any(|part| part.at == Some(session.cursor)));
+            assert!(
+                session.trace.parts.iter().any(|part| part.trigger_event == Some(session.cursor))
+            );
             stops += 1;
             session = session.update(&catalog, Action::TogglePlay);
         }
@@ -208,20 +210,20 @@ fn the_player_stops_at_story_parts_and_at_the_end() {
 
 #[test]
 fn a_shared_link_reports_whether_its_run_is_reproduced() {
-    let session = after("quorum?seed=7", &[Action::Go(5)]);
+    let session = after("quorum?seed=7", &[Action::GoToEvent(5)]);
     let shared = session.share();
     let opened = open(&shared.to_string());
     assert_eq!(opened.digest_match, Some(DigestMatch::Same));
     assert_eq!(opened.cursor, 5);
     let other = shared.with_param("seed", Some("8"));
-    assert!(matches!(open(&other.to_string()).digest_match, Some(DigestMatch::Differs(..))));
+    assert!(matches!(open(&other.to_string()).digest_match, Some(DigestMatch::DiffersBetween(..))));
     assert_eq!(open("quorum?run=x").digest_match, Some(DigestMatch::Unreadable));
 }
 
 #[test]
 fn back_and_forward_change_only_what_they_must() {
     let catalog = catalog();
-    let before = after("quorum", &[Action::Go(9)]);
+    let before = after("quorum", &[Action::GoToEvent(9)]);
     let looked = before.update(&catalog, Action::Open(Box::new(Link::parse("quorum?at=3"))));
     assert!(Rc::ptr_eq(&before.trace, &looked.trace));
     assert_eq!(looked.cursor, 3);

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::settings::showing::Subject;
-use crate::trade_offs::{Playback, Staging};
+use crate::trade_offs::{DrawingOptions, Playback};
 use lesson::draw::Room;
 
 const PRICE: &str = "quorum?w=5&at=13&with=price~w:3";
@@ -10,7 +10,8 @@ const LIVE: &str = "quorum?live=on&skip=all&do=1s.crash.E~20s.write.A.latex&at=2
 
 fn playback(session: &Session) -> Playback {
     let declared = crate::patterns::trade_offs(&session.link.pattern);
-    let staging = Staging { rooms: vec![Room::Narrow], ..Staging::default() };
+    let staging =
+        DrawingOptions { preferred_rooms: vec![Room::Narrow], ..DrawingOptions::default() };
     Playback::new(session.demonstration(declared).expect("a demonstration")).with_staging(&staging)
 }
 
@@ -28,7 +29,8 @@ fn closing_restores_the_moment_and_undo_does_not_reopen() {
     let run = after("quorum?at=13&select=B", &[set_w("5")]);
     let showing = shown(&run, Subject::Price);
     assert!(
-        showing.demonstration_spec().is_some() && showing.update(&catalog, Action::Escape) == run
+        showing.demonstration_spec().is_some()
+            && showing.update(&catalog, Action::ClearSelectionOrCut) == run
     );
     undo.record_visit(None, &showing, None);
     let changed = showing.update(&catalog, set_w("4"));
@@ -50,10 +52,10 @@ fn a_link_that_shows_nothing_gets_one_complaint_and_keeps_the_run() {
 
 #[test]
 fn free_play_waits_and_its_link_shows_the_same_difference() {
-    let later = Action::Advance(Time(22_000_000));
+    let later = Action::AdvanceLiveClock(Time(22_000_000));
     let run = after(LIVE, &[set_w("5"), Action::TogglePlay, later]);
     let showing = shown(&run, Subject::OwnRun);
-    assert!(!showing.playing && showing.update(&catalog(), Action::Escape).playing);
+    assert!(!showing.playing && showing.update(&catalog(), Action::ClearSelectionOrCut).playing);
     let [own, shared] = [&showing, &open(&showing.share().to_url_safe())].map(playback);
     assert_eq!(own.demonstration.stop_time, shared.demonstration.stop_time);
     assert!(own.time(own.next_step_end(0.0)) > Time(19_000_000), "it starts near the difference");
@@ -72,7 +74,7 @@ fn a_demonstration_takes_less_than_a_minute_and_ends_at_its_outcomes() {
             "{link}: {}",
             playback.stop_position
         );
-        let moves = |side: &usize| playback.is_moving(*side, playback.motion_start() + 1.0);
+        let moves = |side: &usize| playback.is_side_animating(*side, playback.motion_start() + 1.0);
         assert!(
             [0, 1].iter().any(moves) || playback.subtitle(playback.next_step_end(0.0)).is_some(),
             "{link}"
@@ -82,7 +84,7 @@ fn a_demonstration_takes_less_than_a_minute_and_ends_at_its_outcomes() {
             playback.demonstration.stop_time,
             "{link}"
         );
-        for (index, side) in playback.demonstration.sides.iter().enumerate() {
+        for (index, side) in playback.demonstration.runs.iter().enumerate() {
             assert_eq!(
                 playback.event_and_time(index, playback.end_position).0,
                 side.outcome.event,

@@ -70,7 +70,7 @@ fn the_first_fault_simulates_the_baseline_once_and_later_edits_reuse_it() {
     }
     let card = session.what_if().unwrap();
     let repair = Action::Open(card.link_with_repairs(&catalog, &session).unwrap().into());
-    for action in [repair, card.undo(&session).unwrap()] {
+    for action in [repair, card.undo_action(&session).unwrap()] {
         assert!(session.update_keeping_chapter(&catalog, action).what_if().is_some());
     }
     assert_eq!(BASELINES.take(), 0);

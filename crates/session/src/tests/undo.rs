@@ -59,7 +59,9 @@ impl Tab {
 
     fn wait(&mut self, ms: u64) {
         self.session.playing = true;
-        self.apply(Action::Advance(self.session.intervention_time().after(Span(ms * 1_000))));
+        self.apply(Action::AdvanceLiveClock(
+            self.session.intervention_time().after(Span(ms * 1_000)),
+        ));
     }
 
     fn undo(&mut self) {
@@ -126,7 +128,7 @@ fn each_mode_keeps_its_steps_across_switches_and_reloads() {
     tab.go(tab.session.free_play_link());
     assert!(!tab.can_undo());
     tab.act("crash.C");
-    tab.go(Some(tab.session.start_over()));
+    tab.go(Some(tab.session.restart_link()));
     tab.apply(Action::BackToStory);
     tab.go(tab.session.free_play_link());
     let mut tab = tab.reloaded();

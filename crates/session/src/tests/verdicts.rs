@@ -5,8 +5,8 @@ use super::*;
 use crate::inspection::blame::BlameTrials;
 use crate::inspection::verdict::Violation;
 use ::measure::survey::Survey;
-use ::measure::variants::{Outcome, Variants};
-use lesson::text::{capitalize, split_vectors};
+use ::measure::variants::{Outcome, VariantComparison};
+use lesson::text::{capitalize, split_bracketed_spans};
 
 const STALE: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all\
     &do=1ms.split.A.B,C~5ms.write.A.penicillin~40ms.read.B";
@@ -18,7 +18,11 @@ fn banner(text: &str, off: &[&str]) -> Option<Violation> {
     let lesson = catalog().get(session.trace.pattern).expect("a known pattern");
     let off: Vec<_> = off.iter().map(|id| session.trace.algorithm.line(id).expect(id)).collect();
     let mut blame = BlameTrials::new(lesson, &session, &off);
-    assert_eq!(session.violation(&blame).and_then(|it| it.culprit), None, "no run is made yet");
+    assert_eq!(
+        session.violation(&blame).and_then(|it| it.blamed_line_id),
+        None,
+        "no run is made yet"
+    );
     for (at, link) in blame.pending_runs() {
         blame.set_outcome(at, Outcome::of(&link, &lesson.run(&link)));
     }
@@ -33,8 +37,8 @@ fn a_violation_is_reported_from_its_event_on() {
         violation.headline,
         capitalize(statements.happened_text("fresh").expect("a statement"))
     );
-    assert!(violation.why_not_promised.is_some() && violation.culprit.is_none());
-    let at = |event| after(STALE, &[Action::Go(event)]);
+    assert!(violation.why_not_promised.is_some() && violation.blamed_line_id.is_none());
+    let at = |event| after(STALE, &[Action::GoToEvent(event)]);
     assert_eq!(at(violation.event).violation(&BlameTrials::default()).as_ref(), Some(&violation));
     let before = at(violation.event - 1);
     assert_eq!(before.violation(&BlameTrials::default()), None);
@@ -59,12 +63,12 @@ fn exercises_and_chapters_have_no_banner() {
 #[test]
 fn the_banner_offers_only_a_rule_that_cures_the_run() {
     let text = "2pc?amount=3000&off=check-money~only-once";
-    let culprit = banner(text, &["check-money", "only-once"]).and_then(|it| it.culprit);
+    let culprit = banner(text, &["check-money", "only-once"]).and_then(|it| it.blamed_line_id);
     assert_eq!(culprit, Some("check-money"));
     let cured = after(text, &[Action::End, Action::SwitchLine("check-money", true), Action::End]);
     assert_eq!(cured.violation(&BlameTrials::default()), None);
     let innocent = banner(&format!("{STALE}&off=count-once"), &["count-once"]);
-    assert_eq!(innocent.map(|it| it.culprit), Some(None));
+    assert_eq!(innocent.map(|it| it.blamed_line_id), Some(None));
 }
 
 #[test]
@@ -99,7 +103,7 @@ fn an_unmet_goal_is_a_plain_statement() {
 #[test]
 fn findings_name_the_violation() {
     let (lesson, link) = (catalog().get("quorum").expect("a pattern"), Link::parse(STALE));
-    let mut variants = Variants::new(lesson, &link, "w").expect("several values");
+    let mut variants = VariantComparison::new(lesson, &link, "w").expect("several values");
     assert!(variants.findings(lesson).is_empty());
     while variants.advance(lesson) {}
     let first = &variants.findings(lesson)[0];
@@ -110,15 +114,15 @@ fn findings_name_the_violation() {
     while survey.advance(lesson) {}
     let findings = survey.findings(lesson);
     let stale = findings.iter().find(|it| it.statement == outdated);
-    assert_eq!(stale.map(|it| (it.count, survey.has(&it.example))), Some((3, true)));
+    assert_eq!(stale.map(|it| (it.count, survey.contains_run(&it.example))), Some((3, true)));
 }
 
 #[test]
 fn vectors_are_found_in_a_sentence() {
-    let pieces = split_vectors("φ [1, 0] and [0, 1]");
+    let pieces = split_bracketed_spans("φ [1, 0] and [0, 1]");
     assert_eq!(pieces, [("φ ", false), ("[1, 0]", true), (" and ", false), ("[0, 1]", true)]);
     let long = format!("[{}0]", "10, ".repeat(20));
     for text in ["no vector", "] and [", &long] {
-        assert_eq!(split_vectors(text), [(text, false)]);
+        assert_eq!(split_bracketed_spans(text), [(text, false)]);
     }
 }

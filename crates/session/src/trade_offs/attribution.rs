@@ -62,12 +62,13 @@ impl Session {
         match fault.intervention {
             AnyIntervention::Command(..) => None,
             _ if planned.no_effect.is_some() != counterpart.no_effect.is_some() => Some(false),
-            AnyIntervention::Message(..) => {
+            AnyIntervention::MessageFault(..) => {
                 Some(label_of(&fault, &self.trace) == label_of(&fault, compared))
             }
             _ => {
                 let node = self.trace.record(fault.injection_event).node;
-                let nodes = fault.smaller_side(&self.trace).or(node.map(|node| vec![node]))?;
+                let nodes =
+                    fault.smaller_partition_side(&self.trace).or(node.map(|node| vec![node]))?;
                 let earlier = has_active_role(compared, &nodes, counterpart.event?)?;
                 Some(earlier == has_active_role(&self.trace, &nodes, fault.injection_event)?)
             }
@@ -96,13 +97,13 @@ fn has_active_role(trace: &Trace, nodes: &[NodeId], event: u32) -> Option<bool> 
 
 /// Returns the faults of nodes and connections that take effect, each with its node's code.
 fn victims(trace: &Trace, until: Time) -> Vec<(FaultKind, Option<&str>)> {
-    use FaultKind::{Clock, Crash, Cut, Disk, Pause, Split};
+    use FaultKind::{Clock, Crash, CutConnections, Disk, Partition, Pause};
     let victim = |intervention: &PlannedIntervention| {
         let event = intervention
             .event
             .filter(|_| is_due(intervention, until) && intervention.no_effect.is_none())?;
         let kind = trace.fault_kind(event)?;
-        matches!(kind, Clock | Crash | Cut | Disk | Pause | Split)
+        matches!(kind, Clock | Crash | CutConnections | Disk | Pause | Partition)
             .then(|| (kind, code_at(trace, event)))
     };
     trace.interventions.iter().filter_map(victim).collect()

@@ -2,7 +2,8 @@
 //! learner's other settings, differs as its sentence says.
 
 use super::{
-    Change, Effect, Effects, Figure, SceneAfterChange, SettingsChange, Source, is_valid, with_query,
+    Change, Effect, Effects, Figure, FigureSource, SceneAfterChange, SettingsChange, is_valid,
+    with_query,
 };
 use crate::Session;
 use crate::settings::change::{setting_label, value_name};
@@ -17,7 +18,7 @@ const SUSPECTS_MAX: usize = 5;
 pub enum Role {
     Gain,
     Price,
-    /// The effect of an [input](super::Setting::is_condition).
+    /// The effect of an [input](super::Setting::is_environmental).
     Effect,
 }
 
@@ -25,11 +26,11 @@ pub enum Role {
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum ClaimBasis {
     /// Two runs demonstrate it.
-    Runs,
+    Demonstrated,
     /// The pattern declares it without runs.
     Declared { is_spoiler_free: bool },
     /// The learner's other settings cancel the effect.
-    Canceled,
+    CanceledBySettings,
     /// The pattern neither demonstrates nor declares anything for the role.
     Missing,
 }
@@ -68,7 +69,7 @@ impl SettingsChange {
     pub fn claims(&self) -> Vec<Claim> {
         let mut settings = self.names.iter().filter_map(|name| self.declared.setting(name));
         let Some(first) = settings.next() else { return Vec::new() };
-        let roles: &[Role] = if first.is_condition && settings.all(|it| it.is_condition) {
+        let roles: &[Role] = if first.is_environmental && settings.all(|it| it.is_environmental) {
             &[Role::Effect]
         } else {
             &[Role::Gain, Role::Price]
@@ -116,7 +117,7 @@ impl SettingsChange {
                 Claim {
                     role,
                     text,
-                    basis: ClaimBasis::Runs,
+                    basis: ClaimBasis::Demonstrated,
                     demonstrated_effect: Some((name, effect)),
                 }
             }));
@@ -137,7 +138,7 @@ impl SettingsChange {
                 return source.read(&self.lesson.run(link));
             }
             let run = self.lesson.measure(link);
-            Source::measured(source, &run.metrics, &run.verdicts)
+            FigureSource::measured(source, &run.metrics, &run.verdicts)
         };
         let fits = links.iter().all(|link| is_valid(self.lesson, &self.params, link));
         fits.then(|| links.each_ref().map(|link| read(link).map(|value| value * factor)))
@@ -193,7 +194,7 @@ impl SettingsChange {
             }
             format!("Nothing while **{}** is set to {value}.", setting_label(board, param))
         });
-        Some(Claim::without_runs(role, text, ClaimBasis::Canceled))
+        Some(Claim::without_runs(role, text, ClaimBasis::CanceledBySettings))
     }
 
     /// Returns the sentence of `claim`, with the figures of the scene that `session` shows if the
@@ -201,8 +202,8 @@ impl SettingsChange {
     pub fn sentence(&self, claim: &Claim, session: &Session) -> String {
         let quoted = claim.demonstrated_effect.as_ref().and_then(|(_, effect)| {
             let quote = effect.on_screen?;
-            let mut direction = session.direction();
-            direction.cues.extend(session.cue);
+            let mut direction = session.scene_options();
+            direction.cues.extend(session.free_play_cue);
             let (trace, event) = (&*session.trace, session.cursor);
             quote(&SceneAfterChange {
                 change: self.change(),

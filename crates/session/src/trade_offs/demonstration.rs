@@ -18,7 +18,7 @@ use std::rc::Rc;
 pub struct Demonstration {
     /// The sentence above the scenes.
     pub title: String,
-    pub sides: Vec<DemonstrationRun>,
+    pub runs: Vec<DemonstrationRun>,
     /// The time at which the difference shows.
     pub stop_time: Time,
     /// Whether both sides get the same requests and faults at the same times.
@@ -74,10 +74,14 @@ impl SettingsChange {
         let [before, now] = sides.each_ref().map(DemonstrationRun::time);
         Some(Demonstration {
             title: effect.title.clone(),
-            stop_time: if effect.stops_early { before.min(now) } else { before.max(now) },
+            stop_time: if effect.stops_at_first_outcome {
+                before.min(now)
+            } else {
+                before.max(now)
+            },
             is_same_script: has_same_script(&traces),
             card_quotes_own_run: effect.on_screen.is_some(),
-            sides: sides.into(),
+            runs: sides.into(),
         })
     }
 }
@@ -119,7 +123,7 @@ impl Session {
         seed: u32,
     ) -> Option<Demonstration> {
         let (lesson, params) = (self.lesson?, &self.declared.params);
-        let assumed: &ChangedAssumptions = &showing.further;
+        let assumed: &ChangedAssumptions = &showing.secondary_settings;
         let sheet = self.setting_chart(declared, &showing.settings.first()?.0, assumed)?;
         let cell = sheet.cells.iter().position(|cell| cell.settings == showing.settings)?;
         let column = sheet.column(cell, column)?;
@@ -144,10 +148,10 @@ impl Session {
             is_worse: true,
         };
         let title = failure.title.clone();
-        let (stop_time, sides) = (side.time(), vec![side]);
+        let (stop_time, runs) = (side.time(), vec![side]);
         Some(Demonstration {
             title,
-            sides,
+            runs,
             stop_time,
             is_same_script: false,
             card_quotes_own_run: false,

@@ -1,11 +1,11 @@
 //! The results of the runs behind **All values**. Each link is a survey with one row, which holds
 //! only the figures that are drawn.
 
-use super::{Column, Source, Statistic, Unit};
+use super::{Column, FigureSource, FigureUnit, Statistic};
 use crate::measure::jobs::Request;
 use lesson::AnyLesson;
 use lesson::link::Link;
-use measure::survey::{SurveyRow, Tally};
+use measure::survey::{SeedBatchResults, SurveyRow};
 use sim::sorted::sort_by_key;
 
 /// Number of links beyond which results that nothing shows are dropped.
@@ -18,13 +18,13 @@ const ROUND_PERCENTS: [u32; 4] = [2, 15, 55, 100];
 pub struct MeasurementPlan {
     pub runs: u32,
     pub link: Link,
-    sources: Vec<Source>,
+    sources: Vec<FigureSource>,
 }
 
 impl MeasurementPlan {
     pub(super) fn new<'s>(
         link: Link,
-        all: impl Iterator<Item = &'s Source>,
+        all: impl Iterator<Item = &'s FigureSource>,
         runs: u32,
     ) -> MeasurementPlan {
         let mut sources = Vec::new();
@@ -49,7 +49,7 @@ pub struct MeasuredFigure {
     pub value: Option<f64>,
     /// The value with its unit.
     pub text: String,
-    pub unit: Unit,
+    pub unit: FigureUnit,
     /// Whether all its runs are done.
     pub is_final: bool,
     /// The lowest seed of a run that **Show one** can play.
@@ -98,7 +98,7 @@ impl Measurements {
     }
 
     /// Adds the results of a [request](MeasurementPlan::request).
-    pub fn merge(&mut self, probe: &MeasurementPlan, tally: Tally) {
+    pub fn merge(&mut self, probe: &MeasurementPlan, tally: SeedBatchResults) {
         let index = self.0.iter().position(|(known, _)| known == probe).unwrap_or_else(|| {
             self.0.push((probe.clone(), SurveyRow::of(probe.link.clone())));
             self.0.len() - 1
@@ -111,7 +111,7 @@ impl Measurements {
         for seeds in self.pending_seeds(probe, runs) {
             self.merge(
                 probe,
-                Tally::of_figures(lesson, &probe.link, &probe.sources, seeds, || true),
+                SeedBatchResults::of_figures(lesson, &probe.link, &probe.sources, seeds, || true),
             );
         }
     }
@@ -123,7 +123,8 @@ impl Measurements {
         probes: &[MeasurementPlan],
     ) -> Option<MeasuredFigure> {
         let rows: Vec<&SurveyRow> = probes.iter().map(|it| self.row(it)).collect::<Option<_>>()?;
-        let (key, factor) = (Tally::key(&column.figure.source), column.figure.factor);
+        let (key, factor) =
+            (SeedBatchResults::metric_key(&column.figure.source), column.figure.factor);
         let runs = |row: &SurveyRow| -> Vec<(u32, f64)> {
             let sample = row.samples.iter().find(|(name, _)| **name == key);
             let all = sample.into_iter().flat_map(|(_, it)| it.seeds.iter().zip(&it.figures));
@@ -140,12 +141,12 @@ impl Measurements {
                 values.get((count * usize::from(percent)).div_ceil(100).saturating_sub(1)).copied()
             }
             Statistic::Share(is_met) => {
-                unit = Unit::Share;
+                unit = FigureUnit::Share;
                 Some(
                     values.iter().filter(|it| is_met(**it)).count() as f64 / f64::from(done.max(1)),
                 )
             }
-            Statistic::LeadingPasses(is_met) => {
+            Statistic::PassingStreak(is_met) => {
                 let met = |row: &SurveyRow| runs(row).iter().filter(|it| is_met(it.1)).count();
                 Some(rows.iter().take_while(|row| met(row) == row.completed_runs as usize).count()
                     as f64)

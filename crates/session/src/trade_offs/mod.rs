@@ -21,14 +21,14 @@ mod timeline;
 
 pub use claim::{Claim, ClaimBasis, Role};
 pub use demonstration::{Demonstration, DemonstrationRun};
-pub use excerpt::{Excerpt, Phase};
+pub use excerpt::{Excerpt, FirstPlayPhase};
 pub use lesson::kit::trade_offs::*;
 pub use measurements::{MeasuredFigure, MeasurementPlan, Measurements};
 pub use own_run::OwnRunComparison;
 pub use playback::{Playback, PlaybackKind};
-pub use sheet::{AssumptionControl, Cell, ChangedAssumptions, NeedOption, SettingChart};
-pub use staging::{CustomPicture, Staging};
-pub use timeline::{Mark, MarkKind, SIDE_LABELS};
+pub use sheet::{AssumptionControl, ChangedAssumptions, ChartCell, SettingChart, UseCaseOption};
+pub use staging::{CustomPicture, DrawingOptions};
+pub use timeline::{MarkKind, SIDE_LABELS, TimelineMark};
 
 use crate::Session;
 use crate::settings::change::{setting_label, value_name};
@@ -77,14 +77,14 @@ impl Session {
     pub fn latest_settings_change(&self, declared: TradeOffs) -> Option<SettingsChange> {
         let (before, lesson) = (self.before()?, self.lesson?);
         let names = self.changed_settings(before).0.iter().map(|param| param.name).collect();
-        let state = self.free_play_state(declared).unwrap_or_default();
+        let state = self.free_play_start_query(declared).unwrap_or_default();
         let links = [&before.link, &self.link].map(|link| with_query(link, &state));
         Some(SettingsChange::new(lesson, declared, names, links.each_ref()))
     }
 
     /// Returns the [state](Setting::start_query) of free play from which the effects of the latest
     /// change start. The card is computed again when it changes.
-    pub fn free_play_state(&self, declared: TradeOffs) -> Option<String> {
+    pub fn free_play_start_query(&self, declared: TradeOffs) -> Option<String> {
         let before = self.before().filter(|_| self.live.is_some())?;
         let changed = self.changed_settings(before).0;
         changed

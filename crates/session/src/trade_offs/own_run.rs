@@ -38,7 +38,7 @@ pub struct OwnRunComparison {
 
 impl OwnRunComparison {
     fn new(declared: TradeOffs, traces: [Rc<Trace>; 2], until: Option<Time>) -> OwnRunComparison {
-        let statements = traces[1].statements();
+        let statements = traces[1].plain_statements();
         let broken = |trace: &Trace, name: &str| {
             let verdict = trace.verdicts.iter().find(|verdict| verdict.name == name);
             match verdict.map(|verdict| &verdict.status) {
@@ -49,7 +49,7 @@ impl OwnRunComparison {
         let mut verdicts: Vec<_> = traces.iter().flat_map(|trace| &trace.verdicts).collect();
         // A guarantee that this run does not judge has not begun to hold.
         verdicts.retain(|verdict| is_judged(&traces[1], verdict.name));
-        sim::sorted::sort_by_key(&mut verdicts, |it| statements.rank(it.name));
+        sim::sorted::sort_by_key(&mut verdicts, |it| statements.importance_rank(it.name));
         let guarantees = verdicts.iter().map(|verdict| Finding {
             happens: statements.violation_text(verdict.name, verdict.title),
             absent: (statements.absent_text(verdict.name))
@@ -236,7 +236,7 @@ impl Session {
         let title = "Your run, before and after the change.".to_string();
         Some(Demonstration {
             title,
-            sides: sides.collect(),
+            runs: sides.collect(),
             stop_time,
             is_same_script,
             card_quotes_own_run: false,

@@ -1,7 +1,7 @@
 //! A demonstration on the screen: its pictures, its subtitle and its steps at each position. A
 //! position is a time in ms at normal speed. `playback/side_by_side` makes the plan.
 
-use super::{Demonstration, Staging};
+use super::{Demonstration, DrawingOptions};
 use crate::clip::{Clip, Kind, reading_ms};
 use crate::playback::displayed_run::Cache;
 use crate::playback::side_by_side::{Budget, PlayedRun, Schedule, SideAction, TimeSlot};
@@ -28,7 +28,7 @@ const LANDED: f64 = 0.6;
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub enum PlaybackKind {
     /// The change of a setting.
-    Change,
+    SettingChange,
     /// Ordinary links.
     Excerpts,
 }
@@ -38,7 +38,7 @@ pub enum PlaybackKind {
 pub struct Playback {
     pub demonstration: Rc<Demonstration>,
     pub kind: PlaybackKind,
-    staging: Staging,
+    staging: DrawingOptions,
     /// The scene cache of each side.
     caches: Rc<[RefCell<Cache>]>,
     schedule: Rc<Schedule>,
@@ -60,31 +60,31 @@ impl Playback {
     /// Lays out `demonstration` without pictures. It gets them by being
     /// [staged](Self::with_staging).
     pub fn new(shown: Demonstration) -> Playback {
-        Playback::of(Rc::new(shown), PlaybackKind::Change, &Staging::default())
+        Playback::of(Rc::new(shown), PlaybackKind::SettingChange, &DrawingOptions::default())
     }
 
     /// Lays out the same demonstration for other pictures.
-    pub fn with_staging(&self, staging: &Staging) -> Playback {
+    pub fn with_staging(&self, staging: &DrawingOptions) -> Playback {
         Playback::of(self.demonstration.clone(), self.kind, staging)
     }
 
     pub(super) fn of(
         demonstration: Rc<Demonstration>,
         kind: PlaybackKind,
-        staging: &Staging,
+        staging: &DrawingOptions,
     ) -> Playback {
-        let caches: Rc<[_]> = demonstration.sides.iter().map(|_| RefCell::default()).collect();
+        let caches: Rc<[_]> = demonstration.runs.iter().map(|_| RefCell::default()).collect();
         let (pair_aim_ms, total_ms) = match kind {
-            PlaybackKind::Change => (CHANGE_AIM_MS, CHANGE_MAX_MS),
+            PlaybackKind::SettingChange => (CHANGE_AIM_MS, CHANGE_MAX_MS),
             PlaybackKind::Excerpts => (EXCERPTS_AIM_MS, EXCERPTS_MAX_MS),
         };
         let budget = Budget {
-            lead_ms: if demonstration.title.is_empty() {
+            opening_pause_ms: if demonstration.title.is_empty() {
                 LEAD_MS
             } else {
                 reading_ms(&demonstration.title)
             },
-            range_aim_ms: if demonstration.sides.len() > 1 { pair_aim_ms } else { SINGLE_AIM_MS },
+            range_aim_ms: if demonstration.runs.len() > 1 { pair_aim_ms } else { SINGLE_AIM_MS },
             total_ms,
         };
         let schedule =
@@ -139,13 +139,13 @@ impl Playback {
     }
 
     /// Whether a side waits while the other plays.
-    pub fn is_idle(&self, side: usize, position: f64) -> bool {
+    pub fn is_side_waiting(&self, side: usize, position: f64) -> bool {
         let is_over = position == self.stop_position || position >= self.end_position;
         !is_over && self.subtitled_side(position).is_some_and(|actor| actor != side)
     }
 
     /// Whether the scene of a side is in the middle of a clip.
-    pub fn is_moving(&self, side: usize, position: f64) -> bool {
+    pub fn is_side_animating(&self, side: usize, position: f64) -> bool {
         let (slot, share) = self.slot(position);
         slot.actions[side].clip.is_some() && share < 1.0
     }
@@ -165,13 +165,13 @@ impl Playback {
     }
 
     /// Returns the picture of a side at `position`, if it has a scene.
-    pub fn picture(&self, side: usize, position: f64) -> Option<Rc<Scene>> {
+    pub fn scene_at(&self, side: usize, position: f64) -> Option<Rc<Scene>> {
         let (slot, share) = self.slot(position);
         let (SideAction { picture, clip, .. }, trace) =
-            (&slot.actions[side], &self.demonstration.sides[side].trace);
+            (&slot.actions[side], &self.demonstration.runs[side].trace);
         let Some(clip) = clip else {
             let mut scene = picture.clone()?;
-            if self.is_idle(side, position) {
+            if self.is_side_waiting(side, position) {
                 remove_halos(Rc::make_mut(&mut scene));
             }
             return Some(scene);
@@ -185,7 +185,7 @@ impl Playback {
     pub fn event_and_time(&self, side: usize, position: f64) -> (u32, Time) {
         let (slot, share) = self.slot(position);
         let (SideAction { event, clip, .. }, trace) =
-            (&slot.actions[side], &self.demonstration.sides[side].trace);
+            (&slot.actions[side], &self.demonstration.runs[side].trace);
         match clip {
             Some(clip) if share < LANDED && !self.staging.reduces_motion => {
                 (clip.from, clip.time(trace, share))
@@ -204,7 +204,7 @@ impl Playback {
     }
 
     /// Formats a time of this playback. A short part of a long run needs its milliseconds.
-    pub fn text(&self, time: Time) -> String {
+    pub fn format_time(&self, time: Time) -> String {
         let whole = Playback { step: None, ..self.clone() };
         let (start, end) = (whole.time(0.0), whole.time(self.end_position));
         if end.0 >= 1_000_000 && end.since(start).0 < 1_000_000 {
@@ -216,9 +216,10 @@ impl Playback {
     /// Returns the time of a side that rests at another time than the clock's.
     pub fn resting_time(&self, side: usize, position: f64) -> Option<Time> {
         let (event, time) = self.event_and_time(side, position);
-        let outcome = &self.demonstration.sides[side].outcome;
+        let outcome = &self.demonstration.runs[side].outcome;
         // An outcome without a mark is no event of its own, but the state at the stop.
-        let is_state = outcome.timeline_label.is_empty() && self.kind == PlaybackKind::Change;
+        let is_state =
+            outcome.timeline_label.is_empty() && self.kind == PlaybackKind::SettingChange;
         let has_ended = event >= outcome.event && !is_state;
         (has_ended && time != self.time(position)).then_some(time)
     }
@@ -234,7 +235,7 @@ impl Playback {
     }
 
     /// Whether the outcome of a side may be told at `position`.
-    pub fn has_outcome(&self, side: usize, position: f64) -> bool {
+    pub fn is_outcome_revealed(&self, side: usize, position: f64) -> bool {
         let arrival = self.position(side, self.schedule.last().actions[side].event);
         position
             >= arrival.map_or(self.stop_position, |(arrival, _)| arrival.min(self.stop_position))

@@ -31,7 +31,9 @@ fn results(trace: &Trace, time: Time) -> Option<Results<'_>> {
     let mut results = Results { feed, scores, notes: Vec::new(), broken: Vec::new() };
     for record in &trace.records[..=event as usize] {
         results.notes.extend(record.notes.iter().map(|it| (record.time, it.node, &*it.text)));
-        results.broken.extend(record.breaks.iter().map(|at| trace.verdicts[*at as usize].name));
+        results
+            .broken
+            .extend(record.violated_guarantees.iter().map(|at| trace.verdicts[*at as usize].name));
     }
     Some(results)
 }

@@ -17,7 +17,7 @@ pub type ChangedAssumptions = Vec<(String, String)>;
 
 /// One value of a setting, or one square of a grid.
 #[derive(Clone, Debug)]
-pub struct Cell {
+pub struct ChartCell {
     /// The setting, or the two of a grid, as (name, value in a link) pairs.
     pub settings: Vec<(String, String)>,
     /// The display name of the first setting's value.
@@ -31,7 +31,7 @@ pub struct Cell {
     link: Link,
 }
 
-impl Cell {
+impl ChartCell {
     pub(super) fn links(&self, column: &Column) -> Vec<Link> {
         column.queries.iter().map(|query| with_query(&self.link, query)).collect()
     }
@@ -44,8 +44,8 @@ impl Cell {
 
 /// A [need](UseCase) as the picture offers it.
 #[derive(Clone, Debug)]
-pub struct NeedOption {
-    pub need: UseCase,
+pub struct UseCaseOption {
+    pub use_case: UseCase,
     /// The settings that meet it, starting with those of the picture.
     pub settings: Vec<(&'static str, String)>,
     /// Their names and values: "R = 2 and W = 4".
@@ -75,13 +75,13 @@ pub struct SettingChart {
     /// The columns for the learner's settings.
     pub columns: Vec<Column>,
     /// The values in ascending order. A grid has them row by row.
-    pub cells: Vec<Cell>,
+    pub cells: Vec<ChartCell>,
     /// The index of the cell with the value before the latest change, if that is another one.
     pub previous_cell: Option<usize>,
     /// The index of the cell with the learner's value.
     pub current_cell: Option<usize>,
-    pub need_options: Vec<NeedOption>,
-    pub controls: Vec<AssumptionControl>,
+    pub use_case_options: Vec<UseCaseOption>,
+    pub assumption_controls: Vec<AssumptionControl>,
     /// The changed assumptions that this picture uses.
     pub changed_assumptions: ChangedAssumptions,
 }
@@ -112,7 +112,7 @@ impl SettingChart {
         let own = marked[1].as_ref()?;
         let first = params.get(setting.name).filter(|param| param.applies(own))?;
         let picture = (setting.picture)(own);
-        let setting_names = picture.grid.map_or(vec![setting.name], Vec::from);
+        let setting_names = picture.grid_axis_settings.map_or(vec![setting.name], Vec::from);
         let first = params.get(setting_names[0]).unwrap_or(first);
         let start =
             designs(&params, own, link, wanted).map(|it| with_query(&it, &picture.base_query));
@@ -147,21 +147,21 @@ impl SettingChart {
         let cell = |settings: Vec<(String, String)>| {
             let (link, values) = changed(&settings)?;
             let label = value_name(lesson.storyboard(), first, values.get(first.name));
-            let is_same = |it: &&Cell| it.settings == settings && it.link == link;
+            let is_same = |it: &&ChartCell| it.settings == settings && it.link == link;
             if let Some(known) = known.iter().find(is_same) {
                 return Some(known.clone());
             }
             let is_diagonal = settings.iter().all(|it| it.1 == settings[0].1);
             let mut all = (picture.columns)(&values);
-            all.retain(|column| column.sole_setting.is_none() || is_diagonal);
+            all.retain(|column| column.only_relevant_setting.is_none() || is_diagonal);
             let measured = all.iter().map(|column| (column.clone(), probes(&link, &all, column)));
             let fits = |probe: &MeasurementPlan| is_valid(lesson, &params, &probe.link);
             let (columns, probes) = measured.filter(|(_, probes)| probes.iter().all(fits)).unzip();
-            Some(Cell { settings, label, values, columns, probes: Rc::new(probes), link })
+            Some(ChartCell { settings, label, values, columns, probes: Rc::new(probes), link })
         };
-        let cells: Vec<Cell> = all.into_iter().filter_map(cell).collect();
+        let cells: Vec<ChartCell> = all.into_iter().filter_map(cell).collect();
         let find = |values: &Values| {
-            let is_same = |it: &Cell, name: &str| it.values.get(name) == values.get(name);
+            let is_same = |it: &ChartCell, name: &str| it.values.get(name) == values.get(name);
             cells.iter().position(|it| setting_names.iter().all(|name| is_same(it, name)))
         };
         let [before, current_cell] = marked.each_ref().map(|values| find(values.as_ref()?));
@@ -176,11 +176,15 @@ impl SettingChart {
             let is_shown = settings.first().is_some_and(|(name, _)| setting_names.contains(name));
             let is_met = settings.iter().all(|(name, _)| own.get(name) == values.get(name));
             let cell = find(&values).filter(|_| is_shown);
-            NeedOption { need: need.clone(), settings, label, cell, is_met }
+            UseCaseOption { use_case: need.clone(), settings, label, cell, is_met }
         };
         Some(SettingChart {
-            need_options: picture.use_cases.iter().map(offer).collect(),
-            controls: controls(lesson, &picture, [&params.resolve(&start[0].params).0, &around]),
+            use_case_options: picture.use_cases.iter().map(offer).collect(),
+            assumption_controls: controls(
+                lesson,
+                &picture,
+                [&params.resolve(&start[0].params).0, &around],
+            ),
             columns: (picture.columns)(&around),
             previous_cell: before.filter(|_| before != current_cell),
             picture,
@@ -196,8 +200,11 @@ impl SettingChart {
     /// settings have its value.
     pub fn measuring_cell(&self, cell: usize, id: &str) -> Option<(usize, usize)> {
         let own = self.cells.get(cell)?;
-        let along =
-            self.columns.iter().find(|column| column.id == id).and_then(|it| it.sole_setting);
+        let along = self
+            .columns
+            .iter()
+            .find(|column| column.id == id)
+            .and_then(|it| it.only_relevant_setting);
         let has_column = |at: usize| {
             let is_same = |name| self.cells[at].values.get(name) == own.values.get(name);
             let column = self.cells[at].columns.iter().position(|column| column.id == id)?;
@@ -212,7 +219,7 @@ impl SettingChart {
     }
 
     /// Returns the runs of the whole picture.
-    pub fn probes(&self) -> Vec<MeasurementPlan> {
+    pub fn measurement_plans(&self) -> Vec<MeasurementPlan> {
         let mut all: Vec<MeasurementPlan> = Vec::new();
         for probe in self.cells.iter().flat_map(|cell| cell.probes.iter().flatten()) {
             if !all.contains(probe) {

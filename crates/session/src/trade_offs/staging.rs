@@ -11,7 +11,7 @@ use lesson::run::trace::{InterventionSource, RecordKind};
 use sim::time::Time;
 use std::cell::RefCell;
 use std::rc::Rc;
-use view::stage::{self, Painter};
+use view::stage::{self, ScenePainter};
 
 /// A live run starts this long before its difference, in ms on the screen of free play.
 const LIVE_MS: u64 = 4_000;
@@ -22,16 +22,16 @@ pub type Rewording = Rc<dyn Fn(u32, &str) -> String>;
 /// A picture that takes the place of the pattern's scene.
 #[derive(Clone)]
 pub struct CustomPicture {
-    pub painter: Painter,
+    pub painter: ScenePainter,
     /// Puts the picture's names into a subtitle, if they are not the pattern's.
     pub rewording: Option<Rewording>,
 }
 
 /// The way in which the page draws the sides.
 #[derive(Clone, Default)]
-pub struct Staging {
+pub struct DrawingOptions {
     /// The rooms to try, best first. A side with a scene in none of them has no picture.
-    pub rooms: Vec<Room>,
+    pub preferred_rooms: Vec<Room>,
     /// The picture of each side that has one of its own.
     pub custom_pictures: Vec<Option<CustomPicture>>,
     /// Whether the reader prefers reduced motion.
@@ -50,12 +50,12 @@ impl DemonstrationRun {
     }
 
     fn direction(&self) -> SceneOptions {
-        let cues = Vec::from_iter(self.trace.live().map(|_| lesson::live::CUE));
+        let cues = Vec::from_iter(self.trace.live().map(|_| lesson::live::LIVE_SCENE_CUE));
         SceneOptions { cues, ..SceneOptions::default() }
     }
 }
 
-impl Staging {
+impl DrawingOptions {
     pub(super) fn picture(&self, side: usize) -> Option<&CustomPicture> {
         self.custom_pictures.get(side)?.as_ref()
     }
@@ -75,12 +75,12 @@ impl Staging {
         index: usize,
         cache: &'r RefCell<Cache>,
     ) -> PlayedRun<'r> {
-        let side = &shown.sides[index];
+        let side = &shown.runs[index];
         let trace = &*side.trace;
         let painter = self.picture(index).map(|picture| picture.painter.clone());
         let room = match painter {
             Some(_) => Some(Room::Narrow),
-            None => self.rooms.iter().copied().find(|room| side.fits(*room)),
+            None => self.preferred_rooms.iter().copied().find(|room| side.fits(*room)),
         };
         let view_options =
             ViewOptions { room, shows_events: false, reduces_motion: self.reduces_motion };
@@ -89,12 +89,12 @@ impl Staging {
             trace,
             lesson,
             view_options,
-            direction: side.direction(),
+            scene_options: side.direction(),
             painter,
             cache,
         };
         let first = shown
-            .sides
+            .runs
             .iter()
             .map(DemonstrationRun::time)
             .fold(opening(shown).max(side.start), Time::min);
@@ -107,9 +107,9 @@ impl Staging {
         PlayedRun {
             run,
             start: earlier.saturating_sub(1) as u32,
-            stop: end.min(at_stop),
+            first_stop_event: end.min(at_stop),
             end,
-            outcome: &side.outcome.text,
+            outcome_sentence: &side.outcome.text,
             // The reports quote version vectors, which a picture of event clocks does not show.
             shows_reports: side.link.show_clocks.is_none(),
         }
@@ -136,11 +136,11 @@ pub(super) fn interventions(trace: &Trace) -> impl Iterator<Item = u32> {
 /// Returns the time at which the part to play begins.
 fn opening(shown: &Demonstration) -> Time {
     let mut given: Vec<Time> = Vec::new();
-    for DemonstrationRun { trace, .. } in &shown.sides {
+    for DemonstrationRun { trace, .. } in &shown.runs {
         given.extend(interventions(trace).map(|at| trace.record(at).time));
     }
     let given = given.into_iter().filter(|time| *time < shown.stop_time);
-    let Some(run) = shown.sides.iter().find_map(|side| side.trace.live()) else {
+    let Some(run) = shown.runs.iter().find_map(|side| side.trace.live()) else {
         return given.min().unwrap_or_default();
     };
     let before = |ms| Time(shown.stop_time.0.saturating_sub(run.setup.span_of_screen_ms(ms).0));

@@ -35,8 +35,8 @@ const FAULTS: [(FaultKind, MarkKind, &str, &str); 12] = [
     (FaultKind::Loss, MarkKind::Fault, "Loss", "losses"),
     (FaultKind::Duplicate, MarkKind::Fault, "Duplicate", "duplicates"),
     (FaultKind::Delay, MarkKind::Fault, "Delay", "delays"),
-    (FaultKind::Split, MarkKind::Fault, "Split", "splits"),
-    (FaultKind::Cut, MarkKind::Fault, "Cut", "cuts"),
+    (FaultKind::Partition, MarkKind::Fault, "Split", "splits"),
+    (FaultKind::CutConnections, MarkKind::Fault, "Cut", "cuts"),
 ];
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -46,12 +46,12 @@ pub enum MarkKind {
     Repair,
     Outcome,
     /// The outcome of the side that ends worse.
-    Worse,
+    WorseOutcome,
 }
 
 /// A mark on the timeline. Places are in pixels from its start.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Mark {
+pub struct TimelineMark {
     pub kind: MarkKind,
     pub x: f64,
     /// It is empty if there is no room for it.
@@ -62,13 +62,13 @@ pub struct Mark {
     short: String,
 }
 
-impl Mark {
-    fn new(kind: MarkKind, x: f64, label: String, short: String) -> Mark {
-        Mark { kind, x, label, label_x: x, short }
+impl TimelineMark {
+    fn new(kind: MarkKind, x: f64, label: String, short: String) -> TimelineMark {
+        TimelineMark { kind, x, label, label_x: x, short }
     }
 
     pub fn is_outcome(&self) -> bool {
-        matches!(self.kind, MarkKind::Outcome | MarkKind::Worse)
+        matches!(self.kind, MarkKind::Outcome | MarkKind::WorseOutcome)
     }
 
     /// Returns half the width that the label needs.
@@ -79,10 +79,10 @@ impl Mark {
 
 impl Playback {
     /// Returns the marks of a timeline that is `width` pixels long, from left to right.
-    pub fn marks(&self, commands: &[CommandSpec], width: f64) -> Vec<Mark> {
-        let sides = &self.demonstration.sides;
+    pub fn marks(&self, commands: &[CommandSpec], width: f64) -> Vec<TimelineMark> {
+        let sides = &self.demonstration.runs;
         let place = |position: f64| position / self.end_position * width;
-        let mut given: Vec<Mark> = Vec::new();
+        let mut given: Vec<TimelineMark> = Vec::new();
         for (index, side) in sides.iter().enumerate() {
             for event in interventions(&side.trace) {
                 let Some((position, is_own)) = self.position(index, event) else { continue };
@@ -93,14 +93,14 @@ impl Playback {
             }
         }
         sort_by_key(&mut given, |mark| mark.x as u64);
-        let mut groups: Vec<Vec<Mark>> = Vec::new();
+        let mut groups: Vec<Vec<TimelineMark>> = Vec::new();
         for mark in given {
             match groups.last_mut().filter(|group| mark.x - group[0].x < MARK_PX) {
                 Some(group) => group.push(mark),
                 None => groups.push(vec![mark]),
             }
         }
-        let mut marks: Vec<Mark> = groups.iter().map(|group| merged(group)).collect();
+        let mut marks: Vec<TimelineMark> = groups.iter().map(|group| merged(group)).collect();
         let ends = sides.iter().zip(SIDE_LABELS).zip(0..);
         for ((side, name), index) in
             ends.filter(|((side, _), _)| !side.outcome.timeline_label.is_empty())
@@ -110,9 +110,9 @@ impl Playback {
                 words if sides.len() == 1 => capitalize(words),
                 words => format!("{name}: {words}"),
             };
-            let kind = if side.is_worse { MarkKind::Worse } else { MarkKind::Outcome };
+            let kind = if side.is_worse { MarkKind::WorseOutcome } else { MarkKind::Outcome };
             if let Some((position, _)) = self.position(index, side.outcome.event) {
-                marks.push(Mark::new(kind, place(position), label.clone(), label));
+                marks.push(TimelineMark::new(kind, place(position), label.clone(), label));
             }
         }
         sort_by_key(&mut marks, |mark| mark.x as u64);
@@ -130,7 +130,7 @@ fn intervention(
     commands: &[CommandSpec],
     title: &str,
     x: f64,
-) -> Mark {
+) -> TimelineMark {
     let (trace, record) = (&side.trace, side.trace.record(event));
     let (text, lowercase) = (record.text.trim_end_matches('.'), record.text.to_lowercase());
     let fitting = |text: &str| (text.chars().count() <= LABEL_CHARACTERS).then(|| text.to_string());
@@ -139,7 +139,7 @@ fn intervention(
     if let Some(injected) = trace.fault_kind(event) {
         let known = FAULTS.iter().find(|fault| fault.0 == injected);
         let (kind, short) = known.map_or((MarkKind::Fault, ""), |fault| (fault.1, fault.2));
-        return Mark::new(kind, x, fitting(text).unwrap_or(short.into()), short.into());
+        return TimelineMark::new(kind, x, fitting(text).unwrap_or(short.into()), short.into());
     }
     let typed = record.intervention.and_then(|intervention| {
         match trace.interventions[intervention as usize].source {
@@ -158,13 +158,13 @@ fn intervention(
     let label = command
         .filter(|it| typed.is_some() && !title.contains(it.verb))
         .and_then(|it| fitting(it.label));
-    Mark::new(MarkKind::Request, x, label.unwrap_or_else(|| short.clone()), short)
+    TimelineMark::new(MarkKind::Request, x, label.unwrap_or_else(|| short.clone()), short)
 }
 
 /// Returns one mark for `group`: "3 crashes" or "Crash, Write".
-fn merged(group: &[Mark]) -> Mark {
+fn merged(group: &[TimelineMark]) -> TimelineMark {
     let mut names: Vec<String> = Vec::new();
-    for Mark { short, .. } in group.iter().filter(|mark| !mark.short.is_empty()) {
+    for TimelineMark { short, .. } in group.iter().filter(|mark| !mark.short.is_empty()) {
         let count = group.iter().filter(|other| other.short == *short).count();
         let name = match FAULTS.iter().find(|fault| fault.2 == short) {
             _ if count == 1 => short.clone(),
@@ -178,14 +178,14 @@ fn merged(group: &[Mark]) -> Mark {
     match (group, names.first()) {
         ([_, _, ..], Some(first)) => {
             let short = if names.len() > 1 { format!("{first}, …") } else { first.clone() };
-            Mark::new(group[0].kind, group[0].x, names.join(", "), short)
+            TimelineMark::new(group[0].kind, group[0].x, names.join(", "), short)
         }
         _ => group[0].clone(),
     }
 }
 
 /// Moves the labels apart. If one of them then leaves its mark, returns the one to shorten.
-fn spread(marks: &mut [Mark], width: f64) -> Option<usize> {
+fn spread(marks: &mut [TimelineMark], width: f64) -> Option<usize> {
     let margin = OVERHANG_PX + GAP_PX / 2.0;
     let mut edge = -margin;
     for mark in marks.iter_mut().filter(|mark| !mark.label.is_empty()) {
@@ -199,7 +199,8 @@ fn spread(marks: &mut [Mark], width: f64) -> Option<usize> {
     }
     let labeled = || (0..marks.len()).filter(|index| !marks[*index].label.is_empty());
     // An outcome's label names its side, so it may stand beside its mark.
-    let is_astray = |it: &Mark| !it.is_outcome() && (it.label_x - it.x).abs() > it.reach() - GAP_PX;
+    let is_astray =
+        |it: &TimelineMark| !it.is_outcome() && (it.label_x - it.x).abs() > it.reach() - GAP_PX;
     let astray = labeled().find(|index| is_astray(&marks[*index]));
     let astray = astray.or(labeled().next().filter(|_| edge < -margin - 0.5))?;
     let is_long = |index: &usize| marks[*index].label != marks[*index].short;

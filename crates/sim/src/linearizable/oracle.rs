@@ -18,16 +18,16 @@ fn can_complete<M: Model>(
     state: &M::State,
     remaining: &[&Operation<M::Call, M::Answer>],
 ) -> bool {
-    if remaining.iter().all(|op| op.returned.is_none()) {
+    if remaining.iter().all(|op| op.response.is_none()) {
         return true;
     }
     (0..remaining.len()).any(|at| {
         let op = remaining[at];
         let precedes = |other: &&Operation<M::Call, M::Answer>| {
-            other.returned.as_ref().is_some_and(|(returned, _)| *returned < op.invocation_index)
+            other.response.as_ref().is_some_and(|(returned, _)| *returned < op.invocation_index)
         };
         let (after, answer) = model.step(state, &op.call);
-        let fits = op.returned.as_ref().is_none_or(|(_, observed)| *observed == answer);
+        let fits = op.response.as_ref().is_none_or(|(_, observed)| *observed == answer);
         let rest = [&remaining[..at], &remaining[at + 1..]].concat();
         fits && !remaining.iter().any(precedes) && can_complete(model, &after, &rest)
     })
@@ -80,7 +80,7 @@ fn relax_except<C: Clone, A: Clone>(
 ) -> Vec<Operation<C, A>> {
     let keep = |at: &usize| set.contains(at) && removed != Some(at);
     let relaxed =
-        |op: &Operation<C, A>| Operation { invocation_index: 0, returned: None, ..op.clone() };
+        |op: &Operation<C, A>| Operation { invocation_index: 0, response: None, ..op.clone() };
     let all = (0..).zip(history);
     all.map(|(at, op)| if keep(&at) { op.clone() } else { relaxed(op) }).collect()
 }
@@ -105,18 +105,18 @@ fn random_history<M: Model>(
         let moment = 20 + 4 * at;
         let invocation_index = moment - 2 * uniform_below(rng, reach) as u32;
         let returned = moment + 1 + 2 * uniform_below(rng, reach) as u32;
-        history.push(Operation { call, invocation_index, returned: Some((returned, answer)) });
+        history.push(Operation { call, invocation_index, response: Some((returned, answer)) });
     }
     let mutations = uniform_below(rng, 4);
     for _ in 0..mutations {
         let op = &mut history[uniform_below(rng, count.into()) as usize];
         let state = &states[uniform_below(rng, states.len() as u64) as usize];
         let answer = model.step(state, &op.call).1;
-        op.returned = op.returned.take().map(|(position, _)| (position, answer));
+        op.response = op.response.take().map(|(position, _)| (position, answer));
     }
     for op in &mut history {
         if uniform_below(rng, 6) == 0 {
-            op.returned = None;
+            op.response = None;
         }
     }
     history

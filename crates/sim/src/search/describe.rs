@@ -4,7 +4,7 @@
 
 use super::{Move, Violation};
 use crate::fault::Fault;
-use crate::machines::fault_subject;
+use crate::machines::fault_subject_phrase;
 use crate::protocol::Protocol;
 use crate::time::{NodeId, Percent};
 use crate::world::Event;
@@ -62,7 +62,7 @@ impl<P: Protocol> Move<P> {
         let cast = protocol.cast();
         let name = |id: &NodeId| cast[id.index()].name.clone();
         let machine = |id: &NodeId| {
-            fault_subject(&name(id), cast[id.index()].kind, P::devices_by_node_kind())
+            fault_subject_phrase(&name(id), cast[id.index()].kind, P::devices_by_node_kind())
         };
         let between = |predicate: &str, from, to, message: &dyn Display| {
             format!("{} → {}: {message} {predicate}", name(from), name(to))

@@ -61,7 +61,7 @@ pub fn add<L: Ord>(mail: &mut SortedMap<L, u8>, packet: L) {
 }
 
 /// Removes from the multiset `mail` one copy of the first message that satisfies `is_match`.
-pub fn take<L>(mail: &mut SortedMap<L, u8>, is_match: impl Fn(&L) -> bool) {
+pub fn remove_first_match<L>(mail: &mut SortedMap<L, u8>, is_match: impl Fn(&L) -> bool) {
     if let Some((_, count)) = mail.iter_mut().find(|(packet, _)| is_match(packet)) {
         *count -= 1;
     }

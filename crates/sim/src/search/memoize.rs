@@ -62,7 +62,7 @@ pub(crate) fn compute_successors<S: MemoizableSpace>(
         let mut next = state.clone();
         let applied = match mv {
             Move::Event(event) => next.world.apply(space.protocol(), event, now, random),
-            _ => AppliedEvent::without_effects(Outcome::Done),
+            _ => AppliedEvent::without_effects(Outcome::TookEffect),
         };
         debug_assert!(
             !matches!(applied.outcome, Outcome::NoEffect(_)),
@@ -144,7 +144,7 @@ impl<S: MemoizableSpace> Memoized<S> {
         (mv, now): &(Move<S::Protocol>, Time),
     ) -> Vec<CachedOutcome<S::Protocol>> {
         let (Move::Event(event), Some(node)) = (mv, mv.node()) else {
-            let applied = AppliedEvent::without_effects(Outcome::Done);
+            let applied = AppliedEvent::without_effects(Outcome::TookEffect);
             return vec![CachedOutcome {
                 slot: NO_SLOT,
                 applied,
@@ -249,7 +249,7 @@ impl<S: MemoizableSpace> Space for Memoized<S> {
     ) -> bool {
         let state = parts.state(key);
         let moves = self.space.moves(&state);
-        let is_quiescent = moves.iter().all(|mv| self.space.is_idle(mv));
+        let is_quiescent = moves.iter().all(|mv| self.space.is_waiting_move(mv));
         let cache = &mut *self.cache.borrow_mut();
         for (number, mv) in (0..).zip(moves) {
             let slot = mv.node().map_or(NO_SLOT, |node| key[node.index()]);
@@ -270,8 +270,8 @@ impl<S: MemoizableSpace> Space for Memoized<S> {
         is_quiescent
     }
 
-    fn is_idle(&self, mv: &Move<S::Protocol>) -> bool {
-        self.space.is_idle(mv)
+    fn is_waiting_move(&self, mv: &Move<S::Protocol>) -> bool {
+        self.space.is_waiting_move(mv)
     }
 
     fn states_max(&self) -> u32 {

@@ -4,8 +4,8 @@
 //!
 //! The result of the search must not depend on which thread expanded which state. To ensure this,
 //! the search proceeds in rounds. In a round, each [`Worker`](super::worker::Worker) expands some
-//! states and reports their successors in a [`Batch`]. The merge then numbers the new states in the
-//! order in which a sequential search would visit them.
+//! states and reports their successors in a [`WorkerRoundResults`]. The merge then numbers the new
+//! states in the order in which a sequential search would visit them.
 
 use super::interning::Index;
 use std::ops::Range;
@@ -34,7 +34,7 @@ pub(super) struct Candidate {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct WorkerViolation {
     /// The id of the expanded state.
-    pub parent: u32,
+    pub parent_state_id: u32,
     /// The index of the violating successor, or `None` if the expanded state itself violates a
     /// `Finally` guarantee.
     pub(super) successor: Option<u32>,
@@ -44,7 +44,7 @@ pub struct WorkerViolation {
 
 /// One worker's results in one round.
 #[derive(Default)]
-pub struct Batch {
+pub struct WorkerRoundResults {
     pub(super) candidates: Vec<Candidate>,
     /// Each expanded state, with its range of `candidates`.
     pub(super) expanded: Vec<(u32, Range<u32>)>,
@@ -60,7 +60,7 @@ pub enum SearchEndReason {
     /// Every reachable state was visited.
     Complete,
     /// The state limit was reached.
-    Limit,
+    StateLimit,
     /// The state with this id violates a guarantee.
     Violated(u32, WorkerViolation),
 }
@@ -115,7 +115,7 @@ impl VisitedTree {
     pub fn merge(
         &mut self,
         round: Range<u32>,
-        batches: &mut [Batch],
+        batches: &mut [WorkerRoundResults],
         states_max: u32,
     ) -> Option<SearchEndReason> {
         let finding = batches.iter().filter_map(|batch| batch.violation.as_ref()).min().cloned();
@@ -127,7 +127,7 @@ impl VisitedTree {
         }
         for (parent, (worker, range)) in round.clone().zip(sources) {
             if self.state_count() >= states_max {
-                return Some(SearchEndReason::Limit);
+                return Some(SearchEndReason::StateLimit);
             }
             let batch = &mut batches[worker];
             for candidate in &mut batch.candidates[range.start as usize..range.end as usize] {
@@ -137,14 +137,16 @@ impl VisitedTree {
                 };
             }
             // A worker reports no successors after a violation, so the violating one is the last.
-            if let Some(finding) = finding.as_ref().filter(|finding| finding.parent == parent) {
+            if let Some(finding) =
+                finding.as_ref().filter(|finding| finding.parent_state_id == parent)
+            {
                 let id = finding.successor.map_or(parent, |_| self.state_count() - 1);
                 return Some(SearchEndReason::Violated(id, finding.clone()));
             }
         }
         match self.state_count() {
             states if states == round.end => Some(SearchEndReason::Complete),
-            states => (states >= states_max).then_some(SearchEndReason::Limit),
+            states => (states >= states_max).then_some(SearchEndReason::StateLimit),
         }
     }
 

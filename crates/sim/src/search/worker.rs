@@ -5,8 +5,8 @@
 //! [`VisitedTree`] of visited states.
 //!
 //! The search runs in rounds. In a round, each worker expands some states, and collects the
-//! successors that may be new (*candidates*) in a `Batch`. The batches are then *merged* into the
-//! tree, which gives each new state an id.
+//! successors that may be new (*candidates*) in a `WorkerRoundResults`. The batches are then
+//! *merged* into the tree, which gives each new state an id.
 //!
 //! A worker stores a state as a *key*: the ids of the state's interned parts. The state's
 //! *position* is the index of that key among the worker's own keys.
@@ -16,7 +16,8 @@
 
 use super::interning::{Index, Interner, keys_equal};
 use super::tree::{
-    Batch, Candidate, SearchEndReason, TransitionOrder, VisitedTree, WorkerViolation, bucket_hash,
+    Candidate, SearchEndReason, TransitionOrder, VisitedTree, WorkerRoundResults, WorkerViolation,
+    bucket_hash,
 };
 use super::wide_hash::{append, wide_hash};
 use super::{Move, Search, SearchOutcome, Space, Successors, Violation};
@@ -45,7 +46,7 @@ impl<S: Space> Worker<S> {
     /// Creates a worker from a new search. Returns `None` if the search has already expanded a
     /// state, or if an initial state violates a guarantee.
     pub fn new(search: Search<S>) -> Option<Self> {
-        (search.next == 0 && search.explored.violation.is_none()).then(|| Worker {
+        (search.next == 0 && search.outcome_so_far.violation.is_none()).then(|| Worker {
             positions: (0..search.index.len()).collect(),
             search,
             pending: Vec::new(),
@@ -63,7 +64,7 @@ impl<S: Space> Worker<S> {
 
     /// Records the ids that the merge has given to the candidates in `batch`, and empties the batch
     /// for the next round.
-    pub fn begin_round(&mut self, tree: &VisitedTree, batch: &mut Batch) {
+    pub fn begin_round(&mut self, tree: &VisitedTree, batch: &mut WorkerRoundResults) {
         self.positions.resize(tree.state_count() as usize, ABSENT);
         for (candidate, position) in batch.candidates.drain(..).zip(self.pending.drain(..)) {
             if let Some(id) = candidate.id {
@@ -76,12 +77,16 @@ impl<S: Space> Worker<S> {
     }
 
     /// Expands state `id`, and adds its successors and any violation to `batch`.
-    pub fn expand(&mut self, tree: &VisitedTree, id: u32, batch: &mut Batch) {
+    pub fn expand(&mut self, tree: &VisitedTree, id: u32, batch: &mut WorkerRoundResults) {
         let position = self.replay(tree, id);
         let first = batch.candidates.len() as u32;
         let (next, is_quiescent) = self.follow(position);
-        let finding =
-            |successor, (guarantee, why)| WorkerViolation { parent: id, successor, guarantee, why };
+        let finding = |successor, (guarantee, why)| WorkerViolation {
+            parent_state_id: id,
+            successor,
+            guarantee,
+            why,
+        };
         let finally = is_quiescent
             .then(|| self.search.violated(When::Finally, GuaranteeScope::World, position))
             .flatten();
@@ -109,7 +114,7 @@ impl<S: Space> Worker<S> {
         tree: &VisitedTree,
         key: &[u32],
         origin: TransitionOrder,
-        batch: &mut Batch,
+        batch: &mut WorkerRoundResults,
     ) -> Option<(&'static str, String)> {
         let hash = self.hash(key);
         // Skip a state that is already in the batch only if it came from an earlier parent. The
@@ -203,9 +208,9 @@ impl<S: Space> Worker<S> {
     ) -> SearchOutcome<S::Protocol> {
         self.positions.resize(tree.state_count() as usize, ABSENT);
         let origins = |id| std::iter::successors(tree.origin(id), |it| tree.origin(it.parent));
-        let complete = !matches!(ending, SearchEndReason::Limit);
+        let complete = !matches!(ending, SearchEndReason::StateLimit);
         let violation = match ending {
-            SearchEndReason::Complete | SearchEndReason::Limit => None,
+            SearchEndReason::Complete | SearchEndReason::StateLimit => None,
             SearchEndReason::Violated(id, WorkerViolation { guarantee, why, .. }) => {
                 let root = origins(id).last().map_or(id, |origin| origin.parent);
                 let mut path: Vec<_> = origins(id).map(|it| self.move_of(tree, it)).collect();
@@ -217,7 +222,13 @@ impl<S: Space> Worker<S> {
         let (states, depth) = (tree.state_count(), origins(tree.state_count() - 1).count() as u32);
         // `reached` stays empty: no worker sees all states, and checks do not report `Sometimes`
         // guarantees anyway.
-        SearchOutcome { states, depth, complete, violation, reached_guarantees: Vec::new() }
+        SearchOutcome {
+            states,
+            depth,
+            complete,
+            violation,
+            reached_sometimes_guarantees: Vec::new(),
+        }
     }
 
     fn move_of(&mut self, tree: &VisitedTree, origin: TransitionOrder) -> Move<S::Protocol> {

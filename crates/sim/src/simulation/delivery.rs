@@ -2,7 +2,7 @@
 //! partition or a crashed receiver also loses them. The user can drop, hold, deliver, delay or
 //! duplicate any message.
 
-use super::{Item, Key, Priority, Simulation, Step};
+use super::{Item, Key, SameTimePriority, Simulation, Step};
 use crate::fault::{AppliedMessageFault, MessageFault, MessageName};
 use crate::protocol::Protocol;
 use crate::random::{Random, StreamPurpose, uniform_below};
@@ -15,9 +15,9 @@ pub enum LossReason {
     /// Random network loss.
     Random,
     /// Its link was cut when it was sent or when it would have arrived.
-    Cut,
+    LinkCut,
     /// Its receiver was down.
-    Down,
+    ReceiverDown,
     /// A user dropped it.
     Dropped,
 }
@@ -26,7 +26,7 @@ pub enum LossReason {
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum DeliveryStatus {
     /// In flight, and due at this time.
-    Due(Time),
+    DueAt(Time),
     /// Held by a user.
     Held,
     /// Queued at a paused node.
@@ -54,7 +54,7 @@ pub struct Envelope<P: Protocol> {
     /// The step that sent it.
     pub sent_in_step: u32,
     /// The time at which it was sent.
-    pub sent: Time,
+    pub sent_at: Time,
     /// The time at which a user first held it.
     pub first_held_at: Option<Time>,
     /// For a duplicate, the index of the original.
@@ -88,13 +88,13 @@ impl<P: Protocol> Simulation<'_, P> {
         let duplicate_latency = is_duplicated.then(|| delay.draw(&mut rng));
         let cut = !self.world.is_link_intact(from, to);
         let pending_loss =
-            if cut { Some(LossReason::Cut) } else { is_lost.then_some(LossReason::Random) };
+            if cut { Some(LossReason::LinkCut) } else { is_lost.then_some(LossReason::Random) };
         let id = self.envelopes.len() as u32;
         self.envelopes.push(Envelope {
             name,
             message: message.clone(),
             sent_in_step: self.steps,
-            sent: self.now,
+            sent_at: self.now,
             first_held_at: None,
             copy_of: None,
             status: DeliveryStatus::Held,
@@ -105,7 +105,7 @@ impl<P: Protocol> Simulation<'_, P> {
         self.schedule_delivery(id, self.now.after(latency));
         if let Some(duplicate_latency) = duplicate_latency {
             let copy = self.copy(id);
-            self.envelopes[copy as usize].pending_loss = cut.then_some(LossReason::Cut);
+            self.envelopes[copy as usize].pending_loss = cut.then_some(LossReason::LinkCut);
             self.schedule_delivery(copy, self.now.after(duplicate_latency));
             sent.push(copy);
         }
@@ -129,11 +129,12 @@ impl<P: Protocol> Simulation<'_, P> {
         let (applied, loss) = match pending_loss {
             Some(loss) => (lost(loss), Some(loss)),
             None if !self.world.is_link_intact(from, to) => {
-                (lost(LossReason::Cut), Some(LossReason::Cut))
+                (lost(LossReason::LinkCut), Some(LossReason::LinkCut))
             }
             None => {
                 let applied = self.apply(&event, to);
-                let down = matches!(applied.outcome, Outcome::Lost(_)).then_some(LossReason::Down);
+                let down =
+                    matches!(applied.outcome, Outcome::Lost(_)).then_some(LossReason::ReceiverDown);
                 (applied, down)
             }
         };
@@ -162,11 +163,11 @@ impl<P: Protocol> Simulation<'_, P> {
         let sent = self.ordinals.get(&(name.from, name.to)).copied().unwrap_or(0);
         if name.ordinal > sent {
             self.pending_faults.entry(name).or_default().push(message_fault);
-            return (Outcome::Done, Vec::new());
+            return (Outcome::TookEffect, Vec::new());
         }
         let is_pending = |envelope: &Envelope<P>| {
             envelope.name == name
-                && matches!(envelope.status, DeliveryStatus::Due(_) | DeliveryStatus::Held)
+                && matches!(envelope.status, DeliveryStatus::DueAt(_) | DeliveryStatus::Held)
         };
         let ids: Vec<u32> =
             (0..).zip(&self.envelopes).filter(|(_, f)| is_pending(f)).map(|(id, _)| id).collect();
@@ -182,7 +183,7 @@ impl<P: Protocol> Simulation<'_, P> {
             .take(limit)
             .filter_map(|id| self.apply_fault_to_copy(id, message_fault))
             .collect();
-        (Outcome::Done, copies)
+        (Outcome::TookEffect, copies)
     }
 
     /// Applies the fault `message_fault` to the in-flight message with index `id`. Returns the
@@ -213,11 +214,11 @@ impl<P: Protocol> Simulation<'_, P> {
             MessageFault::Delay(span) => self.redeliver(id, now.after(span)),
             MessageFault::Duplicate => {
                 let latency = match old.status {
-                    DeliveryStatus::Due(due) => due.since(old.sent),
+                    DeliveryStatus::DueAt(due) => due.since(old.sent_at),
                     _ => Span(0),
                 };
                 let copy = self.copy(id);
-                self.envelopes[copy as usize].sent = now;
+                self.envelopes[copy as usize].sent_at = now;
                 self.envelopes[copy as usize].sent_in_step = self.steps;
                 self.schedule_delivery(copy, now.after(latency));
                 self.record_disturbance(copy, message_fault);
@@ -231,12 +232,12 @@ impl<P: Protocol> Simulation<'_, P> {
     /// Tells the history that `fault` has changed or created the message with index `id`.
     fn record_disturbance(&mut self, id: u32, fault: MessageFault) {
         let envelope = &self.envelopes[id as usize];
-        let sent = self.envelopes[envelope.copy_of.unwrap_or(id) as usize].sent;
+        let sent_at = self.envelopes[envelope.copy_of.unwrap_or(id) as usize].sent_at;
         let arrives_at = match envelope.status {
-            DeliveryStatus::Due(arrives_at) if fault != MessageFault::Drop => Some(arrives_at),
+            DeliveryStatus::DueAt(arrives_at) if fault != MessageFault::Drop => Some(arrives_at),
             _ => None,
         };
-        let disturbance = AppliedMessageFault { name: envelope.name, fault, sent, arrives_at };
+        let disturbance = AppliedMessageFault { name: envelope.name, fault, sent_at, arrives_at };
         self.world.record_message_fault(self.now, &disturbance);
         self.disturbances.push((self.steps, disturbance));
     }
@@ -259,9 +260,9 @@ impl<P: Protocol> Simulation<'_, P> {
     }
 
     pub(super) fn schedule_delivery(&mut self, id: u32, due: Time) {
-        let key = self.schedule(due, Priority::Protocol, Item::Message(id));
+        let key = self.schedule(due, SameTimePriority::Protocol, Item::Message(id));
         let envelope = &mut self.envelopes[id as usize];
-        envelope.status = DeliveryStatus::Due(due);
+        envelope.status = DeliveryStatus::DueAt(due);
         envelope.key = Some(key);
     }
 }
@@ -269,8 +270,8 @@ impl<P: Protocol> Simulation<'_, P> {
 fn lost<P: Protocol>(loss: LossReason) -> AppliedEvent<P> {
     let why = match loss {
         LossReason::Random => "lost on the way",
-        LossReason::Cut => "the connection is cut",
-        LossReason::Down => "the node is down",
+        LossReason::LinkCut => "the connection is cut",
+        LossReason::ReceiverDown => "the node is down",
         LossReason::Dropped => "dropped by hand",
     };
     AppliedEvent::without_effects(Outcome::Lost(why))

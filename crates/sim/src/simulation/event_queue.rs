@@ -7,14 +7,14 @@
 //! Deletion is lazy: canceling an item empties its entry in `items`. The item's key stays in the
 //! heap, and is skipped when it reaches the top.
 
-use super::Priority;
+use super::SameTimePriority;
 use crate::sorted::sort_by_key;
 use crate::time::Time;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 /// Due time, priority and insertion index.
-pub(super) type Key = (Time, Priority, u64);
+pub(super) type Key = (Time, SameTimePriority, u64);
 
 /// Initial capacity. It lets a short run finish without reallocating, which matters because **Many
 /// runs** executes thousands of them.
@@ -41,7 +41,7 @@ impl<T> EventQueue<T> {
     }
 
     /// Schedules `item` and returns the key that cancels it.
-    pub(super) fn schedule(&mut self, time: Time, priority: Priority, item: T) -> Key {
+    pub(super) fn schedule(&mut self, time: Time, priority: SameTimePriority, item: T) -> Key {
         let key = (time, priority, self.items.len() as u64);
         self.items.push(Some(item));
         self.heap.push(Reverse(key));

@@ -65,7 +65,7 @@ impl<P: Protocol> Simulation<'_, P> {
             (guarantee, is_violated)
         };
         let watched: Vec<(GuaranteeCheck<P>, bool)> = (protocol.guarantee_checks().into_iter())
-            .filter(|it| it.when == When::Finally && protocol.can_recover(it.name))
+            .filter(|it| it.when == When::Finally && protocol.may_recover_late(it.name))
             .map(with_status)
             .collect();
         let violations = watched.iter().filter(|(_, is_violated)| *is_violated).count();

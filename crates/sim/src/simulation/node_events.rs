@@ -2,7 +2,7 @@
 //! change of disk speed reschedules its fsyncs, and a crash cancels both. While a node is paused,
 //! its events wait in a backlog.
 
-use super::{ArmedTimer, DeliveryStatus, Item, PendingFsync, Priority, Simulation};
+use super::{ArmedTimer, DeliveryStatus, Item, PendingFsync, SameTimePriority, Simulation};
 use crate::protocol::Protocol;
 use crate::random::{StreamPurpose, uniform_below};
 use crate::time::{LocalTime, NodeId, Span};
@@ -18,7 +18,7 @@ impl<P: Protocol> Simulation<'_, P> {
         let clock = &self.world.slot(node).clock;
         let deadline = LocalTime(clock.monotonic(self.now).0.saturating_add_unsigned(wait.0));
         let at = clock.true_time_of_monotonic(deadline, self.now);
-        let key = Some(self.schedule(at, Priority::Protocol, Item::Timer { node, timer }));
+        let key = Some(self.schedule(at, SameTimePriority::Protocol, Item::Timer { node, timer }));
         let armed = ArmedTimer { key, start: self.now, deadline, cause: self.steps };
         self.timers.insert((node, timer), armed);
     }
@@ -64,11 +64,11 @@ impl<P: Protocol> Simulation<'_, P> {
                 Item::Fsync(_) if !alive => continue,
                 _ => {}
             }
-            let key = self.schedule(self.now, Priority::Protocol, item.clone());
+            let key = self.schedule(self.now, SameTimePriority::Protocol, item.clone());
             match item {
                 Item::Message(id) => {
                     let envelope = &mut self.envelopes[id as usize];
-                    envelope.status = DeliveryStatus::Due(self.now);
+                    envelope.status = DeliveryStatus::DueAt(self.now);
                     envelope.key = Some(key);
                 }
                 Item::Timer { timer, .. } => {
@@ -93,7 +93,7 @@ impl<P: Protocol> Simulation<'_, P> {
     fn schedule_write(&mut self, write: PendingFsync) {
         let latency = self.world.slot(write.node).fsync_latency.unwrap_or(write.default_latency);
         let at = write.requested.after(latency).max(self.now);
-        self.schedule(at, Priority::Protocol, Item::Fsync(write));
+        self.schedule(at, SameTimePriority::Protocol, Item::Fsync(write));
     }
 
     /// Removes a node's pending writes from the queue and returns them, oldest first.
@@ -124,7 +124,7 @@ impl<P: Protocol> Simulation<'_, P> {
             let armed = self.timers[&(node, timer)].clone();
             self.queue.remove(&armed.key.expect("the timer is queued"));
             let at = self.world.slot(node).clock.true_time_of_monotonic(armed.deadline, self.now);
-            let key = self.schedule(at, Priority::Protocol, Item::Timer { node, timer });
+            let key = self.schedule(at, SameTimePriority::Protocol, Item::Timer { node, timer });
             self.timers.insert((node, timer), ArmedTimer { key: Some(key), ..armed });
         }
     }

@@ -93,7 +93,7 @@ impl<P: Protocol> Simulation<'_, P> {
         // A later fault of the same message replaces the earlier one.
         let mut effects = SortedMap::new();
         for (_, disturbance) in &self.disturbances {
-            effects.insert(disturbance.name, disturbance.arrives_at.unwrap_or(disturbance.sent));
+            effects.insert(disturbance.name, disturbance.arrives_at.unwrap_or(disturbance.sent_at));
         }
         let is_in_reach = |time: &Time| {
             let expected_events = u128::from(self.steps) * u128::from(time.0) / u128::from(next.0);

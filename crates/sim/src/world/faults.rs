@@ -17,7 +17,7 @@ impl<P: Protocol> World<P> {
         random: &mut Random,
     ) -> AppliedEvent<P> {
         let status = |id: &NodeId| self.slots[id.index()].status;
-        let mut applied = AppliedEvent::without_effects(Outcome::Done);
+        let mut applied = AppliedEvent::without_effects(Outcome::TookEffect);
         match fault {
             Fault::Crash(id) if status(id) == Status::Down => {
                 applied.outcome = Outcome::NoEffect("it is down already");

@@ -102,7 +102,7 @@ impl Blame {
 
     /// Whether the run has such an obstacle by `event`.
     pub fn exists(&self, trace: &Trace, link: &Link, event: u32) -> bool {
-        let mut sent = trace.messages.iter().filter(|it| it.sent_by <= event);
+        let mut sent = trace.messages.iter().filter(|it| it.send_event <= event);
         trace.fault_intervals.iter().any(|it| it.start_event <= event && self.means(trace, it))
             || sent.any(|it| self.hits(trace, link, it))
             || self.is_reported(trace, event)
@@ -119,7 +119,7 @@ impl Blame {
         });
         let mut own = trace.messages.iter().filter(|it| {
             let ends = [it.name.from, it.name.to];
-            it.sent_by < course.last && ends.iter().any(|node| course.nodes.contains(node))
+            it.send_event < course.last && ends.iter().any(|node| course.nodes.contains(node))
         });
         let stays_unread = |message: &Message| {
             let pause = FaultIntervalKind::Paused(message.name.to);
@@ -178,9 +178,9 @@ impl Blame {
         let is_named = self.allows(from) || self.allows(to);
         match (self.kind, message.outcome) {
             (Kind::Lost, MessageOutcome::Lost(..)) => is_named,
-            (Kind::Down, MessageOutcome::Lost(_, LossReason::Down)) => self.allows(to),
+            (Kind::Down, MessageOutcome::Lost(_, LossReason::ReceiverDown)) => self.allows(to),
             (Kind::Delayed, _) => is_named && is_delayed(trace, link, message),
-            (_, MessageOutcome::Lost(_, LossReason::Cut)) => self.means_cut(trace, (from, to)),
+            (_, MessageOutcome::Lost(_, LossReason::LinkCut)) => self.means_cut(trace, (from, to)),
             _ => false,
         }
     }

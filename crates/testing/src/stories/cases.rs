@@ -37,7 +37,7 @@ impl Subject {
 
     /// Returns `start` with each end, or each option, of each setting that it does not show.
     pub(super) fn with_each_other_setting(&self, start: &Session) -> Vec<Session> {
-        let shown = start.storyboard().expect("a storyboard").settings;
+        let shown = start.storyboard().expect("a storyboard").shown_settings;
         let (params, values) = (&start.declared.params, &start.declared.values);
         let mut all = Vec::new();
         for param in params.applicable(values) {
@@ -92,7 +92,7 @@ impl Subject {
 /// An amount or a duration takes about `points` values.
 pub(super) fn grid(start: &Session, points: u32) -> Vec<Changes> {
     let hidden = start.chapter().expect("a chapter").1.hidden_settings;
-    let all = start.storyboard().expect("a storyboard").settings.iter();
+    let all = start.storyboard().expect("a storyboard").shown_settings.iter();
     let names: Vec<&str> = all.map(|it| it.0).filter(|it| !hidden.contains(it)).collect();
     let mut grid = Vec::new();
     combine(start, &names, points, Vec::new(), &mut grid);

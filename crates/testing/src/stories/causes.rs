@@ -12,7 +12,7 @@ use lesson::run::Trace;
 use lesson::run::trace::RecordKind;
 use lesson::telling::Outcome;
 use session::Session;
-use session::what_if::{Row, WhatIf};
+use session::what_if::{Row, WhatIfCard};
 use sim::NodeId;
 
 /// Number of cases at full effort.
@@ -61,7 +61,7 @@ impl Subject {
 
     fn cause_faults(&self, case: &Case, start: &Session) -> Vec<String> {
         let session = &case.session;
-        let WhatIf { rows, remarks, .. } = &session.what_if().expect("a card");
+        let WhatIfCard { rows, remarks, .. } = &session.what_if().expect("a card");
         let overreach = remarks.iter().find(|remark| remark.text.starts_with("Your repair"));
         let [usual, now] = [start, session].map(|it| self.outcomes(it));
         let names = self.names(&session.trace);

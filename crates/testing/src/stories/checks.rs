@@ -21,7 +21,11 @@ const HARMLESS_FIT: usize = 85;
 /// Returns the parts that the run of `session` shows, each with its event in that run.
 pub(super) fn shown_parts(session: &Session) -> Vec<(u32, &ToldPart)> {
     let parts = &chapter(session).parts;
-    let shown = session.trace.parts.iter().filter_map(|part| Some((part.at?, part.declared_index)));
+    let shown = session
+        .trace
+        .parts
+        .iter()
+        .filter_map(|part| Some((part.trigger_event?, part.declared_index)));
     let all = shown.map(|(event, place)| (event, &parts[place as usize]));
     let is_own_run = session.is_unchanged_original() && !session.is_further_run();
     all.filter(|(_, part)| !is_own_run || part.further_run("").is_none()).collect()
@@ -120,8 +124,10 @@ impl Subject {
             faults.extend(form_faults(session, part));
         }
         for part in &trace.parts {
-            let (Some(question), Some(event)) = (&part.question, part.at) else { continue };
-            let (answer, decided) = question.answer.expect("a part that answers");
+            let (Some(question), Some(event)) = (&part.question, part.trigger_event) else {
+                continue;
+            };
+            let (answer, decided) = question.answer_and_reveal_event.expect("a part that answers");
             let asked =
                 Asked { trace, part: part.name, event, decided, question: &question.question };
             let options = question.options.iter().copied();
@@ -141,7 +147,7 @@ impl Subject {
         for link in effort::thin(15, &self.branches().links) {
             let session = self.open(link.clone());
             for (event, part) in shown_parts(&session) {
-                let direction = session.direction_at(event, part.id);
+                let direction = session.scene_options_at(event, part.id);
                 for room in Room::ALL {
                     // A large cluster is shown as a ring of cards.
                     let scene = stage::scene(&session.trace, event, room, &direction);
@@ -190,7 +196,7 @@ fn form_faults(session: &Session, part: &ToldPart) -> Vec<String> {
     faults.extend(long.map(|(text, most)| format!("over {most} characters: {text}")));
     let storyboard = session.storyboard().expect("a storyboard");
     for (word, _) in part.text_segments().filter(|(_, is_marked)| *is_marked) {
-        let is_known = match storyboard.word(word) {
+        let is_known = match storyboard.colored_word(word) {
             Some(word) => word.node.is_empty() || session.trace.node_by_code(word.node).is_some(),
             None => session.trace.cast.iter().any(|info| info.name == word),
         };

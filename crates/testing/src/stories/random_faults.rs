@@ -69,7 +69,7 @@ impl Subject {
         let mut events: Vec<u32> = shown_parts(session).iter().map(|(event, _)| *event).collect();
         events.retain(|event| *event >= session.cursor);
         let event = pick(rng, &events).copied().unwrap_or(session.cursor);
-        session.update(&self.catalog(), Action::Go(event))
+        session.update(&self.catalog(), Action::GoToEvent(event))
     }
 }
 

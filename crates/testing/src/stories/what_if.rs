@@ -26,7 +26,7 @@ impl Subject {
             let quick = if start.is_further_run() { 2 } else { 8 };
             for (event, fault) in effort::thin(quick, faults_at_parts(&start)) {
                 drawn += 1;
-                let before = start.update(&catalog, Action::Go(event));
+                let before = start.update(&catalog, Action::GoToEvent(event));
                 let link = before.link_with_fault(&catalog, &Action::AddIntervention(fault));
                 let changed = self.open(link.expect("a link in the chapter"));
                 if has_ineffective_addition(&before, &changed) {
@@ -51,12 +51,12 @@ impl Subject {
             let rules =
                 algorithm.lines().filter(|it| !algorithm.is_off(it)).filter_map(|it| it.rule);
             // Switching off an optional rule only restores the default of its setting.
-            for rule in effort::thin(3, rules.filter(|rule| rule.on.is_none())) {
+            for rule in effort::thin(3, rules.filter(|rule| rule.enabling_setting.is_none())) {
                 let changed = start.update(&self.catalog(), Action::SwitchLine(rule.line, false));
                 let card = changed.what_if().unwrap_or_else(|| panic!("{}", changed.link));
                 assert_ne!(
                     card.broken_guarantee.is_some(),
-                    card.harmless_rule.is_some(),
+                    card.harmless_rule_remark.is_some(),
                     "{}",
                     changed.link
                 );
@@ -104,7 +104,8 @@ impl Subject {
                 faults.push(format!("no cause for {}: {}", row.subject, row.now));
             }
             let mut parts = shown_parts(changed).into_iter().map(|(_, part)| part);
-            if parts.any(|part| !part.rows.is_empty() && part.text.contains(&row.cause)) {
+            if parts.any(|part| !part.outcome_row_keys.is_empty() && part.text.contains(&row.cause))
+            {
                 faults.push(format!("a part repeats the cause of {}", row.subject));
             }
             if row.now == row.usual_result {
@@ -125,7 +126,7 @@ impl Subject {
         if card.rows.is_empty() && !card.is_fault_late {
             faults.push("the card is empty".to_string());
         }
-        let undone = changed.update(&self.catalog(), card.undo(changed).expect("a change"));
+        let undone = changed.update(&self.catalog(), card.undo_action(changed).expect("a change"));
         if !undone.link.same_run(&before.link) || undone.is_changed() {
             faults.push(format!("Undo leads to {}", undone.link));
         }
@@ -150,7 +151,7 @@ impl Subject {
     /// Repairs the fault of `changed` at its last part, and returns what is wrong afterwards.
     fn repair_faults(&self, before: &Session, changed: &Session) -> Vec<String> {
         let last = shown_parts(changed).last().map_or(0, |(event, _)| *event);
-        let end = changed.update(&self.catalog(), Action::Go(last));
+        let end = changed.update(&self.catalog(), Action::GoToEvent(last));
         let Some(card) = end.what_if().filter(|card| card.can_repair(&end)) else {
             return Vec::new();
         };
@@ -159,7 +160,7 @@ impl Subject {
         if self.keys(&repaired) != self.keys(before) {
             faults.push(format!("the keys are {:?}", self.keys(&repaired)));
         }
-        if repaired.what_if().is_none_or(|card| card.headings[0].repaired.is_none()) {
+        if repaired.what_if().is_none_or(|card| card.headings[0].repair.is_none()) {
             faults.push("the fault is not marked as repaired".to_string());
         }
         [about(&repaired, faults), self.faults(&repaired), self.card_faults(before, &repaired)]

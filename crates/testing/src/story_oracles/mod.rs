@@ -83,17 +83,17 @@ impl Tally {
         self.unseen.retain(|name| trace.messages.iter().all(|message| name_of(message) != *name));
         for part in trace.parts.iter().filter(|part| !part.text.is_empty()) {
             let Some(index) = suite.oracles.iter().position(|(name, _)| *name == part.name) else {
-                if suite.needs_all_oracles && part.at.is_none() {
+                if suite.needs_all_oracles && part.trigger_event.is_none() {
                     self.errors.push(format!("no fact for “{}”: {}", part.title, part.text));
                 }
                 continue;
             };
             let (denied, confirmed) = &mut self.counts[index];
             // One hit is enough to show that the oracle can fire.
-            if part.at.is_some() && *confirmed > 0 {
+            if part.trigger_event.is_some() && *confirmed > 0 {
                 continue;
             }
-            match (part.at, suite.oracles[index].1(trace)) {
+            match (part.trigger_event, suite.oracles[index].1(trace)) {
                 (None, Some(event)) => {
                     let text = &trace.record(event).text;
                     self.errors.push(format!("{}\n  event {event}: {text}\n  {link}", part.text));

@@ -20,7 +20,7 @@ impl UnseenPhrases {
             let all = texts(trace);
             self.anywhere.retain(|phrase| !all.iter().any(|text| text.contains(phrase)));
         }
-        for part in trace.parts.iter().filter(|part| part.at.is_some()) {
+        for part in trace.parts.iter().filter(|part| part.trigger_event.is_some()) {
             self.in_parts.retain(|(id, phrase)| !(part.name == *id && part.text.contains(phrase)));
         }
     }

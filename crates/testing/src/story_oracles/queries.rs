@@ -33,7 +33,7 @@ pub fn name_of(message: &Message) -> &str {
 
 /// Returns the send event of the first message that satisfies `predicate`.
 pub fn first_sent(trace: &Trace, predicate: impl Fn(&Message) -> bool) -> Option<u32> {
-    trace.messages.iter().find(|message| predicate(message)).map(|message| message.sent_by)
+    trace.messages.iter().find(|message| predicate(message)).map(|message| message.send_event)
 }
 
 /// Returns every delivered message with its delivery event, in order of arrival.

@@ -182,7 +182,7 @@ pub fn random_command(spec: &CommandSpec, trace: &Trace, rng: &mut Pcg32) -> Str
                 ));
             }
             ArgKind::Word(words) => text.push_str(pick::<&str>(rng, words)),
-            ArgKind::Row(row, example) => {
+            ArgKind::CardRowName(row, example) => {
                 let cards = trace.state_queries().cards(trace.last());
                 let rows = cards.iter().flat_map(|card| &card.rows);
                 let names: Vec<&str> = rows
@@ -239,7 +239,7 @@ pub fn check_invariants(trace: &Trace) -> Result<(), String> {
         check(!record.text.is_empty(), "every event has a sentence", at)?;
         for id in &record.sent {
             let sent = trace.messages.get(*id as usize);
-            let is_linked = sent.is_some_and(|sent| sent.sent_by as usize == at);
+            let is_linked = sent.is_some_and(|sent| sent.send_event as usize == at);
             check(is_linked, "what an event sent says so itself", at)?;
         }
     }
@@ -249,7 +249,7 @@ pub fn check_invariants(trace: &Trace) -> Result<(), String> {
                 let record = trace.records.get(event as usize);
                 let is_linked = record.is_some_and(|record| record.message == Some(at as u32));
                 check(is_linked, "a message that arrived is named by that event", at)?;
-                check(sent.sent_by < event, "a message arrives after it was sent", at)?;
+                check(sent.send_event < event, "a message arrives after it was sent", at)?;
             }
             MessageOutcome::Lost(event, _) => {
                 check(event < events, "a lost message has its event", at)?

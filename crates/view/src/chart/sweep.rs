@@ -10,7 +10,7 @@ use super::y_axis::step;
 use crate::labels::{FONT_SIZE_MIN, Face, text_width, truncate_to_width};
 use crate::shapes::{Anchor, Drawing, Group, Point, Shape};
 use crate::svg::path::PathData;
-use lesson::run::Summary;
+use lesson::run::SampleSummary;
 use lesson::{AxisScale, format_number, format_rounded};
 
 const MARGIN_TOP: f64 = 22.0;
@@ -30,7 +30,7 @@ pub struct Graph {
     /// The measured quantity, with its unit.
     pub title: String,
     /// The name of the varied parameter.
-    pub over: String,
+    pub varied_param_name: String,
     /// The parameter's values from left to right, as text and, if numeric, as a number.
     pub x_values: Vec<(String, Option<f64>)>,
     /// The scale of the x-axis, if all values are numeric.
@@ -47,7 +47,7 @@ pub struct GraphLine {
     /// The line's name.
     pub name: String,
     /// For each of the parameter's values: the measurement, and the mean that theory predicts.
-    pub data_points: Vec<(Option<Summary>, Option<f64>)>,
+    pub data_points: Vec<(Option<SampleSummary>, Option<f64>)>,
 }
 
 /// A drawn graph, with the positions of its markers.
@@ -235,16 +235,21 @@ impl Frame<'_> {
             }
         }
         let at = Point::new((self.left + self.right) / 2.0, height - 4.0);
-        let over =
-            truncate_to_width(&self.graph.over, self.right - self.left, TEXT_SIZE, Face::Sans);
+        let over = truncate_to_width(
+            &self.graph.varied_param_name,
+            self.right - self.left,
+            TEXT_SIZE,
+            Face::Sans,
+        );
         shapes.push(Shape::text(at, Anchor::Middle, over, "axis-name"));
         shapes
     }
 
     fn line(&self, number: usize, line: &GraphLine) -> Shape {
         let measured = || {
-            let measured =
-                |(at, (measured, _)): (usize, &(Option<Summary>, _))| Some((at, (*measured)?));
+            let measured = |(at, (measured, _)): (usize, &(Option<SampleSummary>, _))| {
+                Some((at, (*measured)?))
+            };
             line.data_points.iter().enumerate().filter_map(measured)
         };
         let theory = line.data_points.iter().enumerate();
@@ -299,7 +304,7 @@ fn marker(number: usize, at: Point) -> Shape {
 
 /// Returns the graph's accessible label, with one sentence per line.
 fn label(graph: &Graph) -> String {
-    let mut text = format!("{} over {}.", graph.title, graph.over);
+    let mut text = format!("{} over {}.", graph.title, graph.varied_param_name);
     for line in &graph.lines {
         let readings = graph.x_values.iter().zip(&line.data_points).filter_map(
             |((value, _), (measured, _))| {

@@ -3,7 +3,7 @@
 //! after the current event. `y_axis.rs` chooses the range of the y-axis.
 //!
 //! The chart shares its x-axis with the diagram. A data series is a `ChartSeries`, its sampled
-//! values are a `Curve`, and a threshold is a `ChartThreshold`.
+//! values are a `SampledSeries`, and a threshold is a `ChartThreshold`.
 //!
 //! Below the plot area, each series has a row of small marks that show events. If there are many
 //! series, they share one row.
@@ -19,7 +19,7 @@ use crate::label_placement::{BoundingBox, Placer};
 use crate::labels::{FONT_SIZE_MIN, Face, text_width, tone_class, truncate_to_width};
 use crate::shapes::{Anchor, Drawing, Group, Point, Shape, Target};
 use crate::svg::path::PathData;
-use lesson::chart::{Chart, ChartSeries, ChartThreshold, Curve};
+use lesson::chart::{Chart, ChartSeries, ChartThreshold, SampledSeries};
 use lesson::format_number;
 use lesson::run::trace::{StateInterval, Trace};
 use sim::time::Time;
@@ -83,7 +83,7 @@ pub fn chart(
     cursor: u32,
     options: &SpacetimeOptions,
     chart_options: &ChartOptions,
-    curves: &[Curve],
+    curves: &[SampledSeries],
 ) -> Drawing {
     let scale = scale_of(trace, options);
     let (chart, playhead_x) =
@@ -164,14 +164,14 @@ impl Frame<'_> {
     }
 
     /// Splits a curve into polylines at the points where it has no value.
-    fn polylines(&self, curve: &Curve) -> Vec<Vec<Point>> {
+    fn polylines(&self, curve: &SampledSeries) -> Vec<Vec<Point>> {
         let mut pieces = vec![Vec::new()];
         for sample in &curve.samples {
             let Some(value) = sample.value else {
                 pieces.push(Vec::new());
                 continue;
             };
-            let x = self.scale.x_after(self.trace, sample.after_event, sample.time);
+            let x = self.scale.x_time_after_event(self.trace, sample.after_event, sample.time);
             let point = Point::new(x, self.y_axis.y(value));
             if let Some(piece) = pieces.last_mut()
                 && piece.last() != Some(&point)
@@ -184,7 +184,7 @@ impl Frame<'_> {
         pieces.filter(|piece| !piece.is_empty()).collect()
     }
 
-    fn line(&self, at: usize, line: &ChartSeries, curve: &Curve) -> Shape {
+    fn line(&self, at: usize, line: &ChartSeries, curve: &SampledSeries) -> Shape {
         let mut class = line_class(at);
         class.push_str(match self.chart_options.highlighted_line {
             Some(chosen) if chosen == at => " chosen",
@@ -193,7 +193,7 @@ impl Frame<'_> {
         });
         let pieces = self.polylines(curve);
         let path =
-            pieces.iter().fold(PathData::default(), |path, it| path.and(PathData::through(it)));
+            pieces.iter().fold(PathData::default(), |path, it| path.append(PathData::through(it)));
         let mut shapes = vec![Shape::path(path, "curve-line")];
         shapes.extend(self.row(at).map(|y| self.event_marks(curve, y)));
         Shape::Group(Group {
@@ -218,7 +218,7 @@ impl Frame<'_> {
         Some(self.y_axis.bottom_y + 1.0 + ROW_HEIGHT * row as f64)
     }
 
-    fn event_marks(&self, curve: &Curve, y: f64) -> Shape {
+    fn event_marks(&self, curve: &SampledSeries, y: f64) -> Shape {
         let mut path = PathData::default();
         let mut last = f64::NEG_INFINITY;
         for at in &curve.tick_events {
@@ -233,7 +233,7 @@ impl Frame<'_> {
 
     /// Shades the intervals in which a node is in one of the states that `line.shades` lists. The
     /// shading is drawn under the line's curve and in its row of event marks.
-    fn shades(&self, at: usize, line: &ChartSeries, curve: &Curve) -> Vec<Shape> {
+    fn shades(&self, at: usize, line: &ChartSeries, curve: &SampledSeries) -> Vec<Shape> {
         let shaded = |bar: &&StateInterval| {
             let same = |shade: &&lesson::chart::ShadedState| {
                 shade.node == bar.node && shade.state_label == bar.state.words
@@ -250,7 +250,7 @@ impl Frame<'_> {
                 continue;
             }
             let areas = pieces.iter().map(|piece| self.area(piece, left, right));
-            let path = areas.fold(PathData::default(), PathData::and);
+            let path = areas.fold(PathData::default(), PathData::append);
             let mut inner = vec![Shape::path(path, "shade-area")];
             inner.extend(self.row(at).map(|y| Shape::Rect {
                 at: Point::new(left, y),
@@ -336,7 +336,7 @@ impl Frame<'_> {
         &self,
         at: usize,
         line: &ChartSeries,
-        curve: &Curve,
+        curve: &SampledSeries,
         placer: &mut Placer,
     ) -> Option<Shape> {
         let point = *self.polylines(curve).last()?.last()?;

@@ -51,8 +51,9 @@ pub(super) fn labels(
     let arrows: Vec<Arrow<'_>> = visible.messages.iter().map(|id| arrow(plot, *id)).collect();
     let marker = |at: &u32| BoundingBox::around(plot.position(*at), MARKER_SIZE, MARKER_SIZE);
     let markers: Vec<BoundingBox> = visible.events.iter().map(marker).collect();
-    let is_wanted =
-        |it: &&Arrow<'_>| events.contains(&it.message.sent_by) && it.message.sent_by <= plot.cursor;
+    let is_wanted = |it: &&Arrow<'_>| {
+        events.contains(&it.message.send_event) && it.message.send_event <= plot.cursor
+    };
     let mut wanted: Vec<&Arrow<'_>> = arrows.iter().filter(is_wanted).collect();
     if plot.is_crowded() {
         wanted.reverse();
@@ -105,7 +106,7 @@ fn label(message: &Message, text: &str, bounds: BoundingBox) -> Shape {
 fn arrow<'t>(plot: &Plot<'t>, id: u32) -> Arrow<'t> {
     let message = &plot.trace.messages[id as usize];
     // A crowded diagram ignores the sending event, so that each title appears only once.
-    let event = if plot.is_crowded() { 0 } else { message.sent_by };
+    let event = if plot.is_crowded() { 0 } else { message.send_event };
     let route = route(plot, message);
     let paths = route.paths.into_iter().chain(route.wait_segment.map(Vec::from));
     let paths = paths.map(|path| clip(&path, plot.scale.left, plot.revealed_x)).collect();

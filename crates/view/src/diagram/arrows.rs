@@ -7,7 +7,7 @@
 use super::layout::Plot;
 use super::routes::{self, clip, route};
 use crate::labels;
-use crate::shapes::{Anchor, Grip, Group, Point, Shape, Target};
+use crate::shapes::{Anchor, DragHandle, Group, Point, Shape, Target};
 use crate::svg::path::PathData;
 use crate::symbols;
 use lesson::run::trace::{Message, MessageOutcome, MessageRole};
@@ -45,9 +45,11 @@ pub fn is_end_revealed(plot: &Plot<'_>, message: &Message) -> bool {
 pub fn arrow(plot: &Plot<'_>, id: u32, detail: ArrowDetail) -> Option<Group> {
     let message = &plot.trace.messages[id as usize];
     let route = route(plot, message);
-    let sent = message.sent_by <= plot.last_past;
+    let sent = message.send_event <= plot.last_past_event;
     let ended = match message.outcome {
-        MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => event <= plot.last_past,
+        MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => {
+            event <= plot.last_past_event
+        }
         MessageOutcome::InFlight(_) => false,
     };
     // The x-coordinate at which the arrow turns faint. Event order decides this, not time: an event
@@ -90,7 +92,7 @@ pub fn arrow(plot: &Plot<'_>, id: u32, detail: ArrowDetail) -> Option<Group> {
     if detail == ArrowDetail::Full {
         shapes.insert(0, Shape::path(pen.hit_path, "hit"));
     }
-    if plot.focus.is_orphan(id) {
+    if plot.highlight_state.is_orphan(id) {
         shapes.extend(route.paths.last().and_then(|path| orphan_mark(plot, path)));
     }
     let target = Target::Message(id);
@@ -129,9 +131,9 @@ fn class(plot: &Plot<'_>, id: u32, message: &Message) -> String {
     if plot.options.dragged_arrival.is_some_and(|(dragged, _)| dragged == id) {
         class.push_str(" leaving");
     }
-    plot.focus.push_message_classes(&mut class, id, message);
+    plot.highlight_state.push_message_classes(&mut class, id, message);
     let relation = plot.message_relation(message);
-    plot.push_state_classes(&mut class, Target::Message(id), message.sent_by, relation);
+    plot.push_state_classes(&mut class, Target::Message(id), message.send_event, relation);
     class
 }
 
@@ -301,7 +303,7 @@ impl<'p> Pen<'p> {
         self.shapes.push(Shape::Group(Group {
             class: "grip".into(),
             target: Some(Target::Message(id)),
-            grip: Some(Grip::Arrowhead(id)),
+            drag_handle: Some(DragHandle::Arrowhead(id)),
             shapes: vec![hit_area, head],
             ..Group::default()
         }));

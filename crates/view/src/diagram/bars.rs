@@ -168,7 +168,7 @@ fn bar_group(plot: &Plot<'_>, visible: &VisibleBar<'_>, placer: &mut Placer) -> 
     let kind = if bar.state.strands.is_empty() { "bar" } else { "bar fork" };
     let mut class = format!("{kind} {}", labels::tone_class(bar.state.tone));
     let target = Target::Event(bar.start_event);
-    plot.focus.push_classes(&mut class, target);
+    plot.highlight_state.push_classes(&mut class, target);
     Group {
         class: class.into(),
         target: Some(target),

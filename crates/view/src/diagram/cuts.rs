@@ -8,7 +8,7 @@
 use super::divergence_flag::DIVERGENCE_FLAG_WIDTH;
 use super::layout::{Plot, RAIL_Y};
 use crate::labels::{FONT_SIZE_MIN, Face, text_width};
-use crate::shapes::{Anchor, Grip, Group, Point, Shape};
+use crate::shapes::{Anchor, DragHandle, Group, Point, Shape};
 use crate::svg::path::PathData;
 use lesson::run::cut::Cut;
 use sim::time::NodeId;
@@ -26,7 +26,7 @@ const TEXT_SIZE: f64 = FONT_SIZE_MIN;
 /// Returns `None` if there is no cut.
 pub fn cut(plot: &Plot<'_>) -> Option<Group> {
     let cut = plot.options.cut.as_ref()?;
-    let consistency = plot.focus.cut_verdict.as_ref()?;
+    let consistency = plot.highlight_state.cut_verdict.as_ref()?;
     let points = crossings(plot, cut);
     let (class, text) = if consistency.consistent {
         ("cut consistent", "consistent")
@@ -38,7 +38,7 @@ pub fn cut(plot: &Plot<'_>) -> Option<Group> {
     let mut shapes = vec![Shape::Group(Group {
         class: "cut-whole".into(),
         label: Some(sentence.clone()),
-        grip: Some(Grip::WholeCut),
+        drag_handle: Some(DragHandle::WholeCut),
         shapes: vec![Shape::path(d.clone(), "hit"), Shape::path(d, "cut-path")],
         ..Group::default()
     })];
@@ -82,7 +82,7 @@ fn handle(plot: &Plot<'_>, cut: &Cut, node: NodeId, x: f64) -> Shape {
         at: Point::new(x, plot.lane_y(node)),
         class: "cut-handle".into(),
         label: Some(format!("cut at {name}: after event {}", cut.frontier(node))),
-        grip: Some(Grip::CutPoint(node)),
+        drag_handle: Some(DragHandle::CutPoint(node)),
         shapes: vec![circle(HIT_RADIUS, "catch"), circle(HANDLE_RADIUS, "cut-knob")],
         ..Group::default()
     })

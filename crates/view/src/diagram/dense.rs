@@ -17,7 +17,7 @@ use sim::sorted::SortedMap;
 const BUCKET_WIDTH: f64 = 3.0;
 
 /// Draws `events` as ticks, at most one per unit of width on each lane.
-pub fn ticks(plot: &Plot<'_>, events: &[u32]) -> Vec<Shape> {
+pub fn event_ticks(plot: &Plot<'_>, events: &[u32]) -> Vec<Shape> {
     // Ticks with the same lane and style share one SVG path, so that ten thousand events need only
     // a few elements. A path's key is (y-coordinate, is in the future, CSS class of the causal
     // relation, is a message loss).
@@ -27,7 +27,7 @@ pub fn ticks(plot: &Plot<'_>, events: &[u32]) -> Vec<Shape> {
         let point = plot.position(*event);
         let state = relation_class(plot.relation(*event));
         let lost = plot.trace.record(*event).kind == RecordKind::Lost;
-        let key = (point.y.round() as i64, *event > plot.last_past, state, lost);
+        let key = (point.y.round() as i64, *event > plot.last_past_event, state, lost);
         let columns = paths.entry(key).or_default();
         // The events are in order, so those that round to the same x-coordinate are adjacent.
         let column = point.x.round() as i64;
@@ -52,7 +52,10 @@ pub fn ticks(plot: &Plot<'_>, events: &[u32]) -> Vec<Shape> {
 
 /// Draws, on each lane, a histogram of when the messages to that node arrive or are lost. Each
 /// message role has its own bars, and so do lost messages.
-pub fn density<'l>(plot: &Plot<'_>, messages: impl Iterator<Item = &'l Message>) -> Vec<Shape> {
+pub fn arrival_histograms<'l>(
+    plot: &Plot<'_>,
+    messages: impl Iterator<Item = &'l Message>,
+) -> Vec<Shape> {
     type Key = (u16, bool, &'static str);
     let mut bars: SortedMap<Key, Vec<u32>> = SortedMap::new();
     let columns = ((plot.scale.right - plot.scale.left) / BUCKET_WIDTH) as usize + 1;
@@ -67,7 +70,7 @@ pub fn density<'l>(plot: &Plot<'_>, messages: impl Iterator<Item = &'l Message>)
         if !plot.scale.contains(x) || plot.lanes.row(message.name.to).is_none() {
             continue;
         }
-        let key = (message.name.to.0, event > plot.last_past, class);
+        let key = (message.name.to.0, event > plot.last_past_event, class);
         let counts = bars.entry(key).or_insert_with(|| vec![0; columns]);
         let column = ((x - plot.scale.left) / BUCKET_WIDTH) as usize;
         let count = &mut counts[column.min(columns - 1)];
@@ -114,18 +117,22 @@ pub(super) fn draw_dense(
 ) {
     let trace = plot.trace;
     let messages = visible.messages.iter().map(|id| &trace.messages[*id as usize]);
-    shapes.extend(density(plot, messages.filter(|message| arrows::is_end_revealed(plot, message))));
+    shapes.extend(arrival_histograms(
+        plot,
+        messages.filter(|message| arrows::is_end_revealed(plot, message)),
+    ));
     let singles = individual_messages(plot, visible);
     let arrow = |id: &u32| arrows::arrow(plot, *id, ArrowDetail::Full);
     shapes.extend(singles.iter().filter_map(arrow).map(Shape::Group));
-    shapes.extend(ticks(plot, &visible.events));
+    shapes.extend(event_ticks(plot, &visible.events));
     let fault = |at: u32| trace.record(at).kind == RecordKind::Fault;
-    let is_focused =
-        |at: &&u32| is_emphasized(plot, **at) || plot.focus.is_highlighted(Target::Event(**at));
+    let is_focused = |at: &&u32| {
+        is_emphasized(plot, **at) || plot.highlight_state.is_highlighted(Target::Event(**at))
+    };
     let faults = visible.events.iter().filter(|at| fault(**at) && !is_focused(at));
     let singles = faults.take(SINGLES_MAX);
     for at in singles.chain(visible.events.iter().filter(is_focused)) {
-        let label = labels::event(trace, *at);
+        let label = labels::event_label(trace, *at);
         shapes.push(Shape::Group(events::event(plot, *at, &visible.transitions, Some(label))));
     }
     draw_labels(plot, visible, placer, shapes, |at| has_flag(plot, at));
@@ -137,13 +144,13 @@ fn individual_messages(plot: &Plot<'_>, visible: &Visible) -> Vec<u32> {
     let current = trace.record(plot.cursor);
     let is_current = |id: u32, message: &Message| {
         current.message == Some(id)
-            || message.sent_by == plot.cursor
-            || is_emphasized(plot, message.sent_by)
+            || message.send_event == plot.cursor
+            || is_emphasized(plot, message.send_event)
     };
     let is_important = |id: u32, message: &Message| {
-        plot.focus.is_highlighted(Target::Message(id))
-            || plot.focus.is_in_chain(message)
-            || plot.focus.is_orphan(id)
+        plot.highlight_state.is_highlighted(Target::Message(id))
+            || plot.highlight_state.is_in_causal_chain(message)
+            || plot.highlight_state.is_orphan(id)
     };
     let (mut important, mut others) = (Vec::new(), Vec::new());
     for id in &visible.messages {

@@ -63,19 +63,19 @@ impl Visible {
         events.extend(above);
         let is_shown = |id: u32, message: &Message| {
             fold::is_message_shown(plot, message) && part::has_message(plot, id)
-                || plot.focus.is_highlighted(Target::Message(id))
+                || plot.highlight_state.is_highlighted(Target::Message(id))
         };
         let messages =
             routes::messages_near_window(plot).map(|id| (id, &trace.messages[id as usize]));
         let messages = messages.filter(|(id, message)| {
-            message.sent_by <= plot.last_revealed
+            message.send_event <= plot.last_revealed
                 && is_shown(*id, message)
                 && routes::is_in_window(plot, message)
         });
         let messages: Vec<u32> = messages.map(|(id, _)| id).collect();
         let tagged = |event: &&u32| {
             let record = trace.record(**event);
-            record.badge.is_some() || record.notes.iter().any(|note| note.flag.is_some())
+            record.badge.is_some() || record.notes.iter().any(|note| note.flag_label.is_some())
         };
         let tags = events.iter().filter(tagged).count();
         let bars: usize =
@@ -110,7 +110,7 @@ pub(super) fn draw_full(
     let arrow = |id: &u32| arrows::arrow(plot, *id, ArrowDetail::Full);
     shapes.extend(visible.messages.iter().filter_map(arrow).map(Shape::Group));
     for at in &visible.events {
-        let label = labels::event(plot.trace, *at);
+        let label = labels::event_label(plot.trace, *at);
         shapes.push(Shape::Group(events::event(plot, *at, &visible.transitions, Some(label))));
     }
     draw_labels(plot, visible, placer, shapes, |_| true);
@@ -135,7 +135,7 @@ pub(super) fn draw_plain(
     let arrow = |id: &u32| arrows::arrow(plot, *id, ArrowDetail::Plain);
     shapes.extend(visible.messages.iter().filter_map(arrow).map(Shape::Group));
     for at in &visible.events {
-        let label = dense::is_emphasized(plot, *at).then(|| labels::event(plot.trace, *at));
+        let label = dense::is_emphasized(plot, *at).then(|| labels::event_label(plot.trace, *at));
         shapes.push(Shape::Group(events::event(plot, *at, &visible.transitions, label)));
     }
     draw_labels(plot, visible, placer, shapes, |at| has_flag(plot, at));
@@ -145,7 +145,7 @@ pub(super) fn draw_plain(
 /// the selected event.
 pub(super) fn has_flag(plot: &Plot<'_>, at: u32) -> bool {
     let notes = &plot.trace.record(at).notes;
-    dense::is_emphasized(plot, at) || notes.iter().any(|note| note.flag.is_some())
+    dense::is_emphasized(plot, at) || notes.iter().any(|note| note.flag_label.is_some())
 }
 
 /// Draws the markers of violated guarantees, and the chips and flags of the events for which
@@ -181,7 +181,8 @@ pub(super) fn draw_clocks(
     placer: &mut Placer,
     shapes: &mut Vec<Shape>,
 ) {
-    let is_focused = |at: u32| dense::is_emphasized(plot, at) || plot.focus.is_compared(at);
+    let is_focused =
+        |at: u32| dense::is_emphasized(plot, at) || plot.highlight_state.is_compared(at);
     let is_shown = |at: &u32| !plot.options.hides_future || *at <= plot.cursor;
     let events = visible.events.iter().copied().filter(is_shown);
     let (first, mut rest): (Vec<u32>, Vec<u32>) = events.partition(|at| is_focused(*at));

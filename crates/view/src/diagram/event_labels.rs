@@ -40,7 +40,7 @@ pub fn draw_chip_and_flags(plot: &Plot<'_>, at: u32, placer: &mut Placer, out: &
     let ids = (0..).map(NodeId).take(plot.trace.cast.len());
     for node in ids {
         let flags = record.notes.iter().filter(|note| note.node == node);
-        let mut texts: Vec<&str> = flags.filter_map(|note| note.flag.as_deref()).collect();
+        let mut texts: Vec<&str> = flags.filter_map(|note| note.flag_label.as_deref()).collect();
         texts.dedup();
         if !texts.is_empty() {
             let base = Point::new(x, plot.lane_y(node));

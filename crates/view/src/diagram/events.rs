@@ -74,7 +74,7 @@ pub fn event(
     if plot.relation(at) == Some(Relation::Same) {
         shapes.push(symbols::disc(11.5, "event-selected"));
     }
-    if plot.focus.is_compared(at) {
+    if plot.highlight_state.is_compared(at) {
         shapes.push(symbols::frame(10.5, "event-compared"));
     }
     let r = (plot.lane_spacing * 0.2).clamp(1.6, 4.0);
@@ -148,7 +148,7 @@ fn marker(
 /// `None`.
 pub fn violation_line(plot: &Plot<'_>, at: u32) -> Option<Group> {
     let record = plot.trace.record(at);
-    if record.breaks.is_empty() {
+    if record.violated_guarantees.is_empty() {
         return None;
     }
     let point = plot.position(at);
@@ -167,7 +167,7 @@ pub fn violation_line(plot: &Plot<'_>, at: u32) -> Option<Group> {
         };
         Some(format!("broken at event {at}: {}. {why}", verdict.title))
     };
-    let label: Vec<String> = record.breaks.iter().filter_map(describe).collect();
+    let label: Vec<String> = record.violated_guarantees.iter().filter_map(describe).collect();
     let mut class = "break".to_string();
     let target = Target::Event(at);
     plot.push_state_classes(&mut class, target, at, None);

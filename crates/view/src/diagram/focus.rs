@@ -5,7 +5,7 @@
 //! A message is related to the events in which it is sent and arrives or is lost. An event is
 //! related to its node's lane and to its message.
 //!
-//! A `Focus` is computed once per drawing, and gives each shape its CSS classes.
+//! A `HighlightState` is computed once per drawing, and gives each shape its CSS classes.
 
 use super::SpacetimeOptions;
 use super::layout::Plot;
@@ -17,7 +17,7 @@ use lesson::run::cut::CutVerdict;
 use lesson::run::trace::{Message, MessageOutcome, Relation, Trace};
 
 /// The highlight state of a diagram.
-pub struct Focus {
+pub struct HighlightState {
     selected: Option<Target>,
     hovered: Option<Target>,
     compared: Option<u32>,
@@ -29,25 +29,25 @@ pub struct Focus {
     pub cut_verdict: Option<CutVerdict>,
 }
 
-impl Focus {
+impl HighlightState {
     /// Computes the focus for these options.
-    pub fn new(trace: &Trace, options: &SpacetimeOptions) -> Focus {
+    pub fn new(trace: &Trace, options: &SpacetimeOptions) -> HighlightState {
         let selected_event = match options.selected {
             Some(Target::Event(event)) if event <= trace.last() => Some(event),
             _ => None,
         };
-        let compared = options.compared.filter(|event| *event <= trace.last());
+        let compared = options.compared_event.filter(|event| *event <= trace.last());
         let chain = match (selected_event, compared) {
             (Some(a), Some(b)) => trace.causal_chain(a.min(b), a.max(b)),
             _ => None,
         };
         let targets = [options.selected, options.hovered];
         let linked = targets.into_iter().flatten().flat_map(|target| linked(trace, target));
-        Focus {
+        HighlightState {
             selected: options.selected,
             hovered: options.hovered,
             compared,
-            relations: selected_event.map(|event| trace.relations(event)),
+            relations: selected_event.map(|event| trace.causal_relations(event)),
             linked: linked.collect(),
             chain: chain.unwrap_or_default(),
             cut_verdict: options.cut.as_ref().map(|cut| cut.check_consistency(trace)),
@@ -85,14 +85,14 @@ impl Focus {
 
     /// Appends the classes for a message's role in the causal chain and in the cut.
     pub fn push_message_classes(&self, class: &mut String, id: u32, message: &Message) {
-        if self.is_in_chain(message) {
+        if self.is_in_causal_chain(message) {
             class.push_str(" chain");
         }
         if self.is_orphan(id) {
             class.push_str(" orphan");
         }
         let verdict = self.cut_verdict.as_ref();
-        if verdict.is_some_and(|verdict| verdict.in_channels.binary_search(&id).is_ok()) {
+        if verdict.is_some_and(|verdict| verdict.in_flight_messages.binary_search(&id).is_ok()) {
             class.push_str(" channel");
         }
     }
@@ -100,14 +100,14 @@ impl Focus {
     /// Whether this message is an orphan: received inside the cut, but sent outside it.
     pub fn is_orphan(&self, id: u32) -> bool {
         let verdict = self.cut_verdict.as_ref();
-        verdict.is_some_and(|verdict| verdict.orphans.binary_search(&id).is_ok())
+        verdict.is_some_and(|verdict| verdict.orphan_messages.binary_search(&id).is_ok())
     }
 
     /// Whether a message is part of the causal chain.
-    pub fn is_in_chain(&self, message: &Message) -> bool {
+    pub fn is_in_causal_chain(&self, message: &Message) -> bool {
         let MessageOutcome::Arrived(event) = message.outcome else { return false };
         let Ok(at) = self.chain.binary_search(&event) else { return false };
-        at > 0 && self.chain[at - 1] == message.sent_by
+        at > 0 && self.chain[at - 1] == message.send_event
     }
 }
 
@@ -128,18 +128,19 @@ fn linked(trace: &Trace, target: Target) -> Vec<Target> {
                 MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => Some(event),
                 MessageOutcome::InFlight(_) => None,
             };
-            [Some(message.sent_by), end].into_iter().flatten().map(Target::Event).collect()
+            [Some(message.send_event), end].into_iter().flatten().map(Target::Event).collect()
         }
     }
 }
 
 /// Draws the causal chain as one wide line behind its events and messages.
-pub fn chain(plot: &Plot<'_>) -> Option<Shape> {
+pub fn causal_chain(plot: &Plot<'_>) -> Option<Shape> {
     let trace = plot.trace;
     let mut stroke = PathData::default();
-    for pair in plot.focus.chain.windows(2) {
+    for pair in plot.highlight_state.chain.windows(2) {
         let arrived = trace.record(pair[1]).message.and_then(|id| trace.messages.get(id as usize));
-        let paths = match arrived.filter(|message| plot.focus.is_in_chain(message)) {
+        let paths = match arrived.filter(|message| plot.highlight_state.is_in_causal_chain(message))
+        {
             Some(message) => {
                 let route = routes::route(plot, message);
                 let wait = route.wait_segment.map(|wait| wait.to_vec());
@@ -150,7 +151,7 @@ pub fn chain(plot: &Plot<'_>) -> Option<Shape> {
         for path in paths {
             let shown = routes::clip(&path, plot.scale.left, plot.scale.right);
             if shown.len() > 1 {
-                stroke = stroke.and(PathData::through(&shown));
+                stroke = stroke.append(PathData::through(&shown));
             }
         }
     }

@@ -15,7 +15,7 @@
 //! ```
 
 use super::dense;
-use super::layout::{LANE_SPACING_MIN, MARGINS, Plot, lane_height};
+use super::layout::{LANE_SPACING_MIN, Plot, VERTICAL_MARGINS, lane_height};
 use super::{SpacetimeOptions, scale_of};
 use crate::shapes::{Anchor, Group, Point, Shape};
 use lesson::run::trace::{Message, RecordKind, Trace};
@@ -84,7 +84,7 @@ impl Lanes {
 
 /// Returns the number of lanes that fit into `height` at the minimum spacing.
 fn capacity(height: f64) -> usize {
-    ((height - MARGINS) / LANE_SPACING_MIN) as usize + 1
+    ((height - VERTICAL_MARGINS) / LANE_SPACING_MIN) as usize + 1
 }
 
 /// Returns the number of lanes to keep above the band so that none is cut off, or `None` if all
@@ -96,7 +96,8 @@ pub fn lanes_within(nodes: usize, height: f64) -> Option<usize> {
 
 /// Like [`lane_height`], but moves the lanes closer together if they then fit into `height`.
 pub fn lane_height_within(lanes: usize, height: f64) -> f64 {
-    let (usual, tight) = (lane_height(lanes, height), (height - MARGINS) / (lanes as f64 - 1.0));
+    let (usual, tight) =
+        (lane_height(lanes, height), (height - VERTICAL_MARGINS) / (lanes as f64 - 1.0));
     if tight >= LANE_SPACING_MIN { usual.min(tight) } else { usual }
 }
 
@@ -207,7 +208,7 @@ pub fn is_drawn_individually(plot: &Plot<'_>, at: u32) -> bool {
     record.node.is_none_or(|node| plot.lanes.row(node).is_some())
         || dense::is_emphasized(plot, at)
         || record.kind == RecordKind::Fault
-        || !record.breaks.is_empty()
+        || !record.violated_guarantees.is_empty()
 }
 
 /// Whether a message's sender or receiver has its own lane.
@@ -217,7 +218,7 @@ pub fn is_message_shown(plot: &Plot<'_>, message: &Message) -> bool {
 }
 
 /// Draws the band, with a tick for each revealed event that is not drawn individually.
-pub fn band(plot: &Plot<'_>) -> Option<Shape> {
+pub fn folded_nodes_band(plot: &Plot<'_>) -> Option<Shape> {
     let folded = plot.lanes.folded_count();
     if folded == 0 {
         return None;
@@ -240,7 +241,7 @@ pub fn band(plot: &Plot<'_>) -> Option<Shape> {
             "fold-name",
         ),
     ];
-    shapes.extend(dense::ticks(plot, &events));
+    shapes.extend(dense::event_ticks(plot, &events));
     Some(Shape::Group(Group {
         class: "fold".into(),
         label: Some(format!("{folded} more nodes, folded into one band")),
@@ -301,7 +302,8 @@ mod tests {
         let has_future_ticks = |last_revealed| {
             let nodes_with_lane = Some([NodeId(0)].into());
             let options = SpacetimeOptions { nodes_with_lane, last_revealed, ..Default::default() };
-            let Some(Shape::Group(band)) = band(&Plot::new(&trace, 1, &options)) else {
+            let Some(Shape::Group(band)) = folded_nodes_band(&Plot::new(&trace, 1, &options))
+            else {
                 panic!("no band");
             };
             let mut shapes = band.shapes.iter();

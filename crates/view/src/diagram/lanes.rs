@@ -92,7 +92,7 @@ fn lane(plot: &Plot<'_>, node: NodeId, fault_intervals: &[&FaultInterval]) -> Gr
     }
     let mut class = "lane".to_string();
     let target = Target::Node(node);
-    plot.focus.push_classes(&mut class, target);
+    plot.highlight_state.push_classes(&mut class, target);
     Group {
         class: class.into(),
         target: Some(target),
@@ -141,7 +141,7 @@ pub(super) fn split_at_playhead(
     left: f64,
     right: f64,
 ) -> Vec<(f64, f64, bool)> {
-    let now = if interval.start_event > plot.last_past {
+    let now = if interval.start_event > plot.last_past_event {
         left
     } else {
         plot.now_x.clamp(left.min(right), right)

@@ -8,7 +8,7 @@
 //! lengths are in drawing units.
 
 use super::SpacetimeOptions;
-use super::focus::Focus;
+use super::focus::HighlightState;
 use super::fold::{BAND_HEIGHT, Lanes};
 use super::x_axis::Scale;
 use crate::labels::{Face, text_width, truncate_to_width};
@@ -43,7 +43,8 @@ const LOW_HEIGHT: f64 = 150.0;
 /// Minimum lane spacing, at which the lanes' names still have room.
 pub const LANE_SPACING_MIN: f64 = 15.0;
 /// The height of everything above the first lane and below the last one, if there are no chips.
-pub const MARGINS: f64 = RAIL_Y + 12.0 + BOTTOM_MARGIN_MIN + HANDLE_HEIGHT + PADDING_BOTTOM;
+pub const VERTICAL_MARGINS: f64 =
+    RAIL_Y + 12.0 + BOTTOM_MARGIN_MIN + HANDLE_HEIGHT + PADDING_BOTTOM;
 /// Minimum number of lanes in a [crowded](Plot::is_crowded) diagram.
 const CROWDED_LANES: usize = 5;
 const NAME_SIZE: f64 = 12.0;
@@ -62,7 +63,7 @@ pub struct Plot<'t> {
     pub scale: Scale,
     /// The last event that is drawn as past. This is the event at the playhead. In an imported log,
     /// it is the log's last event.
-    pub last_past: u32,
+    pub last_past_event: u32,
     /// The x-coordinate at which the past ends.
     pub now_x: f64,
     /// The last event that is drawn. Later events are hidden until the story reveals them.
@@ -74,7 +75,7 @@ pub struct Plot<'t> {
     /// Number of chip rows that fit above a lane.
     pub chip_rows: u32,
     /// The highlight state.
-    pub focus: Focus,
+    pub highlight_state: HighlightState,
     /// The mean message latency.
     pub mean_latency: Span,
     /// The assignment of nodes to lanes.
@@ -90,7 +91,7 @@ impl<'t> Plot<'t> {
         let cursor = cursor.min(trace.last());
         let lane_spacing = lane_gap(options);
         let (left, right) = plot_edges(trace, options);
-        let window = (options.from, options.to);
+        let window = (options.window_start, options.window_end);
         let scale = Scale::new(trace, options.axis, window, left, right);
         let rows = chip_rows(lane_spacing);
         let last_revealed =
@@ -100,7 +101,7 @@ impl<'t> Plot<'t> {
         } else {
             scale.x_event(trace, last_revealed).min(scale.right)
         };
-        let (last_past, now_x) = if trace.is_imported() {
+        let (last_past_event, now_x) = if trace.is_imported() {
             (trace.last(), f64::INFINITY)
         } else {
             (cursor, scale.x_event(trace, cursor))
@@ -109,7 +110,7 @@ impl<'t> Plot<'t> {
             trace,
             options,
             cursor,
-            last_past,
+            last_past_event,
             now_x,
             last_revealed,
             revealed_x,
@@ -117,7 +118,7 @@ impl<'t> Plot<'t> {
             lane_spacing,
             chip_rows: rows,
             first_lane: RAIL_Y + 12.0 + f64::from(rows) * CHIP_ROW_HEIGHT,
-            focus: Focus::new(trace, options),
+            highlight_state: HighlightState::new(trace, options),
             mean_latency: trace.mean_latency(),
             lanes: Lanes::new(trace, options),
             message_filter: None,
@@ -185,10 +186,10 @@ impl<'t> Plot<'t> {
         let lanes_apart = ((to - from) / self.lane_spacing * 1_000.0).round() / 1_000.0;
         match message.outcome {
             MessageOutcome::Lost(..) if message.name.from == message.name.to => {
-                to - self.loop_height()
+                to - self.self_message_height()
             }
-            MessageOutcome::Lost(_, LossReason::Down) => {
-                to - lanes_apart.signum() * self.stop_short_distance()
+            MessageOutcome::Lost(_, LossReason::ReceiverDown) => {
+                to - lanes_apart.signum() * self.undelivered_arrow_gap()
             }
             MessageOutcome::Lost(..) if message.held_at.is_some() => self.held_y(message),
             MessageOutcome::Lost(..) => {
@@ -199,7 +200,7 @@ impl<'t> Plot<'t> {
                 from + lanes_apart.signum() * (lanes - aside) * self.lane_spacing
             }
             MessageOutcome::InFlight(None) if message.held_at.is_none() => {
-                to - lanes_apart.signum() * self.stop_short_distance()
+                to - lanes_apart.signum() * self.undelivered_arrow_gap()
             }
             MessageOutcome::Arrived(_) | MessageOutcome::InFlight(_) => to,
         }
@@ -213,18 +214,18 @@ impl<'t> Plot<'t> {
 
     /// Returns the distance by which an arrow stops short of the lane of a receiver that is down or
     /// paused.
-    pub fn stop_short_distance(&self) -> f64 {
+    pub fn undelivered_arrow_gap(&self) -> f64 {
         (self.lane_spacing * 0.3).min(11.0)
     }
 
     /// Returns the height of the arc for a message that a node sends to itself.
-    pub fn loop_height(&self) -> f64 {
+    pub fn self_message_height(&self) -> f64 {
         (self.lane_spacing * 0.55).min(20.0)
     }
 
     /// Returns the relation of event `at` to the selected event, or `None` if no event is selected.
     pub fn relation(&self, at: u32) -> Option<Relation> {
-        self.focus.relation(at)
+        self.highlight_state.relation(at)
     }
 
     /// Appends to `class` the CSS classes that depend on the cursor and the selection, for an item
@@ -236,17 +237,17 @@ impl<'t> Plot<'t> {
         at: u32,
         relation: Option<Relation>,
     ) {
-        if at > self.last_past {
+        if at > self.last_past_event {
             class.push_str(" future");
         }
         class.push_str(relation_class(relation));
-        self.focus.push_classes(class, target);
+        self.highlight_state.push_classes(class, target);
     }
 
     /// Returns the causal relation of a message to the selected event, derived from its send and
     /// receive events.
     pub fn message_relation(&self, message: &Message) -> Option<Relation> {
-        let sent = self.relation(message.sent_by)?;
+        let sent = self.relation(message.send_event)?;
         let arrived = match message.outcome {
             MessageOutcome::Arrived(event) => self.relation(event),
             MessageOutcome::Lost(..) | MessageOutcome::InFlight(_) => None,
@@ -266,7 +267,7 @@ impl<'t> Plot<'t> {
         let max_width = self.scale.left - 18.0;
         let name = lane_text(self.trace, self.options, node);
         let is_too_wide = |text: &str| text_width(text, NAME_SIZE, Face::Sans) > max_width;
-        let shorter = self.trace.abbreviations(node).iter();
+        let shorter = self.trace.short_host_names(node).iter();
         let name = shorter.fold(name, |name, next| if is_too_wide(name) { next } else { name });
         shown.then(|| truncate_to_width(name, max_width, NAME_SIZE, Face::Sans))
     }

@@ -55,12 +55,12 @@ pub use pointer::event_near;
 
 /// Draws the run as a space-time diagram, with the playhead at event `cursor`.
 pub fn spacetime(trace: &Trace, cursor: u32, options: &SpacetimeOptions) -> Drawing {
-    with_labels(trace, cursor, options, None, None)
+    spacetime_with_labels(trace, cursor, options, None, None)
 }
 
 /// Like [`spacetime`], but also labels the messages of an inclusive range of events. With
 /// `only`, it leaves out the messages that are not in that set.
-pub fn with_labels(
+pub fn spacetime_with_labels(
     trace: &Trace,
     cursor: u32,
     options: &SpacetimeOptions,
@@ -74,7 +74,7 @@ pub fn with_labels(
         options.previous_run.as_ref().and_then(|other| previous_run::previous_run(&plot, other));
     shapes.extend(previous_run.map(Shape::Group));
     shapes.extend(partitions::partitions(&plot));
-    shapes.extend(fold::band(&plot));
+    shapes.extend(fold::folded_nodes_band(&plot));
     shapes.extend(lanes::lanes(&plot));
     shapes.extend(local_clock::ticks(&plot));
     let visible = Visible::new(&plot);
@@ -90,7 +90,7 @@ pub fn with_labels(
     let bars = bars::visible_bars(&plot);
     shapes.extend(bars::bars(&plot, &bars, &mut placer));
     shapes.extend(overlaps::bands(&plot));
-    shapes.extend(focus::chain(&plot));
+    shapes.extend(focus::causal_chain(&plot));
     shapes.extend(events);
     let dragged =
         options.dragged_arrival.and_then(|(id, time)| arrows::drag_preview(&plot, id, time));
@@ -141,5 +141,5 @@ pub fn axis_fraction_of(trace: &Trace, axis: Axis, at: u32) -> f64 {
 /// Returns the x-axis for these options.
 pub fn scale_of(trace: &Trace, options: &SpacetimeOptions) -> Scale {
     let (left, right) = layout::plot_edges(trace, options);
-    Scale::new(trace, options.axis, (options.from, options.to), left, right)
+    Scale::new(trace, options.axis, (options.window_start, options.window_end), left, right)
 }

@@ -29,9 +29,9 @@ pub struct SpacetimeOptions {
     /// The unit of the x-axis.
     pub axis: Axis,
     /// Left end of the visible window, as a fraction (0 to 1) of the whole axis.
-    pub from: f64,
+    pub window_start: f64,
     /// Right end of the visible window, as a fraction (0 to 1) of the whole axis.
-    pub to: f64,
+    pub window_end: f64,
     /// The selected item. Selecting an event shades its causal past, its causal future and the
     /// concurrent events.
     pub selected: Option<Target>,
@@ -46,7 +46,7 @@ pub struct SpacetimeOptions {
     pub shows_logical_clocks: bool,
     /// A second event to compare with the selected one. The causal chain between them is
     /// highlighted if there is one.
-    pub compared: Option<u32>,
+    pub compared_event: Option<u32>,
     /// A cut to draw: a line across all lanes that defines a global state.
     pub cut: Option<Cut>,
     /// Another run of the same cluster, drawn behind this one.
@@ -86,14 +86,14 @@ impl Default for SpacetimeOptions {
             lane_height: 42.0,
             nodes_with_lane: None,
             axis: Axis::Time,
-            from: 0.0,
-            to: 1.0,
+            window_start: 0.0,
+            window_end: 1.0,
             selected: None,
             hovered: None,
             last_revealed: None,
             hides_future: false,
             shows_logical_clocks: false,
-            compared: None,
+            compared_event: None,
             cut: None,
             previous_run: None,
             dragged_arrival: None,

@@ -53,7 +53,7 @@ fn visible_overlaps(plot: &Plot<'_>) -> Vec<VisibleOverlap> {
         }
     };
     let to_visible = |overlap: Overlap| {
-        let intervals = [overlap.intervals.0, overlap.intervals.1];
+        let intervals = [overlap.interval_indexes.0, overlap.interval_indexes.1];
         let [a, b] = intervals.map(|number| plot.trace.state_intervals[number as usize].node);
         plot.lanes.row(a).and(plot.lanes.row(b))?;
         let [left, right] = [overlap.from, overlap.to].map(|it| plot.scale.x_time(plot.trace, it));
@@ -69,9 +69,9 @@ fn visible_overlaps(plot: &Plot<'_>) -> Vec<VisibleOverlap> {
 pub fn bands(plot: &Plot<'_>) -> Vec<Shape> {
     let (trace, now) = (plot.trace, plot.trace.record(plot.cursor).time);
     let band = |VisibleOverlap { overlap, left, right, top, bottom }: VisibleOverlap| {
-        let Overlap { intervals, from, to } = overlap;
-        let [a, b] =
-            [intervals.0, intervals.1].map(|number| &trace.state_intervals[number as usize]);
+        let Overlap { interval_indexes, from, to } = overlap;
+        let [a, b] = [interval_indexes.0, interval_indexes.1]
+            .map(|number| &trace.state_intervals[number as usize]);
         let (at, width, height, r) = (Point::new(left, top), right - left, bottom - top, 2.0);
         let (holder, other) = (trace.name(a.node), trace.name(b.node));
         let (what, span) = (a.state.sole.unwrap_or_default(), to.since(from));

@@ -28,8 +28,8 @@ pub fn messages_to_draw(
     let is_left_out = |id: u32| {
         let message = &trace.messages[id as usize];
         let is_drawn =
-            message.sent_by <= plot.last_revealed && routes::is_in_window(&plot, message);
-        is_drawn && message.sent_by != to && !kept.contains(&id)
+            message.send_event <= plot.last_revealed && routes::is_in_window(&plot, message);
+        is_drawn && message.send_event != to && !kept.contains(&id)
     };
     let has_others = routes::messages_near_window(&plot).any(is_left_out);
     has_others.then_some(kept)
@@ -45,7 +45,7 @@ fn main_messages(trace: &Trace, from: u32, to: u32) -> SortedSet<u32> {
     // The sort key of a message's exchange: whether it is routine, and its age.
     let rank = |id: &u32| {
         let request = request_of(trace, &trace.messages[*id as usize]);
-        (request.is_routine, to - request.sent_by)
+        (request.is_routine, to - request.send_event)
     };
     let mut ids: Vec<u32> = ids.iter().copied().collect();
     sort_by_key(&mut ids, rank);
@@ -62,7 +62,7 @@ fn main_messages(trace: &Trace, from: u32, to: u32) -> SortedSet<u32> {
 
 /// Returns the message that `message` replies to, or else `message` itself.
 fn request_of<'t>(trace: &'t Trace, message: &'t Message) -> &'t Message {
-    let mut record = trace.record(message.sent_by);
+    let mut record = trace.record(message.send_event);
     // A reply may have waited for an fsync.
     if let (RecordKind::Fsynced, Some(cause)) = (record.kind, record.cause) {
         record = trace.record(cause);
@@ -80,9 +80,9 @@ pub(super) fn has_message(plot: &Plot<'_>, id: u32) -> bool {
         MessageOutcome::InFlight(_) => false,
     };
     plot.message_filter.is_none_or(|only| only.contains(&id))
-        || message.sent_by == plot.cursor
+        || message.send_event == plot.cursor
         || ends_now
-        || plot.focus.is_highlighted(Target::Message(id))
+        || plot.highlight_state.is_highlighted(Target::Message(id))
 }
 
 /// Whether event `at` is drawn. It is left out if it does nothing but send or receive messages that
@@ -94,7 +94,7 @@ pub(super) fn has_event(plot: &Plot<'_>, at: u32) -> bool {
         || messages.peek().is_none()
         || messages.any(|id| has_message(plot, *id))
         || matches!(record.kind, RecordKind::Fault | RecordKind::Command)
-        || !record.breaks.is_empty()
+        || !record.violated_guarantees.is_empty()
         || detail::has_flag(plot, at)
 }
 

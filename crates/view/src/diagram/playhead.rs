@@ -4,7 +4,7 @@
 use super::Axis;
 use super::layout::{HANDLE_HEIGHT, Plot, RAIL_Y};
 use super::x_axis::Scale;
-use crate::shapes::{Grip, Group, Motion, Point, Shape};
+use crate::shapes::{DragHandle, Group, Motion, Point, Shape};
 use crate::svg::path::PathData;
 use lesson::run::trace::Trace;
 use sim::time::Time;
@@ -34,7 +34,7 @@ pub fn playhead(plot: &Plot<'_>) -> Option<Shape> {
             Shape::Group(Group {
                 class: "playhead-grip".into(),
                 label: Some("drag the playhead to another event".into()),
-                grip: Some(Grip::Playhead),
+                drag_handle: Some(DragHandle::Playhead),
                 shapes: vec![
                     Shape::Circle {
                         at: Point::new(0.0, bottom),

@@ -53,7 +53,7 @@ pub fn time_at_scale(trace: &Trace, scale: &Scale, axis: Axis, x: f64) -> Time {
 }
 
 /// Returns the last event of `node` at or left of `x`, or 0 (the start) if there is none.
-pub fn frontier_at(trace: &Trace, options: &SpacetimeOptions, node: NodeId, x: f64) -> u32 {
+pub fn last_node_event_at(trace: &Trace, options: &SpacetimeOptions, node: NodeId, x: f64) -> u32 {
     let scale = scale_of(trace, options);
     let event_count = scale.count_events_until(trace, axis_value(&scale, x));
     let is_own = |at: &u32| trace.record(*at).node == Some(node);

@@ -67,7 +67,7 @@ fn arrows(plot: &Plot<'_>, previous_run: &PreviousRun) -> (PathData, PathData) {
     let (other, scale) = (&*previous_run.trace, &plot.scale);
     let (mut arrows, mut losses) = (PathData::default(), PathData::default());
     let events = visible(plot, previous_run);
-    let sent = other.messages.partition_point(|message| message.sent_by < events.end);
+    let sent = other.messages.partition_point(|message| message.send_event < events.end);
     let nodes = plot.trace.cast.len();
     let drawn = |message: &&Message| {
         let (from, to) = (message.name.from.index(), message.name.to.index());
@@ -87,7 +87,7 @@ fn arrows(plot: &Plot<'_>, previous_run: &PreviousRun) -> (PathData, PathData) {
             MessageOutcome::InFlight(_) => continue,
         };
         let start =
-            Point::new(x_event(plot, other, message.sent_by), plot.lane_y(message.name.from));
+            Point::new(x_event(plot, other, message.send_event), plot.lane_y(message.name.from));
         let goal = Point::new(x_event(plot, other, end), plot.arrow_end_y(message));
         let path = if message.name.from == message.name.to {
             arc(plot, start, goal, if lost { Extent::FirstHalf } else { Extent::Whole })
@@ -96,12 +96,12 @@ fn arrows(plot: &Plot<'_>, previous_run: &PreviousRun) -> (PathData, PathData) {
         };
         let shown = clip(&path, scale.left, scale.right);
         if shown.len() > 1 {
-            arrows = arrows.and(PathData::through(&shown));
+            arrows = arrows.append(PathData::through(&shown));
         }
         match path.as_slice() {
             [.., tip] if !scale.contains(tip.x) => {}
             [.., tip] if lost => losses = symbols::append_cross(losses, *tip, 3.0),
-            [.., before, tip] => arrows = arrows.and(head(*before, *tip)),
+            [.., before, tip] => arrows = arrows.append(head(*before, *tip)),
             _ => {}
         }
     }

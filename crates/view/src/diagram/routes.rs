@@ -51,7 +51,7 @@ pub fn route(plot: &Plot<'_>, message: &Message) -> Route {
 /// run ends, its end lies beyond the right edge.
 pub fn x_extent(plot: &Plot<'_>, message: &Message) -> (f64, f64) {
     let (trace, scale) = (plot.trace, &plot.scale);
-    let begin = scale.x_event(trace, message.sent_by);
+    let begin = scale.x_event(trace, message.send_event);
     let end = match message.outcome {
         MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => {
             scale.x_event(trace, event)
@@ -99,7 +99,7 @@ pub(super) fn arc(plot: &Plot<'_>, start: Point, target: Point, extent: Extent) 
     let point = |k: u8| {
         let fraction = f64::from(k) / f64::from(STEPS);
         let arc_progress = fraction * until;
-        let up = 4.0 * arc_progress * (1.0 - arc_progress) * plot.loop_height();
+        let up = 4.0 * arc_progress * (1.0 - arc_progress) * plot.self_message_height();
         Point::new(start.x + (target.x - start.x) * fraction, start.y - up)
     };
     (0..=STEPS).map(point).collect()
@@ -148,16 +148,20 @@ mod tests {
             trace.messages.len() > 1_500 && trace.messages.iter().any(|it| it.held_at.is_some())
         );
         for axis in [Axis::Time, Axis::Steps] {
-            for from in (0..50).map(|step| f64::from(step) / 50.0) {
-                let options =
-                    SpacetimeOptions { axis, from, to: from + 0.02, ..Default::default() };
+            for window_start in (0..50).map(|step| f64::from(step) / 50.0) {
+                let options = SpacetimeOptions {
+                    axis,
+                    window_start,
+                    window_end: window_start + 0.02,
+                    ..Default::default()
+                };
                 let plot = Plot::new(&trace, 0, &options);
                 let visited: Vec<u32> = messages_near_window(&plot).collect();
-                assert!(visited.len() <= 256, "{} from {from}", visited.len());
+                assert!(visited.len() <= 256, "{} from {window_start}", visited.len());
                 for (id, message) in (0..).zip(&trace.messages) {
                     let (begin, end) = x_extent(&plot, message);
                     let is_outside = begin > plot.scale.right || end < plot.scale.left;
-                    assert!(is_outside || visited.contains(&id), "{id} from {from}");
+                    assert!(is_outside || visited.contains(&id), "{id} from {window_start}");
                 }
             }
         }

@@ -9,7 +9,7 @@ use super::Axis;
 use super::x_axis::{WINDOW_WIDTH_MIN, axis_length};
 use lesson::run::trace::Trace;
 
-pub use super::pointer::{axis_fraction_at, frontier_at, time_at, time_at_scale};
+pub use super::pointer::{axis_fraction_at, last_node_event_at, time_at, time_at_scale};
 
 /// Approximate number of events in the narrowest useful window.
 const EVENTS_MIN: usize = 8;

@@ -69,11 +69,11 @@ impl Scale {
 
     /// Returns the coordinate of a time. On the event axis, it is interpolated between two events.
     pub fn x_time(&self, trace: &Trace, time: Time) -> f64 {
-        self.x_after(trace, trace.event_at(time), time)
+        self.x_time_after_event(trace, trace.event_at(time), time)
     }
 
     /// Returns the coordinate of a time that lies between event `before` and the next event.
-    pub fn x_after(&self, trace: &Trace, before: u32, time: Time) -> f64 {
+    pub fn x_time_after_event(&self, trace: &Trace, before: u32, time: Time) -> f64 {
         match self.axis {
             Axis::Time => self.x(time.0 as f64),
             Axis::Steps => {

@@ -22,8 +22,8 @@ const FAULTS: [(&str, FaultKind); 8] = [
     ("restart", FaultKind::Restart),
     ("pause", FaultKind::Pause),
     ("resume", FaultKind::Resume),
-    ("split", FaultKind::Split),
-    ("cut", FaultKind::Cut),
+    ("split", FaultKind::Partition),
+    ("cut", FaultKind::CutConnections),
     ("drop", FaultKind::Loss),
     ("delay", FaultKind::Delay),
 ];
@@ -119,12 +119,12 @@ impl Test {
                 record.kind == kind && record.message.is_some_and(|it| has_type(it, id))
             }
             Test::Sends(id) => record.sent.iter().any(|it| has_type(*it, id)),
-            Test::Reaches(lines) => record.lines.intersects(lines),
+            Test::Reaches(lines) => record.pseudocode_lines.intersects(lines),
             Test::Constant(passes) => passes,
             Test::At(kind) => record
                 .node
                 .is_some_and(|node| trace.cast[node.index()].kind.split(' ').eq(kind.split('-'))),
-            Test::Has(name) => trace.state_queries().has_condition(trace, event, name),
+            Test::Has(name) => trace.state_queries().has_narration_condition(trace, event, name),
             Test::Crashes => crashes_mid_step(trace, event),
             Test::NoEffect => has_no_effect(trace, event),
         }

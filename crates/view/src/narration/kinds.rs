@@ -14,7 +14,7 @@ pub fn are_alike(trace: &Trace, one: u32, other: u32) -> bool {
         [record.message, record.sent.first().copied()].map(|id| Some(message_type(trace, id?)))
     };
     first.kind == second.kind
-        && first.lines == second.lines
+        && first.pseudocode_lines == second.pseudocode_lines
         && first
             .notes
             .iter()

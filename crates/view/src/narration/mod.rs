@@ -16,6 +16,6 @@ pub use condition::Condition;
 pub(crate) use kinds::has_no_effect;
 pub use kinds::{are_alike, is_intervention, is_periodic, message_type};
 pub use sentences::{
-    describe_event, described_together, first_sentence, have_same_values, reading_ms, sentence,
+    describe_event, described_together, first_sentence, have_same_values, reading_ms, to_sentence,
 };
 pub use table::{Importance, Row, Table};

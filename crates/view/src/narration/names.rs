@@ -10,7 +10,7 @@ const LISTED_MAX: usize = 4;
 
 /// Returns the name of `node` at `event`. A fault strikes a person's device, and not the person.
 pub(super) fn name(trace: &Trace, event: u32, node: NodeId) -> String {
-    let machine = trace.machine_name(node);
+    let machine = trace.name_in_fault_text(node);
     if trace.record(event).kind == RecordKind::Fault && machine != trace.name(node) {
         return machine;
     }

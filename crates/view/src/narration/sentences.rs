@@ -22,7 +22,7 @@ pub fn reading_ms(subtitle: &str) -> f64 {
 }
 
 /// Turns a node's report into a sentence, with a capital letter and final punctuation.
-pub fn sentence(text: &str) -> String {
+pub fn to_sentence(text: &str) -> String {
     let text = capitalize(text);
     if text.ends_with(['.', '?', ':']) { text } else { format!("{text}.") }
 }
@@ -51,7 +51,7 @@ pub fn describe_event(record: &Record) -> String {
     let reports = shown_reports(record);
     for note in &reports {
         all.push(' ');
-        all.push_str(&sentence(&note.text));
+        all.push_str(&to_sentence(&note.text));
     }
     let omitted = record.notes.len() - reports.len();
     if omitted > 0 {

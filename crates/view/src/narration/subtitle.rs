@@ -2,7 +2,7 @@
 
 use super::condition::{Condition, goes_down};
 use super::names::{list, name};
-use super::sentences::{first_sentence, sentence};
+use super::sentences::{first_sentence, to_sentence};
 use super::table::Row;
 use crate::stage::Change;
 use lesson::run::Trace;
@@ -70,7 +70,7 @@ impl Row {
         if Condition::required(trace, event).is_some() {
             return true;
         }
-        let drawn = change.drawn;
+        let drawn = change.drawn_participants;
         let is_visible = match trace.record(event).kind {
             RecordKind::Fault => !is_scheduled_crash(trace, event),
             RecordKind::Lost | RecordKind::MessageFault => {
@@ -109,7 +109,7 @@ fn value(placeholder: &str, trace: &Trace, events: &[u32]) -> String {
         "message" => message.map(title),
         "sent" => sent.map(title),
         "sentence" => Some(first_sentence(&record.text).to_string()),
-        "note" => record.notes.first().map(|note| sentence(&note.text)),
+        "note" => record.notes.first().map(|note| to_sentence(&note.text)),
         _ => Some(record.text.clone()),
     };
     text.unwrap_or_default()

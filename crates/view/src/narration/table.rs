@@ -31,7 +31,7 @@ pub struct Row {
     /// The subtitle for several events. Without one, each event has a move of its own.
     pub(super) several: &'static str,
     /// Whether it is a row of `shared.txt`, and so stands for events of many kinds.
-    pub is_shared: bool,
+    pub is_from_shared_table: bool,
 }
 
 /// The rows of a run's pattern, followed by the shared ones.
@@ -43,10 +43,10 @@ pub struct Table {
 impl Table {
     /// Reads the table for `trace`. Leaves out any row that [`errors`](Self::errors) reports.
     pub fn of(trace: &Trace) -> Table {
-        let own = rows_in(trace.state_queries().narration_rows());
+        let own = rows_in(trace.state_queries().narration_table_text());
         let mut rows: Vec<Row> = own.filter_map(|source| Row::parse(source, trace).ok()).collect();
         for row in rows_in(SHARED).filter_map(|source| Row::parse(source, trace).ok()) {
-            rows.push(Row { is_shared: true, ..row });
+            rows.push(Row { is_from_shared_table: true, ..row });
         }
         Table { rows }
     }
@@ -101,13 +101,13 @@ impl Row {
         if !super::subtitle::is_valid(one) || !super::subtitle::is_valid(several) {
             return Err("a placeholder is unknown");
         }
-        Ok(Row { source, importance, conditions, one, several, is_shared: false })
+        Ok(Row { source, importance, conditions, one, several, is_from_shared_table: false })
     }
 
     /// Whether `later` only repeats `earlier`. Both events have this row. A shared row stands for
     /// many kinds of events, and a fault is a repeat only at the same node.
-    pub fn repeats(&self, trace: &Trace, earlier: u32, later: u32) -> bool {
-        if !self.is_shared {
+    pub fn is_repeat(&self, trace: &Trace, earlier: u32, later: u32) -> bool {
+        if !self.is_from_shared_table {
             return true;
         }
         let record = trace.record(later);

@@ -222,7 +222,7 @@ pub fn card(
             // would overlap the name.
             let own = (stage.ring.height < STRIP_CARD_HEIGHT).then(|| without_peer_marks(card));
             let card = own.as_ref().unwrap_or(card);
-            shapes.extend(strip_of(card, old, status, (entry, inner_width - taken), left));
+            shapes.extend(draw_log_strip(card, old, status, (entry, inner_width - taken), left));
             let middle =
                 Point::new(half_width - GAUGE_RADIUS, stage.ring.height / 2.0 - GAUGE_RADIUS + 1.0);
             shapes
@@ -262,7 +262,7 @@ pub fn without_peer_marks(card: &Card) -> Card {
 }
 
 /// Draws a node's log strip. A crashed node shows only its durable entries.
-pub fn strip_of(
+pub fn draw_log_strip(
     card: &Card,
     old: &Card,
     status: Status,
@@ -271,7 +271,7 @@ pub fn strip_of(
 ) -> Vec<Shape> {
     let mut all = log_strip::content(card, old);
     if status == Status::Down {
-        all.cells.retain(|one| one.is.is_some_and(|cell| cell.keep == Durability::Durable));
+        all.cells.retain(|one| one.after.is_some_and(|cell| cell.keep == Durability::Durable));
         (all.marks, all.previous_marks) = (&[], &[]);
     }
     log_strip::strip(&all, entry_width, max_width, top_left)

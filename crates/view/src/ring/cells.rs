@@ -69,7 +69,7 @@ impl CellWidths {
 pub fn visible_cells<'c>(card: &'c Card, old: &'c [Cell], status: Status) -> Vec<CellDiff<'c>> {
     let mut all = diff_cells(old, &card.cells);
     all.retain(|one| {
-        one.is.is_some_and(|cell| status != Status::Down || cell.keep == Durability::Durable)
+        one.after.is_some_and(|cell| status != Status::Down || cell.keep == Durability::Durable)
     });
     all
 }
@@ -95,7 +95,7 @@ pub(super) fn cells(
         x += width;
     }
     for one in &all[hidden..] {
-        let Some(is) = one.is else { continue };
+        let Some(is) = one.after else { continue };
         shapes.push(Shape::Group(cell(row, Point::new(x, top_left.y), is, one)));
         x += cell_width + CELL_GAP;
     }
@@ -162,9 +162,9 @@ fn cell(row: CellWidths, at: Point, cell: &Cell, diff: &CellDiff<'_>) -> Group {
 
 /// Returns a cell's accessible label, including how this step changed it.
 pub fn cell_label(diff: &CellDiff<'_>) -> String {
-    let Some(cell) = diff.is.or(diff.was) else { return String::new() };
+    let Some(cell) = diff.after.or(diff.before) else { return String::new() };
     let group = cell.group.map_or(String::new(), |group| format!(" ({group})"));
-    let step = match (diff.was, diff.is) {
+    let step = match (diff.before, diff.after) {
         _ if !diff.changed() => String::new(),
         (_, None) => ", cut off in this step".to_string(),
         (Some(was), _) if was.value != cell.value => format!(", in this step from {}", was.value),

@@ -26,7 +26,7 @@ impl RingContext<'_> {
     }
 
     /// Returns the node in focus: the selected one, or else the node of the current event.
-    pub fn focus(&self) -> Option<NodeId> {
+    pub fn focused_node(&self) -> Option<NodeId> {
         match self.options.selected {
             Some(Target::Node(node)) => Some(node),
             _ => self.trace.record(self.cursor).node,
@@ -37,7 +37,7 @@ impl RingContext<'_> {
     /// node, the compared node, and the nodes involved in whatever is selected or hovered.
     fn named_nodes(&self) -> Vec<NodeId> {
         let mut named_nodes: Vec<NodeId> =
-            self.focus().into_iter().chain(self.options.compared).collect();
+            self.focused_node().into_iter().chain(self.options.compared_node).collect();
         named_nodes.extend(self.trace.record(self.cursor).node);
         for target in [self.options.selected, self.options.hovered].into_iter().flatten() {
             match target {

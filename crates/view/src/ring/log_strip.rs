@@ -20,7 +20,7 @@ use crate::labels::{FONT_SIZE_MIN, Face, text_width, truncate_to_width};
 use crate::shapes::{Anchor, Group, Point, Shape};
 use crate::svg::path::PathData;
 use lesson::inspect::{CellDiff, diff_cells, mark_names};
-use lesson::{Card, Cell, Durability, Mark, Tone};
+use lesson::{Card, Cell, CellMarker, Durability, Tone};
 use sim::sorted::sort_by_key;
 
 /// The height of the entries.
@@ -41,9 +41,9 @@ pub struct StripContent<'c> {
     /// The current cells, followed by those that the current event truncated from the end.
     pub cells: Vec<CellDiff<'c>>,
     /// The log positions of the node and its peers.
-    pub marks: &'c [Mark],
+    pub marks: &'c [CellMarker],
     /// The marks before this step.
-    pub previous_marks: &'c [Mark],
+    pub previous_marks: &'c [CellMarker],
 }
 
 /// Returns the strip of a running node. Entries that this step truncated are shown one last time.
@@ -95,8 +95,8 @@ struct Layout {
 /// Lays out the cells from the left: first those without a group (a snapshot), then a fold if not
 /// all entries fit, then the last entries.
 fn layout(cells: &[CellDiff<'_>], entry_width: f64, max_width: f64) -> Layout {
-    let text = |diff: &CellDiff<'_>| diff.is.or(diff.was).map(cell_text).unwrap_or_default();
-    let group = |diff: &CellDiff<'_>| diff.is.or(diff.was).and_then(|cell| cell.group);
+    let text = |diff: &CellDiff<'_>| diff.after.or(diff.before).map(cell_text).unwrap_or_default();
+    let group = |diff: &CellDiff<'_>| diff.after.or(diff.before).and_then(|cell| cell.group);
     let head = cells.iter().take_while(|diff| group(diff).is_none()).count();
     let mut extents = Vec::with_capacity(cells.len());
     let mut x = 0.0;
@@ -147,7 +147,7 @@ pub fn strip(strip: &StripContent<'_>, entry_width: f64, room: f64, left: Point)
         }
     }
     // Marks cannot point at a truncated cell.
-    let count = strip.cells.iter().filter(|diff| diff.is.is_some()).count();
+    let count = strip.cells.iter().filter(|diff| diff.after.is_some()).count();
     let marks = MarkLayout { extents: &layout.extents[..count], left, room };
     shapes.extend(marks.own_marks(strip));
     shapes.extend(marks.peer_marks(strip));
@@ -174,7 +174,7 @@ fn fold(at: Point, width: f64, cells: &[CellDiff<'_>]) -> Group {
 }
 
 fn cell(at: Point, width: f64, diff: &CellDiff<'_>) -> Group {
-    let shown = diff.is.or(diff.was).expect("the cell exists before or after the event");
+    let shown = diff.after.or(diff.before).expect("the cell exists before or after the event");
     let keep = match shown.keep {
         Durability::Durable => "durable",
         Durability::Volatile => "volatile",
@@ -183,7 +183,7 @@ fn cell(at: Point, width: f64, diff: &CellDiff<'_>) -> Group {
     // Color already encodes the group, so a highlighted entry is rounded instead.
     let mut shapes =
         vec![cell_box(width, if shown.tone == Tone::Plain { CORNER } else { HEIGHT / 2.0 })];
-    if diff.is.is_none() {
+    if diff.after.is_none() {
         class.push_str(" gone");
     } else if diff.changed() {
         class.push_str(" changed");
@@ -192,7 +192,7 @@ fn cell(at: Point, width: f64, diff: &CellDiff<'_>) -> Group {
         shapes.push(Shape::path(corner.closed(), "cell-new"));
     }
     shapes.push(centered_text(width, cell_text(shown)));
-    if diff.is.is_none() {
+    if diff.after.is_none() {
         let (from, to) = (Point::new(0.0, HEIGHT / 2.0), Point::new(width, HEIGHT / 2.0));
         shapes.push(Shape::line(from, to, "cell-cut"));
     }
@@ -219,7 +219,7 @@ struct MarkLayout<'l> {
 impl MarkLayout<'_> {
     /// Returns the left and right edge of the cell that a mark points at. Both are equal if the
     /// mark is before the first cell or after the last.
-    fn extent_of(&self, mark: &Mark) -> Extent {
+    fn extent_of(&self, mark: &CellMarker) -> Extent {
         let end = self.extents.last().map_or(0.0, |extent| extent.1);
         match (mark.at as usize).checked_sub(1) {
             None => (0.0, 0.0),
@@ -260,7 +260,7 @@ impl MarkLayout<'_> {
     fn peer_marks(&self, strip: &StripContent<'_>) -> Vec<Shape> {
         let others = || strip.marks.iter().filter(|mark| !mark.whose.is_empty());
         let names = mark_names(others());
-        let is_implied = |mark: &Mark| {
+        let is_implied = |mark: &CellMarker| {
             let before = others().take_while(|it| *it != mark);
             { before }.any(|it| it.whose == mark.whose && it.at + 1 == mark.at)
         };
@@ -302,7 +302,7 @@ struct Tag<'m> {
     extent: Extent,
     /// The kind of mark: 0 for the first name among the peers' marks, and 1 for any other.
     kind: usize,
-    marks: Vec<&'m Mark>,
+    marks: Vec<&'m CellMarker>,
 }
 
 impl Tag<'_> {
@@ -338,12 +338,12 @@ impl Tag<'_> {
 }
 
 /// Returns a strip's accessible label: its number of cells, its last entry and its marks.
-pub fn accessible_label(cells: &[Cell], marks: &[Mark]) -> String {
+pub fn accessible_label(cells: &[Cell], marks: &[CellMarker]) -> String {
     let last = cells
         .last()
         .filter(|cell| !cell.value.is_empty())
         .map_or(String::new(), |cell| format!(", the last {} {}", cell.label, cell.value));
-    let one = |mark: &Mark| format!("; {} {}", mark.title(), mark.value);
+    let one = |mark: &CellMarker| format!("; {} {}", mark.title(), mark.value);
     let marks: String = marks.iter().map(one).collect();
     format!("; {} in the log{last}{marks}", cells.len())
 }

@@ -142,7 +142,7 @@ fn endpoints(stage: &RingContext<'_>, message: &Message) -> (Point, Point) {
 fn end_point(stage: &RingContext<'_>, message: &Message) -> Point {
     let (start, end) = endpoints(stage, message);
     match message.outcome {
-        MessageOutcome::Lost(_, LossReason::Random | LossReason::Cut | LossReason::Dropped) => {
+        MessageOutcome::Lost(_, LossReason::Random | LossReason::LinkCut | LossReason::Dropped) => {
             match message.held_at {
                 Some(_) => start.toward(end, 0.4),
                 None => start.toward(end, 0.5),
@@ -224,7 +224,7 @@ fn group(stage: &RingContext<'_>, marker: &Marker<'_>, label: Option<Shape>) -> 
         target: Some(target),
         label: Some(text),
         motion: moving.then_some(marker.motion),
-        grip: None,
+        drag_handle: None,
         shapes,
     }
 }

@@ -48,7 +48,7 @@ pub struct TopologyOptions {
     /// The hovered item.
     pub hovered: Option<Target>,
     /// The node that the selected node is compared with.
-    pub compared: Option<NodeId>,
+    pub compared_node: Option<NodeId>,
     /// Whether to reduce each node to its code and badge. If even those do not fit, nodes are
     /// discs.
     pub compact: bool,
@@ -63,7 +63,7 @@ impl Default for TopologyOptions {
             height: 380.0,
             selected: None,
             hovered: None,
-            compared: None,
+            compared_node: None,
             compact: false,
             shows_all_nodes: true,
         }
@@ -96,7 +96,7 @@ impl RingContext<'_> {
     /// Whether this node is drawn. Unless `options.shows_all_nodes` is set, it is hidden until the
     /// story needs it.
     pub fn shows_node(&self, node: NodeId) -> bool {
-        self.options.shows_all_nodes || self.trace.is_needed(node, self.cursor)
+        self.options.shows_all_nodes || self.trace.is_needed_by_story(node, self.cursor)
     }
 
     /// Whether this message is drawn. If the nodes are in a row, only messages between neighbors
@@ -147,7 +147,7 @@ pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Drawin
         .filter(|row| ring.has_cells || ring.form == NodeForm::Tag && row.fits_tags(ring.height));
     let stage =
         RingContext { trace, cursor, options, ring, card_body: row, nodes_in_row: Vec::new() };
-    let cuts = trace.state_queries().cuts(cursor);
+    let cuts = trace.state_queries().cut_connections(cursor);
     let mut links = links(&stage, &cuts);
     let mut placer = Placer::default();
     for center in &stage.ring.centers {
@@ -164,7 +164,7 @@ pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Drawin
     let before = before.map(|at| trace.state_queries().brief_cards(at));
     let before = before.as_ref().unwrap_or(&cards);
     let statuses = trace.state_queries().statuses(cursor);
-    let focus = stage.focus().filter(|_| stage.is_large_cluster()).and_then(|node| {
+    let focus = stage.focused_node().filter(|_| stage.is_large_cluster()).and_then(|node| {
         let card = (&cards[node.index()], &before[node.index()]);
         large_cluster::focused_card(&stage, node, card, statuses[node.index()])
     });

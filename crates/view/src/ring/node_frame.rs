@@ -40,13 +40,13 @@ pub(super) fn node(
         NodeForm::Tag => shapes.extend(tags_and_discs::tag(stage, id, (card, old), status)),
         NodeForm::Disc => shapes.extend(tags_and_discs::disc(stage, id, status)),
     }
-    if stage.options.compared == Some(id) {
+    if stage.options.compared_node == Some(id) {
         class.push_str(" compared");
     }
     // In a large cluster, only the focused node (or else node 0) is a tab stop and is announced by
     // screen readers. The others show their name on hover, and can be selected with the keyboard or
     // by name.
-    let small = stage.is_large_cluster() && stage.focus().unwrap_or(NodeId(0)) != id;
+    let small = stage.is_large_cluster() && stage.focused_node().unwrap_or(NodeId(0)) != id;
     if small {
         class.push_str(" small");
     }
@@ -56,7 +56,7 @@ pub(super) fn node(
         at: ring.centers[id.index()],
         class: class.into(),
         target: Some(target),
-        label: (!small).then(|| labels::node(trace, id, card, status, since)),
+        label: (!small).then(|| labels::ring_node_label(trace, id, card, status, since)),
         shapes,
         ..Group::default()
     }

@@ -20,7 +20,7 @@ use crate::label_placement::{BoundingBox, Placer};
 use crate::labels::{Face, role_class, text_width};
 use crate::shapes::{Anchor, Group, Point, Shape};
 use crate::svg::path::PathData;
-use lesson::Outline;
+use lesson::NodeGroupOutline;
 use sim::sorted::sort_by_key;
 use sim::time::NodeId;
 
@@ -50,7 +50,7 @@ pub struct Outlines {
 
 /// Draws the groups at the current event. Only the first two get an outline.
 pub fn outlines(stage: &RingContext<'_>, placer: &mut Placer) -> Outlines {
-    let all = stage.trace.outlines(stage.cursor);
+    let all = stage.trace.node_group_outlines(stage.cursor);
     let mut drawn = Outlines::default();
     if all.is_empty() || stage.ring.form == NodeForm::Disc && stage.trace.cast.len() > DISCS_MAX {
         return drawn;
@@ -80,7 +80,11 @@ pub fn outlines(stage: &RingContext<'_>, placer: &mut Placer) -> Outlines {
 }
 
 /// Returns the caption for the intersection, such as "A and C are in both groups", and its nodes.
-fn intersection(stage: &RingContext<'_>, one: &Outline, other: &Outline) -> (String, Vec<NodeId>) {
+fn intersection(
+    stage: &RingContext<'_>,
+    one: &NodeGroupOutline,
+    other: &NodeGroupOutline,
+) -> (String, Vec<NodeId>) {
     let both: Vec<NodeId> =
         one.nodes.iter().filter(|node| other.nodes.contains(node)).copied().collect();
     let codes: Vec<&str> =

@@ -40,7 +40,7 @@ impl PanelPosition {
     ];
 
     /// Returns its name in style sheets.
-    pub fn word(self) -> &'static str {
+    pub fn css_name(self) -> &'static str {
         match self {
             PanelPosition::TopLeft => "top-left",
             PanelPosition::TopRight => "top-right",

@@ -18,7 +18,7 @@
 //! ```
 
 use super::RingContext;
-use super::cards::{BADGE_SIZE, NAME_SIZE, Row, badge_class, strip_of, without_peer_marks};
+use super::cards::{BADGE_SIZE, NAME_SIZE, Row, badge_class, draw_log_strip, without_peer_marks};
 use super::cells::visible_cells;
 use super::log_strip::HEIGHT;
 use super::pictures;
@@ -73,7 +73,7 @@ pub fn tag(
         shapes.extend(symbols::dial(stage.trace, id, stage.cursor, dial_position, DIAL_RADIUS));
         // Mark only the node's own log positions, such as its commit index. Marks for its peers'
         // positions would overlap the badge.
-        shapes.extend(strip_of(
+        shapes.extend(draw_log_strip(
             &without_peer_marks(card),
             old,
             status,
@@ -118,7 +118,7 @@ fn mini_cells(card: &Card, status: Status, max_width: f64) -> Vec<Shape> {
     const CELL: (f64, f64) = (9.0, 5.0);
     const APART: f64 = CELL.0 + 2.0;
     let all: Vec<&Cell> =
-        visible_cells(card, &card.cells, status).iter().filter_map(|it| it.is).collect();
+        visible_cells(card, &card.cells, status).iter().filter_map(|it| it.after).collect();
     let fits = ((max_width + 2.0) / APART) as usize;
     let last = &all[all.len().saturating_sub(fits)..];
     let left = -(last.len() as f64 * APART - 2.0) / 2.0;

@@ -21,7 +21,7 @@ use crate::labels::{Face, role_class, text_width, truncate_to_width};
 use crate::ring;
 use crate::shapes::{Anchor, Drawing, Group, Point, Shape};
 use crate::svg::path::PathData;
-use lesson::Outline;
+use lesson::NodeGroupOutline;
 use lesson::run::trace::Trace;
 use sim::time::NodeId;
 
@@ -69,7 +69,7 @@ pub fn thumbnail(
         shapes.push(links(&stage));
         shapes.extend(messages::draw(&stage, trace.mean_latency(), &mut placer).below);
     }
-    let groups = trace.outlines(cursor);
+    let groups = trace.node_group_outlines(cursor);
     for ((group, pad), is_above) in groups.iter().zip(PADS).zip([true, false]) {
         shapes.extend(outline(&stage, group, pad, is_above));
     }
@@ -88,7 +88,9 @@ pub fn thumbnail(
 /// two of them have a picture or cells, only such nodes are picked.
 fn stateful_nodes(trace: &Trace, cursor: u32) -> Vec<NodeId> {
     let cards = trace.state_queries().brief_cards(cursor);
-    let all = || (0..).map(NodeId).zip(&cards).filter(|(node, _)| trace.is_needed(*node, cursor));
+    let all = || {
+        (0..).map(NodeId).zip(&cards).filter(|(node, _)| trace.is_needed_by_story(*node, cursor))
+    };
     let with_state = all().filter(|(_, card)| card.picture.is_some() || !card.cells.is_empty());
     let stateful_nodes: Vec<NodeId> = with_state.map(|(node, _)| node).take(NODES_MAX).collect();
     match stateful_nodes.len() {
@@ -141,7 +143,12 @@ fn links(stage: &RingContext<'_>) -> Shape {
 }
 
 /// Draws a box around each sequence of adjacent group members, with the caption at the first box.
-fn outline(stage: &RingContext<'_>, group: &Outline, pad: f64, is_above: bool) -> Vec<Shape> {
+fn outline(
+    stage: &RingContext<'_>,
+    group: &NodeGroupOutline,
+    pad: f64,
+    is_above: bool,
+) -> Vec<Shape> {
     let (half_width, half_height) = (stage.ring.width / 2.0 + pad, stage.ring.height / 2.0 + pad);
     let role = role_class(group.role);
     let is_in = |node: &NodeId| group.nodes.contains(node);

@@ -28,10 +28,10 @@ pub struct Change {
     /// Whether a text or a shape's paint changes.
     pub changes_items: bool,
     /// Whether a labeled message leaves, arrives or is lost.
-    pub moves_label: bool,
+    pub moves_labeled_message: bool,
     /// Whether a dot or an item moves with the time since the previous event.
-    pub follows_time: bool,
-    pub drawn: DrawnParticipants,
+    pub moves_with_time: bool,
+    pub drawn_participants: DrawnParticipants,
 }
 
 /// The things in an event that the scene draws. A node that the event lacks counts as drawn.
@@ -50,9 +50,9 @@ impl Change {
     /// The change of every event in a run without a scene.
     pub const WITHOUT_SCENE: Change = Change {
         changes_items: true,
-        moves_label: false,
-        follows_time: false,
-        drawn: DrawnParticipants {
+        moves_labeled_message: false,
+        moves_with_time: false,
+        drawn_participants: DrawnParticipants {
             node: true,
             incoming_message: true,
             sender: true,
@@ -63,7 +63,7 @@ impl Change {
 
     /// Whether the event is more than routine.
     pub fn is_significant(self) -> bool {
-        self.changes_items || self.moves_label
+        self.changes_items || self.moves_labeled_message
     }
 }
 
@@ -83,15 +83,15 @@ pub struct Effect {
 }
 
 /// Draws the scene after an event in place of the pattern's own, with its messages placed.
-pub type Painter = Rc<dyn Fn(u32) -> Option<Scene>>;
+pub type ScenePainter = Rc<dyn Fn(u32) -> Option<Scene>>;
 
 /// Draws a run in one room and under one direction, without placing its messages.
 #[derive(Copy, Clone)]
 pub struct SceneRenderer<'c> {
     pub trace: &'c Trace,
     pub room: Room,
-    pub direction: &'c SceneOptions,
-    pub painter: Option<&'c Painter>,
+    pub options: &'c SceneOptions,
+    pub painter: Option<&'c ScenePainter>,
 }
 
 impl SceneRenderer<'_> {
@@ -103,7 +103,7 @@ impl SceneRenderer<'_> {
                 self.trace,
                 (event, now),
                 self.room,
-                self.direction,
+                self.options,
             ),
         }
     }
@@ -112,7 +112,7 @@ impl SceneRenderer<'_> {
     pub fn scene_after(self, event: u32) -> Option<Scene> {
         match self.painter {
             Some(paint) => paint(event),
-            None => self.trace.state_queries().scene(self.trace, event, self.room, self.direction),
+            None => self.trace.state_queries().scene(self.trace, event, self.room, self.options),
         }
     }
 
@@ -123,7 +123,7 @@ impl SceneRenderer<'_> {
     /// Classifies `event`. The scenes are those [after](Self::scene_after) its predecessor and
     /// itself. A time between the two that exceeds `long` counts only if something moves all
     /// through it.
-    pub fn change(self, event: u32, [previous, after]: [&Scene; 2], long: Span) -> Change {
+    pub fn visible_change(self, event: u32, [previous, after]: [&Scene; 2], long: Span) -> Change {
         let record = self.trace.record(event);
         let start = self.trace.record(event - 1).time;
         let gap = record.time.since(start);
@@ -137,9 +137,9 @@ impl SceneRenderer<'_> {
         let has_dot = gap.0 > 0 && previous.capsules.iter().any(is_moving_dot);
         Change {
             changes_items: !is_idle(record) && !look_alike(&before.items, &after.items),
-            moves_label: moves_label(record, before, after),
-            follows_time: has_dot || previous.items != before.items && is_steady(),
-            drawn: self.drawn(event, [before, after]),
+            moves_labeled_message: moves_label(record, before, after),
+            moves_with_time: has_dot || previous.items != before.items && is_steady(),
+            drawn_participants: self.drawn(event, [before, after]),
         }
     }
 
@@ -175,7 +175,7 @@ impl SceneRenderer<'_> {
     }
 
     /// Returns the place at which `event` acts.
-    pub fn effect(self, event: u32) -> Option<Effect> {
+    pub fn event_highlight(self, event: u32) -> Option<Effect> {
         let (before, after) = (self.before(event)?, self.scene_after(event)?);
         let record = self.trace.record(event);
         let actor = actor(record, &before, &after);
@@ -200,7 +200,9 @@ impl SceneRenderer<'_> {
             let name = trace.messages[id as usize].name;
             return Vec::from_iter(key(name.from).or_else(|| key(name.to)));
         }
-        if trace.fault_kind(event) != Some(FaultKind::Cut) && !has_no_effect(trace, event) {
+        if trace.fault_kind(event) != Some(FaultKind::CutConnections)
+            && !has_no_effect(trace, event)
+        {
             return Vec::new();
         }
         let all = (0..).map(NodeId).take(trace.cast.len());
@@ -256,7 +258,8 @@ fn is_idle(record: &Record) -> bool {
 
 /// Whether an item is more than a backdrop or a label.
 fn can_act(item: &Item) -> bool {
-    let is_label = item.children.is_empty() && item.subject.is_none() && item.shapes.len() <= 2;
+    let is_label =
+        item.children.is_empty() && item.click_target.is_none() && item.shapes.len() <= 2;
     !item.is_backdrop && !is_label && item.opacity > 0.0
 }
 

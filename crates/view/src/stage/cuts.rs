@@ -38,7 +38,7 @@ pub(super) fn remove_repeated_losses(scene: &mut Scene, trace: &Trace, event: u3
 pub(super) fn hold_back(scene: &mut Scene, trace: &Trace) {
     for capsule in &mut scene.capsules {
         if let Some(cross) = stopping_cross(capsule, &scene.items, trace) {
-            capsule.fraction = capsule.fraction.min(IN_FRONT * cross);
+            capsule.track_fraction = capsule.track_fraction.min(IN_FRONT * cross);
         }
     }
 }
@@ -48,7 +48,7 @@ pub(super) fn mark_overshoots(scene: &mut Scene, trace: &Trace) {
     for capsule in &mut scene.capsules {
         let Some(cross) = stopping_cross(capsule, &scene.items, trace) else { continue };
         let spot = Rect::around(capsule.track.at(cross), 1.0, 1.0);
-        if capsule.fraction >= cross || capsule.body_bounds().contains(spot) {
+        if capsule.track_fraction >= cross || capsule.body_bounds().contains(spot) {
             capsule.message.progress = DeliveryProgress::Lost;
         }
     }
@@ -71,12 +71,12 @@ pub(super) fn advance_losses(scene: &mut Scene, trace: &Trace) {
             it.tip_bounds().unwrap_or(it.body_bounds()).center().distance(spot) <= NEAR
                 || it.body_bounds().grown(STEP).contains(Rect::around(spot, 1.0, 1.0))
         };
-        while !has_reached(&scene.capsules[index]) && lost.fraction <= cross + 3.0 * step {
-            lost.fraction += step;
+        while !has_reached(&scene.capsules[index]) && lost.track_fraction <= cross + 3.0 * step {
+            lost.track_fraction += step;
             let bounds = lost.bounds();
             let is_free = !taken.iter().any(|it| it.overlaps(bounds.grown(1.0)));
             if is_free && scene.room.area().contains(bounds) {
-                scene.capsules[index].fraction = lost.fraction;
+                scene.capsules[index].track_fraction = lost.track_fraction;
             }
         }
     }
@@ -88,9 +88,9 @@ pub(super) fn stopping_cross(capsule: &Capsule, items: &[Item], trace: &Trace) -
     let connection = (message.name.from, message.name.to);
     let is_stopped = match message.outcome {
         MessageOutcome::Arrived(_) | MessageOutcome::InFlight(None) => false,
-        MessageOutcome::Lost(_, loss) => loss == LossReason::Cut,
+        MessageOutcome::Lost(_, loss) => loss == LossReason::LinkCut,
         MessageOutcome::InFlight(Some(_)) => {
-            trace.state_queries().cuts(trace.last()).contains(&connection)
+            trace.state_queries().cut_connections(trace.last()).contains(&connection)
         }
     };
     is_stopped.then_some(cross)

@@ -12,7 +12,7 @@ const NAMES_MAX: usize = 9;
 const GROUPS_MAX: usize = 4;
 
 /// Returns `scene`, which shows `event`, with the faults at the start of its summary.
-pub fn with_faults(mut scene: Scene, trace: &Trace, event: u32) -> Scene {
+pub fn with_fault_summary(mut scene: Scene, trace: &Trace, event: u32) -> Scene {
     scene.summary.insert_str(0, &faults(trace, event));
     scene
 }
@@ -39,7 +39,7 @@ fn network(trace: &Trace, groups: &[CutGroup]) -> String {
         let receivers = names(trace, &group.receivers, NAMES_MAX);
         text += &if !group.is_mutual {
             format!("Messages from {senders} to {receivers} are lost. ")
-        } else if group.is_split(trace) {
+        } else if group.isolates_senders(trace) {
             format!("The network is split: {senders} cannot reach {receivers}. ")
         } else {
             format!("The network is cut: {senders} cannot reach {receivers}. ")

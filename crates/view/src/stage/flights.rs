@@ -30,19 +30,19 @@ pub(super) struct Flights {
     /// For those that are sent.
     pub departure_ms: f64,
     /// For those that stay in flight.
-    pub drift_ms: f64,
+    pub in_flight_ms: f64,
 }
 
 /// The linear progress of each phase of a transition, from 0 to 1.
 #[derive(Copy, Clone)]
 pub(super) struct Phases {
     /// The messages that are over fade out.
-    pub opening: f64,
+    pub fade_out: f64,
     pub arrival: f64,
     /// The messages that have landed disappear into their receivers.
     pub landing: f64,
     pub departure: f64,
-    pub drift: f64,
+    pub in_flight: f64,
 }
 
 #[derive(Copy, Clone, PartialEq, Eq)]
@@ -71,7 +71,7 @@ impl Flights {
             let longest = match path.leg {
                 Leg::Arrival => &mut flights.arrival_ms,
                 Leg::Departure => &mut flights.departure_ms,
-                Leg::Drift => &mut flights.drift_ms,
+                Leg::Drift => &mut flights.in_flight_ms,
             };
             *longest = longest.max(path.ms(to.room));
         }
@@ -87,7 +87,7 @@ pub(super) fn capsules(from: &Scene, to: &Scene, phases: Phases) -> Vec<Capsule>
         let covers =
             |new: &Capsule| !new.is_hidden() && new.body_bounds().overlaps(old.body_bounds());
         if !present.iter().any(covers) {
-            all.push(faded(old, 1.0 - phases.opening));
+            all.push(faded(old, 1.0 - phases.fade_out));
         }
     }
     all.extend(present);
@@ -120,10 +120,10 @@ impl<'s> Path<'s> {
         let Some(known) = known else {
             return Some(Path { old, new, leg, start: 0.0, jumps: false });
         };
-        let place = known.track.at(known.fraction);
+        let place = known.track.at(known.track_fraction);
         let nearest = nearest_fraction(known, new);
-        let is_behind = (nearest - new.fraction) * new.track.length() > UNNOTICED;
-        let start = if is_behind { new.fraction } else { nearest };
+        let is_behind = (nearest - new.track_fraction) * new.track.length() > UNNOTICED;
+        let start = if is_behind { new.track_fraction } else { nearest };
         let jumps = is_behind || new.track.at(start).distance(place) > UNNOTICED;
         Some(Path { old, new, leg, start, jumps })
     }
@@ -134,7 +134,7 @@ impl<'s> Path<'s> {
     }
 
     fn ms(&self, room: Room) -> f64 {
-        let distance = (self.new.fraction - self.start).abs() * self.new.track.length();
+        let distance = (self.new.track_fraction - self.start).abs() * self.new.track.length();
         if distance < UNNOTICED && self.leg == Leg::Drift {
             0.0
         } else if self.is_labeled() {
@@ -147,13 +147,13 @@ impl<'s> Path<'s> {
     }
 
     fn at(&self, phases: Phases) -> Capsule {
-        if let Some(old) = self.old.filter(|_| self.jumps && phases.opening < 0.5) {
-            return faded(old, 1.0 - 2.0 * phases.opening);
+        if let Some(old) = self.old.filter(|_| self.jumps && phases.fade_out < 0.5) {
+            return faded(old, 1.0 - 2.0 * phases.fade_out);
         }
         let time = match self.leg {
             Leg::Arrival => phases.arrival,
             Leg::Departure => phases.departure,
-            Leg::Drift => phases.drift,
+            Leg::Drift => phases.in_flight,
         };
         let disappears =
             self.new.is_hidden() && self.new.message.progress == DeliveryProgress::Arrived;
@@ -164,7 +164,7 @@ impl<'s> Path<'s> {
             None => self.new.opacity,
         };
         let visible = match self.old {
-            Some(_) if self.jumps => 2.0 * phases.opening - 1.0,
+            Some(_) if self.jumps => 2.0 * phases.fade_out - 1.0,
             Some(_) => 1.0,
             None => (time / APPEARING).min(1.0),
         };
@@ -172,7 +172,7 @@ impl<'s> Path<'s> {
         if time < 1.0 || disappears {
             self.keep_appearance(&mut capsule);
         }
-        capsule.fraction = lerp(self.start, self.new.fraction, ease(time));
+        capsule.track_fraction = lerp(self.start, self.new.track_fraction, ease(time));
         capsule.opacity = opacity * visible;
         capsule
     }
@@ -191,10 +191,10 @@ impl<'s> Path<'s> {
 
 /// Returns the fraction of the track of `new` that is nearest to the place of `old`.
 fn nearest_fraction(old: &Capsule, new: &Capsule) -> f64 {
-    let place = old.track.at(old.fraction);
+    let place = old.track.at(old.track_fraction);
     let distance = |fraction: f64| new.track.at(fraction).distance(place);
     // The new track may be the old one, or an extension of it.
-    let mut best = (old.fraction * old.track.length() / new.track.length()).min(1.0);
+    let mut best = (old.track_fraction * old.track.length() / new.track.length()).min(1.0);
     if distance(best) > UNNOTICED {
         for fraction in (0..=SEARCH_STEPS).map(|step| f64::from(step) / f64::from(SEARCH_STEPS)) {
             if distance(fraction) < distance(best) {

@@ -33,7 +33,7 @@ pub(super) fn is_mark(item: &Item) -> bool {
 }
 
 /// Returns the keys of the items that act in `effects`, each once.
-pub fn actors(effects: &[Rc<Effect>]) -> Vec<String> {
+pub fn acting_item_keys(effects: &[Rc<Effect>]) -> Vec<String> {
     let mut all: Vec<String> = Vec::new();
     for actor in effects.iter().filter_map(|effect| effect.actor.as_ref()) {
         if !all.contains(actor) {
@@ -46,14 +46,14 @@ pub fn actors(effects: &[Rc<Effect>]) -> Vec<String> {
 /// Moves the halos of `scene` to the items that act in `effects`, and marks the changed values
 /// that it still shows. Without such an item, the halos stay. If there are none, the nodes that the
 /// events concern get one.
-pub fn show_action(scene: &mut Scene, effects: &[Rc<Effect>]) {
+pub fn highlight_actors(scene: &mut Scene, effects: &[Rc<Effect>]) {
     let victim = |effect: &Effect| {
         let mut labeled =
             scene.visible_capsules().filter(|capsule| capsule.detail != CapsuleDetail::Dot);
         labeled.find(|capsule| Some(capsule.message.id) == effect.victim).map(ring)
     };
     let rings: Vec<Item> = effects.iter().filter_map(|effect| victim(effect)).collect();
-    let mut actors = actors(effects);
+    let mut actors = acting_item_keys(effects);
     actors.retain(|key| rings.is_empty() && scene.item(key).is_some());
     if actors.is_empty() && rings.is_empty() {
         if !scene.items.iter().any(is_halo) {
@@ -96,13 +96,14 @@ fn ring(message: &Capsule) -> Item {
     let is_lost = message.message.progress == DeliveryProgress::Lost;
     let color = if is_lost { Color::Bad } else { Color::Warn };
     let ring = Shape::rect(bounds, bounds.height / 2.0).tinted(color).stroke(color, 2.0);
-    Item::new(format!("{HALO}message-{}", message.message.id), bounds).shape(ring).backdrop()
+    Item::new(format!("{HALO}message-{}", message.message.id), bounds).shape(ring).into_backdrop()
 }
 
 fn mark(text: Rect) -> Item {
     let line = Rect::new(text.x, text.bottom() + MARK_GAP, text.width, MARK_THICKNESS);
     let key = format!("{MARK}{}-{}", text.center().x as i32, text.y as i32);
-    Item::new(key, line).shape(Shape::rect(line, MARK_THICKNESS / 2.0).solid(Color::Request))
+    Item::new(key, line)
+        .shape(Shape::rect(line, MARK_THICKNESS / 2.0).fill_without_stroke(Color::Request))
 }
 
 /// Widens the halos among `items` at this `share` of a move, most at its middle.

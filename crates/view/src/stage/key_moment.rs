@@ -31,7 +31,7 @@ const UNLISTED: usize = usize::MAX;
 
 /// The groups of a key moment that have items in its scenes.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Sequence {
+pub struct GroupAnimation {
     groups: Vec<&'static str>,
     flights: Flights,
 }
@@ -49,17 +49,17 @@ struct Pair<'s> {
     children: Vec<Pair<'s>>,
 }
 
-impl Sequence {
+impl GroupAnimation {
     /// Returns the sequence from one scene to the other, or `None` if no group has an item.
-    pub fn new(moment: &KeyMoment, from: &Scene, to: &Scene) -> Option<Sequence> {
-        let pairs = pairs(moment.groups, &from.items, &to.items, ("", UNLISTED));
+    pub fn new(moment: &KeyMoment, from: &Scene, to: &Scene) -> Option<GroupAnimation> {
+        let pairs = pairs(moment.item_key_groups, &from.items, &to.items, ("", UNLISTED));
         let mut groups = Vec::new();
-        for (turn, group) in moment.groups.iter().enumerate() {
+        for (turn, group) in moment.item_key_groups.iter().enumerate() {
             if has_turn(&pairs, turn) {
                 groups.push(*group);
             }
         }
-        (!groups.is_empty()).then(|| Sequence { groups, flights: Flights::between(from, to) })
+        (!groups.is_empty()).then(|| GroupAnimation { groups, flights: Flights::between(from, to) })
     }
 
     /// Returns the groups, in order.
@@ -68,7 +68,7 @@ impl Sequence {
     }
 
     /// Returns the duration at normal speed.
-    pub fn ms(&self) -> f64 {
+    pub fn duration_ms(&self) -> f64 {
         self.start_ms(UNLISTED) + self.ending_ms()
     }
 
@@ -78,7 +78,7 @@ impl Sequence {
     }
 
     fn ending_ms(&self) -> f64 {
-        ENDING_MS.max(self.flights.departure_ms).max(self.flights.drift_ms)
+        ENDING_MS.max(self.flights.departure_ms).max(self.flights.in_flight_ms)
     }
 
     fn group_ms(&self) -> f64 {
@@ -91,14 +91,14 @@ impl Sequence {
     }
 
     /// Returns the time at which the group that plays at `ms` is complete.
-    pub fn end_of_turn(&self, ms: f64) -> f64 {
+    pub fn group_end_ms(&self, ms: f64) -> f64 {
         let turn = ((ms - self.arrival_ms()) / self.group_ms()) as usize;
-        if turn < self.groups.len() { self.start_ms(turn + 1) } else { self.ms() }
+        if turn < self.groups.len() { self.start_ms(turn + 1) } else { self.duration_ms() }
     }
 
     /// Returns the picture `ms` milliseconds into the sequence.
     pub fn frame(&self, from: &Scene, to: &Scene, ms: f64) -> Scene {
-        if ms >= self.ms() {
+        if ms >= self.duration_ms() {
             return to.clone();
         }
         let mut pairs = pairs(&self.groups, &from.items, &to.items, ("", UNLISTED));
@@ -125,7 +125,7 @@ impl Sequence {
     fn progress(&self, turn: usize, ms: f64) -> f64 {
         let start = self.start_ms(turn);
         if turn == UNLISTED {
-            return phase(ms, start, self.ms());
+            return phase(ms, start, self.duration_ms());
         }
         phase(ms, start + LIGHTING * self.group_ms(), start + self.group_ms())
     }
@@ -160,13 +160,13 @@ impl Sequence {
 
     fn capsules(&self, from: &Scene, to: &Scene, ms: f64) -> Vec<Capsule> {
         let arrived = self.arrival_ms();
-        let ending = elapsed(ms, self.start_ms(UNLISTED), self.ms());
+        let ending = elapsed(ms, self.start_ms(UNLISTED), self.duration_ms());
         let phases = Phases {
-            opening: self.lighting(0, ms),
+            fade_out: self.lighting(0, ms),
             arrival: elapsed(ms, 0.0, arrived),
             landing: elapsed(ms, arrived, arrived + LANDING_MS),
             departure: ending,
-            drift: ending,
+            in_flight: ending,
         };
         let mut all = flights::capsules(from, to, phases);
         for capsule in &mut all {

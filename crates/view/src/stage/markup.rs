@@ -1,7 +1,7 @@
 //! Converts a pattern's scene to SVG: single elements for the page, or a complete file with fonts
 //! and a background for saving. The patterns of dashed and dotted lines are defined here too.
 
-use crate::number;
+use crate::format_length;
 use crate::svg::element::{Element, Escaped, Value, anchor_word};
 use lesson::draw::{Color, Dash, Geometry, Item, Point, Scene, Shape};
 use std::fmt::Write;
@@ -28,11 +28,11 @@ pub fn element(shape: &Shape) -> Element<'_> {
         Geometry::Path { d, at, scale, degrees } => {
             // The transform also scales the stroke's width and dashes, so cancel that out.
             inverse_scale = 1.0 / scale;
-            let (x, y) = (number(at.x), number(at.y));
+            let (x, y) = (format_length(at.x), format_length(at.y));
             let mut transform =
                 ["translate(", &x, " ", &y, ") scale(", &hundredths(*scale), ")"].concat();
             if *degrees != 0.0 {
-                transform.extend([" rotate(", &number(*degrees), ")"]);
+                transform.extend([" rotate(", &format_length(*degrees), ")"]);
             }
             filled("path")
                 .with("d", Value::Text((&**d).into()))
@@ -51,7 +51,7 @@ pub fn element(shape: &Shape) -> Element<'_> {
         Dash::Dashed => Some([4.0, 4.0]),
         Dash::Dotted => Some([1.0, 7.0]),
     });
-    let dashes = pattern.map(|it| it.map(|length| number(length * inverse_scale)).join(" "));
+    let dashes = pattern.map(|it| it.map(|length| format_length(length * inverse_scale)).join(" "));
     let width = shape.stroke.map(|_| shape.stroke_width * inverse_scale);
     element
         .with("stroke", shape.stroke.map_or(Value::Absent, Value::Color))
@@ -62,7 +62,8 @@ pub fn element(shape: &Shape) -> Element<'_> {
 /// Returns the `<g>` element of `item`, with its key and opacity.
 pub fn group_element(item: &Item) -> Element<'_> {
     let opacity = opacity_attribute(item).map_or(Value::Absent, |it| Value::Text(it.into()));
-    let [font, translate] = code_attributes(item).map(|it| it.map_or(Value::Absent, Value::Word));
+    let [font, translate] =
+        source_code_attributes(item).map(|it| it.map_or(Value::Absent, Value::Word));
     Element::new("g")
         .with("data-key", Value::Text((&*item.key).into()))
         .with("opacity", opacity)
@@ -71,8 +72,12 @@ pub fn group_element(item: &Item) -> Element<'_> {
 }
 
 /// Returns the attributes `font-family` and `translate` of `item`, which only source code has.
-pub fn code_attributes(item: &Item) -> [Option<&'static str>; 2] {
-    if item.key == Item::CODE_KEY { [Some(CODE_FONTS), Some("no")] } else { [None, None] }
+pub fn source_code_attributes(item: &Item) -> [Option<&'static str>; 2] {
+    if item.key == Item::SOURCE_CODE_ITEM_KEY {
+        [Some(CODE_FONTS), Some("no")]
+    } else {
+        [None, None]
+    }
 }
 
 /// Returns the path data of an arc, in two halves because one SVG arc cannot be a full circle.
@@ -81,10 +86,10 @@ fn arc(center: Point, radius: f64, (start, end): (f64, f64)) -> String {
         return String::new();
     }
     let [from, middle, to] = [start, start.midpoint(end), end].map(|degrees| {
-        let point = center.polar(radius, degrees);
-        format!("{} {}", number(point.x), number(point.y))
+        let point = center.polar_offset(radius, degrees);
+        format!("{} {}", format_length(point.x), format_length(point.y))
     });
-    let radius = number(radius);
+    let radius = format_length(radius);
     format!("M{from}A{radius} {radius} 0 0 1 {middle}A{radius} {radius} 0 0 1 {to}")
 }
 
@@ -107,7 +112,7 @@ pub fn to_svg(scene: &Scene, css: &str) -> String {
         declared.split(';').next().unwrap_or_default().trim().to_string()
     };
     let area = scene.room.area();
-    let (width, height) = (number(area.width), number(area.height));
+    let (width, height) = (format_length(area.width), format_length(area.height));
     let mut out = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" \
          viewBox=\"0 0 {width} {height}\" role=\"img\" font-family=\"{FONTS}\" \
@@ -116,8 +121,8 @@ pub fn to_svg(scene: &Scene, css: &str) -> String {
         Escaped(&scene.summary),
         value("--bg"),
     );
-    for item in scene.layers() {
-        write_item(&mut out, &item, &|color| value(color.variable()));
+    for item in scene.items_back_to_front() {
+        write_item(&mut out, &item, &|color| value(color.css_variable()));
     }
     out + "</svg>\n"
 }

@@ -24,33 +24,33 @@ mod spacing;
 mod transition;
 mod wait;
 
-pub use description::with_faults;
-pub use fate::Fate;
+pub use description::with_fault_summary;
+pub use fate::ItemFate;
 use lesson::draw::{CapsuleDetail, Item, Room, Scene};
 use lesson::run::Trace;
 use lesson::{AnyLesson, SceneOptions};
 pub use markup::to_svg;
-pub use markup::{code_attributes, element, group_element, opacity_attribute};
+pub use markup::{element, group_element, opacity_attribute, source_code_attributes};
 pub use motion::frame;
 pub use partition_text::describe_cuts;
 pub use paused::label_messages;
 pub use placement::{menu_position, sides_of_line};
 use sim::sorted::sort_by_key;
 pub use {
-    change::{Change, Effect, Painter, SceneRenderer},
-    halo::{actors, remove_halos, show_action},
-    key_moment::Sequence,
+    change::{Change, Effect, ScenePainter, SceneRenderer},
+    halo::{acting_item_keys, highlight_actors, remove_halos},
+    key_moment::GroupAnimation,
     setting_line::foot_and_opacity,
-    transition::{MoveContext, Transition, rearrangement_frame},
-    wait::{add_landings, with_arrivals, with_earlier_messages},
+    transition::{Transition, TransitionContext, rearrangement_frame},
+    wait::{add_arrived_messages, with_arrivals, with_earlier_messages},
 };
 
 /// Returns the scene after `event`, or `None` if the pattern draws no scene. The items in
 /// `direction.focus` are highlighted. If the scene has none of those items, the node of the event
 /// is highlighted instead.
-pub fn scene(trace: &Trace, event: u32, room: Room, direction: &SceneOptions) -> Option<Scene> {
+pub fn scene(trace: &Trace, event: u32, room: Room, options: &SceneOptions) -> Option<Scene> {
     let event = event.min(trace.last());
-    let camera = SceneRenderer { trace, room, direction, painter: None };
+    let camera = SceneRenderer { trace, room, options, painter: None };
     let mut scene = camera.scene_with_messages(event)?;
     camera.show_focus(&mut scene, event);
     Some(scene)
@@ -62,14 +62,13 @@ impl SceneRenderer<'_> {
         if let Some(paint) = self.painter {
             return paint(event);
         }
-        let scene =
-            with_placed_messages(self.scene_after(event)?, self.trace, event, self.direction);
-        Some(with_faults(scene, self.trace, event))
+        let scene = with_placed_messages(self.scene_after(event)?, self.trace, event, self.options);
+        Some(with_fault_summary(scene, self.trace, event))
     }
 
     /// Highlights the story's focus in the scene of `event`, or else the event's node.
     pub fn show_focus(self, scene: &mut Scene, event: u32) {
-        let focus = self.direction.focus;
+        let focus = self.options.focus;
         for key in focus {
             scene.highlight(key);
         }
@@ -86,7 +85,7 @@ impl SceneRenderer<'_> {
         remove_labels(&mut scene);
         cuts::hold_back(&mut scene, self.trace);
         spacing::hide_stray_dots(&mut scene);
-        Some(with_faults(scene, self.trace, event))
+        Some(with_fault_summary(scene, self.trace, event))
     }
 }
 
@@ -97,7 +96,7 @@ fn with_placed_messages(
     direction: &SceneOptions,
 ) -> Scene {
     // Only a story leaves things out. Elsewhere, the reader may want to click any message.
-    let is_story = direction.losses_after.is_some();
+    let is_story = direction.show_losses_after.is_some();
     if is_story {
         cuts::remove_repeated_losses(&mut scene, trace, event);
     }

@@ -81,7 +81,7 @@ pub(super) fn with_legible_texts(
     Scene {
         room: to.room,
         summary: to.summary.clone(),
-        verdict: to.verdict.clone(),
+        verdict_line: to.verdict_line.clone(),
         items,
         capsules,
     }
@@ -140,7 +140,7 @@ pub(super) fn counterpart<'s>(scene: &'s Scene, capsule: &Capsule) -> Option<&'s
 }
 
 fn interpolate_capsule(old: Option<&Capsule>, new: &Capsule, fraction: f64) -> Capsule {
-    let (start, opacity) = old.map_or((0.0, 0.0), |old| (old.fraction, old.opacity));
+    let (start, opacity) = old.map_or((0.0, 0.0), |old| (old.track_fraction, old.opacity));
     // Keep the old appearance until the movement is complete, so that a lost message is drawn as
     // broken only once it reaches the point of loss.
     let appearance = old.filter(|old| fraction < 1.0 && old.track == new.track).unwrap_or(new);
@@ -149,7 +149,7 @@ fn interpolate_capsule(old: Option<&Capsule>, new: &Capsule, fraction: f64) -> C
     // therefore appears as it leaves its sender.
     let fade = if new.is_hidden() { 4.0 * fraction - 3.0 } else { 2.0 * fraction };
     Capsule {
-        fraction: lerp(start, new.fraction, fraction),
+        track_fraction: lerp(start, new.track_fraction, fraction),
         opacity: lerp(opacity, new.opacity, fade.clamp(0.0, 1.0)),
         ..appearance.clone()
     }
@@ -211,7 +211,7 @@ fn interpolate_item(from: &Item, to: &Item, fraction: f64) -> Item {
         bounds,
         shapes,
         children: interpolate_items(&from.children, &to.children, fraction),
-        subject: to.subject,
+        click_target: to.click_target,
         is_backdrop: to.is_backdrop,
         opacity: lerp(from.opacity, to.opacity, fraction),
     }
@@ -363,7 +363,9 @@ mod tests {
         let from = scene("$0", &[(0, DeliveryProgress::Moving(0.0))]);
         let halfway = frame(&from, &scene("$100", &[(0, DeliveryProgress::Moving(1.0))]), 0.5);
         let next = frame(&halfway, &scene("$100", &[(0, DeliveryProgress::Arrived)]), 0.001);
-        assert!((next.capsules[0].fraction - halfway.capsules[0].fraction).abs() < 0.01);
+        assert!(
+            (next.capsules[0].track_fraction - halfway.capsules[0].track_fraction).abs() < 0.01
+        );
         assert_eq!(balance(&next), balance(&halfway));
     }
 
@@ -389,7 +391,7 @@ mod tests {
             scene
         };
         let place = message(0).capsules[0].body_bounds().center();
-        let word = |key: &str, at| Item::of_text(key, Shape::label(at, key, 14.0));
+        let word = |key: &str, at| Item::of_text(key, Shape::centered_label(at, key, 14.0));
         let of = |item: Item| Scene { items: vec![item], ..Scene::new(Room::Wide) };
         let card = |child| Item::new("card", Room::Wide.area()).child(child);
         let mut slides = of(word("first", place));
@@ -398,14 +400,14 @@ mod tests {
         reply.capsules[0].track = Track::from(place).line_to(Point::new(100.0, 50.0));
         for (one, other) in [
             (of(word("old", place)), of(word("new", place))),
-            (of(card(word("old", place))), of(card(word("new", place).backdrop()))),
+            (of(card(word("old", place))), of(card(word("new", place).into_backdrop()))),
             (slides, of(word("second", place))),
             (message(0), of(word("new", place))),
             (message(0), reply),
         ] {
             for (from, to) in [(&one, &other), (&other, &one)] {
                 for step in 0..=100 {
-                    let layers = frame(from, to, f64::from(step) / 100.0).layers();
+                    let layers = frame(from, to, f64::from(step) / 100.0).items_back_to_front();
                     let texts = layers.iter().flat_map(Item::texts);
                     let texts: Vec<_> = texts.filter(|it| !it.content.is_empty()).collect();
                     for (index, text) in texts.iter().enumerate() {

@@ -9,7 +9,7 @@ pub struct Obstacles {
     /// The bounds of the items that are not backdrops.
     pub boxes: Vec<Rect>,
     /// The bounds of the labels and crosses of backdrops.
-    pub marks: Vec<Rect>,
+    pub backdrop_label_bounds: Vec<Rect>,
     /// The vertices of each line of a backdrop, such as a track.
     pub lines: Vec<Vec<Point>>,
 }
@@ -17,7 +17,8 @@ pub struct Obstacles {
 impl Obstacles {
     /// Collects the obstacles of `scene`.
     pub fn of(scene: &Scene) -> Obstacles {
-        let mut all = Obstacles { boxes: Vec::new(), marks: Vec::new(), lines: Vec::new() };
+        let mut all =
+            Obstacles { boxes: Vec::new(), backdrop_label_bounds: Vec::new(), lines: Vec::new() };
         for item in &scene.items {
             if item.is_backdrop {
                 all.add_backdrop(item);
@@ -30,8 +31,8 @@ impl Obstacles {
 
     fn add_backdrop(&mut self, item: &Item) {
         for shape in &item.shapes {
-            self.marks.extend(shape.as_text().map(|text| text.bounds()));
-            self.marks.extend(cross_bounds(shape));
+            self.backdrop_label_bounds.extend(shape.as_text().map(|text| text.bounds()));
+            self.backdrop_label_bounds.extend(cross_bounds(shape));
             self.lines.extend(vertices(shape));
         }
         for child in &item.children {

@@ -13,7 +13,7 @@ const GROUPS_MAX: usize = 3;
 /// but the largest.
 pub fn describe_cuts(trace: &Trace, event: u32) -> Vec<String> {
     let mut groups = cut_groups(trace, event);
-    let sides = groups.iter().enumerate().filter(|(_, group)| group.is_split(trace));
+    let sides = groups.iter().enumerate().filter(|(_, group)| group.isolates_senders(trace));
     let side_nodes: usize = sides.clone().map(|(_, group)| group.senders.len()).sum();
     if side_nodes == trace.cast.len()
         && let Some((largest, _)) = sides.max_by_key(|(_, group)| group.senders.len())
@@ -30,7 +30,7 @@ pub fn describe_cuts(trace: &Trace, event: u32) -> Vec<String> {
 fn phrase(trace: &Trace, group: &CutGroup) -> String {
     let CutGroup { senders, receivers, is_mutual } = group;
     let named = |nodes: &[NodeId]| names(trace, nodes, NAMES_MAX);
-    if group.is_split(trace) {
+    if group.isolates_senders(trace) {
         let side = if receivers.len() < senders.len() { receivers } else { senders };
         let verb = if side.len() == 1 { "is" } else { "are" };
         return format!("{} {verb} cut off from the rest", named(side));
@@ -42,7 +42,7 @@ fn phrase(trace: &Trace, group: &CutGroup) -> String {
 /// Lists up to `most` of `nodes`, and counts the rest.
 pub(super) fn names(trace: &Trace, nodes: &[NodeId], most: usize) -> String {
     let mut names: Vec<String> =
-        nodes.iter().take(most).map(|it| trace.machine_name(*it)).collect();
+        nodes.iter().take(most).map(|it| trace.name_in_fault_text(*it)).collect();
     if nodes.len() > most {
         names.push(format!("{} more", nodes.len() - most));
     }
@@ -59,14 +59,14 @@ pub(super) struct CutGroup {
 
 impl CutGroup {
     /// Whether nothing passes between the senders and all other nodes.
-    pub fn is_split(&self, trace: &Trace) -> bool {
+    pub fn isolates_senders(&self, trace: &Trace) -> bool {
         self.is_mutual && self.senders.len() + self.receivers.len() == trace.cast.len()
     }
 }
 
 /// Returns the cut connections after `event` in groups, the mutual ones first.
 pub(super) fn cut_groups(trace: &Trace, event: u32) -> Vec<CutGroup> {
-    let cuts = trace.state_queries().cuts(event);
+    let cuts = trace.state_queries().cut_connections(event);
     let mut all: Vec<CutGroup> = Vec::new();
     for is_mutual in [true, false] {
         let mut groups: Vec<CutGroup> = Vec::new();

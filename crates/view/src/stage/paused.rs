@@ -11,9 +11,9 @@ const MIDDLE: f64 = 0.5;
 
 /// Labels as many messages as possible in `scene`, the live scene after `event`.
 pub fn label_messages(scene: &mut Scene, trace: &Trace, event: u32) {
-    let own: fn(&Capsule) -> f64 = |capsule| capsule.fraction;
+    let own: fn(&Capsule) -> f64 = |capsule| capsule.track_fraction;
     // Messages that have just left one node crowd each other. Further on, their tracks are apart.
-    let resting = |capsule: &Capsule| capsule.track.fixed_position().unwrap_or(MIDDLE);
+    let resting = |capsule: &Capsule| capsule.track.pinned_message_fraction().unwrap_or(MIDDLE);
     for start in [own, resting] {
         let missing = missing_labels(scene);
         if missing == 0 {
@@ -23,7 +23,7 @@ pub fn label_messages(scene: &mut Scene, trace: &Trace, event: u32) {
         for capsule in scene.capsules.iter_mut().filter(|it| !it.content.label.is_empty()) {
             capsule.detail = CapsuleDetail::Full;
             if capsule.message.is_in_transit() {
-                capsule.fraction = start(capsule);
+                capsule.track_fraction = start(capsule);
             }
         }
         scene.place_capsules();
@@ -44,16 +44,16 @@ fn missing_labels(scene: &Scene) -> usize {
 
 /// Returns each message that has slid past a cut to its place in `earlier`, as a dot.
 fn keep_before_cuts(scene: &mut Scene, earlier: &[Capsule], trace: &Trace, event: u32) {
-    let cuts = trace.state_queries().cuts(event);
+    let cuts = trace.state_queries().cut_connections(event);
     for capsule in &mut scene.capsules {
         let Some(old) = earlier.iter().find(|it| it.message == capsule.message) else { continue };
         let name = trace.messages[capsule.message.id as usize].name;
         let is_blocked = cuts.contains(&(name.from, name.to))
             || capsule.message.progress == DeliveryProgress::Lost;
         let cross = cut_cross_fraction(&old.track, &scene.items).unwrap_or(MIDDLE);
-        if is_blocked && capsule.fraction > old.fraction.max(cross) {
+        if is_blocked && capsule.track_fraction > old.track_fraction.max(cross) {
             capsule.detail = CapsuleDetail::Dot;
-            capsule.fraction = old.fraction;
+            capsule.track_fraction = old.track_fraction;
         }
     }
 }

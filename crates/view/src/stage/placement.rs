@@ -19,7 +19,7 @@ const OBSTACLES_MAX: usize = 12;
 pub fn sides_of_line(scene: &Scene, a: Point, b: Point) -> (Vec<NodeId>, Vec<NodeId>) {
     let (mut left, mut right) = (Vec::new(), Vec::new());
     for item in &scene.items {
-        let Some(Subject::Node(node)) = item.subject else { continue };
+        let Some(Subject::Node(node)) = item.click_target else { continue };
         let at = item.bounds.center();
         let turn = (b.x - a.x) * (at.y - a.y) - (b.y - a.y) * (at.x - a.x);
         if turn <= 0.0 { &mut left } else { &mut right }.push(node);
@@ -41,7 +41,7 @@ pub fn menu_position(
     frame: Rect,
 ) -> (usize, Point) {
     let center = subject.center();
-    let is_node = |item: &&Item| matches!(item.subject, Some(Subject::Node(_)));
+    let is_node = |item: &&Item| matches!(item.click_target, Some(Subject::Node(_)));
     let nodes = scene.items.iter().filter(is_node).map(|item| item.bounds);
     let messages: Vec<Rect> = scene.visible_capsules().map(Capsule::bounds).collect();
     let nearby = nodes.chain(messages.iter().copied()).filter(|it| distance(*it, subject) < REACH);
@@ -67,7 +67,7 @@ pub fn menu_position(
 /// Returns the penalty for placing a menu at `menu`. Covering an ordinary item, such as a panel,
 /// costs 1 per unit of area. The other weights are relative to that.
 fn cost(scene: &Scene, messages: &[Rect], subject: Rect, menu: Rect) -> f64 {
-    let covered = |item: &Item| match (item.bounds.overlap_area(menu), item.subject) {
+    let covered = |item: &Item| match (item.bounds.overlap_area(menu), item.click_target) {
         // With the constant 40,000, even a thin strip of a node costs more than a whole panel.
         (area, Some(Subject::Node(_))) if area > 0.0 => 40_000.0 + 10.0 * area,
         _ if item.is_backdrop => 0.0,
@@ -99,7 +99,7 @@ mod tests {
         scene.items.extend_from_slice(others);
         let (index, at) = menu_position(&scene, SUBJECT, &SIZES, Room::Wide.area());
         let menu = Rect::new(at.x, at.y, SIZES[index].0, SIZES[index].1);
-        let mut nodes = scene.items.iter().filter(|item| item.subject.is_some());
+        let mut nodes = scene.items.iter().filter(|item| item.click_target.is_some());
         assert!(nodes.all(|node| !node.bounds.overlaps(menu)), "{menu:?}");
         assert!(Room::Wide.area().contains(menu) && distance(menu, SUBJECT) < 2.0 * GAP);
         menu

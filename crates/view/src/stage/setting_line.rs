@@ -2,11 +2,11 @@
 //! it.
 
 use super::obstacles::vertices;
-use lesson::draw::{Dash, Item, Point, Scene, SettingLine};
+use lesson::draw::{Dash, DraggableSettingLine, Item, Point, Scene};
 
 /// Returns the foot and the opacity of `line` in `picture`, if that draws it.
-pub fn foot_and_opacity(picture: &Scene, line: &SettingLine) -> Option<(Point, f64)> {
-    find(&picture.items, line.key)
+pub fn foot_and_opacity(picture: &Scene, line: &DraggableSettingLine) -> Option<(Point, f64)> {
+    find(&picture.items, line.item_key)
 }
 
 fn find(items: &[Item], key: &str) -> Option<(Point, f64)> {

@@ -4,7 +4,7 @@
 
 use super::obstacles::{Obstacles, crosses, vertices};
 use lesson::SceneOptions;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{
     CapsuleDetail, Color, DeliveryProgress, Item, Point, Rect, Scene, Shape, Subject, things,
 };
@@ -37,7 +37,7 @@ pub(super) fn add(scene: &mut Scene, trace: &Trace, event: u32, direction: &Scen
 /// Returns the running nodes that have restarted since the previous story part. Outside a chapter,
 /// only a restart at `event` counts.
 fn restarted(trace: &Trace, event: u32, direction: &SceneOptions) -> Vec<NodeId> {
-    let recent = direction.losses_after.unwrap_or(event.saturating_sub(1)) + 1..=event;
+    let recent = direction.show_losses_after.unwrap_or(event.saturating_sub(1)) + 1..=event;
     let mut nodes = Vec::new();
     for interval in trace
         .fault_intervals
@@ -63,7 +63,7 @@ fn add_restart(scene: &mut Scene, node: NodeId) {
     const LABEL: &str = "restarted";
     let (space, key, color) =
         (FreeSpace::of(scene), format!("restarted-{}", node.0), Color::Answer);
-    let is_node = |item: &&mut Item| item.subject == Some(Subject::Node(node));
+    let is_node = |item: &&mut Item| item.click_target == Some(Subject::Node(node));
     let Some(item) = scene.items.iter_mut().find(is_node) else { return };
     let frame = item.bounds;
     if let Some(place) = space.first(places_around(frame, chip_width(LABEL), things::CHIP_HEIGHT)) {
@@ -76,7 +76,7 @@ fn add_restart(scene: &mut Scene, node: NodeId) {
         let is_blank = |place: &Rect| !item.texts().iter().any(|it| it.bounds().overlaps(*place));
         let place =
             corners.into_iter().map(|(x, y)| frame.sub_rect(x, y, ICON, ICON)).find(is_blank);
-        item.children.extend(place.map(|place| restart_icon(&key, place, color).backdrop()));
+        item.children.extend(place.map(|place| restart_icon(&key, place, color).into_backdrop()));
     }
 }
 
@@ -88,10 +88,14 @@ fn add_arrival(scene: &mut Scene, id: u32) {
     else {
         return;
     };
-    let places =
-        places_around(capsule.body_bounds(), text::width(LABEL, MIN_SIZE) + 2.0 * GAP, MIN_SIZE);
+    let places = places_around(
+        capsule.body_bounds(),
+        text::width(LABEL, MIN_FONT_SIZE) + 2.0 * GAP,
+        MIN_FONT_SIZE,
+    );
     if let Some(place) = FreeSpace::of(scene).first(places) {
-        let label = Shape::label(place.center(), LABEL, MIN_SIZE).fill(Color::Soft);
+        let label =
+            Shape::centered_label(place.center(), LABEL, MIN_FONT_SIZE).fill(Color::SecondaryText);
         scene.add(Item::of_text(format!("{ARRIVED}{id}"), label));
     }
 }
@@ -104,7 +108,8 @@ fn restart_chip(key: &str, frame: Rect, label: &str, color: Color) -> Item {
     Item::new(key, frame).shapes([
         Shape::rect(frame, 7.0).tinted(color).stroke(color, 1.0),
         circular_arrow(frame.at(14.0, frame.height / 2.0), color),
-        Shape::label(frame.center().offset(ICON / 2.0, 0.0), label, MIN_SIZE).fill(color),
+        Shape::centered_label(frame.center().offset(ICON / 2.0, 0.0), label, MIN_FONT_SIZE)
+            .fill(color),
     ])
 }
 
@@ -145,18 +150,18 @@ impl FreeSpace {
         let mut obstacles = Obstacles::of(scene);
         for capsule in scene.visible_capsules() {
             obstacles.boxes.extend([capsule.bounds()].into_iter().chain(capsule.tip_bounds()));
-            obstacles.lines.extend(capsule.trail().shapes.iter().filter_map(vertices));
+            obstacles.lines.extend(capsule.trail_item().shapes.iter().filter_map(vertices));
         }
         FreeSpace { area: scene.room.area(), obstacles }
     }
 
     /// Returns the first of `places` that is free.
     fn first(&self, mut places: impl Iterator<Item = Rect>) -> Option<Rect> {
-        let Obstacles { boxes, marks, lines } = &self.obstacles;
+        let Obstacles { boxes, backdrop_label_bounds, lines } = &self.obstacles;
         places.find(|place| {
             let needed = place.grown(GAP);
             self.area.contains(needed)
-                && !boxes.iter().chain(marks).any(|it| it.overlaps(needed))
+                && !boxes.iter().chain(backdrop_label_bounds).any(|it| it.overlaps(needed))
                 && !lines.iter().any(|line| crosses(line, needed))
         })
     }

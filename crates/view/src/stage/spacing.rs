@@ -95,19 +95,19 @@ struct Surroundings<'s> {
 impl Surroundings<'_> {
     /// Returns the lowest cost, and the message at the position that has it.
     fn best_position(&self, mut capsule: Capsule) -> (f64, Capsule) {
-        let (start, length) = (capsule.fraction, capsule.track.length());
+        let (start, length) = (capsule.track_fraction, capsule.track.length());
         let (mut best, mut moved) = ((self.cost(&capsule), start), STEP);
         while moved < best.0.min(length) {
             for fraction in [start - moved / length, start + moved / length] {
                 if (0.0..=1.0).contains(&fraction) {
-                    capsule.fraction = fraction;
+                    capsule.track_fraction = fraction;
                     let cost = moved + self.cost(&capsule);
                     best = if cost < best.0 { (cost, fraction) } else { best };
                 }
             }
             moved += STEP;
         }
-        (best.0, Capsule { fraction: best.1, ..capsule })
+        (best.0, Capsule { track_fraction: best.1, ..capsule })
     }
 
     fn cost(&self, capsule: &Capsule) -> f64 {
@@ -115,12 +115,13 @@ impl Surroundings<'_> {
         if !self.area.contains(bounds) || self.boxes.iter().any(|it| it.overlaps(bounds)) {
             return COVERS_BOX;
         }
-        let covered = self.obstacles.marks.iter().chain(&self.arrowheads);
+        let covered = self.obstacles.backdrop_label_bounds.iter().chain(&self.arrowheads);
         let cost = COVERS_MARK * covered.filter(|it| it.overlaps(bounds)).count() as f64;
         if capsule.detail == CapsuleDetail::Dot {
             return cost;
         }
-        let near = self.boxes.iter().chain(&self.arrowheads).chain(&self.obstacles.marks);
+        let near =
+            self.boxes.iter().chain(&self.arrowheads).chain(&self.obstacles.backdrop_label_bounds);
         let gap = near.map(|it| distance(*it, bounds)).fold(GAP, f64::min);
         // A line through the center is the message's own track.
         let center = Rect::around(body.center(), 3.0, 3.0);

@@ -2,7 +2,7 @@
 //!
 //! The halo moves while the message arrives. Then the receiver's own values change, then what
 //! follows from them, and then the people react. Replies leave last. The order is derived from the
-//! two scenes, and a pattern can refine it with a [`ChangeOrder`].
+//! two scenes, and a pattern can refine it with a [`AnimationOrder`].
 
 use super::change::looks_like;
 use super::flights::{self, Flights, Phases, faded};
@@ -14,7 +14,7 @@ use super::motion::{
 use super::signs::ARRIVED;
 use lesson::draw::things::{bubble_color, is_person};
 use lesson::draw::{Color, Item, Scene};
-use lesson::telling::ChangeOrder;
+use lesson::telling::AnimationOrder;
 
 /// Time in which the halo moves, and the signs of the previous move fade.
 const OPENING_MS: f64 = 250.0;
@@ -29,12 +29,12 @@ const CAUSE_TRAVEL: f64 = 22.0;
 
 /// The facts about a move that its two scenes do not show.
 #[derive(Copy, Clone, Default)]
-pub struct MoveContext<'c> {
+pub struct TransitionContext<'c> {
     /// The keys of the items that act.
-    pub actors: &'c [String],
-    pub order: ChangeOrder,
+    pub acting_item_keys: &'c [String],
+    pub order: AnimationOrder,
     /// Whether it begins with a person's request.
-    pub is_request: bool,
+    pub starts_with_request: bool,
     /// Whether the reader has seen its kind already.
     pub is_repeat: bool,
 }
@@ -65,7 +65,7 @@ type Pair<'s> = (Option<&'s Item>, Option<&'s Item>);
 
 impl Transition {
     /// Schedules the move from one scene to the other.
-    pub fn new(from: &Scene, to: &Scene, context: MoveContext) -> Transition {
+    pub fn new(from: &Scene, to: &Scene, context: TransitionContext) -> Transition {
         let flights = Flights::between(from, to);
         let mut turns = Vec::new();
         let mut is_used = [false; 5];
@@ -112,9 +112,9 @@ impl Transition {
     }
 
     /// Returns the duration at normal speed.
-    pub fn ms(&self) -> f64 {
+    pub fn duration_ms(&self) -> f64 {
         let departed = self.ends[Turn::Speech as usize] + self.flights.departure_ms;
-        departed.max(self.ends[0].max(OPENING_MS) + LANDING_MS).max(self.flights.drift_ms)
+        departed.max(self.ends[0].max(OPENING_MS) + LANDING_MS).max(self.flights.in_flight_ms)
     }
 
     /// Whether nothing happens in it that takes time to watch.
@@ -135,14 +135,14 @@ impl Transition {
                 items.extend(between(pair, self.progress(self.turn(&item.key), ms)));
             }
         }
-        halo::swell(&mut items, ms / self.ms());
+        halo::swell(&mut items, ms / self.duration_ms());
         let (arrived, changed) = (self.ends[0], self.ends[Turn::Speech as usize]);
         let phases = Phases {
-            opening: elapsed(ms, 0.0, OPENING_MS),
+            fade_out: elapsed(ms, 0.0, OPENING_MS),
             arrival: elapsed(ms, 0.0, arrived),
             landing: elapsed(ms, arrived, arrived + LANDING_MS),
-            departure: elapsed(ms, changed, self.ms()),
-            drift: elapsed(ms, 0.0, self.ms()),
+            departure: elapsed(ms, changed, self.duration_ms()),
+            in_flight: elapsed(ms, 0.0, self.duration_ms()),
         };
         with_legible_texts(from, to, items, flights::capsules(from, to, phases))
     }
@@ -187,7 +187,7 @@ impl Transition {
     }
 }
 
-impl MoveContext<'_> {
+impl TransitionContext<'_> {
     fn turn_of(&self, item: &Item, (_, new): Pair) -> Turn {
         let declared = self.declared_turn(&item.key);
         let is_sign = halo::is_mark(item) || item.key.starts_with(ARRIVED);
@@ -197,10 +197,10 @@ impl MoveContext<'_> {
             Turn::Opening
         } else if let Some(turn) = declared {
             turn
-        } else if self.is_request && speech == Some(Color::Ink) {
+        } else if self.starts_with_request && speech == Some(Color::Ink) {
             // A colored bubble reacts to a result, and a plain one asks.
             Turn::Cause
-        } else if is_sign || self.actors.contains(&item.key) {
+        } else if is_sign || self.acting_item_keys.contains(&item.key) {
             Turn::Own
         } else if speech.is_some() || is_person(item) {
             Turn::Speech
@@ -211,10 +211,10 @@ impl MoveContext<'_> {
 
     fn declared_turn(&self, path: &str) -> Option<Turn> {
         let is_in = |group: &str| group.split(", ").any(|key| matches(key, path));
-        if is_in(self.order.causes) {
+        if is_in(self.order.cause_keys) {
             Some(Turn::Cause)
         } else {
-            is_in(self.order.effects).then_some(Turn::Effect)
+            is_in(self.order.effect_keys).then_some(Turn::Effect)
         }
     }
 }

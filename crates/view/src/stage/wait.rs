@@ -19,15 +19,15 @@ impl SceneRenderer<'_> {
             let old = start.capsules.iter().find(|old| old.message.id == capsule.message.id);
             if is_moving_dot(&capsule) {
                 let end = cuts::stopping_cross(&capsule, &scene.items, self.trace).unwrap_or(1.0);
-                let fraction = position(&capsule, old, end);
-                scene.capsules.push(Capsule { fraction, ..capsule });
+                let track_fraction = position(&capsule, old, end);
+                scene.capsules.push(Capsule { track_fraction, ..capsule });
             } else if capsule.message.progress != DeliveryProgress::Arrived
                 || self.lingers(&capsule, event)
             {
                 scene.capsules.extend(old.filter(|old| old.track == capsule.track).cloned());
             }
         }
-        signs::add(&mut scene, self.trace, event, self.direction);
+        signs::add(&mut scene, self.trace, event, self.options);
         Some(scene)
     }
 
@@ -41,7 +41,7 @@ impl SceneRenderer<'_> {
 
 /// Returns the position of a dot that travels steadily from its `old` place to `end`.
 fn position(dot: &Capsule, old: Option<&Capsule>, end: f64) -> f64 {
-    let (start, spent) = old.map_or((0.0, 0.0), |old| (old.fraction, elapsed(old)));
+    let (start, spent) = old.map_or((0.0, 0.0), |old| (old.track_fraction, elapsed(old)));
     let share = (elapsed(dot) - spent) / (1.0 - spent).max(f64::EPSILON);
     start + (end - start) * share.clamp(0.0, 1.0)
 }
@@ -55,7 +55,7 @@ fn elapsed(capsule: &Capsule) -> f64 {
 
 /// Adds the messages that arrive in `effects` to `scene`, the scene after all of them. Each then
 /// lands where its own event has it.
-pub fn add_landings(scene: &mut Scene, effects: &[Rc<Effect>]) {
+pub fn add_arrived_messages(scene: &mut Scene, effects: &[Rc<Effect>]) {
     for arrival in effects.iter().filter_map(|effect| effect.arrival.as_ref()) {
         if scene.capsules.iter().all(|it| it.message.id != arrival.message.id) {
             let detail = if arrival.detail == CapsuleDetail::Dot {
@@ -63,7 +63,12 @@ pub fn add_landings(scene: &mut Scene, effects: &[Rc<Effect>]) {
             } else {
                 CapsuleDetail::Short
             };
-            scene.capsules.push(Capsule { detail, fraction: 1.0, opacity: 0.0, ..arrival.clone() });
+            scene.capsules.push(Capsule {
+                detail,
+                track_fraction: 1.0,
+                opacity: 0.0,
+                ..arrival.clone()
+            });
         }
     }
 }
@@ -76,11 +81,11 @@ pub fn with_earlier_messages(from: &Scene, to: &Scene, trace: &Trace, event: u32
     for new in to.visible_capsules().filter(|new| counterpart(from, new).is_none()) {
         let Some(message) = trace.messages.get(new.message.id as usize) else { continue };
         let has_ended = message.outcome.has_ended_by(event);
-        let has_left = message.sent_by <= event;
+        let has_left = message.send_event <= event;
         if has_ended || has_left && is_moving_dot(new) {
             scene.capsules.push(Capsule { opacity: 0.0, ..new.clone() });
         } else if has_left && new.message.progress == DeliveryProgress::Lost {
-            let mut sent = Capsule { fraction: 0.0, opacity: 0.0, ..new.clone() };
+            let mut sent = Capsule { track_fraction: 0.0, opacity: 0.0, ..new.clone() };
             sent.message.progress = DeliveryProgress::Moving(0.0);
             scene.capsules.push(sent);
         }
@@ -96,7 +101,7 @@ pub fn with_arrivals(from: &Scene, to: &Scene, trace: &Trace, event: u32) -> Sce
         let ending = trace.messages.get(old.message.id as usize).map(|message| message.outcome);
         let is_drawn = to.capsules.iter().any(|new| new.message.id == old.message.id);
         if !is_drawn && matches!(ending, Some(MessageOutcome::Arrived(at)) if at <= event) {
-            let mut arrived = Capsule { fraction: 1.0, opacity: 0.0, ..old.clone() };
+            let mut arrived = Capsule { track_fraction: 1.0, opacity: 0.0, ..old.clone() };
             arrived.message.progress = DeliveryProgress::Arrived;
             scene.capsules.push(arrived);
         }

@@ -1,8 +1,8 @@
 //! An SVG element with its attributes, and its text as XML. Every drawing passes through this type:
 //! files and static pages print it, and the page writes it to the DOM.
 
-use super::path::number;
-use crate::shapes::{Anchor, Dial, Grip, Point, Shape, Target, Track};
+use super::path::format_length;
+use crate::shapes::{Anchor, Dial, DragHandle, Point, Shape, Target, Track};
 use lesson::draw::Color;
 use std::borrow::Cow;
 use std::fmt::{self, Write};
@@ -25,7 +25,7 @@ pub enum Value<'s> {
     /// The item that a click selects.
     Target(Target),
     /// The handle that a drag moves.
-    Grip(Grip),
+    DragHandle(DragHandle),
 }
 
 impl Value<'_> {
@@ -33,15 +33,15 @@ impl Value<'_> {
     pub fn text(&self) -> Option<Cow<'_, str>> {
         Some(match self {
             Value::Absent => return None,
-            Value::Length(length) => number(*length).into(),
+            Value::Length(length) => format_length(*length).into(),
             Value::Word(word) => Cow::Borrowed(*word),
             Value::Text(text) => Cow::Borrowed(&**text),
-            Value::Color(color) => ["var(", color.variable(), ")"].concat().into(),
+            Value::Color(color) => ["var(", color.css_variable(), ")"].concat().into(),
             Value::Translate(at) => {
-                ["translate(", &number(at.x), " ", &number(at.y), ")"].concat().into()
+                ["translate(", &format_length(at.x), " ", &format_length(at.y), ")"].concat().into()
             }
             Value::Target(target) => encode_target(*target).into(),
-            Value::Grip(grip) => encode_grip(*grip).into(),
+            Value::DragHandle(grip) => encode_grip(*grip).into(),
         })
     }
 }
@@ -56,12 +56,12 @@ fn encode_target(target: Target) -> String {
 }
 
 /// Encodes a handle for the `data-grip` attribute.
-fn encode_grip(grip: Grip) -> String {
+fn encode_grip(grip: DragHandle) -> String {
     match grip {
-        Grip::Arrowhead(message) => format!("h{message}"),
-        Grip::CutPoint(node) => format!("c{}", node.0),
-        Grip::WholeCut => "c".to_string(),
-        Grip::Playhead => "p".to_string(),
+        DragHandle::Arrowhead(message) => format!("h{message}"),
+        DragHandle::CutPoint(node) => format!("c{}", node.0),
+        DragHandle::WholeCut => "c".to_string(),
+        DragHandle::Playhead => "p".to_string(),
     }
 }
 
@@ -132,7 +132,8 @@ impl<'s> Element<'s> {
     /// A countdown along an arc or a straight line. During playback, the page animates it by
     /// updating `stroke-dashoffset`.
     fn dial(dial: &'s Dial) -> Element<'s> {
-        let (x, y, length) = (number(dial.at.x), number(dial.at.y), number(dial.length()));
+        let (x, y, length) =
+            (format_length(dial.at.x), format_length(dial.at.y), format_length(dial.length()));
         let (track, transform) = match dial.track {
             Track::Circle => {
                 let from_top = Value::Text(format!("rotate(-90 {x} {y})").into());

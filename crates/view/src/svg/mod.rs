@@ -29,7 +29,7 @@ use crate::shapes::Drawing;
 use cascade::{Cascade, simplify_selectors};
 use element::{Element, Value};
 use palette::resolve_variables;
-use path::number;
+use path::format_length;
 use writer::{SvgWriter, styled};
 
 pub use element::{Escaped, anchor_word};
@@ -45,7 +45,7 @@ pub enum DrawingKind {
 
 impl DrawingKind {
     /// Returns its name, which is also its CSS class.
-    pub fn word(self) -> &'static str {
+    pub fn css_class(self) -> &'static str {
         match self {
             DrawingKind::Stage => "stage",
             DrawingKind::Diagram => "diagram",
@@ -56,11 +56,11 @@ impl DrawingKind {
 /// Returns `scene` as an SVG file, styled by `css`, which is the text of `static/drawing.css`.
 pub fn svg(scene: &Drawing, sheet: DrawingKind, css: &str) -> String {
     let size = [("width", scene.width), ("height", scene.height)];
-    let view_box = format!("0 0 {} {}", number(scene.width), number(scene.height));
+    let view_box = format!("0 0 {} {}", format_length(scene.width), format_length(scene.height));
     let css = simplify_selectors(&resolve_variables(css));
     let mut writer = SvgWriter { cascade: Cascade::new(&css), out: String::new() };
     let root = writer.cascade.intern(None, "svg", "drawing");
-    let sheet_group = writer.cascade.intern(Some(root), "g", sheet.word());
+    let sheet_group = writer.cascade.intern(Some(root), "g", sheet.css_class());
     let paper = writer.cascade.intern(Some(sheet_group), "rect", "paper");
     let element = |tag, class| Element::new(tag).with("class", Value::Word(class));
     let style = |at| &writer.cascade.style(at).attributes;
@@ -74,7 +74,7 @@ pub fn svg(scene: &Drawing, sheet: DrawingKind, css: &str) -> String {
         "{}\n<title>{}</title>\n{}\n{}\n",
         styled(root_element, style(root)).start_tag(),
         Escaped(&scene.label),
-        styled(element("g", sheet.word()), style(sheet_group)).start_tag(),
+        styled(element("g", sheet.css_class()), style(sheet_group)).start_tag(),
         styled(element("rect", "paper").with_lengths(&size), style(paper)),
     );
     scene.shapes.iter().for_each(|shape| writer.draw(shape, sheet_group));

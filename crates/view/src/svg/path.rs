@@ -7,7 +7,7 @@
 use crate::shapes::Point;
 
 /// Formats a length with at most one decimal: `12`, `-0.5`.
-pub fn number(x: f64) -> String {
+pub fn format_length(x: f64) -> String {
     let mut text = String::with_capacity(6);
     push_number(&mut text, x);
     text
@@ -90,7 +90,7 @@ impl PathData {
     }
 
     /// Appends another path.
-    pub fn and(mut self, other: PathData) -> PathData {
+    pub fn append(mut self, other: PathData) -> PathData {
         self.d.push_str(&other.d);
         self
     }
@@ -132,7 +132,7 @@ mod tests {
             (1_234_567.8, "1234567.8"),
             (f64::NAN, "0"),
         ] {
-            assert_eq!(number(x), text);
+            assert_eq!(format_length(x), text);
         }
     }
 

@@ -10,7 +10,7 @@ const SIDE_MAX: f64 = 16_384.0;
 
 /// The size of a picture in pixels.
 #[derive(Copy, Clone, Debug, PartialEq)]
-pub struct Pixels {
+pub struct PixelSize {
     /// The width in pixels.
     pub width: u32,
     /// The height in pixels.
@@ -19,9 +19,9 @@ pub struct Pixels {
     pub is_downscaled: bool,
 }
 
-impl Pixels {
+impl PixelSize {
     /// Returns the pixel size for a drawing of this size.
-    pub fn of(width: f64, height: f64) -> Pixels {
+    pub fn of(width: f64, height: f64) -> PixelSize {
         let (width, height) = (width.max(1.0), height.max(1.0));
         let max_scale =
             (AREA_MAX / width / height).sqrt().min(SIDE_MAX / width).min(SIDE_MAX / height);
@@ -33,7 +33,7 @@ impl Pixels {
                 ((length * SCALE).ceil()).min(SIDE_MAX) as u32
             }
         };
-        Pixels { width: side(width), height: side(height), is_downscaled }
+        PixelSize { width: side(width), height: side(height), is_downscaled }
     }
 }
 
@@ -44,8 +44,8 @@ mod tests {
     #[test]
     fn a_picture_is_as_large_as_a_canvas_can_hold() {
         assert_eq!(
-            Pixels::of(800.0, 265.3),
-            Pixels { width: 1600, height: 531, is_downscaled: false }
+            PixelSize::of(800.0, 265.3),
+            PixelSize { width: 1600, height: 531, is_downscaled: false }
         );
         for (width, height) in [
             (3_200.0, 900.0),
@@ -59,7 +59,7 @@ mod tests {
             (8_192.2, 511.9),
             (0.0, 0.0),
         ] {
-            let pixels = Pixels::of(width, height);
+            let pixels = PixelSize::of(width, height);
             let (across, down) = (f64::from(pixels.width), f64::from(pixels.height));
             let context = format!("{width} × {height}: {pixels:?}");
             assert!(across >= 1.0 && down >= 1.0 && across * down <= AREA_MAX, "{context}");

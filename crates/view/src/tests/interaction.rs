@@ -3,10 +3,10 @@
 
 use super::invariants::{check, class_of, groups, texts};
 use super::{runs, short_runs};
-use crate::diagram::viewport::{axis_fraction_at, frontier_at, min_window_width, time_at};
+use crate::diagram::viewport::{axis_fraction_at, last_node_event_at, min_window_width, time_at};
 use crate::diagram::{Axis, PreviousRun, SpacetimeOptions, spacetime, window_edges};
 use crate::ring::{TopologyOptions, sides_of_line, topology};
-use crate::shapes::{Drawing, Grip, Group, Point, Target};
+use crate::shapes::{DragHandle, Drawing, Group, Point, Target};
 use lesson::run::cut::Cut;
 use lesson::run::trace::{FaultIntervalKind, MessageOutcome, Relation, Trace};
 use sim::time::{NodeId, Time};
@@ -40,20 +40,20 @@ fn a_drawing_with_everything_at_once_is_sound() {
             .next()
             .map(|lesson| Rc::new(lesson.run(&lesson::link::Link::parse(other))));
         for cursor in effort::sample(effort::by_level(6, 12, 12), 0..=trace.last()) {
-            let skewed = Cut::at(trace, cursor).with(NodeId(0), trace.last() - cursor);
-            for (axis, from, to, lane_height) in [
+            let skewed = Cut::at(trace, cursor).with_frontier(NodeId(0), trace.last() - cursor);
+            for (axis, window_start, window_end, lane_height) in [
                 (Axis::Time, 0.0, 1.0, 42.0),
                 (Axis::Steps, 0.4, 0.6, 20.0),
                 (Axis::Time, 0.7, 0.71, 8.0),
             ] {
                 let options = SpacetimeOptions {
                     axis,
-                    from,
-                    to,
+                    window_start,
+                    window_end,
                     lane_height,
                     selected: Some(Target::Event(cursor)),
                     hovered: Some(Target::Message(cursor)),
-                    compared: Some(trace.last()),
+                    compared_event: Some(trace.last()),
                     cut: Some(skewed.clone()),
                     previous_run: other
                         .clone()
@@ -63,7 +63,10 @@ fn a_drawing_with_everything_at_once_is_sound() {
                     ..SpacetimeOptions::default()
                 };
                 let scene = spacetime(trace, cursor / 2, &options);
-                check(&scene, &format!("{link} at {cursor}, {axis:?} {from}..{to}"));
+                check(
+                    &scene,
+                    &format!("{link} at {cursor}, {axis:?} {window_start}..{window_end}"),
+                );
                 let limit = crate::diagram::ELEMENTS_MAX;
                 assert!(scene.element_count() <= limit, "{link}: {}", scene.element_count());
             }
@@ -77,7 +80,7 @@ fn compared_events_are_marked_and_joined_by_their_chain() {
         let (a, b) = (trace.last() / 4, trace.last() - 1);
         let options = SpacetimeOptions {
             selected: Some(Target::Event(a)),
-            compared: Some(b),
+            compared_event: Some(b),
             ..SpacetimeOptions::default()
         };
         let scene = spacetime(&trace, trace.last(), &options);
@@ -88,11 +91,11 @@ fn compared_events_are_marked_and_joined_by_their_chain() {
         let rings = |group: &Group, ring: &str| group.shapes.iter().any(|s| class_of(s) == ring);
         assert!(rings(&one, "event-selected") && rings(&two, "event-compared"), "{link}");
         let chained = scene.shapes.iter().any(|shape| class_of(shape) == "chain-path");
-        assert_eq!(chained, trace.relation(a, b) == Relation::Before, "{link}: {a}, {b}");
+        assert_eq!(chained, trace.causal_relation(a, b) == Relation::Before, "{link}: {a}, {b}");
         let Some(chain) = trace.causal_chain(a, b) else { continue };
         for (id, message) in (0..).zip(&trace.messages) {
             let MessageOutcome::Arrived(end) = message.outcome else { continue };
-            let in_chain = chain.windows(2).any(|pair| pair == [message.sent_by, end]);
+            let in_chain = chain.windows(2).any(|pair| pair == [message.send_event, end]);
             let group = group_of(&scene, "letter", Target::Message(id)).expect("drawn");
             assert_eq!(has(&group, "chain"), in_chain, "{link}: {chain:?} and {message:?}");
         }
@@ -102,7 +105,7 @@ fn compared_events_are_marked_and_joined_by_their_chain() {
 #[test]
 fn a_cut_separates_the_events_inside_from_those_outside() {
     for (link, trace) in short_runs() {
-        let cut = Cut::at(&trace, trace.last() / 2).with(NodeId(1), trace.last() / 3);
+        let cut = Cut::at(&trace, trace.last() / 2).with_frontier(NodeId(1), trace.last() / 3);
         let verdict = cut.check_consistency(&trace);
         let options = SpacetimeOptions {
             axis: Axis::Steps,
@@ -114,10 +117,14 @@ fn a_cut_separates_the_events_inside_from_those_outside() {
         assert_eq!(has(group, "consistent"), verdict.consistent, "{link}");
         assert_eq!(group.label, Some(verdict.sentence(&trace)), "{link}");
         assert!(texts(group).len() == 1, "{link}: the verdict is written");
-        assert_eq!(find(&scene, "cut-whole").expect("drawn").grip, Some(Grip::WholeCut));
+        assert_eq!(
+            find(&scene, "cut-whole").expect("drawn").drag_handle,
+            Some(DragHandle::WholeCut)
+        );
         for node in (0..trace.cast.len() as u16).map(NodeId) {
             let all = groups(&scene.shapes);
-            let handle = all.iter().find(|group| group.grip == Some(Grip::CutPoint(node)));
+            let handle =
+                all.iter().find(|group| group.drag_handle == Some(DragHandle::CutPoint(node)));
             let x = handle.unwrap_or_else(|| panic!("{link}: no handle for {node:?}")).at.x;
             for (at, record) in (0..).zip(&trace.records) {
                 if record.node != Some(node) {
@@ -128,14 +135,19 @@ fn a_cut_separates_the_events_inside_from_those_outside() {
                 assert_eq!(left, cut.contains(&trace, at), "{link}: event {at} of {node:?}");
             }
             // Grabbing the handle without moving it does not change the cut.
-            let again =
-                cut.with(node, frontier_at(&trace, &options, node, x)).check_consistency(&trace);
-            assert_eq!(again.orphans, verdict.orphans, "{link}: {node:?}");
+            let again = cut
+                .with_frontier(node, last_node_event_at(&trace, &options, node, x))
+                .check_consistency(&trace);
+            assert_eq!(again.orphan_messages, verdict.orphan_messages, "{link}: {node:?}");
         }
         for (id, message) in (0..).zip(&trace.messages) {
             let Some(group) = group_of(&scene, "letter", Target::Message(id)) else { continue };
-            assert_eq!(has(&group, "channel"), verdict.in_channels.contains(&id), "{message:?}");
-            assert_eq!(has(&group, "orphan"), verdict.orphans.contains(&id), "{message:?}");
+            assert_eq!(
+                has(&group, "channel"),
+                verdict.in_flight_messages.contains(&id),
+                "{message:?}"
+            );
+            assert_eq!(has(&group, "orphan"), verdict.orphan_messages.contains(&id), "{message:?}");
             let marked = groups(&group.shapes).iter().any(|inner| has(inner, "orphan-mark"));
             assert_eq!(marked, has(&group, "orphan"), "{message:?}");
         }
@@ -174,7 +186,10 @@ fn every_delivered_message_has_a_draggable_head() {
         let all = groups(&scene.shapes);
         for (id, message) in (0..).zip(&trace.messages) {
             let arrived = matches!(message.outcome, MessageOutcome::Arrived(_));
-            let grips = all.iter().filter(|group| group.grip == Some(Grip::Arrowhead(id))).count();
+            let grips = all
+                .iter()
+                .filter(|group| group.drag_handle == Some(DragHandle::Arrowhead(id)))
+                .count();
             assert_eq!(grips, usize::from(arrived), "{link}: {message:?}");
         }
     }
@@ -215,7 +230,7 @@ fn hovering_highlights_linked_items() {
         {
             let MessageOutcome::Arrived(end) = message.outcome else { continue };
             let scene = drawn(Some(Target::Message(id)));
-            for event in [message.sent_by, end] {
+            for event in [message.send_event, end] {
                 assert!(linked(&scene, "event", Target::Event(event)), "{link}: {message:?}");
             }
             let scene = drawn(Some(Target::Event(end)));
@@ -246,7 +261,7 @@ fn coordinates_times_and_fractions_agree() {
                     (time_at(&trace, &options, x), time_at(&trace, &options, x + 5.0));
                 assert!(now <= later, "{link}");
                 for node in (0..trace.cast.len() as u16).map(NodeId) {
-                    let at = frontier_at(&trace, &options, node, x);
+                    let at = last_node_event_at(&trace, &options, node, x);
                     let record = trace.record(at);
                     assert!(at == 0 || record.node == Some(node), "{link}: {at} of {node:?}");
                     assert!(axis == Axis::Steps || record.time <= now, "{link}: {at}");

@@ -137,10 +137,13 @@ fn extreme_clocks_are_cheap() {
         .map(|k| format!("{}ms.clock.A.{}s,{}%", 40 * k, k % 7, [10, 1_000][k % 2]))
         .collect();
     let trace = run(&format!("lease?skip=all&do={}", interventions.join("~")));
-    for (from, to, width) in [(0.0, 1.0, 1_400.0), (0.3, 0.3001, 390.0), (0.0, 1.0, 160.0)] {
-        let options = SpacetimeOptions { from, to, width, ..SpacetimeOptions::default() };
+    for (window_start, window_end, width) in
+        [(0.0, 1.0, 1_400.0), (0.3, 0.3001, 390.0), (0.0, 1.0, 160.0)]
+    {
+        let options =
+            SpacetimeOptions { window_start, window_end, width, ..SpacetimeOptions::default() };
         let scene = spacetime(&trace, trace.last() / 2, &options);
-        check(&scene, &format!("{from} {to} {width}"));
+        check(&scene, &format!("{window_start} {window_end} {width}"));
         assert!(scene.element_count() <= ELEMENTS_MAX);
         let strokes = |shape: &Shape| match shape {
             Shape::Path { d, class } if class.starts_with("local-ticks") => d.matches('M').count(),

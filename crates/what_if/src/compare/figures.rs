@@ -17,7 +17,7 @@ pub(super) fn compare(usual: &mut Outcome, now: &mut Outcome) {
     };
     usual.harm.cost = before;
     now.harm.cost = after;
-    if row.measure.is_some_and(|measure| measure.is_wait) {
+    if row.compared_figure.is_some_and(|measure| measure.is_wait) {
         let [usual_wait, wait] = [before, after].map(|amount| duration(Span(amount)));
         usual_row.cell_text += &format!(" after {usual_wait}");
         row.cell_text += &format!(" after {wait}");
@@ -30,7 +30,8 @@ pub(super) fn compare(usual: &mut Outcome, now: &mut Outcome) {
 
 /// Returns the figures in the cells of both rows, if they differ by more than their tolerance.
 fn shown_amounts(usual: &Row, now: &Row) -> Option<[u64; 2]> {
-    let (before, after) = usual.measure.zip(now.measure).filter(|(it, _)| !it.is_wait)?;
+    let (before, after) =
+        usual.compared_figure.zip(now.compared_figure).filter(|(it, _)| !it.is_wait)?;
     // Another result, such as another price, is not better for coming sooner.
     if after.amount < before.amount && now.compared_value != now.cell_text {
         return None;

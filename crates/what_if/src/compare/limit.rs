@@ -8,7 +8,7 @@ use sim::simulation::RunEndReason;
 use sim::time::Span;
 
 /// Returns the notice, unless the run is complete.
-pub fn notice(trace: &Trace, edits: &Edits) -> Option<String> {
+pub fn cutoff_notice(trace: &Trace, edits: &Edits) -> Option<String> {
     let limit = match trace.end_reason {
         RunEndReason::NothingPending | RunEndReason::Settled | RunEndReason::MessagesHeld => {
             return None;

@@ -48,7 +48,8 @@ impl Comparison {
     /// Whether `outcome` differs from the usual one. One without a row cannot be compared.
     pub fn is_changed(&self, outcome: &Outcome) -> bool {
         let Some(row) = &outcome.row else { return false };
-        row_in(&self.baseline_outcomes, &row.key).is_none_or(|usual| row.differs_from(usual))
+        find_outcome_row(&self.baseline_outcomes, &row.key)
+            .is_none_or(|usual| row.differs_from(usual))
     }
 
     /// Returns the harm of the usual outcome with this row.
@@ -69,7 +70,9 @@ impl Comparison {
 fn drop_open(trace: &Trace, own: &mut Vec<Outcome>, other: &mut Vec<Outcome>) {
     if !trace.end_reason.is_final() {
         own.retain(|outcome| !is_open(trace, outcome));
-        other.retain(|outcome| key_of(outcome).is_none_or(|key| row_in(own, key).is_some()));
+        other.retain(|outcome| {
+            key_of(outcome).is_none_or(|key| find_outcome_row(own, key).is_some())
+        });
     }
 }
 
@@ -85,22 +88,23 @@ pub(crate) fn outcome_in<'o>(outcomes: &'o [Outcome], key: &str) -> Option<&'o O
     outcomes.iter().find(|outcome| key_of(outcome) == Some(key))
 }
 
-pub fn row_in<'o>(outcomes: &'o [Outcome], key: &str) -> Option<&'o Row> {
+pub fn find_outcome_row<'o>(outcomes: &'o [Outcome], key: &str) -> Option<&'o Row> {
     outcome_in(outcomes, key)?.row.as_ref()
 }
 
 /// Whether `outcome` is about the state in which the run ends.
-pub fn is_lasting(outcome: &Outcome) -> bool {
+pub fn is_about_final_state(outcome: &Outcome) -> bool {
     outcome.row.as_ref().is_some_and(|row| row.is_final_state)
 }
 
 /// Returns the most important guarantee that `trace` breaks, and `baseline` does not.
 pub fn newly_broken<'t>(trace: &'t Trace, baseline: &Trace) -> Option<&'t Verdict> {
-    let is_new = |verdict: &&Verdict| broken(baseline).all(|other| other.name != verdict.name);
-    trace.statements().most_important(broken(trace).filter(is_new))
+    let is_new =
+        |verdict: &&Verdict| broken_verdicts(baseline).all(|other| other.name != verdict.name);
+    trace.plain_statements().most_important(broken_verdicts(trace).filter(is_new))
 }
 
-pub fn broken(trace: &Trace) -> impl Iterator<Item = &Verdict> {
+pub fn broken_verdicts(trace: &Trace) -> impl Iterator<Item = &Verdict> {
     trace.verdicts.iter().filter(|verdict| matches!(verdict.status, VerdictStatus::Broken(..)))
 }
 

@@ -1,20 +1,20 @@
 //! Relates outcomes to the end of their run: when its last request is over, when its final state
 //! may be told, and which outcomes a run that was cut off leaves open.
 
-use super::is_lasting;
+use super::is_about_final_state;
 use lesson::run::Trace;
 use lesson::run::trace::{MessageOutcome, RecordKind};
 use lesson::telling::Outcome;
 
 /// Whether `outcome` depends on an end that `trace` has not reached.
 pub(super) fn is_open(trace: &Trace, outcome: &Outcome) -> bool {
-    !trace.end_reason.is_final() && (is_lasting(outcome) || outcome.event >= trace.last())
+    !trace.end_reason.is_final() && (is_about_final_state(outcome) || outcome.event >= trace.last())
 }
 
 /// Moves the final state behind every request, which could still have changed it.
 pub(super) fn postpone_final_state(trace: &Trace, outcomes: &mut [Outcome]) {
     let end = outcomes.iter().map(|it| it.event).chain(commands(trace)).max().unwrap_or(0);
-    for outcome in outcomes.iter_mut().filter(|it| is_lasting(it)) {
+    for outcome in outcomes.iter_mut().filter(|it| is_about_final_state(it)) {
         outcome.event = end;
     }
 }

@@ -52,19 +52,19 @@ impl AddedIntervention {
     }
 
     fn effect(&self, trace: &Trace) -> Option<u32> {
-        let AnyIntervention::Message(_, fault) = self.intervention else {
+        let AnyIntervention::MessageFault(_, fault) = self.intervention else {
             return Some(self.fault_interval(trace)?.start_event);
         };
         let message = self.message(trace)?;
         match (fault, message.outcome) {
             (MessageFault::Drop, MessageOutcome::Lost(event, _)) => Some(event),
-            _ => Some(self.injection_event.max(message.sent_by)),
+            _ => Some(self.injection_event.max(message.send_event)),
         }
     }
 
     /// Returns the message that it hits, if that is ever sent.
     pub fn message<'t>(&self, trace: &'t Trace) -> Option<&'t Message> {
-        let AnyIntervention::Message(name, _) = self.intervention else { return None };
+        let AnyIntervention::MessageFault(name, _) = self.intervention else { return None };
         trace.messages.iter().find(|message| message.name == name)
     }
 
@@ -74,11 +74,11 @@ impl AddedIntervention {
     }
 
     /// Returns the event that ends a lasting fault.
-    pub fn end(&self, trace: &Trace) -> Option<u32> {
+    pub fn end_event(&self, trace: &Trace) -> Option<u32> {
         let first_after = |is_wanted: &dyn Fn(u32) -> bool| {
             (self.injection_event..=trace.last()).find(|it| is_wanted(*it))
         };
-        if let AnyIntervention::Message(name, MessageFault::Hold) = self.intervention {
+        if let AnyIntervention::MessageFault(name, MessageFault::Hold) = self.intervention {
             let is_hit = |id: u32| trace.messages[id as usize].name == name;
             let (MessageOutcome::Arrived(end) | MessageOutcome::Lost(end, _)) =
                 self.message(trace)?.outcome
@@ -86,7 +86,7 @@ impl AddedIntervention {
                 return None;
             };
             let delivery = first_after(&|event| {
-                trace.fault_kind(event) == Some(FaultKind::Delivery)
+                trace.fault_kind(event) == Some(FaultKind::ImmediateDelivery)
                     && trace.record(event).message.is_some_and(is_hit)
             });
             return delivery.filter(|event| *event <= end);
@@ -104,18 +104,20 @@ impl AddedIntervention {
     /// Returns the intervention that would end it, if it is a lasting fault.
     pub fn repair(&self, trace: &Trace) -> Option<AnyIntervention> {
         Some(match &self.intervention {
-            AnyIntervention::Message(name, MessageFault::Hold) => {
-                AnyIntervention::Message(*name, MessageFault::Deliver)
+            AnyIntervention::MessageFault(name, MessageFault::Hold) => {
+                AnyIntervention::MessageFault(*name, MessageFault::Deliver)
             }
             _ if self.is_repair() || self.fault_interval(trace).is_none() => return None,
             AnyIntervention::Crash(node) | AnyIntervention::CrashAfter(node, _) => {
                 AnyIntervention::Restart(node.clone())
             }
             AnyIntervention::Pause(node) => AnyIntervention::Resume(node.clone()),
-            AnyIntervention::Clock(node, ..) => {
-                AnyIntervention::Clock(node.clone(), 0, TRUE_RATE_PPM)
+            AnyIntervention::SetClock(node, ..) => {
+                AnyIntervention::SetClock(node.clone(), 0, TRUE_RATE_PPM)
             }
-            AnyIntervention::Disk(node, _) => AnyIntervention::Disk(node.clone(), None),
+            AnyIntervention::SetFsyncLatency(node, _) => {
+                AnyIntervention::SetFsyncLatency(node.clone(), None)
+            }
             _ => AnyIntervention::Heal,
         })
     }
@@ -133,7 +135,7 @@ impl AddedIntervention {
         match self.intervention {
             AnyIntervention::Crash(_) | AnyIntervention::CrashAfter(..) => "crash",
             AnyIntervention::Pause(_) => "pause",
-            AnyIntervention::Split(_) | AnyIntervention::Cut(..) => "cut",
+            AnyIntervention::Partition(_) | AnyIntervention::CutConnections(..) => "cut",
             _ if self.is_repair() => "repair",
             _ => "fault",
         }
@@ -145,14 +147,14 @@ impl AddedIntervention {
             AnyIntervention::Restart(_)
                 | AnyIntervention::Resume(_)
                 | AnyIntervention::Heal
-                | AnyIntervention::Disk(_, None)
-                | AnyIntervention::Clock(_, 0, TRUE_RATE_PPM)
+                | AnyIntervention::SetFsyncLatency(_, None)
+                | AnyIntervention::SetClock(_, 0, TRUE_RATE_PPM)
         )
     }
 
     /// Returns the smaller side of a split in two.
-    pub fn smaller_side(&self, trace: &Trace) -> Option<Vec<NodeId>> {
-        let AnyIntervention::Split(groups) = &self.intervention else { return None };
+    pub fn smaller_partition_side(&self, trace: &Trace) -> Option<Vec<NodeId>> {
+        let AnyIntervention::Partition(groups) = &self.intervention else { return None };
         let all = (0..).map(NodeId).take(trace.cast.len());
         let (first, rest): (Vec<NodeId>, Vec<NodeId>) =
             all.partition(|node| groups[0].contains(&Target::Node(*node)));
@@ -171,7 +173,7 @@ fn begins(intervention: &AnyIntervention, injected: u32, interval: &FaultInterva
         AnyIntervention::CrashAfter(Target::Node(node), _) => {
             interval.start_event >= injected && interval.kind == FaultIntervalKind::Down(*node)
         }
-        AnyIntervention::Command(..) | AnyIntervention::Message(..) => false,
+        AnyIntervention::Command(..) | AnyIntervention::MessageFault(..) => false,
         _ => interval.start_event == injected,
     }
 }

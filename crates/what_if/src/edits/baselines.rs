@@ -18,7 +18,7 @@ pub struct Baselines(Rc<RefCell<Vec<Baseline>>>);
 
 impl Baselines {
     /// Returns the run of `link`, and simulates it only if it is not kept.
-    pub fn run(&self, lesson: &dyn AnyLesson, link: &Link) -> Rc<Trace> {
+    pub fn get_or_run(&self, lesson: &dyn AnyLesson, link: &Link) -> Rc<Trace> {
         let mut kept = self.0.borrow_mut();
         let trace = match kept.iter().position(|(known, _)| known.same_run_in_any_order(link)) {
             Some(index) => kept.remove(index).1,

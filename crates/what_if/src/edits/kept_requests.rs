@@ -31,9 +31,9 @@ struct Request {
 
 /// A request that a link makes in place of its line.
 pub(crate) struct Kept {
-    pub line: u32,
+    pub script_line: u32,
     /// The index in the link's interventions.
-    pub index: usize,
+    pub intervention_index: usize,
     time: Time,
 }
 
@@ -74,7 +74,7 @@ impl ConditionalRequests {
         match longest_matching_script(lesson, place, link) {
             Some(script) if script.interventions.len() < link.interventions.len() => {
                 let unedited = Link { params: link.params.clone(), ..script };
-                ConditionalRequests::read(lesson, &baselines.run(lesson, &unedited))
+                ConditionalRequests::read(lesson, &baselines.get_or_run(lesson, &unedited))
             }
             _ => ConditionalRequests::default(),
         }
@@ -88,8 +88,8 @@ impl ConditionalRequests {
     pub fn unpin_requests_after(&self, mut link: Link, since: Time) -> Link {
         for request in self.all.iter().rev() {
             if let Some(kept) = request.kept_in(&link).filter(|kept| kept.time > since) {
-                link.interventions.remove(kept.index);
-                link.skipped_script_lines.retain(|skip| *skip != kept.line.to_string());
+                link.interventions.remove(kept.intervention_index);
+                link.skipped_script_lines.retain(|skip| *skip != kept.script_line.to_string());
             }
         }
         link.skipped_script_lines
@@ -152,7 +152,7 @@ impl ConditionalRequests {
     }
 
     fn time_of_kept_fault(&self, skip: &str) -> Option<Time> {
-        let (line, time) = timed_line(skip).filter(|_| self.later_fault.is_some())?;
+        let (line, time) = parse_timed_skip(skip).filter(|_| self.later_fault.is_some())?;
         self.all.iter().all(|request| request.line != line).then_some(time)
     }
 }
@@ -172,10 +172,10 @@ impl Request {
                 link.interventions.iter().filter_map(|intervention| split_time(intervention));
             time > self.usual && all.any(|(other, _)| other.after(OVERDUE_WAIT) == time)
         };
-        link.interventions.iter().enumerate().find_map(|(index, intervention)| {
+        link.interventions.iter().enumerate().find_map(|(intervention_index, intervention)| {
             let (time, text) = split_time(intervention)?;
             let is_kept = text == self.text && (time == self.usual || follows_a_fault(time));
-            is_kept.then_some(Kept { line: self.line, index, time })
+            is_kept.then_some(Kept { script_line: self.line, intervention_index, time })
         })
     }
 }
@@ -190,7 +190,7 @@ fn later_fault(declared: &[(u32, String)]) -> Option<(u32, Time)> {
 }
 
 /// Returns the line and the time of a skip such as `9.1.1s`.
-pub fn timed_line(skip: &str) -> Option<(u32, Time)> {
+pub fn parse_timed_skip(skip: &str) -> Option<(u32, Time)> {
     let (line, time) = skip.split_once('.').filter(|_| skip.ends_with('s'))?;
     Some((line.parse().ok()?, Time(parse_us(time)?)))
 }

@@ -60,7 +60,7 @@ impl Edits {
             != (&link.interventions, &link.skipped_script_lines)
         {
             let unedited = Link { params: link.params.clone(), ..script.clone() };
-            let unedited = baselines.run(lesson, &unedited);
+            let unedited = baselines.get_or_run(lesson, &unedited);
             let kept = ConditionalRequests::read(lesson, &unedited).kept_in(link);
             edits.compare_links(lesson, [link, &script], trace, &kept);
             edits.compare_skips(trace, &unedited, &kept);
@@ -78,12 +78,12 @@ impl Edits {
     }
 
     /// Returns the cause in the row with this key, once the outcomes are compared.
-    pub fn cause_in(&self, key: &str) -> Option<&str> {
+    pub fn outcome_cause(&self, key: &str) -> Option<&str> {
         Some(&outcome_in(&self.comparison.get()?.edited_outcomes, key)?.cause)
     }
 
     /// Whether the edits get a **What if** card.
-    pub fn has_what_if(&self) -> bool {
+    pub fn has_what_if_card(&self) -> bool {
         self.additions().next().is_some() || !self.rules_off.is_empty()
     }
 
@@ -115,7 +115,7 @@ impl Edits {
         // A workload is another script.
         if changed.contains(&"workload") {
             let unedited = self.baseline.as_deref().unwrap_or(trace);
-            if first_difference(&baselines.run(lesson, plain), unedited).is_some() {
+            if first_difference(&baselines.get_or_run(lesson, plain), unedited).is_some() {
                 self.depart_at(0);
             }
         }
@@ -131,9 +131,10 @@ impl Edits {
         self.rules_off
             .retain(|rule| restored.line(rule.line).is_some_and(|it| !restored.is_off(it)));
         if self.rules_off.is_empty() {
-            self.baseline.get_or_insert_with(|| baselines.run(lesson, plain));
+            self.baseline.get_or_insert_with(|| baselines.get_or_run(lesson, plain));
         } else {
-            self.baseline = Some(baselines.run(lesson, &with_rules_on(link, &self.rules_off)));
+            self.baseline =
+                Some(baselines.get_or_run(lesson, &with_rules_on(link, &self.rules_off)));
         }
     }
 
@@ -155,7 +156,9 @@ impl Edits {
                 missing.remove(position);
                 continue;
             }
-            if planned.parse_error.is_some() || kept.iter().any(|kept| kept.index == index) {
+            if planned.parse_error.is_some()
+                || kept.iter().any(|kept| kept.intervention_index == index)
+            {
                 continue;
             }
             let Ok((_, intervention)) = AnyIntervention::parse(&commands, &trace.cast, text) else {
@@ -192,7 +195,7 @@ impl Edits {
     fn compare_skips(&mut self, trace: &Trace, unedited: &Trace, kept: &[Kept]) {
         for ours in &trace.interventions {
             let InterventionSource::Script(line) = ours.source else { continue };
-            if kept.iter().any(|kept| kept.line == line) {
+            if kept.iter().any(|kept| kept.script_line == line) {
                 continue;
             }
             let theirs = unedited
@@ -229,7 +232,7 @@ fn without_drawer_settings(
 ) -> Option<Link> {
     let storyboard = lesson.storyboard()?;
     let hidden = storyboard.chapters[place.0].hidden_settings;
-    let names = storyboard.settings.iter().map(|(name, _)| *name);
+    let names = storyboard.shown_settings.iter().map(|(name, _)| *name);
     let names: Vec<&str> = names.filter(|name| !hidden.contains(name)).collect();
     let mut plain = with_settings_of(lesson, &names, script, link);
     // The script may be that for a setting from the drawer, or one which the chapter hides.

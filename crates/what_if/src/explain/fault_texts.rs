@@ -10,7 +10,7 @@ use lesson::link::intervention::Target::{self, Node};
 use lesson::live::duration;
 use lesson::run::Trace;
 use lesson::run::trace::{Message, MessageOutcome, PlannedIntervention};
-use lesson::telling::{AnyStory, Disturbance};
+use lesson::telling::{AnyStory, FaultOrRepair};
 use sim::fault::MessageFault;
 use sim::simulation::LossReason;
 use sim::time::NodeId;
@@ -26,7 +26,8 @@ pub struct FaultTexts<'t> {
 
 impl FaultTexts<'_> {
     pub fn title(self, fault: &AddedIntervention) -> String {
-        let about = |node: NodeId, verb: &str| format!("{} {verb}", capitalize(&self.noun(node)));
+        let about =
+            |node: NodeId, verb: &str| format!("{} {verb}", capitalize(&self.noun_for_node(node)));
         match fault.intervention {
             AnyIntervention::CrashAfter(Node(node), _)
                 if fault.fault_interval(self.trace).is_none() =>
@@ -39,33 +40,43 @@ impl FaultTexts<'_> {
             AnyIntervention::Restart(Node(node)) => about(node, "restarts"),
             AnyIntervention::Pause(Node(node)) => about(node, "pauses"),
             AnyIntervention::Resume(Node(node)) => about(node, "resumes"),
-            AnyIntervention::Clock(Node(node), offset, rate) => {
-                format!("The clock of {} {}", self.noun(node), clock_texts::change(offset, rate))
+            AnyIntervention::SetClock(Node(node), offset, rate) => {
+                format!(
+                    "The clock of {} {}",
+                    self.noun_for_node(node),
+                    clock_texts::change(offset, rate)
+                )
             }
-            AnyIntervention::Disk(Node(node), None) => {
-                format!("The disk of {} is repaired", self.noun(node))
+            AnyIntervention::SetFsyncLatency(Node(node), None) => {
+                format!("The disk of {} is repaired", self.noun_for_node(node))
             }
-            AnyIntervention::Disk(Node(node), Some(span)) => {
-                format!("The disk of {} takes {} per write", self.noun(node), duration(span))
+            AnyIntervention::SetFsyncLatency(Node(node), Some(span)) => {
+                format!(
+                    "The disk of {} takes {} per write",
+                    self.noun_for_node(node),
+                    duration(span)
+                )
             }
-            AnyIntervention::Command(Node(node), ..) => format!("A fault at {}", self.noun(node)),
-            AnyIntervention::Split(_) => self.split_title(fault),
-            AnyIntervention::Cut(ref from, ref to) => self.cut_title(from, to),
+            AnyIntervention::Command(Node(node), ..) => {
+                format!("A fault at {}", self.noun_for_node(node))
+            }
+            AnyIntervention::Partition(_) => self.split_title(fault),
+            AnyIntervention::CutConnections(ref from, ref to) => self.cut_title(from, to),
             AnyIntervention::Heal => "The network is repaired".to_string(),
-            AnyIntervention::Message(name, kind) => {
-                format!("A message to {} is {}", self.noun(name.to), participle(kind))
+            AnyIntervention::MessageFault(name, kind) => {
+                format!("A message to {} is {}", self.noun_for_node(name.to), participle(kind))
             }
             _ => fault.description.clone(),
         }
     }
 
     /// Returns the text of the fault's part.
-    pub fn meaning(self, fault: &AddedIntervention) -> String {
+    pub fn explanation(self, fault: &AddedIntervention) -> String {
         let disturbance = self.disturbance(fault);
         let own = disturbance
             .and_then(|it| self.story.fault_meaning(self.trace, &it, fault.effect_event));
         match (own, &fault.intervention) {
-            (Some(own), AnyIntervention::Message(..)) => {
+            (Some(own), AnyIntervention::MessageFault(..)) => {
                 format!("{} {own}", self.general_meaning(fault))
             }
             (Some(own), _) => own,
@@ -73,19 +84,19 @@ impl FaultTexts<'_> {
         }
     }
 
-    fn disturbance(self, fault: &AddedIntervention) -> Option<Disturbance> {
+    fn disturbance(self, fault: &AddedIntervention) -> Option<FaultOrRepair> {
         Some(match fault.intervention {
             AnyIntervention::Crash(Node(node)) | AnyIntervention::CrashAfter(Node(node), _) => {
-                fault.fault_interval(self.trace).map(|_| Disturbance::Crash(node))?
+                fault.fault_interval(self.trace).map(|_| FaultOrRepair::Crash(node))?
             }
-            AnyIntervention::Restart(Node(node)) => Disturbance::Restart(node),
-            AnyIntervention::Pause(Node(node)) => Disturbance::Pause(node),
-            AnyIntervention::Command(Node(node), verb, _) => Disturbance::Command(node, verb),
-            AnyIntervention::Message(name, kind) => {
+            AnyIntervention::Restart(Node(node)) => FaultOrRepair::Restart(node),
+            AnyIntervention::Pause(Node(node)) => FaultOrRepair::Pause(node),
+            AnyIntervention::Command(Node(node), verb, _) => FaultOrRepair::Command(node, verb),
+            AnyIntervention::MessageFault(name, kind) => {
                 let index = self.trace.messages.iter().position(|it| it.name == name)?;
-                Disturbance::Message(index, kind)
+                FaultOrRepair::Message(index, kind)
             }
-            _ => Disturbance::Split(fault.smaller_side(self.trace)?),
+            _ => FaultOrRepair::Split(fault.smaller_partition_side(self.trace)?),
         })
     }
 
@@ -107,22 +118,24 @@ impl FaultTexts<'_> {
             AnyIntervention::Resume(_) => {
                 "It goes on where it stopped, with any messages that have waited."
             }
-            AnyIntervention::Split(_) => {
+            AnyIntervention::Partition(_) => {
                 "Every message across the cut is lost, and its sender is not told."
             }
             AnyIntervention::Heal => {
                 "New messages get through again, but those that were lost stay lost."
             }
-            AnyIntervention::Cut(from, to) => {
+            AnyIntervention::CutConnections(from, to) => {
                 return self.cut_meaning(from, to, fault.effect_event);
             }
-            AnyIntervention::Clock(_, offset, rate) => return clock_texts::meaning(*offset, *rate),
-            AnyIntervention::Disk(_, Some(_)) => {
+            AnyIntervention::SetClock(_, offset, rate) => {
+                return clock_texts::meaning(*offset, *rate);
+            }
+            AnyIntervention::SetFsyncLatency(_, Some(_)) => {
                 "This matters only where the node waits for a write to reach its disk (fsync). It \
                  keeps running meanwhile, and the network is as fast as before."
             }
-            AnyIntervention::Disk(_, None) => "Its writes take their usual time again.",
-            AnyIntervention::Message(_, kind) => return self.message_meaning(fault, *kind),
+            AnyIntervention::SetFsyncLatency(_, None) => "Its writes take their usual time again.",
+            AnyIntervention::MessageFault(_, kind) => return self.message_meaning(fault, *kind),
             _ => &self.trace.record(fault.injection_event).text,
         };
         sentence.to_string()
@@ -132,7 +145,7 @@ impl FaultTexts<'_> {
         let Some(message) = fault.message(self.trace) else {
             return "That message is never sent in this run.".to_string();
         };
-        let it = self.message(message);
+        let it = self.message_with_sender(message);
         match kind {
             MessageFault::Drop => format!("The network loses {it}, and the sender is not told."),
             MessageFault::Duplicate => format!("The network now carries two copies of {it}."),
@@ -143,11 +156,11 @@ impl FaultTexts<'_> {
     }
 
     fn split_title(self, fault: &AddedIntervention) -> String {
-        let side = fault.smaller_side(self.trace).unwrap_or_default();
+        let side = fault.smaller_partition_side(self.trace).unwrap_or_default();
         if side.is_empty() || side.len() > NAMED_MAX {
             return "The network splits".to_string();
         }
-        let nouns: Vec<String> = side.into_iter().map(|node| self.noun(node)).collect();
+        let nouns: Vec<String> = side.into_iter().map(|node| self.noun_for_node(node)).collect();
         format!("Cut off: {}", nouns.join(", "))
     }
 
@@ -166,20 +179,20 @@ impl FaultTexts<'_> {
         let is_way_back = |(sender, receiver): &(NodeId, NodeId)| {
             to.contains(&Node(*sender)) && from.contains(&Node(*receiver))
         };
-        if self.trace.state_queries().cuts(event).iter().any(is_way_back) {
+        if self.trace.state_queries().cut_connections(event).iter().any(is_way_back) {
             return lost;
         }
         lost + " The other direction stays open, and neither side is told about the cut."
     }
 
     pub(super) fn loss(self, message: &Message) -> String {
-        let it = self.message(message);
-        let receiver = self.noun(message.name.to);
+        let it = self.message_with_sender(message);
+        let receiver = self.noun_for_node(message.name.to);
         match message.outcome {
-            MessageOutcome::Lost(_, LossReason::Down) => {
+            MessageOutcome::Lost(_, LossReason::ReceiverDown) => {
                 format!("{it} is lost, because {receiver} is down.")
             }
-            MessageOutcome::Lost(_, LossReason::Cut) => {
+            MessageOutcome::Lost(_, LossReason::LinkCut) => {
                 format!("{it} is lost at the cut, on its way to {receiver}.")
             }
             _ => format!("{it} is lost on its way to {receiver}."),
@@ -192,39 +205,40 @@ impl FaultTexts<'_> {
         let is_unmoved = keeps_state(self.trace, node, event);
         let has_sequel = self.trace.records.iter().any(|it| it.cause == Some(event));
         let sent = self.trace.record(event).sent.first();
-        let reaction = match sent.map(|id| self.quoted(&self.trace.messages[*id as usize])) {
+        let reaction = match sent.map(|id| self.quoted_message(&self.trace.messages[*id as usize]))
+        {
             Some(reply) if is_unmoved => format!("It sends {reply}, but its state stays the same."),
             Some(reply) => format!("It reacts by sending {reply}."),
             None if has_sequel => "It handles this copy too.".to_string(),
             None if is_unmoved => "It ignores this copy.".to_string(),
             None => "It sends no immediate reply.".to_string(),
         };
-        let receiver = capitalize(&self.noun(node));
-        format!("{receiver} gets {} a second time. {reaction}", self.message(message))
+        let receiver = capitalize(&self.noun_for_node(node));
+        format!("{receiver} gets {} a second time. {reaction}", self.message_with_sender(message))
     }
 
     /// Names a message with its sender.
-    pub fn message(self, message: &Message) -> String {
-        format!("{} from {}", self.quoted(message), self.noun(message.name.from))
+    pub fn message_with_sender(self, message: &Message) -> String {
+        format!("{} from {}", self.quoted_message(message), self.noun_for_node(message.name.from))
     }
 
-    pub fn quoted(self, message: &Message) -> String {
+    pub fn quoted_message(self, message: &Message) -> String {
         quote(self.trace.message_title(message))
     }
 
     /// Quotes a command for `node`, without that node's name.
-    pub fn command(self, node: NodeId, intervention: &PlannedIntervention) -> String {
+    pub fn quoted_command(self, node: NodeId, intervention: &PlannedIntervention) -> String {
         quote(intervention.text.trim_start_matches(&format!("{}: ", self.trace.name(node))))
     }
 
-    pub fn noun(self, node: NodeId) -> String {
+    pub fn noun_for_node(self, node: NodeId) -> String {
         let own = self.story.noun_for_node(self.trace.name(node));
-        own.map_or_else(|| self.trace.machine_name(node), String::from)
+        own.map_or_else(|| self.trace.name_in_fault_text(node), String::from)
     }
 
     fn nouns(self, targets: &[Target]) -> String {
         let nodes = targets.iter().filter_map(Target::node);
-        english_list(&nodes.map(|node| self.noun(node)).collect::<Vec<_>>())
+        english_list(&nodes.map(|node| self.noun_for_node(node)).collect::<Vec<_>>())
     }
 }
 

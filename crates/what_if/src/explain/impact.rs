@@ -70,7 +70,7 @@ impl Hit<'_> {
 }
 
 /// Returns the message that arrives at `event`, if `fault` has stopped its sender meanwhile.
-pub fn sent_just_before<'t>(
+pub fn in_flight_from_stopped<'t>(
     fault: &AddedIntervention,
     trace: &'t Trace,
     event: u32,
@@ -82,7 +82,7 @@ pub fn sent_just_before<'t>(
         FaultIntervalKind::Down(id) | FaultIntervalKind::Paused(id) => id == sender,
         _ => false,
     };
-    (stops_sender && (message.sent_by..event).contains(&interval.start_event)).then_some(message)
+    (stops_sender && (message.send_event..event).contains(&interval.start_event)).then_some(message)
 }
 
 /// Whether `time` is in the interval of a fault.
@@ -114,7 +114,7 @@ pub(super) fn usual_intervention<'b>(
 }
 
 fn message_hit<'t>(fault: &AddedIntervention, trace: &'t Trace) -> Option<(u32, Hit<'t>)> {
-    let AnyIntervention::Message(name, kind) = fault.intervention else { return None };
+    let AnyIntervention::MessageFault(name, kind) = fault.intervention else { return None };
     let message = fault.message(trace)?;
     match (kind, message.outcome) {
         (MessageFault::Duplicate, _) => {
@@ -135,16 +135,16 @@ fn meets<'t>(
 ) -> Option<(u32, Hit<'t>)> {
     let name = message.name;
     let end = interval.end_event.unwrap_or(u32::MAX);
-    if message.sent_by >= end {
+    if message.send_event >= end {
         return None;
     }
     match (&interval.kind, message.outcome) {
-        (FaultIntervalKind::Down(node), MessageOutcome::Lost(event, LossReason::Down))
+        (FaultIntervalKind::Down(node), MessageOutcome::Lost(event, LossReason::ReceiverDown))
             if *node == name.to =>
         {
             (interval.start_event..end).contains(&event).then_some((event, Hit::Lost(message)))
         }
-        (FaultIntervalKind::Cut(pairs), MessageOutcome::Lost(event, LossReason::Cut))
+        (FaultIntervalKind::Cut(pairs), MessageOutcome::Lost(event, LossReason::LinkCut))
             if event > interval.start_event =>
         {
             pairs.contains(&(name.from, name.to)).then_some((event, Hit::Lost(message)))
@@ -152,7 +152,7 @@ fn meets<'t>(
         (FaultIntervalKind::Paused(node), _)
             if *node == name.to && waits(trace, interval, message) =>
         {
-            Some((message.sent_by.max(interval.start_event), Hit::Queued(message)))
+            Some((message.send_event.max(interval.start_event), Hit::Queued(message)))
         }
         _ => None,
     }
@@ -164,7 +164,7 @@ fn waits(trace: &Trace, pause: &FaultInterval, message: &Message) -> bool {
         (None, MessageOutcome::InFlight(None)) => message.held_at.is_none(),
         (
             Some(end),
-            MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, LossReason::Down),
+            MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, LossReason::ReceiverDown),
         ) => event > end && trace.record(event).time == trace.record(end).time,
         _ => false,
     }

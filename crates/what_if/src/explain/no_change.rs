@@ -4,7 +4,7 @@
 use super::fault_texts::FaultTexts;
 use super::impact::{Hit, arrival, hits, is_during};
 use super::substitutes::substitute;
-use crate::compare::{Comparison, is_lasting};
+use crate::compare::{Comparison, is_about_final_state};
 use crate::edits::Edits;
 use crate::edits::additions::AddedIntervention;
 use lesson::kit::words::{capitalize, count_in_words};
@@ -25,11 +25,14 @@ pub struct NoChangeExplainer<'t> {
 
 /// Whether a message on these `connections` fails to arrive during `cut`, for any reason.
 fn is_forestalled(trace: &Trace, cut: &FaultInterval, connections: &[(NodeId, NodeId)]) -> bool {
-    let sent = trace.messages.iter().filter(|it| cut.end_event.is_none_or(|end| it.sent_by < end));
+    let sent =
+        trace.messages.iter().filter(|it| cut.end_event.is_none_or(|end| it.send_event < end));
     let mut crossing = sent.filter(|it| connections.contains(&(it.name.from, it.name.to)));
     crossing.any(|message| match message.outcome {
         MessageOutcome::Lost(event, _) => event > cut.start_event,
-        MessageOutcome::InFlight(arrival) => arrival.is_none() && message.sent_by > cut.start_event,
+        MessageOutcome::InFlight(arrival) => {
+            arrival.is_none() && message.send_event > cut.start_event
+        }
         MessageOutcome::Arrived(_) => false,
     })
 }
@@ -46,7 +49,7 @@ impl NoChangeExplainer<'_> {
             may_delay |= own.iter().any(|(_, hit)| !matches!(hit, Hit::Repeated(_)));
             may_delay |= matches!(fault.intervention, AnyIntervention::Command(..));
             may_delay |=
-                matches!(fault.intervention, AnyIntervention::Message(_, MessageFault::Hold))
+                matches!(fault.intervention, AnyIntervention::MessageFault(_, MessageFault::Hold))
                     && fault.message(self.texts.trace).is_some();
             sentences.extend(self.head_start(fault));
             if all.is_empty() {
@@ -92,7 +95,7 @@ impl NoChangeExplainer<'_> {
         let Some(first) = self.baseline.messages.iter().find(|it| !is_kept(it)) else {
             return "Your fault neither stops nor delays any message.".to_string();
         };
-        let it = FaultTexts { trace: self.baseline, ..self.texts }.message(first);
+        let it = FaultTexts { trace: self.baseline, ..self.texts }.message_with_sender(first);
         format!("Your fault first affects {it}, but not in a way that alters a result.")
     }
 
@@ -120,13 +123,16 @@ impl NoChangeExplainer<'_> {
                     "Each message across your {noun} is stopped by another fault anyway."
                 ));
             }
-            FaultIntervalKind::Cut(_) if matches!(fault.intervention, AnyIntervention::Cut(..)) => {
+            FaultIntervalKind::Cut(_)
+                if matches!(fault.intervention, AnyIntervention::CutConnections(..)) =>
+            {
                 (None, "message travels in the blocked direction".to_string())
             }
             FaultIntervalKind::Cut(_) => (None, "message has to cross it".to_string()),
-            FaultIntervalKind::Down(node) | FaultIntervalKind::Paused(node) => {
-                (Some(node), format!("message or request reaches {}", self.texts.noun(node)))
-            }
+            FaultIntervalKind::Down(node) | FaultIntervalKind::Paused(node) => (
+                Some(node),
+                format!("message or request reaches {}", self.texts.noun_for_node(node)),
+            ),
         };
         let first = if interval.end_event.is_some() {
             format!("While your {noun} lasts, no {subject}.")
@@ -153,7 +159,7 @@ impl NoChangeExplainer<'_> {
 
     fn without_interval(&self, fault: &AddedIntervention) -> Option<String> {
         let kind = match fault.intervention {
-            AnyIntervention::Message(_, kind) => kind,
+            AnyIntervention::MessageFault(_, kind) => kind,
             AnyIntervention::Command(..) => return Some(self.traffic()),
             AnyIntervention::CrashAfter(..) => {
                 return Some("The node never sends the message that would crash it.".to_string());
@@ -163,7 +169,7 @@ impl NoChangeExplainer<'_> {
         let Some(message) = fault.message(self.texts.trace) else {
             return Some("The message that you chose is never sent.".to_string());
         };
-        let it = self.texts.message(message);
+        let it = self.texts.message_with_sender(message);
         let mut copies = self.texts.trace.messages.iter().filter(|it| it.name == message.name);
         let has_arrived = copies.any(|copy| arrival(copy).is_some());
         Some(match kind {
@@ -180,7 +186,7 @@ impl NoChangeExplainer<'_> {
     }
 
     fn idle_disk(&self, interval: &FaultInterval, node: NodeId) -> String {
-        let name = self.texts.noun(node);
+        let name = self.texts.noun_for_node(node);
         let writes = self.baseline.records.iter().filter(|it| it.kind == RecordKind::Fsynced);
         let mut own = writes.filter(|it| it.node == Some(node));
         if own.clone().next().is_none() {
@@ -199,7 +205,7 @@ impl NoChangeExplainer<'_> {
         };
         let now = timers(self.texts.trace);
         let usual = timers(self.baseline);
-        let name = self.texts.noun(node);
+        let name = self.texts.noun_for_node(node);
         if now.is_empty() && usual.is_empty() {
             format!("No timer of {name} fires in this run, and the time it reads alters no result.")
         } else if now.starts_with(&usual) {
@@ -214,7 +220,7 @@ impl NoChangeExplainer<'_> {
         let [(_, Hit::Lost(message) | Hit::Queued(message))] = hits else {
             return format!("Everything that your {noun} stops is lost without it too.");
         };
-        let it = self.texts.message(message);
+        let it = self.texts.message_with_sender(message);
         format!("Your {noun} hits only {it}, which is lost without it too.")
     }
 
@@ -226,8 +232,8 @@ impl NoChangeExplainer<'_> {
             _ => None,
         });
         let (_, first) = lost.clone().min_by_key(|(event, _)| *event)?;
-        let receiver = self.texts.noun(first.name.to);
-        let it = self.texts.message(first);
+        let receiver = self.texts.noun_for_node(first.name.to);
+        let it = self.texts.message_with_sender(first);
         let substitute = self.substitute(first);
         let messages = match lost.count() {
             1 => return Some(format!("{it} does not reach {receiver}{substitute}.")),
@@ -247,19 +253,19 @@ impl NoChangeExplainer<'_> {
         Some(match first {
             Hit::Lost(_) => return None,
             Hit::Queued(message) => {
-                let receiver = texts.noun(message.name.to);
+                let receiver = texts.noun_for_node(message.name.to);
                 if arrival(message).is_some() {
                     let queued = hits.iter().filter(|(_, hit)| matches!(hit, Hit::Queued(_)));
                     let messages = count_in_words(queued.count(), "message");
                     format!("Your pause holds up {messages}, which {receiver} handles afterwards.")
                 } else {
-                    let it = texts.message(message);
+                    let it = texts.message_with_sender(message);
                     format!("{it} stays unread at {receiver}{}.", self.substitute(message))
                 }
             }
             Hit::Delayed(message) => {
                 let wait = duration(texts.trace.record(event).time.since(message.sent_at));
-                let it = texts.message(message);
+                let it = texts.message_with_sender(message);
                 match substitute(texts, self.baseline, message) {
                     Some(clause) => format!("{it} still arrives after {wait}, and {clause}."),
                     None => format!("{it} is not lost, and arrives after {wait}."),
@@ -271,18 +277,18 @@ impl NoChangeExplainer<'_> {
             {
                 format!(
                     "The step {} only waits until your pause ends.",
-                    texts.command(node, intervention)
+                    texts.quoted_command(node, intervention)
                 )
             }
             Hit::Refused(node, intervention) | Hit::Postponed(node, intervention) => {
                 format!(
                     "Your {noun} stops {}, but no result needs it.",
-                    texts.command(node, intervention)
+                    texts.quoted_command(node, intervention)
                 )
             }
             Hit::Written(node) => {
                 let writes = count_in_words(hits.len(), "write");
-                format!("The disk of {} still completes {writes}.", texts.noun(node))
+                format!("The disk of {} still completes {writes}.", texts.noun_for_node(node))
             }
         })
     }
@@ -291,8 +297,10 @@ impl NoChangeExplainer<'_> {
     fn waits(&self, comparison: &Comparison, onset: u32) -> Option<String> {
         let trace = self.texts.trace;
         let mut longest = None;
-        for outcome in
-            comparison.edited_outcomes.iter().filter(|it| !is_lasting(it) && it.event >= onset)
+        for outcome in comparison
+            .edited_outcomes
+            .iter()
+            .filter(|it| !is_about_final_state(it) && it.event >= onset)
         {
             let Some(usual) = comparison.baseline_outcome_of(outcome) else { continue };
             let wait =

@@ -12,12 +12,12 @@ use lesson::run::trace::{FaultInterval, FaultIntervalKind, PlannedIntervention};
 use sim::time::{NodeId, Span};
 use std::mem::discriminant;
 
-pub struct Clash {
+pub struct ScriptConflict {
     pub event: u32,
     pub text: String,
 }
 
-pub struct ClashFinder<'t> {
+pub struct ScriptConflictFinder<'t> {
     texts: FaultTexts<'t>,
     trace: &'t Trace,
     baseline: &'t Trace,
@@ -28,9 +28,9 @@ pub struct ClashFinder<'t> {
     preempted: Vec<u32>,
 }
 
-impl<'t> ClashFinder<'t> {
+impl<'t> ScriptConflictFinder<'t> {
     /// Returns the clashes of the reader's faults and repairs, if there are any.
-    pub fn find(texts: FaultTexts<'t>, edits: &'t Edits) -> Vec<Clash> {
+    pub fn find(texts: FaultTexts<'t>, edits: &'t Edits) -> Vec<ScriptConflict> {
         let baseline = edits.baseline.as_deref().filter(|_| !edits.faults.is_empty());
         let Some(baseline) = baseline else { return Vec::new() };
         let trace = texts.trace;
@@ -38,7 +38,8 @@ impl<'t> ClashFinder<'t> {
         for own in edits.faults.iter().filter_map(|fault| fault.fault_interval(trace)) {
             scripted.retain(|it| *it != own);
         }
-        let mut it = ClashFinder { texts, trace, baseline, edits, scripted, preempted: Vec::new() };
+        let mut it =
+            ScriptConflictFinder { texts, trace, baseline, edits, scripted, preempted: Vec::new() };
         it.preempted = trace
             .interventions
             .iter()
@@ -51,7 +52,7 @@ impl<'t> ClashFinder<'t> {
     }
 
     /// Says so if the reader's `repair` also ends a fault of the script.
-    fn overreach(&self, repair: &AddedIntervention) -> Option<Clash> {
+    fn overreach(&self, repair: &AddedIntervention) -> Option<ScriptConflict> {
         let is_ended =
             |it: &&FaultInterval| repair.is_repair() && it.end_event == Some(repair.effect_event);
         let own = self
@@ -73,11 +74,11 @@ impl<'t> ClashFinder<'t> {
             return None;
         };
         let text = format!("Your repair {effect}. That alone can change later results.");
-        Some(Clash { event: repair.effect_event, text })
+        Some(ScriptConflict { event: repair.effect_event, text })
     }
 
     /// Returns the first fault of the script that no longer happens.
-    fn omission(&self) -> Option<Clash> {
+    fn omission(&self) -> Option<ScriptConflict> {
         if self.edits.first_unscripted_event.is_some() || !self.trace.end_reason.is_final() {
             return None;
         }
@@ -89,7 +90,7 @@ impl<'t> ClashFinder<'t> {
              that lead there, and your run takes another course.",
             duration(Span(time.0))
         );
-        Some(Clash { event: event.max(self.edits.first_effect_event()), text })
+        Some(ScriptConflict { event: event.max(self.edits.first_effect_event()), text })
     }
 
     fn preemption(&self, intervention: &PlannedIntervention) -> Option<u32> {
@@ -98,7 +99,7 @@ impl<'t> ClashFinder<'t> {
         (is_stop && self.has_stopped(self.trace.record(event).node?, event)).then_some(event)
     }
 
-    fn early_repair(&self, intervention: &PlannedIntervention) -> Option<Clash> {
+    fn early_repair(&self, intervention: &PlannedIntervention) -> Option<ScriptConflict> {
         let event = self.newly_ineffective(intervention)?;
         let usual_event = usual_intervention(self.baseline, intervention)?.event;
         let usual = self.baseline.fault_intervals.iter().find(|it| it.end_event == usual_event)?;
@@ -106,10 +107,10 @@ impl<'t> ClashFinder<'t> {
         same.next().filter(|first| first.start_event > event)?;
         let (fault, repair) = match usual.kind {
             FaultIntervalKind::Down(node) => {
-                (format!("crash of {}", self.texts.noun(node)), "restart")
+                (format!("crash of {}", self.texts.noun_for_node(node)), "restart")
             }
             FaultIntervalKind::Paused(node) => {
-                (format!("pause of {}", self.texts.noun(node)), "repair")
+                (format!("pause of {}", self.texts.noun_for_node(node)), "repair")
             }
             FaultIntervalKind::Cut(_) => ("cut".to_string(), "repair"),
             _ => return None,
@@ -118,7 +119,7 @@ impl<'t> ClashFinder<'t> {
             "Your fault delays the chapter’s own {fault}, but not the {repair} that should follow \
              it. So that {repair} comes too early, and has no effect."
         );
-        Some(Clash { event, text })
+        Some(ScriptConflict { event, text })
     }
 
     /// Compares the numbers of faults of each kind, because a script may choose its node by role.
@@ -132,14 +133,14 @@ impl<'t> ClashFinder<'t> {
         };
         let usual = self.baseline.fault_intervals.iter().rfind(is_omitted)?;
         let action = match usual.kind {
-            FaultIntervalKind::Down(node) => format!("crashes {}", self.texts.noun(node)),
-            FaultIntervalKind::Paused(node) => format!("pauses {}", self.texts.noun(node)),
+            FaultIntervalKind::Down(node) => format!("crashes {}", self.texts.noun_for_node(node)),
+            FaultIntervalKind::Paused(node) => format!("pauses {}", self.texts.noun_for_node(node)),
             FaultIntervalKind::Cut(_) => "cuts the network".to_string(),
             FaultIntervalKind::ClockSkewed(node) => {
-                format!("sets the clock of {}", self.texts.noun(node))
+                format!("sets the clock of {}", self.texts.noun_for_node(node))
             }
             FaultIntervalKind::SlowDisk(node) => {
-                format!("sets the disk speed of {}", self.texts.noun(node))
+                format!("sets the disk speed of {}", self.texts.noun_for_node(node))
             }
         };
         Some((usual.start_event, action))

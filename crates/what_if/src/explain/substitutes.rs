@@ -51,7 +51,7 @@ fn repetition(
 /// Returns the events that have led to `message`, the latest first.
 fn causes<'t>(trace: &'t Trace, message: &Message) -> impl Iterator<Item = &'t Record> + use<'t> {
     let earlier = |event: &u32| trace.record(*event).cause.filter(|cause| cause < event);
-    std::iter::successors(Some(message.sent_by), earlier).map(|event| trace.record(event))
+    std::iter::successors(Some(message.send_event), earlier).map(|event| trace.record(event))
 }
 
 /// Returns the event at which `missed` arrives in `baseline`, if that leads to no further step.
@@ -66,21 +66,22 @@ fn quiet_arrival(baseline: &Trace, missed: &Message) -> Option<u32> {
 /// Says so if a message that never arrives would have led to no further step, like most ACKs.
 fn only_noted(texts: FaultTexts, baseline: &Trace, missed: &Message) -> Option<String> {
     quiet_arrival(baseline, missed).filter(|_| arrival(missed).is_none())?;
-    let receiver = texts.noun(missed.name.to);
+    let receiver = texts.noun_for_node(missed.name.to);
     Some(format!("{receiver} would only have noted it, and sent nothing in response"))
 }
 
 /// Says so if the message has no effect where it does arrive.
 fn needless(texts: FaultTexts, baseline: &Trace, missed: &Message) -> Option<String> {
     let is_needless = keeps_state(baseline, missed.name.to, quiet_arrival(baseline, missed)?);
-    let receiver = texts.noun(missed.name.to);
+    let receiver = texts.noun_for_node(missed.name.to);
     is_needless.then(|| format!("it would not have changed what {receiver} stores"))
 }
 
 fn other_receivers(texts: FaultTexts, missed: &Message, arrived: &[&Message]) -> Option<String> {
-    let same = arrived.iter().filter(|it| it.sent_by == missed.sent_by && it.label == missed.label);
+    let same =
+        arrived.iter().filter(|it| it.send_event == missed.send_event && it.label == missed.label);
     let others = same.map(|it| it.name.to).filter(|node| *node != missed.name.to);
-    let names: Vec<String> = others.map(|node| texts.noun(node)).collect();
+    let names: Vec<String> = others.map(|node| texts.noun_for_node(node)).collect();
     match names.len() {
         0 => None,
         1..=NAMED_MAX => Some(format!("the same message gets through to {}", english_list(&names))),
@@ -122,11 +123,11 @@ fn goes_on(trace: &Trace, baseline: &Trace, node: NodeId) -> bool {
 /// Identifies the request to which `reply` responds, by the event that has sent it and its title.
 /// One event may send different requests.
 fn request_of(trace: &Trace, reply: &Message) -> Option<(u32, String)> {
-    let mut step = trace.record(reply.sent_by);
+    let mut step = trace.record(reply.send_event);
     if step.kind == RecordKind::Fsynced {
         step = trace.record(step.cause?);
     }
     let request = &trace.messages[step.message? as usize];
     (request.name.from == reply.name.to)
-        .then(|| (request.sent_by, trace.message_title(request).to_string()))
+        .then(|| (request.send_event, trace.message_title(request).to_string()))
 }

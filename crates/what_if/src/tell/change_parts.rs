@@ -3,7 +3,7 @@
 
 use super::length::shorten;
 use super::outcome_parts::OUTCOME;
-use super::{Teller, first_use, numbered};
+use super::{Teller, first_event_using_rule, numbered_part_id};
 use crate::compare::{first_difference, limit};
 use crate::edits::additions::AddedIntervention;
 use crate::explain::fault_texts::FaultTexts;
@@ -37,7 +37,7 @@ impl Teller<'_> {
     }
 
     pub(super) fn tell_limit(&self, telling: &mut Telling) {
-        if let Some(notice) = limit::notice(self.trace, self.edits) {
+        if let Some(notice) = limit::cutoff_notice(self.trace, self.edits) {
             let part = ToldPart::new(LIMIT, self.trace.last(), "The run hits its limit");
             shorten(self.insert(telling, telling.parts.len(), part).say(notice));
         }
@@ -49,9 +49,9 @@ impl Teller<'_> {
             if telling.parts.iter().any(|part| self.tells_crash(part, fault)) {
                 continue;
             }
-            let id = numbered(FAULT_PART_PREFIX, number);
+            let id = numbered_part_id(FAULT_PART_PREFIX, number);
             let part = ToldPart::new(id, fault.effect_event, intern_label(texts.title(fault)));
-            let text = self.instant_repair(fault).unwrap_or_else(|| texts.meaning(fault));
+            let text = self.instant_repair(fault).unwrap_or_else(|| texts.explanation(fault));
             self.insert_cause(telling, part).say(text);
         }
     }
@@ -83,8 +83,11 @@ impl Teller<'_> {
         if !repair.is_repair() || ended.any(|it| self.trace.record(it.start_event).time < now) {
             return None;
         }
-        let fault =
-            self.edits.faults.iter().find(|it| it.end(self.trace) == Some(repair.effect_event))?;
+        let fault = self
+            .edits
+            .faults
+            .iter()
+            .find(|it| it.end_event(self.trace) == Some(repair.effect_event))?;
         let noun = fault.noun();
         Some(format!(
             "No time has passed in the run since your {noun}, so it is over in the same instant. \
@@ -100,7 +103,8 @@ impl Teller<'_> {
                 continue;
             };
             let title = intern_label(format!("Your {} has no effect", fault.noun()));
-            let part = ToldPart::new(numbered(NO_EFFECT, number), fault.injection_event, title);
+            let part =
+                ToldPart::new(numbered_part_id(NO_EFFECT, number), fault.injection_event, title);
             let text = format!("“{}” changes nothing here, because {why}.", fault.description);
             self.insert_cause(telling, part).say(text);
         }
@@ -113,7 +117,7 @@ impl Teller<'_> {
         let outcome = telling.parts.iter().find(|part| part.id == OUTCOME).map(|part| part.event);
         let effect = difference.into_iter().chain(outcome).min();
         for (number, rule) in self.edits.rules_off.iter().enumerate() {
-            let needed = first_use(self.trace, rule).unwrap_or(0);
+            let needed = first_event_using_rule(self.trace, rule).unwrap_or(0);
             let mut event = needed.min(effect.unwrap_or(needed)).saturating_sub(1);
             let mut index = telling.parts.partition_point(|other| other.event <= event).max(1);
             while index > 1 && telling.parts[index - 1].question.is_some() {
@@ -122,11 +126,11 @@ impl Teller<'_> {
             }
             let own = self.story.rule_off_text(rule.line);
             let title = own.map_or("A rule is switched off", |own| own.title);
-            let part = ToldPart::new(numbered(FAULT_PART_PREFIX, number), event, title);
+            let part = ToldPart::new(numbered_part_id(FAULT_PART_PREFIX, number), event, title);
             let part = self.insert(telling, index, part);
             match own {
                 Some(own) => part.say(own.text),
-                None => part.say(WHY_A_RULE).say(rule.why),
+                None => part.say(WHY_A_RULE).say(rule.purpose),
             };
         }
     }

@@ -17,7 +17,7 @@ use lesson::run::Trace;
 use lesson::storyboard::{Chapter, Part};
 use lesson::telling::{AnyStory, OTHER_RUN_EVENT, Telling, ToldPart, intern_all, intern_label};
 
-pub use outcome_parts::is_result;
+pub use outcome_parts::is_outcome_only;
 
 /// The id of the first part, if the chapter has written none.
 const OWN_RUN: &str = "own-run";
@@ -60,7 +60,7 @@ pub fn tell(
     let written = chapter.parts;
     let function = (index, further.map(|part| written[part].id));
     let mut telling = story.tell(function, trace);
-    telling.has_user_changes = edits.has_what_if();
+    telling.has_user_changes = edits.has_what_if_card();
     if !telling.fits || edits.baseline.is_some() {
         telling.lacks_outcomes = writers.is_none();
         let baseline = edits.baseline.as_ref().filter(|_| edits.first_effect_event() > 0);
@@ -99,7 +99,7 @@ fn elsewhere(written: &[Part], index: usize) -> ToldPart {
 /// Returns the further runs that the chapter with this index offers without the reader's faults and
 /// rules. They teach its remedy, so they stay even if those changes keep its problem away.
 fn usual_offers(story: &dyn AnyStory, index: usize, edits: &Edits) -> Vec<&'static str> {
-    let keeps_lesson = edits.has_what_if() && edits.first_unscripted_event.is_none();
+    let keeps_lesson = edits.has_what_if_card() && edits.first_unscripted_event.is_none();
     let baseline = edits.baseline.as_ref().filter(|_| keeps_lesson);
     baseline.map(|usual| story.tell((index, None), usual).offered_run_ids).unwrap_or_default()
 }
@@ -110,7 +110,7 @@ fn list_offered_runs(telling: &mut Telling, chapter: &Chapter, usual: &[&str]) {
         if telling.offered_run_ids.contains(&id) || usual.contains(&id) {
             // The chapter may have written a substitute under the same id.
             for own in telling.parts.iter_mut().filter(|part| part.original_index == Some(index)) {
-                own.id = numbered(own.id, 1);
+                own.id = numbered_part_id(own.id, 1);
                 own.original_index = None;
             }
             telling.parts.push(elsewhere(chapter.parts, index));
@@ -136,14 +136,14 @@ fn list_other_parts(telling: &mut Telling, chapter: &Chapter, first: usize) {
 }
 
 /// Returns the id of the part with this index among those of its kind: `id`, `id-2` and so on.
-pub fn numbered(id: &'static str, index: usize) -> &'static str {
+pub fn numbered_part_id(id: &'static str, index: usize) -> &'static str {
     if index == 0 { id } else { intern_label(format!("{id}-{}", index + 1)) }
 }
 
 /// Returns the first event that reaches the line of `rule`.
-pub fn first_use(trace: &Trace, rule: &Rule) -> Option<u32> {
+pub fn first_event_using_rule(trace: &Trace, rule: &Rule) -> Option<u32> {
     let line = trace.algorithm.line(rule.line)?.bit;
-    (0..=trace.last()).find(|event| trace.record(*event).lines.intersects(line))
+    (0..=trace.last()).find(|event| trace.record(*event).pseudocode_lines.intersects(line))
 }
 
 /// Returns the part for a run that the chapter has no words for at all.

@@ -3,8 +3,8 @@
 //! the pattern wrote them.
 
 use super::length::shorten;
-use super::{Teller, numbered};
-use crate::compare::{Comparison, is_lasting, newly_broken};
+use super::{Teller, numbered_part_id};
+use crate::compare::{Comparison, is_about_final_state, newly_broken};
 use lesson::telling::{FAULT_PART_PREFIX, Outcome, Row, Telling, ToldPart, intern_label};
 use sim::sorted::sort_by_key;
 
@@ -21,9 +21,9 @@ fn title_of(outcome: &Outcome) -> &'static str {
 }
 
 /// Whether `part` is about nothing but an outcome, so that its text begins with the result.
-pub fn is_result(part: &ToldPart) -> bool {
+pub fn is_outcome_only(part: &ToldPart) -> bool {
     // The part that stands in for a further run's own keeps that part's id.
-    let has_row = !part.rows.is_empty() && !part.id.starts_with(FAULT_PART_PREFIX);
+    let has_row = !part.outcome_row_keys.is_empty() && !part.id.starts_with(FAULT_PART_PREFIX);
     has_row || part.id.starts_with(OUTCOME) || part.id.starts_with(OTHER_SETTINGS)
 }
 
@@ -33,7 +33,7 @@ impl Teller<'_> {
         let id = if is_about_settings { OTHER_SETTINGS } else { OUTCOME };
         let told = telling.parts.last().map_or(0, |part| part.event);
         for (number, outcome) in self.untold(telling, told).into_iter().enumerate() {
-            let part = self.part_about(numbered(id, number), outcome);
+            let part = self.part_about(numbered_part_id(id, number), outcome);
             self.insert(telling, place_for(telling, part.event), part);
         }
         self.tell_scripted_faults(telling, told);
@@ -55,7 +55,7 @@ impl Teller<'_> {
             Some(outcome) => self.part_about(id, outcome),
             None => super::own_run(id, self.trace.last()),
         };
-        if !self.edits.has_what_if() {
+        if !self.edits.has_what_if_card() {
             part.button(ORIGINAL_RUN, original);
         }
         part
@@ -75,7 +75,7 @@ impl Teller<'_> {
     pub(super) fn append(&self, part: &mut ToldPart, outcome: &Outcome) {
         part.say(&outcome.result);
         if let Some(row) = self.row_on_card(outcome) {
-            part.rows.push(row.key.clone());
+            part.outcome_row_keys.push(row.key.clone());
         } else {
             part.say(&outcome.cause);
         }
@@ -83,7 +83,7 @@ impl Teller<'_> {
     }
 
     pub(super) fn row_on_card<'o>(&self, outcome: &'o Outcome) -> Option<&'o Row> {
-        outcome.row.as_ref().filter(|_| self.edits.has_what_if())
+        outcome.row.as_ref().filter(|_| self.edits.has_what_if_card())
     }
 
     pub(super) fn event_of(&self, outcome: &Outcome) -> u32 {
@@ -100,17 +100,19 @@ impl Teller<'_> {
         let tells_state = !telling.fits || broken.is_some();
         let off_card =
             comparison.edited_outcomes.iter().filter(|it| self.row_on_card(it).is_none());
-        let all = off_card.filter(|outcome| tells_state || !is_lasting(outcome));
+        let all = off_card.filter(|outcome| tells_state || !is_about_final_state(outcome));
         let changed =
             all.clone().filter(|it| comparison.is_changed(it) && !self.is_written(telling, it));
         let onset = self.edits.first_effect_event();
         let goes_on = !telling.fits || telling.has_user_changes;
         let remaining = all.filter(|it| goes_on && it.event > told && it.event >= onset);
-        let is_harm = |outcome: &Outcome| is_lasting(outcome) && comparison.is_changed(outcome);
+        let is_harm =
+            |outcome: &Outcome| is_about_final_state(outcome) && comparison.is_changed(outcome);
         let mut chosen: Vec<&Outcome> = Vec::new();
         for outcome in changed.chain(remaining) {
             // Lasting harm is told even if a request ends at the same event.
-            let mut rivals = chosen.iter().filter(|other| !is_harm(outcome) || is_lasting(other));
+            let mut rivals =
+                chosen.iter().filter(|other| !is_harm(outcome) || is_about_final_state(other));
             if rivals.all(|other| self.event_of(other) != self.event_of(outcome)) {
                 chosen.push(outcome);
             }
@@ -118,14 +120,15 @@ impl Teller<'_> {
         while chosen.len() > PARTS_MAX {
             chosen.remove(chosen.iter().rposition(|it| !is_harm(it)).unwrap_or(PARTS_MAX));
         }
-        sort_by_key(&mut chosen, |outcome| u32::from(is_lasting(outcome)));
+        sort_by_key(&mut chosen, |outcome| u32::from(is_about_final_state(outcome)));
         sort_by_key(&mut chosen, |outcome| outcome.event);
         chosen
     }
 
     /// Whether a written part is at the event of this request's end, and so tells it.
     fn is_written(&self, telling: &Telling, outcome: &Outcome) -> bool {
-        !is_lasting(outcome) && telling.parts.iter().any(|it| it.event == self.event_of(outcome))
+        !is_about_final_state(outcome)
+            && telling.parts.iter().any(|it| it.event == self.event_of(outcome))
     }
 }
 

@@ -2,8 +2,8 @@
 //! result, because the card has the cause and the other rows.
 
 use super::outcome_parts::OUTCOME;
-use super::{Teller, numbered};
-use crate::compare::is_lasting;
+use super::{Teller, numbered_part_id};
+use crate::compare::is_about_final_state;
 use lesson::telling::{FAULT_PART_PREFIX, Outcome, Telling, ToldPart};
 use sim::sorted::sort_by_key;
 
@@ -31,7 +31,7 @@ impl Teller<'_> {
         let further = if changed.is_empty() {
             self.results(&|outcome| outcome.event >= untold_from).pop()
         } else {
-            let requests = self.results(&|it| it.event >= untold_from && !is_lasting(it));
+            let requests = self.results(&|it| it.event >= untold_from && !is_about_final_state(it));
             requests.into_iter().find(|it| telling.parts.iter().all(|part| part.event != it.event))
         };
         if let Some(outcome) = further {
@@ -65,7 +65,7 @@ impl Teller<'_> {
             }
             self.append(fault, outcome);
         } else if written.is_none_or(|part| part.question.is_none()) {
-            let part = self.part_about(numbered(OUTCOME, count_results(telling)), outcome);
+            let part = self.part_about(numbered_part_id(OUTCOME, count_results(telling)), outcome);
             self.insert(telling, index, part);
         }
     }

@@ -1,7 +1,7 @@
 //! Tells the chapter's own faults if a changed setting makes its parts end before them.
 
 use super::length::shorten;
-use super::{Teller, numbered};
+use super::{Teller, numbered_part_id};
 use crate::edits::additions::AddedIntervention;
 use crate::explain::fault_texts::FaultTexts;
 use lesson::link::intervention::{AnyIntervention, Target};
@@ -20,9 +20,9 @@ fn intervention_of(interval: &FaultInterval) -> Option<AnyIntervention> {
             let blocked = pairs.iter().filter(|(from, _)| *from == sender);
             let far_side = blocked.map(|(_, to)| Target::Node(*to)).collect();
             if pairs.contains(&(receiver, sender)) {
-                return Some(AnyIntervention::Split(vec![far_side]));
+                return Some(AnyIntervention::Partition(vec![far_side]));
             }
-            Some(AnyIntervention::Cut(vec![Target::Node(sender)], far_side))
+            Some(AnyIntervention::CutConnections(vec![Target::Node(sender)], far_side))
         }
         FaultIntervalKind::ClockSkewed(_) | FaultIntervalKind::SlowDisk(_) => None,
     }
@@ -40,10 +40,10 @@ impl Teller<'_> {
         let texts = FaultTexts { story: self.story, trace: self.trace };
         let untold = self.trace.fault_intervals.iter().filter(|it| it.start_event > told);
         for (number, fault) in untold.filter_map(|it| self.fault_behind(it)).enumerate() {
-            let id = numbered(SCRIPTED_FAULT, number);
+            let id = numbered_part_id(SCRIPTED_FAULT, number);
             let part = ToldPart::new(id, fault.effect_event, intern_label(texts.title(&fault)));
             let index = telling.parts.partition_point(|other| other.event < fault.effect_event);
-            shorten(self.insert(telling, index, part).say(texts.meaning(&fault)));
+            shorten(self.insert(telling, index, part).say(texts.explanation(&fault)));
         }
     }
 

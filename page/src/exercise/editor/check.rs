@@ -7,7 +7,7 @@ use crate::widgets::icon::icon;
 use lesson::link::Link;
 use lesson::text::pluralize;
 use session::draft::Solvability;
-use session::jobs::SolveResult;
+use session::jobs::SolutionSearchOutcome;
 use yew::prelude::*;
 
 const ALREADY: &str = "The goal is met before a student does anything. Choose another goal, or \
@@ -27,7 +27,7 @@ pub(super) fn Check(Props { link, solvability }: &Props) -> Html {
     let exercise =
         Link { goal: link.goal.clone(), budget: link.budget.clone(), ..link.run_inputs() };
     // The exercise that was last searched, and the result, which is `None` while the search runs.
-    let search = use_state(|| None::<(Link, Option<SolveResult>)>);
+    let search = use_state(|| None::<(Link, Option<SolutionSearchOutcome>)>);
     let found = search.as_ref().filter(|(link, _)| *link == exercise).map(|(_, found)| *found);
     let notify = {
         let (search, exercise) = (search.setter(), exercise.clone());
@@ -48,11 +48,11 @@ pub(super) fn Check(Props { link, solvability }: &Props) -> Html {
                 onclick={notify.reform(|_: MouseEvent| None)}>{ "Search for a solution" }</button>
         },
         Some(None) => html! { <Solver link={exercise} notify={notify.reform(Some)} /> },
-        Some(Some(SolveResult::Already)) => warning(ALREADY),
-        Some(Some(SolveResult::With(count))) => {
+        Some(Some(SolutionSearchOutcome::Already)) => warning(ALREADY),
+        Some(Some(SolutionSearchOutcome::With(count))) => {
             success(&format!("It can be solved with {}.", pluralize(count, "intervention")))
         }
-        Some(Some(SolveResult::Nothing)) => {
+        Some(Some(SolutionSearchOutcome::Nothing)) => {
             warning("The search found no solution, but it tries only short ones.")
         }
     };

@@ -72,7 +72,8 @@ fn new_note(form: &Form) -> Html {
         let event = form.panel.session.cursor.saturating_add_signed(by);
         html! {
             <button class="button square small" aria-label={label} title={label}
-                data-test={format!("note-{icon_name}")} onclick={form.panel.on(Action::Go(event))}>
+                data-test={format!("note-{icon_name}")}
+                    onclick={form.panel.on(Action::GoToEvent(event))}>
                 { icon(icon_name) }</button>
         }
     };
@@ -125,7 +126,7 @@ fn note(form: &Form, number: usize, note: &DraftNote) -> Html {
         <li key={id} class={classes!((event == session.cursor).then_some("here"))}>
             <div class="row">
                 <button class="inline" data-test="note-go"
-                    onclick={form.panel.on(Action::Go(event))}>
+                    onclick={form.panel.on(Action::GoToEvent(event))}>
                     { format!("Note {number} at {}", moment(form, event)) }</button>
                 <span class="grow"></span>
                 { remove_button(format!("Remove note {number}"), NEW_NOTE, remove) }

@@ -21,7 +21,7 @@ impl Grading {
         at: usize,
     ) -> Html {
         let (book, student) = (&marked.book, &marked.book.students[at]);
-        let lines = || student.grades.iter().map(|it| it.line).filter(|line| *line > 0);
+        let lines = || student.grades.iter().map(|it| it.hand_in_line).filter(|line| *line > 0);
         let is_one_hand_in = lines().min() == lines().max();
         let origin = |line: u32| {
             html! {
@@ -34,7 +34,8 @@ impl Grading {
             html! {
                 <li>
                     <h4>{ format!("{number}. {}", item.title) }
-                        if !is_one_hand_in && grade.line > 0 { { origin(grade.line) } }
+                        if !is_one_hand_in && grade.hand_in_line > 0 {
+                            { origin(grade.hand_in_line) } }
                     </h4>
                     <div class="handed-in">
                         if !item.text.is_empty() { <p class="hint instructions">{ &item.text }</p> }
@@ -192,7 +193,7 @@ fn comparison(name: &str, pair: &SuspectedCopy<'_>) -> Html {
         <details data-test="mark-compare">
             <summary>{ format!("Compare with {}", pair.classmate) }</summary>
             <div class="answer-pair">
-                { side(name, pair.own) }{ side(&pair.classmate, pair.other) }
+                { side(name, pair.student_grade) }{ side(&pair.classmate, pair.classmate_grade) }
             </div>
         </details>
     }

@@ -16,7 +16,7 @@ pub(super) fn load() -> Option<Worksheet> {
 
 impl Grading {
     fn lacks_tasks(&self) -> bool {
-        self.desk.marking.inputs.tasks.trim().is_empty()
+        self.desk.marking.inputs.worksheet_or_links.trim().is_empty()
     }
 
     /// Puts the draft into the form, unless that has other tasks.
@@ -24,7 +24,7 @@ impl Grading {
         if let Some(file) =
             self.draft.as_ref().filter(|_| self.lacks_tasks()).map(Worksheet::to_file)
         {
-            self.change(|inputs| inputs.tasks = file);
+            self.change(|inputs| inputs.worksheet_or_links = file);
         }
     }
 
@@ -32,7 +32,7 @@ impl Grading {
     pub(super) fn draft_offer(&self, link: &Scope<Grading>) -> Html {
         let Some(draft) = &self.draft else { return Html::default() };
         let file = draft.to_file();
-        let assigned = Worksheet::from_draft(&self.desk.marking.inputs.tasks).ok();
+        let assigned = Worksheet::from_draft(&self.desk.marking.inputs.worksheet_or_links).ok();
         let title = &draft.title;
         let is_default = self.lacks_tasks();
         let text = match assigned {

@@ -54,7 +54,7 @@ impl Grading {
                     maxlength={COMMENT_MAX.to_string()} placeholder="Comment for the student"
                     aria-label={format!("Comment for {} on item {number}", student.label())}
                     value={mark.comment} oninput={on_comment} />
-                if let Some(old) = marked.outdated(at, index) {
+                if let Some(old) = marked.outdated_mark(at, index) {
                     <p class="notice warn" data-test="mark-outdated"><span>
                         <b>{ "You marked a different answer of this student. " }</b>
                         if !old.points.trim().is_empty() { { format!("Points: {}. ", old.points) } }

@@ -64,7 +64,9 @@ impl Grading {
                         Err(why) => result = Err(format!("“{name}” was not opened: {why}")),
                     }
                 }
-                Ok(text) if is_loose && Worksheet::is_file(text) => inputs.tasks = text.to_string(),
+                Ok(text) if is_loose && Worksheet::is_file(text) => {
+                    inputs.worksheet_or_links = text.to_string()
+                }
                 _ => inputs.attach(file),
             }
         }

@@ -44,7 +44,7 @@ impl Grading {
                             { "Links to exercises or challenges, one per line, or a worksheet" }
                             <textarea rows="4" wrap="off" spellcheck="false" class="mono"
                                 data-test="mark-exercise" placeholder={TASKS_EXAMPLE}
-                                value={inputs.tasks.clone()} oninput={typed} /></label>
+                                value={inputs.worksheet_or_links.clone()} oninput={typed} /></label>
                         <p class="row">
                             { file_button(link, Choice::Worksheet) }
                             <a href="#/worksheet">{ "Build a worksheet" }</a>

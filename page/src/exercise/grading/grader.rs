@@ -23,7 +23,7 @@ impl Grading {
     pub(super) fn start(&mut self, ctx: &Context<Self>) -> Result<(), String> {
         (self.state, self.error, self.status) = (State::Idle, None, None);
         (self.pass, self.is_outdated) = (self.pass + 1, false);
-        let tasks = &self.desk.marking.inputs.tasks;
+        let tasks = &self.desk.marking.inputs.worksheet_or_links;
         if tasks.trim().is_empty() {
             return Err("first paste the link of an exercise, or choose a worksheet's file".into());
         }
@@ -99,7 +99,7 @@ impl Grading {
             let untested = if untested.is_empty() {
                 untested
             } else {
-                self.desk.reuse_tests(grader, untested)
+                self.desk.apply_cached_tests(grader, untested)
             };
             if !untested.is_empty() {
                 self.start_tests(ctx, untested);

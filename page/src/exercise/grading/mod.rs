@@ -30,7 +30,7 @@ use crate::context::AppContext;
 use crate::text::capitalize;
 use course::catalog::Catalog;
 use course::exercise::gradebook::marking::{
-    Attachment, Inputs, MarkedGradebook, Marking, MarkingSession, SaveStatus,
+    Attachment, MarkedGradebook, Marking, MarkingInputs, MarkingSession, SaveStatus,
 };
 use course::exercise::gradebook::{Grader, Ids, Plan, Repeats, TargetColumns};
 use course::worksheet::Worksheet;
@@ -188,12 +188,12 @@ impl Component for Grading {
         adopt_styles(include_str!("style.css"));
         let Props { context, exercise } = ctx.props().clone();
         let mut desk = storage::open();
-        let tasks = &mut desk.marking.inputs.tasks;
+        let tasks = &mut desk.marking.inputs.worksheet_or_links;
         if tasks.trim().is_empty() && !exercise.is_empty() {
             tasks.clone_from(&exercise);
             desk.store_inputs(&Browser::Device);
         }
-        let is_new = !desk.marking.inputs.tasks.contains(&exercise);
+        let is_new = !desk.marking.inputs.worksheet_or_links.contains(&exercise);
         Grading {
             catalog: context.catalog,
             desk,
@@ -280,7 +280,7 @@ impl Grading {
         match msg {
             Msg::Tasks(text) => {
                 self.offered = None;
-                self.change(|inputs| inputs.tasks = text);
+                self.change(|inputs| inputs.worksheet_or_links = text);
             }
             Msg::Pasted(text) => self.change(|inputs| inputs.pasted_hand_ins = text.into()),
             Msg::Resume if breakdown::has_happened_here() => return Err(NOT_RESUMED.into()),
@@ -298,7 +298,7 @@ impl Grading {
             }
             Msg::Keep => {
                 self.desk.resolve_with_own_inputs(&Browser::Device);
-                if self.desk.save_status() == SaveStatus::All {
+                if self.desk.save_status() == SaveStatus::AllSaved {
                     MarkingSession::remove_legacy_marking(&Browser::Tab);
                 }
                 self.apply_marks();
@@ -356,11 +356,11 @@ impl Grading {
     }
 
     /// Changes the inputs, and stores them.
-    fn change(&mut self, change: impl FnOnce(&mut Inputs)) {
+    fn change(&mut self, change: impl FnOnce(&mut MarkingInputs)) {
         let inputs = &mut self.desk.marking.inputs;
         let before = inputs.clone();
         change(inputs);
-        self.is_outdated |= *inputs != Inputs { repeats: inputs.repeats, ..before };
+        self.is_outdated |= *inputs != MarkingInputs { repeats: inputs.repeats, ..before };
         self.desk.store_inputs(&Browser::Device);
     }
 

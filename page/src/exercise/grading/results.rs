@@ -45,7 +45,9 @@ impl Filter {
         let students = book.students.iter().filter(|it| self.matches(it));
         match self {
             Filter::All | Filter::Flagged => students.count().to_string(),
-            Filter::Written => format!("{} left", students.filter(|it| it.ungraded() > 0).count()),
+            Filter::Written => {
+                format!("{} left", students.filter(|it| it.ungraded_count() > 0).count())
+            }
         }
     }
 }
@@ -119,7 +121,7 @@ pub(super) fn summary(book: &Gradebook) -> String {
 }
 
 fn still_open(book: &Gradebook) -> String {
-    match book.students.iter().map(Student::ungraded).sum() {
+    match book.students.iter().map(Student::ungraded_count).sum() {
         0_usize => String::new(),
         1 => " 1 answer still needs your points.".to_string(),
         left => format!(" {left} answers still need your points."),
@@ -298,7 +300,8 @@ impl Grading {
                 .grades
                 .iter()
                 .all(|it| it.reason == student.grades[0].reason && it.status != Status::Right);
-        let notes = if shows_reasons { book.reasons(student) } else { student.remarks.clone() };
+        let notes =
+            if shows_reasons { book.grade_explanations(student) } else { student.remarks.clone() };
         let cell = |(grade, (number, _)): (&Grade, &(usize, Item))| points(grade, *number);
         html! {
             <tr data-test="mark-row">

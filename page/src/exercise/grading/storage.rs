@@ -56,7 +56,7 @@ pub(super) fn open() -> MarkingSession {
 
 /// Holds `desk` for a return to the page, unless the device keeps it.
 pub(super) fn leave(desk: MarkingSession) {
-    UNSAVED.set(Some(desk).filter(|desk| desk.save_status() != SaveStatus::All));
+    UNSAVED.set(Some(desk).filter(|desk| desk.save_status() != SaveStatus::AllSaved));
 }
 
 impl Grading {
@@ -77,7 +77,7 @@ impl Grading {
                             onclick={link.callback(|_| Msg::Ask(Some(Question::Clear)))}>
                             { "Clear" }</button>
                     }
-                    if has_work && self.desk.save_status() == SaveStatus::All {
+                    if has_work && self.desk.save_status() == SaveStatus::AllSaved {
                         <p class="hint" data-test="mark-kept">{ "The hand-ins, points and comments \
                             are kept only in this browser, where anyone can open them until you \
                             choose Clear. " }{ STORAGE_WARNING }</p>
@@ -92,14 +92,14 @@ impl Grading {
     /// The warning that the device does not keep this tab's marking. It stays in view.
     pub(super) fn storage_warning(&self, link: &Scope<Grading>) -> Html {
         let (text, keep, other) = match self.desk.save_status() {
-            SaveStatus::All => return Html::default(),
+            SaveStatus::AllSaved => return Html::default(),
             SaveStatus::NoRoom => (
                 "The browser cannot store all of this. Save the marking as a file before you \
                  reload or close this tab.",
                 None,
                 None,
             ),
-            SaveStatus::Replaced => (
+            SaveStatus::ReplacedByOtherTab => (
                 "Another tab has changed the marking on this device, so this tab's version is no \
                  longer kept.",
                 Some("Keep this tab's"),

@@ -27,7 +27,9 @@ pub(super) fn explanation(panel: &Panel, exercise: &Exercise, used: u32) -> Html
                     exercise yourself." }</p>
             }
             { violations(panel) }
-            if let Some(Par { count, proved }) = par(exercise).filter(|_| used > 1) {
+            if let Some(Par { fewest_interventions: count, proved }) =
+                par(exercise).filter(|_| used > 1)
+            {
                 <p class="soft">{ match (used.cmp(&count), proved) {
                     (std::cmp::Ordering::Less, _) =>
                         format!("Fewer than anybody has needed so far: the best was {count}."),
@@ -68,7 +70,7 @@ fn violations(panel: &Panel) -> Html {
     let found = names.filter_map(|name| {
         let mut all = panel.session.trace.verdicts.iter();
         let verdict = all.find(|it| it.id == Some(name) || it.name == name)?;
-        let headline = panel.session.trace.statements().violation_headline(verdict);
+        let headline = panel.session.trace.plain_statements().violation_headline(verdict);
         match &verdict.status {
             VerdictStatus::Broken(event, why) => Some((*event, headline, why.clone())),
             _ => None,
@@ -78,7 +80,8 @@ fn violations(panel: &Panel) -> Html {
         html! {
             <>
                 <p class="reason"><b>{ headline }{ ". " }</b>{ prose(&capitalize(&why)) }{ "." }</p>
-                <button class="button" data-test="where" onclick={panel.on(Action::Go(event))}>
+                <button class="button" data-test="where"
+                    onclick={panel.on(Action::GoToEvent(event))}>
                     { "See where it breaks" }</button>
             </>
         }

@@ -9,7 +9,10 @@ use yew::prelude::*;
 /// Returns the par, which is the fewest interventions known to solve the exercise. It is declared
 /// by the exercise or, for a generated variant, found by the solver.
 pub(super) fn par(exercise: &Exercise) -> Option<Par> {
-    let found = || another_variant::par(&exercise.id).map(|count| Par { count, proved: false });
+    let found = || {
+        another_variant::par(&exercise.id)
+            .map(|fewest_interventions| Par { fewest_interventions, proved: false })
+    };
     exercise.par.or_else(found)
 }
 
@@ -17,7 +20,7 @@ pub(super) fn par(exercise: &Exercise) -> Option<Par> {
 /// task.
 pub(super) fn par_hint(exercise: &Exercise) -> Html {
     let shown = par(exercise).filter(|_| !exercise.asks_for_fewest());
-    let Some(Par { count, proved }) = shown else { return html! {} };
+    let Some(Par { fewest_interventions: count, proved }) = shown else { return html! {} };
     let count = interventions(count);
     let text = if proved {
         format!("The shortest solution uses {count}.")

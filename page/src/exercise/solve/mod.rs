@@ -71,7 +71,8 @@ pub fn Solve(panel: &Panel) -> Html {
         <>
             <div class="telling exercise" data-test="exercise">
                 <div class="exercise-verdict" role="status">
-                    if let Some(parts) = exercise::AlteredParts::recorded(&session.link).parts() {
+                    if let Some(parts) = exercise::AlteredParts::recorded(&session.link)
+                        .describe() {
                         <p class="notice warn" data-test="altered"><span>{ format!("This hand-in \
                             altered the exercise's {parts}. It is shown and judged with the \
                             original exercise.") }</span></p>
@@ -160,11 +161,11 @@ fn heading(panel: &Panel, exercise: &Exercise) -> Html {
 
 /// The buttons that go to the times that a variant's task names. The timeline counts events.
 fn task_times(panel: &Panel) -> Html {
-    let times = panel.session.task_times();
+    let times = panel.session.times_named_in_task();
     let button = |at: &Time| {
         let event = panel.session.trace.event_at(*at);
         html! {
-            <button class="chip" onclick={panel.on(Action::Go(event))}>
+            <button class="chip" onclick={panel.on(Action::GoToEvent(event))}>
                 { format!("{} (event {event})", time(*at)) }</button>
         }
     };

@@ -29,7 +29,8 @@ pub(super) fn item(panel: &Panel, index: u32, planned: &PlannedIntervention) -> 
     };
     let text = match planned.event {
         Some(event) => html! {
-            <button class="plain" onclick={panel.on(Action::Go(event))}>{ label_text }</button>
+            <button class="plain"
+                onclick={panel.on(Action::GoToEvent(event))}>{ label_text }</button>
         },
         None => html! { <span>{ label_text }</span> },
     };

@@ -76,7 +76,7 @@ pub(in crate::exercise) fn waiting(panel: &Panel) -> Html {
 /// solution.
 pub(in crate::exercise) fn play_prompt(session: &Session) -> Html {
     html! {
-        if session.is_before_result() {
+        if session.is_before_goal_result() {
             <span class="play-on" data-test="play-on">{ " Play on to see it happen." }</span>
         }
     }

@@ -14,7 +14,7 @@ use offers::{Offer, offers};
 use patternscope::patterns::catalog;
 use pick_list::PickList;
 use session::Action;
-use session::controls::Control;
+use session::controls::InterventionControl;
 use sides::{CutForm, SplitForm};
 use sim::Time;
 use std::rc::Rc;
@@ -27,7 +27,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct ChooserProps {
     panel: Panel,
-    control: Control,
+    control: InterventionControl,
     close: Callback<()>,
 }
 
@@ -43,7 +43,7 @@ pub fn ExerciseBar(panel: &Panel) -> Html {
         let usual = lesson.map(|it| it.buttons(&session.trace, session.cursor));
         offers(session, &usual.unwrap_or_default())
     });
-    let open = use_state_eq(|| None::<Control>);
+    let open = use_state_eq(|| None::<InterventionControl>);
     use_effect_with((moment, session.selected), {
         let open = open.setter();
         move |_| open.set(None)
@@ -77,7 +77,7 @@ pub fn ExerciseBar(panel: &Panel) -> Html {
     }
 }
 
-fn offer(panel: &Panel, offer: &Offer, open: &UseStateHandle<Option<Control>>) -> Html {
+fn offer(panel: &Panel, offer: &Offer, open: &UseStateHandle<Option<InterventionControl>>) -> Html {
     let control = offer.control;
     let has_chooser = !offer.picks.is_empty() && offer.only_menu().is_none();
     let is_open = has_chooser && **open == Some(control);
@@ -111,8 +111,8 @@ fn offer(panel: &Panel, offer: &Offer, open: &UseStateHandle<Option<Control>>) -
 
 fn chooser(props: ChooserProps) -> Html {
     match props.control {
-        Control::Split => html! { <SplitForm ..props /> },
-        Control::Cut => html! { <CutForm ..props /> },
+        InterventionControl::Split => html! { <SplitForm ..props /> },
+        InterventionControl::Cut => html! { <CutForm ..props /> },
         _ => html! { <PickList ..props /> },
     }
 }

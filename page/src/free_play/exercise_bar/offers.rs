@@ -2,11 +2,11 @@
 
 use lesson::live::{ActionStyle, Button};
 use session::Session;
-use session::controls::{self, Control, ControlChoice, MessageFilter};
+use session::controls::{self, ControlChoice, InterventionControl, MessageFilter};
 
 /// A button of the bar.
 pub struct Offer {
-    pub control: Control,
+    pub control: InterventionControl,
     /// Its look. It has no action.
     pub button: Button,
     /// The ways to use it. Without any, it is disabled.
@@ -16,7 +16,12 @@ pub struct Offer {
 impl Offer {
     /// Returns the pick that needs no list, because it is the only one and leads to a node's menu.
     pub fn only_menu(&self) -> Option<&ControlChoice> {
-        let has_form = matches!(self.control, Control::Command(_) | Control::Clock | Control::Disk);
+        let has_form = matches!(
+            self.control,
+            InterventionControl::Command(_)
+                | InterventionControl::Clock
+                | InterventionControl::Disk
+        );
         self.picks
             .first()
             .filter(|only| has_form && self.picks.len() == 1 && only.intervention.is_none())
@@ -25,7 +30,7 @@ impl Offer {
 
 /// Returns the buttons that the exercise allows. `usual` is the action bar of free play.
 pub fn offers(session: &Session, usual: &[Button]) -> Vec<Offer> {
-    let offer = |control: Control| {
+    let offer = |control: InterventionControl| {
         let picks = controls::choices(session, control, MessageFilter::default());
         let (label, style) = look(control, usual);
         let button = Button::new(control.verb().unwrap_or("repair"), label.to_string(), style);
@@ -35,9 +40,9 @@ pub fn offers(session: &Session, usual: &[Button]) -> Vec<Offer> {
     controls::allowed_controls(session).into_iter().map(offer).collect()
 }
 
-fn look(control: Control, usual: &[Button]) -> (&str, ActionStyle) {
+fn look(control: InterventionControl, usual: &[Button]) -> (&str, ActionStyle) {
     match control {
-        Control::Command(spec) => {
+        InterventionControl::Command(spec) => {
             let does_it = |it: &&Button| {
                 it.action.as_ref().is_some_and(|intervention| intervention.verb() == spec.verb)
             };
@@ -46,34 +51,40 @@ fn look(control: Control, usual: &[Button]) -> (&str, ActionStyle) {
             let label = same.filter(|_| spec.args.is_empty()).map_or(spec.label, |it| &*it.label);
             (label, same.map_or(ActionStyle::Request, |it| it.style))
         }
-        Control::Crash => ("Crash a node", ActionStyle::Crash),
-        Control::Pause => ("Pause a node", ActionStyle::Pause),
-        Control::Split => ("Split the network", ActionStyle::Split),
-        Control::Cut => ("Cut a connection", ActionStyle::Split),
-        Control::Clock => ("Change a clock", ActionStyle::Pause),
-        Control::Disk => ("Change a disk", ActionStyle::Pause),
-        Control::Drop => ("Drop a message", ActionStyle::Crash),
-        Control::Duplicate => ("Duplicate a message", ActionStyle::Split),
-        Control::Hold => ("Hold a message", ActionStyle::Pause),
-        Control::Delay => ("Delay a message", ActionStyle::Pause),
-        Control::Repair => ("Repair", ActionStyle::Repair),
+        InterventionControl::Crash => ("Crash a node", ActionStyle::Crash),
+        InterventionControl::Pause => ("Pause a node", ActionStyle::Pause),
+        InterventionControl::Split => ("Split the network", ActionStyle::NetworkFault),
+        InterventionControl::Cut => ("Cut a connection", ActionStyle::NetworkFault),
+        InterventionControl::Clock => ("Change a clock", ActionStyle::Pause),
+        InterventionControl::Disk => ("Change a disk", ActionStyle::Pause),
+        InterventionControl::Drop => ("Drop a message", ActionStyle::Crash),
+        InterventionControl::Duplicate => ("Duplicate a message", ActionStyle::NetworkFault),
+        InterventionControl::Hold => ("Hold a message", ActionStyle::Pause),
+        InterventionControl::Delay => ("Delay a message", ActionStyle::Pause),
+        InterventionControl::Repair => ("Repair", ActionStyle::Repair),
     }
 }
 
 /// Returns the button's second line.
-fn detail<'p>(session: &Session, control: Control, picks: &'p [ControlChoice]) -> &'p str {
+fn detail<'p>(
+    session: &Session,
+    control: InterventionControl,
+    picks: &'p [ControlChoice],
+) -> &'p str {
     match (control, picks) {
-        (Control::Repair, []) if session.link.interventions.is_empty() => "add a fault first",
+        (InterventionControl::Repair, []) if session.link.interventions.is_empty() => {
+            "add a fault first"
+        }
         (_, []) if control.verb().is_some_and(|verb| !session.budget_allows_verb(verb)) => {
             "none left"
         }
         (_, []) => "not at this moment",
-        (Control::Split, _) => "choose the sides",
-        (Control::Cut, _) => "choose a direction",
+        (InterventionControl::Split, _) => "choose the sides",
+        (InterventionControl::Cut, _) => "choose a direction",
         _ if control.message_fault().is_some() => "choose a message",
         (_, [only]) => &only.label,
-        (Control::Command(_), _) => "choose where",
-        (Control::Repair, _) => "choose what",
+        (InterventionControl::Command(_), _) => "choose where",
+        (InterventionControl::Repair, _) => "choose what",
         _ => "choose a node",
     }
 }

@@ -5,7 +5,9 @@ use super::{ChooserProps, choose};
 use crate::panel::Highlight;
 use crate::text::time;
 use lesson::run::Trace;
-use session::controls::{ControlChoice, MESSAGES_MAX, MessageFilter, WAITS_MS, choices};
+use session::controls::{
+    ControlChoice, LISTED_MESSAGES_MAX, MessageFilter, POSTPONE_DELAYS_MS, choices,
+};
 use sim::{NodeId, Span, Time};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -23,7 +25,7 @@ pub fn PickList(ChooserProps { panel, control, close }: &ChooserProps) -> Html {
     let all = choices(session, *control, MessageFilter { from: node(*from), to: node(*to) });
     let line = |pick: &ControlChoice| {
         let Highlight { enter, leave, .. } = panel.highlight(pick.target);
-        let span = Span(WAITS_MS[*wait] * 1_000);
+        let span = Span(POSTPONE_DELAYS_MS[*wait] * 1_000);
         let intervention =
             pick.intervention.clone().map(|(time, intervention)| (time.after(span), intervention));
         html! {
@@ -37,7 +39,7 @@ pub fn PickList(ChooserProps { panel, control, close }: &ChooserProps) -> Html {
             <div class="pick-lines">
                 if !heading.is_empty() { <p class="hint">{ heading }</p> }
                 { for picks.iter().map(line) }
-                if control.message_fault().is_some() && picks.len() == MESSAGES_MAX {
+                if control.message_fault().is_some() && picks.len() == LISTED_MESSAGES_MAX {
                     <p class="hint">{ "For more, choose From and To, or go to another moment." }</p>
                 }
             </div>
@@ -72,7 +74,7 @@ fn waits(now: Time) -> Vec<String> {
         Span(0) => format!("now, at {}", time(now)),
         span => format!("in {span}, at {}", now.after(span)),
     };
-    WAITS_MS.iter().map(label).collect()
+    POSTPONE_DELAYS_MS.iter().map(label).collect()
 }
 
 fn select(label: &'static str, options: Vec<String>, chosen: &UseStateHandle<usize>) -> Html {

@@ -5,8 +5,8 @@ use super::axes::{Area, Point, label_area, positions, text_width, ticks};
 use super::figures::{Figures, Shared, on_keys};
 use crate::browser::focus;
 use crate::widgets::size::use_size;
-use session::trade_offs::Unit;
-use view::number;
+use session::trade_offs::FigureUnit;
+use view::format_length;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -46,7 +46,7 @@ pub fn Curves(Props { figures, label }: &Props) -> Html {
         sheet.cells.iter().map(|cell| cell.numeric_value(sheet.setting_names[0])).collect();
     let span = width - MARGINS_PX.0 - MARGINS_PX.1;
     let xs: Vec<f64> = positions(&amounts).iter().map(|it| MARGINS_PX.0 + it * span).collect();
-    let has_needs = sheet.need_options.iter().any(|offer| offer.cell.is_some());
+    let has_needs = sheet.use_case_options.iter().any(|offer| offer.cell.is_some());
     let curves = height - AXIS_PX - if has_needs { 16.0 } else { 0.0 };
     let (band, track) = (curves / sheet.columns.len() as f64, height - AXIS_PX + 12.0);
     let pick = {
@@ -109,21 +109,25 @@ pub fn Curves(Props { figures, label }: &Props) -> Html {
 }
 
 fn at((x, y): Point) -> String {
-    format!("left:{}px;top:{}px", number(x), number(y))
+    format!("left:{}px;top:{}px", format_length(x), format_length(y))
 }
 
 fn path(class: &'static str, points: &[Point]) -> Html {
-    let all: Vec<_> =
-        points.iter().map(|(x, y)| format!("{},{}", number(*x), number(*y))).collect();
+    let all: Vec<_> = points
+        .iter()
+        .map(|(x, y)| format!("{},{}", format_length(*x), format_length(*y)))
+        .collect();
     html! { <polyline {class} points={all.join(" ")} /> }
 }
 
 fn dot(class: &'static str, (x, y): Point, radius: f64) -> Html {
-    html! { <circle {class} cx={number(x)} cy={number(y)} r={number(radius)} /> }
+    html! {
+        <circle {class} cx={format_length(x)} cy={format_length(y)} r={format_length(radius)} />
+    }
 }
 
 fn text(class: &'static str, (x, y): Point, content: &str) -> Html {
-    html! { <text {class} x={number(x)} y={number(y + 4.5)}>{ content }</text> }
+    html! { <text {class} x={format_length(x)} y={format_length(y + 4.5)}>{ content }</text> }
 }
 
 impl Layout<'_> {
@@ -137,7 +141,7 @@ impl Layout<'_> {
             });
         let label = sheet.columns[column].label;
         let noun = figures.column(column).next().and_then(|reading| match reading.unit {
-            Unit::Count(_, noun) if noun.len() > SYMBOL_LENGTH => Some(noun),
+            FigureUnit::Count(_, noun) if noun.len() > SYMBOL_LENGTH => Some(noun),
             _ => None,
         });
         let noun = noun.filter(|noun| !label.to_lowercase().contains(noun));
@@ -156,10 +160,13 @@ impl Layout<'_> {
         let readings = || self.figures.column(column);
         let values: Vec<f64> = readings().filter_map(|reading| reading.value).collect();
         let step = if values.iter().all(|value| value.round() == *value) { 1.0 } else { 0.1 };
-        let (unit, step) = match readings().next().map_or(Unit::Number, |reading| reading.unit) {
-            Unit::Share => (Unit::Share, 0.001),
-            Unit::Dollars => (Unit::Dollars, 1.0),
-            Unit::Count(_, noun) if noun.len() > SYMBOL_LENGTH => (Unit::Number, step),
+        let (unit, step) = match readings()
+            .next()
+            .map_or(FigureUnit::Number, |reading| reading.unit)
+        {
+            FigureUnit::Share => (FigureUnit::Share, 0.001),
+            FigureUnit::Dollars => (FigureUnit::Dollars, 1.0),
+            FigureUnit::Count(_, noun) if noun.len() > SYMBOL_LENGTH => (FigureUnit::Number, step),
             unit => (unit, step),
         };
         let mut ticks = ticks(&values, step);

@@ -127,7 +127,7 @@ impl Figures {
 
     /// Returns the badges of the needs that a cell meets.
     pub fn badges(&self, cell: usize) -> Html {
-        let all = self.sheet.need_options.iter().enumerate();
+        let all = self.sheet.use_case_options.iter().enumerate();
         all.filter(|(_, offer)| offer.cell == Some(cell)).map(|(index, _)| badge(index)).collect()
     }
 
@@ -142,8 +142,8 @@ impl Figures {
             };
             text += &format!(" {}: {figure}.", column.label);
         }
-        for offer in self.sheet.need_options.iter().filter(|offer| offer.cell == Some(cell)) {
-            text += &format!(" Meets the need: {}.", offer.need.title);
+        for offer in self.sheet.use_case_options.iter().filter(|offer| offer.cell == Some(cell)) {
+            text += &format!(" Meets the need: {}.", offer.use_case.title);
         }
         if self.sheet.previous_cell == Some(cell) {
             text += " Your value before.";
@@ -188,7 +188,7 @@ impl Figures {
         let showing = DemonstrationSpec {
             subject: Subject::CountedRun(id.to_string(), seed),
             settings: self.sheet.cells[owner].settings.clone(),
-            further: self.sheet.changed_assumptions.clone(),
+            secondary_settings: self.sheet.changed_assumptions.clone(),
         };
         let onclick = self.send.reform(move |event: MouseEvent| {
             // A click on a row would also set its value.

@@ -6,7 +6,7 @@
 
 use super::figures::{Figures, Shared, bar, on_keys};
 use crate::widgets::size::use_size;
-use session::trade_offs::{MeasuredFigure, Statistic, Unit};
+use session::trade_offs::{FigureUnit, MeasuredFigure, Statistic};
 use yew::prelude::*;
 
 /// Below this width in CSS pixels, the first column has only numbers.
@@ -48,8 +48,9 @@ pub fn Grid(Props { figures, labels }: &Props) -> Html {
     let cells = &sheet.cells;
     let width = cells.iter().take_while(|it| it.settings[1] == cells[0].settings[1]).count().max(1);
     let along = [0, 1].map(|axis| {
-        let is_along =
-            |at: &usize| sheet.columns[*at].sole_setting == Some(sheet.setting_names[axis]);
+        let is_along = |at: &usize| {
+            sheet.columns[*at].only_relevant_setting == Some(sheet.setting_names[axis])
+        };
         (0..sheet.columns.len()).filter(is_along).collect::<Vec<_>>()
     });
     let (height, beside, below) = (cells.len() / width, along[1].len(), along[0].len());
@@ -108,14 +109,15 @@ impl Layout<'_> {
             <div class="grid-title">
                 <h2>{ for sheet.columns.first().map(|column| column.label) }</h2>
                 { for show_one }
-                <p>{ for sheet.picture.boundary.as_ref().map(|(_, caption)| caption.clone()) }</p>
+                <p>{ for sheet.picture.grid_boundary.as_ref().map(|(_, caption)| caption.clone()) }
+                    </p>
             </div>
         }
     }
 
     /// Whether this column counts what a value survives, and the cell survives nothing.
     fn survives_none(&self, cell: usize, column: usize) -> bool {
-        matches!(self.figures.sheet.columns[column].statistic, Statistic::LeadingPasses(_))
+        matches!(self.figures.sheet.columns[column].statistic, Statistic::PassingStreak(_))
             && self.figures.value(cell, column) == Some(0.0)
     }
 
@@ -160,7 +162,7 @@ impl Layout<'_> {
     /// Returns the path between the squares that meet the picture's condition and the others.
     fn boundary(&self) -> String {
         let (sheet, [width, height]) = (&self.figures.sheet, self.size);
-        let Some((is_inside, _)) = &sheet.picture.boundary else { return String::new() };
+        let Some((is_inside, _)) = &sheet.picture.grid_boundary else { return String::new() };
         let mut path = String::new();
         for cell in 0..width * height {
             let [x, y] = self.position(cell);
@@ -181,9 +183,9 @@ impl Layout<'_> {
         let is_long = |it: &MeasuredFigure| it.value.is_some_and(|ms| ms >= 1_000.0);
         match self.figures.sheet.columns[column].figure.unit {
             _ if !self.is_tight && !self.is_narrow => None,
-            Unit::Count(_, many) => Some((many, 1.0)),
-            Unit::Millis if self.figures.column(column).any(is_long) => Some(("s", 1_000.0)),
-            Unit::Millis => Some(("ms", 1.0)),
+            FigureUnit::Count(_, many) => Some((many, 1.0)),
+            FigureUnit::Millis if self.figures.column(column).any(is_long) => Some(("s", 1_000.0)),
+            FigureUnit::Millis => Some(("ms", 1.0)),
             _ => None,
         }
     }
@@ -214,9 +216,9 @@ impl Layout<'_> {
         let lower = |row: usize| if self.is_narrow { corner(row) } else { area(row, 1) };
         let line = |(index, column): (usize, &usize)| {
             let (column, line, unit) = (*column, index + 1, self.shared_unit(*column));
-            let is_count = matches!(sheet.columns[column].statistic, Statistic::LeadingPasses(_));
+            let is_count = matches!(sheet.columns[column].statistic, Statistic::PassingStreak(_));
             let write = |it: &MeasuredFigure| match unit.zip(it.value) {
-                Some(((_, divisor), value)) => Unit::Number.short_text(Some(value / divisor)),
+                Some(((_, divisor), value)) => FigureUnit::Number.short_text(Some(value / divisor)),
                 None => it.unit.short_text(it.value),
             };
             let figure = |at: usize| {

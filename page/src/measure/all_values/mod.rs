@@ -19,7 +19,9 @@ use figures::{Figures, Shared, badge};
 use measurements::{use_measuring, with_results};
 use patternscope::patterns::trade_offs;
 use session::Action;
-use session::trade_offs::{AssumptionControl, MeasurementPlan, NeedOption, SettingChart, Unit};
+use session::trade_offs::{
+    AssumptionControl, FigureUnit, MeasurementPlan, SettingChart, UseCaseOption,
+};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -74,7 +76,7 @@ struct FrameProps {
 
 #[component]
 fn Frame(FrameProps { entry, sheet, assume, send }: &FrameProps) -> Html {
-    let probes = use_memo(sheet.clone(), |sheet| sheet.probes());
+    let probes = use_memo(sheet.clone(), |sheet| sheet.measurement_plans());
     let version = use_measuring(probes.clone());
     let figures = Shared(use_memo((sheet.clone(), send.clone(), version), |(sheet, send, _)| {
         Figures::new(sheet.clone(), send.clone())
@@ -100,19 +102,19 @@ fn Frame(FrameProps { entry, sheet, assume, send }: &FrameProps) -> Html {
             <section class="measure-chart values" data-test="all-values" data-state={state}
                 aria-label={entry.title()}>
                 <div class="values-body" aria-busy={(!is_final).to_string()}>{ picture }</div>
-                if sheet.controls.is_empty() {
+                if sheet.assumption_controls.is_empty() {
                     <p class="values-foot" data-test="assumes">{ assumes }</p>
                 } else {
                     <details class="values-foot" data-test="assumes">
                         <summary>{ assumes }</summary>
-                        { for sheet.controls.iter().map(|it| control(it, assume)) }
+                        { for sheet.assumption_controls.iter().map(|it| control(it, assume)) }
                     </details>
                 }
             </section>
-            if !sheet.need_options.is_empty() {
+            if !sheet.use_case_options.is_empty() {
                 <section class="values-needs" aria-labelledby="needs-title">
                     <h2 id="needs-title">{ "What do you need?" }</h2>
-                    { for sheet.need_options.iter().enumerate()
+                    { for sheet.use_case_options.iter().enumerate()
                         .map(|(at, it)| offer(at, it, send)) }
                 </section>
             }
@@ -123,9 +125,9 @@ fn Frame(FrameProps { entry, sheet, assume, send }: &FrameProps) -> Html {
 /// Says how many runs are behind a figure. `noun` is what shows one.
 fn runs(probes: &[MeasurementPlan], sheet: &SettingChart, noun: &str) -> String {
     let all = || probes.iter().map(|probe| probe.runs);
-    let text = |runs: Option<u32>| Unit::Count("run", "runs").text(runs.map(f64::from));
+    let text = |runs: Option<u32>| FigureUnit::Count("run", "runs").text(runs.map(f64::from));
     let (least, most) = (all().min().unwrap_or(1), all().max());
-    if sheet.picture.grid.is_some() {
+    if sheet.picture.grid_axis_settings.is_some() {
         let squares = sheet.cells.iter().filter_map(|cell| Some(cell.columns.first()?.runs));
         format!("{} per {noun}.", text(squares.min()))
     } else if Some(least) == most {
@@ -155,16 +157,16 @@ fn control(
     }
 }
 
-fn offer(index: usize, offer: &NeedOption, send: &Callback<Action>) -> Html {
+fn offer(index: usize, offer: &UseCaseOption, send: &Callback<Action>) -> Html {
     let settings = offer.settings.clone();
     let onclick = send.reform(move |_: MouseEvent| Action::SetParams(settings.clone()));
     html! {
         <button data-test="need" aria-pressed={offer.is_met.to_string()} {onclick}>
             { badge(index) }
             <span>
-                <b>{ offer.need.title }{ ": " }</b>
+                <b>{ offer.use_case.title }{ ": " }</b>
                 <em>{ offer.label.replace(" = ", "\u{a0}=\u{a0}") }{ ". " }</em>
-                { &offer.need.reason }
+                { &offer.use_case.reason }
             </span>
         </button>
     }

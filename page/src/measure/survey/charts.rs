@@ -9,9 +9,9 @@ use super::violations::verdict;
 use crate::browser::href;
 use crate::widgets::size::use_size;
 use crate::widgets::svg::{number, overlaid, picture};
-use lesson::run::Summary;
+use lesson::run::SampleSummary;
 use lesson::{AxisScale, MetricKind, Plot, format_rounded};
-use measure::survey::{Survey, SurveyLine, SurveyRow};
+use measure::survey::{Survey, SurveyCurve, SurveyRow};
 use std::rc::Rc;
 use view::chart::sweep::{Graph, GraphLine, graph, legend};
 use yew::prelude::*;
@@ -44,7 +44,7 @@ impl PartialEq for Props {
 
 /// The statistics of one plotted point, and the URL of a run close to its mean. `None` if no run
 /// for that point has reported the metric.
-type RowStats = Option<(Summary, String)>;
+type RowStats = Option<(SampleSummary, String)>;
 
 /// Summarizes every row of every series, indexed by series and then by row. This sorts all samples,
 /// so it is done once and shared by the chart and the table.
@@ -53,7 +53,7 @@ fn summarize(survey: &Survey, plot: &Plot) -> Vec<Vec<RowStats>> {
         let summary = row.summary(plot)?;
         Some((summary, href(&row.run_nearest_to(plot, summary.mean)?)))
     };
-    survey.lines.iter().map(|line| line.rows.iter().map(row_stats).collect()).collect()
+    survey.curves.iter().map(|line| line.rows.iter().map(row_stats).collect()).collect()
 }
 
 /// The survey's results so far.
@@ -70,10 +70,10 @@ pub fn SurveyResults(Props { survey, plots, kind: survey_kind }: &Props) -> Html
     let ontoggle = move |_: Event| open.set(true);
     let all: Vec<(&Plot, Vec<Vec<RowStats>>)> =
         plots.iter().map(|plot| (plot, summarize(survey, plot))).collect();
-    let names: Vec<&str> = survey.lines.iter().map(|line| line.name).collect();
+    let names: Vec<&str> = survey.curves.iter().map(|line| line.name).collect();
     let sources = |plot: &Plot| survey.theory_sources(plot.metric);
     let theory = plots.iter().any(|plot| !sources(plot).is_empty());
-    let varied = survey.lines.iter().any(|line| line.rows.len() > 1);
+    let varied = survey.curves.iter().any(|line| line.rows.len() > 1);
     let mut cited: Vec<&str> = plots.iter().flat_map(sources).collect();
     cited.dedup();
     let source = |source: &&str| html! { <p class="hint">{ format!("Theory: {source}.") }</p> };
@@ -116,23 +116,23 @@ fn chart(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>], size: (f64, f64)
         let expected = row.prediction_for(plot.metric).map(|theory| theory.mean);
         (stats.as_ref().map(|(summary, _)| *summary), expected)
     };
-    let line = |(line, stats): (&SurveyLine, &Vec<RowStats>)| GraphLine {
+    let line = |(line, stats): (&SurveyCurve, &Vec<RowStats>)| GraphLine {
         name: line.name.to_string(),
         data_points: line.rows.iter().zip(stats).map(dot).collect(),
     };
     let value = |row: &SurveyRow| (row.value.clone(), row.numeric_value.map(|it| it as f64));
     let drawn = Graph {
         title: survey.label(plot.metric).to_string(),
-        over: survey.over.map_or(String::new(), |over| over.label.to_string()),
-        x_values: survey.lines[0].rows.iter().map(value).collect(),
-        x_spacing: survey.over.map_or(AxisScale::Linear, |over| over.spacing),
+        varied_param_name: survey.varied_param.map_or(String::new(), |over| over.label.to_string()),
+        x_values: survey.curves[0].rows.iter().map(value).collect(),
+        x_spacing: survey.varied_param.map_or(AxisScale::Linear, |over| over.spacing),
         y_spacing: plot.y_scale,
-        lines: survey.lines.iter().zip(stats).map(line).collect(),
+        lines: survey.curves.iter().zip(stats).map(line).collect(),
     };
     let plotted = graph(&drawn, size.0, size.1);
     // These links are not tab stops, because the table offers the same links to keyboard users.
     let link = |(line, value, at): &(usize, usize, view::Point)| {
-        let (name, row) = (survey.lines[*line].name, &survey.lines[*line].rows[*value]);
+        let (name, row) = (survey.curves[*line].name, &survey.curves[*line].rows[*value]);
         let (stats, href) = stats[*line][*value].clone().unzip();
         let stats = stats.map(|stats| format_summary(&stats, plot)).unwrap_or_default();
         let name = if name.is_empty() { String::new() } else { format!("{name}, ") };
@@ -154,7 +154,7 @@ fn chart(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>], size: (f64, f64)
 }
 
 /// Formats a summary as "12.5 ± 0.4", or a proportion as "0.03 (0.01–0.08)".
-fn format_summary(summary: &Summary, plot: &Plot) -> String {
+fn format_summary(summary: &SampleSummary, plot: &Plot) -> String {
     let [mean, low, high, margin] = [
         summary.mean,
         summary.confidence_interval.0,
@@ -164,7 +164,7 @@ fn format_summary(summary: &Summary, plot: &Plot) -> String {
     .map(format_rounded);
     match plot.metric_kind {
         MetricKind::Amounts => format!("{mean} ± {margin}"),
-        MetricKind::Shares => format!("{mean} ({low}–{high})"),
+        MetricKind::Indicators => format!("{mean} ({low}–{high})"),
     }
 }
 
@@ -177,7 +177,7 @@ fn table(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>]) -> Html {
     // With fewer than 1,000 samples, the 99.9th percentile is just the maximum.
     let enough = rows().all(|(_, summary)| summary.count >= 1_000);
     let tail = if enough { "99.9 %" } else { "largest" };
-    let named = survey.lines.iter().any(|line| !line.name.is_empty());
+    let named = survey.curves.iter().any(|line| !line.name.is_empty());
     let row = |(row, stats): (&SurveyRow, &RowStats)| {
         let Some((stats, href)) = stats.clone() else { return html! {} };
         let value = if row.value.is_empty() { "mean" } else { &row.value };
@@ -196,7 +196,7 @@ fn table(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>]) -> Html {
             </tr>
         }
     };
-    let group = |(line, stats): (&SurveyLine, &Vec<RowStats>)| {
+    let group = |(line, stats): (&SurveyCurve, &Vec<RowStats>)| {
         html! {
             <tbody>
                 if named {
@@ -210,14 +210,14 @@ fn table(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>]) -> Html {
         <table class="card" data-test="many-table">
             <caption>{ survey.label(plot.metric) }</caption>
             <thead><tr>
-                <th>{ survey.over.map_or("", |over| over.label) }</th>
+                <th>{ survey.varied_param.map_or("", |over| over.label) }</th>
                 <td>{ "measured" }</td>
                 if theory {
                     <td>{ "theory" }</td>
                 }
                 <td>{ tail }</td>
             </tr></thead>
-            { for survey.lines.iter().zip(stats).map(group) }
+            { for survey.curves.iter().zip(stats).map(group) }
         </table>
     }
 }

@@ -13,7 +13,7 @@ use crate::workers::{self, Job, Screen};
 use charts::{SurveyKind, SurveyResults};
 use lesson::link::Link;
 use lesson::{AnyLesson, Plot, Sweep};
-use measure::survey::{Batch, Survey};
+use measure::survey::{SeedBatch, Survey};
 use patternscope::patterns::catalog;
 use session::Session;
 use session::jobs::{Report, Request};
@@ -146,7 +146,7 @@ impl SurveyChart {
         if self.sweep.is_some() || link == self.state.link {
             return false;
         }
-        if self.state.survey.as_ref().is_some_and(|survey| !survey.has(&link)) {
+        if self.state.survey.as_ref().is_some_and(|survey| !survey.contains_run(&link)) {
             self.discard();
         }
         self.state.link = link;
@@ -162,7 +162,7 @@ impl SurveyChart {
         let Some(lesson) = self.lesson else { return };
         let unfinished = self.state.survey.take().filter(|survey| survey.progress() < 1.0);
         let survey = unfinished.unwrap_or_else(|| self.new_survey(lesson, &ctx.props().session));
-        let job = |(row, link, seeds): Batch| {
+        let job = |(row, link, seeds): SeedBatch| {
             let to_msg = move |(report, _)| Msg::Measured(row, report);
             workers::start(Request::Measure(link, seeds), ctx.link().callback(to_msg))
         };
@@ -288,7 +288,7 @@ impl SurveyChart {
     /// Says whether the survey measured the current run as it is, or without the story and the
     /// user's interventions.
     fn measured(&self, survey: &Survey, session: &Session) -> Html {
-        if survey.has(&self.state.link) {
+        if survey.contains_run(&self.state.link) {
             return html! { "Measured: this experiment as it is, with all that is done in it." };
         }
         let href = href(&survey.link);

@@ -2,7 +2,7 @@
 //! The summary shows only the most frequent ones.
 
 use crate::browser::href;
-use lesson::statement::violation_by_title;
+use lesson::statement::violation_text_by_title;
 use lesson::{AnyLesson, pluralize};
 use measure::survey::{Finding, Survey, SurveyRow};
 use patternscope::patterns::catalog;
@@ -40,15 +40,16 @@ pub fn verdict(survey: &Survey) -> Html {
 /// Lists the violations for each value of the varied setting. If no setting is varied, lists them
 /// only if the summary cannot show them all.
 pub fn broken(lesson: &dyn AnyLesson, survey: &Survey) -> Html {
-    if survey.over.is_none()
+    if survey.varied_param.is_none()
         && survey.rows().all(|row| row.broken_guarantees.len() <= FINDINGS_SHOWN)
     {
         return html! {};
     }
-    let rows = survey.lines.iter().flat_map(|line| line.rows.iter().map(|row| (line.name, row)));
+    let rows = survey.curves.iter().flat_map(|line| line.rows.iter().map(|row| (line.name, row)));
     let row_html = |(name, row): (&str, &SurveyRow)| {
         let name = if name.is_empty() { String::new() } else { format!(" ({name})") };
-        let prefix = survey.over.map(|over| format!("{} = {}{name}: in", over.label, row.value));
+        let prefix =
+            survey.varied_param.map(|over| format!("{} = {}{name}: in", over.label, row.value));
         broken_in(lesson, row, prefix.as_deref().unwrap_or("In"))
     };
     rows.map(row_html).collect()
@@ -58,7 +59,7 @@ fn broken_in(lesson: &dyn AnyLesson, row: &SurveyRow, prefix: &str) -> Html {
     let line = |(title, (count, seed)): (&&'static str, &(u32, u32))| {
         let href = href(&row.link(*seed));
         let (runs, statement) =
-            (pluralize(row.completed_runs, "run"), violation_by_title(lesson, title));
+            (pluralize(row.completed_runs, "run"), violation_text_by_title(lesson, title));
         html! {
             <p class="hint" data-test="many-broken-row">
                 { format!("{prefix} {count} of {runs}, {statement}. ") }

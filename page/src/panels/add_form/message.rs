@@ -55,5 +55,5 @@ pub fn MessageFields(Props { panel, kind }: &Props) -> Html {
     };
     let may_go_back = session.live.is_none() && *kind != MessageKind::Deliver;
     let time = session.fault_time(id, message).filter(|_| may_go_back);
-    form(panel, fault.map(|fault| AnyIntervention::Message(message.name, fault)), time, fields)
+    form(panel, fault.map(|fault| AnyIntervention::MessageFault(message.name, fault)), time, fields)
 }

@@ -31,15 +31,17 @@ pub fn NetworkFields(Props { panel, kind }: &Props) -> Html {
     let direction = use_state(|| OUTGOING.to_string());
     let trace = &panel.session.trace;
     let (chosen, others): (Vec<_>, Vec<_>) = nodes(trace).partition(|node| side.contains(node));
-    let is_whole = trace.state_queries().cuts(panel.session.cursor).is_empty();
+    let is_whole = trace.state_queries().cut_connections(panel.session.cursor).is_empty();
     let draft = match kind {
         NetworkKind::Heal if is_whole => Err("No connection is cut at this moment."),
         NetworkKind::Heal => Ok(AnyIntervention::Heal),
         _ if chosen.is_empty() => Err("Choose the nodes on one side."),
         _ if others.is_empty() => Err("Leave a node for the other side."),
-        NetworkKind::Split => Ok(AnyIntervention::split(chosen)),
-        NetworkKind::Cut if *direction == OUTGOING => Ok(AnyIntervention::cut(chosen, others)),
-        NetworkKind::Cut => Ok(AnyIntervention::cut(others, chosen)),
+        NetworkKind::Split => Ok(AnyIntervention::partition(chosen)),
+        NetworkKind::Cut if *direction == OUTGOING => {
+            Ok(AnyIntervention::cut_connections(chosen, others))
+        }
+        NetworkKind::Cut => Ok(AnyIntervention::cut_connections(others, chosen)),
     };
     let directions = html! {
         <>

@@ -40,10 +40,10 @@ pub fn NodeFields(Props { panel, kind }: &Props) -> Html {
     let name = session.trace.name(node);
     let draft = match (kind, status(session, node)) {
         (NodeKind::Clock, _) => clock_form::read(&offset.trim().replace('−', "-"), rate.trim())
-            .map(|(offset, rate)| AnyIntervention::Clock(node.into(), offset, rate))
+            .map(|(offset, rate)| AnyIntervention::SetClock(node.into(), offset, rate))
             .ok_or_else(|| "Enter a time such as −2 s, and a speed such as 120%.".to_string()),
         (NodeKind::Disk, _) => {
-            duration(&latency).map(|span| AnyIntervention::Disk(node.into(), Some(span)))
+            duration(&latency).map(|span| AnyIntervention::SetFsyncLatency(node.into(), Some(span)))
         }
         (NodeKind::Crash, Status::Up | Status::Paused) => Ok(AnyIntervention::crash(node)),
         (NodeKind::Restart, Status::Down) => Ok(AnyIntervention::restart(node)),

@@ -10,7 +10,7 @@ use sim::{LocalTime, Span};
 use view::diagram::dial::{
     ClockDial, angle_of, point_at, ppm_from_percent, rate_angle, rate_at, rotation,
 };
-use view::{Point, number};
+use view::{Point, format_length};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -205,7 +205,7 @@ pub fn format_offset(offset_us: i64) -> String {
 }
 
 fn coord(x: f64) -> AttrValue {
-    AttrValue::from(number(x))
+    AttrValue::from(format_length(x))
 }
 
 /// Returns the SVG path of an arc with radius `r` around the center. The angles are in radians,
@@ -214,8 +214,8 @@ fn arc(r: f64, from: f64, to: f64) -> String {
     let (start, end) = (point_at(from, r), point_at(to, r));
     let large = u8::from((to - from).abs() > std::f64::consts::PI);
     let sweep = u8::from(to > from);
-    let [x, y, to_x, to_y] = [start.x, start.y, end.x, end.y].map(number);
-    let r = number(r);
+    let [x, y, to_x, to_y] = [start.x, start.y, end.x, end.y].map(format_length);
+    let r = format_length(r);
     format!("M{x} {y}A{r} {r} 0 {large} {sweep} {to_x} {to_y}")
 }
 
@@ -224,7 +224,7 @@ fn marks() -> String {
     let stroke = |tenth: i32| {
         let angle = f64::from(tenth) * std::f64::consts::TAU / 10.0;
         let (outer, inner) = (point_at(angle, 34.0), point_at(angle, 31.0));
-        let [x, y, to_x, to_y] = [outer.x, outer.y, inner.x, inner.y].map(number);
+        let [x, y, to_x, to_y] = [outer.x, outer.y, inner.x, inner.y].map(format_length);
         format!("M{x} {y}L{to_x} {to_y}")
     };
     (0..10).map(stroke).collect()

@@ -99,7 +99,11 @@ fn ExactFields(ExactFieldsProps { props, preview }: &ExactFieldsProps) -> Html {
                 field.map_or_else(String::new, |field| field.value().trim().replace('−', "-"))
             };
             if let Some((offset_us, rate_ppm)) = read(&value(&offset), &value(&rate)) {
-                send.emit(session.add(&AnyIntervention::Clock(node.into(), offset_us, rate_ppm)));
+                send.emit(session.action_to_add(&AnyIntervention::SetClock(
+                    node.into(),
+                    offset_us,
+                    rate_ppm,
+                )));
             }
         })
     };

@@ -6,7 +6,7 @@ use crate::widgets::stop_slider::coarse_slider;
 use session::controls::delay_stops;
 use sim::time::parse_us;
 use sim::{Span, Time};
-use view::number;
+use view::format_length;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -35,7 +35,7 @@ pub struct Props {
 
 #[component]
 pub fn DurationForm(props: &Props) -> Html {
-    let milliseconds = |span: Span| number(span.0 as f64 / 1_000.0);
+    let milliseconds = |span: Span| format_length(span.0 as f64 / 1_000.0);
     let text = use_state(|| props.suggested.map(milliseconds).unwrap_or_default());
     let onsubmit = {
         let (submit, span) = (props.submit.clone(), parse_duration(&text));

@@ -92,7 +92,7 @@ pub fn MenuBox(props: &Props) -> Html {
             body.set_scroll_top(0);
         }
     });
-    let side = if place.is_some() { "near" } else { side.word() };
+    let side = if place.is_some() { "near" } else { side.css_name() };
     // The page's shortcut reaches neither a field nor the menu of a split.
     let close = props.close.clone();
     let onkeydown = move |event: KeyboardEvent| {

@@ -34,8 +34,10 @@ pub(super) fn contents(menu: &Menu, id: u32) -> Option<Contents> {
 pub(super) fn can_delay(session: &Session, id: u32) -> bool {
     let Some(message) = session.trace.messages.get(id as usize) else { return false };
     (session.live.is_none() || is_in_flight(session, id))
-        && session
-            .budget_allows(&AnyIntervention::Message(message.name, MessageFault::Delay(Span(1))))
+        && session.budget_allows(&AnyIntervention::MessageFault(
+            message.name,
+            MessageFault::Delay(Span(1)),
+        ))
 }
 
 pub(super) fn has_one_click_action(session: &Session, id: u32) -> bool {
@@ -61,8 +63,8 @@ fn overview(menu: &Menu, id: u32, message: &Message) -> Html {
     let mut lines = Vec::from_iter(can_delay(session, id).then(|| menu.opener(Form::Delay, &name)));
     for choice in message_choices(session, id, message) {
         match choice.intervention {
-            AnyIntervention::Message(_, MessageFault::Delay(_)) => {}
-            AnyIntervention::Message(_, MessageFault::Deliver) => {
+            AnyIntervention::MessageFault(_, MessageFault::Delay(_)) => {}
+            AnyIntervention::MessageFault(_, MessageFault::Deliver) => {
                 lines.push(menu.line(choice, &name))
             }
             _ => tiles.push(choice),
@@ -89,7 +91,7 @@ fn delay_form(menu: &Menu, id: u32, message: &Message) -> Html {
         let name = message.name;
         let time = session.fault_time(id, message).filter(|_| session.live.is_none());
         menu.perform(time)
-            .reform(move |span| AnyIntervention::Message(name, MessageFault::Delay(span)))
+            .reform(move |span| AnyIntervention::MessageFault(name, MessageFault::Delay(span)))
     };
     let end =
         session.trace.message_end_time(message).filter(|end| is_exercise && *end > message.sent_at);

@@ -135,7 +135,7 @@ fn SelectionMenu(Props { panel, target, effect, place, side, inspect }: &Props) 
     };
     html! {
         <MenuBox place={place.clone()} side={*side} {title} {subtitle} {label} test_id="selected"
-            class={classes!(session.shown_operator.map(|_| "with-rows"))}
+            class={classes!(session.shown_query_operator.map(|_| "with-rows"))}
             back={form.map(|_| menu.open.reform(|_: MouseEvent| None))}
             close={panel.send.reform(|()| Action::Select(None))}>
             { body }
@@ -146,7 +146,7 @@ fn SelectionMenu(Props { panel, target, effect, place, side, inspect }: &Props) 
 /// Returns the forms that the menu of `target` leads to.
 fn forms(session: &Session, target: Target) -> Vec<Form> {
     match target {
-        Target::Node(node) if session.shown_operator.is_none() => node::forms(session, node),
+        Target::Node(node) if session.shown_query_operator.is_none() => node::forms(session, node),
         Target::Message(id) if message::can_delay(session, id) => vec![Form::Delay],
         _ => Vec::new(),
     }

@@ -24,7 +24,7 @@ const SLOW_DISK: Span = Span(500_000);
 pub(super) fn contents(menu: &Menu, node: NodeId, place: Option<&Place>) -> Contents {
     let Panel { session, send } = menu.panel;
     let name = session.trace.name(node);
-    let body = match (session.shown_operator, menu.form) {
+    let body = match (session.shown_query_operator, menu.form) {
         (Some(index), _) => html! {
             <>{ operator_rows(menu.panel, node, index) }{ menu.footer(&[], name) }</>
         },
@@ -39,7 +39,8 @@ pub(super) fn contents(menu: &Menu, node: NodeId, place: Option<&Place>) -> Cont
         Some(Place::Beside(fitted, _)) => fitted.scene.summary.as_str(),
         _ => "",
     };
-    let label = labels::nodes(&session.trace, session.cursor, summary).swap_remove(node.index());
+    let label = labels::scene_node_labels(&session.trace, session.cursor, summary)
+        .swap_remove(node.index());
     Contents { name: name.to_string(), state: state(session, node), label, body }
 }
 
@@ -87,12 +88,12 @@ pub(super) fn commands(session: &Session, node: NodeId) -> Vec<CommandSpec> {
 /// Returns the forms for the clock and the disk of `node`, if the session allows them.
 fn devices(session: &Session, node: NodeId) -> Vec<Form> {
     let mut all = Vec::new();
-    if session.budget_allows(&AnyIntervention::Clock(node.into(), 0, TRUE_RATE_PPM)) {
+    if session.budget_allows(&AnyIntervention::SetClock(node.into(), 0, TRUE_RATE_PPM)) {
         all.push(Form::Clock);
     }
     // Disk speed is irrelevant in a run without an fsync.
     let uses_disk = session.trace.costs.forced_writes > 0 || session.live.is_some();
-    if uses_disk && session.budget_allows(&AnyIntervention::Disk(node.into(), None)) {
+    if uses_disk && session.budget_allows(&AnyIntervention::SetFsyncLatency(node.into(), None)) {
         all.push(Form::Disk);
     }
     all
@@ -151,7 +152,9 @@ fn own_line(panel: &Panel, click: ClickEffect) -> Html {
 fn disk_form(Panel { session, send }: &Panel, node: NodeId) -> Html {
     let latency = session.trace.state_queries().fsync_latencies(session.cursor)[node.index()];
     let session = session.clone();
-    let set = send.reform(move |latency| session.add(&AnyIntervention::Disk(node.into(), latency)));
+    let set = send.reform(move |latency| {
+        session.action_to_add(&AnyIntervention::SetFsyncLatency(node.into(), latency))
+    });
     html! {
         <DurationForm label="A write to disk (fsync) takes" button="Set disk" test_id="disk"
             suggested={latency.or(Some(SLOW_DISK))} submit={set.reform(Some)}>

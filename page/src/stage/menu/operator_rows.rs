@@ -14,7 +14,7 @@ pub fn operator_rows(panel: &Panel, node: NodeId, shown: usize) -> Html {
     let operators = trace.tree(event).operators;
     let onchange = panel.send.reform(move |event: Event| {
         let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-        Action::ShowRows(node, index.max(0) as usize)
+        Action::ShowOperatorRows(node, index.max(0) as usize)
     });
     let option = |(index, it): (usize, &Operator)| {
         let indent = "\u{a0}\u{a0}".repeat(it.depth.into());

@@ -23,8 +23,8 @@ impl Menu<'_> {
     pub(super) fn tiles(&self, choices: Vec<Choice>, subject: &str) -> Html {
         let tile = |choice: Choice| {
             let sign = match choice.intervention {
-                AnyIntervention::Message(_, MessageFault::Drop) => icon("cross"),
-                AnyIntervention::Message(_, MessageFault::Duplicate) => outline(COPY),
+                AnyIntervention::MessageFault(_, MessageFault::Drop) => icon("cross"),
+                AnyIntervention::MessageFault(_, MessageFault::Duplicate) => outline(COPY),
                 _ => glyph(choice.style),
             };
             let class = classes!(

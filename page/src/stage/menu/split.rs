@@ -41,7 +41,7 @@ impl CutMenu {
         let label =
             format!("Split the network: {} from {}", english_list(&first), english_list(&second));
         // Both describe the same split, but an exercise may name the nodes that can be cut off.
-        let [split, mirrored] = sides.map(|side| AnyIntervention::split(side.iter().copied()));
+        let [split, mirrored] = sides.map(|side| AnyIntervention::partition(side.iter().copied()));
         let split = if session.budget_allows(&split) { split } else { mirrored };
         let set = self.set.clone();
         html! {
@@ -52,7 +52,8 @@ impl CutMenu {
                 <div class="menu-sides">{ side(first) }{ self.crack() }{ side(second) }</div>
                 if session.offers_verb("split") {
                     <button class="button primary menu-split" data-test="knife-split"
-                        onclick={self.on(split)}>{ glyph(ActionStyle::Split) }{ "Split" }</button>
+                        onclick={self.on(split)}>{ glyph(ActionStyle::NetworkFault) }{ "Split" }
+                            </button>
                 }
                 if session.offers_verb("cut") { { self.one_way_cuts() } }
             </MenuBox>
@@ -111,7 +112,10 @@ impl CutMenu {
             html! {
                 <button class="choice" data-test={test_id}
                     aria-label={format!("{label}: messages from {from} to {to} are lost")}
-                    onclick={self.on(AnyIntervention::cut(sides[0].to_vec(), sides[1].to_vec()))}>
+                    onclick={self.on(AnyIntervention::cut_connections(
+                        sides[0].to_vec(),
+                        sides[1].to_vec(),
+                    ))}>
                     { sign }{ label }</button>
             }
         };

@@ -22,7 +22,7 @@ fn recap_parts(session: &Session) -> Vec<KeyMoment> {
     let parts = key_moments(session.declared.about.name);
     let to_moment = |part: &lesson::run::trace::StoryPart| {
         let (title, text) = (part.title.to_string(), part.text.clone());
-        Some(KeyMoment { title, text, at: part.at? })
+        Some(KeyMoment { title, text, at: part.trigger_event? })
     };
     let story_parts = || session.trace.parts.iter();
     let key_parts: Vec<KeyMoment> = parts
@@ -61,19 +61,20 @@ pub(super) fn Recap(panel: &Panel) -> Html {
     let page = session.panel_content();
     let (extent, judged) = match session.chapter().and(session.storyboard()) {
         Some(story) => {
-            (pluralize(story.chapters.len() as u64, "chapter"), session.chapter_answers())
+            (pluralize(story.chapters.len() as u64, "chapter"), session.answer_correctness())
         }
         None => {
-            let all = page.earlier.iter().chain(&page.recent_answers);
+            let all = page.earlier_answers.iter().chain(&page.recent_answers);
             let judged = all.map(|one| one.question.is_correct() == Some(true)).collect();
             (format!("{} of {} parts", page.stop_number, page.total_stops), judged)
         }
     };
     let right = judged.iter().filter(|is_right| **is_right).count();
     let card = |moment: KeyMoment| {
-        let direction = session.direction_at(moment.at, "");
+        let direction = session.scene_options_at(moment.at, "");
         html! {
-            <button class="card seen" data-test="seen" onclick={panel.on(Action::Go(moment.at))}>
+            <button class="card seen" data-test="seen"
+                onclick={panel.on(Action::GoToEvent(moment.at))}>
                 { raw(pictures::still(&session.trace, moment.at, &direction).into_string()) }
                 <span class="lesson">
                     <strong>{ moment.title }</strong>

@@ -72,9 +72,9 @@ pub fn ShowMe(panel: &Panel) -> Html {
 
 /// Returns the line beside the settings, if it is about them and not about one run's events.
 fn verdict(session: &Session, playback: &Playback) -> Option<(String, Color)> {
-    let own = session.scene(Room::Narrow)?.verdict;
-    let side = playback.demonstration.sides.last()?;
+    let own = session.scene(Room::Narrow)?.verdict_line;
+    let side = playback.demonstration.runs.last()?;
     let is_same =
-        |event: &u32| side.scene(*event, Room::Narrow).is_some_and(|it| it.verdict == own);
+        |event: &u32| side.scene(*event, Room::Narrow).is_some_and(|it| it.verdict_line == own);
     [0, side.outcome.event].iter().all(is_same).then_some(own)?
 }

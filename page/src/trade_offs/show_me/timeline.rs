@@ -6,9 +6,9 @@ use crate::replay::transport::step_buttons;
 use crate::widgets::icon::icon;
 use crate::widgets::size::use_size;
 use session::Session;
-use session::trade_offs::{Mark, MarkKind};
+use session::trade_offs::{MarkKind, TimelineMark};
 use std::rc::Rc;
-use view::number;
+use view::format_length;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -46,7 +46,7 @@ pub(super) fn Timeline(Props { clock, session, set_speed }: &Props) -> Html {
         let wanted = event.target_unchecked_into::<HtmlInputElement>().value_as_number() / STEPS;
         Msg::Seek(if (wanted - stop / end).abs() < SNAP { stop } else { wanted * end })
     });
-    let (time, done) = (playback.0.text(playback.0.time(*position)), position / end);
+    let (time, done) = (playback.0.format_time(playback.0.time(*position)), position / end);
     html! {
         <div class="show-timeline" role="group" aria-label="Transport">
             <button class="round big" aria-label={label} title={label} data-test="show-play"
@@ -54,8 +54,8 @@ pub(super) fn Timeline(Props { clock, session, set_speed }: &Props) -> Html {
             { step_buttons(clock) }
             { speed_button(*speed, set_speed.clone()) }
             <div class="show-track" ref={track}>
-                <input type="range" min="0" max={number(STEPS)} {oninput} aria-label="Time"
-                    value={number((done * STEPS).round())} aria-valuetext={time.clone()}
+                <input type="range" min="0" max={format_length(STEPS)} {oninput} aria-label="Time"
+                    value={format_length((done * STEPS).round())} aria-valuetext={time.clone()}
                     style={format!("--share:{done:.4}")} data-test="show-position" />
                 <Marks {marks} has_outcomes={*position >= stop} />
             </div>
@@ -81,21 +81,21 @@ fn glyph(class: &'static str, d: &'static str) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct MarksProps {
-    marks: Rc<Vec<Mark>>,
+    marks: Rc<Vec<TimelineMark>>,
     has_outcomes: bool,
 }
 
 #[component]
 fn Marks(MarksProps { marks, has_outcomes }: &MarksProps) -> Html {
-    let mark = |mark: &Mark| {
+    let mark = |mark: &TimelineMark| {
         let (class, sign) = match mark.kind {
             MarkKind::Request => ("request", icon("right")),
             MarkKind::Fault => ("fault", glyph("icon filled", BOLT)),
             MarkKind::Repair => ("repair", icon("check")),
             MarkKind::Outcome => ("ending", html! {}),
-            MarkKind::Worse => ("ending worse", html! {}),
+            MarkKind::WorseOutcome => ("ending worse", html! {}),
         };
-        let place = |x: f64| format!("left:{}px", number(x));
+        let place = |x: f64| format!("left:{}px", format_length(x));
         html! {
             <>
                 <i {class} style={place(mark.x)}>{ sign }</i>

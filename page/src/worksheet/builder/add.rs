@@ -8,7 +8,7 @@ use crate::context::AppContext;
 use crate::owner::tab;
 use crate::widgets::icon::icon;
 use crate::worksheet::controls::{sentence, text_field};
-use challenges::PATTERN as CHALLENGES;
+use challenges::PATTERN_NAME as CHALLENGES;
 use challenges::texts::{CARDS, Card};
 use course::catalog::{Catalog, CatalogEntry};
 use course::exercise::assignment::{is_practice_only, variant_count};
@@ -236,10 +236,10 @@ impl AddPanel {
         let exercise = |it: Exercise| {
             let link = Link { exercise: Some(it.id.clone()), ..Link::of(pattern) };
             let mut item = Item::new(&it.title, Kind::Exercise(link));
-            if variant_count(listed.exercises, &it.id) > 0 {
+            if variant_count(listed.exercises_txt, &it.id) > 0 {
                 item.assign_per_student();
             }
-            if is_practice_only(listed.exercises, &it.id) {
+            if is_practice_only(listed.exercises_txt, &it.id) {
                 item.points = 0;
                 return button(ctx, &format!("{} (practice)", it.title), "add-exercise", item);
             }
@@ -254,7 +254,7 @@ impl AddPanel {
                 </div>
                 <div role="group" aria-labelledby="exercises">
                     <h3 id="exercises">{ "Exercises" }</h3>
-                    { for parse_all(pattern, listed.exercises).into_iter().map(exercise) }
+                    { for parse_all(pattern, listed.exercises_txt).into_iter().map(exercise) }
                 </div>
             </div>
         }

@@ -167,7 +167,7 @@ fn points(editor: &Editor<'_>) -> Html {
 
 fn variants(editor: &Editor<'_>, listed: Option<&CatalogEntry>) -> Html {
     let id = editor.item.link().and_then(|link| link.exercise.as_deref());
-    let Some((id, text)) = id.zip(listed.map(|it| it.exercises)) else {
+    let Some((id, text)) = id.zip(listed.map(|it| it.exercises_txt)) else {
         return html! {
             <p class="hint">{ SAME_TASK }
                 if editor.item.uses_legacy_test() {

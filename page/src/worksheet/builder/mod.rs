@@ -104,7 +104,7 @@ impl Component for Builder {
             Msg::Undo => self.undo(),
             Msg::HandOut => self.hand_out(),
             Msg::Delete => self.delete(),
-            Msg::Overwrite => tab().set(StorageKey::Draft, &self.sheet.to_file()),
+            Msg::Overwrite => tab().set(StorageKey::BuilderDraft, &self.sheet.to_file()),
             Msg::Reload => {
                 let saved = tab().builder_draft();
                 if saved.to_file() != self.sheet.to_file() {
@@ -175,7 +175,7 @@ impl Component for Builder {
                     <div class="stack beside-list">
                         <hand_out::HandOut sheet={sheet.clone()} problems={problems.clone()}
                             is_checked={self.is_checked}
-                                handed_out={tab().get(StorageKey::HandedOut)}
+                                handed_out={tab().get(StorageKey::HandedOutFingerprint)}
                             notify={link.callback(|()| Msg::HandOut)}
                             delete={link.callback(|()| Msg::Delete)} />
                         <open::OpenPanel
@@ -218,7 +218,7 @@ impl Builder {
                 <h2 id="items" tabindex="-1">
                     { format!("{}, {}", pluralize(count, "item"), pluralize(points, "point")) }</h2>
                 <p class="soft" role="status" data-test="builder-status">{ &self.status }</p>
-                if tab().get(StorageKey::PreviousDraft).is_some() {
+                if tab().get(StorageKey::BuilderDraftBackup).is_some() {
                     <button class="button small" data-test="undo"
                         onclick={send.reform(|_: MouseEvent| Msg::Undo)}>
                         { "Restore the previous draft" }</button>
@@ -268,14 +268,15 @@ impl Builder {
             return;
         }
         self.back_up();
-        tab().set(StorageKey::HandedOut, "");
+        tab().set(StorageKey::HandedOutFingerprint, "");
         self.is_checked = !sheet.items.is_empty();
         (self.sheet, self.status) = (sheet, status);
     }
 
     fn undo(&mut self) {
-        let previous =
-            tab().get(StorageKey::PreviousDraft).and_then(|it| Worksheet::from_draft(&it).ok());
+        let previous = tab()
+            .get(StorageKey::BuilderDraftBackup)
+            .and_then(|it| Worksheet::from_draft(&it).ok());
         let Some(previous) = previous else { return };
         self.backup = Some(String::new());
         self.back_up();
@@ -293,9 +294,9 @@ impl Builder {
     }
 
     fn delete(&mut self) {
-        tab().set(StorageKey::Draft, "");
-        tab().set(StorageKey::PreviousDraft, "");
-        tab().set(StorageKey::HandedOut, "");
+        tab().set(StorageKey::BuilderDraft, "");
+        tab().set(StorageKey::BuilderDraftBackup, "");
+        tab().set(StorageKey::HandedOutFingerprint, "");
         (self.sheet, self.expanded, self.is_checked) = (Worksheet::default(), None, false);
         self.status = "Deleted the draft.".to_string();
         self.focus = Some("#items".to_string());
@@ -304,7 +305,7 @@ impl Builder {
     fn hand_out(&mut self) {
         self.is_checked = true;
         if self.problems().is_empty() {
-            tab().set(StorageKey::HandedOut, &self.sheet.fingerprint());
+            tab().set(StorageKey::HandedOutFingerprint, &self.sheet.fingerprint());
         }
     }
 }

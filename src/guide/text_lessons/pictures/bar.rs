@@ -4,7 +4,7 @@
 use super::history::{Kind, Operation};
 use super::layout::Layout;
 use super::value::Value;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Color, Item, Rect, Shape};
 
 /// The length of the pointed end.
@@ -26,7 +26,7 @@ impl<'h> Bar<'h> {
         let value = operation.value.as_ref().filter(|_| kind == Kind::Write || !is_running);
         let (label, color) = match value {
             Some(value) => (value.label(), value.color()),
-            None if is_running => ("?".to_string(), Color::Soft),
+            None if is_running => ("?".to_string(), Color::SecondaryText),
             None => ("error".to_string(), Color::Warn),
         };
         let note = match operation.end {
@@ -43,12 +43,12 @@ impl<'h> Bar<'h> {
     }
 
     fn title_width(&self) -> f64 {
-        self.indent() + 0.96 * text::width(&self.title, MIN_SIZE)
+        self.indent() + 0.96 * text::width(&self.title, MIN_FONT_SIZE)
     }
 
     /// Returns the width that its texts need.
     pub fn width(&self) -> f64 {
-        self.title_width().max(text::width(&self.label, MIN_SIZE)) + 9.0
+        self.title_width().max(text::width(&self.label, MIN_FONT_SIZE)) + 9.0
     }
 
     pub fn item(&self, key: String, frame: Rect) -> Item {
@@ -57,8 +57,9 @@ impl<'h> Bar<'h> {
         let fill = if is_filled { self.color } else { self.color.tint() };
         let rise = 0.22 * frame.height;
         let left = frame.center().offset(-self.title_width() / 2.0, -rise);
-        let title = Shape::text(left.offset(self.indent(), 4.5), &self.title, MIN_SIZE);
-        let label = Shape::label(frame.center().offset(0.0, rise), &self.label, MIN_SIZE);
+        let title = Shape::text(left.offset(self.indent(), 4.5), &self.title, MIN_FONT_SIZE);
+        let label =
+            Shape::centered_label(frame.center().offset(0.0, rise), &self.label, MIN_FONT_SIZE);
         let item = Item::new(key, frame).shapes([
             self.outline(frame).tinted(self.color).fill(fill),
             title.fill(ink),
@@ -66,7 +67,8 @@ impl<'h> Bar<'h> {
         ]);
         item.children(self.icons.map(|value| {
             let plate = Rect::new(left.x, left.y - 9.0, value.icons_width(), 18.0);
-            let behind = is_filled.then(|| Shape::rect(plate, 6.0).solid(Color::Panel));
+            let behind =
+                is_filled.then(|| Shape::rect(plate, 6.0).fill_without_stroke(Color::Panel));
             Item::new("icons", plate).shapes(behind).shapes(value.icons(left))
         }))
     }
@@ -76,11 +78,11 @@ impl<'h> Bar<'h> {
         let fill = if self.kind == Kind::Write { self.color } else { self.color.tint() };
         let rise = 0.22 * frame.height;
         let line = |text: &str, y: f64| {
-            Shape::text(beside.at(3.0, beside.height / 2.0 + y + 4.5), text, MIN_SIZE)
+            Shape::text(beside.at(3.0, beside.height / 2.0 + y + 4.5), text, MIN_FONT_SIZE)
                 .fill(self.color)
         };
         let texts = [line(&self.title, -rise), line(&self.label, rise).bold()];
-        let plate = Shape::rect(beside, 0.0).solid(Color::Panel);
+        let plate = Shape::rect(beside, 0.0).fill_without_stroke(Color::Panel);
         [
             Item::new(format!("note-{key}"), beside).shape(plate).shapes(texts),
             Item::new(key, frame).shape(self.outline(frame).tinted(self.color).fill(fill)),

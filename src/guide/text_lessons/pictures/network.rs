@@ -11,9 +11,9 @@ pub(super) fn messages<'s, P: Protocol>(
     shot: &Shot<'s, P>,
 ) -> Vec<(SceneMessage, SentMessage<'s, P>)> {
     let letters = &shot.trace.messages;
-    let sent = &letters[..letters.partition_point(|it| it.sent_by <= shot.event)];
+    let sent = &letters[..letters.partition_point(|it| it.send_event <= shot.event)];
     let mut all = shot.visible_messages();
-    for (id, &Message { name, sent_by, outcome, .. }) in sent.iter().enumerate() {
+    for (id, &Message { name, send_event, outcome, .. }) in sent.iter().enumerate() {
         let ends = [name.from, name.to];
         let is_parallel =
             |it: &Message| ends.iter().all(|end| [it.name.from, it.name.to].contains(end));
@@ -22,10 +22,7 @@ pub(super) fn messages<'s, P: Protocol>(
             let flight =
                 SceneMessage { id: id as u32, is_reply: false, progress: DeliveryProgress::Lost };
             let message = &shot.payloads[id];
-            all.push((
-                flight,
-                SentMessage { from: name.from, to: name.to, message, send_event: sent_by },
-            ));
+            all.push((flight, SentMessage { from: name.from, to: name.to, message, send_event }));
         }
     }
     all.retain(|(_, sent)| sent.from != sent.to);

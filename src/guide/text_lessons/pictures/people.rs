@@ -2,7 +2,7 @@
 
 use super::history::{History, Kind, Operation};
 use super::value::Value;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::things::{self, Mood, Outfit, Tail};
 use lesson::draw::{Color, Geometry, Item, Point, Rect, Shape};
 use lesson::kit::words::capitalize;
@@ -49,7 +49,7 @@ impl Person {
         // The bubble's own text is larger, and would wrap.
         bubble.shapes.retain(|shape| shape.as_text().is_none());
         let words = words(history, operation, event);
-        Some(bubble.shape(Shape::label(slot.center(), words, MIN_SIZE).fill(color)))
+        Some(bubble.shape(Shape::centered_label(slot.center(), words, MIN_FONT_SIZE).fill(color)))
     }
 }
 

@@ -6,7 +6,7 @@ use super::bar::Bar;
 use super::history::{History, Operation, Pair};
 use super::layout::Layout;
 use super::people::Person;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::things::Mood;
 use lesson::draw::{Anchor, Color, Item, Point, Rect, Room, Scene, Shape, Sign};
 use lesson::run::Trace;
@@ -32,8 +32,8 @@ pub(super) fn draw(trace: &Trace, history: &History, event: u32, layout: &Layout
     scene.items.extend(strip.overlap());
     scene.items.extend(history.begun(event).iter().flat_map(|it| strip.bar(it)));
     scene.items.extend(history.pair(event).map(|pair| strip.mark(&pair)));
-    scene.verdict = history.verdict(event);
-    if let Some((text, color)) = scene.verdict.clone() {
+    scene.verdict_line = history.verdict(event);
+    if let Some((text, color)) = scene.verdict_line.clone() {
         let at = Point::new(layout.lane(0).x, layout.axis_y() + 18.0);
         scene.add(Item::of_text("verdict", Shape::text(at, text, 14.5).bold().fill(color)));
     }
@@ -47,22 +47,22 @@ fn lane(layout: &Layout, index: usize, person: &Person) -> Item {
     let line = Shape::line(&[start, start.offset(frame.width, 0.0)]);
     let feet = Point::new(frame.x / 2.0 - 1.0, start.y + 7.0);
     let short = person.name.rsplit(' ').next().filter(|_| !layout.is_wide());
-    let name = Shape::text(feet.offset(0.0, 13.0), short.unwrap_or(&person.name), MIN_SIZE);
+    let name = Shape::text(feet.offset(0.0, 13.0), short.unwrap_or(&person.name), MIN_FONT_SIZE);
     Item::new(format!("lane-{index}"), Rect::around(feet, frame.x, layout.pitch))
         .shape(line.stroke(Color::Material("--line"), 1.5))
         .shapes(person.figure(feet, Mood::Plain, layout.pitch / 92.0))
-        .shape(name.anchor(Anchor::Middle).fill(Color::Soft))
-        .backdrop()
+        .shape(name.anchor(Anchor::Middle).fill(Color::SecondaryText))
+        .into_backdrop()
 }
 
 fn time_arrow(layout: &Layout, history: &History) -> Item {
     let text = if history.scale.is_some() { "time, to scale" } else { "time, not to scale" };
     let lane = layout.lane(0);
     let end = Point::new(lane.right(), layout.axis_y());
-    let label = Shape::text(end.offset(0.0, 18.0), text, MIN_SIZE);
+    let label = Shape::text(end.offset(0.0, 18.0), text, MIN_FONT_SIZE);
     let arrow = [Shape::line(&[end.offset(-lane.width, 0.0), end]), Shape::path(end, ARROWHEAD)];
-    Item::of_text("time", label.anchor(Anchor::End).fill(Color::Soft))
-        .shapes(arrow.map(|shape| shape.stroke(Color::Soft, 1.2)))
+    Item::of_text("time", label.anchor(Anchor::End).fill(Color::SecondaryText))
+        .shapes(arrow.map(|shape| shape.stroke(Color::SecondaryText, 1.2)))
 }
 
 impl Strip<'_> {
@@ -101,9 +101,10 @@ impl Strip<'_> {
         let both = write.union(read);
         let band = Rect::new(read.x, both.y - 6.0, write.right() - read.x, both.height + 29.0);
         let center = Point::new(band.center().x, both.bottom() + 12.0);
-        let label = Shape::label(center, "the two adds overlap", MIN_SIZE).fill(Color::Warn);
-        let shapes = [Shape::rect(band, 6.0).solid(Color::Warn.tint()), label];
-        Some(Item::new("overlap", band).shapes(shapes).backdrop())
+        let label =
+            Shape::centered_label(center, "the two adds overlap", MIN_FONT_SIZE).fill(Color::Warn);
+        let shapes = [Shape::rect(band, 6.0).fill_without_stroke(Color::Warn.tint()), label];
+        Some(Item::new("overlap", band).shapes(shapes).into_backdrop())
     }
 
     /// Returns the arrow's start, corner and end, and its final direction in degrees. It follows
@@ -137,7 +138,7 @@ impl Strip<'_> {
         Item::new("pair", Rect::around(corner, 22.0, 22.0))
             .shapes(lines.into_iter().map(|line| line.stroke(color, 2.6)))
             .shapes([
-                Shape::circle(corner, 11.0).solid(color),
+                Shape::circle(corner, 11.0).fill_without_stroke(color),
                 sign.shape(corner, Color::TextOnFill, 0.85),
             ])
     }

@@ -1,7 +1,7 @@
 //! The values that people read and write, with the name, color and icon that both pictures use.
 
 use leader_follower::guide::{Address, building, color};
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Dash, Point, Shape};
 
 /// The width of an icon with its margin.
@@ -51,7 +51,7 @@ impl Value {
     pub(super) fn color(&self) -> Color {
         match (self, self.entries()) {
             (Value::Address(address, _), _) => color(address),
-            (_, []) => Color::Soft,
+            (_, []) => Color::SecondaryText,
             (_, [entry]) => allergy(entry, Point::default()).0,
             _ => Color::Ink,
         }
@@ -71,7 +71,7 @@ impl Value {
                 building(address, center(0).offset(0.0, 7.5), 0.35).map(thinned).into()
             }
             Value::Chart(entries) if entries.is_empty() => {
-                vec![Shape::circle(center(0), 6.4).tinted(Color::Soft).dash(Dash::Dashed)]
+                vec![Shape::circle(center(0), 6.4).tinted(Color::SecondaryText).dash(Dash::Dashed)]
             }
             Value::Chart(entries) => {
                 entries.iter().enumerate().flat_map(|(at, it)| allergy(it, center(at)).1).collect()
@@ -82,8 +82,9 @@ impl Value {
     /// Returns the icons followed by the label.
     pub(super) fn shapes(&self, center: Point) -> Vec<Shape> {
         let indent = self.icons_width() + 2.0;
-        let left = center.offset(-(indent + text::width(&self.label(), MIN_SIZE)) / 2.0 - 1.0, 0.0);
-        let label = Shape::label(left.offset(indent, 0.0), self.label(), MIN_SIZE);
+        let left =
+            center.offset(-(indent + text::width(&self.label(), MIN_FONT_SIZE)) / 2.0 - 1.0, 0.0);
+        let label = Shape::centered_label(left.offset(indent, 0.0), self.label(), MIN_FONT_SIZE);
         let mut shapes = self.icons(left);
         shapes.push(label.anchor(Anchor::Start).fill(self.color()));
         shapes

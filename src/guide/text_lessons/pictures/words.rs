@@ -19,7 +19,7 @@ impl Pictures {
     /// Returns `text`, which is about `event`, with the names that the scene has.
     pub(super) fn in_own_words(&self, event: u32, text: &str) -> String {
         // The crack shows the sides, and the scene leaves out some of their nodes.
-        if self.trace.fault_kind(event) == Some(FaultKind::Split)
+        if self.trace.fault_kind(event) == Some(FaultKind::Partition)
             && let Some((statement, _sides)) = text.split_once(':')
         {
             return format!("{statement}.");

@@ -176,7 +176,7 @@ fn the_engine_is_built_alone_until_there_is_a_page() {
     let fixture = Fixture::new("engine");
     let installation = &fixture.installation;
     let build = |copy: &Path, _: &Path| {
-        write(&copy.join("target/code").join(FILE_NAME), "alone");
+        write(&copy.join("target/code").join(ENGINE_FILE_NAME), "alone");
         Ok(())
     };
     let built = installation.engine(|| Ok(()), build).unwrap();
@@ -197,7 +197,7 @@ fn of_several_engines_the_one_that_the_page_names_is_used() {
         ("code-engine-1.wasm.gz", None),
         ("code-engine-1.wasm", Some("code-engine-1.wasm")),
         ("code-engine-2.wasm", None),
-        (FILE_NAME, Some(FILE_NAME)),
+        (ENGINE_FILE_NAME, Some(ENGINE_FILE_NAME)),
         ("index.html", Some("code-engine-2.wasm")),
     ] {
         write(&site.join(added), "./code-engine-2.wasm");

@@ -5,7 +5,7 @@ use super::{icon, live_selector, stage, story};
 use lesson::telling::ToldPart;
 use maud::{Markup, html};
 use session::{SPEEDS, Session};
-use view::number;
+use view::format_length;
 
 /// Renders the counterpart of `page/src/frame.rs`, with an empty stage and a closed drawer.
 pub(super) fn page(session: &Session, part: &ToldPart) -> Markup {
@@ -74,7 +74,7 @@ fn playback_bar(session: &Session) -> Markup {
         50 => "½".to_string(),
         _ => (percent / 100).to_string(),
     };
-    let done = number(f64::from(cursor) * 100.0 / f64::from(last.max(1)));
+    let done = format_length(f64::from(cursor) * 100.0 / f64::from(last.max(1)));
     html! {
         footer.transport.recorded aria-label="Playback" {
             div.scrub style={ "--done:" (done) "%" } inert {

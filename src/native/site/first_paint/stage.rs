@@ -7,7 +7,7 @@ use lesson::text::capitalize;
 use lesson::{Choice, Kind, Param, Switch, Value, Values};
 use maud::{Markup, PreEscaped, html};
 use session::Session;
-use view::stage::{code_attributes, element, opacity_attribute};
+use view::stage::{element, opacity_attribute, source_code_attributes};
 
 /// Maximum range of a number setting that gets − and + buttons.
 const STEPPER_MAX: i64 = 20;
@@ -19,18 +19,18 @@ const SLIDER_MAX: i64 = 1_000;
 pub(super) fn scene(scene: &Scene) -> Markup {
     html! {
         svg.scene role="img" aria-label=(scene.summary) {
-            @for item in scene.layers() { (group(&item)) }
+            @for item in scene.items_back_to_front() { (group(&item)) }
         }
     }
 }
 
 fn group(item: &Item) -> Markup {
-    let counterpart = item.subject.map(|subject| match subject {
+    let counterpart = item.click_target.map(|subject| match subject {
         Subject::Node(node) | Subject::PartOf(node) => format!(".scene [data-target=n{}]", node.0),
         Subject::Message(id) => format!(".scene [data-target=l{id}]"),
     });
     html! {
-        @let [font, translate] = code_attributes(item);
+        @let [font, translate] = source_code_attributes(item);
         g opacity=[opacity_attribute(item)] font-family=[font] translate=[translate]
             data-live=[counterpart] {
             @for shape in &item.shapes { (PreEscaped(element(shape).to_string())) }
@@ -41,10 +41,10 @@ fn group(item: &Item) -> Markup {
 
 /// Renders the scene's verdict, which stands beside the settings.
 pub(super) fn verdict(scene: &Scene) -> Markup {
-    let Some((text, color)) = &scene.verdict else { return html! {} };
+    let Some((text, color)) = &scene.verdict_line else { return html! {} };
     let (first, rest) = text.split_at(text.find(':').unwrap_or(text.len()));
     html! {
-        strong style={ "color:var(" (color.variable()) ")" } {
+        strong style={ "color:var(" (color.css_variable()) ")" } {
             @if *color == Color::Answer { (icon("check")) }
             @if *color == Color::Bad { (icon("cross")) }
             span { (first) span.rest { (rest) } }
@@ -54,7 +54,7 @@ pub(super) fn verdict(scene: &Scene) -> Markup {
 
 pub(super) fn key_settings(session: &Session) -> Markup {
     let hidden = session.chapter().map_or(&[][..], |(_, chapter)| chapter.hidden_settings);
-    let all = session.storyboard().map_or(&[][..], |storyboard| storyboard.settings);
+    let all = session.storyboard().map_or(&[][..], |storyboard| storyboard.shown_settings);
     let declared = &session.declared;
     let param = |name| declared.params.get(name).filter(|it| it.applies(&declared.values));
     let shown = all.iter().filter(|(name, _)| !hidden.contains(name));
@@ -63,7 +63,7 @@ pub(super) fn key_settings(session: &Session) -> Markup {
     html! {
         div.key-settings.fields[has_fields] {
             @for (param, label) in shown { (setting(session, param, label)) }
-            @if let Some((label, link)) = session.way_to_key_settings() {
+            @if let Some((label, link)) = session.key_settings_shortcut() {
                 a.more-settings href={ "#" (link.to_url_safe()) }
                     data-live=(live_selector("to-key-settings")) { (label) }
             } @else {
@@ -131,7 +131,7 @@ fn choice(session: &Session, param: &Param, words: &[(&'static str, &str)]) -> M
         select inert {
             @for (word, _) in words {
                 @let is_chosen = values.get(param.name) == Value::Choice(word);
-                @if is_chosen || param.offers(values, Value::Choice(word)) {
+                @if is_chosen || param.is_option_available(values, Value::Choice(word)) {
                     option selected[is_chosen] {
                         @match names.iter().find(|(value, _)| value == word) {
                             Some((_, name)) => { (name) }

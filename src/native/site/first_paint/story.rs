@@ -8,7 +8,7 @@ use lesson::draw::Color;
 use lesson::link::Link;
 use lesson::storyboard::ColoredWord;
 use lesson::telling::ToldPart;
-use lesson::text::split_vectors;
+use lesson::text::split_bracketed_spans;
 use maud::{Markup, html};
 use session::Session;
 
@@ -84,7 +84,7 @@ fn progress(session: &Session) -> Markup {
 }
 
 fn paragraph(session: &Session, part: &ToldPart) -> Markup {
-    let word = |text| session.storyboard().and_then(|storyboard| storyboard.word(text));
+    let word = |text| session.storyboard().and_then(|storyboard| storyboard.colored_word(text));
     html! {
         p {
             @for (text, is_marked) in part.text_segments() {
@@ -112,14 +112,15 @@ fn paragraph(session: &Session, part: &ToldPart) -> Markup {
 
 fn colored(word: &ColoredWord) -> Markup {
     let tint = if word.color == Color::Ink { Color::METAL } else { word.color.tint() };
-    let style = format!("color:var({});background:var({})", word.color.variable(), tint.variable());
+    let style =
+        format!("color:var({});background:var({})", word.color.css_variable(), tint.css_variable());
     html! { span.word style=(style) { (word.text) } }
 }
 
 /// Renders text so that no vector, such as `[1, 0]`, breaks across lines.
 pub(super) fn prose(text: &str) -> Markup {
     html! {
-        @for (piece, is_vector) in split_vectors(text) {
+        @for (piece, is_vector) in split_bracketed_spans(text) {
             @if is_vector { span.unbroken { (piece) } } @else { (piece) }
         }
     }

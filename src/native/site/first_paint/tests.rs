@@ -56,7 +56,10 @@ fn every_chapter_is_prerendered_with_its_first_text_and_its_scene_in_every_room(
                 let drawn: Vec<String> = with_xml(&page["scenes"][index]["svg"], |xml| {
                     xml.descendants().filter(|it| it.has_tag_name("text")).map(text_of).collect()
                 });
-                assert_eq!(drawn, scene.layers().iter().flat_map(labels).collect::<Vec<_>>());
+                assert_eq!(
+                    drawn,
+                    scene.items_back_to_front().iter().flat_map(labels).collect::<Vec<_>>()
+                );
                 assert_eq!(page["scenes"][index]["width"], scene.room.area().width);
             }
         }

@@ -78,7 +78,10 @@ fn an_answer_gets_its_verdict_and_its_title_after_the_last_frame() {
     let guess = Action::Guess(asking.question().unwrap().0.name, Guess::Chose(0));
     let (clips, end) = watch(&press(&asking, guess), Action::NextPart);
     for page in clips.iter().map(Session::panel_content) {
-        assert!(page.recent_answers.is_empty() && page.question.unwrap().answer.is_none());
+        assert!(
+            page.recent_answers.is_empty()
+                && page.question.unwrap().correct_option_and_event.is_none()
+        );
         assert_eq!(page.stop_number, asking.panel_content().stop_number);
     }
     assert!(!clips.is_empty() && end.panel_content().recent_answers.len() == 1);
@@ -91,7 +94,7 @@ fn play_goes_on_after_a_menu_a_hover_and_a_changed_setting() {
     assert_eq!(press(&playing, Action::Hover(node)).clip(), playing.clip());
     let held = press(&playing, Action::Select(node));
     assert!(held.clip().is_none());
-    assert!(watch(&held, Action::Escape).1.question().is_some());
+    assert!(watch(&held, Action::ClearSelectionOrCut).1.question().is_some());
     assert!(watch(&playing, Action::SetParam("n", Some("7".into()))).1.cursor > 10);
 }
 

@@ -32,8 +32,8 @@ fn check_story(lesson: &dyn AnyLesson, found: Link) -> Vec<String> {
         panic!("{} holds", start.link)
     };
     let told = start.trace.parts.iter().find(|part| part.name == "found-failure");
-    assert_eq!(told.and_then(|part| part.at), Some(failure), "{}", start.link);
-    assert!(!end.trace.record(end.cursor).breaks.is_empty(), "{}", start.link);
+    assert_eq!(told.and_then(|part| part.trigger_event), Some(failure), "{}", start.link);
+    assert!(!end.trace.record(end.cursor).violated_guarantees.is_empty(), "{}", start.link);
     assert_eq!(end.found_time(), open(found).found_time());
     assert!(clips.iter().all(|session| session.question().is_none()));
     assert!(start.trace.parts.iter().all(|part| part.title != "What is not repaired"));
@@ -61,14 +61,16 @@ fn the_story_has_a_sentence_at_the_fault_each_request_and_the_failure() {
     let read = "Doctor 2 opens the chart at Clinic D";
     assert_eq!(titles, ["The network splits", write, read, "The failure"]);
     assert!(parts[1].text.contains("latex") && parts[1].text.contains("is saved"), "{parts:?}");
-    assert_eq!(session.trace.record(parts[2].at.unwrap()).kind, RecordKind::Command);
+    assert_eq!(session.trace.record(parts[2].trigger_event.unwrap()).kind, RecordKind::Command);
     let (_, end) = watch(&session, Action::TogglePlay);
     assert_eq!(press(&end, Action::TogglePlay).cursor, session.cursor, "Play starts over");
     let (settings, remedy) =
         end.fix_by_resetting(catalog().get("quorum").unwrap()).unwrap_or_default();
     assert!(settings.contains("= 3"), "{settings}");
     let (_, kept) = watch(&open(remedy), Action::TogglePlay);
-    assert!(kept.tells_finding() && kept.is_at_story_end() && kept.found_time().is_none());
+    assert!(
+        kept.follows_found_run_story() && kept.is_at_story_end() && kept.found_time().is_none()
+    );
 }
 
 #[test]
@@ -76,6 +78,6 @@ fn a_chapter_that_breaks_is_told_as_a_counterexample_and_again_as_the_chapter() 
     let chapter = at("quorum?chapter=1");
     let noted = Link { notes: vec!["breaks.fresh".into()], origin: None, ..chapter.link.clone() };
     let told = press(&chapter, Action::Open(Box::new(noted)));
-    assert!(told.tells_finding() && told.chapter().is_none());
+    assert!(told.follows_found_run_story() && told.chapter().is_none());
     assert!(press(&told, Action::Open(Box::new(chapter.link))).chapter().is_some());
 }

@@ -12,7 +12,7 @@ fn played(viewing: ViewOptions, mut session: Session) -> Vec<(&'static str, Vec<
         let (clips, arrived) = watch_in(viewing, &session, Action::NextPart);
         for clip in clips.iter().filter_map(Session::clip) {
             if let Kind::KeyMoment(sequence) = &clip.kind {
-                assert!(sequence.ms() - sequence.arrival_ms() <= 3_500.0);
+                assert!(sequence.duration_ms() - sequence.arrival_ms() <= 3_500.0);
                 all.push((arrived.part().unwrap().id, sequence.groups().to_vec()));
             }
         }
@@ -31,7 +31,7 @@ fn every_group_has_an_item_in_each_room() {
             let all: Vec<_> = chapters(lesson).into_iter().flat_map(play).collect();
             for moment in lesson.story().unwrap().all_key_moments() {
                 let groups = all.iter().find(|(id, _)| *id == moment.part).map(|it| &it.1[..]);
-                if groups != Some(moment.groups) {
+                if groups != Some(moment.item_key_groups) {
                     faults.push(format!("{} in {room:?} plays {groups:?}", moment.part));
                 }
             }
@@ -78,7 +78,10 @@ fn the_merge_reaches_the_server_then_the_phone_and_only_then_the_ack_leaves() {
         let shows = |item: &Item| {
             item.key.starts_with(key) && item.texts().iter().any(|it| it.content == text)
         };
-        frames.iter().position(|frame| frame.scene.layers().iter().any(shows)).expect(text)
+        frames
+            .iter()
+            .position(|frame| frame.scene.items_back_to_front().iter().any(shows))
+            .expect(text)
     };
     let order = [
         first("inset", "Max of each"),

@@ -83,7 +83,7 @@ fn total_ms(clips: &[Session]) -> f64 {
 fn picture(scene: &Scene) -> Vec<Item> {
     let is_highlight =
         |item: &Item| ["focus-", "changed-"].iter().any(|it| item.key.starts_with(it));
-    scene.layers().into_iter().filter(|item| !is_highlight(item)).collect()
+    scene.items_back_to_front().into_iter().filter(|item| !is_highlight(item)).collect()
 }
 
 fn chapters(lesson: &dyn AnyLesson) -> Vec<Link> {

@@ -100,7 +100,7 @@ fn the_main_chapters_play_within_their_times() {
 /// Whether the state before `event`, drawn at the time of that event, differs from that after it,
 /// or the event's message is drawn. `session` is on its way through that event.
 fn is_drawn(session: &Session, event: u32, room: Room) -> bool {
-    let (trace, direction) = (&session.trace, session.direction());
+    let (trace, direction) = (&session.trace, session.scene_options());
     let record = trace.record(event);
     let draw = |at| trace.state_queries().scene_at(trace, (at, record.time), room, &direction);
     let Some((before, after)) = draw(event - 1).zip(draw(event)) else { return true };
@@ -121,12 +121,12 @@ fn is_always_told(trace: &Trace, event: u32) -> bool {
 
 /// Whether the picture shows `event` with all that its subtitle names.
 fn is_shown(session: &Session, row: &Row, event: u32, room: Room) -> bool {
-    let (trace, direction) = (&*session.trace, &session.direction());
-    let camera = SceneRenderer { trace, room, direction, painter: None };
+    let (trace, options) = (&*session.trace, &session.scene_options());
+    let camera = SceneRenderer { trace, room, options, painter: None };
     let Some((before, after)) = camera.scene_after(event - 1).zip(camera.scene_after(event)) else {
         return true;
     };
-    row.is_shown(trace, event, camera.change(event, [&before, &after], Default::default()))
+    row.is_shown(trace, event, camera.visible_change(event, [&before, &after], Default::default()))
 }
 
 /// Returns the key events that a fast-forward without a label skips. Only a row that has spoken
@@ -188,7 +188,7 @@ fn subtitle_faults(caption: &Caption, arrived: &Session, room: Room) -> Vec<Stri
     let row = table.row(trace, *first);
     let mut faults = Vec::new();
     if !is_always_told(trace, *first) {
-        let on_its_way = press(&press(arrived, Action::Go(first - 1)), Action::TogglePlay);
+        let on_its_way = press(&press(arrived, Action::GoToEvent(first - 1)), Action::TogglePlay);
         if !is_drawn(session, *first, room) && !is_drawn(&on_its_way, *first, room) {
             faults.push(format!("“{words}” is about the hidden event {first}"));
         }

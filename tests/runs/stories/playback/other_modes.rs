@@ -45,7 +45,7 @@ fn an_embed_and_an_exercise_keep_the_rules_of_speed_and_reading_time() {
 fn an_exercise_says_that_time_passes_while_only_heartbeats_travel() {
     let link = "raft?exercise=former-leader";
     assert_eq!(faults(LAPTOP, &Link::parse(link)), [""; 0]);
-    let playing = press(&press(&at(link), Action::Go(80)), Action::TogglePlay);
+    let playing = press(&press(&at(link), Action::GoToEvent(80)), Action::TogglePlay);
     assert_eq!(words(&playing).as_deref(), Some("Time passes."));
 }
 
@@ -70,7 +70,7 @@ fn an_exercise_shows_two_lost_retries_each_time_that_its_result_plays() {
     let (first_time, end) = watch(&session, Action::AddIntervention("crash.N2".into()));
     let crash =
         end.trace.interventions.iter().filter_map(|intervention| intervention.event).max().unwrap();
-    let (second_time, _) = watch(&press(&end, Action::Go(crash)), Action::TogglePlay);
+    let (second_time, _) = watch(&press(&end, Action::GoToEvent(crash)), Action::TogglePlay);
     for clips in [first_time, second_time] {
         let moves = clips.iter().filter_map(Session::clip).filter(|clip| clip.kind == Kind::Move);
         let losses = moves.filter(|clip| {

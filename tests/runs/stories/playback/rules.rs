@@ -59,10 +59,12 @@ fn flight_faults(pair: &[Frame]) -> Vec<String> {
         if pixels > SPEED_MAX * (now.ms - before.ms) / 1_000.0 + 4.0 * scale {
             faults.push(format!("{name} flies {pixels:.0} px in {:.0} ms", now.ms - before.ms));
         }
-        if old.track == new.track && (old.fraction - new.fraction) * new.track.length() > 3.5 {
+        if old.track == new.track
+            && (old.track_fraction - new.track_fraction) * new.track.length() > 3.5
+        {
             faults.push(format!("{name} flies backward"));
         }
-        let has_advanced = (new.fraction - old.fraction) * new.track.length() > 0.01;
+        let has_advanced = (new.track_fraction - old.track_fraction) * new.track.length() > 0.01;
         let is_flying = has_advanced && new.message.is_in_transit();
         // A label may gain its request's name once a second request makes it ambiguous.
         let is_named = new.content.label.ends_with(&format!(": {}", old.content.label));
@@ -96,7 +98,8 @@ fn reading_faults(frames: &[Frame]) -> Vec<String> {
 
 /// Returns the start and the length of the longest time without a change.
 fn longest_still(frames: &[Frame]) -> (f64, f64) {
-    let pictures: Vec<_> = frames.iter().map(|it| (it.ms, it.scene.layers())).collect();
+    let pictures: Vec<_> =
+        frames.iter().map(|it| (it.ms, it.scene.items_back_to_front())).collect();
     let stills = pictures.chunk_by(|one, next| one.1 == next.1);
     let stills = stills.map(|same| (same[0].0, same[same.len() - 1].0 - same[0].0));
     stills.max_by(|a, b| a.1.total_cmp(&b.1)).unwrap()

@@ -44,7 +44,7 @@ fn the_heart_arrives_before_the_count_rises() {
 fn the_status_does_not_give_away_the_merge() {
     let start = at("vector-clock?at=4.1");
     let (clips, end) = watch(&start, Action::NextPart);
-    let status = |it: &Session| it.status(&it.scene(Room::Wide).unwrap()).cloned();
+    let status = |it: &Session| it.status_line(&it.scene(Room::Wide).unwrap()).cloned();
     assert!(clips.iter().all(|it| status(it) == status(&start)));
     assert_ne!(status(&end), status(&start));
 }
@@ -124,7 +124,7 @@ fn the_monitor_keeps_its_curve_and_shows_no_threshold_before_it_is_introduced() 
 fn a_new_layout_is_a_move_of_its_own_with_words() {
     for action in [Action::NextPart, Action::Step(1)] {
         let (clips, _) = watch(&at("failure-detector?chapter=2&at=42"), action);
-        assert_eq!(clips[0].clip().unwrap().kind, Kind::Layout);
+        assert_eq!(clips[0].clip().unwrap().kind, Kind::LayoutChange);
         assert_eq!(words(&clips[0]).unwrap(), "The view changes.");
     }
 }
@@ -135,7 +135,7 @@ fn version_vectors_change_their_layout_once_in_chapter_2() {
     let mut count = 0;
     while !session.ends_chapter() {
         let (clips, arrived) = watch(&session, Action::NextPart);
-        count += clips.iter().filter(|it| it.clip().unwrap().kind == Kind::Layout).count();
+        count += clips.iter().filter(|it| it.clip().unwrap().kind == Kind::LayoutChange).count();
         session = arrived;
     }
     assert_eq!(count, 1);
@@ -177,7 +177,7 @@ fn a_message_that_has_ended_does_not_fly_again_after_a_fast_forward() {
             let frame = pair[1].clip_frame(&from, &to, 0.2);
             for past in frame.capsules.iter().filter(|it| !it.message.is_in_transit()) {
                 let resting = to.capsules.iter().find(|it| it.message.id == past.message.id);
-                assert_eq!(Some(past.fraction), resting.map(|it| it.fraction));
+                assert_eq!(Some(past.track_fraction), resting.map(|it| it.track_fraction));
                 count += 1;
             }
         }

@@ -64,7 +64,7 @@ fn a_burst_of_reports_is_cut_short_but_keeps_each_kind() {
     let start = at("failure-detector?workload=empty&do=5200ms.freeze.M.5000");
     let events = 0..=start.trace.last();
     let burst = events.max_by_key(|event| start.trace.record(*event).notes.len()).unwrap();
-    let session = press(&start, Action::Go(burst));
+    let session = press(&start, Action::GoToEvent(burst));
     let all = &session.trace.record(burst).notes;
     let text = session.event_sentence();
     let shown: Vec<_> = all.iter().filter(|note| text.contains(&note.text)).collect();

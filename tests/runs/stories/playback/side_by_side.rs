@@ -6,7 +6,7 @@ use super::*;
 use lesson::run::trace::RecordKind;
 use patternscope::guide::text_lessons::pictures::Pictures;
 use patternscope::guide::text_lessons::{self, Part};
-use session::trade_offs::{DemonstrationRun, Excerpt, Playback, PlaybackKind, Staging};
+use session::trade_offs::{DemonstrationRun, DrawingOptions, Excerpt, Playback, PlaybackKind};
 use testing::trade_offs::Subject;
 
 /// The limits for a whole playback of Show me, for one of excerpts, and for a whole text lesson.
@@ -15,7 +15,10 @@ const EXCERPTS_MAX_MS: f64 = 40_000.0;
 const LESSON_MAX_MS: f64 = 360_000.0;
 
 fn in_rooms(playback: Playback, rooms: &[Room]) -> Playback {
-    playback.with_staging(&Staging { rooms: rooms.to_vec(), ..Staging::default() })
+    playback.with_staging(&DrawingOptions {
+        preferred_rooms: rooms.to_vec(),
+        ..DrawingOptions::default()
+    })
 }
 
 fn show_me(link: &str) -> Playback {
@@ -28,7 +31,7 @@ fn excerpts(excerpts: &[Excerpt]) -> Playback {
     let side = |excerpt: &Excerpt| {
         let link = catalog().normalize(excerpt.link.clone());
         let lesson = catalog().get(&link.pattern).unwrap();
-        excerpt.side(lesson, lesson.run(&link))
+        excerpt.demonstration_run(lesson, lesson.run(&link))
     };
     Playback::of_excerpts(excerpts.iter().map(side).collect())
 }
@@ -36,9 +39,9 @@ fn excerpts(excerpts: &[Excerpt]) -> Playback {
 pub fn lesson_part(part: &'static Part) -> Playback {
     let playback = excerpts(&part.excerpts());
     let picture = |side: &DemonstrationRun| Some(Pictures::of(side, part)?.played());
-    let custom_pictures = playback.demonstration.sides.iter().map(picture).collect();
-    playback.with_staging(&Staging {
-        rooms: vec![Room::Narrow],
+    let custom_pictures = playback.demonstration.runs.iter().map(picture).collect();
+    playback.with_staging(&DrawingOptions {
+        preferred_rooms: vec![Room::Narrow],
         custom_pictures,
         reduces_motion: false,
     })
@@ -75,9 +78,9 @@ fn has_halo(scene: &Scene) -> bool {
 fn faults(playback: &Playback) -> Vec<String> {
     let positions = positions(playback);
     let mut faults = Vec::new();
-    for (index, side) in playback.demonstration.sides.iter().enumerate() {
+    for (index, side) in playback.demonstration.runs.iter().enumerate() {
         let frame = |ms: &f64| {
-            let scene = Scene::clone(&*playback.picture(index, *ms)?);
+            let scene = Scene::clone(&*playback.scene_at(index, *ms)?);
             Some(Frame { ms: *ms, scene, words: playback.subtitle(*ms) })
         };
         let Some(frames) = positions.iter().map(frame).collect::<Option<Vec<_>>>() else {
@@ -86,11 +89,11 @@ fn faults(playback: &Playback) -> Vec<String> {
         faults.extend(pace_faults(&frames));
         let interventions = |frame: &Frame| {
             let leads = playback.subtitled_side(frame.ms).unwrap_or(0) == index;
-            leads && playback.is_moving(index, frame.ms - 0.1)
+            leads && playback.is_side_animating(index, frame.ms - 0.1)
         };
         let ways = frames.chunk_by(|one, next| interventions(one) == interventions(next));
         faults.extend(ways.filter(|way| interventions(&way[0])).filter_map(standstill));
-        let is_idle = |frame: &&Frame| playback.is_idle(index, frame.ms);
+        let is_idle = |frame: &&Frame| playback.is_side_waiting(index, frame.ms);
         if frames.iter().filter(is_idle).any(|it| interventions(it) || has_halo(&it.scene)) {
             faults.push(format!("side {index} draws the eye while the other plays"));
         }
@@ -98,13 +101,13 @@ fn faults(playback: &Playback) -> Vec<String> {
             faults.push(format!("side {index} misses its outcome"));
         }
     }
-    let is_change = playback.kind == PlaybackKind::Change;
+    let is_change = playback.kind == PlaybackKind::SettingChange;
     if playback.end_position > if is_change { COMPARISON_MAX_MS } else { EXCERPTS_MAX_MS } {
         faults.push(format!("takes {:.0} ms", playback.end_position));
     }
     let told = subtitles(playback);
     let last = |side| told.iter().rfind(|it| it.0.unwrap_or(side) == side).map(|it| &it.1);
-    if let [one, other] = &playback.demonstration.sides[..]
+    if let [one, other] = &playback.demonstration.runs[..]
         && one.outcome.text != other.outcome.text
         && last(0) == last(1)
     {
@@ -181,7 +184,7 @@ fn every_part_of_a_text_lesson_keeps_the_rules_of_motion_and_plays_each_request(
         let playback = lesson_part(part);
         assert_eq!(named_faults(part.title, &playback), [""; 0]);
         let told = subtitles(&playback);
-        for (index, side) in playback.demonstration.sides.iter().enumerate() {
+        for (index, side) in playback.demonstration.runs.iter().enumerate() {
             let is_request = |event: &u32| side.trace.record(*event).kind == RecordKind::Command;
             let played = playback.event_and_time(index, 0.0).0 + 1..=side.outcome.event;
             let is_told = |position: &f64| {
@@ -244,7 +247,7 @@ fn nothing_moves_while_the_title_is_read() {
     let playback = show_me("two-phase-commit?protocol=three-phase&with=gain~protocol:basic");
     let words = playback.demonstration.title.split(' ').count() as f64;
     assert!(playback.motion_start() >= 1_000.0 + 150.0 * words);
-    assert_eq!(playback.picture(1, 0.0), playback.picture(1, playback.motion_start()));
+    assert_eq!(playback.scene_at(1, 0.0), playback.scene_at(1, playback.motion_start()));
 }
 
 #[test]

@@ -10,7 +10,7 @@ fn place(session: &Session) -> (u64, u32, usize) {
 /// Whether the step to `next` changes nothing but what follows the time. Both states are drawn at
 /// the same instant, so that a moving bar does not count.
 fn is_empty(previous: &Session, next: &Session, room: Room) -> bool {
-    let (trace, direction) = (&next.trace, next.direction());
+    let (trace, direction) = (&next.trace, next.scene_options());
     let now = trace.record(next.cursor).time;
     let draw = |event| trace.state_queries().scene_at(trace, (event, now), room, &direction);
     let is_same_run = trace.digest() == previous.trace.digest();
@@ -30,7 +30,7 @@ fn faults(viewing: ViewOptions, link: &Link) -> Vec<String> {
                 faults.push(format!("{}: skips a part", next.link));
             }
             told = next.panel_content().stop_number;
-        } else if pictures[index].is_some() && record.breaks.is_empty() {
+        } else if pictures[index].is_some() && record.violated_guarantees.is_empty() {
             let has_next = next.cursor < next.trace.last();
             if pictures[index] == pictures[index - 1]
                 || has_next && is_empty(&all[index - 1], next, viewing.room.unwrap())

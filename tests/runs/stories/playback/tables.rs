@@ -62,9 +62,9 @@ fn every_row_applies_in_some_run_and_names_only_ids_that_occur() {
     check_patterns(|lesson| {
         let name = lesson.about().name;
         let first = lesson.run(&Link::of(name));
-        let mut faults = Table::errors(first.state_queries().narration_rows(), &first);
+        let mut faults = Table::errors(first.state_queries().narration_table_text(), &first);
         let table = Table::of(&first);
-        let own = table.rows().iter().filter(|row| !row.is_shared);
+        let own = table.rows().iter().filter(|row| !row.is_from_shared_table);
         let conditions = own.clone().flat_map(|row| &row.conditions).map(|it| it.source);
         let mut unseen: Vec<&str> = own.map(|row| row.source).chain(conditions).collect();
         assert!(!unseen.is_empty(), "{name} has no table");

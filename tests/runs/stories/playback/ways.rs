@@ -51,8 +51,9 @@ fn order_faults(session: &Session, frames: &[Frame]) -> Vec<String> {
         let now = texts(&pair[0]);
         let is_flying = labels(&pair[0].scene).any(|old| {
             let is_its_message = Some(old.message.id) == record.message;
-            let moves_on =
-                |new: &&Capsule| new.message.id == old.message.id && new.fraction > old.fraction;
+            let moves_on = |new: &&Capsule| {
+                new.message.id == old.message.id && new.track_fraction > old.track_fraction
+            };
             is_its_message && labels(&pair[1].scene).any(|new| moves_on(&new))
         });
         if is_flying && now.iter().any(|text| !text.is_empty() && !before.contains(text)) {
@@ -65,7 +66,7 @@ fn order_faults(session: &Session, frames: &[Frame]) -> Vec<String> {
         if has_left && now.iter().any(|text| !text.is_empty() && !after.contains(text)) {
             faults.push(format!("event {} replies before its node changes", session.cursor));
         }
-        if pair[1].scene.verdict != first.scene.verdict {
+        if pair[1].scene.verdict_line != first.scene.verdict_line {
             faults.push(format!("the status gives event {} away", session.cursor));
         }
     }
@@ -254,6 +255,9 @@ fn with_reduced_motion_each_move_is_a_still_picture() {
     for session in clips {
         let target = session.scene(Room::Wide).unwrap();
         let first = session.clip_frame(&start.scene(Room::Wide).unwrap(), &target, 0.01);
-        assert!(session.clip_ms() >= 700.0 && first.layers() == target.layers());
+        assert!(
+            session.clip_ms() >= 700.0
+                && first.items_back_to_front() == target.items_back_to_front()
+        );
     }
 }

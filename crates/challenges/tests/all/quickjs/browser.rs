@@ -3,7 +3,7 @@
 
 use crate::{install_engine, solution};
 use challenges::Challenge;
-use challenges::check::{Test, Verdict};
+use challenges::check::{ChallengeTest, Verdict};
 use lesson::link::Link;
 use std::{env, fs};
 
@@ -13,7 +13,8 @@ const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/browser_verdict.t
 #[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn the_verdict_that_browsers_must_give_is_the_native_one() {
     install_engine();
-    let test = Test::new(Challenge::ChargeOnce, &solution(Challenge::ChargeOnce, "wrong-1"));
+    let test =
+        ChallengeTest::new(Challenge::ChargeOnce, &solution(Challenge::ChargeOnce, "wrong-1"));
     let Verdict::Failed(failed) = test.finish() else { panic!("a wrong solution passes") };
     let link = format!("#{}", Link { cursor_event: None, ..failed.link.clone() }.to_url_safe());
     let mut lines = vec![link, failed.heading(), failed.title, failed.text];

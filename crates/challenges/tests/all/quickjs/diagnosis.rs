@@ -2,7 +2,7 @@
 
 use crate::{failure_of, install_engine, solution};
 use challenges::protocol::{diagnosis, warnings_of, warnings_until};
-use challenges::{Challenge, failure, lesson, opening_link};
+use challenges::{Challenge, first_failure, lesson, new_run_link};
 
 #[test]
 #[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
@@ -16,7 +16,7 @@ fn a_handler_that_threw_keeps_its_log_lines_and_its_warnings() {
         });";
     let failed = failure_of(Challenge::OrderNumbers, source);
     let trace = lesson().run(&failed.link);
-    let event = failure(&trace).unwrap().event;
+    let event = first_failure(&trace).unwrap().detection_event;
     let thrown = diagnosis(&trace, event).unwrap();
     let lines: Vec<_> = thrown.warnings.iter().map(|it| (it.line, it.is_routine)).collect();
     assert_eq!(lines, [(4, false), (5, true)]);
@@ -34,7 +34,7 @@ fn a_handler_that_threw_keeps_its_log_lines_and_its_warnings() {
 #[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_diagnosis_leaves_the_run_as_it_is() {
     install_engine();
-    let link = opening_link(Challenge::Election, &solution(Challenge::Election, "reference"));
+    let link = new_run_link(Challenge::Election, &solution(Challenge::Election, "reference"));
     let trace = lesson().run(&link);
     assert_eq!(warnings_until(&trace, trace.last()), []);
     assert_eq!(lesson().run(&link).digest(), trace.digest());

@@ -3,7 +3,7 @@
 use crate::{failure_of, install_engine};
 use challenges::Challenge::{LikeCounter, OrderNumbers};
 use challenges::guarantees::NO_ERROR;
-use challenges::{failure, lesson, opening_link};
+use challenges::{first_failure, lesson, new_run_link};
 use lesson::link::Link;
 
 #[test]
@@ -11,7 +11,7 @@ use lesson::link::Link;
 fn an_exception_is_reported_with_its_line_in_a_run_with_one_request() {
     let failed = failure_of(OrderNumbers, "\non('take', (msg) => replay(msg));");
     assert_eq!((&*failed.guarantee, failed.seed, failed.requests), (NO_ERROR, None, 1));
-    assert_eq!(failure(&lesson().run(&failed.link)).unwrap().violation.line, Some(2));
+    assert_eq!(first_failure(&lesson().run(&failed.link)).unwrap().violation.line, Some(2));
 }
 
 #[test]
@@ -19,7 +19,7 @@ fn an_exception_is_reported_with_its_line_in_a_run_with_one_request() {
 fn a_syntax_error_needs_no_request() {
     let failed = failure_of(OrderNumbers, "on('take', (msg) => {");
     assert_eq!((&*failed.guarantee, failed.requests), (NO_ERROR, 0));
-    assert_eq!(failure(&lesson().run(&failed.link)).unwrap().event, 0);
+    assert_eq!(first_failure(&lesson().run(&failed.link)).unwrap().detection_event, 0);
 }
 
 #[test]
@@ -37,9 +37,9 @@ pub fn check_floods_and_busy_timers() {
         "every(1, () => { for (;;); });",
     ] {
         let link =
-            Link { cursor_event: Some("60s".to_string()), ..opening_link(LikeCounter, source) };
+            Link { cursor_event: Some("60s".to_string()), ..new_run_link(LikeCounter, source) };
         let trace = lesson().run(&link);
-        let violation = failure(&trace).expect(source).violation;
+        let violation = first_failure(&trace).expect(source).violation;
         assert_eq!(violation.guarantee, NO_ERROR, "{source}");
         assert!(violation.time.0 < 200_000 && !trace.live().unwrap().reached_limit, "{violation}");
     }
@@ -51,5 +51,8 @@ fn damaged_code_in_a_link_is_an_error_of_the_run() {
     install_engine();
     let trace = lesson().run(&Link::parse("write?challenge=register&code=1!!&live=on"));
     assert_eq!(trace.complaints, []);
-    assert_eq!(failure(&trace).map(|it| (it.violation.guarantee, it.event)), Some((NO_ERROR, 0)));
+    assert_eq!(
+        first_failure(&trace).map(|it| (it.violation.guarantee, it.detection_event)),
+        Some((NO_ERROR, 0))
+    );
 }

@@ -3,11 +3,11 @@
 use super::rules::play;
 use crate::{failure_of, solution};
 use challenges::Challenge::{self, *};
-use challenges::{RepeatedHandling, failure, lesson, repeat_causing};
+use challenges::{RepeatedHandling, first_failure, lesson, repeat_causing};
 use lesson::run::Trace;
 
 fn repeat_in(trace: &Trace, source: &str) -> Option<RepeatedHandling> {
-    repeat_causing(trace, &failure(trace).expect("the run fails"), source)
+    repeat_causing(trace, &first_failure(trace).expect("the run fails"), source)
 }
 
 /// Returns the marked line of a wrong solution, in the run that its test finds.

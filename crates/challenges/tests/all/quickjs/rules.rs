@@ -3,7 +3,7 @@
 use crate::{install_engine, solution};
 use challenges::Challenge::{self, *};
 use challenges::guarantees::*;
-use challenges::{failure, handler_report_at, lesson, opening_link};
+use challenges::{first_failure, handler_report_at, lesson, new_run_link};
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::VerdictStatus;
@@ -15,7 +15,7 @@ pub(super) fn play(challenge: Challenge, source: &str, interventions: &str) -> T
     let link = Link {
         interventions,
         cursor_event: Some("3.5s".to_string()),
-        ..opening_link(challenge, source)
+        ..new_run_link(challenge, source)
     };
     let trace = lesson().run(&link);
     assert_eq!(trace.complaints, []);
@@ -23,7 +23,8 @@ pub(super) fn play(challenge: Challenge, source: &str, interventions: &str) -> T
 }
 
 fn broken(challenge: Challenge, source: &str, interventions: &str) -> Option<&'static str> {
-    failure(&play(challenge, source, interventions)).map(|failure| failure.violation.guarantee)
+    first_failure(&play(challenge, source, interventions))
+        .map(|failure| failure.violation.guarantee)
 }
 
 #[test]
@@ -186,7 +187,7 @@ fn only_workers_reach_the_store_and_it_refuses_old_tokens() {
 fn a_failure_points_at_the_line_that_sent_the_wrong_answer() {
     let code = "on('take', (msg) => {\n  reply(msg, { number: 7 });\n});";
     let trace = play(OrderNumbers, code, "5ms.take.c1.A 9ms.take.c2.B");
-    let failure = failure(&trace).unwrap();
+    let failure = first_failure(&trace).unwrap();
     let requests: Vec<_> = failure.violation.exhibits.iter().map(|it| it.request).collect();
     assert_eq!((failure.violation.guarantee, requests), (UNIQUE, vec![Some(1), Some(2)]));
     let step = handler_report_at(&trace, failure.decisive_event).unwrap();

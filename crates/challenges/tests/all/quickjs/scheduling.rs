@@ -2,7 +2,7 @@
 
 use crate::{install_engine, solution};
 use challenges::Challenge::{self, ChargeOnce, OrderNumbers};
-use challenges::check::{Task, TaskResult, Test, Verdict, begin};
+use challenges::check::{ChallengeTest, Task, TaskResult, Verdict, begin};
 
 /// Runs `task` in the smallest slices. It and its result pass through JSON, as with a worker.
 fn run_remotely(task: &Task) -> TaskResult {
@@ -12,7 +12,7 @@ fn run_remotely(task: &Task) -> TaskResult {
 }
 
 /// Keeps `workers` tasks in flight, and always lets the newest one finish first.
-fn finish_in_reverse(mut test: Test, workers: usize) -> Verdict {
+fn finish_in_reverse(mut test: ChallengeTest, workers: usize) -> Verdict {
     let mut running = Vec::new();
     loop {
         if let Some(verdict) = test.verdict() {
@@ -26,7 +26,7 @@ fn finish_in_reverse(mut test: Test, workers: usize) -> Verdict {
 
 fn assert_same_verdict(challenge: Challenge, name: &str) -> Verdict {
     install_engine();
-    let test = Test::new(challenge, &solution(challenge, name)).with_seeds(1..=50);
+    let test = ChallengeTest::new(challenge, &solution(challenge, name)).with_seeds(1..=50);
     let verdict = test.clone().finish();
     assert_eq!(finish_in_reverse(test, 4), verdict);
     verdict

@@ -2,7 +2,7 @@
 
 use crate::{failure_of, install_engine, solution};
 use challenges::Challenge::{self, *};
-use challenges::check::{Cost, FailedRun, RUNS_WITH_FAULTS, Test, Verdict, Version};
+use challenges::check::{ChallengeTest, Cost, FailedRun, RUNS_WITH_FAULTS, Verdict, Version};
 use challenges::guarantees::*;
 use fault_search::Scenario;
 use lesson::link::Link;
@@ -90,7 +90,7 @@ const SUBTLE: [(Challenge, &str, Reason); 11] = [
 fn costs_of(challenge: Challenge, name: &str, version: Version) -> Vec<Cost> {
     install_engine();
     let runs = effort::by_level(3, RUNS_WITH_FAULTS, RUNS_WITH_FAULTS);
-    let test = Test::new(challenge, &solution(challenge, name)).with_version(version);
+    let test = ChallengeTest::new(challenge, &solution(challenge, name)).with_version(version);
     let verdict = test.with_seeds(1..=runs).finish();
     let Verdict::Passed { runs: passed, costs } = &verdict else {
         panic!("{verdict}\n{verdict:?}")
@@ -142,11 +142,11 @@ pub(crate) fn assert_replays(failed: &FailedRun) {
     for (time, intervention) in
         Scenario::parse(challenges::lesson(), &failed.link, &trace.cast).interventions
     {
-        let AnyIntervention::Message(name, _) = intervention else { continue };
+        let AnyIntervention::MessageFault(name, _) = intervention else { continue };
         let message = trace.messages.iter().find(|it| it.name == name).expect("the message exists");
-        assert!(trace.record(message.sent_by).time <= time, "{:?}", failed.link.interventions);
+        assert!(trace.record(message.send_event).time <= time, "{:?}", failed.link.interventions);
     }
-    let failure = challenges::failure(&trace).expect("the link fails");
+    let failure = challenges::first_failure(&trace).expect("the link fails");
     let violation = &failure.violation;
     if violation.exhibits.iter().any(|it| it.request.is_some()) {
         assert!(challenges::blamed_handler(&trace, &failure).is_some(), "{failed}");

@@ -4,12 +4,12 @@
 use crate::quickjs::solutions::assert_replays;
 use crate::{failure_of, install_engine, solution};
 use challenges::Challenge::{self, ChargeOnce, Election, OrderNumbers, OwnWrites, Transfer};
-use challenges::check::{FailedRun, Task, Test, Verdict, Version};
+use challenges::check::{ChallengeTest, FailedRun, Task, Verdict, Version};
 use challenges::guarantees::{ANSWERS, CHARGED_ONCE, ELECTS};
 
-fn first_version(challenge: Challenge, name: &str, runs: u32) -> Test {
+fn first_version(challenge: Challenge, name: &str, runs: u32) -> ChallengeTest {
     install_engine();
-    let test = Test::new(challenge, &solution(challenge, name));
+    let test = ChallengeTest::new(challenge, &solution(challenge, name));
     test.with_version(Version::One).with_seeds(1..=runs)
 }
 
@@ -21,7 +21,8 @@ fn failure_of_edit(
 ) -> Option<FailedRun> {
     install_engine();
     let source = solution(challenge, "reference").replace(old, new);
-    let mut test = Test::new(challenge, &source).with_version(version).with_seeds(1..=runs);
+    let mut test =
+        ChallengeTest::new(challenge, &source).with_version(version).with_seeds(1..=runs);
     while test.verdict().is_none() && test.failure().is_none() {
         let task = test.next_task().expect("an unfinished test has a task");
         test.record(task.run());
@@ -95,7 +96,7 @@ fn five_narrow_misses_of_a_deadline_are_forgiven_and_nothing_else() {
 #[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn both_versions_allow_ten_billion_steps() {
     for version in [Version::One, Version::Two] {
-        let mut test = Test::new(ChargeOnce, "").with_version(version);
+        let mut test = ChallengeTest::new(ChargeOnce, "").with_version(version);
         let last = std::iter::from_fn(|| test.next_task()).last();
         assert!(matches!(last, Some(Task::Try { steps: 10_000_000_000, .. })), "{last:?}");
     }
@@ -113,7 +114,7 @@ fn only_version_2_requires_every_amount_that_the_payer_has() {
         assert_eq!((&*failed.guarantee, failed.link.param("amounts")), (ANSWERS, Some("any")));
         assert_replays(&failed);
         let stored = failed.link.with_param("amounts", None);
-        assert!(challenges::failure(&challenges::lesson().run(&stored)).is_none());
+        assert!(challenges::first_failure(&challenges::lesson().run(&stored)).is_none());
     }
 }
 

@@ -66,7 +66,7 @@ impl Task {
             solved: status == Status::Right,
             interventions: None,
             reason: verdict.to_string(),
-            same_as: None,
+            duplicate_of_line: None,
             link: link.map(address).unwrap_or_default(),
         };
         let reason = format!("{verdict} {}", tested.map_or("", |it| &it.costs));

@@ -1,6 +1,6 @@
 //! Writes the gradebook's two CSV files and defines their columns. One has a row per student, with
-//! points and the `reasons` for lost points. Long item titles are shortened in its headings. The
-//! other has a row per hand-in, with the student ID, flags and `same_as`.
+//! points and the `grade_explanations` for lost points. Long item titles are shortened in its
+//! headings. The other has a row per hand-in, with the student ID, flags and `same_as`.
 //!
 //! The second file exists only if a single exercise is graded. Its `same_as` column points to an
 //! earlier hand-in that is identical or a near copy.
@@ -8,7 +8,7 @@
 use super::{Gradebook, Grader, Status, Student, code, points_text};
 use crate::exercise::hand_in::{CSV_HEADER, Row};
 use crate::worksheet::{Item, Kind};
-use export::csv::{normalize_bullets, table};
+use export::csv::{format_file, normalize_bullets};
 
 /// The summary columns of the table with one row per student. They follow the points of each item.
 const SUMMARY_COLUMNS: [&str; 5] = ["total", "possible", "ungraded", "reasons", "flags"];
@@ -45,19 +45,19 @@ impl Gradebook {
                     .for_each(|(cells, row)| cells.push(normalize_bullets(row[at])));
             }
         }
-        table(std::iter::once(head).chain(records))
+        format_file(std::iter::once(head).chain(records))
     }
 
     fn record(&self, student: &Student) -> Vec<String> {
         let grades = || self.items.iter().zip(&student.grades);
-        let mut cells = student.cells.clone();
+        let mut cells = student.class_list_cells.clone();
         cells
             .extend(student.grades.iter().map(|it| it.points.map(points_text).unwrap_or_default()));
         cells.extend([
             student.total_text().unwrap_or_default(),
             self.max_points().to_string(),
-            student.ungraded().to_string(),
-            self.reasons(student).join(" "),
+            student.ungraded_count().to_string(),
+            self.grade_explanations(student).join(" "),
             student.cheating_flags.join(" "),
         ]);
         let manual = grades().filter(|((_, item), _)| is_graded_by_hand(item));
@@ -66,7 +66,7 @@ impl Gradebook {
     }
 
     /// Returns the sentences that explain why `student` lacks points, and any other remarks.
-    pub fn reasons(&self, student: &Student) -> Vec<String> {
+    pub fn grade_explanations(&self, student: &Student) -> Vec<String> {
         let grades = self.items.iter().zip(&student.grades);
         let lost = grades.filter(|(_, it)| {
             matches!(it.status, Status::Wrong | Status::Missing)
@@ -110,9 +110,10 @@ impl Grader {
             self.entries.iter().zip(&self.list.hand_ins).filter_map(|(entry, hand_in)| {
                 let attempt = entry.attempts.first()?;
                 let row = &attempt.judgment.as_ref()?.row;
-                let same_as = row.same_as.or(entry.copy_of.filter(|line| *line < row.line));
+                let duplicate_of_line =
+                    row.duplicate_of_line.or(entry.copy_of.filter(|line| *line < row.line));
                 let derived = entry.identity.id.clone().filter(|_| self.checks_ids);
-                let mut cells = Row { same_as, ..row.clone() }.cells();
+                let mut cells = Row { duplicate_of_line, ..row.clone() }.cells();
                 let is_held = attempt.grade.status == Status::Missing && !entry.held.is_empty();
                 if is_held || attempt.grade.is_stuck() {
                     // The column `solved`.
@@ -126,6 +127,6 @@ impl Grader {
                 cells.extend(challenge.into_iter().flat_map(|task| task.code_cells(attempt)));
                 Some(cells)
             });
-        Some(table(std::iter::once(head).chain(records)))
+        Some(format_file(std::iter::once(head).chain(records)))
     }
 }

@@ -211,7 +211,7 @@ impl Grader {
         let submission = Submission::from_link(&hand_in.links[index].text)?;
         let fingerprint =
             self.plan.fingerprint.as_ref().ok_or("it answers a worksheet, but none was given")?;
-        if submission.worksheet != *fingerprint
+        if submission.worksheet_fingerprint != *fingerprint
             || submission.answers.len() != self.plan.sheet.items.len()
         {
             return Err("it answers another worksheet, or another version of this one".to_string());

@@ -4,7 +4,7 @@
 use super::{Grade, Gradebook, Grader, Status, Student, points_text};
 use crate::challenge;
 use crate::worksheet::Item;
-use export::csv::{normalize_bullets, table};
+use export::csv::{format_file, normalize_bullets};
 use lesson::link::Link;
 
 const NO_POINTS_YET: &str = "Points: not given yet";
@@ -20,12 +20,12 @@ impl Gradebook {
     ) -> String {
         let added = ["total", "possible", "feedback"].map(str::to_string);
         let records = self.students.iter().enumerate().map(|(at, student)| {
-            let is_final = notices[at].is_none() && student.ungraded() == 0;
+            let is_final = notices[at].is_none() && student.ungraded_count() == 0;
             let total = student.total_text().filter(|_| is_final).unwrap_or_default();
             let cells = [total, self.max_points().to_string(), normalize_bullets(&feedback(at))];
-            [&student.cells[..], &cells].concat()
+            [&student.class_list_cells[..], &cells].concat()
         });
-        table(std::iter::once([&self.headings[..], &added].concat()).chain(records))
+        format_file(std::iter::once([&self.headings[..], &added].concat()).chain(records))
     }
 
     /// Returns the feedback for the student with this index. `comments` has one text per item.
@@ -83,7 +83,7 @@ impl Gradebook {
 
     fn total_line(&self, student: &Student) -> String {
         let Some(total) = student.total_text() else { return NO_POINTS_YET.to_string() };
-        let so_far = if student.ungraded() > 0 { " so far" } else { "" };
+        let so_far = if student.ungraded_count() > 0 { " so far" } else { "" };
         format!("Points{so_far}: {total} of {}", self.max_points())
     }
 }

@@ -27,7 +27,7 @@ impl Grader {
             let judgments =
                 || entry.attempts.iter().filter_map(|it| Some((it.task, it.judgment.as_ref()?)));
             let altered = judgments().filter_map(|(task, judgment)| {
-                let parts = judgment.altered.parts()?;
+                let parts = judgment.altered.describe()?;
                 Some(self.with_item_number(
                     task,
                     &format!("The hand-in altered the exercise's {parts}."),

@@ -10,7 +10,7 @@ use super::{Grade, Gradebook, Grader, Student, points_text};
 use crate::exercise::hand_in::HandIn;
 use crate::exercise::hand_in::roster::Platform;
 use crate::exercise::hand_in::table::Table;
-use export::csv::{guard_html, normalize_bullets, table};
+use export::csv::{escape_formulas_in_html, format_file, normalize_bullets};
 use sim::sorted::sort_by_key;
 
 /// Grades that excuse a student from an assignment.
@@ -216,7 +216,7 @@ impl<'g> Import<'g> {
         if student.grades.iter().any(Grade::is_extended) {
             return Some(Skip::Extension);
         }
-        if student.ungraded() > 0 {
+        if student.ungraded_count() > 0 {
             return Some(Skip::Ungraded);
         }
         if !student.has_work() {
@@ -229,7 +229,7 @@ impl<'g> Import<'g> {
             return Some(Skip::Excused);
         }
         let mut link_columns = listed.links.iter().filter_map(|link| link.column);
-        let counts = student.grades.iter().any(|it| it.line == listed.line);
+        let counts = student.grades.iter().any(|it| it.hand_in_line == listed.line);
         let has_link = link_columns.any(|at| Some(at) == self.feedback_column);
         (counts && has_link).then_some(Skip::LinkInComment)
     }
@@ -253,7 +253,7 @@ impl<'g> Import<'g> {
         } else {
             normalize_bullets(&(self.feedback)(row.index))
         };
-        if self.is_html(column) { guard_html(&text) } else { text }
+        if self.is_html(column) { escape_formulas_in_html(&text) } else { text }
     }
 
     fn written_rows(&self) -> impl Iterator<Item = &Row<'g>> {
@@ -263,7 +263,7 @@ impl<'g> Import<'g> {
     fn csv(&self) -> String {
         let head = self.columns.iter().map(|at| self.table.heading(*at).to_string()).collect();
         let record = |row| self.columns.iter().map(|at| self.cell(row, *at)).collect();
-        table(std::iter::once(head).chain(self.written_rows().map(record)))
+        format_file(std::iter::once(head).chain(self.written_rows().map(record)))
     }
 }
 

@@ -104,7 +104,9 @@ impl Plan {
         let links = exercises.filter_map(Item::link).map(|it| catalog.resolve_alias(it.clone()));
         let names: Vec<String> = links.map(|link| link.pattern).collect();
         let all = catalog.listed().iter().map(|listed| listed.about.name);
-        all.chain([challenge::PATTERN]).filter(|name| names.iter().any(|it| it == name)).collect()
+        all.chain([challenge::PATTERN_NAME])
+            .filter(|name| names.iter().any(|it| it == name))
+            .collect()
     }
 
     /// Whether this is one exercise, as opposed to several or a worksheet.

@@ -18,7 +18,7 @@ pub struct Grade {
     pub points: Option<f64>,
     /// The line number, in the list of hand-ins, of the hand-in that was graded. 0 if there is
     /// none.
-    pub line: u32,
+    pub hand_in_line: u32,
     /// One or more sentences that explain the points.
     pub reason: String,
     /// The student's text or chosen option. Empty for an exercise.
@@ -43,7 +43,7 @@ pub enum Status {
 }
 
 impl Grade {
-    pub(super) fn new(status: Status, item: &Item, line: u32, reason: &str) -> Grade {
+    pub(super) fn new(status: Status, item: &Item, hand_in_line: u32, reason: &str) -> Grade {
         let points = match status {
             Status::Missing | Status::Wrong => Some(0.0),
             Status::Right => Some(f64::from(item.points)),
@@ -53,7 +53,7 @@ impl Grade {
         Grade {
             status,
             points,
-            line,
+            hand_in_line,
             reason: reason.to_string(),
             answer,
             link,
@@ -124,7 +124,7 @@ impl Task {
                 format!("Not solved. {}.", capitalize(row.reason.trim_end_matches('.'))),
             ),
         };
-        let reason = match judgment.altered.parts() {
+        let reason = match judgment.altered.describe() {
             Some(parts) => format!(
                 "The hand-in altered the exercise's {parts}, so it was judged by the original. \
                  {verdict}"

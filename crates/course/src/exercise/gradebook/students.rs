@@ -15,7 +15,7 @@ pub struct Student {
     /// The student ID. May be empty.
     pub id: String,
     /// One cell for each of [`Gradebook::headings`].
-    pub cells: Vec<String>,
+    pub class_list_cells: Vec<String>,
     /// One grade for each of [`Gradebook::items`].
     pub grades: Vec<Grade>,
     /// Sentences about the student's hand-ins as a whole.
@@ -38,7 +38,7 @@ impl Student {
     }
 
     /// Returns the number of answers that still need points from the lecturer.
-    pub fn ungraded(&self) -> usize {
+    pub fn ungraded_count(&self) -> usize {
         self.grades.iter().filter(|grade| grade.points.is_none()).count()
     }
 
@@ -94,7 +94,7 @@ impl Grader {
         // columns do not.
         let has_names = kept.iter().any(|at| columns[*at].is_name());
         let needs_name_column = |it: &Student| {
-            !it.name.is_empty() && (!has_names || it.cells.iter().all(String::is_empty))
+            !it.name.is_empty() && (!has_names || it.class_list_cells.iter().all(String::is_empty))
         };
         if self.id_column.is_none() && book.students.iter().any(|it| !it.id.is_empty()) {
             book.prepend("student_id", |student| student.id.clone());
@@ -141,7 +141,7 @@ impl Grader {
         let hand_ins = || indexes.iter().map(|at| &self.list.hand_ins[*at]);
         let (grades, count) = self.grades(indexes, repeats);
         // Cells such as a timestamp describe a hand-in, so they come from the one that counts.
-        let line = grades.iter().map(|grade| grade.line).max();
+        let line = grades.iter().map(|grade| grade.hand_in_line).max();
         let counted = hand_ins().filter(|it| Some(it.line) == line);
         let cell = |column: &usize| {
             let mut cells =
@@ -157,7 +157,7 @@ impl Grader {
             line: first.line,
             name: entries().map(|it| it.name.clone()).find(|it| !it.is_empty()).unwrap_or_default(),
             id: first.id.clone().or(derived).or(claim).unwrap_or_default(),
-            cells: kept.iter().map(cell).collect(),
+            class_list_cells: kept.iter().map(cell).collect(),
             grades,
             remarks,
             cheating_flags: distinct(entries().flat_map(|entry| &entry.flags)),
@@ -199,7 +199,7 @@ impl Gradebook {
     fn prepend(&mut self, heading: &str, cell: fn(&Student) -> String) {
         self.headings.insert(0, heading.to_string());
         for student in &mut self.students {
-            student.cells.insert(0, cell(student));
+            student.class_list_cells.insert(0, cell(student));
         }
     }
 }

@@ -47,7 +47,7 @@ impl Task {
                 solved: false,
                 interventions: None,
                 reason: reason.to_string(),
-                same_as: None,
+                duplicate_of_line: None,
                 link: String::new(),
             };
             let altered = AlteredParts::default();

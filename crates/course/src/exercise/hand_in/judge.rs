@@ -69,7 +69,10 @@ impl Judge {
     pub(crate) fn new(catalog: &Catalog, link: &Link) -> Result<Judge, String> {
         let link = catalog.resolve_alias(link.clone());
         let lesson = catalog.get(&link.pattern).ok_or("there is no such pattern")?;
-        let link = Link { given: canonical(lesson, &link, &link.given), ..link };
+        let link = Link {
+            given_interventions: canonical(lesson, &link, &link.given_interventions),
+            ..link
+        };
         let exercise = catalog.exercise(&link).ok_or_else(|| match &link.exercise {
             Some(id) => format!("{} has no exercise “{}”", lesson.about().title, truncated(id)),
             None => "the link is not an exercise: it has neither exercise= nor goal=".to_string(),
@@ -114,7 +117,7 @@ impl Judge {
     pub(crate) fn understands(&self, catalog: &Catalog, link: &Link) -> bool {
         self.accepts(link) && link.interventions.len() <= INTERVENTIONS_MAX && {
             let named = link.exercise.clone().and_then(|id| self.exercise_by_id(catalog, id));
-            let run = named.as_ref().unwrap_or(&self.exercise).run(link);
+            let run = named.as_ref().unwrap_or(&self.exercise).attempt_link(link);
             self.lesson.run_within(&run, 1).complaints.is_empty()
         }
     }
@@ -122,7 +125,9 @@ impl Judge {
     /// Whether the settings and interventions of `work` solve the variant of `student`.
     pub(crate) fn solves_variant(&mut self, catalog: &Catalog, work: &Link, student: &str) -> bool {
         let variant = self.exercise_by_id(catalog, variant_id(&self.exercise.id, student));
-        variant.is_some_and(|exercise| self.run(&exercise, &exercise.run(work)).failure.is_none())
+        variant.is_some_and(|exercise| {
+            self.run(&exercise, &exercise.attempt_link(work)).failure.is_none()
+        })
     }
 
     /// Whether the exercise `id` is this one, or a variant of it.
@@ -137,7 +142,8 @@ impl Judge {
     pub(crate) fn similarity(&self, link: &Link) -> usize {
         let Exercise { id, start, .. } = &self.exercise;
         let is_given = |intervention: &String| {
-            link.given.contains(intervention) || link.interventions.contains(intervention)
+            link.given_interventions.contains(intervention)
+                || link.interventions.contains(intervention)
         };
         let signals = [
             link.exercise.as_ref() == Some(id),
@@ -146,7 +152,7 @@ impl Judge {
             link.goal.is_some() && link.goal == self.definition.goal,
             link.budget.is_some() && link.budget == self.definition.budget,
             link.task.is_some() && link.task == self.definition.task,
-            start.given.iter().all(is_given),
+            start.given_interventions.iter().all(is_given),
             start.params.iter().all(|pair| link.params.contains(pair)),
         ];
         signals.into_iter().filter(|it| *it).count()
@@ -181,7 +187,7 @@ impl Judge {
             solved: false,
             interventions: None,
             reason: "no link found".to_string(),
-            same_as: None,
+            duplicate_of_line: None,
             link: String::new(),
         };
         let mut judgment =
@@ -241,14 +247,15 @@ impl Judge {
 
     /// Replays the student's link `typed` against `exercise`, and writes the result to `judgment`.
     fn judge(&mut self, exercise: &Exercise, mut typed: Link, judgment: &mut Judgment) {
-        if typed.interventions.len().max(typed.given.len()) > INTERVENTIONS_MAX {
+        if typed.interventions.len().max(typed.given_interventions.len()) > INTERVENTIONS_MAX {
             judgment.row.interventions = u32::try_from(typed.interventions.len()).ok();
             judgment.row.reason = format!("more than {INTERVENTIONS_MAX} interventions");
             return;
         }
-        typed.given = canonical(self.lesson, &exercise.start, &typed.given);
+        typed.given_interventions =
+            canonical(self.lesson, &exercise.start, &typed.given_interventions);
         let altered = exercise.altered_by(&typed);
-        let mut run = Link { cursor_event: None, run: None, ..exercise.run(&typed) };
+        let mut run = Link { cursor_event: None, run: None, ..exercise.attempt_link(&typed) };
         if exercise.is_custom() {
             // The link in the results must open the lecturer's definition of the exercise, not the
             // student's possibly altered one.
@@ -270,7 +277,7 @@ impl Judge {
         row.solved = outcome.failure.is_none();
         row.interventions = Some(outcome.count);
         row.reason = outcome.failure.unwrap_or_default();
-        row.same_as = first.filter(|_| outcome.count > 0);
+        row.duplicate_of_line = first.filter(|_| outcome.count > 0);
         row.link = exercise.hand_in_link(&run).to_url_safe().trim_start_matches('/').to_string();
         (judgment.altered, judgment.solution) = (altered, outcome.solution);
     }

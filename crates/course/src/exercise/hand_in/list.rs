@@ -152,7 +152,7 @@ impl List {
     /// any text remains. The node codes in `cast` help to rejoin a link that was split at a comma.
     pub(crate) fn read(&mut self, text: &str, cast: &[NodeInfo], count: usize) -> bool {
         let mut reader = Reader::new(&text[self.bytes_read..]);
-        reader.line += self.lines_read;
+        reader.line_number += self.lines_read;
         for _ in 0..count {
             let start = reader.clone();
             let delimiters =
@@ -171,11 +171,12 @@ impl List {
                     // From the record's line break on.
                     let end = text.len() - reader.remaining();
                     let line = text[..end].trim_end_matches(['\r', '\n']);
-                    self.push(start.line, &fields, &text[line.len()..], cast);
+                    self.push(start.line_number, &fields, &text[line.len()..], cast);
                 }
             }
         }
-        (self.bytes_read, self.lines_read) = (text.len() - reader.remaining(), reader.line - 1);
+        (self.bytes_read, self.lines_read) =
+            (text.len() - reader.remaining(), reader.line_number - 1);
         reader.remaining() > 0
     }
 

@@ -1,7 +1,7 @@
 //! The result of grading one hand-in, as a CSV row with columns such as `solved`. The CSV file with
 //! one row per student is written by `gradebook/csv.rs`.
 
-use export::csv::{escape, table};
+use export::csv::{escape, format_file};
 
 /// The header row of the CSV output.
 pub const CSV_HEADER: &str = "line,name,solved,interventions,reason,same_as,link";
@@ -22,7 +22,7 @@ pub struct Row {
     pub reason: String,
     /// The line number of the first hand-in with an identical solution, if that is an earlier one.
     /// This suggests copying, but does not prove it.
-    pub same_as: Option<u32>,
+    pub duplicate_of_line: Option<u32>,
     /// The hand-in's link, in its shortest form.
     pub link: String,
 }
@@ -30,10 +30,19 @@ pub struct Row {
 impl Row {
     /// Returns the cells of the columns in [`CSV_HEADER`].
     pub(crate) fn cells(&self) -> Vec<String> {
-        let Row { line, name, solved, interventions, reason, same_as, link } = self.clone();
+        let Row { line, name, solved, interventions, reason, duplicate_of_line, link } =
+            self.clone();
         let number = |it: Option<u32>| it.map_or_else(String::new, |it| it.to_string());
         let solved = if solved { "yes" } else { "no" }.to_string();
-        vec![line.to_string(), name, solved, number(interventions), reason, number(same_as), link]
+        vec![
+            line.to_string(),
+            name,
+            solved,
+            number(interventions),
+            reason,
+            number(duplicate_of_line),
+            link,
+        ]
     }
 }
 
@@ -46,5 +55,5 @@ pub fn escape_csv_field(text: &str) -> String {
 /// Returns the rows as a CSV file, which starts with a byte order mark.
 pub fn csv(rows: &[Row]) -> String {
     let head = CSV_HEADER.split(',').map(str::to_string).collect();
-    table(std::iter::once(head).chain(rows.iter().map(Row::cells)))
+    format_file(std::iter::once(head).chain(rows.iter().map(Row::cells)))
 }

@@ -16,7 +16,7 @@
 
 use crate::exercise::{BudgetEntry, Exercise, Goal};
 use lesson::AnyLesson;
-use lesson::check::{Bounds, Check, DeliveryMode, Expected, Timers};
+use lesson::check::{Bounds, Check, DeliveryMode, ExpectedResult, TimerModel};
 use lesson::link::Link;
 use lesson::link::intervention::{ArgKind, CommandSpec, canonicalize, split_time};
 use lesson::run::trace::{InterventionSource, NodeInfo, Trace};
@@ -72,7 +72,7 @@ impl<'e> Interleavings<'e> {
         let specs = lesson.commands(&values);
         let spec = |verb: &str| specs.iter().find(|spec| spec.verb == verb).copied();
         let mut given = Vec::new();
-        for text in &exercise.start.given {
+        for text in &exercise.start.given_interventions {
             let text = canonicalize(&specs, &cast, text);
             let (time, text) = split_time(&text)?;
             let verb = text.split('.').next()?;
@@ -89,7 +89,7 @@ impl<'e> Interleavings<'e> {
         for one in exercise.budget.iter().filter(|one| !MESSAGE_FAULTS.contains(&one.verb.as_str()))
         {
             let spec = spec(&one.verb)?;
-            let is_text = |kind| matches!(kind, ArgKind::Word(_) | ArgKind::Row(..));
+            let is_text = |kind| matches!(kind, ArgKind::Word(_) | ArgKind::CardRowName(..));
             let is_countable = !spec.args.iter().any(|arg| is_text(arg.kind));
             entries.push((one, spec, one.max_uses.filter(|_| is_countable)?));
         }
@@ -144,11 +144,11 @@ impl<'e> Interleavings<'e> {
             commands: commands.leak(),
             bounds: Bounds {
                 delivery_mode: DeliveryMode::Redeliverable,
-                timers: Timers::Any,
+                timers: TimerModel::FireAnytime,
                 ..Bounds::NO_FAULTS_OR_TIMERS
             },
             guarantee: self.guarantee,
-            expected: Expected::Holds(0),
+            expected: ExpectedResult::HoldsInStates(0),
         };
         Some(complete.into_iter().map(check).collect())
     }
@@ -169,7 +169,7 @@ impl<'e> Interleavings<'e> {
                     (least..=most).take(CHECKS_MAX + 1).map(|it| it.to_string()).collect()
                 }
                 ArgKind::Node(kind) => codes(kind).collect(),
-                ArgKind::Word(_) | ArgKind::Row(..) => return None,
+                ArgKind::Word(_) | ArgKind::CardRowName(..) => return None,
             };
             if all.len() * values.len() > CHECKS_MAX {
                 return None;

@@ -4,7 +4,7 @@
 
 use crate::exercise::{BudgetEntry, Exercise, Vocabulary};
 use lesson::AnyLesson;
-use lesson::check::{AnyRunningCheck, CheckResult, Checked, Counterexample};
+use lesson::check::{AnyRunningCheck, CheckProgress, CheckResult, Counterexample};
 use lesson::link::Link;
 use lesson::link::params::{Kind, Param, Value, Values};
 
@@ -92,7 +92,7 @@ pub(super) fn grade(
 struct GradedCase(CheckResult);
 
 impl AnyRunningCheck for GradedCase {
-    fn advance(&mut self, _more: u32) -> Checked {
-        Checked { states: 1, depth: 0, found: Some(self.0.clone()) }
+    fn advance(&mut self, _more: u32) -> CheckProgress {
+        CheckProgress { states: 1, depth: 0, found: Some(self.0.clone()) }
     }
 }

@@ -10,7 +10,7 @@
 //! the first range, and so on, so a worker tends to get the successors of its own earlier states.
 
 use super::{AnyWorker, NO_PANIC};
-use sim::search::tree::{Batch, SearchEndReason, VisitedTree};
+use sim::search::tree::{SearchEndReason, VisitedTree, WorkerRoundResults};
 use std::ops::Range;
 use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
 use std::sync::{Mutex, MutexGuard};
@@ -74,7 +74,12 @@ impl Round {
     }
 
     /// Expands states as worker number `worker_index`, until none is left.
-    pub(super) fn work(&self, worker: &mut dyn AnyWorker, worker_index: usize, batch: &mut Batch) {
+    pub(super) fn work(
+        &self,
+        worker: &mut dyn AnyWorker,
+        worker_index: usize,
+        batch: &mut WorkerRoundResults,
+    ) {
         worker.begin_round(&self.tree, batch);
         loop {
             let mut queue = self.queue(worker_index);
@@ -86,7 +91,7 @@ impl Round {
             }
             chunk.for_each(|id| worker.expand(&self.tree, id, batch));
             if let Some(finding) = &batch.violation {
-                self.cutoff.fetch_min(finding.parent, Relaxed);
+                self.cutoff.fetch_min(finding.parent_state_id, Relaxed);
             }
         }
     }
@@ -112,7 +117,7 @@ impl Round {
     }
 
     /// Adds the workers' results to the tree. Returns the reason if the search is over.
-    pub(super) fn merge(&mut self, batches: &mut [Batch]) -> Option<SearchEndReason> {
+    pub(super) fn merge(&mut self, batches: &mut [WorkerRoundResults]) -> Option<SearchEndReason> {
         self.tree.merge(self.states.clone(), batches, self.states_max)
     }
 }

@@ -38,7 +38,7 @@ pub fn bubble(key: &str, slot: Rect, label: &str, color: Color, tail: Tail) -> I
     };
     let line = |(row, label): (u32, String)| {
         let center = frame.at(frame.width / 2.0, 7.0 + LINE * (f64::from(row) + 0.5));
-        Shape::label(center, label, SIZE).fill(color)
+        Shape::centered_label(center, label, SIZE).fill(color)
     };
     Item::new(key, frame)
         .shapes([Shape::rect(frame, 12.0).tinted(color), tail.tinted(color)])

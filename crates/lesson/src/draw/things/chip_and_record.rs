@@ -7,14 +7,14 @@ use crate::draw::geometry::{Point, Rect};
 use crate::draw::item::Item;
 use crate::draw::shape::{Dash, Shape};
 use crate::draw::sign::Sign;
-use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::text::{self, MIN_FONT_SIZE};
 
 /// The height of a chip and of a log record.
 pub const CHIP_HEIGHT: f64 = 26.0;
 
 /// Returns the width of a [`chip`].
 pub fn chip_width(label: &str, sign: Option<Sign>) -> f64 {
-    text::width(label, MIN_SIZE) + if sign.is_some() { 34.0 } else { 16.0 }
+    text::width(label, MIN_FONT_SIZE) + if sign.is_some() { 34.0 } else { 16.0 }
 }
 
 /// Returns a small status label with an optional sign, centered on `center`.
@@ -23,7 +23,7 @@ pub fn chip(key: &str, center: Point, label: &str, color: Color, sign: Option<Si
     let shift = if sign.is_some() { 9.0 } else { 0.0 };
     Item::new(key, frame)
         .shape(Shape::rect(frame, 7.0).tinted(color).stroke(color, 1.0))
-        .shape(Shape::label(center.offset(shift, 0.0), label, MIN_SIZE).fill(color))
+        .shape(Shape::centered_label(center.offset(shift, 0.0), label, MIN_FONT_SIZE).fill(color))
         .shapes(sign.map(|sign| sign.shape(frame.at(14.0, CHIP_HEIGHT / 2.0), color, 0.8)))
 }
 
@@ -36,13 +36,13 @@ pub enum Storage {
     Memory,
 }
 
-/// Returns the width of a log [`record`].
+/// Returns the width of a log [`log_record`].
 pub fn record_width(label: &str) -> f64 {
-    text::width(label, MIN_SIZE) + 14.0
+    text::width(label, MIN_FONT_SIZE) + 14.0
 }
 
 /// Returns one record of a log, with its top left corner at `corner`.
-pub fn record(key: &str, corner: Point, label: &str, color: Color, storage: Storage) -> Item {
+pub fn log_record(key: &str, corner: Point, label: &str, color: Color, storage: Storage) -> Item {
     let frame = Rect::new(corner.x, corner.y, record_width(label), CHIP_HEIGHT);
     let (fill, dash) = match storage {
         Storage::Memory => (Color::Panel, Dash::Dashed),
@@ -51,5 +51,5 @@ pub fn record(key: &str, corner: Point, label: &str, color: Color, storage: Stor
     };
     Item::new(key, frame)
         .shape(Shape::rect(frame, 5.0).fill(fill).stroke(color, 1.3).dash(dash))
-        .shape(Shape::label(frame.center(), label, MIN_SIZE).fill(color))
+        .shape(Shape::centered_label(frame.center(), label, MIN_FONT_SIZE).fill(color))
 }

@@ -5,7 +5,7 @@ use crate::draw::color::Color;
 use crate::draw::geometry::{Anchor, Point, Rect};
 use crate::draw::item::Item;
 use crate::draw::shape::Shape;
-use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::text::{self, MIN_FONT_SIZE};
 
 /// A person's facial expression.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -31,7 +31,7 @@ pub enum Outfit {
 /// another 22 units below that point.
 pub fn person(key: &str, feet: Point, name: &str, appearance: (Color, Outfit), mood: Mood) -> Item {
     let (color, outfit) = appearance;
-    let width = text::width(name, MIN_SIZE).max(44.0);
+    let width = text::width(name, MIN_FONT_SIZE).max(44.0);
     let mouth = match mood {
         Mood::Plain => "M-3-30h6",
         Mood::Glad => "M-4-31q4 4 8 0",
@@ -39,15 +39,15 @@ pub fn person(key: &str, feet: Point, name: &str, appearance: (Color, Outfit), m
     };
     let clothes = if outfit == Outfit::Doctor { Color::Panel } else { color.tint() };
     let badge = Shape::path(feet, "M9-15v8M5-11h8").stroke(Color::Bad, 2.4);
-    let name = Shape::text(feet.offset(0.0, 17.0), name, MIN_SIZE).anchor(Anchor::Middle);
+    let name = Shape::text(feet.offset(0.0, 17.0), name, MIN_FONT_SIZE).anchor(Anchor::Middle);
     Item::new(key, Rect::new(feet.x - width / 2.0, feet.y - 56.0, width, 78.0))
         .shapes([
             Shape::path(feet, "M-21 0c0-17 8-24 21-24s21 7 21 24z").fill(clothes),
             Shape::circle(feet.offset(0.0, -38.0), 14.0).fill(Color::SKIN),
             Shape::path(feet, "M-14-39c-2-19 30-19 28 0-6-2-10-5-12-8-3 4-9 7-16 8z").fill(color),
-            Shape::path(feet, "M-5-37v.5M5-37v.5").stroke(Color::ON_SKIN, 2.4),
-            Shape::path(feet, mouth).stroke(Color::ON_SKIN, 1.5),
-            name.fill(Color::Soft),
+            Shape::path(feet, "M-5-37v.5M5-37v.5").stroke(Color::FACE_FEATURES, 2.4),
+            Shape::path(feet, mouth).stroke(Color::FACE_FEATURES, 1.5),
+            name.fill(Color::SecondaryText),
         ])
         .shapes((outfit == Outfit::Doctor).then_some(badge))
 }

@@ -5,7 +5,7 @@ use crate::draw::geometry::{Anchor, Point, Rect};
 use crate::draw::item::Item;
 use crate::draw::shape::{Dash, Shape};
 use crate::draw::sign::Sign;
-use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::text::{self, MIN_FONT_SIZE};
 use sim::Status;
 
 /// The height of a server's title bar.
@@ -33,16 +33,17 @@ pub fn server(key: &str, frame: Rect, name: &str, color: Color, status: Status) 
         _ => color.tint(),
     };
     let body = if status == Status::Down { edge.tint() } else { Color::Panel };
-    let title = Shape::text(frame.at(12.0, 21.5), name, 15.0).bold().fit(frame.width - 40.0);
+    let title =
+        Shape::text(frame.at(12.0, 21.5), name, 15.0).bold().shrink_text_to_fit(frame.width - 40.0);
     let free = frame.width - 12.0 - title.as_text().map_or(0.0, |text| text.bounds().width);
     let divider = [frame.at(0.0, TITLE_HEIGHT), frame.at(frame.width, TITLE_HEIGHT)];
     Item::new(key, frame)
         .shapes([
-            Shape::rect(frame, 12.0).solid(body),
+            Shape::rect(frame, 12.0).fill_without_stroke(body),
             Shape::rect(frame.sub_rect(0.0, 0.0, frame.width, TITLE_HEIGHT), 12.0)
-                .solid(title_fill),
+                .fill_without_stroke(title_fill),
             Shape::rect(frame.sub_rect(0.0, 16.0, frame.width, TITLE_HEIGHT - 16.0), 0.0)
-                .solid(title_fill),
+                .fill_without_stroke(title_fill),
             Shape::line(&divider).stroke(edge, 1.0),
             Shape::rect(frame, 12.0).hollow().stroke(edge, 1.5).dash(dash),
             title.fill(if outage.is_some() { edge } else { color }),
@@ -55,18 +56,20 @@ pub fn server(key: &str, frame: Rect, name: &str, color: Color, status: Status) 
 fn status_light(end: Point, max_width: f64, status: Status) -> Item {
     let frame = |width: f64| Rect::new(end.x - width, end.y - 11.0, width, 22.0);
     let Some((word, color, sign)) = outage_label(status) else {
-        let light = Shape::circle(end.offset(-17.0, 0.0), 4.5).solid(Color::Answer);
-        let vents = Shape::path(end, "M-54-4h22M-54 4h22").stroke(Color::Edge, 2.0);
+        let light = Shape::circle(end.offset(-17.0, 0.0), 4.5).fill_without_stroke(Color::Answer);
+        let vents = Shape::path(end, "M-54-4h22M-54 4h22").stroke(Color::ThinLine, 2.0);
         return Item::new("running", frame(26.0))
             .shape(light)
             .shapes((max_width > 64.0).then_some(vents));
     };
-    let width = text::width(word, MIN_SIZE) + 28.0;
+    let width = text::width(word, MIN_FONT_SIZE) + 28.0;
     if max_width < width + 2.0 {
         return Item::new(word, frame(26.0)).shape(sign.shape(end.offset(-16.0, 0.0), color, 0.85));
     }
     Item::new(word, frame(width)).shapes([
         sign.shape(end.offset(8.0 - width, 0.0), color, 0.85),
-        Shape::label(end.offset(-10.0, 0.0), word, MIN_SIZE).anchor(Anchor::End).fill(color),
+        Shape::centered_label(end.offset(-10.0, 0.0), word, MIN_FONT_SIZE)
+            .anchor(Anchor::End)
+            .fill(color),
     ])
 }

@@ -2,7 +2,7 @@
 //! demonstrates it.
 
 use super::figure::wait_until;
-use super::{Figure, Source, Unit, has_fact};
+use super::{Figure, FigureSource, FigureUnit, has_fact};
 use crate::lesson::{Lesson, SceneOptions, Shot, Value, Values};
 use crate::run::trace::{Trace, VerdictStatus};
 
@@ -16,7 +16,7 @@ pub struct Change<'v> {
 impl Change<'_> {
     /// Returns both values of a number, in units of its last decimal place, or of a duration, in
     /// microseconds. `off` is `i64::MAX`.
-    pub fn amounts(&self, name: &str) -> [i64; 2] {
+    pub fn numeric_values(&self, name: &str) -> [i64; 2] {
         [self.before, self.now].map(|values| match values.get(name) {
             Value::Number(amount) => amount,
             Value::Span(span) => span.0.cast_signed(),
@@ -24,19 +24,19 @@ impl Change<'_> {
         })
     }
 
-    /// Returns the lower and the higher of the [amounts](Self::amounts).
+    /// Returns the lower and the higher of the [amounts](Self::numeric_values).
     pub fn range(&self, name: &str) -> (i64, i64) {
-        let [before, now] = self.amounts(name);
+        let [before, now] = self.numeric_values(name);
         (before.min(now), before.max(now))
     }
 
     pub fn is_raised(&self, name: &str) -> bool {
-        let [before, now] = self.amounts(name);
+        let [before, now] = self.numeric_values(name);
         now > before
     }
 
     /// Returns both keywords of a choice.
-    pub fn keywords(&self, name: &str) -> [&'static str; 2] {
+    pub fn choice_keywords(&self, name: &str) -> [&'static str; 2] {
         [self.before, self.now].map(|values| match values.get(name) {
             Value::Choice(word) => word,
             _ => "",
@@ -45,7 +45,7 @@ impl Change<'_> {
 
     /// Whether the choice `name` is `word` on either side.
     pub fn either_side_is(&self, name: &str, word: &str) -> bool {
-        self.keywords(name).contains(&word)
+        self.choice_keywords(name).contains(&word)
     }
 }
 
@@ -124,7 +124,7 @@ pub struct Effect {
     /// Returns the same claim with the figures of the learner's scene, if that scene has them.
     pub on_screen: Option<fn(&SceneAfterChange<'_>) -> Option<String>>,
     /// Whether the scenes stop at the earlier of the two outcomes, and not at the later one.
-    pub stops_early: bool,
+    pub stops_at_first_outcome: bool,
     /// The story parts whose question the sentences would answer. They wait while it is open.
     pub spoiled_parts: &'static [&'static str],
 }
@@ -141,7 +141,7 @@ impl Effect {
         let (title, query) = (title.into(), query.into());
         let (queries, text_if_better, text_if_worse, on_screen) =
             ([query.clone(), query], None, None, None);
-        let (stops_early, spoiled_parts) = (false, &[][..]);
+        let (stops_at_first_outcome, spoiled_parts) = (false, &[][..]);
         Effect {
             id,
             title,
@@ -151,7 +151,7 @@ impl Effect {
             text_if_better,
             text_if_worse,
             on_screen,
-            stops_early,
+            stops_at_first_outcome,
             spoiled_parts,
         }
     }
@@ -185,8 +185,8 @@ impl Effect {
         Effect { spoiled_parts, ..self }
     }
 
-    pub fn stopping_early(self) -> Effect {
-        Effect { stops_early: true, ..self }
+    pub fn stop_at_first_outcome(self) -> Effect {
+        Effect { stops_at_first_outcome: true, ..self }
     }
 }
 
@@ -217,26 +217,26 @@ pub struct Played<'p> {
 
 impl Played<'_> {
     /// Returns the run's figure.
-    pub fn value(&self) -> Option<f64> {
+    pub fn figure_value(&self) -> Option<f64> {
         self.figure.read(self.trace)
     }
 
     /// Returns the run's figure with its unit.
     pub fn text(&self) -> String {
-        self.figure.unit.text(self.value())
+        self.figure.unit.text(self.figure_value())
     }
 
     pub fn metric(&self, name: &'static str) -> Option<f64> {
-        Source::Metric(name.into()).read(self.trace)
+        FigureSource::Metric(name.into()).read(self.trace)
     }
 
     /// Returns the first event at which a node reports this fact.
-    pub fn first(&self, fact: &str) -> Option<u32> {
+    pub fn first_event_with_fact(&self, fact: &str) -> Option<u32> {
         (0..=self.end()).find(|event| has_fact(self.trace, *event, fact))
     }
 
     /// Returns the last event at which a node reports this fact.
-    pub fn last(&self, fact: &str) -> Option<u32> {
+    pub fn last_event_with_fact(&self, fact: &str) -> Option<u32> {
         (0..=self.end()).rfind(|event| has_fact(self.trace, *event, fact))
     }
 
@@ -255,6 +255,6 @@ impl Played<'_> {
 
     /// Returns the time from the last intervention before `event` to it, as in "11 ms".
     pub fn wait_text(&self, event: u32) -> String {
-        Unit::Millis.text(Some(wait_until(self.trace, event)))
+        FigureUnit::Millis.text(Some(wait_until(self.trace, event)))
     }
 }

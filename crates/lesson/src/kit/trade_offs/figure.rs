@@ -11,7 +11,7 @@ use std::borrow::Cow;
 /// times as fast.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[allow(unpredictable_function_pointer_comparisons, reason = "only columns are compared")]
-pub enum Source {
+pub enum FigureSource {
     /// The metric with this name.
     Metric(Cow<'static, str>),
     /// 1 if the guarantee with this name is broken, and otherwise 0.
@@ -30,17 +30,17 @@ pub enum Source {
     Of(fn(&Trace) -> Option<f64>),
 }
 
-impl Source {
+impl FigureSource {
     /// Whether reading it takes a trace.
     pub fn needs_trace(&self) -> bool {
-        !matches!(self, Source::Metric(_) | Source::Broken(_))
+        !matches!(self, FigureSource::Metric(_) | FigureSource::Broken(_))
     }
 
     /// Reads it from a run that was measured without a trace.
     pub fn measured(&self, metrics: &[Metric], verdicts: &[Verdict]) -> Option<f64> {
         match self {
-            Source::Metric(name) => metrics.iter().find(|it| it.name == name)?.value,
-            Source::Broken(name) => {
+            FigureSource::Metric(name) => metrics.iter().find(|it| it.name == name)?.value,
+            FigureSource::Broken(name) => {
                 let is_broken = |it: &Verdict| matches!(it.status, VerdictStatus::Broken(..));
                 Some(u8::from(verdicts.iter().any(|it| it.name == name && is_broken(it))).into())
             }
@@ -51,18 +51,20 @@ impl Source {
     /// Reads it from `trace`.
     pub fn read(&self, trace: &Trace) -> Option<f64> {
         match self {
-            Source::Metric(_) | Source::Broken(_) => self.measured(&trace.metrics, &trace.verdicts),
-            Source::Messages => Some(trace.costs.messages as f64),
-            Source::Bytes => Some(trace.costs.bytes as f64),
-            Source::Facts(id) => {
+            FigureSource::Metric(_) | FigureSource::Broken(_) => {
+                self.measured(&trace.metrics, &trace.verdicts)
+            }
+            FigureSource::Messages => Some(trace.costs.messages as f64),
+            FigureSource::Bytes => Some(trace.costs.bytes as f64),
+            FigureSource::Facts(id) => {
                 let notes = trace.records.iter().flat_map(|record| &record.notes);
                 Some(notes.filter(|note| note.fact_id == id).count() as f64)
             }
-            Source::WaitFor(id) => {
+            FigureSource::WaitFor(id) => {
                 let event = (0..=trace.last()).find(|event| has_fact(trace, *event, id))?;
                 Some(wait_until(trace, event))
             }
-            Source::Of(read) => read(trace),
+            FigureSource::Of(read) => read(trace),
         }
     }
 }
@@ -81,7 +83,7 @@ pub(super) fn wait_until(trace: &Trace, event: u32) -> f64 {
 
 /// The way in which a figure is written.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Unit {
+pub enum FigureUnit {
     /// A bare number: "39", "2.2".
     Number,
     /// A number with the singular or plural of a noun: "1 clinic", "8 messages".
@@ -94,7 +96,7 @@ pub enum Unit {
     Share,
 }
 
-impl Unit {
+impl FigureUnit {
     /// Formats `value` for prose. A run without the figure reads "never".
     pub fn text(self, value: Option<f64>) -> String {
         self.format(value, ["almost 0", "over 99%"])
@@ -113,17 +115,19 @@ impl Unit {
             value => format_grouped(value, ','),
         };
         match self {
-            Unit::Number => rounded(value),
-            Unit::Count(one, _) if round(value) == 1.0 => format!("1\u{a0}{one}"),
-            Unit::Count(_, many) => format!("{} {many}", rounded(value)),
-            Unit::Millis if value < 999.5 => format!("{}\u{a0}ms", rounded(value)),
-            Unit::Millis if value < 10_000.0 => {
+            FigureUnit::Number => rounded(value),
+            FigureUnit::Count(one, _) if round(value) == 1.0 => format!("1\u{a0}{one}"),
+            FigureUnit::Count(_, many) => format!("{} {many}", rounded(value)),
+            FigureUnit::Millis if value < 999.5 => format!("{}\u{a0}ms", rounded(value)),
+            FigureUnit::Millis if value < 10_000.0 => {
                 format!("{}\u{a0}s", format_grouped((value / 10.0).round() / 100.0, ','))
             }
-            Unit::Millis => format!("{}\u{a0}s", rounded(value / 1_000.0)),
-            Unit::Dollars => format!("${}", format_grouped(value.round(), ',')),
-            Unit::Share if value < 1.0 && round(value * 100.0) == 100.0 => almost_all.to_string(),
-            Unit::Share => format!("{}%", rounded(value * 100.0)),
+            FigureUnit::Millis => format!("{}\u{a0}s", rounded(value / 1_000.0)),
+            FigureUnit::Dollars => format!("${}", format_grouped(value.round(), ',')),
+            FigureUnit::Share if value < 1.0 && round(value * 100.0) == 100.0 => {
+                almost_all.to_string()
+            }
+            FigureUnit::Share => format!("{}%", rounded(value * 100.0)),
         }
     }
 }
@@ -138,45 +142,45 @@ fn round(value: f64) -> f64 {
 /// number, such as the wait for an answer that never comes, is worse than any that has it.
 #[derive(Clone, Debug)]
 pub struct Figure {
-    pub source: Source,
-    pub unit: Unit,
+    pub source: FigureSource,
+    pub unit: FigureUnit,
     /// The factor by which the source's value is multiplied.
     pub factor: f64,
     pub is_more_better: bool,
 }
 
 impl Figure {
-    pub fn new(source: Source, unit: Unit) -> Figure {
+    pub fn new(source: FigureSource, unit: FigureUnit) -> Figure {
         Figure { source, unit, factor: 1.0, is_more_better: false }
     }
 
-    pub fn metric(name: &'static str, unit: Unit) -> Figure {
-        Figure::new(Source::Metric(name.into()), unit)
+    pub fn metric(name: &'static str, unit: FigureUnit) -> Figure {
+        Figure::new(FigureSource::Metric(name.into()), unit)
     }
 
     /// Whether the guarantee `name` is broken. Its mean is the share of the runs that break it.
-    pub fn broken(name: &'static str) -> Figure {
-        Figure::new(Source::Broken(name.into()), Unit::Share)
+    pub fn guarantee_broken(name: &'static str) -> Figure {
+        Figure::new(FigureSource::Broken(name.into()), FigureUnit::Share)
     }
 
     pub fn messages() -> Figure {
-        Figure::new(Source::Messages, Unit::Count("message", "messages"))
+        Figure::new(FigureSource::Messages, FigureUnit::Count("message", "messages"))
     }
 
     pub fn bytes() -> Figure {
-        Figure::new(Source::Bytes, Unit::Count("byte", "bytes"))
+        Figure::new(FigureSource::Bytes, FigureUnit::Count("byte", "bytes"))
     }
 
-    pub fn facts(id: &'static str, unit: Unit) -> Figure {
-        Figure::new(Source::Facts(id.into()), unit)
+    pub fn facts(id: &'static str, unit: FigureUnit) -> Figure {
+        Figure::new(FigureSource::Facts(id.into()), unit)
     }
 
     pub fn wait_for(id: &'static str) -> Figure {
-        Figure::new(Source::WaitFor(id.into()), Unit::Millis)
+        Figure::new(FigureSource::WaitFor(id.into()), FigureUnit::Millis)
     }
 
-    pub fn of(read: fn(&Trace) -> Option<f64>, unit: Unit) -> Figure {
-        Figure::new(Source::Of(read), unit)
+    pub fn from_trace_fn(read: fn(&Trace) -> Option<f64>, unit: FigureUnit) -> Figure {
+        Figure::new(FigureSource::Of(read), unit)
     }
 
     pub fn more_is_better(self) -> Figure {
@@ -195,24 +199,24 @@ impl Figure {
 
 #[cfg(test)]
 mod tests {
-    use super::Unit;
+    use super::FigureUnit;
 
     #[test]
     fn a_figure_is_rounded_but_never_to_none_or_all() {
         for (unit, value, text) in [
-            (Unit::Number, 0.02, "almost 0"),
-            (Unit::Number, 39.4, "39"),
-            (Unit::Count("clinic", "clinics"), 1.0, "1\u{a0}clinic"),
-            (Unit::Millis, 706.2, "706\u{a0}ms"),
-            (Unit::Millis, 1_084.0, "1.08\u{a0}s"),
-            (Unit::Millis, 17_566.0, "18\u{a0}s"),
-            (Unit::Dollars, 4_000.0, "$4,000"),
-            (Unit::Share, 0.007, "0.7%"),
-            (Unit::Share, 0.998, "over 99%"),
+            (FigureUnit::Number, 0.02, "almost 0"),
+            (FigureUnit::Number, 39.4, "39"),
+            (FigureUnit::Count("clinic", "clinics"), 1.0, "1\u{a0}clinic"),
+            (FigureUnit::Millis, 706.2, "706\u{a0}ms"),
+            (FigureUnit::Millis, 1_084.0, "1.08\u{a0}s"),
+            (FigureUnit::Millis, 17_566.0, "18\u{a0}s"),
+            (FigureUnit::Dollars, 4_000.0, "$4,000"),
+            (FigureUnit::Share, 0.007, "0.7%"),
+            (FigureUnit::Share, 0.998, "over 99%"),
         ] {
             assert_eq!(unit.text(Some(value)), text);
         }
-        assert_eq!(Unit::Share.short_text(Some(0.000_2)), "<0.1%");
-        assert_eq!(Unit::Share.short_text(Some(0.998)), ">99%");
+        assert_eq!(FigureUnit::Share.short_text(Some(0.000_2)), "<0.1%");
+        assert_eq!(FigureUnit::Share.short_text(Some(0.998)), ">99%");
     }
 }

@@ -11,7 +11,7 @@ mod figure;
 mod picture;
 
 pub use effect::{Change, Effect, Effects, Outcome, OutcomeFn, Played, SceneAfterChange};
-pub use figure::{Figure, Source, Unit};
+pub use figure::{Figure, FigureSource, FigureUnit};
 pub use picture::{Assumption, Column, FailureDemo, Picture, Statistic, UseCase};
 
 use crate::lesson::Values;
@@ -47,7 +47,7 @@ pub struct Setting {
     pub picture: fn(&Values) -> Picture,
     /// Whether the setting is a condition, such as a lag, and not a choice of the designer. The
     /// card then says what changes, and speaks of neither gain nor price.
-    pub is_condition: bool,
+    pub is_environmental: bool,
     /// For a setting that affects only the next action of free play: returns the link query with
     /// which its effects start from the state after an event of the learner's run.
     pub start_query: Option<fn(&Trace, u32) -> Option<String>>,
@@ -60,12 +60,12 @@ impl Setting {
         effects: fn(&Change<'_>) -> Effects,
         picture: fn(&Values) -> Picture,
     ) -> Setting {
-        Setting { name, effects, picture, is_condition: false, start_query: None }
+        Setting { name, effects, picture, is_environmental: false, start_query: None }
     }
 
-    /// Marks the setting as [an input](Setting::is_condition).
-    pub const fn as_condition(self) -> Setting {
-        Setting { is_condition: true, ..self }
+    /// Marks the setting as [an input](Setting::is_environmental).
+    pub const fn as_environmental(self) -> Setting {
+        Setting { is_environmental: true, ..self }
     }
 
     /// Sets [`Setting::start_query`](#structfield.state).
@@ -92,5 +92,9 @@ pub fn has_fact(trace: &Trace, event: u32, id: &str) -> bool {
 
 /// Whether `event` is the first to break the guarantee with this id.
 pub fn first_breaks_at(trace: &Trace, event: u32, id: &str) -> bool {
-    trace.record(event).breaks.iter().any(|index| trace.verdicts[*index as usize].name == id)
+    trace
+        .record(event)
+        .violated_guarantees
+        .iter()
+        .any(|index| trace.verdicts[*index as usize].name == id)
 }

@@ -23,10 +23,10 @@ pub struct Picture {
     pub assumptions: Vec<Assumption>,
     pub use_cases: Vec<UseCase>,
     /// For a grid, the settings of its columns and of its rows. The first of `columns` fills the
-    /// squares, and the others are [beside them](Column::sole_setting).
-    pub grid: Option<[&'static str; 2]>,
+    /// squares, and the others are [beside them](Column::depending_only_on).
+    pub grid_axis_settings: Option<[&'static str; 2]>,
     /// For a grid, a line around the squares that meet a condition, and its caption.
-    pub boundary: Option<(Condition, String)>,
+    pub grid_boundary: Option<(Condition, String)>,
 }
 
 type Condition = fn(&Values) -> bool;
@@ -40,8 +40,8 @@ impl Picture {
             assumptions_text: assumes.into(),
             assumptions: Vec::new(),
             use_cases: Vec::new(),
-            grid: None,
-            boundary: None,
+            grid_axis_settings: None,
+            grid_boundary: None,
         }
     }
 
@@ -55,7 +55,7 @@ impl Picture {
     }
 
     /// Adds a control for the setting `name`, with (value in a link, display name) pairs.
-    pub fn assuming(
+    pub fn with_assumption(
         mut self,
         name: &'static str,
         label: &'static str,
@@ -80,12 +80,12 @@ impl Picture {
         self
     }
 
-    pub fn grid(self, columns: &'static str, rows: &'static str) -> Picture {
-        Picture { grid: Some([columns, rows]), ..self }
+    pub fn with_grid_axes(self, columns: &'static str, rows: &'static str) -> Picture {
+        Picture { grid_axis_settings: Some([columns, rows]), ..self }
     }
 
-    pub fn boundary(self, is_inside: Condition, caption: impl Into<String>) -> Picture {
-        Picture { boundary: Some((is_inside, caption.into())), ..self }
+    pub fn with_grid_boundary(self, is_inside: Condition, caption: impl Into<String>) -> Picture {
+        Picture { grid_boundary: Some((is_inside, caption.into())), ..self }
     }
 }
 
@@ -119,7 +119,7 @@ pub enum Statistic {
     Share(fn(f64) -> bool),
     /// Number of queries, from the first, in whose every run the figure meets the condition. With
     /// one more crash in each query, that is the number of crashes survived.
-    LeadingPasses(fn(f64) -> bool),
+    PassingStreak(fn(f64) -> bool),
 }
 
 /// One figure of each value.
@@ -129,14 +129,14 @@ pub struct Column {
     pub id: &'static str,
     /// The heading: "Outdated reads".
     pub label: &'static str,
-    /// The link queries of the runs. Only `Statistic::LeadingPasses` has more than one.
+    /// The link queries of the runs. Only `Statistic::PassingStreak` has more than one.
     pub queries: Vec<String>,
     /// Number of runs of each query, with seeds from 1. Columns with the same query share them.
     pub runs: u32,
     pub figure: Figure,
     pub statistic: Statistic,
     /// In a grid, the only one of its two settings that the figure depends on.
-    pub sole_setting: Option<&'static str>,
+    pub only_relevant_setting: Option<&'static str>,
     pub failure_demo: Option<FailureDemo>,
 }
 
@@ -167,7 +167,7 @@ impl Column {
             runs,
             figure,
             statistic,
-            sole_setting: None,
+            only_relevant_setting: None,
             failure_demo: None,
         }
     }
@@ -176,14 +176,14 @@ impl Column {
         Column { statistic, ..self }
     }
 
-    /// Replaces the query by a series, and counts how many [pass](Statistic::LeadingPasses).
-    pub fn leading_passes(self, queries: Vec<String>, passes: fn(f64) -> bool) -> Column {
-        Column { queries, statistic: Statistic::LeadingPasses(passes), ..self }
+    /// Replaces the query by a series, and counts how many [pass](Statistic::PassingStreak).
+    pub fn passing_streak(self, queries: Vec<String>, passes: fn(f64) -> bool) -> Column {
+        Column { queries, statistic: Statistic::PassingStreak(passes), ..self }
     }
 
-    /// Sets [`Column::sole_setting`](#structfield.along).
-    pub fn sole_setting(self, setting: &'static str) -> Column {
-        Column { sole_setting: Some(setting), ..self }
+    /// Sets [`Column::depending_only_on`](#structfield.along).
+    pub fn depending_only_on(self, setting: &'static str) -> Column {
+        Column { only_relevant_setting: Some(setting), ..self }
     }
 
     /// Offers **Show one** for the runs whose figure meets `is_failure`.

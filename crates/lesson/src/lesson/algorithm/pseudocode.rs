@@ -31,7 +31,7 @@
 //! use. Lines are numbered from top to bottom, and blank lines are ignored.
 
 use super::{
-    Algorithm, Line, LineEnum, NEVER_HIGHLIGHTED, Part, REPLACEMENT_COMMENT, Row, Rule,
+    Algorithm, Line, LineEnum, LineSegment, NEVER_HIGHLIGHTED, REPLACEMENT_COMMENT, Row, Rule,
     SECOND_OCCURRENCE, parts,
 };
 use sim::lines::Lines;
@@ -166,7 +166,7 @@ impl<L: LineEnum> Pseudocode<L> {
             "^" => line.bit = line.bit.with(SECOND_OCCURRENCE),
             "-" if self.off.intersects(line.bit) => {
                 line.bit = line.bit.with(NEVER_HIGHLIGHTED);
-                line.parts.push(Part::Text(REPLACEMENT_COMMENT.to_string()));
+                line.parts.push(LineSegment::Text(REPLACEMENT_COMMENT.to_string()));
             }
             "-" => return None,
             _ => panic!("the tag {tag} has more than one sign"),

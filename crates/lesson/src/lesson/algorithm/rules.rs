@@ -11,13 +11,13 @@ pub struct Rule {
     /// The id of the rule's line.
     pub line: &'static str,
     /// For a rule that is off by default, the parameter and value that switch it on.
-    pub on: Option<(&'static str, &'static str)>,
+    pub enabling_setting: Option<(&'static str, &'static str)>,
     /// A parameter and value that are equivalent to switching the rule off.
     pub off: Option<(&'static str, &'static str)>,
     /// The purpose of the line.
-    pub why: &'static str,
+    pub purpose: &'static str,
     /// The id of the guarantee that is violated if the line is switched off.
-    pub breaks: &'static str,
+    pub protected_guarantee: &'static str,
     /// The link query of an example run. The run keeps the guarantee while the line is on, and
     /// violates it once the line is switched off.
     pub run: &'static str,
@@ -31,7 +31,7 @@ pub const fn rule_options<const N: usize>(rules: &[Rule; N]) -> [(&'static str, 
     let mut options = [("", ""); N];
     let mut at = 0;
     while at < N {
-        options[at] = (rules[at].line, rules[at].why);
+        options[at] = (rules[at].line, rules[at].purpose);
         at += 1;
     }
     options
@@ -41,7 +41,7 @@ pub const fn rule_options<const N: usize>(rules: &[Rule; N]) -> [(&'static str, 
 pub fn off<L: LineEnum>(rules: &[Rule], values: &Values) -> Lines {
     let bits = values.subset_mask("off");
     let off = rules.iter().enumerate().filter(|(at, _)| bits >> at & 1 == 1);
-    let lines = off.filter_map(|(_, rule)| L::named(rule.line));
+    let lines = off.filter_map(|(_, rule)| L::from_id(rule.line));
     lines.fold(Lines::NONE, |all, line| all.with(line.into()))
 }
 

@@ -12,8 +12,15 @@ super::lines! {
     }
 }
 
-static RULES: [Rule; 1] =
-    [Rule { line: "check", on: None, off: None, why: "", breaks: "", run: "", check: None }];
+static RULES: [Rule; 1] = [Rule {
+    line: "check",
+    enabling_setting: None,
+    off: None,
+    purpose: "",
+    protected_guarantee: "",
+    run: "",
+    check: None,
+}];
 
 /// A listing with every kind of tag. The header of `pseudocode.rs` explains the tags.
 const CODE: &str = "\

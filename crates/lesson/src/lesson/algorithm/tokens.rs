@@ -1,7 +1,7 @@
 //! Syntax highlighting for pseudocode: splits a line into keywords, comments, parameters and other
 //! code.
 
-use super::{Line, Part};
+use super::{Line, LineSegment};
 
 /// Words that are keywords at the start of a statement.
 const KEYWORDS: &[&str] = &[
@@ -52,14 +52,14 @@ impl Line {
         let mut in_comment = false;
         for part in &self.parts {
             match part {
-                Part::Param(name) => {
+                LineSegment::Param(name) => {
                     tokens.push(Token::Param(name));
                     if position == Position::Start {
                         position = Position::Rest;
                     }
                 }
-                Part::Text(text) if in_comment => tokens.push(Token::Comment(text)),
-                Part::Text(text) => {
+                LineSegment::Text(text) if in_comment => tokens.push(Token::Comment(text)),
+                LineSegment::Text(text) => {
                     let (code, comment) = text.split_at(text.find("//").unwrap_or(text.len()));
                     position = scan(code, position, &mut tokens);
                     in_comment = !comment.is_empty();

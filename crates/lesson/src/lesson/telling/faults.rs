@@ -10,7 +10,7 @@ use sim::simulation::LossReason;
 /// A fault or a repair of the reader, whose [meaning](super::Story::meaning) a pattern may tell.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Disturbance {
+pub enum FaultOrRepair {
     Crash(NodeId),
     Restart(NodeId),
     Pause(NodeId),
@@ -25,7 +25,7 @@ pub enum Disturbance {
 
 /// The behavior of a pattern without one of its rules, in plain words.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct RuleOff {
+pub struct RuleOffDescription {
     /// The id of the rule's line.
     pub line: &'static str,
     /// The heading of its card and its part, such as "A read repairs no old chart".
@@ -37,7 +37,7 @@ pub struct RuleOff {
 /// The reason why a message is not received, or not yet sent. A connection is given as (sender,
 /// receiver).
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Obstacle {
+pub enum DeliveryObstacle {
     Down(NodeId),
     Paused(NodeId),
     Cut(NodeId, NodeId),
@@ -51,12 +51,12 @@ pub enum Obstacle {
 
 impl<L: Lesson> Run<'_, L> {
     /// Returns the crash or the pause that has stopped `node` right after `event`.
-    pub fn crash_or_pause(&self, node: NodeId, event: u32) -> Option<Obstacle> {
+    pub fn crash_or_pause(&self, node: NodeId, event: u32) -> Option<DeliveryObstacle> {
         if self.has_fault(event, &|kind| *kind == FaultIntervalKind::Down(node)) {
-            return Some(Obstacle::Down(node));
+            return Some(DeliveryObstacle::Down(node));
         }
         let is_paused = self.has_fault(event, &|kind| *kind == FaultIntervalKind::Paused(node));
-        is_paused.then_some(Obstacle::Paused(node))
+        is_paused.then_some(DeliveryObstacle::Paused(node))
     }
 
     /// Whether messages from `from` to `to` are cut off right after `event`.
@@ -68,24 +68,24 @@ impl<L: Lesson> Run<'_, L> {
     }
 
     /// Returns why `message` has not been received by `event`, or `None` if it has.
-    pub fn obstacle_of(&self, message: &Message, event: u32) -> Option<Obstacle> {
+    pub fn obstacle_of(&self, message: &Message, event: u32) -> Option<DeliveryObstacle> {
         let (from, to) = (message.name.from, message.name.to);
         match message.outcome {
             MessageOutcome::Arrived(at) if at <= event => None,
             MessageOutcome::Lost(at, loss) if at <= event => Some(match loss {
-                LossReason::Down => Obstacle::Down(to),
-                LossReason::Cut => Obstacle::Cut(from, to),
-                LossReason::Dropped | LossReason::Random => Obstacle::Lost(from, to),
+                LossReason::ReceiverDown => DeliveryObstacle::Down(to),
+                LossReason::LinkCut => DeliveryObstacle::Cut(from, to),
+                LossReason::Dropped | LossReason::Random => DeliveryObstacle::Lost(from, to),
             }),
-            _ => self.crash_or_pause(to, event).or(Some(Obstacle::Late(from, to))),
+            _ => self.crash_or_pause(to, event).or(Some(DeliveryObstacle::Late(from, to))),
         }
     }
 
     /// Returns the slow disk for which `node` is waiting right after `event`.
-    pub fn slow_disk(&self, node: NodeId, event: u32) -> Option<Obstacle> {
+    pub fn slow_disk(&self, node: NodeId, event: u32) -> Option<DeliveryObstacle> {
         let is_waiting = self.has_fault(event, &|kind| *kind == FaultIntervalKind::SlowDisk(node))
             && self.at(event, |shot| !shot.world.slot(node).pending_fsyncs.is_empty());
-        is_waiting.then_some(Obstacle::SlowDisk(node))
+        is_waiting.then_some(DeliveryObstacle::SlowDisk(node))
     }
 
     /// Whether a fault of the link or the script has delayed or held `message` by `event`.

@@ -1,6 +1,6 @@
 //! Declares a further run, and lists its parts after those of its chapter.
 
-use super::{OTHER_RUN_EVENT, ScriptOverride, Tell, Telling, intern_label};
+use super::{OTHER_RUN_EVENT, ScriptOverride, Telling, WritePartsFn, intern_label};
 use crate::lesson::Lesson;
 
 /// One or more parts that are shown in a run of their own, such as the remedy for their chapter's
@@ -8,7 +8,7 @@ use crate::lesson::Lesson;
 pub struct Further<L: Lesson> {
     pub(super) id: &'static str,
     pub(super) entry: Entry,
-    pub(super) tell: Tell<L>,
+    pub(super) tell: WritePartsFn<L>,
     pub(super) scripts: &'static [ScriptOverride<L>],
     pub(super) opening: Option<&'static str>,
 }
@@ -29,7 +29,7 @@ impl<L: Lesson> Further<L> {
         event: u32,
         button: &'static str,
         query: &'static str,
-        tell: Tell<L>,
+        tell: WritePartsFn<L>,
     ) -> Self {
         Further { id, entry: Entry { event, button, query }, tell, scripts: &[], opening: None }
     }
@@ -40,13 +40,13 @@ impl<L: Lesson> Further<L> {
         id: &'static str,
         button: &'static str,
         query: &'static str,
-        tell: Tell<L>,
+        tell: WritePartsFn<L>,
     ) -> Self {
         Further::new(id, OTHER_RUN_EVENT, button, query, tell)
     }
 
     /// Sets the [scripts for other settings](super::Plot::scripts_for_settings).
-    pub const fn scripts(self, scripts: &'static [ScriptOverride<L>]) -> Self {
+    pub const fn with_script_overrides(self, scripts: &'static [ScriptOverride<L>]) -> Self {
         Further { scripts, ..self }
     }
 

@@ -13,7 +13,7 @@ pub struct KeyMoment {
     /// The id of the part.
     pub part: &'static str,
     /// The groups, in order.
-    pub groups: &'static [&'static str],
+    pub item_key_groups: &'static [&'static str],
     /// Whether it also plays if a change gives the part another title or focus.
     pub fits_any_run: bool,
     /// The id of the part with which a short film of it ends. By default, that is its own.
@@ -22,8 +22,8 @@ pub struct KeyMoment {
 
 impl KeyMoment {
     /// Creates a key moment for the part with this id.
-    pub const fn new(part: &'static str, groups: &'static [&'static str]) -> KeyMoment {
-        KeyMoment { part, groups, fits_any_run: false, film_end_part: part }
+    pub const fn new(part: &'static str, item_key_groups: &'static [&'static str]) -> KeyMoment {
+        KeyMoment { part, item_key_groups, fits_any_run: false, film_end_part: part }
     }
 
     /// Lets it play whatever the part says. Its keys must then name no particular node.
@@ -40,9 +40,9 @@ impl KeyMoment {
 /// The items that change before and after the values of the node that acts. Each field is a group,
 /// as in a [`KeyMoment`], with paths of at most two steps.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
-pub struct ChangeOrder {
+pub struct AnimationOrder {
     /// The items that lead to those values, such as the banknotes of a balance.
-    pub causes: &'static str,
+    pub cause_keys: &'static str,
     /// The parts of that node which follow from them, such as its lock.
-    pub effects: &'static str,
+    pub effect_keys: &'static str,
 }

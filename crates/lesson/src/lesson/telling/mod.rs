@@ -27,10 +27,10 @@ mod run;
 mod story;
 
 pub use deferred::DeferredStory;
-pub use faults::Obstacle;
-pub use faults::{Disturbance, RuleOff};
+pub use faults::DeliveryObstacle;
+pub use faults::{FaultOrRepair, RuleOffDescription};
 pub use further::Further;
-pub use key_moment::{ChangeOrder, KeyMoment};
+pub use key_moment::{AnimationOrder, KeyMoment};
 pub use label::{intern_all, intern_label};
 pub use order::PlannedCommand;
 pub use outcome::Outcome;
@@ -40,7 +40,7 @@ pub use part::{Question, ToldPart};
 pub use run::Run;
 pub(crate) use story::link_params;
 pub use story::{AnyStory, RepeatedEvents};
-pub use story::{Plot, ScriptOverride, Story, Tell};
+pub use story::{Plot, ScriptOverride, Story, WritePartsFn};
 
 pub(super) use part::pieces;
 
@@ -147,7 +147,7 @@ impl Telling {
         let earlier = self.parts.iter().rfind(|part| part.event < event);
         let mut direction = SceneOptions {
             cues: self.cues.to_vec(),
-            losses_after: Some(earlier.map_or(0, |earlier| earlier.event)),
+            show_losses_after: Some(earlier.map_or(0, |earlier| earlier.event)),
             ..SceneOptions::default()
         };
         let Some(shown) = self.part_at(event, id) else { return direction };
@@ -158,9 +158,9 @@ impl Telling {
         };
         direction.cues.extend(shown.cues.iter().filter(lasts));
         let marked = shown.text_segments().filter(|(_, is_marked)| *is_marked);
-        let nodes = marked.filter_map(|(text, _)| Some(storyboard.word(text)?.node));
-        let named = nodes.filter(|node| !node.is_empty()).collect();
-        SceneOptions { focus: shown.focus, named, ..direction }
+        let nodes = marked.filter_map(|(text, _)| Some(storyboard.colored_word(text)?.node));
+        let mentioned_nodes = nodes.filter(|node| !node.is_empty()).collect();
+        SceneOptions { focus: shown.focus, mentioned_nodes, ..direction }
     }
 
     /// Converts the parts to the type in which a trace stores its story.
@@ -169,13 +169,13 @@ impl Telling {
             name: part.id,
             title: part.title,
             text: part.text_segments().map(|(piece, _)| piece).collect(),
-            at: (part.event != OTHER_RUN_EVENT).then_some(part.event),
+            trigger_event: (part.event != OTHER_RUN_EVENT).then_some(part.event),
             declared_index: index as u32,
             question: part.question.as_ref().filter(|_| part.event != OTHER_RUN_EVENT).map(
                 |question| trace::Question {
                     question: question.question.to_string(),
                     options: question.options.to_vec(),
-                    answer: self
+                    answer_and_reveal_event: self
                         .answer_part_index(index)
                         .map(|next| (question.answer, self.parts[next].event)),
                     alternate_answers: Vec::new(),

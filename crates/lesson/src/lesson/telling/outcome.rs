@@ -1,6 +1,6 @@
 //! The results that the people in a run get, and their rows in the **What if** card.
 
-use super::Obstacle;
+use super::DeliveryObstacle;
 use sim::Span;
 
 /// The end of one request, or something else that the people in the scene notice. Its texts are
@@ -24,7 +24,7 @@ pub struct Outcome {
 /// The time that a result has spent waiting for one obstacle.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FaultDelay {
-    pub obstacle: Obstacle,
+    pub obstacle: DeliveryObstacle,
     pub wait: Span,
     pub sentence: String,
 }
@@ -57,7 +57,7 @@ pub struct Row {
     /// The value by which runs are compared.
     pub compared_value: String,
     /// The figure by which runs with the same value are compared.
-    pub measure: Option<RowFigure>,
+    pub compared_figure: Option<RowFigure>,
     /// Whether it describes the state in which the run ends, and not a request.
     pub is_final_state: bool,
 }
@@ -70,7 +70,7 @@ impl Row {
 
     /// Returns the `usual` figure and this row's, if they alone tell the two results apart.
     pub fn changed_amounts(&self, usual: &Row) -> Option<[u64; 2]> {
-        let (before, now) = usual.measure.zip(self.measure)?;
+        let (before, now) = usual.compared_figure.zip(self.compared_figure)?;
         let is_beyond = before.amount.abs_diff(now.amount) > before.tolerance;
         (is_beyond && self.compared_value == usual.compared_value)
             .then_some([before.amount, now.amount])
@@ -107,7 +107,7 @@ impl Outcome {
             subject: subject.to_string(),
             cell_text: cell.to_string(),
             compared_value: cell.to_string(),
-            measure: None,
+            compared_figure: None,
             is_final_state: false,
         };
         Outcome { row: Some(row), ..self }
@@ -142,13 +142,13 @@ impl Outcome {
 
     /// Sets the wait for the row's result, which its texts leave out. If the other run has the
     /// same result, and the waits differ by more than `tolerance`, the card tells both.
-    pub fn waited(self, wait: Span, tolerance: Span) -> Outcome {
+    pub fn with_wait(self, wait: Span, tolerance: Span) -> Outcome {
         self.with_measure(RowFigure { amount: wait.0, tolerance: tolerance.0, is_wait: true })
     }
 
     fn with_measure(mut self, measure: RowFigure) -> Outcome {
         if let Some(row) = &mut self.row {
-            row.measure = Some(measure);
+            row.compared_figure = Some(measure);
         }
         self
     }

@@ -25,7 +25,7 @@ pub struct ToldPart {
     /// The index of the part of the unchanged chapter that this one stands for.
     pub original_index: Option<usize>,
     /// The keys of the **What if** card's rows whose results it tells.
-    pub rows: Vec<String>,
+    pub outcome_row_keys: Vec<String>,
     /// The question that this part answers, until the part before it takes it.
     pub(super) answered: Option<ToldQuestion>,
 }
@@ -74,8 +74,8 @@ impl ToldPart {
         ToldPart { id, event, title, ..ToldPart::default() }
     }
 
-    /// Appends sentences to the text. `[[word]]` marks a colored word. The name of a node needs no
-    /// declaration.
+    /// Appends sentences to the text. `[[color_word]]` marks a colored word. The name of a node
+    /// needs no declaration.
     #[inline(never)]
     pub fn say(&mut self, sentences: impl AsRef<str>) -> &mut Self {
         append(&mut self.text, sentences.as_ref());
@@ -115,7 +115,7 @@ impl ToldPart {
 
     /// Colors a marked word of this part, such as an amount.
     #[inline(never)]
-    pub fn word(&mut self, text: impl Into<String>, color: Color) -> &mut Self {
+    pub fn color_word(&mut self, text: impl Into<String>, color: Color) -> &mut Self {
         self.word_colors.push((text.into(), color));
         self
     }
@@ -176,7 +176,7 @@ fn append(text: &mut Cow<'static, str>, sentences: &str) {
     text.to_mut().push_str(sentences);
 }
 
-/// Splits `text` at its `[[word]]` marks. Each piece comes with whether it is a marked word.
+/// Splits `text` at its `[[color_word]]` marks. Each piece comes with whether it is a marked word.
 pub(in crate::lesson) fn pieces(text: &str) -> impl Iterator<Item = (&str, bool)> {
     let pieces = text.split("[[").flat_map(|piece| match piece.split_once("]]") {
         Some((word, rest)) => [(word, true), (rest, false)],

@@ -26,12 +26,16 @@ impl<'r, L: Lesson> Run<'r, L> {
     }
 
     /// Returns the first result of `find` for a note from event `from` on, with its event.
-    pub fn first<T>(&self, from: u32, find: impl Fn(&'r L::Note) -> Option<T>) -> Option<(u32, T)> {
+    pub fn find_note_from<T>(
+        &self,
+        from: u32,
+        find: impl Fn(&'r L::Note) -> Option<T>,
+    ) -> Option<(u32, T)> {
         self.notes(from).iter().find_map(|(event, _, note)| Some((*event, find(note)?)))
     }
 
     /// Returns the event of each note that is `wanted`.
-    pub fn events(&self, wanted: impl Fn(&L::Note) -> bool) -> Vec<u32> {
+    pub fn events_with_note(&self, wanted: impl Fn(&L::Note) -> bool) -> Vec<u32> {
         self.notes(0).iter().filter(|(.., note)| wanted(note)).map(|(event, ..)| *event).collect()
     }
 
@@ -54,7 +58,7 @@ impl<'r, L: Lesson> Run<'r, L> {
     }
 
     /// Returns the time that passes between two events.
-    pub fn span(&self, from: u32, to: u32) -> Span {
+    pub fn time_between(&self, from: u32, to: u32) -> Span {
         self.trace.record(to).time.since(self.trace.record(from).time)
     }
 }

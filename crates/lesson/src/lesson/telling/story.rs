@@ -1,7 +1,8 @@
 //! Declares a pattern's chapters, and derives its [`Storyboard`] from their unchanged runs.
 
 use super::{
-    ChangeOrder, Disturbance, Further, KeyMoment, Outcome, RuleOff, Run, Telling, ToldPart,
+    AnimationOrder, FaultOrRepair, Further, KeyMoment, Outcome, RuleOffDescription, Run, Telling,
+    ToldPart,
 };
 use crate::lesson::storyboard::{Chapter, ColoredWord, Part, Storyboard};
 use crate::lesson::{Lesson, Params, Values};
@@ -17,13 +18,13 @@ type Texts = &'static [&'static str];
 type Pairs = &'static [(&'static str, &'static str)];
 
 /// Writes parts in order. Returns `None` at the first fact that it has no words for.
-pub type Tell<L> = fn(&Run<'_, L>, &mut Telling) -> Option<()>;
+pub type WritePartsFn<L> = fn(&Run<'_, L>, &mut Telling) -> Option<()>;
 
 /// Returns the `do=` and `skip=` with which a run makes its point under these settings, or `None`
 /// if its own do.
 pub type ScriptOverride<L> = fn(&L) -> Option<String>;
 
-pub(super) type Meaning<L> = fn(&Run<'_, L>, &Disturbance, u32) -> Option<String>;
+pub(super) type Meaning<L> = fn(&Run<'_, L>, &FaultOrRepair, u32) -> Option<String>;
 type Requests<L> = fn(&Run<'_, L>) -> Vec<(u32, String)>;
 
 /// Events that only repeat what the reader has seen: the id of the part that they lead to, their
@@ -35,14 +36,14 @@ pub type RepeatedEvents = (&'static str, Range<u32>, &'static str);
 pub struct Plot<L: Lesson> {
     /// The chapter without its parts.
     chapter: Chapter,
-    tell: Tell<L>,
+    tell: WritePartsFn<L>,
     scripts: &'static [ScriptOverride<L>],
     further: &'static [Further<L>],
 }
 
 impl<L: Lesson> Plot<L> {
     /// Creates a chapter. `query` is its link without the pattern's name.
-    pub const fn new(title: &'static str, query: &'static str, tell: Tell<L>) -> Self {
+    pub const fn new(title: &'static str, query: &'static str, tell: WritePartsFn<L>) -> Self {
         let chapter = Chapter {
             title,
             query,
@@ -83,7 +84,7 @@ impl<L: Lesson> Plot<L> {
         Plot { further, ..self }
     }
 
-    fn told(&self, tell: Tell<L>, trace: &Trace) -> Telling {
+    fn told(&self, tell: WritePartsFn<L>, trace: &Trace) -> Telling {
         let mut telling = Telling::from(&self.chapter);
         telling.fits = Run::read(trace, |run| tell(run, &mut telling)).flatten().is_some();
         telling.finish();
@@ -92,7 +93,7 @@ impl<L: Lesson> Plot<L> {
 
     /// Tells the chapter's own run and its further runs.
     fn derive(&self, number: usize) -> Chapter {
-        let told = |tell: Tell<L>, query: &str| {
+        let told = |tell: WritePartsFn<L>, query: &str| {
             let link = Link::parse(&format!("{}?{query}", L::about().name));
             self.told(tell, &derive_with::<L>(&link, EVENTS_MAX, None).finish())
         };
@@ -116,7 +117,7 @@ pub struct Story<L: Lesson> {
     plots: &'static [Plot<L>],
     outcomes: fn(&Run<'_, L>) -> Vec<Outcome>,
     meaning: Meaning<L>,
-    rules_off: fn() -> &'static [RuleOff],
+    rules_off: fn() -> &'static [RuleOffDescription],
     requests: Requests<L>,
     nouns: Pairs,
     /// The storyboard without its chapters.
@@ -124,14 +125,17 @@ pub struct Story<L: Lesson> {
     layout_cues: Texts,
     repetitions: &'static [RepeatedEvents],
     key_moments: &'static [KeyMoment],
-    change_order: ChangeOrder,
+    change_order: AnimationOrder,
     chapters: OnceLock<Storyboard>,
 }
 
 /// Returns the settings of `L` as links may name them, which depends on its story.
 pub(crate) fn link_params<L: Lesson>() -> Params {
     let Some(story) = L::story() else { return L::params() };
-    let outline = Outline { settings: story.storyboard.settings, chapters: story.plots.len() };
+    let outline = Outline {
+        main_setting_labels: story.storyboard.shown_settings,
+        chapter_count: story.plots.len(),
+    };
     L::params().with_outline(outline, story.storyboard.value_names)
 }
 
@@ -140,7 +144,7 @@ impl<L: Lesson> Story<L> {
     pub const fn new(plots: &'static [Plot<L>], outcomes: fn(&Run<'_, L>) -> Vec<Outcome>) -> Self {
         let storyboard = Storyboard {
             chapters: &[],
-            settings: &[],
+            shown_settings: &[],
             value_names: &[],
             colored_words: &[],
             suggested_experiments: &[],
@@ -156,7 +160,7 @@ impl<L: Lesson> Story<L> {
             layout_cues: &[],
             repetitions: &[],
             key_moments: &[],
-            change_order: ChangeOrder { causes: "", effects: "" },
+            change_order: AnimationOrder { cause_keys: "", effect_keys: "" },
             chapters: OnceLock::new(),
         }
     }
@@ -170,7 +174,7 @@ impl<L: Lesson> Story<L> {
 
     /// Sets the function that lists the texts about switched-off rules. For a rule without one, the
     /// session quotes its pseudocode and its purpose.
-    pub const fn rules_off(mut self, rules_off: fn() -> &'static [RuleOff]) -> Self {
+    pub const fn rules_off(mut self, rules_off: fn() -> &'static [RuleOffDescription]) -> Self {
         self.rules_off = rules_off;
         self
     }
@@ -195,9 +199,9 @@ impl<L: Lesson> Story<L> {
         self
     }
 
-    /// Sets the [settings above the scene](Storyboard::settings).
+    /// Sets the [settings above the scene](Storyboard::shown_settings).
     pub const fn settings(mut self, settings: Pairs) -> Self {
-        self.storyboard.settings = settings;
+        self.storyboard.shown_settings = settings;
         self
     }
 
@@ -239,7 +243,7 @@ impl<L: Lesson> Story<L> {
     }
 
     /// Refines the order in which the items of a move change.
-    pub const fn changing_in(mut self, order: ChangeOrder) -> Self {
+    pub const fn changing_in(mut self, order: AnimationOrder) -> Self {
         self.change_order = order;
         self
     }
@@ -273,9 +277,9 @@ pub trait AnyStory: Sync {
     /// Returns what the people got in `trace`.
     fn outcomes(&self, trace: &Trace) -> Vec<Outcome>;
     /// Returns the [meaning](Story::meaning) of a fault at `event`.
-    fn fault_meaning(&self, trace: &Trace, fault: &Disturbance, event: u32) -> Option<String>;
+    fn fault_meaning(&self, trace: &Trace, fault: &FaultOrRepair, event: u32) -> Option<String>;
     /// Returns the [text](Story::rules_off) about the rule of this line.
-    fn rule_off_text(&self, line: &str) -> Option<&'static RuleOff>;
+    fn rule_off_text(&self, line: &str) -> Option<&'static RuleOffDescription>;
     /// Returns the [conditional requests](Story::requests) of `trace`.
     fn conditional_requests(&self, trace: &Trace) -> Vec<(u32, String)>;
     /// Returns the [noun](Story::nouns) for the node with this name, if it needs one.
@@ -287,7 +291,7 @@ pub trait AnyStory: Sync {
     /// Returns the [key moments](Story::key_moments) of all chapters.
     fn all_key_moments(&self) -> &'static [KeyMoment];
     /// Returns the [order](Story::changing_in) in which the items of a move change.
-    fn change_order(&self) -> ChangeOrder;
+    fn change_order(&self) -> AnimationOrder;
     /// Returns the [statement](Further::opening_with) that opens the further run at `place`.
     fn opening_statement(&self, place: Place) -> Option<&'static str>;
     /// Returns the [scripts](Plot::scripts_for_settings) of `place` under these settings.
@@ -309,11 +313,11 @@ impl<L: Lesson> AnyStory for Story<L> {
         Run::read(trace, self.outcomes).unwrap_or_default()
     }
 
-    fn fault_meaning(&self, trace: &Trace, fault: &Disturbance, event: u32) -> Option<String> {
+    fn fault_meaning(&self, trace: &Trace, fault: &FaultOrRepair, event: u32) -> Option<String> {
         Run::read(trace, |run| (self.meaning)(run, fault, event))?
     }
 
-    fn rule_off_text(&self, line: &str) -> Option<&'static RuleOff> {
+    fn rule_off_text(&self, line: &str) -> Option<&'static RuleOffDescription> {
         (self.rules_off)().iter().find(|rule| rule.line == line)
     }
 
@@ -337,7 +341,7 @@ impl<L: Lesson> AnyStory for Story<L> {
         self.key_moments
     }
 
-    fn change_order(&self) -> ChangeOrder {
+    fn change_order(&self) -> AnimationOrder {
         self.change_order
     }
 

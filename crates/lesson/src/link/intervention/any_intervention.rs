@@ -51,19 +51,19 @@ pub enum AnyIntervention {
     Pause(Target),
     Resume(Target),
     /// A partition into these groups. The other nodes form one more.
-    Split(Vec<Vec<Target>>),
+    Partition(Vec<Vec<Target>>),
     /// The loss of all messages from the first nodes to the second.
-    Cut(Vec<Target>, Vec<Target>),
+    CutConnections(Vec<Target>, Vec<Target>),
     Heal,
     /// A clock's offset in microseconds, and its rate in parts per million.
-    Clock(Target, i64, u32),
+    SetClock(Target, i64, u32),
     /// The latency of an fsync, or `None` for the usual one.
-    Disk(Target, Option<Span>),
-    Message(MessageName, MessageFault),
+    SetFsyncLatency(Target, Option<Span>),
+    MessageFault(MessageName, MessageFault),
     /// **Repair everything**.
     Repair,
     /// Starts this version of Traffic, or stops Traffic.
-    Traffic(Option<u8>),
+    SetTraffic(Option<u8>),
     ChaosOn,
     ChaosOff,
 }
@@ -98,16 +98,16 @@ impl AnyIntervention {
     }
 
     /// Returns the partition that separates `nodes` from all others.
-    pub fn split(nodes: impl IntoIterator<Item = impl Into<Target>>) -> AnyIntervention {
-        AnyIntervention::Split(vec![targets(nodes)])
+    pub fn partition(nodes: impl IntoIterator<Item = impl Into<Target>>) -> AnyIntervention {
+        AnyIntervention::Partition(vec![targets(nodes)])
     }
 
     /// Returns the one-way cut from the nodes `from` to the nodes `to`.
-    pub fn cut(
+    pub fn cut_connections(
         from: impl IntoIterator<Item = impl Into<Target>>,
         to: impl IntoIterator<Item = impl Into<Target>>,
     ) -> AnyIntervention {
-        AnyIntervention::Cut(targets(from), targets(to))
+        AnyIntervention::CutConnections(targets(from), targets(to))
     }
 
     /// Returns the verb, by which an exercise allows the intervention.
@@ -118,30 +118,32 @@ impl AnyIntervention {
             AnyIntervention::Restart(_) => "restart",
             AnyIntervention::Pause(_) => "pause",
             AnyIntervention::Resume(_) => "resume",
-            AnyIntervention::Split(_) => "split",
-            AnyIntervention::Cut(..) => "cut",
+            AnyIntervention::Partition(_) => "split",
+            AnyIntervention::CutConnections(..) => "cut",
             AnyIntervention::Heal => "heal",
-            AnyIntervention::Clock(..) => "clock",
-            AnyIntervention::Disk(..) => "disk",
-            AnyIntervention::Message(_, MessageFault::Drop) => "drop",
-            AnyIntervention::Message(_, MessageFault::Duplicate) => "dup",
-            AnyIntervention::Message(_, MessageFault::Hold) => "hold",
-            AnyIntervention::Message(_, MessageFault::Deliver) => "deliver",
-            AnyIntervention::Message(_, MessageFault::Delay(_)) => "delay",
+            AnyIntervention::SetClock(..) => "clock",
+            AnyIntervention::SetFsyncLatency(..) => "disk",
+            AnyIntervention::MessageFault(_, MessageFault::Drop) => "drop",
+            AnyIntervention::MessageFault(_, MessageFault::Duplicate) => "dup",
+            AnyIntervention::MessageFault(_, MessageFault::Hold) => "hold",
+            AnyIntervention::MessageFault(_, MessageFault::Deliver) => "deliver",
+            AnyIntervention::MessageFault(_, MessageFault::Delay(_)) => "delay",
             AnyIntervention::Repair => "repair",
-            AnyIntervention::Traffic(_) => "traffic",
+            AnyIntervention::SetTraffic(_) => "traffic",
             AnyIntervention::ChaosOn | AnyIntervention::ChaosOff => "chaos",
         }
     }
 
     /// Returns the intervention that ends this fault.
-    pub fn undo(&self) -> AnyIntervention {
+    pub fn inverse(&self) -> AnyIntervention {
         match self {
             AnyIntervention::Crash(node) | AnyIntervention::CrashAfter(node, _) => {
                 AnyIntervention::Restart(node.clone())
             }
             AnyIntervention::Pause(node) => AnyIntervention::Resume(node.clone()),
-            AnyIntervention::Split(_) | AnyIntervention::Cut(..) => AnyIntervention::Heal,
+            AnyIntervention::Partition(_) | AnyIntervention::CutConnections(..) => {
+                AnyIntervention::Heal
+            }
             _ => AnyIntervention::Repair,
         }
     }
@@ -168,22 +170,26 @@ impl AnyIntervention {
             AnyIntervention::Restart(it) => AnyIntervention::Restart(map(it)?),
             AnyIntervention::Pause(it) => AnyIntervention::Pause(map(it)?),
             AnyIntervention::Resume(it) => AnyIntervention::Resume(map(it)?),
-            AnyIntervention::Split(groups) => {
+            AnyIntervention::Partition(groups) => {
                 let groups: Vec<_> = groups.iter().filter_map(group).collect();
-                (!groups.is_empty()).then_some(AnyIntervention::Split(groups))?
+                (!groups.is_empty()).then_some(AnyIntervention::Partition(groups))?
             }
-            AnyIntervention::Cut(from, to) => AnyIntervention::Cut(group(from)?, group(to)?),
-            AnyIntervention::Clock(it, offset_us, rate_ppm) => {
-                AnyIntervention::Clock(map(it)?, *offset_us, *rate_ppm)
+            AnyIntervention::CutConnections(from, to) => {
+                AnyIntervention::CutConnections(group(from)?, group(to)?)
             }
-            AnyIntervention::Disk(it, latency) => AnyIntervention::Disk(map(it)?, *latency),
-            AnyIntervention::Message(name, fault) => {
+            AnyIntervention::SetClock(it, offset_us, rate_ppm) => {
+                AnyIntervention::SetClock(map(it)?, *offset_us, *rate_ppm)
+            }
+            AnyIntervention::SetFsyncLatency(it, latency) => {
+                AnyIntervention::SetFsyncLatency(map(it)?, *latency)
+            }
+            AnyIntervention::MessageFault(name, fault) => {
                 let (from, to) = (node(name.from)?, node(name.to)?);
-                AnyIntervention::Message(MessageName { from, to, ..*name }, *fault)
+                AnyIntervention::MessageFault(MessageName { from, to, ..*name }, *fault)
             }
             AnyIntervention::Heal
             | AnyIntervention::Repair
-            | AnyIntervention::Traffic(_)
+            | AnyIntervention::SetTraffic(_)
             | AnyIntervention::ChaosOn
             | AnyIntervention::ChaosOff => self.clone(),
         })
@@ -193,7 +199,7 @@ impl AnyIntervention {
     pub fn is_valid(&self, commands: &[CommandSpec], cast: &[NodeInfo]) -> bool {
         let is_kind = |node: NodeId, kind| cast.get(node.index()).is_some_and(|it| it.kind == kind);
         let fits = |(arg, kind): (&Arg, ArgKind)| match (arg, kind) {
-            (Arg::Word(_), ArgKind::Word(_) | ArgKind::Row(..)) => true,
+            (Arg::Word(_), ArgKind::Word(_) | ArgKind::CardRowName(..)) => true,
             (Arg::Number(number), ArgKind::Number(min, max, _)) => (min..=max).contains(number),
             (Arg::Node(node), ArgKind::Node(kind)) => is_kind(*node, kind),
             _ => false,
@@ -236,25 +242,27 @@ impl AnyIntervention {
             | AnyIntervention::Pause(it)
             | AnyIntervention::Resume(it) => name(it),
             AnyIntervention::CrashAfter(it, sends) => format!("{}.{sends}", name(it)),
-            AnyIntervention::Split(groups) => {
+            AnyIntervention::Partition(groups) => {
                 groups.iter().map(group).collect::<Vec<_>>().join(".")
             }
-            AnyIntervention::Cut(from, to) => format!("{}-{}", group(from), group(to)),
-            AnyIntervention::Clock(it, offset_us, rate_ppm) => {
+            AnyIntervention::CutConnections(from, to) => format!("{}-{}", group(from), group(to)),
+            AnyIntervention::SetClock(it, offset_us, rate_ppm) => {
                 format!("{}.{}", name(it), clock_text(*offset_us, *rate_ppm))
             }
-            AnyIntervention::Disk(it, None) => format!("{}.normal", name(it)),
-            AnyIntervention::Disk(it, Some(latency)) => format!("{}.{}", name(it), latency.exact()),
-            AnyIntervention::Message(MessageName { from, to, ordinal }, fault) => {
+            AnyIntervention::SetFsyncLatency(it, None) => format!("{}.normal", name(it)),
+            AnyIntervention::SetFsyncLatency(it, Some(latency)) => {
+                format!("{}.{}", name(it), latency.exact())
+            }
+            AnyIntervention::MessageFault(MessageName { from, to, ordinal }, fault) => {
                 let message = format!("{}-{}.{ordinal}", code(*from), code(*to));
                 match fault {
                     MessageFault::Delay(delay) => format!("{message}.{}", delay.exact()),
                     _ => message,
                 }
             }
-            AnyIntervention::Traffic(None) | AnyIntervention::ChaosOff => "off".to_string(),
-            AnyIntervention::Traffic(Some(1)) | AnyIntervention::ChaosOn => "on".to_string(),
-            AnyIntervention::Traffic(Some(version)) => format!("on.{version}"),
+            AnyIntervention::SetTraffic(None) | AnyIntervention::ChaosOff => "off".to_string(),
+            AnyIntervention::SetTraffic(Some(1)) | AnyIntervention::ChaosOn => "on".to_string(),
+            AnyIntervention::SetTraffic(Some(version)) => format!("on.{version}"),
             AnyIntervention::Heal | AnyIntervention::Repair => return self.verb().to_string(),
         };
         format!("{}.{operands}", self.verb())
@@ -315,7 +323,7 @@ mod tests {
         let write = |size| [Arg::Number(size), Arg::Word("x".into())];
         let (a, b) = (NodeId(0), NodeId(1));
         let all = [
-            AnyIntervention::split([a, b]),
+            AnyIntervention::partition([a, b]),
             AnyIntervention::command(b, "write", write(1)),
             AnyIntervention::command(a, "write", write(10)),
             AnyIntervention::command(a, "read", []),

@@ -18,7 +18,7 @@ pub enum ArgKind {
     /// and a link writes the row "version A.1" as `A.1`.
     ///
     /// This must be the command's last argument, because it may contain dots.
-    Row(&'static str, &'static str),
+    CardRowName(&'static str, &'static str),
 }
 
 /// The declaration of a command's argument.
@@ -46,18 +46,18 @@ pub struct CommandSpec {
 /// A command that **Break it** draws in place of another one, if the learner's link uses it or the
 /// search is for its guarantee alone.
 #[derive(Copy, Clone, Debug)]
-pub struct SubstituteCommand {
+pub struct SearchSubstitute {
     pub verb: &'static str,
-    pub replaces: &'static str,
+    pub replaced_verb: &'static str,
     /// The guarantee that only this command can break.
     pub guarantee: &'static str,
 }
 
-impl SubstituteCommand {
+impl SearchSubstitute {
     /// Whether an intervention of `link` is this command.
     pub fn is_used_in(&self, link: &Link) -> bool {
         let mut interventions = link
-            .given
+            .given_interventions
             .iter()
             .chain(&link.interventions)
             .filter_map(|intervention| split_time(intervention));

@@ -258,7 +258,7 @@ impl Normalizer<'_> {
                     [one] if !one.needs_warning => one.text.clone(),
                     _ => part.trim().to_string(),
                 },
-                ArgKind::Word(_) | ArgKind::Row(..) => part.to_string(),
+                ArgKind::Word(_) | ArgKind::CardRowName(..) => part.to_string(),
             });
         }
         all.join(".")

@@ -32,7 +32,7 @@ mod lenient;
 mod strict;
 
 pub use any_intervention::{AnyIntervention, Target};
-pub use command::SubstituteCommand;
+pub use command::SearchSubstitute;
 pub use command::{Arg, ArgKind, ArgSpec, CommandSpec};
 pub use lenient::normalize_selection;
 pub(crate) use lenient::{may_have_free_text, split_leading_time, verb_of};

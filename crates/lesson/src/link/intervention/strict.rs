@@ -29,9 +29,9 @@ pub(super) fn parse_strict_live(specs: Specs<'_>, cast: &[NodeInfo], text: &str)
 fn live_control(text: &str) -> Option<AnyIntervention> {
     Some(match text {
         "repair" => AnyIntervention::Repair,
-        "traffic.off" => AnyIntervention::Traffic(None),
-        "traffic.on" => AnyIntervention::Traffic(Some(1)),
-        "traffic.on.2" => AnyIntervention::Traffic(Some(2)),
+        "traffic.off" => AnyIntervention::SetTraffic(None),
+        "traffic.on" => AnyIntervention::SetTraffic(Some(1)),
+        "traffic.on.2" => AnyIntervention::SetTraffic(Some(2)),
         "chaos.on" => AnyIntervention::ChaosOn,
         "chaos.off" => AnyIntervention::ChaosOff,
         _ => return None,
@@ -71,7 +71,7 @@ impl Parser<'_> {
             "pause" => AnyIntervention::Pause(self.target(rest)?),
             "resume" => AnyIntervention::Resume(self.target(rest)?),
             "heal" => AnyIntervention::Heal,
-            "split" => AnyIntervention::Split(
+            "split" => AnyIntervention::Partition(
                 rest.split('.').map(|it| self.targets(it)).collect::<Result<_, _>>()?,
             ),
             "cut" => self.one_way(rest)?,
@@ -125,7 +125,7 @@ impl Parser<'_> {
     fn one_way(&self, rest: &str) -> Result<AnyIntervention, String> {
         let (from, to) =
             rest.split_once('-').ok_or("write a cut as A,B-C, meaning from A and B to C")?;
-        Ok(AnyIntervention::Cut(self.targets(from)?, self.targets(to)?))
+        Ok(AnyIntervention::CutConnections(self.targets(from)?, self.targets(to)?))
     }
 
     fn clock(&self, rest: &str) -> Result<AnyIntervention, String> {
@@ -145,7 +145,7 @@ impl Parser<'_> {
             .ok()
             .filter(|ppm| (TRUE_RATE_PPM / 10..=TRUE_RATE_PPM * 10).contains(ppm));
         let ppm = ppm.ok_or("a clock's rate must be between 10% and 1000%")?;
-        Ok(AnyIntervention::Clock(self.target(code)?, sign * us, ppm))
+        Ok(AnyIntervention::SetClock(self.target(code)?, sign * us, ppm))
     }
 
     fn disk(&self, rest: &str) -> Result<AnyIntervention, String> {
@@ -156,7 +156,7 @@ impl Parser<'_> {
             "normal" => None,
             _ => Some(Span(parse_us(setting).ok_or(usage)?)),
         };
-        Ok(AnyIntervention::Disk(self.target(code)?, span))
+        Ok(AnyIntervention::SetFsyncLatency(self.target(code)?, span))
     }
 
     fn message_name(&self, ends: &str, ordinal: &str) -> Result<MessageName, String> {
@@ -172,7 +172,7 @@ impl Parser<'_> {
         message_fault: MessageFault,
     ) -> Result<AnyIntervention, String> {
         let (ends, ordinal) = rest.split_once('.').unwrap_or((rest, ""));
-        Ok(AnyIntervention::Message(self.message_name(ends, ordinal)?, message_fault))
+        Ok(AnyIntervention::MessageFault(self.message_name(ends, ordinal)?, message_fault))
     }
 
     fn delay(&self, rest: &str) -> Result<AnyIntervention, String> {
@@ -181,7 +181,7 @@ impl Parser<'_> {
         let name = self.message_name(part(), part())?;
         let us =
             parse_us(part()).ok_or("it does not end with the length of the delay, such as 8ms")?;
-        Ok(AnyIntervention::Message(name, MessageFault::Delay(Span(us))))
+        Ok(AnyIntervention::MessageFault(name, MessageFault::Delay(Span(us))))
     }
 
     fn command(&self, spec: &CommandSpec, rest: &str) -> Result<AnyIntervention, String> {
@@ -204,7 +204,7 @@ impl Parser<'_> {
 
     fn arg(&self, spec: &ArgSpec, text: &str) -> Result<Arg, String> {
         match spec.kind {
-            ArgKind::Word(_) | ArgKind::Row(..) => {
+            ArgKind::Word(_) | ArgKind::CardRowName(..) => {
                 let is_valid = !text.is_empty() && text.chars().count() <= WORD_LENGTH_MAX;
                 let is_valid = is_valid && text.chars().all(|c| !c.is_control());
                 let why = || format!("the {} needs 1 to {WORD_LENGTH_MAX} characters", spec.label);

@@ -6,7 +6,7 @@ use crate::link::Link;
 
 impl Param {
     /// Returns the valid value that is nearest to `text`. The error says why there is none.
-    pub fn nearest(&self, text: &str, values: &Values) -> Result<Value, String> {
+    pub fn nearest_valid(&self, text: &str, values: &Values) -> Result<Value, String> {
         self.parse(text, values).or_else(|why| {
             let unbounded = Param { range: |_| (i64::MIN, i64::MAX), ..self.clone() };
             let value = unbounded.parse(text, values).ok().or_else(|| self.rounded(text));
@@ -69,7 +69,7 @@ impl Params {
                 continue;
             }
             let default = param.default_for(&values);
-            let typed = wanted.param(name).and_then(|text| param.nearest(text, &values).ok());
+            let typed = wanted.param(name).and_then(|text| param.nearest_valid(text, &values).ok());
             let mut value = typed.unwrap_or(default);
             if !is_chosen {
                 value = param.following(value, &before, &values);

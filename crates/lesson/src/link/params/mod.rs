@@ -180,7 +180,7 @@ impl Param {
 
     /// Sets which options of a choice are available. `offers` gets the parameters declared earlier
     /// and an option's keyword. The default must always be available.
-    pub fn offers_when(self, offers: fn(&Values, &str) -> bool) -> Param {
+    pub fn options_available_when(self, offers: fn(&Values, &str) -> bool) -> Param {
         Param { offers, ..self }
     }
 
@@ -205,7 +205,7 @@ impl Param {
     }
 
     /// Whether the option `value` is available under `values`.
-    pub fn offers(&self, values: &Values, value: Value) -> bool {
+    pub fn is_option_available(&self, values: &Values, value: Value) -> bool {
         match value {
             Value::Choice(word) => (self.offers)(values, word),
             _ => true,

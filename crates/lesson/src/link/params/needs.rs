@@ -64,7 +64,7 @@ impl Params {
 }
 
 fn has_effect((param, value): Change<'_>, values: &Values) -> bool {
-    param.applies(values) && param.offers(values, value)
+    param.applies(values) && param.is_option_available(values, value)
 }
 
 /// Returns the changes to try for `param`: each option, or the ends of its range.

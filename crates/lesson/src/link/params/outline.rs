@@ -14,26 +14,26 @@ const NAME_MIN: usize = 4;
 #[derive(Copy, Clone, Debug, Default)]
 pub(crate) struct Outline {
     /// The names of the main settings, with their labels above the scene.
-    pub settings: &'static [(&'static str, &'static str)],
-    pub chapters: usize,
+    pub main_setting_labels: &'static [(&'static str, &'static str)],
+    pub chapter_count: usize,
 }
 
 impl Outline {
     /// Returns the clause that lists the main settings at the end of a complaint.
     pub(super) fn list_of_settings(self) -> String {
-        if self.settings.is_empty() {
+        if self.main_setting_labels.is_empty() {
             return String::new();
         }
-        let names: Vec<&str> = self.settings.iter().map(|(name, _)| *name).collect();
+        let names: Vec<&str> = self.main_setting_labels.iter().map(|(name, _)| *name).collect();
         format!("; its main settings are {}", english_list(&names))
     }
 
     /// Says why `chapter=text` has not opened a chapter.
     pub(super) fn chapter_problem(self, text: &str) -> String {
-        if text.trim().parse().is_ok_and(|number| (1..=self.chapters).contains(&number)) {
+        if text.trim().parse().is_ok_and(|number| (1..=self.chapter_count).contains(&number)) {
             "only the story has chapters, so it is ignored".to_string()
         } else {
-            format!("this story has chapters 1 to {}, so it is ignored", self.chapters)
+            format!("this story has chapters 1 to {}, so it is ignored", self.chapter_count)
         }
     }
 }
@@ -49,7 +49,7 @@ impl Params {
         let is_meant = |(name, label): &&(&str, &str)| {
             has_words(label, words) || self.get(name).is_some_and(|it| has_words(it.label, words))
         };
-        let mut meant = self.2.settings.iter().filter(is_meant);
+        let mut meant = self.2.main_setting_labels.iter().filter(is_meant);
         let (name, _) = meant.next()?;
         (words.len() >= NAME_MIN && meant.next().is_none()).then_some(name)
     }

@@ -5,7 +5,7 @@
 use super::format::EMPTY_SET;
 use super::{Kind, Param, Value, Values};
 use crate::link::complaint::truncate_input;
-use crate::link::spelling::amounts::{Guess, guess_durations, guess_numbers};
+use crate::link::spelling::amounts::{AmountGuess, guess_durations, guess_numbers};
 use crate::link::spelling::{
     OFF_SYNONYMS, ON_SYNONYMS, comparison_key, did_you_mean, expand_abbreviation, find_equivalent,
 };
@@ -28,7 +28,7 @@ impl Param {
     /// earlier parameters, on which the valid range may depend. The error mentions neither the
     /// parameter's name nor its default.
     pub fn parse(&self, text: &str, values: &Values) -> Result<Value, String> {
-        self.read(text, values).map(|parsed| parsed.value)
+        self.parse_with_warning(text, values).map(|parsed| parsed.value)
     }
 
     /// Parses `text` in canonical syntax. The error mentions neither the parameter's name nor its
@@ -94,7 +94,7 @@ impl Param {
 
     /// Like `parse`, but also returns a warning if `text` is ambiguous. Text in canonical syntax
     /// never gets a warning.
-    pub fn read(&self, text: &str, values: &Values) -> Result<ParsedValue, String> {
+    pub fn parse_with_warning(&self, text: &str, values: &Values) -> Result<ParsedValue, String> {
         let mut why = match self.parse_strict(text, values) {
             Ok(value) => return Ok(ParsedValue { value, warning: None }),
             Err(why) => why,
@@ -126,11 +126,11 @@ impl Param {
     }
 
     /// Returns the canonical texts that `text` may stand for.
-    fn guesses(&self, text: &str) -> Vec<Guess> {
+    fn guesses(&self, text: &str) -> Vec<AmountGuess> {
         let folded = comparison_key(text);
         let is_one_of = |all: &[&str]| all.contains(&folded.as_str());
         if self.can_be_off && is_one_of(OFF_SYNONYMS) {
-            return vec![Guess::sure("off")];
+            return vec![AmountGuess::sure("off")];
         }
         let options = match self.kind {
             Kind::Number { unit, .. } => return guess_numbers(text, unit),
@@ -139,18 +139,20 @@ impl Param {
             Kind::Subset(options) => return guess_option_list(text, options),
         };
         if let Some(word) = find_equivalent(text, options.clone()) {
-            return vec![Guess::sure(word)];
+            return vec![AmountGuess::sure(word)];
         }
         for all in [OFF_SYNONYMS, ON_SYNONYMS] {
             let mut declared = options.clone().filter(|word| all.contains(word));
             if let (true, Some(word), None) = (is_one_of(all), declared.next(), declared.next()) {
-                return vec![Guess::sure(word)];
+                return vec![AmountGuess::sure(word)];
             }
         }
         let abbreviated = expand_abbreviation(text, options);
         match (self.option_named(text), abbreviated) {
-            (Some(word), _) if abbreviated.is_none_or(|it| it == word) => vec![Guess::sure(word)],
-            _ => abbreviated.map(Guess::unsure).into_iter().collect(),
+            (Some(word), _) if abbreviated.is_none_or(|it| it == word) => {
+                vec![AmountGuess::sure(word)]
+            }
+            _ => abbreviated.map(AmountGuess::unsure).into_iter().collect(),
         }
     }
 
@@ -174,16 +176,19 @@ fn split_options(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Interprets a list of options. Returns no guess unless every option is recognized.
-fn guess_option_list(text: &str, options: &'static [(&'static str, &'static str)]) -> Vec<Guess> {
+fn guess_option_list(
+    text: &str,
+    options: &'static [(&'static str, &'static str)],
+) -> Vec<AmountGuess> {
     let names = || options.iter().map(|(word, _)| *word);
     if OFF_SYNONYMS.contains(&comparison_key(text).as_str()) {
-        return vec![Guess::sure("none")];
+        return vec![AmountGuess::sure("none")];
     }
     let match_option =
         |one| find_equivalent(one, names()).or_else(|| expand_abbreviation(one, names()));
     let all: Option<Vec<&str>> = split_options(text).map(match_option).collect();
     let needs_warning = split_options(text).any(|one| find_equivalent(one, names()).is_none());
-    all.map(|all| Guess { text: all.join("~"), needs_warning }).into_iter().collect()
+    all.map(|all| AmountGuess { text: all.join("~"), needs_warning }).into_iter().collect()
 }
 
 /// Parses a fixed-point number: `12.5` with one decimal is 125. Returns `None` if `text` is not a

@@ -30,7 +30,7 @@ impl Params {
         let mut values = Values::default();
         for param in &self.0 {
             let drawn = param.draw(rng, &values);
-            let is_applicable = param.applies(&values) && param.offers(&values, drawn);
+            let is_applicable = param.applies(&values) && param.is_option_available(&values, drawn);
             values.set(param.name, if is_applicable { drawn } else { param.default_for(&values) });
         }
         values

@@ -141,7 +141,7 @@ impl Params {
                 let mut complain = |why: &str| {
                     complaints.push(Complaint::new(&format!("{name}={text}"), why));
                 };
-                let read = param.read(text, &values);
+                let read = param.parse_with_warning(text, &values);
                 on_used(at, param, read.as_ref().ok().map(|read| read.value), &values);
                 match read {
                     Ok(read) => {
@@ -223,7 +223,7 @@ impl Params {
             return Complaint::new(text, &why);
         }
         let part = if text.is_empty() { name.to_string() } else { format!("{name}={text}") };
-        let chapter = (self.2.chapters > 0).then_some(CHAPTER_PARAM);
+        let chapter = (self.2.chapter_count > 0).then_some(CHAPTER_PARAM);
         if find_equivalent(name, chapter).is_some() {
             let why = wrong_separator(name, text).map(|why| why + "; this part is ignored");
             return Complaint::new(&part, &why.unwrap_or_else(|| self.2.chapter_problem(text)));

@@ -9,27 +9,27 @@ use sim::time::parse_us;
 
 /// One possible meaning of a loosely written value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Guess {
+pub struct AmountGuess {
     /// The value in standard link syntax, such as `0.5s` for the input `0,5s`.
     pub text: String,
     /// Whether the guess may be wrong, so that the user must be warned.
     pub needs_warning: bool,
 }
 
-impl Guess {
+impl AmountGuess {
     /// Creates a guess that needs no warning.
-    pub fn sure(text: impl Into<String>) -> Guess {
-        Guess { text: text.into(), needs_warning: false }
+    pub fn sure(text: impl Into<String>) -> AmountGuess {
+        AmountGuess { text: text.into(), needs_warning: false }
     }
 
     /// Creates a guess that needs a warning.
-    pub fn unsure(text: impl Into<String>) -> Guess {
-        Guess { text: text.into(), needs_warning: true }
+    pub fn unsure(text: impl Into<String>) -> AmountGuess {
+        AmountGuess { text: text.into(), needs_warning: true }
     }
 }
 
 /// Interprets `text` as a number, optionally followed by `unit`.
-pub fn guess_numbers(text: &str, unit: &str) -> Vec<Guess> {
+pub fn guess_numbers(text: &str, unit: &str) -> Vec<AmountGuess> {
     let text = normalize_text(text);
     let (number, rest) = split_number(text.trim_start_matches('$'));
     let needs_warning = match rest.trim() {
@@ -40,24 +40,24 @@ pub fn guess_numbers(text: &str, unit: &str) -> Vec<Guess> {
         _ if rest.starts_with(' ') => true,
         _ => return guess_seconds(&text, unit),
     };
-    interpretations(number).into_iter().map(|text| Guess { text, needs_warning }).collect()
+    interpretations(number).into_iter().map(|text| AmountGuess { text, needs_warning }).collect()
 }
 
 /// Interprets `text` as a duration such as `500ms`, and converts it to a number of seconds. Returns
 /// no guess unless the parameter's `unit` is "s".
-fn guess_seconds(text: &str, unit: &str) -> Vec<Guess> {
+fn guess_seconds(text: &str, unit: &str) -> Vec<AmountGuess> {
     let (sign, size) = text.strip_prefix('-').map_or(("", text), |size| ("-", size));
     let times = if unit == "s" { guess_durations(size) } else { Vec::new() };
-    let text = |guess: Guess| {
+    let text = |guess: AmountGuess| {
         let us = parse_us(&guess.text)?;
         let text = format!("{sign}{}.{:06}", us / 1_000_000, us % 1_000_000);
-        Some(Guess { text, needs_warning: guess.needs_warning })
+        Some(AmountGuess { text, needs_warning: guess.needs_warning })
     };
     times.into_iter().filter_map(text).collect()
 }
 
 /// Interprets `text` as a duration. Without a unit, guesses milliseconds and then seconds.
-pub fn guess_durations(text: &str) -> Vec<Guess> {
+pub fn guess_durations(text: &str) -> Vec<AmountGuess> {
     let text = normalize_text(text);
     let (number, rest) = split_number(&text);
     let (units, needs_warning): (&[&str], bool) = match canonical_time_unit(rest) {
@@ -68,7 +68,7 @@ pub fn guess_durations(text: &str) -> Vec<Guess> {
     };
     let with_unit = |unit: &&str| {
         let texts = interpretations(number).into_iter().map(|number| format!("{number}{unit}"));
-        texts.map(|text| Guess { text, needs_warning }).collect::<Vec<_>>()
+        texts.map(|text| AmountGuess { text, needs_warning }).collect::<Vec<_>>()
     };
     units.iter().flat_map(with_unit).collect()
 }

@@ -12,7 +12,7 @@ use super::topology;
 use crate::lesson::algorithm::Algorithm;
 use crate::lesson::chart::Chart;
 use crate::lesson::cuts::describe_cut;
-use crate::lesson::inspect::{Symbol, Tone};
+use crate::lesson::inspect::{LegendSymbol, Tone};
 use crate::lesson::metric::{Costs, Metric};
 use crate::lesson::narration::ENDING_PART_ID;
 use crate::lesson::statement::Statements;
@@ -49,7 +49,7 @@ pub(super) struct TraceBuilder {
     pub(super) complaints: Vec<Complaint>,
     pub(super) corrections: Corrections,
     /// The symbols for the legend, each once.
-    pub(super) symbols: Vec<Symbol>,
+    pub(super) symbols: Vec<LegendSymbol>,
     fault_kinds: Vec<(u32, FaultKind)>,
     last_event_by_node: Vec<Option<u32>>,
     last_global: Option<u32>,
@@ -237,8 +237,8 @@ impl TraceBuilder {
             badge: changed_badge,
             clock: details.clock,
             intervention: step.intervention,
-            lines: step.lines,
-            breaks: Vec::new(),
+            pseudocode_lines: step.lines,
+            violated_guarantees: Vec::new(),
             running_digest: extend_chain(chained, &step.facts(details.states)),
         });
     }
@@ -283,7 +283,7 @@ impl TraceBuilder {
     pub(super) fn build(mut self, details: FinalDetails, stage: Rc<dyn StateQueries>) -> Trace {
         for (number, verdict) in (0..).zip(&details.verdicts) {
             if let VerdictStatus::Broken(event, _) = verdict.status {
-                self.records[event as usize].breaks.push(number);
+                self.records[event as usize].violated_guarantees.push(number);
             }
         }
         let (parts, story) = details.story.into_parts();
@@ -292,8 +292,10 @@ impl TraceBuilder {
             messages.iter().filter(|message| matches!(message.outcome, MessageOutcome::Lost(..)));
         let costs = Costs { lost: lost.count() as u64, ..details.costs };
         let links = topology::connections(&allowed, self.cast.len(), &messages);
-        let first =
-            parts.iter().filter(|part| part.name != ENDING_PART_ID).find_map(|part| part.at);
+        let first = parts
+            .iter()
+            .filter(|part| part.name != ENDING_PART_ID)
+            .find_map(|part| part.trigger_event);
         let opening_event =
             self.opening.or(first).filter(|_| details.opens_with_story).unwrap_or(0);
         let entrances = entrances(&details.joins_later, &self.records, &messages);
@@ -343,7 +345,7 @@ fn entrances(joins_later: &[bool], records: &[Record], messages: &[Message]) -> 
     let mut all: Vec<u32> =
         joins_later.iter().map(|joins_later| if *joins_later { u32::MAX } else { 0 }).collect();
     let steps = (0..).zip(records).skip(1).filter_map(|(at, record)| Some((record.node?, at)));
-    let sent = messages.iter().map(|message| (message.name.to, message.sent_by.max(1)));
+    let sent = messages.iter().map(|message| (message.name.to, message.send_event.max(1)));
     for (node, at) in steps.chain(sent) {
         let from = &mut all[node.index()];
         *from = at.min(*from);

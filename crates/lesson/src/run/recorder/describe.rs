@@ -33,7 +33,8 @@ impl<L: Lesson> Recorder<'_, L> {
         }
         let up = node.filter(|id| world.is_up(*id));
         let badge = up.map(|id| lesson.badge(world, id));
-        let stepped = node.filter(|_| step.outcome == Outcome::Done && kind.is_a_step());
+        let stepped =
+            node.filter(|_| step.outcome == Outcome::TookEffect && kind.runs_protocol_code());
         let clock = stepped.and_then(|node| lesson.clock(world, node));
         let title = || match &moment.step.event {
             Some(Event::Deliver { message, .. }) => lesson.message_title(world, message),
@@ -62,7 +63,7 @@ impl<L: Lesson> Recorder<'_, L> {
             node,
             fact_id: lesson.fact(note),
             text: text::as_intention(lesson.note_text(world, note), verbs(note)),
-            flag: lesson.flag(note),
+            flag_label: lesson.flag(note),
             tone: lesson.flag_tone(note),
         });
         let changed = world
@@ -104,8 +105,8 @@ fn to_message<L: Lesson>(envelope: &Envelope<L>) -> Message {
         label: envelope.message.to_string(),
         role: L::role(&envelope.message),
         is_routine: L::is_routine(&envelope.message),
-        sent_by: envelope.sent_in_step,
-        sent_at: envelope.sent,
+        send_event: envelope.sent_in_step,
+        sent_at: envelope.sent_at,
         held_at: envelope.first_held_at,
         copy_of: envelope.copy_of,
         outcome: ending(envelope.status),
@@ -116,7 +117,7 @@ fn ending(status: DeliveryStatus) -> MessageOutcome {
     match status {
         DeliveryStatus::Arrived(event) => MessageOutcome::Arrived(event),
         DeliveryStatus::Lost(event, loss) => MessageOutcome::Lost(event, loss),
-        DeliveryStatus::Due(due) => MessageOutcome::InFlight(Some(due)),
+        DeliveryStatus::DueAt(due) => MessageOutcome::InFlight(Some(due)),
         DeliveryStatus::Held | DeliveryStatus::QueuedAtPausedNode => MessageOutcome::InFlight(None),
     }
 }

@@ -50,7 +50,7 @@ impl SuspectFaults {
     pub(super) fn record(&mut self, time: Time, fault: &Fault, outcome: Outcome) {
         if Suspect::of(fault).is_some() {
             self.0.push((time, fault.clone()));
-        } else if outcome == Outcome::Done {
+        } else if outcome == Outcome::TookEffect {
             self.0.retain(|(_, earlier)| !repairs(fault, earlier));
         }
     }

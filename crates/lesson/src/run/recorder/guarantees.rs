@@ -157,7 +157,12 @@ pub(crate) fn initial_verdicts<L: Lesson>(lesson: &L) -> Vec<Verdict> {
 fn may_be_restored<L: Lesson>(moment: &Moment<'_, L>, guarantee: &'static str) -> bool {
     let mut in_flight = moment.envelopes.iter().filter(|envelope| envelope.status.is_in_flight());
     in_flight.any(|envelope| {
-        moment.protocol.may_restore(moment.world, guarantee, envelope.name.to, &envelope.message)
+        moment.protocol.message_may_restore(
+            moment.world,
+            guarantee,
+            envelope.name.to,
+            &envelope.message,
+        )
     })
 }
 
@@ -182,10 +187,10 @@ fn initial_verdict<L: Lesson>(lesson: &L, guarantee: &GuaranteeCheck<L>) -> Verd
     };
     let (name, phrases) = (guarantee.name, L::phrases());
     let (id, export_name) = phrases.export(name);
-    let (title, about) = match find(name, phrases.guarantees) {
+    let (title, description) = match find(name, phrases.guarantees) {
         Some(phrase) => (phrase.title, phrase.text),
         None => (name, guarantee.about),
     };
     let promised = (guarantee.check_promised)(lesson);
-    Verdict { name, id, export_name, title, about, when, promised, status }
+    Verdict { name, id, export_name, title, description, when, promised, status }
 }

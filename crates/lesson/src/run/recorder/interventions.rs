@@ -13,7 +13,7 @@ use crate::link::complaint::Complaint;
 use crate::run::limits::INTERVENTIONS_MAX;
 use crate::run::trace::InterventionSource;
 use sim::fault::Intervention;
-use sim::simulation::{Priority, Simulation, Step};
+use sim::simulation::{SameTimePriority, Simulation, Step};
 use sim::time::{Span, Time, parse_us};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -68,7 +68,7 @@ pub(super) fn timed_script<L: Lesson>(lesson: &L, link: &Link) -> Vec<Cue<L>> {
     let mut script = lesson.script();
     for (line, time) in link.skipped_script_lines.iter().filter_map(|text| fixed_time(text)) {
         if let Some(cue) = script.get_mut((line as usize).wrapping_sub(1))
-            && let Cue::At(_, intervention) | Cue::Once(_, _, intervention) = cue
+            && let Cue::At(_, intervention) | Cue::AfterCondition(_, _, intervention) = cue
         {
             *cue = Cue::At(time, intervention.clone());
         }
@@ -90,7 +90,7 @@ impl<L: Lesson> Recorder<'_, L> {
     }
 
     pub(super) fn plan_link(&mut self, link: &Link, simulation: &mut Simulation<'_, L>) {
-        let given = (0..).map(InterventionSource::Given).zip(&link.given);
+        let given = (0..).map(InterventionSource::Given).zip(&link.given_interventions);
         let all: Vec<_> =
             given.chain((0..).map(InterventionSource::Link).zip(&link.interventions)).collect();
         for (source, text) in all.iter().copied().take(INTERVENTIONS_MAX) {
@@ -100,7 +100,7 @@ impl<L: Lesson> Recorder<'_, L> {
                     self.builder.complaints.extend(warning);
                     let number = self.plan(source, &intervention, Some(time));
                     simulation.schedule_intervention(
-                        (time, Priority::User),
+                        (time, SameTimePriority::User),
                         intervention,
                         number,
                         None,
@@ -119,7 +119,7 @@ impl<L: Lesson> Recorder<'_, L> {
             let source = InterventionSource::Script(line);
             let number = match &cue {
                 Cue::At(time, intervention) => self.plan(source, intervention, Some(*time)),
-                Cue::Once(_, _, intervention) => self.plan(source, intervention, None),
+                Cue::AfterCondition(_, _, intervention) => self.plan(source, intervention, None),
                 Cue::Sent(_, _, description) => {
                     self.builder.add_intervention(source, description.clone(), None)
                 }
@@ -129,7 +129,7 @@ impl<L: Lesson> Recorder<'_, L> {
                     self.builder.interventions[number as usize].skipped = true
                 }
                 Cue::At(time, intervention) => simulation.schedule_intervention(
-                    (time, Priority::Script),
+                    (time, SameTimePriority::Script),
                     intervention,
                     number,
                     None,
@@ -150,7 +150,7 @@ impl<L: Lesson> Recorder<'_, L> {
             let time = step.time.after(delay);
             self.builder.interventions[number as usize].time = Some(time);
             simulation.schedule_intervention(
-                (time, Priority::Script),
+                (time, SameTimePriority::Script),
                 intervention,
                 number,
                 Some(step.index),

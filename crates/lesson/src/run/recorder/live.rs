@@ -113,8 +113,9 @@ async fn run_ahead<L: Lesson, P: Play<L>>(
     progress: &SharedProgress,
 ) -> Trace {
     let shown = live::shown_time(link).unwrap_or(P::SETUP.opens_at).max(present.now);
-    let last_action = present.schedule.last_listed();
-    let horizon = shown.max(last_action).after(P::SETUP.span_of_screen_ms(LOOKAHEAD_S * 1_000));
+    let last_action_time = present.schedule.last_listed();
+    let horizon =
+        shown.max(last_action_time).after(P::SETUP.span_of_screen_ms(LOOKAHEAD_S * 1_000));
     let report = |now: Time| progress.set(now.0 as f64 / horizon.0 as f64);
     present.advance(shown, &report).await;
     let mut ahead = present.fork(past.records);
@@ -129,8 +130,8 @@ async fn run_ahead<L: Lesson, P: Play<L>>(
         setup,
         traffic_version: 1 + u8::from(P::FIRST_TRAFFIC.is_some()),
         journal,
-        horizon: now,
-        last_action,
+        simulated_until: now,
+        last_action_time,
         reached_limit: limit.is_some(),
         controls: Box::new(Typed::<L, P>(replay, PhantomData)),
         recorder: None,

@@ -13,7 +13,7 @@ use crate::live::{
 use crate::run::incremental::{retry_until_complete, yield_now};
 use crate::run::trace::{self, Record, VerdictStatus};
 use sim::fault::Intervention;
-use sim::simulation::{Priority, RunEndReason, Simulation, Step};
+use sim::simulation::{RunEndReason, SameTimePriority, Simulation, Step};
 use sim::time::{Span, Time};
 use sim::world::{Event, Outcome, Status};
 
@@ -88,7 +88,7 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
         while self.limit.is_none() {
             let due = self.schedule.next_time().filter(|time| *time <= until);
             if self.recorder.lesson.is_slow() {
-                retry_until_complete(|| self.simulation.dry_run()).await;
+                retry_until_complete(|| self.simulation.dry_run_next_step()).await;
             }
             match (self.simulation.step_until(due.unwrap_or(until)), due) {
                 (Ok(Some(step)), _) => self.record(step).await,
@@ -158,8 +158,8 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
                 (Outcome::NoEffect(why) | Outcome::Lost(why), _) => {
                     self.journal.add_sentence(entry, &format!("It had no effect: {why}."));
                 }
-                (Outcome::Done, Some(note)) => self.journal.add_sentence(entry, &note.text),
-                (Outcome::Done, None) => {}
+                (Outcome::TookEffect, Some(note)) => self.journal.add_sentence(entry, &note.text),
+                (Outcome::TookEffect, None) => {}
             }
         }
         for verdict in &self.recorder.monitor.verdicts {
@@ -220,7 +220,9 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
                     1 => self.observer.first_traffic(lesson, world, &mut dice),
                     _ => self.observer.traffic(lesson, world, &mut dice),
                 };
-                let gap_ms = P::SETUP.traffic.map_or(1, |(seconds, _)| seconds.max(1)) * 1_000;
+                let gap_ms =
+                    P::SETUP.traffic_interval_and_text.map_or(1, |(seconds, _)| seconds.max(1))
+                        * 1_000;
                 (
                     ActionSource::Traffic,
                     gap_ms,
@@ -301,7 +303,8 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
         let (name, first_ms, gap_ms, about) = match switch {
             Switch::Traffic => {
                 self.traffic_version = version.unwrap_or(self.traffic_version);
-                let (gap_s, about) = P::setup(self.recorder.lesson).traffic.unwrap_or_default();
+                let (gap_s, about) =
+                    P::setup(self.recorder.lesson).traffic_interval_and_text.unwrap_or_default();
                 let first = P::FIRST_TRAFFIC.filter(|_| self.traffic_version == 1);
                 ("Traffic", 300, gap_s * 1_000, first.unwrap_or(about))
             }
@@ -334,7 +337,7 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
         }
         self.posted.push((listed, entry));
         self.simulation.schedule_intervention(
-            (self.now, Priority::User),
+            (self.now, SameTimePriority::User),
             intervention,
             number,
             None,

@@ -20,7 +20,7 @@ use crate::run::limits::{EVENTS_MAX, INTERVENTIONS_MAX};
 use crate::run::trace::{Verdict, VerdictStatus};
 use sim::Lines;
 use sim::fault::Intervention;
-use sim::simulation::{Priority, Simulation, Step};
+use sim::simulation::{SameTimePriority, Simulation, Step};
 use sim::time::Time;
 use sim::world::World;
 use std::cell::LazyCell;
@@ -116,7 +116,8 @@ impl<'l, L: Lesson> SeedRunner<'l, L> {
         };
         let (world, envelopes) = (simulation.world(), simulation.envelopes());
         monitor.close(world, end, cost_counter.times.len() as u32 - 1);
-        let run = Run { world, envelopes, times: &cost_counter.times, costs: cost_counter.costs };
+        let run =
+            Run { world, envelopes, event_times: &cost_counter.times, costs: cost_counter.costs };
         let metrics = lesson.metrics(&run);
         let mut verdicts = std::mem::take(&mut monitor.verdicts);
         if !monitor.excused.is_empty() {
@@ -187,7 +188,7 @@ impl<'l, L: Lesson> SeedRunner<'l, L> {
         let mut last = 0;
         let end = loop {
             if lesson.is_slow() {
-                retry_until_complete(|| simulation.dry_run()).await;
+                retry_until_complete(|| simulation.dry_run_next_step()).await;
             }
             let step = match simulation.step() {
                 Ok(step) => step,
@@ -217,7 +218,7 @@ fn post_triggered<L: Lesson>(
         let time = step.time.after(delay);
         if !omitted.contains(time, &intervention) {
             simulation.schedule_intervention(
-                (time, Priority::Script),
+                (time, SameTimePriority::Script),
                 intervention,
                 number,
                 Some(step.index),
@@ -230,7 +231,7 @@ fn post_triggered<L: Lesson>(
 /// the recorder, a plan does not describe the interventions in words. Building those descriptions
 /// can take longer than a whole run.
 pub(super) struct Plan<L: Lesson> {
-    interventions: Vec<((Time, Priority), Intervention<L>, u32)>,
+    interventions: Vec<((Time, SameTimePriority), Intervention<L>, u32)>,
     /// The script lines that wait for a trigger.
     waiting: Vec<PendingCue<L>>,
 }
@@ -240,11 +241,15 @@ impl<L: Lesson> Plan<L> {
         let cast = LazyCell::new(|| cast(lesson));
         let mut numbers = 0..;
         let (mut interventions, mut waiting) = (Vec::new(), Vec::new());
-        for (text, number) in
-            link.given.iter().chain(&link.interventions).take(INTERVENTIONS_MAX).zip(&mut numbers)
+        for (text, number) in link
+            .given_interventions
+            .iter()
+            .chain(&link.interventions)
+            .take(INTERVENTIONS_MAX)
+            .zip(&mut numbers)
         {
             if let Ok((time, intervention)) = intervention::parse(lesson, &cast, text) {
-                interventions.push(((time, Priority::User), intervention, number));
+                interventions.push(((time, SameTimePriority::User), intervention, number));
             }
         }
         let script = timed_script(lesson, link);
@@ -258,7 +263,7 @@ impl<L: Lesson> Plan<L> {
             match cue {
                 _ if is_skipped(line) => {}
                 Cue::At(time, intervention) => {
-                    interventions.push(((time, Priority::Script), intervention, number))
+                    interventions.push(((time, SameTimePriority::Script), intervention, number))
                 }
                 cue => waiting.push(PendingCue { number, cue: Rc::new(cue) }),
             }

@@ -38,7 +38,7 @@ use crate::lesson::telling::link_params;
 use crate::lesson::{Lesson, Run};
 use crate::link::Link;
 use crate::link::params::Values;
-use crate::run::limits::limits_within;
+use crate::run::limits::limits_with_max_events;
 use builder::{FinalDetails, TraceBuilder};
 use costs::CostCounter;
 use describe::{messages, titles};
@@ -57,19 +57,20 @@ pub(crate) use live::MEASURED_S;
 pub(crate) use live::start_live_recording;
 pub use measure::watch;
 pub use measure::{measure, measure_each};
-pub use probe::{OtherMessages, ProbeEvent, ProbeMessage, run_probe};
+pub use probe::{ProbeEvent, ProbeMessage, UntargetedMessages, run_probe};
 pub(crate) use replay::Replay;
-pub(crate) use trial::with_trial;
+pub(crate) use trial::with_trial_runner;
 
 /// The name of the setting that holds the random seed.
 const SEED: &str = "seed";
 
 /// Simulates and records the run of `link`, up to the given number of events.
-pub fn record_within<L: Lesson>(link: &Link, events: u32) -> Trace {
+pub fn record_with_max_events<L: Lesson>(link: &Link, events: u32) -> Trace {
     start_recording::<L>(link, events).finish()
 }
 
-/// Like `record_within`, but returns an incremental run, which the caller advances in time slices.
+/// Like `record_with_max_events`, but returns an incremental run, which the caller advances in time
+/// slices.
 pub fn start_recording<L: Lesson>(link: &Link, events: u32) -> IncrementalRun {
     derive_with::<L>(link, events, Some(AdaptiveStory::default()))
 }
@@ -107,7 +108,7 @@ async fn record_run<L: Lesson>(
         .unwrap_or(Time(0));
     let end = loop {
         if lesson.is_slow() {
-            retry_until_complete(|| simulation.dry_run()).await;
+            retry_until_complete(|| simulation.dry_run_next_step()).await;
             yield_now().await;
         }
         match simulation.step() {
@@ -143,7 +144,7 @@ fn new_simulation<'l, L: Lesson>(lesson: &'l L, values: &Values, events: u32) ->
     network.loss_ppm = values.count("loss") * 1_000;
     network.duplication_ppm = values.count("dup") * 1_000;
     let seed = values.number(SEED).unsigned_abs();
-    let limits = limits_within(lesson.settle(), events);
+    let limits = limits_with_max_events(lesson.settle(), events);
     let mut simulation = Simulation::new(lesson, network, seed, limits);
     simulation.enable_lookahead();
     simulation
@@ -285,8 +286,8 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             // Earlier releases went on retrying from here.
             self.builder.corrections.events.push((last, Release::V0_7));
         }
-        let (times, costs) = (&self.cost_counter.times, self.cost_counter.costs);
-        let run = Run { world, envelopes: simulation.envelopes(), times, costs };
+        let (event_times, costs) = (&self.cost_counter.times, self.cost_counter.costs);
+        let run = Run { world, envelopes: simulation.envelopes(), event_times, costs };
         let metrics = self.lesson.metrics(&run);
         let ids = || world.nodes().map(|(id, _)| id);
         self.builder

@@ -18,7 +18,7 @@ use sim::time::{NodeId, Time};
 
 /// The treatment of messages that no intervention in the link targets.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum OtherMessages {
+pub enum UntargetedMessages {
     /// They are delivered normally.
     Delivered,
     /// They are held in the network instead of being delivered.
@@ -52,13 +52,13 @@ pub struct ProbeMessage {
 /// interventions are left out.
 pub fn run_probe<L: Lesson>(
     link: &Link,
-    others: OtherMessages,
+    others: UntargetedMessages,
     keep_going: &mut dyn FnMut(ProbeEvent) -> bool,
 ) -> Vec<ProbeMessage> {
     let (values, _) = link_params::<L>().resolve(&link.params);
     let lesson = L::new(&values);
     let mut simulation = new_simulation(&lesson, &values, EVENTS_MAX);
-    simulation.hold_new_messages(others == OtherMessages::Held);
+    simulation.hold_new_messages(others == UntargetedMessages::Held);
     Plan::new(&lesson, link).schedule(&mut simulation);
     while let Ok(step) = simulation.step() {
         let (kind, node) = StepSummary::of(&step).kind_and_node();
@@ -71,7 +71,7 @@ pub fn run_probe<L: Lesson>(
     let sent = simulation.envelopes().iter().filter(|envelope| envelope.copy_of.is_none());
     let summarize = |envelope: &Envelope<L>| ProbeMessage {
         name: envelope.name,
-        sent_at: envelope.sent,
+        sent_at: envelope.sent_at,
         label: envelope.message.to_string(),
     };
     sent.map(summarize).collect()

@@ -5,11 +5,11 @@
 //! after its event. So the two most recently used states are cached. To reach the next event, the
 //! older of the two is advanced in place, which avoids copying a state.
 
-use crate::draw::{Item, Room, Scene, SettingLine};
+use crate::draw::{DraggableSettingLine, Item, Room, Scene};
 use crate::lesson::Lesson;
 use crate::lesson::chart::{Chart, Distribution, ReplayCursor};
 use crate::lesson::inspect::{Card, NodeState};
-use crate::lesson::outline::Outline;
+use crate::lesson::outline::NodeGroupOutline;
 use crate::lesson::phrase::Phrase;
 use crate::lesson::story::Moment;
 use crate::lesson::telling::AnyStory;
@@ -162,7 +162,7 @@ impl<L: Lesson> Replay<L> {
         let (event, time, rolls) = self.logged(at);
         let has_effect = event.as_ref().is_some_and(|event| {
             let mut random = Random::Recorded(rolls.clone().into_iter());
-            world.apply(&self.lesson, event, *time, &mut random).outcome == Outcome::Done
+            world.apply(&self.lesson, event, *time, &mut random).outcome == Outcome::TookEffect
         });
         let first = self.disturbances.partition_point(|(event, _)| (*event as usize) < at);
         let own = self.disturbances[first..].iter().take_while(|(event, _)| *event as usize == at);
@@ -320,11 +320,11 @@ impl<L: Lesson> StateQueries for Replay<L> {
         self.after(at, |world| world.slots().iter().map(|slot| slot.fsync_latency).collect())
     }
 
-    fn cuts(&self, at: u32) -> SortedSet<(NodeId, NodeId)> {
+    fn cut_connections(&self, at: u32) -> SortedSet<(NodeId, NodeId)> {
         self.after(at, |world| world.cut_links().clone())
     }
 
-    fn outlines(&self, at: u32) -> Vec<Outline> {
+    fn node_group_outlines(&self, at: u32) -> Vec<NodeGroupOutline> {
         self.after(at, |world| self.lesson.outlines(world))
     }
 
@@ -368,13 +368,13 @@ impl<L: Lesson> StateQueries for Replay<L> {
         self.with_shot_at(trace, moment, direction, draw)
     }
 
-    fn setting_lines(
+    fn draggable_setting_lines(
         &self,
         trace: &Trace,
         at: u32,
         scene: &Scene,
         direction: &SceneOptions,
-    ) -> Vec<SettingLine> {
+    ) -> Vec<DraggableSettingLine> {
         self.with_shot(trace, at, direction, |shot| self.lesson.setting_lines(shot, scene))
     }
 
@@ -387,11 +387,11 @@ impl<L: Lesson> StateQueries for Replay<L> {
         self.with_shot(trace, trace.last(), &direction, |end| self.lesson.deciding_events(end))
     }
 
-    fn narration_rows(&self) -> &'static str {
+    fn narration_table_text(&self) -> &'static str {
         L::narration_table().rows()
     }
 
-    fn has_condition(&self, trace: &Trace, at: u32, name: &str) -> bool {
+    fn has_narration_condition(&self, trace: &Trace, at: u32, name: &str) -> bool {
         L::narration_table().has(trace, at, name)
     }
 
@@ -400,7 +400,7 @@ impl<L: Lesson> StateQueries for Replay<L> {
             return Some(name);
         }
         // A person's noun names their device, which is right only for a fault.
-        let is_person = trace.machine_name(node) != trace.name(node);
+        let is_person = trace.name_in_fault_text(node) != trace.name(node);
         let noun = L::story()?.noun_for_node(trace.name(node))?;
         (!is_person).then(|| noun.to_string())
     }

@@ -67,14 +67,14 @@ impl<'m> StepSummary<'m> {
             sent: &step.sent_envelopes,
             outcome: step.applied.outcome,
             crashed: step.applied.crashed,
-            lines: step.applied.lines,
+            lines: step.applied.reached_lines,
             kind,
         }
     }
 
     /// Whether the step delivered a message.
     pub(super) fn is_delivery(&self) -> bool {
-        matches!((&self.kind, self.outcome), (StepKind::Deliver(..), Outcome::Done))
+        matches!((&self.kind, self.outcome), (StepKind::Deliver(..), Outcome::TookEffect))
     }
 
     /// Returns the kind of the step, and the node at which it happened.
@@ -109,7 +109,7 @@ impl<'m> StepSummary<'m> {
             cause: self.cause,
             message: self.message,
             sent: self.sent.len() as u32,
-            took_effect: self.outcome == Outcome::Done,
+            took_effect: self.outcome == Outcome::TookEffect,
             fault,
             message_fault,
             states,
@@ -127,7 +127,7 @@ impl<'m> StepSummary<'m> {
     ) -> String {
         let name = |id: NodeId| cast[id.index()].name.as_str();
         let why = match self.outcome {
-            Outcome::Done => None,
+            Outcome::TookEffect => None,
             Outcome::Lost(why) | Outcome::NoEffect(why) => Some(why),
         };
         match self.kind {
@@ -164,14 +164,14 @@ impl<'m> StepSummary<'m> {
     /// Returns the node whose clock this step set, if any.
     pub(super) fn clock_set(&self) -> Option<NodeId> {
         match (&self.kind, self.outcome) {
-            (StepKind::Fault(Fault::Clock(node, ..)), Outcome::Done) => Some(*node),
+            (StepKind::Fault(Fault::Clock(node, ..)), Outcome::TookEffect) => Some(*node),
             _ => None,
         }
     }
 
     /// Whether this step ends a fault interval of this kind.
     pub(super) fn ends(&self, kind: &FaultIntervalKind) -> bool {
-        let (StepKind::Fault(fault), Outcome::Done) = (&self.kind, self.outcome) else {
+        let (StepKind::Fault(fault), Outcome::TookEffect) = (&self.kind, self.outcome) else {
             return false;
         };
         match fault {
@@ -186,7 +186,7 @@ impl<'m> StepSummary<'m> {
 
     /// Returns the fault interval that this step begins, if any.
     pub(super) fn started_fault(&self) -> Option<FaultIntervalKind> {
-        let (StepKind::Fault(fault), Outcome::Done) = (&self.kind, self.outcome) else {
+        let (StepKind::Fault(fault), Outcome::TookEffect) = (&self.kind, self.outcome) else {
             return self.crashed.map(FaultIntervalKind::Down);
         };
         match fault {

@@ -12,7 +12,7 @@ use crate::lesson::statement::Statements;
 use crate::lesson::story::{Beat, Moment};
 use crate::run::story_details::StoryDetails;
 use crate::run::trace::{StoryPart, Verdict, VerdictStatus};
-use sim::machines::{DevicesByNodeKind, fault_subject};
+use sim::machines::{DevicesByNodeKind, fault_subject_phrase};
 use sim::protocol::Role;
 use sim::sorted::sort_by_key;
 use sim::time::{NodeId, Time};
@@ -96,7 +96,7 @@ impl<L: Lesson> Narrate<L> for Storyteller<L> {
             let retold = self.narration.retold.iter().find(|(id, _)| *id == beat.title);
             let outcome = retold.and_then(|(_, outcome)| outcome(moment));
             let is_news = outcome.is_some_and(|it| !self.story.outcomes.contains(&(index, it)));
-            if part.at.is_some() && !is_news {
+            if part.trigger_event.is_some() && !is_news {
                 continue;
             }
             let Some(text) = (beat.when)(moment) else { continue };
@@ -107,7 +107,7 @@ impl<L: Lesson> Narrate<L> for Storyteller<L> {
                 all.told.push(Telling { text, ..told });
                 continue;
             }
-            if part.at.is_none() {
+            if part.trigger_event.is_none() {
                 let mut questions = self.narration.questions.iter().filter(|it| it.0 == beat.title);
                 all.asked.extend(questions.find_map(|(_, ask)| Some((index, ask(moment)?))));
             }
@@ -165,7 +165,7 @@ impl Story {
             name,
             title,
             text,
-            at: None,
+            trigger_event: None,
             declared_index: 0,
             question: None,
         });
@@ -175,11 +175,11 @@ impl Story {
         for Telling { beat, text, outcome } in told {
             self.outcomes.extend(outcome.map(|outcome| (beat, outcome)));
             let part = &mut self.parts[beat];
-            if part.at.is_some() {
-                let again = StoryPart { text, at: Some(event), question: None, ..*part };
+            if part.trigger_event.is_some() {
+                let again = StoryPart { text, trigger_event: Some(event), question: None, ..*part };
                 self.parts.push(again);
             } else {
-                (part.at, part.text) = (Some(event), text);
+                (part.trigger_event, part.text) = (Some(event), text);
             }
         }
     }
@@ -189,9 +189,10 @@ impl Story {
         let part = &mut self.parts[tally.part];
         let Some(mut question) = tally.into_question() else { return };
         // An answer at the end of a run may fall on the question's own event.
-        if part.at < question.answer.map(|(_, event)| event) {
+        if part.trigger_event < question.answer_and_reveal_event.map(|(_, event)| event) {
             let runs = self.phrases.alternate_answers.iter().filter(|run| run.part == part.name);
-            question.alternate_answers = runs.map(|run| (run.answer, run.run)).collect();
+            question.alternate_answers =
+                runs.map(|run| (run.correct_answer_index, run.run_query)).collect();
             part.question = Some(question);
         }
     }
@@ -199,7 +200,7 @@ impl Story {
     fn missed_requests(&self, cast: &[Role], devices: DevicesByNodeKind) -> Option<String> {
         let nodes = (0..).map(NodeId).zip(cast).filter(|(node, _)| self.missed.contains(node));
         let names: Vec<String> =
-            nodes.map(|(_, role)| fault_subject(&role.name, role.kind, devices)).collect();
+            nodes.map(|(_, role)| fault_subject_phrase(&role.name, role.kind, devices)).collect();
         let requests = pluralize(self.missed.len() as u64, "request");
         (!names.is_empty())
             .then(|| format!("{} missed {requests} while down.", english_list(&names)))
@@ -215,7 +216,7 @@ impl Story {
         self.details.has_failed_request = !sentences.is_empty();
         let is_broken = |it: &&Verdict| matches!(it.status, VerdictStatus::Broken(..));
         let mut broken: Vec<&Verdict> = verdicts.iter().filter(is_broken).collect();
-        sort_by_key(&mut broken, |verdict| statements.rank(verdict.name));
+        sort_by_key(&mut broken, |verdict| statements.importance_rank(verdict.name));
         let harm = |verdict: &Verdict| match harms.iter().find(|(name, _)| *name == verdict.name) {
             Some((_, sentence)) => sentence.clone(),
             None => format!("{}.", statements.violation_headline(verdict)),
@@ -228,12 +229,12 @@ impl Story {
         if sentences.is_empty() {
             sentences.push("No guarantee was broken in this run.".to_string());
         }
-        let (text, at) = (sentences.join(" "), Some(last));
+        let (text, trigger_event) = (sentences.join(" "), Some(last));
         self.parts.push(StoryPart {
             name: ENDING_PART_ID,
             title,
             text,
-            at,
+            trigger_event,
             declared_index: 0,
             question: None,
         });
@@ -244,14 +245,14 @@ impl Story {
         let Story { mut parts, mut details, .. } = self;
         // For a part that did not occur, `text` is a hint on how to trigger it. Drop such a part if
         // it has no hint.
-        let is_listed = |part: &StoryPart| part.at.is_some() || !part.text.is_empty();
+        let is_listed = |part: &StoryPart| part.trigger_event.is_some() || !part.text.is_empty();
         let declared = parts.iter().take(details.declared as usize);
         details.declared = declared.filter(|part| is_listed(part)).count() as u32;
         parts.retain(is_listed);
         for (index, part) in (0..).zip(&mut parts) {
             part.declared_index = index;
         }
-        sort_by_key(&mut parts, |part| part.at.unwrap_or(u32::MAX));
+        sort_by_key(&mut parts, |part| part.trigger_event.unwrap_or(u32::MAX));
         (parts, details)
     }
 }

@@ -1,5 +1,5 @@
-//! Implements [`Trial`] for a pattern: runs that are judged but not recorded, for the search for
-//! failing runs.
+//! Implements [`TrialRunner`] for a pattern: runs that are judged but not recorded, for the search
+//! for failing runs.
 
 use super::guarantees::GuaranteeMonitor;
 use super::interventions::{PendingCue, take_triggered};
@@ -11,9 +11,9 @@ use crate::lesson::{Lesson, intervention};
 use crate::link::Link;
 use crate::link::intervention::AnyIntervention;
 use crate::run::trace::{NodeInfo, Verdict, VerdictStatus};
-use crate::run::trial::{Breach, Observation, ObservedMessage, RunSize, Trial};
+use crate::run::trial::{Breach, ObservedMessage, RunSize, StepObservation, TrialRunner};
 use sim::protocol::Effect;
-use sim::simulation::{Priority, RunEndReason, Simulation, Step};
+use sim::simulation::{RunEndReason, SameTimePriority, Simulation, Step};
 use sim::time::{NodeId, Time};
 use sim::world::{Event, Outcome, World};
 use std::hash::{Hash, Hasher};
@@ -21,7 +21,11 @@ use std::mem::{Discriminant, discriminant};
 
 /// Calls `visit` with a simulator for the settings of `link`, whose runs have at most `events`
 /// events.
-pub fn with_trial<L: Lesson>(link: &Link, events: u32, visit: &mut dyn FnMut(&mut dyn Trial)) {
+pub fn with_trial_runner<L: Lesson>(
+    link: &Link,
+    events: u32,
+    visit: &mut dyn FnMut(&mut dyn TrialRunner),
+) {
     let (values, _) = link_params::<L>().resolve(&link.params);
     let lesson = L::new(&values);
     let simulation = new_simulation(&lesson, &values, events);
@@ -60,7 +64,7 @@ struct TypedTrial<'l, L: Lesson> {
     excused: Vec<Breach>,
 }
 
-impl<L: Lesson> Trial for TypedTrial<'_, L> {
+impl<L: Lesson> TrialRunner for TypedTrial<'_, L> {
     fn cast(&self) -> &[NodeInfo] {
         &self.cast
     }
@@ -69,7 +73,7 @@ impl<L: Lesson> Trial for TypedTrial<'_, L> {
         self.lesson.keeps_time(node)
     }
 
-    fn watch(&mut self, guarantees: &[&str]) {
+    fn limit_checks_to(&mut self, guarantees: &[&str]) {
         let is_ignored = |at: &usize| !guarantees.contains(&self.initial_verdicts[*at].name);
         self.ignored = (0..self.initial_verdicts.len()).filter(is_ignored).collect();
     }
@@ -90,11 +94,16 @@ impl<L: Lesson> Trial for TypedTrial<'_, L> {
         let Ok(intervention) = intervention::resolve(self.lesson, &self.cast, any) else {
             return false;
         };
-        self.simulation.schedule_intervention((time, Priority::User), intervention, 0, None);
+        self.simulation.schedule_intervention(
+            (time, SameTimePriority::User),
+            intervention,
+            0,
+            None,
+        );
         true
     }
 
-    fn step(&mut self, seen: &mut Observation) -> bool {
+    fn step(&mut self, seen: &mut StepObservation) -> bool {
         match self.simulation.step() {
             Ok(step) => {
                 self.judge(&step);
@@ -139,7 +148,7 @@ impl<L: Lesson> TypedTrial<'_, L> {
             self.record_breach(guarantee);
         }
         for (intervention, delay, number) in due {
-            let at = (step.time.after(delay), Priority::Script);
+            let at = (step.time.after(delay), SameTimePriority::Script);
             self.simulation.schedule_intervention(at, intervention, number, Some(step.index));
         }
     }
@@ -163,7 +172,7 @@ impl<L: Lesson> TypedTrial<'_, L> {
         }
     }
 
-    fn observe(&mut self, step: &Step<L>, seen: &mut Observation) {
+    fn observe(&mut self, step: &Step<L>, seen: &mut StepObservation) {
         let (envelopes, kinds) = (self.simulation.envelopes(), &mut self.kinds);
         let mut kind_of = |message: &L::Message| {
             let kind = discriminant(message);
@@ -172,7 +181,7 @@ impl<L: Lesson> TypedTrial<'_, L> {
                 kinds.len() - 1
             })
         };
-        let event = step.event.as_ref().filter(|_| step.applied.outcome == Outcome::Done);
+        let event = step.event.as_ref().filter(|_| step.applied.outcome == Outcome::TookEffect);
         seen.time = step.time;
         seen.node = match event {
             Some(Event::Deliver { to, .. }) => Some(*to),
@@ -185,18 +194,20 @@ impl<L: Lesson> TypedTrial<'_, L> {
         };
         let arrived =
             step.envelope_index.filter(|_| seen.node.is_some()).map(|id| &envelopes[id as usize]);
-        seen.arrived = arrived.map(|it| (kind_of(&it.message), step.time.since(it.sent)));
+        seen.arrival_kind_and_delay =
+            arrived.map(|it| (kind_of(&it.message), step.time.since(it.sent_at)));
         let sent = step.sent_envelopes.iter().map(|id| &envelopes[*id as usize]);
         let originals = sent.filter(|it| it.copy_of.is_none());
         seen.sent.clear();
         seen.sent.extend(
-            originals.map(|it| ObservedMessage { name: it.name, kind: kind_of(&it.message) }),
+            originals
+                .map(|it| ObservedMessage { name: it.name, variant_index: kind_of(&it.message) }),
         );
-        seen.timers.clear();
+        seen.armed_timer_durations.clear();
         (seen.has_note, seen.has_fsync) = (false, false);
         for (_, effect) in &step.applied.effects {
             match effect {
-                Effect::SetTimer { most, .. } => seen.timers.push(*most),
+                Effect::SetTimer { most, .. } => seen.armed_timer_durations.push(*most),
                 Effect::Note(_) => seen.has_note = true,
                 Effect::Fsync(_) => seen.has_fsync = true,
                 Effect::Send { .. } | Effect::CancelTimer(_) => {}

@@ -7,10 +7,10 @@ use crate::engine::protocol::{CACHE, DATABASE, SERVER_A, SERVER_B, database};
 use lesson::kit::names::named;
 use lesson::live::{
     ActionStyle, AnyIntervention, Button, ClickEffect, Dice, Figure, Journal, Play, ScoreSpec,
-    Setup, Task, duration,
+    Setup, TryThisTask, duration,
 };
 use lesson::{Arg, Moment, Shot, Tone};
-use pieces::free_play::{FeedWording, Observer, RequestResult, disable_if_down};
+use pieces::free_play::{FeedObserver, FeedWording, RequestResult, disable_if_down};
 use sim::{Intervention, NodeId, Span, Status, Time, World};
 
 const CROWD: u32 = 8;
@@ -22,17 +22,17 @@ const QUERIES: ScoreSpec = ScoreSpec { id: "queries", label: "Database queries" 
 const STALE: ScoreSpec = ScoreSpec { id: "stale", label: "Stale reads" };
 const SLOWEST: ScoreSpec = ScoreSpec { id: "slowest", label: "Slowest read" };
 
-const GET_HITS: Task = Task {
+const GET_HITS: TryThisTask = TryThisTask {
     id: "hits",
     title: "Get 8 hits",
     hint: "Read the price once. Then send a crowd before the copy expires.",
 };
-const STAMPEDE: Task = Task {
+const STAMPEDE: TryThisTask = TryThisTask {
     id: "stampede",
     title: "Start a stampede",
     hint: "Send a crowd while the cache is empty, for example right after a change of the price.",
 };
-const SHOW_STALE: Task = Task {
+const SHOW_STALE: TryThisTask = TryThisTask {
     id: "stale",
     title: "Show a stale price",
     hint: "Set “On a write” to nothing, or click the cache and block Server B. Then read the \
@@ -57,7 +57,11 @@ const WORDING: FeedWording<Caching> = FeedWording {
         is_down.then(|| "The server crashed before it had a reply.".into())
     },
     batch_result: |batch| match batch.bad_count {
-        0 => format!("All {} reads show the price within {}.", batch.count, duration(batch.wait)),
+        0 => format!(
+            "All {} reads show the price within {}.",
+            batch.count,
+            duration(batch.time_to_finish)
+        ),
         bad => format!("Of {} reads, {bad} failed or showed a stale price.", batch.count),
     },
 };
@@ -83,7 +87,7 @@ fn result(now: &Moment<'_, Caching>, note: &Note, wait: Span) -> RequestResult {
 
 #[derive(Clone, Default)]
 pub(crate) struct FreePlay {
-    observer: Observer,
+    observer: FeedObserver,
     /// Number of reads that Traffic has made.
     turns: u32,
 }
@@ -94,7 +98,10 @@ impl Play<Caching> for FreePlay {
         opens_at: Time(0),
         slowdown_tenths: 80,
         greeting: "The shop is open.",
-        traffic: Some((2, "A shopper now reads every {}, and the price changes every 4\u{a0}s.")),
+        traffic_interval_and_text: Some((
+            2,
+            "A shopper now reads every {}, and the price changes every 4\u{a0}s.",
+        )),
         tasks: &[GET_HITS, STAMPEDE, SHOW_STALE],
         scores: &[HITS, QUERIES, STALE, SLOWEST],
         request_bars_label: "Wait for each request",
@@ -127,7 +134,7 @@ impl Play<Caching> for FreePlay {
 
     fn node_menu_items(_: &Caching, shot: &Shot<'_, Caching>, node: NodeId) -> Vec<ClickEffect> {
         if node == CACHE && shot.world.is_link_intact(SERVER_B, CACHE) {
-            let block = AnyIntervention::cut([SERVER_B], [CACHE]);
+            let block = AnyIntervention::cut_connections([SERVER_B], [CACHE]);
             return vec![ClickEffect::Intervention(
                 "Block the messages from Server B".into(),
                 block,
@@ -166,7 +173,7 @@ impl Play<Caching> for FreePlay {
 
     fn observe(&mut self, now: &Moment<'_, Caching>, journal: &mut Journal) {
         let finished = self.observer.observe(now, journal, &WORDING);
-        let is_own = finished.iter().any(|request| !request.is_traffic);
+        let is_own = finished.iter().any(|request| !request.is_background);
         let history = now.world.history();
         let tally = history.tally.0;
         for (_, note) in now.notes() {

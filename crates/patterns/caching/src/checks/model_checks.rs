@@ -2,7 +2,7 @@
 
 use super::guarantees::{NO_STALE_SET, ONE_FILL};
 use lesson::kit::tables::{Commands, ONE_CRASH, expect_holds, expect_violation};
-use lesson::{Bounds, Timers};
+use lesson::{Bounds, TimerModel};
 use pieces::{ModelChecks, model_checks};
 
 pub(crate) const TWO_READS: Commands = &["read.A", "read.B"];
@@ -11,7 +11,7 @@ const SALE: Commands = &["read.A", "write.B.30", "read.B"];
 const WRITES: Commands = &["write.A.35", "write.B.30"];
 
 /// A query ends with a timer, so two firings let both reads of a check finish.
-const TIMERS: Timers = Timers::AtMost(2);
+const TIMERS: TimerModel = TimerModel::AtMost(2);
 pub(crate) const NO_FAULTS: Bounds = Bounds { timers: TIMERS, ..Bounds::NO_FAULTS_OR_TIMERS };
 const CRASH_WITH_TIMERS: Bounds = Bounds { timers: TIMERS, ..ONE_CRASH };
 

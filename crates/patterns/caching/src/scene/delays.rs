@@ -16,7 +16,7 @@ pub(crate) fn mark(view: &View<'_>, scene: &mut Scene) {
         scene.summary += &format!(" {message} from {} is delayed.", trace.name(name.from));
         let content = &mut capsule.content;
         content.color = Some(Color::Warn);
-        content.sign = Some(Sign::Wait);
+        content.leading_sign = Some(Sign::Wait);
         let mut band =
             capsule.track.solid_item(format!("delay-{}", capsule.message.id), Color::GOLD);
         band.shapes[0].stroke_width = 14.0;
@@ -38,5 +38,5 @@ fn label(view: &View<'_>, track: &Track) -> Shape {
     let is_below = view.layout.is_narrow() && bottom < view.layout.cache.bottom();
     let x = if is_below { middle.x } else { (track.at(0.0).x + track.at(1.0).x) / 2.0 };
     let y = if is_below { bottom + 25.0 } else { bottom - 27.0 };
-    Shape::label(Point::new(x, y), "delayed", 15.0).fill(Color::Warn)
+    Shape::centered_label(Point::new(x, y), "delayed", 15.0).fill(Color::Warn)
 }

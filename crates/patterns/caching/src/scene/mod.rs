@@ -48,7 +48,7 @@ pub(crate) fn draw(settings: &Caching, shot: &Shot<'_, Caching>, room: Room) -> 
         }
     }
     let tally = shot.world.history().tally.0;
-    scene.verdict = settings.cache.then(|| (counts(tally), color(tally)));
+    scene.verdict_line = settings.cache.then(|| (counts(tally), color(tally)));
     scene.summary = view.summary();
     delays::mark(&view, &mut scene);
     scene
@@ -75,7 +75,7 @@ fn color(tally: Tally) -> Color {
     } else if tally.hits > tally.queries {
         Color::Answer
     } else {
-        Color::Soft
+        Color::SecondaryText
     }
 }
 
@@ -95,7 +95,7 @@ impl View<'_> {
         match message {
             Message::Set(price, token) if self.settings.leases => {
                 let is_rejected =
-                    self.shot.note_now(|_, it| Some(*it)) == Some(Note::Rejected(token));
+                    self.shot.find_current_note(|_, it| Some(*it)) == Some(Note::Rejected(token));
                 let label = format!("Set ${price}, token {token}");
                 let color = is_rejected.then_some(Color::Bad);
                 CapsuleContent { color, ..CapsuleContent::new(label, message.to_string()) }

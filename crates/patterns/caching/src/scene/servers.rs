@@ -7,7 +7,7 @@ use crate::engine::message::Source;
 use crate::engine::protocol::{self, SERVER_A, database};
 use crate::engine::server::{Phase, READ_TIMEOUT};
 use crate::text::cards::activity;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::things::{self, Mood, Outfit, Tail};
 use lesson::draw::{Color, Item, Rect, Room, Shape};
 use lesson::kit::names::letter;
@@ -115,7 +115,8 @@ fn body(view: &View<'_>, server: NodeId, reads: &Reads) -> Vec<Item> {
         [] => "No reads yet",
         _ => "Reads",
     };
-    let heading = Shape::text(frame.at(12.0, baseline), heading, MIN_SIZE).fill(Color::Soft);
+    let heading =
+        Shape::text(frame.at(12.0, baseline), heading, MIN_FONT_SIZE).fill(Color::SecondaryText);
     let mut items = vec![Item::of_text("heading", heading)];
 
     let top = baseline + margin + 2.0;
@@ -139,7 +140,7 @@ fn narrow_body(frame: Rect, reads: &Reads, shopper: &str, speech: Option<Speech>
     };
     let mut items = vec![line.item("speech", row(53.0, 36.0))];
     for (cell, (read, state)) in Grid::new(row(37.0, 12.0), READS_SHOWN, 1, 4.0).latest(reads) {
-        let square = Shape::rect(cell, 3.0).solid(look(*state).1);
+        let square = Shape::rect(cell, 3.0).fill_without_stroke(look(*state).1);
         items.push(Item::new(format!("read-{}", read.number), cell).shape(square));
     }
     items
@@ -150,7 +151,7 @@ fn look(state: State) -> ([String; 2], Color) {
     let word = |word: &str| [word.to_string(), word.to_string()];
     match state {
         State::Open(phase @ Phase::Querying(_)) => (word(activity(phase)), Color::Warn),
-        State::Open(phase) => (word(activity(phase)), Color::Soft),
+        State::Open(phase) => (word(activity(phase)), Color::SecondaryText),
         State::Lost => (word("lost"), Color::Bad),
         State::Ended(Outcome::Failed) => (word("failed"), Color::Bad),
         State::Ended(Outcome::Shown { price, is_stale: true, .. }) => {

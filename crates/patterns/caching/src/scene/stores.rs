@@ -5,7 +5,7 @@ use super::View;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Note, Price};
 use crate::engine::protocol::{self, CACHE, DATABASE};
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Color, Item, Rect, Shape, Sign, things};
 use lesson::kit::names::letter;
 use pieces::scene::{Grid, Icon, Tile};
@@ -37,7 +37,7 @@ impl Rows {
         let center = self.price.center();
         let shift = if remark.is_some() { -half / 2.0 } else { 0.0 };
         let size = (0.9 * self.price.height).min(36.0);
-        let amount = Shape::label(center.offset(shift, 0.0), format!("${price}"), size);
+        let amount = Shape::centered_label(center.offset(shift, 0.0), format!("${price}"), size);
         let beside =
             Rect::around(center.offset(half / 2.0, 0.0), half, self.price.height.min(28.0) - 2.0);
         let mut items = vec![Item::of_text(format!("price-{price}"), amount.fill(color))];
@@ -46,7 +46,7 @@ impl Rows {
     }
 
     fn caption(&self, text: &str, color: Color) -> Option<Item> {
-        let label = Shape::label(self.caption?.center(), text, MIN_SIZE);
+        let label = Shape::centered_label(self.caption?.center(), text, MIN_FONT_SIZE);
         Some(Item::of_text("caption", label.fill(color)))
     }
 }
@@ -65,19 +65,19 @@ pub(super) fn database(view: &View<'_>) -> Item {
 pub(super) fn database_in(frame: Rect, status: Status, price: Price, waiting: usize) -> Item {
     let rows = Rows::new(frame);
     let (caption, color) = match waiting {
-        0 if status == Status::Down => ("down".to_string(), Color::Soft),
-        0 => ("idle".to_string(), Color::Soft),
+        0 if status == Status::Down => ("down".to_string(), Color::SecondaryText),
+        0 => ("idle".to_string(), Color::SecondaryText),
         1 => (queries(1), Color::Request),
         _ => (format!("{} in line", queries(waiting)), Color::Bad),
     };
     let slots = Grid::new(rows.gauge, QUEUE_SLOTS, 1, 4.0);
     let slot = |index| {
-        let outline = Shape::rect(slots.cell(index), 4.0).stroke(Color::Edge, 1.0);
-        if index < waiting { outline.solid(color) } else { outline }
+        let outline = Shape::rect(slots.cell(index), 4.0).stroke(Color::ThinLine, 1.0);
+        if index < waiting { outline.fill_without_stroke(color) } else { outline }
     };
     let disk = rows.price.center().offset(-0.7 * rows.price.height.min(40.0) - 22.0, 0.0);
     things::server("database", frame, "Database", Color::Ink, status)
-        .shape(Sign::Disk.shape(disk, Color::Soft, 1.2))
+        .shape(Sign::Disk.shape(disk, Color::SecondaryText, 1.2))
         .shapes((0..QUEUE_SLOTS).map(slot))
         .children(rows.price(price, Color::Ink, None))
         .children(rows.caption(&caption, color))
@@ -103,19 +103,19 @@ fn copy(view: &View<'_>, price: Price) -> Vec<Item> {
     };
     let countdown = view.shot.trace.countdown(CACHE, view.shot.event);
     let Some(countdown) = countdown.filter(|_| view.settings.is_on(Line::Expire)) else {
-        items.extend(rows.caption("never expires", Color::Soft));
+        items.extend(rows.caption("never expires", Color::SecondaryText));
         return items;
     };
     let now = view.shot.now();
     let bar = Rect::around(rows.gauge.center(), rows.gauge.width, 8.0);
     let left = Rect { width: bar.width * countdown.fraction_left(now), ..bar };
     items.push(Item::new("lifetime", bar).shapes([
-        Shape::rect(bar, 4.0).solid(Color::METAL),
-        Shape::rect(left, 4.0).solid(Color::Soft),
+        Shape::rect(bar, 4.0).fill_without_stroke(Color::METAL),
+        Shape::rect(left, 4.0).fill_without_stroke(Color::SecondaryText),
     ]));
     let tenths = (countdown.due.since(now).0 + 50_000) / 100_000;
     let caption = format!("expires in {}.{}\u{a0}s", tenths / 10, tenths % 10);
-    items.extend(rows.caption(&caption, Color::Soft));
+    items.extend(rows.caption(&caption, Color::SecondaryText));
     items
 }
 

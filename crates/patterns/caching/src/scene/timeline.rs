@@ -5,7 +5,7 @@ use super::View;
 use crate::engine::database::FIRST_PRICE;
 use crate::engine::message::{Note, Price, Token};
 use crate::engine::protocol::CACHE;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, things};
 use lesson::run::trace::FaultIntervalKind;
 use lesson::sort_by_key;
@@ -56,21 +56,21 @@ pub(super) fn item(view: &View<'_>) -> Item {
     let upper = frame.sub_rect(indent, top, frame.width - indent - 42.0, height);
     let lower = upper.sub_rect(0.0, height + gap, upper.width, height);
     let now = view.shot.now();
-    let is_live = view.shot.has_cue(lesson::live::CUE);
+    let is_live = view.shot.has_cue(lesson::live::LIVE_SCENE_CUE);
     let start = if is_live { Time(now.0.saturating_sub(LIVE_WINDOW.0)) } else { Time(0) };
     let steps = steps(view);
 
     let label = |row: Rect, x: f64, text: &str, anchor| {
-        Shape::text(row.at(x, height / 2.0 + 5.0), text, MIN_SIZE).anchor(anchor)
+        Shape::text(row.at(x, height / 2.0 + 5.0), text, MIN_FONT_SIZE).anchor(anchor)
     };
     let baseline = [lower.at(0.0, height / 2.0), lower.at(lower.width, height / 2.0)];
     let cache_axis = Axis { frame: lower, start, now };
-    things::titled_panel("timeline", frame, title, Color::Edge)
+    things::titled_panel("timeline", frame, title, Color::ThinLine)
         .shapes([
             label(upper, -8.0, name, Anchor::End),
             label(lower, -8.0, "Cache", Anchor::End),
-            label(upper, upper.width + 7.0, "now", Anchor::Start).fill(Color::Soft),
-            Shape::line(&baseline).stroke(Color::Edge, 2.0).dash(Dash::Dotted),
+            label(upper, upper.width + 7.0, "now", Anchor::Start).fill(Color::SecondaryText),
+            Shape::line(&baseline).stroke(Color::ThinLine, 2.0).dash(Dash::Dotted),
         ])
         .children(bars("price", &Axis { frame: upper, start, now }, &steps, price_bar))
         .children(bars("copy", &cache_axis, &steps, copy_bar))
@@ -167,7 +167,7 @@ fn marks(axis: &Axis, panel: Rect, steps: &[Step]) -> Vec<Item> {
     let shown = steps.iter().enumerate().skip(1).filter(|(_, step)| step.time >= axis.start);
     let all = shown.filter_map(|(index, step)| Some((index, axis.x(step.time), mark(step)?)));
     let latest: Vec<_> = all.rev().take(2).collect();
-    let space = |label: &str| text::width(label, MIN_SIZE) + LABEL_GAP;
+    let space = |label: &str| text::width(label, MIN_FONT_SIZE) + LABEL_GAP;
     let mut needed: f64 = latest.iter().map(|(.., (label, _))| space(label)).sum();
     let mut free_from = panel.x;
     let mut items = Vec::new();
@@ -177,8 +177,13 @@ fn marks(axis: &Axis, panel: Rect, steps: &[Step]) -> Vec<Item> {
         free_from = left + width;
         needed -= width;
         let bottom = axis.frame.bottom();
-        let tick = Shape::rect(Rect::new(x - 1.25, bottom - 6.0, 2.5, 9.0), 0.0).solid(color);
-        let text = Shape::label(Point::new(left + width / 2.0, bottom + 11.0), label, MIN_SIZE);
+        let tick = Shape::rect(Rect::new(x - 1.25, bottom - 6.0, 2.5, 9.0), 0.0)
+            .fill_without_stroke(color);
+        let text = Shape::centered_label(
+            Point::new(left + width / 2.0, bottom + 11.0),
+            label,
+            MIN_FONT_SIZE,
+        );
         items.push(Item::of_text(format!("mark-{index}"), text.fill(color)).shape(tick));
     }
     items

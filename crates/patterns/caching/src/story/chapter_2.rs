@@ -183,6 +183,9 @@ fn copy_expires(
     };
     part.say(format!("{risk}, {limit} limits how long shoppers see a [[stale]] price."));
     if let (Finds::StaleCopy, Some(expiry)) = (look.finds, expiry) {
-        part.say(format!("This copy was stale for {}.", duration(run.span(sale.saved, expiry))));
+        part.say(format!(
+            "This copy was stale for {}.",
+            duration(run.time_between(sale.saved, expiry))
+        ));
     }
 }

@@ -24,12 +24,12 @@ pub(crate) static STORY: Story<Caching> =
         .suggested_experiments(&["lifetime", "crossed-updates", "cold-start"]);
 
 const WORDS: &[ColoredWord] = &[
-    ColoredWord::node("Ana", ANA_COLOR, "A"),
-    ColoredWord::node("Ben", BEN_COLOR, "B"),
-    ColoredWord::node("Server A", Color::Ink, "A"),
-    ColoredWord::node("Server B", Color::Ink, "B"),
-    ColoredWord::node("cache", Color::Ink, "C"),
-    ColoredWord::node("database", Color::Ink, "D"),
+    ColoredWord::for_node("Ana", ANA_COLOR, "A"),
+    ColoredWord::for_node("Ben", BEN_COLOR, "B"),
+    ColoredWord::for_node("Server A", Color::Ink, "A"),
+    ColoredWord::for_node("Server B", Color::Ink, "B"),
+    ColoredWord::for_node("cache", Color::Ink, "C"),
+    ColoredWord::for_node("database", Color::Ink, "D"),
     ColoredWord::new("hits", Color::Answer),
     ColoredWord::new("stale", Color::Bad),
     ColoredWord::new("lease", Color::Warn),

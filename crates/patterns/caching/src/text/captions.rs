@@ -15,13 +15,13 @@ type Now<'m> = Moment<'m, Caching>;
 /// faults do not depend on the settings, because they identify a script when runs are compared.
 pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
     let clause = match (&now.step.event, now.step.applied.outcome) {
-        (None, Outcome::Done) | (Some(Event::Deliver { .. }), Outcome::Lost(_)) => {
+        (None, Outcome::TookEffect) | (Some(Event::Deliver { .. }), Outcome::Lost(_)) => {
             return network::caption(now);
         }
         (Some(Event::Command { node, command }), Outcome::Lost(_)) => {
             format!("{} is not running, so it cannot {command}", name(*node))
         }
-        (Some(event), Outcome::Done) => clause(now, event)?,
+        (Some(event), Outcome::TookEffect) => clause(now, event)?,
         _ => return None,
     };
     Some(capitalize(&clause) + ".")

@@ -316,5 +316,5 @@ fn a_missing_page_is_reported_before_a_stampede() {
     let trace = run("do=0.split.A");
     let broken = trace.verdicts.iter().filter(|it| matches!(it.status, Broken(..)));
     assert!(broken.clone().any(|it| it.name == "one_fill"));
-    assert_eq!(trace.statements().most_important(broken).map(|it| it.name), Some("answered"));
+    assert_eq!(trace.plain_statements().most_important(broken).map(|it| it.name), Some("answered"));
 }

@@ -20,7 +20,7 @@ pub(crate) const REQUESTS_PER_S: f64 = 100.0;
 
 /// Computes the metrics of a run.
 pub(crate) fn metrics(detector: &FailureDetector, run: &Run<'_, FailureDetector>) -> Vec<Metric> {
-    let end = run.times.last().copied().unwrap_or(Time(0));
+    let end = run.event_times.last().copied().unwrap_or(Time(0));
     let histories: Vec<&ServiceHistory> = run.world.history().accounts.values().collect();
     let suspicions = || histories.iter().flat_map(|service_history| &service_history.suspicions);
     let false_alarms: Vec<&Suspicion> =
@@ -101,7 +101,7 @@ pub(crate) fn expected(detector: &FailureDetector) -> Vec<TheoreticalMean> {
     let needed = detector.crossing(&gaps, detector.threshold());
     let mean = needed.0 as f64 + detector.delay.0 as f64 - detector.heartbeat.0 as f64 / 2.0;
     let mean = Span(mean.max(0.0) as u64).as_ms();
-    vec![TheoreticalMean { metric: "detection_ms", mean, source: text::DETECTION_FORMULA }]
+    vec![TheoreticalMean { metric: "detection_ms", mean, derivation: text::DETECTION_FORMULA }]
 }
 
 /// The sentences that state the values of metrics in verdicts and exercise goals.

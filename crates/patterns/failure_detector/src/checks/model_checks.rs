@@ -11,11 +11,12 @@
 use super::guarantees::{FOUNDED, LEARNT, NEWER};
 use super::swim::guarantees::{FORWARD, LIVES, OWNER, REFUTES};
 use lesson::kit::tables::{ONE_CRASH, expect_holds, expect_violation};
-use lesson::{Bounds, Timers};
+use lesson::{Bounds, TimerModel};
 use pieces::{ModelChecks, model_checks};
 
 /// Bounds that allow messages and timers to interleave in any order.
-pub(crate) const TIMERS: Bounds = Bounds { timers: Timers::Any, ..Bounds::NO_FAULTS_OR_TIMERS };
+pub(crate) const TIMERS: Bounds =
+    Bounds { timers: TimerModel::FireAnytime, ..Bounds::NO_FAULTS_OR_TIMERS };
 
 /// The checks with their expected results. The last argument of `holds` is the number of states
 /// explored. That of `breaks` is the length of the shortest counterexample.
@@ -48,7 +49,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
             "Broken rule: a repeated heartbeat counts again",
             "services=1&workload=empty&mistake=counts-duplicates",
             &[],
-            Bounds { duplicates: 1, ..TIMERS },
+            Bounds { max_duplicates: 1, ..TIMERS },
             NEWER,
             4,
         ),
@@ -59,7 +60,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
             "SWIM: after any crashes, no instance number comes twice",
             "detector=swim&members=3",
             &[],
-            Bounds { crashes: 3, restarts: 3, ..Bounds::NO_FAULTS_OR_TIMERS },
+            Bounds { max_crashes: 3, max_restarts: 3, ..Bounds::NO_FAULTS_OR_TIMERS },
             LIVES,
             2853,
         ),

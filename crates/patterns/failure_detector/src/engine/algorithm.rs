@@ -123,7 +123,7 @@ pub(crate) static RULES: [Rule; 21] = [
         check: shortest_violation(
             "services=1&workload=empty&off=newer-only",
             &[],
-            Bounds { duplicates: 1, ..TIMERS },
+            Bounds { max_duplicates: 1, ..TIMERS },
             NEWER,
             4,
         ),

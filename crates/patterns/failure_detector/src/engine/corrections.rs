@@ -24,7 +24,7 @@ pub(crate) fn is_corrected(now: &Now<'_>) -> bool {
             | Event::Command { node: id, .. }
             | Event::Fault(Fault::Restart(id)),
         ),
-        Outcome::Done,
+        Outcome::TookEffect,
     ) = (&now.step.event, now.step.applied.outcome)
     else {
         return false;

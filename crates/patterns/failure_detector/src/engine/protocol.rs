@@ -135,7 +135,7 @@ impl Protocol for FailureDetector {
     }
 
     /// News that has spread too slowly stays late.
-    fn can_recover(&self, guarantee: &'static str) -> bool {
+    fn may_recover_late(&self, guarantee: &'static str) -> bool {
         guarantee != SOON
     }
 

@@ -12,7 +12,7 @@ use crate::engine::gaps::Gaps;
 use crate::engine::phi;
 use crate::engine::suspicion_level::Fit;
 use crate::{FailureDetector, Model};
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
 use sim::Span;
 
@@ -137,22 +137,22 @@ pub(super) fn bare_plot(fleet: &Fleet<'_>, view: &MonitorView<'_>, frame: Rect) 
         let dot = if index < bootstrapped {
             bootstrap_dot(at, 1.2 * radius)
         } else {
-            Shape::circle(at, radius).solid(Color::Request)
+            Shape::circle(at, radius).fill_without_stroke(Color::Request)
         };
-        Item::new(format!("gap-{index}"), Rect::around(at, 6.0, 6.0)).shape(dot).backdrop()
+        Item::new(format!("gap-{index}"), Rect::around(at, 6.0, 6.0)).shape(dot).into_backdrop()
     });
     let limit = plot.vertical_line(plot.limit, frame.height.min(16.0));
     Item::new(SKETCH, frame)
         .shapes([
-            Shape::line(&[plot.on_axis(0.0), plot.on_axis(plot.end)]).stroke(Color::Edge, 1.5),
+            Shape::line(&[plot.on_axis(0.0), plot.on_axis(plot.end)]).stroke(Color::ThinLine, 1.5),
             plot.area(0.0).tinted(Color::Request),
-            plot.area(tail).solid(color),
-            Shape::rect(underline, 0.0).solid(color),
+            plot.area(tail).fill_without_stroke(color),
+            Shape::rect(underline, 0.0).fill_without_stroke(color),
             limit.stroke(Color::Bad, 1.5).dash(Dash::Dashed),
             plot.vertical_line(view.silence, frame.height).stroke(color, 2.2),
         ])
         .children(dots)
-        .backdrop()
+        .into_backdrop()
 }
 
 /// Returns the plot that `bare_plot` draws, with labels added. Once the tail is too thin to see, a
@@ -164,7 +164,7 @@ pub(super) fn curve(fleet: &Fleet<'_>, view: &MonitorView<'_>, space: Rect) -> I
     let (silence_point, color) =
         (plot.on_axis(view.silence.0 as f64), view.alarm().unwrap_or(Color::Answer));
     let clamp_x = |x: f64, wording: &str, right: f64| {
-        let half = text::width(wording, MIN_SIZE) / 2.0;
+        let half = text::width(wording, MIN_FONT_SIZE) / 2.0;
         x.min(right - half).max(space.x + half)
     };
     let has_lens = view.suspicion >= LENS_PHI;
@@ -199,12 +199,13 @@ fn lens(frame: Rect, silence_point: Point, color: Color) -> Item {
     let part = |d: &'static str| Shape::path(center, d);
     Item::new("lens", Rect::around(center, 2.0 * LENS_RADIUS, 2.0 * LENS_RADIUS))
         .shapes([
-            Shape::line(&[silence_point.offset(4.0, -2.0), center]).stroke(Color::Soft, 1.2),
-            Shape::circle(center, LENS_RADIUS).stroke(Color::Soft, 1.5),
-            part("M-11-3Q-2 10 20 11v2h-31z").solid(color),
+            Shape::line(&[silence_point.offset(4.0, -2.0), center])
+                .stroke(Color::SecondaryText, 1.2),
+            Shape::circle(center, LENS_RADIUS).stroke(Color::SecondaryText, 1.5),
+            part("M-11-3Q-2 10 20 11v2h-31z").fill_without_stroke(color),
             part("M-18-16Q-15-9-11-3-2 10 20 11M-21 13h42").stroke(Color::Request, 1.5),
             part("M-11 13v-30").stroke(color, 2.2),
             label(center.offset(7.0, -7.0), "rare", color),
         ])
-        .backdrop()
+        .into_backdrop()
 }

@@ -39,7 +39,7 @@ pub(super) fn draw(
         close_up::add(&fleet, subject, &mut scene);
     }
     scene.summary = fleet.summary(subject);
-    scene.verdict = Some(fleet.verdict(subject));
+    scene.verdict_line = Some(fleet.verdict(subject));
     Some(scene)
 }
 
@@ -50,7 +50,7 @@ fn add_overview(fleet: &Fleet<'_>, subject: &Row<'_>, scene: &mut Scene) {
     traffic::add(fleet, scene);
     machines::add(fleet, scene);
     scene.add(monitor::monitor(fleet));
-    scene.add(inset::inset(fleet, subject).part_of(subject.id));
+    scene.add(inset::inset(fleet, subject).with_click_node(subject.id));
     let hides_replies = fleet.shot.has_cue(cue::CLOSE_UP) && !is_message_fault(fleet.shot);
     for (flight, sent) in fleet.shot.visible_messages() {
         let track = fleet.layout.track(sent.from, sent.to);
@@ -99,7 +99,7 @@ fn subject(shot: &DetectorShot<'_>) -> NodeId {
     };
     let is_cued = |id: &NodeId| cue::service(*id).is_some_and(|cue| shot.has_cue(cue));
     let cued = shot.world.nodes().map(|(id, _)| id).find(is_cued);
-    let named = || shot.named().filter(|id| id.0 >= FIRST);
+    let named = || shot.mentioned_nodes().filter(|id| id.0 >= FIRST);
     let mentioned = named().find(|id| Some(*id) == latest).or_else(|| named().next());
     mentioned.or(cued).or(latest).or_else(first_heard).unwrap_or(NodeId(FIRST))
 }
@@ -145,10 +145,10 @@ impl<'s> Fleet<'s> {
         // So does a part that follows no node, or one that the close-up would hide.
         let follows_clients = shot.has_cue(cue::SERVICE_2) && shot.has_cue(cue::TRAFFIC);
         let is_cued = shot.has_cue(cue::SPARED) || follows_clients;
-        let follows_node = shot.named().next().is_some() || is_cued;
+        let follows_node = shot.mentioned_nodes().next().is_some() || is_cued;
         let is_close = shot.has_cue(cue::CLOSE_UP) && follows_node && !suspects_all;
         let stopped = latest_outage(shot, FIRST).filter(|(at, _)| *at == shot.event);
-        let mut needed = shot.named().chain(stopped.map(|(_, id)| id));
+        let mut needed = shot.mentioned_nodes().chain(stopped.map(|(_, id)| id));
         let is_hiding = is_message_fault(shot) || needed.any(|id| is_hidden_in_close_up(shot, id));
         let framing = match (is_close && !is_hiding, shot.has_cue(cue::TRAFFIC)) {
             (true, false) => Framing::Board,
@@ -179,7 +179,7 @@ impl<'s> Fleet<'s> {
         for (a, b) in orders.into_iter().chain(of_services) {
             let (key, track) = (format!("track-{}-{}", a.0, b.0), self.layout.track(a, b));
             if self.shot.is_cut(a, b) {
-                scene.add_cut(&key, &track);
+                scene.add_cut_link(&key, &track);
             } else if b == MONITOR || (a.0 < FIRST && !self.layout.is_narrow()) {
                 scene.add(track.dotted_item(key));
             }

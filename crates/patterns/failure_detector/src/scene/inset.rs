@@ -10,7 +10,7 @@ use super::row::{MonitorView, Row};
 use super::{INSET, cue, curve};
 use crate::engine::message::{GapHandling, Level, Note, name};
 use crate::text::odds;
-use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::text::{MIN_FONT_SIZE, first_fitting};
 use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, things};
 use sim::Span;
 
@@ -37,7 +37,7 @@ pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
         }
     };
     if fleet.layout.is_narrow() {
-        let plate = Shape::rect(frame, 8.0).stroke(Color::Edge, 1.0);
+        let plate = Shape::rect(frame, 8.0).stroke(Color::ThinLine, 1.0);
         let has_curve = fleet.detector.model.is_graded();
         let view = row.view.as_ref().filter(|_| has_curve);
         let sketch =
@@ -46,15 +46,15 @@ pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
         let text_area = frame.sub_rect(sketch_width, 0.0, frame.width - sketch_width, frame.height);
         let wordings: Vec<String> =
             wordings.iter().map(|text| format!("{service}: {text}")).collect();
-        let text = first_fitting(&wordings, MIN_SIZE, text_area.width - 4.0);
+        let text = first_fitting(&wordings, MIN_FONT_SIZE, text_area.width - 4.0);
         return Item::new(INSET, frame)
             .shapes([plate, label(text_area.center(), text, color)])
             .children(sketch);
     }
-    let text = first_fitting(&wordings, MIN_SIZE, plot.width);
+    let text = first_fitting(&wordings, MIN_FONT_SIZE, plot.width);
     let result = Shape::text(frame.at(12.0, frame.height - 11.0), text, 16.0).bold();
-    things::titled_panel(INSET, frame, &title, Color::Edge)
-        .shape(result.fit(plot.width).fill(color))
+    things::titled_panel(INSET, frame, &title, Color::ThinLine)
+        .shape(result.shrink_text_to_fit(plot.width).fill(color))
         .children(picture.filter(|_| frame.height > BRIEF_HEIGHT))
 }
 
@@ -133,7 +133,7 @@ fn bar(key: &str, start: Point, width: f64, span: Span, color: Color) -> Item {
     Item::new(key, Rect { width: width.max(112.0), ..frame })
         .shape(Shape::rect(frame, 4.0).tinted(color).stroke(color, 1.2))
         .shape(label(at, seconds(span), color).anchor(Anchor::Start))
-        .backdrop()
+        .into_backdrop()
 }
 
 /// Returns the last gap and the current silence as bars that grow toward the timeout.
@@ -160,5 +160,5 @@ fn timeout_bars(fleet: &Fleet<'_>, view: &MonitorView<'_>, gap: Option<Span>, pl
         .shapes([name(0.0, "last gap"), name(1.0, "silence")])
         .children(last)
         .child(bar("silence", row(1.0), width(view.silence), view.silence, color))
-        .child(Item::new("limit", plot).shapes([line, text]).backdrop())
+        .child(Item::new("limit", plot).shapes([line, text]).into_backdrop())
 }

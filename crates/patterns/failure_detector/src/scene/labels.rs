@@ -1,18 +1,19 @@
 //! Builds the small labels and captions that are used in both the monitor's scene and the SWIM
 //! scene. Also formats the durations in those texts.
 
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Color, Point, Shape};
 use sim::Span;
 
 /// Returns small bold text that is centered on `center`.
 pub(super) fn label(center: Point, text: impl Into<String>, color: Color) -> Shape {
-    Shape::label(center, text, MIN_SIZE).fill(color)
+    Shape::centered_label(center, text, MIN_FONT_SIZE).fill(color)
 }
 
 /// Returns small, muted, left-aligned text that is vertically centered on `at`.
 pub(super) fn caption(at: Point, text: impl Into<String>) -> Shape {
-    Shape::text(at.offset(0.0, 0.36 * MIN_SIZE), text, MIN_SIZE).fill(Color::Soft)
+    Shape::text(at.offset(0.0, 0.36 * MIN_FONT_SIZE), text, MIN_FONT_SIZE)
+        .fill(Color::SecondaryText)
 }
 
 /// Formats a duration with at most three digits, so that the width of the text is bounded. Long

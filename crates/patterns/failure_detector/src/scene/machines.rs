@@ -33,7 +33,7 @@ pub(super) fn add(fleet: &Fleet<'_>, scene: &mut Scene) {
         (STANDBY, "standby", layout.standby, is_serving),
         (ORCHESTRATOR, "orchestrator", layout.orchestrator, is_replacing),
     ] {
-        let color = if is_busy { Color::Ink } else { Color::Soft };
+        let color = if is_busy { Color::Ink } else { Color::SecondaryText };
         let outage = things::outage_label(shot.status(id));
         scene.add(blade(key, frame, shot.trace.name(id), color, outage).node(id));
     }
@@ -47,7 +47,8 @@ pub(super) fn add(fleet: &Fleet<'_>, scene: &mut Scene) {
     }
 }
 
-/// Returns a machine, drawn as a blade server. Passing [`Color::Soft`] as `color` draws it as idle.
+/// Returns a machine, drawn as a blade server. Passing [`Color::SecondaryText`] as `color` draws it
+/// as idle.
 pub(super) fn blade(
     key: &str,
     frame: Rect,
@@ -59,17 +60,19 @@ pub(super) fn blade(
     let (hull, light) = match outage {
         Some((_, Color::Bad, _)) => (hull.tinted(Color::Bad).dash(Dash::Dashed), Color::Bad),
         Some((_, tone, _)) => (hull.tinted(tone), tone),
-        None if color == Color::Soft => (hull.stroke(Color::Edge, 1.5), Color::Edge),
+        None if color == Color::SecondaryText => {
+            (hull.stroke(Color::ThinLine, 1.5), Color::ThinLine)
+        }
         None => (hull.fill(Color::METAL), Color::Answer),
     };
     let ink = outage.map_or(color, |it| it.1);
-    let state = Item::new(outage.map_or("running", |it| it.0), frame).backdrop();
+    let state = Item::new(outage.map_or("running", |it| it.0), frame).into_backdrop();
     let middle = frame.height / 2.0;
     let (title, state) = if frame.width < 100.0 {
         let below = frame.center().offset(0.0, 8.0);
         let mark = match outage {
             Some((word, ..)) => label(below, word, ink),
-            None => Shape::circle(below, 4.0).solid(light),
+            None => Shape::circle(below, 4.0).fill_without_stroke(light),
         };
         (label(frame.center().offset(0.0, -8.0), name, ink), state.shape(mark))
     } else {
@@ -80,12 +83,12 @@ pub(super) fn blade(
                 label(end.offset(-7.0, 0.0), word, ink).anchor(Anchor::End),
             ],
             None => [
-                Shape::path(end, "M-54-3h22M-54 3h22").stroke(Color::Edge, 2.0),
-                Shape::circle(end.offset(-16.0, 0.0), 4.5).solid(light),
+                Shape::path(end, "M-54-3h22M-54 3h22").stroke(Color::ThinLine, 2.0),
+                Shape::circle(end.offset(-16.0, 0.0), 4.5).fill_without_stroke(light),
             ],
         };
-        let title = Shape::label(frame.at(10.0, middle), name, 15.0).anchor(Anchor::Start);
-        (title.fit(frame.width - 90.0).fill(ink), state.shapes(marks))
+        let title = Shape::centered_label(frame.at(10.0, middle), name, 15.0).anchor(Anchor::Start);
+        (title.shrink_text_to_fit(frame.width - 90.0).fill(ink), state.shapes(marks))
     };
     Item::new(key, frame).shapes([hull, title]).child(state)
 }
@@ -96,14 +99,14 @@ pub(super) fn gateway_background(fleet: &Fleet<'_>) -> Item {
     let frame = fleet.layout.gateway;
     let outage = things::outage_label(fleet.shot.status(GATEWAY));
     let head = outage.map_or(Color::METAL, |it| it.1.tint());
-    let floor = Item::new("gateway-floor", frame).backdrop();
+    let floor = Item::new("gateway-floor", frame).into_backdrop();
     if fleet.layout.is_narrow() {
-        return floor.shape(Shape::rect(frame, 12.0).solid(head));
+        return floor.shape(Shape::rect(frame, 12.0).fill_without_stroke(head));
     }
     floor.shapes([
-        Shape::rect(frame, 12.0).solid(outage.map_or(Color::Panel, |_| head)),
-        Shape::rect(frame.sub_rect(0.0, 0.0, frame.width, 26.0), 12.0).solid(head),
-        Shape::rect(frame.sub_rect(0.0, 13.0, frame.width, 13.0), 0.0).solid(head),
+        Shape::rect(frame, 12.0).fill_without_stroke(outage.map_or(Color::Panel, |_| head)),
+        Shape::rect(frame.sub_rect(0.0, 0.0, frame.width, 26.0), 12.0).fill_without_stroke(head),
+        Shape::rect(frame.sub_rect(0.0, 13.0, frame.width, 13.0), 0.0).fill_without_stroke(head),
         Shape::line(&[frame.at(0.0, 26.0), frame.at(frame.width, 26.0)]).stroke(Color::Ink, 1.0),
     ])
 }
@@ -141,7 +144,7 @@ fn connection_marks(fleet: &Fleet<'_>, row: &Row<'_>) -> Vec<Item> {
     };
     let text = Item::of_text(row.key(word), text);
     let wave = Shape::path(start, wave).rotated(degrees).stroke(Color::Warn, 2.0);
-    let wave = Item::new(row.key("wave"), text.bounds).shape(wave).backdrop();
+    let wave = Item::new(row.key("wave"), text.bounds).shape(wave).into_backdrop();
     let wave = (!shot.is_cut(row.id, MONITOR)).then_some(wave);
     wave.into_iter().chain([text]).collect()
 }
@@ -156,7 +159,7 @@ pub(super) fn on_call(fleet: &Fleet<'_>) -> Item {
     let (metal, edge, mood) = if is_ringing {
         (Color::GOLD, Color::Ink, Mood::Plain)
     } else {
-        (Color::Panel, Color::Edge, Mood::Glad)
+        (Color::Panel, Color::ThinLine, Mood::Glad)
     };
     let body = part("M-11 7c3-3 3-6 3-10a8 8 0 0 1 16 0c0 4 0 7 3 10zM-3 11q3 3 6 0");
     let sound = part("M-15-8q-4 6-2 11M15-8q4 6 2 11").stroke(Color::Warn, 2.0);
@@ -170,5 +173,5 @@ pub(super) fn on_call(fleet: &Fleet<'_>) -> Item {
     Item::new("on-call", frame)
         .shapes([body.fill(metal).stroke(edge, 1.5), name])
         .shapes(if has_person { figure(feet, 1.0, Color::Id(4), mood) } else { Vec::new() })
-        .children(is_ringing.then(|| Item::new("ringing", frame).shape(sound).backdrop()))
+        .children(is_ringing.then(|| Item::new("ringing", frame).shape(sound).into_backdrop()))
 }

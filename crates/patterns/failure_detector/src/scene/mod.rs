@@ -52,7 +52,7 @@ pub(super) mod cue {
     }
 
     /// Replaces the overview with the close-up, which follows only the services of the part.
-    pub(crate) const CLOSE_UP: &str = lesson::SceneOptions::CLOSE_UP;
+    pub(crate) const CLOSE_UP: &str = lesson::SceneOptions::CLOSE_UP_CUE;
     /// Adds the clients, the gateway and the monitor's orders to the close-up. The narrow layout
     /// has no room for them there, and shows the overview.
     pub(crate) const TRAFFIC: &str = "traffic";

@@ -12,7 +12,7 @@ use super::row::{MonitorView, Row, monitor_status};
 use crate::engine::message::{Level, MONITOR};
 use crate::text::format_level;
 use crate::{FailureDetector, Model};
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
 use sim::Span;
 
@@ -108,8 +108,9 @@ pub(super) fn highlight(fleet: &Fleet<'_>, row: &Row<'_>) -> Option<Item> {
         let (y, width) = (service.center().y, layout.monitor.x + 24.0 - service.x);
         Rect::new(service.x - 6.0, y - layout.pitch / 2.0, width, layout.pitch)
     };
-    let item = Item::new(row.key("spot"), band).shape(Shape::rect(band, 12.0).solid(color));
-    Some(Item { opacity: 0.15, ..item.backdrop() })
+    let item =
+        Item::new(row.key("spot"), band).shape(Shape::rect(band, 12.0).fill_without_stroke(color));
+    Some(Item { opacity: 0.15, ..item.into_backdrop() })
 }
 
 pub(super) fn monitor(fleet: &Fleet<'_>) -> Item {
@@ -136,22 +137,24 @@ fn hearts(
     let heart = |(index, age): (&usize, f64)| {
         let at = now.offset(step.x * age, step.y * age);
         let shape = Sign::Heart.shape(at, Color::Request, scale);
-        Item::new(format!("heart-{index}"), Rect::around(at, 16.0, 16.0)).shape(shape).backdrop()
+        Item::new(format!("heart-{index}"), Rect::around(at, 16.0, 16.0))
+            .shape(shape)
+            .into_backdrop()
     };
     aged.filter(|(_, age)| *age <= max_periods).map(heart).collect()
 }
 
 /// Returns the tinted background of a row or column with an alarm.
 fn band(frame: Rect, color: Color) -> Item {
-    let band = Item::new("band", frame).shape(Shape::rect(frame, 8.0).solid(color));
-    Item { opacity: 0.15, ..band.backdrop() }
+    let band = Item::new("band", frame).shape(Shape::rect(frame, 8.0).fill_without_stroke(color));
+    Item { opacity: 0.15, ..band.into_backdrop() }
 }
 
 fn gauge(frame: Rect, filled: Rect, view: &MonitorView<'_>) -> Item {
-    let bar =
-        Shape::rect(filled, GAUGE_THICKNESS / 2.0).solid(view.alarm().unwrap_or(Color::Answer));
+    let bar = Shape::rect(filled, GAUGE_THICKNESS / 2.0)
+        .fill_without_stroke(view.alarm().unwrap_or(Color::Answer));
     Item::new("gauge", frame)
-        .shapes([Shape::rect(frame, GAUGE_THICKNESS / 2.0).solid(Color::WALL), bar])
+        .shapes([Shape::rect(frame, GAUGE_THICKNESS / 2.0).fill_without_stroke(Color::WALL), bar])
 }
 
 fn reading_at(fleet: &Fleet<'_>, view: &MonitorView<'_>, at: Point, anchor: Anchor) -> Item {
@@ -194,13 +197,13 @@ fn mark_items(
     line: Option<(Rect, [Shape; 2])>,
     texts: Vec<Shape>,
 ) -> Vec<Item> {
-    if !fleet.shot.has_cue(lesson::live::CUE) {
+    if !fleet.shot.has_cue(lesson::live::LIVE_SCENE_CUE) {
         let shapes = line.into_iter().flat_map(|(_, shapes)| shapes).chain(texts);
-        return vec![Item::new(name, fleet.layout.monitor).shapes(shapes).backdrop()];
+        return vec![Item::new(name, fleet.layout.monitor).shapes(shapes).into_backdrop()];
     }
     let line = line.map(|(grip, shapes)| Item::new(name, grip).shapes(shapes));
     let texts = (1..).zip(texts).map(|(at, text)| Item::of_text(format!("{name}-{at}"), text));
-    line.into_iter().chain(texts).map(Item::backdrop).collect()
+    line.into_iter().chain(texts).map(Item::into_backdrop).collect()
 }
 
 fn row_monitor(fleet: &Fleet<'_>) -> Item {
@@ -233,7 +236,7 @@ fn row_monitor(fleet: &Fleet<'_>) -> Item {
             ))
             .child(gauge(track, filled, view))
             .child(reading_at(fleet, view, end, Anchor::End));
-        item = item.child(row.backdrop());
+        item = item.child(row.into_backdrop());
     }
     let axis_y = frame.y + if layout.room == Room::Wide { 63.0 } else { 59.0 };
     for age in 0..=periods_shown {
@@ -251,7 +254,7 @@ fn row_monitor(fleet: &Fleet<'_>) -> Item {
     for mark in marks(fleet) {
         let x = gauge_x + along(mark.share);
         let text_label = format!("{}{separator}{}", mark.name, mark.value);
-        let width = text::width(&text_label, MIN_SIZE);
+        let width = text::width(&text_label, MIN_FONT_SIZE);
         let (top, height) = (Point::new(x, axis_y), frame.bottom() - 5.0 - axis_y);
         let line = Shape::path(top, format!("M0 0v{}", height as u32)).stroke(mark.color, 1.3);
         let overhang = if mark.color == Color::Bad { width - 14.0 } else { 14.0 };
@@ -259,7 +262,7 @@ fn row_monitor(fleet: &Fleet<'_>) -> Item {
         let title =
             label(Point::new(right, axis_y - 16.0), text_label, mark.color).anchor(Anchor::End);
         right -= width + 8.0;
-        let pointer = Shape::path(top, "M-6-6h12L0 3z").solid(mark.color);
+        let pointer = Shape::path(top, "M-6-6h12L0 3z").fill_without_stroke(mark.color);
         let grip = Rect::new(x - 8.0, axis_y - 6.0, 16.0, height + 6.0);
         let line = Some((grip, [line.dash(Dash::Dashed), pointer]));
         item = item.children(mark_items(fleet, mark.name, line, vec![title]));
@@ -328,10 +331,10 @@ fn column_monitor(fleet: &Fleet<'_>) -> Item {
                 .shapes(marks.iter().map(tick)),
             )
             .child(reading_at(fleet, view, bounds.at(33.0, 97.0), Anchor::Middle));
-        item = item.child(column.backdrop());
+        item = item.child(column.into_backdrop());
     }
     // In free play, the last gauge has a handle for each threshold.
-    let last = fleet.rows.last().filter(|_| fleet.shot.has_cue(lesson::live::CUE));
+    let last = fleet.rows.last().filter(|_| fleet.shot.has_cue(lesson::live::LIVE_SCENE_CUE));
     for (mark, y) in marks.iter().zip([46.0, 80.0]) {
         let lines =
             [label(side(y), mark.name, mark.color), label(side(y + 14.0), &mark.value, mark.color)];
@@ -339,7 +342,7 @@ fn column_monitor(fleet: &Fleet<'_>) -> Item {
             let x = fleet.layout.service(row.id).center().x + 22.0;
             let tip = Point::new(x, frame.y + COLUMN_TOP + COLUMN_LENGTH - along(mark.share));
             let tick = Shape::path(tip, "M0 0h-20").stroke(mark.color, 2.0);
-            let pointer = Shape::path(tip, "M-1 0l9-6v12z").solid(mark.color);
+            let pointer = Shape::path(tip, "M-1 0l9-6v12z").fill_without_stroke(mark.color);
             (Rect::new(x - 20.0, tip.y - 9.0, 30.0, 18.0), [tick, pointer])
         });
         item = item.children(mark_items(fleet, mark.name, handle, lines.into()));

@@ -20,7 +20,7 @@ pub(crate) fn poster(shot: &DetectorShot<'_>) -> Vec<Item> {
     let pulse = Shape::path(frame.at(12.0, 54.0), "M0 0h8l4-13 7 24 5-11h10l4-13 7 24 5-11h6");
     let flat = Shape::path(frame.at(74.0, 54.0), "M0 0h50").stroke(Color::Bad, 2.2);
     let service = service
-        .shape(Shape::label(frame.at(118.0, 16.0), "?", 18.0).fill(Color::Bad))
+        .shape(Shape::centered_label(frame.at(118.0, 16.0), "?", 18.0).fill(Color::Bad))
         .shapes([pulse.stroke(Color::Request, 2.2), flat.dash(Dash::Dotted)])
         .shapes(silence.map(|text| label(frame.at(68.0, 78.0), text, Color::Bad)));
     let slot = Rect::new(176.0, 40.0, 120.0, 56.0);

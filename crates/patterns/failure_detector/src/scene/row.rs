@@ -56,7 +56,7 @@ pub(super) fn monitor_status(shot: &DetectorShot<'_>) -> Status {
 
 fn is_suspected_now(shot: &DetectorShot<'_>, id: NodeId) -> bool {
     let suspects = |note: &Note| matches!(note, Note::Suspected { service, .. } if *service == id);
-    shot.note_now(|_, note| suspects(note).then_some(())).is_some()
+    shot.find_current_note(|_, note| suspects(note).then_some(())).is_some()
 }
 
 impl<'s> Row<'s> {
@@ -112,7 +112,7 @@ impl<'s> MonitorView<'s> {
         id: NodeId,
     ) -> Option<MonitorView<'s>> {
         let is_heard = |note: &Note| matches!(note, Note::Heard { service, .. } if *service == id);
-        let is_heard_now = shot.note_now(|_, note| is_heard(note).then_some(())).is_some();
+        let is_heard_now = shot.find_current_note(|_, note| is_heard(note).then_some(())).is_some();
         let is_fleeting_suspect = is_heard_now && is_suspected_now(shot, id);
         let looks_back = is_fleeting_suspect || is_heard_now && shot.has_cue(cue::ENDED_SILENCE);
         let slot = if looks_back { shot.before } else { shot.world }.slot(MONITOR);

@@ -47,7 +47,7 @@ fn all_text(items: &[Item]) -> String {
 
 #[track_caller]
 fn assert_shows(scene: &Scene, expected: &[&str]) {
-    let shown = all_text(&scene.layers());
+    let shown = all_text(&scene.items_back_to_front());
     for text in expected {
         assert!(shown.contains(text), "“{text}” is not in: {shown}");
     }
@@ -122,7 +122,7 @@ fn the_monitor_stays_on_service_2_until_service_3_crashes() {
         let direction = storyboard().scene_options(chapter, event, "");
         let scene = stage::scene(&trace, event, Room::Wide, &direction).expect("a scene");
         assert_shows(&scene, &["gaps of Service 2"]);
-        assert_eq!(all_text(&scene.layers()).contains('φ'), event >= 32, "at {event}");
+        assert_eq!(all_text(&scene.items_back_to_front()).contains('φ'), event >= 32, "at {event}");
     }
 }
 
@@ -180,7 +180,7 @@ fn the_verdict_names_the_silence_at_which_the_engine_suspects() {
             .expect("a heartbeat");
         let suspected = events(&trace, "suspects")[0];
         let silence = trace.record(suspected).time.since(trace.record(heard).time);
-        let (verdict, _) = scene_at(&trace, heard).verdict.expect("a verdict");
+        let (verdict, _) = scene_at(&trace, heard).verdict_line.expect("a verdict");
         assert_eq!(verdict, format!("Service 1: failover after {}", seconds(silence)));
         assert!(!verdicts.contains(&verdict), "{settings}");
         verdicts.push(verdict);
@@ -215,7 +215,7 @@ fn a_monitor_that_is_not_running_measures_nothing() {
 fn the_status_line_names_an_unwatched_service_if_others_are_watched() {
     let names_service = |query: &str| {
         let trace = run(query);
-        scene_at(&trace, trace.last()).verdict.expect("a status line").0.contains("Service 1")
+        scene_at(&trace, trace.last()).verdict_line.expect("a status line").0.contains("Service 1")
     };
     let query = "workload=empty&off=first-heartbeat&do=0.crash.S1";
     assert!(names_service(query));
@@ -243,7 +243,7 @@ fn swim_shows_the_probe_and_the_spreading_update() {
 fn the_verdict_counts_the_messages_of_a_quiet_period() {
     for probe in ["round-robin", "everybody"] {
         let trace = run(&format!("detector=swim&probe={probe}&members=6&periods=1&skip=all"));
-        let (verdict, _) = scene_at(&trace, 0).verdict.expect("a verdict");
+        let (verdict, _) = scene_at(&trace, 0).verdict_line.expect("a verdict");
         assert!(verdict.starts_with(&format!("{} ", trace.messages.len())), "{verdict}");
     }
 }
@@ -286,8 +286,8 @@ fn a_threshold_line_stands_where_dragging_it_would_give_its_value() {
     let settings = |query: &str, room: Room, direction: &SceneOptions| -> Vec<(&str, i64)> {
         let trace = run(query);
         let scene = stage::scene(&trace, 41, room, direction).expect("a scene");
-        let lines = trace.state_queries().setting_lines(&trace, 41, &scene, direction);
-        lines.iter().map(|line| (line.setting, (line.value_at)(line.lower_end.x))).collect()
+        let lines = trace.state_queries().draggable_setting_lines(&trace, 41, &scene, direction);
+        lines.iter().map(|line| (line.setting, (line.value_at_x)(line.lower_end.x))).collect()
     };
     let close_up = storyboard().scene_options(&storyboard().chapters[1], 41, "");
     let overview = SceneOptions::default();

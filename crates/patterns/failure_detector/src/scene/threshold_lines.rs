@@ -3,7 +3,7 @@
 use super::fleet::Fleet;
 use super::{DetectorShot, INSET, close_up, curve};
 use crate::{Detector, FailureDetector};
-use lesson::draw::{Color, Item, Room, Scene, SettingLine};
+use lesson::draw::{Color, DraggableSettingLine, Item, Room, Scene};
 use sim::Span;
 use std::rc::Rc;
 
@@ -12,7 +12,7 @@ pub(crate) fn threshold_lines(
     detector: &FailureDetector,
     shot: &DetectorShot<'_>,
     scene: &Scene,
-) -> Option<Vec<SettingLine>> {
+) -> Option<Vec<DraggableSettingLine>> {
     // The scene then has no separate failover line to drag.
     if detector.acts_on_alert() {
         return None;
@@ -31,7 +31,7 @@ pub(crate) fn threshold_lines(
         (close_up::plot(&fleet, &view.watch.gaps), has_alert)
     };
     let line =
-        |(setting, key): (&'static str, &'static str), phi: f64, share: f64, color: Color| {
+        |(setting, item_key): (&'static str, &'static str), phi: f64, share: f64, color: Color| {
             let crossing = detector.crossing(&view.watch.gaps, phi);
             let (detector, fit) = (detector.clone(), detector.fit(&view.watch.gaps));
             let height = plot.frame().height;
@@ -40,20 +40,21 @@ pub(crate) fn threshold_lines(
                 libm::round(10.0 * detector.level_of(&fit, silence)) as i64
             };
             let lower_end = plot.on_axis(crossing.0 as f64);
-            SettingLine {
+            DraggableSettingLine {
                 setting,
-                key,
+                item_key,
                 lower_end,
                 height,
                 knob_height: share * height,
                 color,
-                value_at: Rc::new(value_at),
+                value_at_x: Rc::new(value_at),
             }
         };
     // The inset's line is only a short tick on the axis.
     let is_inset = scene.item(INSET).is_some();
-    let (share, key) = if is_inset { (0.3, curve::SKETCH) } else { (0.75, close_up::FAILOVER) };
-    let mut lines = vec![line(("phi", key), detector.threshold(), share, Color::Bad)];
+    let (share, item_key) =
+        if is_inset { (0.3, curve::SKETCH) } else { (0.75, close_up::FAILOVER) };
+    let mut lines = vec![line(("phi", item_key), detector.threshold(), share, Color::Bad)];
     lines.extend(has_alert.then(|| line(("alert", close_up::ALERT), alert, 0.4, Color::Warn)));
     Some(lines)
 }

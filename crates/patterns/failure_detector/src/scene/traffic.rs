@@ -31,7 +31,7 @@ pub(super) fn add(fleet: &Fleet<'_>, scene: &mut Scene) {
     for row in &fleet.rows {
         scene.add(client(&fleet.layout, row));
         // In free play, the total of all past waits would contradict the feed's latest wait.
-        if row.current_downtime.is_some() || !fleet.shot.has_cue(lesson::live::CUE) {
+        if row.current_downtime.is_some() || !fleet.shot.has_cue(lesson::live::LIVE_SCENE_CUE) {
             scene.items.extend(downtime_label(&fleet.layout, row));
         }
     }
@@ -128,7 +128,7 @@ pub(super) fn pipe(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
         .shape(Shape::path(Point::default(), dots).stroke(color, 5.0))
         .shapes(row.current_downtime.map(|_| Sign::Cross.shape(track.at(1.0), color, 1.0)))
         .shapes(switch.map(|at| Shape::circle(at, 7.0).fill(Color::GOLD)))
-        .backdrop()
+        .into_backdrop()
 }
 
 /// Minimum total wait that is still shown after a failover. Clients would not notice a shorter one.
@@ -141,7 +141,7 @@ fn downtime_label(layout: &Layout, row: &Row<'_>) -> Option<Item> {
         Some(span) if layout.is_narrow() => ("waits", span, Color::Bad),
         Some(span) => ("no answer", span, Color::Bad),
         None if row.site == Site::Standby && row.past_downtime >= MIN_SHOWN_DOWNTIME => {
-            ("waited", row.past_downtime, Color::Soft)
+            ("waited", row.past_downtime, Color::SecondaryText)
         }
         None => return None,
     };

@@ -76,7 +76,7 @@ settings! {
             default(|_| Value::Span(Span::seconds(60))), applies_when(is_probe_workload);
         /// The legacy way to break a rule, kept for old links. The `off` setting replaces it.
         mistake: Mistake, group(Group::Mistake),
-            offers_when(is_applicable_mistake);
+            options_available_when(is_applicable_mistake);
     }
     and {
         /// Lines of the algorithm that are switched off.

@@ -118,7 +118,7 @@ fn answer(facts: &Facts, story: &mut Telling, delay: &Delay, option: &str, reaso
 
 fn declared_dead(facts: &Facts, story: &mut Telling, delay: &Delay, alarm: &Alarm) -> Option<()> {
     facts.can_answer(S2, alarm.at).then_some(())?;
-    let is_near = facts.run.span(alarm.at, delay.arrived) < Span::ms(250);
+    let is_near = facts.run.time_between(alarm.at, delay.arrived) < Span::ms(250);
     let part = story.part("declared-dead", alarm.at, "The monitor decides");
     part.focus(MONITOR).cues(&[TRAFFIC]).keep_cues().say(format!(
         "[[Service 2]] is still answering its clients, and its [[heartbeat]] is {}. But the {} \
@@ -137,7 +137,7 @@ fn needless_restart(
     alarm: &Alarm,
 ) -> Option<()> {
     let restart = facts.restart(S2, alarm.at).filter(|at| facts.is_prompt(alarm, *at))?;
-    let has_finished = facts.run.span(restart, delay.arrived) >= facts.settings.start;
+    let has_finished = facts.run.time_between(restart, delay.arrived) >= facts.settings.start;
     let state = if delay.arrived < restart {
         "is about to be restarted"
     } else if has_finished {

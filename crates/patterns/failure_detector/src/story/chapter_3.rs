@@ -63,7 +63,7 @@ fn two_silences(facts: &Facts, story: &mut Telling) -> Option<()> {
     }
     early_alarm(facts, story, &crash);
     let (pause, length) = facts.collection()?;
-    let is_later = facts.run.span(crash.from, pause.from).0 > 0;
+    let is_later = facts.run.time_between(crash.from, pause.from).0 > 0;
     let when = if is_later { "Later" } else { "At the same moment" };
     let part = story.part("crash-and-pause", pause.from, "One crashes, one pauses");
     part.focus(BOTH).say(format!(
@@ -188,7 +188,7 @@ fn both_dead(
 ) -> Option<()> {
     let crashed = &silences.crashed;
     let at = crashed.at.max(paused.at);
-    let is_paused = facts.run.span(silences.pause.from, paused.at) < silences.length;
+    let is_paused = facts.run.time_between(silences.pause.from, paused.at) < silences.length;
     let state = if is_paused { "is only [[paused]]" } else { "has already resumed" };
     let limit = seconds(paused.silence);
     let is_alike = crashed.silence.0.abs_diff(paused.silence.0) < Span::ms(20).0;

@@ -38,12 +38,12 @@ pub(crate) static STORY: Story<FailureDetector> =
             ("workload=empty", "none"),
         ])
         .colored_words(&[
-            ColoredWord::node("Service 2", Color::Id(1), "S2"),
-            ColoredWord::node("Service 3", Color::Id(2), "S3"),
-            ColoredWord::node("monitor", Color::Ink, "M"),
-            ColoredWord::node("gateway", Color::Ink, "G"),
-            ColoredWord::node("orchestrator", Color::Ink, "O"),
-            ColoredWord::node("standby", Color::Answer, "B"),
+            ColoredWord::for_node("Service 2", Color::Id(1), "S2"),
+            ColoredWord::for_node("Service 3", Color::Id(2), "S3"),
+            ColoredWord::for_node("monitor", Color::Ink, "M"),
+            ColoredWord::for_node("gateway", Color::Ink, "G"),
+            ColoredWord::for_node("orchestrator", Color::Ink, "O"),
+            ColoredWord::for_node("standby", Color::Answer, "B"),
             ColoredWord::new("heartbeat", Color::Request),
             ColoredWord::new("heartbeats", Color::Request),
             ColoredWord::new("on-call engineer", Color::Id(4)),
@@ -94,7 +94,7 @@ const WITH_HIGHER_THRESHOLD: Further<FailureDetector> = Further::new(
     further_runs::higher_threshold,
 )
 .opening_with("This is a new run, with a failover threshold of 16.")
-.scripts(&[chapter_scripts::crash_and_short_pause]);
+.with_script_overrides(&[chapter_scripts::crash_and_short_pause]);
 
 const WITH_SWIM: Further<FailureDetector> = Further::new(
     further_runs::TIME_TO_OBJECT,
@@ -104,7 +104,7 @@ const WITH_SWIM: Further<FailureDetector> = Further::new(
     further_runs::time_to_object,
 )
 .opening_with("This is a new run, with SWIM.")
-.scripts(&[chapter_scripts::paused_service]);
+.with_script_overrides(&[chapter_scripts::paused_service]);
 
 pub(super) const MONITOR: &[&str] = &["monitor"];
 pub(super) const SECOND: &[&str] = &["service-2"];

@@ -59,8 +59,8 @@ fn if_shared(intervention: AnyIntervention) -> Option<AnyIntervention> {
     let is_own = matches!(
         intervention,
         AnyIntervention::Command(..)
-            | AnyIntervention::Message(..)
-            | AnyIntervention::Cut(..)
+            | AnyIntervention::MessageFault(..)
+            | AnyIntervention::CutConnections(..)
             | AnyIntervention::CrashAfter(..)
     );
     (!is_own).then_some(intervention)

@@ -89,7 +89,7 @@ fn more_false_alarms(facts: &Facts, story: &mut Telling, until: u32) -> Option<(
         part(story, "more-false-alarms", last.at, "The monitor keeps watching").say(format!(
             "After {}, the monitor has ordered {} restarts, all of them for healthy services. \
              Restarting cannot help, because the cause is the timeout.",
-            seconds(facts.run.span(0, last.at)),
+            seconds(facts.run.time_between(0, last.at)),
             alarms.len(),
         ));
     }
@@ -122,7 +122,7 @@ pub(super) fn drowned_crash(
             "The monitor declares [[{service}]] [[dead]] {} after the crash, and orders its \
              clients to the [[standby]]. This time it is right, but the alarm looks exactly like \
              a false one.",
-            seconds(facts.run.span(crash, alarm.at)),
+            seconds(facts.run.time_between(crash, alarm.at)),
         );
         (alarm.at, text)
     };

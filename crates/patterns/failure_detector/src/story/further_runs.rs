@@ -117,7 +117,7 @@ fn monitor_instead(facts: &Facts, story: &mut Telling) -> Option<()> {
         return Some(());
     }
     story.cues = &[CLOSE_UP, TIMELINE];
-    let end = facts.pause_end(&pause, facts.run.span(pause.from, pause.to))?;
+    let end = facts.pause_end(&pause, facts.run.time_between(pause.from, pause.to))?;
     let part = story.part(TIME_TO_OBJECT, 0, PLAN_TITLE);
     part.say("Without SWIM, a suspect gets no time to object.");
     if let PauseEnd::DeclaredDead(_) = tell_pause(facts, part, end)? {

@@ -4,7 +4,7 @@ use super::facts::Run;
 use super::message_faults;
 use crate::Detector;
 use crate::engine::message::{GATEWAY, MONITOR, ORCHESTRATOR, STANDBY};
-use lesson::telling::Disturbance::{self, Command, Crash, Pause, Restart, Split};
+use lesson::telling::FaultOrRepair::{self, Command, Crash, Pause, Restart, Split};
 
 pub(super) const NOUNS: &[(&str, &str)] = &[
     ("Monitor", "the monitor"),
@@ -13,8 +13,8 @@ pub(super) const NOUNS: &[(&str, &str)] = &[
     ("Standby", "the standby"),
 ];
 
-pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
-    if let Disturbance::Message(index, fault) = fault {
+pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<String> {
+    if let FaultOrRepair::Message(index, fault) = fault {
         return message_faults::meaning(run, *index, *fault, event);
     }
     let text = match run.settings.detector {
@@ -24,7 +24,7 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
     text.map(String::from)
 }
 
-fn with_monitor(fault: &Disturbance) -> Option<&'static str> {
+fn with_monitor(fault: &FaultOrRepair) -> Option<&'static str> {
     Some(match fault {
         Crash(MONITOR) | Pause(MONITOR) | Command(_, "freeze") => {
             "No crash can be detected until the monitor is back. Clients do not need it to reach a \
@@ -65,7 +65,7 @@ fn with_monitor(fault: &Disturbance) -> Option<&'static str> {
     })
 }
 
-fn in_group(fault: &Disturbance) -> Option<&'static str> {
+fn in_group(fault: &FaultOrRepair) -> Option<&'static str> {
     Some(match fault {
         Crash(_) => "No other member is told, so the group can only find out from its silence.",
         Restart(_) => "It has forgotten its list of members, and has to find the group again.",

@@ -78,7 +78,7 @@ pub(super) fn pattern(facts: &Facts, story: &mut Telling) -> Option<()> {
         .say("A suspect stays in the group for a while, so that it can object if it is alive.");
 
     let death = facts.death(victim, suspicion.at)?;
-    let wait = seconds(facts.run.span(crash.from, death.at));
+    let wait = seconds(facts.run.time_between(crash.from, death.at));
     part(story, "sure-enough", death.at, "Sure enough to act").say(format!(
         "{name} has not objected in time, so {} declares it [[dead]], {wait} after the crash.",
         marked(death.by),
@@ -141,7 +141,7 @@ fn recovery(facts: &Facts, story: &mut Telling, death: &Report, crash: &Outage) 
     let ending = part(story, "adapts", 0, "The time to object");
     tell_fate(ending, M2, fate);
     if let Fate::Objects(_) = fate {
-        let wait = seconds(facts.run.span(crash.from, death.at));
+        let wait = seconds(facts.run.time_between(crash.from, death.at));
         ending.say(format!("The price of this patience: the real crash took {wait} to confirm."));
     }
     Some(())
@@ -178,7 +178,7 @@ pub(super) fn limit(facts: &Facts, story: &mut Telling) -> Option<()> {
     opening(facts, story, "same-monitor", more)?;
     let crash = facts.outage_at(M2, Trouble::Crash, FAULTS_AT)?;
     let pause = facts.outage_at(M3, Trouble::Pause, FAULTS_AT)?;
-    let length = exact(facts.run.span(pause.from, pause.to));
+    let length = exact(facts.run.time_between(pause.from, pause.to));
     let faults = story.part("crash-and-pause", pause.from, "One crashes, one pauses");
     faults.focus(&["member-2", "member-3"]).say(format!(
         "[[Member 2]] crashes. At the same moment, [[Member 3]] pauses for {length}. Both stop \
@@ -186,7 +186,7 @@ pub(super) fn limit(facts: &Facts, story: &mut Telling) -> Option<()> {
     ));
     let crashed = facts.death(M2, crash.from)?;
     let fate = facts.fate(&pause)?;
-    let wait = seconds(facts.run.span(crash.from, crashed.at));
+    let wait = seconds(facts.run.time_between(crash.from, crashed.at));
     let Fate::DeclaredDead(paused) = fate else {
         tell_fate(part(story, "same-silence", 0, "What the group sees"), M3, fate);
         let at = story.parts.last().map_or(0, |last| last.event).max(crashed.at);
@@ -205,7 +205,7 @@ pub(super) fn limit(facts: &Facts, story: &mut Telling) -> Option<()> {
     verdict.say(format!(
         "Neither member objects in time. [[Member 2]] is declared [[dead]] after {wait}, and \
          [[Member 3]] after {}, although it has only [[paused]].",
-        seconds(facts.run.span(pause.from, paused.at)),
+        seconds(facts.run.time_between(pause.from, paused.at)),
     ));
     if has_two_suspects {
         let reason = format!("A paused member cannot object, and this pause lasts {length}.");

@@ -41,9 +41,9 @@ pub(crate) fn script(protocol: &FailureDetector) -> Vec<Cue<FailureDetector>> {
     }
     vec![
         crash,
-        Cue::once(all_know, period, fault(Fault::Restart(victim))),
-        Cue::once(has_rejoined, period.times(3), fault(Fault::Pause(PAUSED_MEMBER))),
-        Cue::once(
+        Cue::after_condition(all_know, period, fault(Fault::Restart(victim))),
+        Cue::after_condition(has_rejoined, period.times(3), fault(Fault::Pause(PAUSED_MEMBER))),
+        Cue::after_condition(
             |now| !now.world.is_up(PAUSED_MEMBER) && was_marked_not_alive(now, PAUSED_MEMBER),
             Span(period.0 / 2),
             fault(Fault::Resume(PAUSED_MEMBER)),
@@ -57,7 +57,7 @@ pub(super) fn conditional_faults(protocol: &FailureDetector) -> Vec<(u32, String
         return Vec::new();
     }
     let text = |(line, cue): (u32, Cue<FailureDetector>)| {
-        let Cue::Once(_, _, Intervention::Fault(fault)) = cue else { return None };
+        let Cue::AfterCondition(_, _, Intervention::Fault(fault)) = cue else { return None };
         let (verb, id) = match fault {
             Fault::Restart(id) => ("restart", id),
             Fault::Pause(id) => ("pause", id),

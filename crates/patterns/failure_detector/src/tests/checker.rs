@@ -23,9 +23,13 @@ fn checker(query: &str, commands: Vec<(NodeId, Command)>) -> Checker<FailureDete
 #[test]
 fn no_order_of_events_causes_an_unjustified_failover() {
     let stop = vec![(NodeId(FIRST), Command::Stop), (NodeId(FIRST), Command::Restore)];
-    for (query, crashes, duplicates) in [("services=1", 0, 1), ("services=1", 1, 0)] {
-        let checker =
-            Checker { crashes, restarts: crashes, duplicates, ..checker(query, stop.clone()) };
+    for (query, max_crashes, max_duplicates) in [("services=1", 0, 1), ("services=1", 1, 0)] {
+        let checker = Checker {
+            max_crashes,
+            max_restarts: max_crashes,
+            max_duplicates,
+            ..checker(query, stop.clone())
+        };
         let explored = checker.explore(&[FOUNDED, LATEST, LEARNT, NEWER, RESET]);
         assert!(explored.violation.is_none(), "{}", explored.violation.expect("one"));
         assert!(explored.states >= checker.states_max, "{} states", explored.states);

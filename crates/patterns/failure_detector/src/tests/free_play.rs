@@ -62,7 +62,7 @@ fn a_timed_pause_becomes_a_pause_and_a_resume() {
             game.link.interventions[0] == "11s.pause.M2"
                 && game.link.interventions[1].ends_with(last)
         );
-        assert!(game.live().last_action <= game.now);
+        assert!(game.live().last_action_time <= game.now);
     }
 }
 
@@ -153,7 +153,7 @@ fn faults_and_repairs_have_their_icons_in_the_feed() {
         [
             ActionStyle::Crash,
             ActionStyle::Pause,
-            ActionStyle::Split,
+            ActionStyle::NetworkFault,
             ActionStyle::Repair,
             ActionStyle::Repair
         ]
@@ -165,11 +165,11 @@ fn a_row_of_the_monitor_puts_its_service_into_the_inset() {
     let game = Game::open(lesson(), "");
     for room in Room::ALL {
         let mut rows = game.part_clicks(room, "monitor");
-        rows.retain(|click| matches!(click, ClickEffect::Cue(..)));
+        rows.retain(|click| matches!(click, ClickEffect::SetSceneCue(..)));
         assert_eq!(rows.len(), 4, "{room:?}");
         for (number, click) in (1..).zip(rows) {
             assert_eq!(game.menu(&format!("S{number}")), std::slice::from_ref(&click));
-            let ClickEffect::Cue(_, cue) = click else { unreachable!() };
+            let ClickEffect::SetSceneCue(_, cue) = click else { unreachable!() };
             let scene = game.trace.cued_live_scene((game.event(), game.now), room, Some(cue));
             let (scene, name) = (scene.expect("a scene"), format!("Service {number}"));
             let texts = scene.item("inset").expect("an inset").texts();

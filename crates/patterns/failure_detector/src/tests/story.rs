@@ -22,14 +22,14 @@ const STILL_ALIVE: &str = "slow=1500ms&skip=3";
 
 /// Returns the text of the story part `id`, if it occurred.
 fn part_text(trace: &Trace, id: &str) -> Option<String> {
-    let part = trace.parts.iter().find(|part| part.name == id && part.at.is_some());
+    let part = trace.parts.iter().find(|part| part.name == id && part.trigger_event.is_some());
     part.map(|part| part.text.clone())
 }
 
 #[test]
 fn the_default_story_is_the_scenario() {
     let trace = run("");
-    let occurred = trace.parts.iter().filter(|part| part.at.is_some());
+    let occurred = trace.parts.iter().filter(|part| part.trigger_event.is_some());
     let ids: Vec<&str> = occurred.map(|part| part.name).collect();
     assert_eq!(
         ids,
@@ -52,7 +52,7 @@ fn the_default_story_is_the_scenario() {
         .parts
         .iter()
         .filter_map(|told| told.question.as_ref())
-        .map(|question| question.answer.map(|(option, _)| option))
+        .map(|question| question.answer_and_reveal_event.map(|(option, _)| option))
         .collect();
     assert_eq!(answers, [Some(1), Some(1), Some(0)]);
     assert_eq!(trace.end_reason, RunEndReason::Settled);
@@ -69,7 +69,7 @@ fn the_default_story_is_the_scenario() {
 #[test]
 fn members_have_a_story_of_their_own() {
     let trace = run("detector=swim");
-    let occurred = trace.parts.iter().filter(|part| part.at.is_some());
+    let occurred = trace.parts.iter().filter(|part| part.trigger_event.is_some());
     let ids: Vec<&str> = occurred.map(|part| part.name).collect();
     assert_eq!(
         ids,
@@ -93,7 +93,7 @@ fn members_have_a_story_of_their_own() {
     );
     let asked = trace.parts.iter().filter_map(|part| part.question.as_ref());
     let answers: Vec<Option<usize>> =
-        asked.map(|question| question.answer.map(|(option, _)| option)).collect();
+        asked.map(|question| question.answer_and_reveal_event.map(|(option, _)| option)).collect();
     assert_eq!(answers, [Some(2), Some(1), Some(0), Some(0)]);
     assert_eq!(trace.end_reason, RunEndReason::Settled);
     assert_no_violations(&trace);
@@ -132,7 +132,7 @@ fn the_story_says_what_phi_is() {
 fn the_last_part_stays_true_after_another_crash() {
     let trace = run("do=12s.crash.M~13s.crash.S1");
     let part = trace.parts.iter().find(|part| part.name == "restored").expect("a part");
-    let time = trace.record(part.at.expect("it came")).time;
+    let time = trace.record(part.trigger_event.expect("it came")).time;
     assert!(time < Time(12_000_000), "{time}");
     assert!(part.text.starts_with(&format!("At {time}, ")), "{}", part.text);
 }
@@ -151,7 +151,7 @@ fn a_crash_that_no_monitor_sees_goes_unnoticed() {
 fn the_alert_itself_answers_the_question() {
     let trace = run("");
     let part = trace.parts.iter().find(|part| part.name == "slows").expect("a part");
-    let answer = part.question.as_ref().and_then(|question| question.answer);
+    let answer = part.question.as_ref().and_then(|question| question.answer_and_reveal_event);
     assert_eq!(answer, Some((1, events(&trace, "alerts")[0])));
 }
 
@@ -212,7 +212,7 @@ fn guarantees_hold_under_random_interventions() {
     let detector = crate::tests::lesson();
     let known = stories(detector);
     let late = run(STILL_ALIVE).parts;
-    let late = late.iter().filter(|part| part.at.is_some()).map(|part| part.name);
+    let late = late.iter().filter(|part| part.trigger_event.is_some()).map(|part| part.name);
     let mut seen: BTreeSet<&str> = late.collect();
     let parts = FailureDetector::default().beats();
     effort::cover(400, |number| {
@@ -226,7 +226,8 @@ fn guarantees_hold_under_random_interventions() {
         let link = with_random_interventions(detector, &base, &baseline, 10, &mut rng);
         let trace = detector.run_within(&link, 2_000);
         assert_eq!(violated_guarantee(&trace), None, "{link}");
-        let occurred = baseline.parts.iter().chain(&trace.parts).filter(|part| part.at.is_some());
+        let occurred =
+            baseline.parts.iter().chain(&trace.parts).filter(|part| part.trigger_event.is_some());
         seen.extend(occurred.map(|part| part.name));
         parts.iter().all(|part| seen.contains(part.title))
     });

@@ -53,7 +53,7 @@ fn heartbeats(trace: &Trace) -> impl Iterator<Item = (u32, NodeId, u32)> {
     let pauses = gc_pauses(trace);
     let all = arrivals(trace).filter(|(_, message)| name_of(message) == "♥");
     all.filter(move |(at, _)| !pauses.iter().any(|(from, to)| from < at && at < to))
-        .map(|(at, message)| (at, message.name.from, message.sent_by))
+        .map(|(at, message)| (at, message.name.from, message.send_event))
 }
 
 fn monitor(trace: &Trace) -> NodeId {

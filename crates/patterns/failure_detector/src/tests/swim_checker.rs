@@ -65,7 +65,7 @@ fn a_period_with_suspicions_and_refutations_is_safe() {
 /// violation up to some depth.
 #[test]
 fn indirect_probes_and_gossip_are_safe_up_to_the_search_depth() {
-    let checker = Checker { crashes: 1, restarts: 1, ..checker("periods=2") };
+    let checker = Checker { max_crashes: 1, max_restarts: 1, ..checker("periods=2") };
     let explored = Checker { states_max: effort::state_limit(100_000), ..checker }.explore(&SAFE);
     assert!(explored.violation.is_none() && !explored.complete, "{:?}", explored.violation);
     assert!(explored.depth >= effort::by_level(4, 7, 7), "only {} moves deep", explored.depth);
@@ -75,11 +75,11 @@ fn indirect_probes_and_gossip_are_safe_up_to_the_search_depth() {
 #[test]
 fn no_instance_number_is_reused_after_a_restart() {
     let base_checker = Checker { timers_enabled: false, ..checker("") };
-    proves(&Checker { crashes: 3, restarts: 3, ..base_checker.clone() }, 2_853);
+    proves(&Checker { max_crashes: 3, max_restarts: 3, ..base_checker.clone() }, 2_853);
     proves(
         &Checker {
-            crashes: 2,
-            restarts: 2,
+            max_crashes: 2,
+            max_restarts: 2,
             delivery_mode: DeliveryMode::Redeliverable,
             ..base_checker
         },
@@ -97,7 +97,7 @@ fn every_mistake_is_found() {
         ("same-life", LIVES, 2),
     ] {
         let checker = checker(&format!("mistake={mistake}"));
-        let checker = Checker { crashes: 1, restarts: 1, ..checker };
+        let checker = Checker { max_crashes: 1, max_restarts: 1, ..checker };
         let explored = checker.explore(&[guarantee]);
         let path = counterexample(&explored, &checker.protocol);
         assert_eq!(path.len(), moves, "{mistake}: {path:#?}");

@@ -16,7 +16,9 @@ pub(super) type Now<'m> = Moment<'m, FailureDetector>;
 pub(crate) fn caption(now: &Now) -> Option<String> {
     let text = match (&now.step.event, now.step.applied.outcome) {
         (Some(Event::Command { node, command }), _) => request(now, *node, command),
-        (None, Outcome::Done) | (Some(Event::Deliver { .. }), Outcome::Lost(_)) => mishap(now)?,
+        (None, Outcome::TookEffect) | (Some(Event::Deliver { .. }), Outcome::Lost(_)) => {
+            mishap(now)?
+        }
         (_, Outcome::Lost(_) | Outcome::NoEffect(_)) => return None,
         (Some(event), _) if now.protocol.detector == Detector::Swim => swim::caption(now, event)?,
         (Some(Event::Deliver { from, to, message }), _) => delivery(now, *from, *to, message),
@@ -63,7 +65,7 @@ fn is_collecting(now: &Now, who: NodeId) -> bool {
 
 fn request(now: &Now, who: NodeId, command: &Command) -> String {
     let who = actor(now, who);
-    if now.step.applied.outcome != Outcome::Done {
+    if now.step.applied.outcome != Outcome::TookEffect {
         return format!("{who} is not running, so it misses the request to {command}");
     }
     let is_idle =

@@ -153,7 +153,7 @@ fn events(trace: &Trace, fact: &str, node: &str) -> Vec<u32> {
 /// question's event is on its way.
 fn precedes_heartbeat(asked: &Asked, fact: &str) -> bool {
     let trace = asked.trace;
-    let copies = trace.messages.iter().filter(|it| it.sent_by == asked.event);
+    let copies = trace.messages.iter().filter(|it| it.send_event == asked.event);
     let arrivals = copies.filter_map(|it| match it.outcome {
         MessageOutcome::Arrived(at) => Some(at),
         _ => None,
@@ -205,7 +205,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         "Declare the silent member dead" => is_decided("declares-dead"),
         "Warn the others, and wait" | "Keep it to itself" => {
             let prober = trace.record(decided).node;
-            let mut later = trace.messages.iter().filter(|it| it.sent_by >= decided);
+            let mut later = trace.messages.iter().filter(|it| it.send_event >= decided);
             let warns = later
                 .any(|it| Some(it.name.from) == prober && trace.message_title(it).contains('“'));
             is_decided("suspects") && warns == (option != "Keep it to itself")
@@ -307,10 +307,10 @@ fn a_part_that_names_a_service_outside_the_close_up_gets_the_overview() {
     let mut direction = telling.scene_options(storyboard, event, "same-silence");
     for shows_clients in [false, true] {
         let scene = view::stage::scene(&trace, event, Room::Wide, &direction).expect("a scene");
-        let items = scene.layers();
+        let items = scene.items_back_to_front();
         let mut texts = items.iter().flat_map(Item::texts);
         assert_eq!(texts.any(|it| &*it.content == "Clients"), shows_clients);
-        direction.named.push("S4");
+        direction.mentioned_nodes.push("S4");
     }
 }
 
@@ -369,7 +369,7 @@ fn the_scene_agrees_with_a_fault_or_a_missing_rule() {
         let event = part(&telling, id).event;
         let direction = telling.scene_options(storyboard, event, id);
         let scene = view::stage::scene(&trace, event, Room::Wide, &direction).expect("a scene");
-        let items = scene.layers();
+        let items = scene.items_back_to_front();
         assert!(items.iter().flat_map(Item::texts).any(|it| it.content.contains(words)), "{query}");
     }
 }

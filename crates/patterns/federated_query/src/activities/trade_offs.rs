@@ -3,8 +3,8 @@
 
 use crate::text::{PARTIAL_FLAG, STALE_FLAG};
 use lesson::kit::trade_offs::{
-    BadEvent, Change, Column, Effect, Effects, Figure, Outcome, Picture, Played, Setting,
-    TradeOffs, Unit,
+    BadEvent, Change, Column, Effect, Effects, Figure, FigureUnit, Outcome, Picture, Played,
+    Setting, TradeOffs,
 };
 use lesson::run::Trace;
 use lesson::{Value, Values};
@@ -15,7 +15,7 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
         Setting::new("freshness", freshness_effects, freshness_picture),
         Setting::new("centralised", copy_effects, copy_picture),
         Setting::new("execution", execution_effects, execution_picture),
-        Setting::new("formats", format_effects, format_picture).as_condition(),
+        Setting::new("formats", format_effects, format_picture).as_environmental(),
     ],
     happenings: &[
         BadEvent {
@@ -41,13 +41,13 @@ const QUIET: &str = "skip=all&latency=constant";
 const LATE_QUERY: &str = "skip=all&latency=constant&do=9s.ask.M";
 const ASKS: &str = "The manager sends her query.";
 const OUTAGE: &str = "All nodes of one source crash, then the manager asks.";
-const BYTES: Unit = Unit::Count("byte", "bytes");
+const BYTES: FigureUnit = FigureUnit::Count("byte", "bytes");
 /// Number of queries in a run of the freshness bound's picture. They are spread over a minute.
 const QUERIES: u32 = 20;
 
 /// Returns the diagram's label for `fact` at the event `at`.
 fn flag<'t>(trace: &'t Trace, at: u32, fact: &str) -> Option<&'t str> {
-    trace.record(at).notes.iter().find(|note| note.fact_id == fact)?.flag.as_deref()
+    trace.record(at).notes.iter().find(|note| note.fact_id == fact)?.flag_label.as_deref()
 }
 
 fn has_result(trace: &Trace, at: u32, kind: &str) -> bool {
@@ -55,24 +55,24 @@ fn has_result(trace: &Trace, at: u32, kind: &str) -> bool {
 }
 
 fn duration(us: u64) -> String {
-    Unit::Millis.text(Some(Span(us).as_ms()))
+    FigureUnit::Millis.text(Some(Span(us).as_ms()))
 }
 
 fn wait() -> Figure {
-    Figure::metric("latency_ms", Unit::Millis)
+    Figure::metric("latency_ms", FigureUnit::Millis)
 }
 
 fn age() -> Figure {
-    Figure::metric("age_ms", Unit::Millis)
+    Figure::metric("age_ms", FigureUnit::Millis)
 }
 
 fn partial() -> Figure {
-    Figure::metric("partial", Unit::Share)
+    Figure::metric("partial", FigureUnit::Share)
 }
 
 /// Returns the outcome at which the manager receives her first result.
 fn received(run: &Played<'_>, mark: &str, text: impl Into<String>) -> Outcome {
-    match run.first("receives-result") {
+    match run.first_event_with_fact("receives-result") {
         Some(event) => Outcome::new(event, mark, text),
         None => Outcome::new(run.end(), "no result", "The manager gets no result."),
     }
@@ -87,10 +87,13 @@ fn tell_age(run: &Played<'_>) -> Outcome {
 }
 
 fn tell_partial(run: &Played<'_>) -> Outcome {
-    if run.value() == Some(0.0) {
+    if run.figure_value() == Some(0.0) {
         return received(run, "complete", "The result is complete.");
     }
-    if run.first("has-result").is_some_and(|at| !has_result(run.trace, at, PARTIAL_FLAG)) {
+    if run
+        .first_event_with_fact("has-result")
+        .is_some_and(|at| !has_result(run.trace, at, PARTIAL_FLAG))
+    {
         return received(run, "partial", "The result is partial, but does not say so.");
     }
     received(run, "partial", "The result is partial, and says what is missing.")
@@ -168,7 +171,7 @@ fn execution_effects(change: &Change<'_>) -> Effects {
         .either("In a test run, the manager waits **{now}** for a result, not {before}.")
         .spoiling_parts(&["split", "rows-return"]);
     let rows = Effect::new("rows", ASKS, LATE_QUERY, Figure::metric("bytes", BYTES), tell_bytes);
-    if change.keywords("execution")[1] == "sequential" {
+    if change.choice_keywords("execution")[1] == "sequential" {
         let text = "Early rows narrow later sub-queries: a test run sends **{now}**, not {before}.";
         Effects::of([wait, rows.better(text)])
             .or_gain("Only simplicity: the engine waits for one source at a time.")
@@ -197,16 +200,17 @@ fn tell_bytes(run: &Played<'_>) -> Outcome {
 }
 
 fn tell_wrong(run: &Played<'_>) -> Outcome {
-    if run.value() == Some(0.0) {
+    if run.figure_value() == Some(0.0) {
         return received(run, "right", "The result equals that of a single database.");
     }
     received(run, "wrong", "The result is wrong, and carries no warning.")
 }
 
 fn format_effects(change: &Change<'_>) -> Effects {
-    let wrong = Effect::new("wrong", ASKS, LATE_QUERY, Figure::broken("equal"), tell_wrong)
-        .worse("The engine takes one feed's cents for dollars, so **the result is wrong**.")
-        .better("The engine reads every price in its true unit, so **the result is right**.");
+    let wrong =
+        Effect::new("wrong", ASKS, LATE_QUERY, Figure::guarantee_broken("equal"), tell_wrong)
+            .worse("The engine takes one feed's cents for dollars, so **the result is wrong**.")
+            .better("The engine reads every price in its true unit, so **the result is right**.");
     let rows = Effect::new("rows", ASKS, LATE_QUERY, Figure::metric("bytes", BYTES), tell_bytes)
         .worse("A CSV file cannot filter: a test run sends **{now}**, not {before}.")
         .better("A SQL database can filter: a test run sends **{now}**, not {before}.");
@@ -220,7 +224,7 @@ fn format_picture(_: &Values) -> Picture {
     let columns = |_: &Values| {
         vec![
             Column::new("rows", "Sent by sources", LATE_QUERY, 1, Figure::metric("bytes", BYTES)),
-            Column::new("wrong", "Wrong results", LATE_QUERY, 1, Figure::broken("equal"))
+            Column::new("wrong", "Wrong results", LATE_QUERY, 1, Figure::guarantee_broken("equal"))
                 .with_failure_demo(|it| it > 0.0, ASKS, tell_wrong),
         ]
     };
@@ -243,9 +247,9 @@ fn freshness_effects(change: &Change<'_>) -> Effects {
     // The data is as old as the run until its first update, and this age is between the bounds.
     let age_us = (low + ((high - low) / 2).min(2_000_000)).cast_unsigned();
     let delay = values.span("delay").0;
-    let stale = Figure::metric("stale", Unit::Number).more_is_better();
+    let stale = Figure::metric("stale", FigureUnit::Number).more_is_better();
     let tell = |run: &Played<'_>| {
-        if run.value() == Some(0.0) {
+        if run.figure_value() == Some(0.0) {
             return received(run, "no warning", "The result carries no warning.");
         }
         received(run, "stale", "The result is marked stale.")

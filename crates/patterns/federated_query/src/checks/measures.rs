@@ -99,7 +99,7 @@ pub(crate) fn theory(it: &Federation) -> Vec<TheoreticalMean> {
     let (n, m) = (it.relevant_sources().len() as u32, it.work.as_ms());
     // `legs` is the number of one-way network delays that add to the latency. The query and its
     // result take two. Parallel sub-queries add two in total. Sequential sub-queries add two each.
-    let (mean, legs, source) = match it.execution {
+    let (mean, legs, derivation) = match it.execution {
         Execution::Parallel => {
             let harmonic: f64 = (1..=n).map(|k| 1.0 / f64::from(k)).sum();
             (m * harmonic, 4.0, text::LONGEST)
@@ -107,7 +107,7 @@ pub(crate) fn theory(it: &Federation) -> Vec<TheoreticalMean> {
         Execution::Sequential => (m * f64::from(n), 2.0 + 2.0 * f64::from(n), text::SUM),
     };
     let mean = mean + legs * it.delay.as_ms();
-    vec![TheoreticalMean { metric: "latency_ms", mean, source }]
+    vec![TheoreticalMean { metric: "latency_ms", mean, derivation }]
 }
 
 /// The sentences that state the values of metrics in verdicts and exercise goals.

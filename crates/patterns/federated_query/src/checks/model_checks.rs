@@ -5,29 +5,33 @@
 
 use super::guarantees::{EQUAL, MISSING_REPORTED, ONCE};
 use lesson::kit::tables::{expect_holds, expect_violation};
-use lesson::{Bounds, TimedBounds, Timers};
+use lesson::{Bounds, TimedBounds, TimerModel};
 use pieces::{ModelChecks, model_checks};
 use sim::Span;
 
 const CALM: TimedBounds = TimedBounds {
     tick: Span::ms(100),
-    ticks: 8,
+    last_tick: 8,
     max_delay_ticks: 0,
     clock_rates: &[],
     fallible_nodes: &[],
-    pauses: 0,
+    max_pauses: 0,
 };
 
 /// The nodes of a feed may crash.
 pub(crate) const CRASHES: Bounds = Bounds {
-    crashes: 2,
-    timers: Timers::DiscreteTime(&TimedBounds { fallible_nodes: &["FA1", "FA2"], ..CALM }),
+    max_crashes: 2,
+    timers: TimerModel::DiscreteTime(&TimedBounds { fallible_nodes: &["FA1", "FA2"], ..CALM }),
     ..Bounds::NO_FAULTS_OR_TIMERS
 };
 
 /// A replica may pause.
 pub(crate) const PAUSE: Bounds = Bounds {
-    timers: Timers::DiscreteTime(&TimedBounds { fallible_nodes: &["P2"], pauses: 1, ..CALM }),
+    timers: TimerModel::DiscreteTime(&TimedBounds {
+        fallible_nodes: &["P2"],
+        max_pauses: 1,
+        ..CALM
+    }),
     ..Bounds::NO_FAULTS_OR_TIMERS
 };
 

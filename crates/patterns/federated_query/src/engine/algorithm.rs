@@ -171,7 +171,7 @@ pub(crate) static RULES: [Rule; 13] = [
         )
     },
     Rule {
-        on: Some(("freshness", "3s")),
+        enabling_setting: Some(("freshness", "3s")),
         ..rule(
             "reject-old",
             FRESH,

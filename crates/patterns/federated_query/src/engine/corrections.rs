@@ -55,7 +55,7 @@ fn resumes_workload(now: &Moment<'_, Federation>) -> bool {
 
 /// The engine used to accept rows from an earlier execution of a query, whatever their keys.
 fn ignores_rows_for_other_keys(now: &Moment<'_, Federation>) -> bool {
-    let Some((_, _, Message::Rows { id, request_checksum, .. })) = now.arrived() else {
+    let Some((_, _, Message::Rows { id, request_checksum, .. })) = now.delivered_message() else {
         return false;
     };
     let running = now.world.node(ENGINE).engine().and_then(|it| it.running.get(&id.query));

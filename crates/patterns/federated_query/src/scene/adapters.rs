@@ -83,7 +83,7 @@ pub(super) fn inset(frame: Rect, passages: &[Passage]) -> Item {
     let (title, border) = if is_wrong {
         ("The adapter takes cents for dollars", Color::Bad)
     } else {
-        ("From the source into the engine", Color::Edge)
+        ("From the source into the engine", Color::ThinLine)
     };
     let area = frame.sub_rect(10.0, 30.0, frame.width - 20.0, frame.height - 34.0);
     let pitch = area.height / passages.len() as f64;
@@ -106,23 +106,24 @@ fn line(index: u8, passage: &Passage, frame: Rect) -> Item {
         (work[0], Some(work[1]), ink),
         (outcome.as_str(), value(1), if *is_wrong { ink } else { *color }),
     ];
-    let mut item = Item::new(format!("passage-{index}"), frame).backdrop();
+    let mut item = Item::new(format!("passage-{index}"), frame).into_backdrop();
     for (column, (title, value, color)) in (0_u8..).zip(cells) {
         let cell = frame.sub_rect((width + GAP) * f64::from(column), 0.0, width, frame.height);
         let outline = Shape::rect(cell, 8.0);
         item = item.shape(match value {
             Some(_) if color == Color::Ink => outline.fill(Color::WALL),
             Some(_) => outline.tinted(color),
-            None => outline.stroke(Color::Edge, 1.5).dash(Dash::Dashed),
+            None => outline.stroke(Color::ThinLine, 1.5).dash(Dash::Dashed),
         });
-        let title = Line::plain(vec![title.to_string()], Color::Soft);
+        let title = Line::plain(vec![title.to_string()], Color::SecondaryText);
         let value = value.map(|it| Line::bold(vec![it.to_string(), "…".to_string()], color));
         let lines: Vec<Line> = [title].into_iter().chain(value).collect();
         item = item.shapes(shapes::lines(cell.grown(-2.0), &lines));
         if column > 0 {
             let (tip, color) = (cell.at(-2.0, cell.height / 2.0), values.as_ref().map(|_| ink));
             let track = Track::from(tip.offset(2.0 - GAP, 0.0)).line_to(tip);
-            let head = Shape::path(tip, "M-6-5l6 5-6 5").stroke(color.unwrap_or(Color::Edge), 1.8);
+            let head =
+                Shape::path(tip, "M-6-5l6 5-6 5").stroke(color.unwrap_or(Color::ThinLine), 1.8);
             item = item.shapes([flow_line(&track, color), head]);
         }
     }

@@ -155,13 +155,17 @@ pub(super) fn scan_state(ctx: &SceneContext<'_>, source: u8) -> StepState {
 /// less than 30 units high gets one line of text instead of two.
 pub(super) fn step(key: &str, frame: Rect, title: Vec<String>, state: StepState) -> Item {
     let outline = Shape::rect(frame, 8.0);
-    let dashed = outline.clone().stroke(Color::Edge, 1.5).dash(Dash::Dashed);
+    let dashed = outline.clone().stroke(Color::ThinLine, 1.5).dash(Dash::Dashed);
     let face = frame.sub_rect(3.0, 2.0, frame.width - 6.0, frame.height - 4.0);
     let is_flat = frame.height < 30.0;
     let (outline, value) = match state {
         StepState::Idle => (dashed, None),
-        StepState::Waiting => (dashed, Some(Line::state("waiting", Color::Soft, Sign::Wait))),
-        StepState::Unused(why) => (dashed, Some(Line::plain(vec![why.into()], Color::Soft))),
+        StepState::Waiting => {
+            (dashed, Some(Line::state("waiting", Color::SecondaryText, Sign::Wait)))
+        }
+        StepState::Unused(why) => {
+            (dashed, Some(Line::plain(vec![why.into()], Color::SecondaryText)))
+        }
         StepState::Missing => {
             let value = Line::state("missing", Color::Bad, Sign::Cross);
             (outline.tinted(Color::Bad).dash(Dash::Dashed), Some(value))
@@ -179,7 +183,7 @@ pub(super) fn step(key: &str, frame: Rect, title: Vec<String>, state: StepState)
             (outline, Some(Line::bold(output, color)))
         }
     };
-    let title = Line::plain(title, Color::Soft);
+    let title = Line::plain(title, Color::SecondaryText);
     let content: Vec<Line> = [title].into_iter().chain(value.filter(|_| !is_flat)).collect();
     Item::new(key, frame).shape(outline).shapes(shapes::lines(face, &content))
 }
@@ -193,8 +197,14 @@ fn copy_cylinder(ctx: &SceneContext<'_>, source: u8) -> Item {
         .map(|(_, it)| it)
         .min_by_key(|it| it.as_of);
     let Some(copy) = oldest else {
-        let empty = Line::plain(vec!["no copy yet".into(), "no copy".into()], Color::Soft);
-        return shapes::cylinder(&key, frame, 0.0, CylinderStyle::dashed(Color::Edge), &[empty]);
+        let empty = Line::plain(vec!["no copy yet".into(), "no copy".into()], Color::SecondaryText);
+        return shapes::cylinder(
+            &key,
+            frame,
+            0.0,
+            CylinderStyle::dashed(Color::ThinLine),
+            &[empty],
+        );
     };
     let mut content = sources::content(ctx, source, copy.version as usize);
     let is_misread = ctx.lesson.misread_feed() == Some(source);
@@ -207,7 +217,7 @@ fn copy_cylinder(ctx: &SceneContext<'_>, source: u8) -> Item {
         (CylinderStyle::stale(), [Line::bold(content, Color::Bad), Line::bold(age, Color::Bad)])
     } else {
         let style = CylinderStyle::new(ctx.color(source), Color::Ink);
-        (style, [Line::plain(content, Color::Ink), Line::bold(age, Color::Soft)])
+        (style, [Line::plain(content, Color::Ink), Line::bold(age, Color::SecondaryText)])
     };
     shapes::cylinder(&key, frame, 0.0, style, &lines)
         .children(is_stale.then(|| shapes::warning(frame)))
@@ -215,9 +225,10 @@ fn copy_cylinder(ctx: &SceneContext<'_>, source: u8) -> Item {
 
 /// Returns a line along which rows flow. It is solid if `color` is given, and dashed otherwise.
 pub(super) fn flow_line(track: &Track, color: Option<Color>) -> Shape {
-    let line = track.trail(1.0, Color::Edge);
-    color
-        .map_or(line.clone().stroke(Color::Edge, 1.5).dash(Dash::Dashed), |it| line.stroke(it, 2.2))
+    let line = track.trail(1.0, Color::ThinLine);
+    color.map_or(line.clone().stroke(Color::ThinLine, 1.5).dash(Dash::Dashed), |it| {
+        line.stroke(it, 2.2)
+    })
 }
 
 fn scan_to_join(ctx: &SceneContext<'_>, source: u8) -> Track {
@@ -243,7 +254,7 @@ fn join_to_sum(ctx: &SceneContext<'_>, color: Option<Color>) -> [Shape; 2] {
     let head = Shape::path(end, "M-5 6l5-6 5 6").rotated(degrees);
     [
         flow_line(&Track::from(start).line_to(end), color),
-        head.stroke(color.unwrap_or(Color::Edge), 1.8),
+        head.stroke(color.unwrap_or(Color::ThinLine), 1.8),
     ]
 }
 

@@ -8,7 +8,7 @@ use super::{INSET, SceneContext};
 use crate::Execution;
 use crate::engine::message::Why;
 use crate::text::{PORTFOLIO, short_duration};
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, things};
 use sim::Span;
 
@@ -60,7 +60,7 @@ fn time_label(ctx: &SceneContext<'_>, timeline: &Timeline<'_>) -> (String, Color
 
 /// Returns a one-line summary of the inset.
 pub(super) fn summary(ctx: &SceneContext<'_>) -> (String, Color) {
-    let Some(timeline) = &ctx.timeline else { return (String::new(), Color::Soft) };
+    let Some(timeline) = &ctx.timeline else { return (String::new(), Color::SecondaryText) };
     let (label_text, color) = time_label(ctx, timeline);
     match sequential_total(timeline) {
         _ if timeline.attempts.is_empty() => ("No source was asked".to_string(), color),
@@ -89,8 +89,8 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     };
     let plot = Plot { area, span: Span(span) };
     let axes = [area.at(0.0, -2.0), area.at(0.0, area.height), area.at(area.width, area.height)];
-    let mut inset = things::titled_panel(INSET, frame, "Time of each sub-query", Color::Edge)
-        .shape(Shape::line(&axes).stroke(Color::Edge, 1.0));
+    let mut inset = things::titled_panel(INSET, frame, "Time of each sub-query", Color::ThinLine)
+        .shape(Shape::line(&axes).stroke(Color::ThinLine, 1.0));
 
     // Portfolio databases share a row, in which each has a thin bar.
     let color = |part: usize| ctx.color(lesson.split.parts[part].query.source);
@@ -107,7 +107,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
         let name = lesson.source_name(source);
         let name = if lesson.portfolios().contains(&source) { PORTFOLIO } else { &name };
         let at = Point::new(area.x - 7.0, y + pitch * 0.25 + 3.0);
-        let ink = if parts.is_empty() { Color::Soft } else { row_color };
+        let ink = if parts.is_empty() { Color::SecondaryText } else { row_color };
         inset = inset.shape(plain(at, name, Anchor::End, ink).bold());
     }
     let Some(timeline) = &ctx.timeline else { return inset };
@@ -116,10 +116,12 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     for attempt in timeline.attempts.iter().filter(|_| sequential_total(timeline).is_some()) {
         let after = Span(before.0 + attempt.latency().0);
         let sequential = plot.bar(lane(attempt), before, after);
-        let outline =
-            Shape::rect(sequential, 3.0).hollow().stroke(Color::Soft, 1.0).dash(Dash::Dashed);
+        let outline = Shape::rect(sequential, 3.0)
+            .hollow()
+            .stroke(Color::SecondaryText, 1.0)
+            .dash(Dash::Dashed);
         let key = format!("ghost-{}", attempt.id.sub_query);
-        inset = inset.child(Item::new(key, sequential).shape(outline).backdrop());
+        inset = inset.child(Item::new(key, sequential).shape(outline).into_backdrop());
         before = after;
     }
     let bars = timeline
@@ -152,13 +154,13 @@ fn bar(ctx: &SceneContext<'_>, timeline: &Timeline<'_>, attempt: &Attempt, frame
     let overlaps = |it: &Attempt| {
         it.id.sub_query == id.sub_query && it.id.attempt > id.attempt && it.start < attempt.end
     };
-    let fits = |label_text: &&String| text::width(label_text, MIN_SIZE) + 2.0 <= frame.width;
-    let is_legible = frame.height >= MIN_SIZE && !timeline.attempts.iter().any(overlaps);
+    let fits = |label_text: &&String| text::width(label_text, MIN_FONT_SIZE) + 2.0 <= frame.width;
+    let is_legible = frame.height >= MIN_FONT_SIZE && !timeline.attempts.iter().any(overlaps);
     let label = wordings.iter().find(fits).filter(|_| is_legible);
     let label =
         label.map(|it| Item::of_text("time", fitted(frame.center(), &[it], frame.width, ink)));
     let key = format!("bar-{}-{}-{}", id.query, id.sub_query, id.attempt);
-    Item::new(key, frame).shape(outline).children(label).backdrop()
+    Item::new(key, frame).shape(outline).children(label).into_backdrop()
 }
 
 /// Returns the labeled vertical lines: one at the query's elapsed time, and one at the end of the
@@ -171,19 +173,25 @@ fn time_markers(ctx: &SceneContext<'_>, timeline: &Timeline<'_>, plot: Plot) -> 
     // Labels are placed from right to left. Reserve room on the left for the current-time label, so
     // that the label of the sequential total cannot crowd it out.
     let reserved =
-        sequential_total(timeline).map_or(0.0, |_| 8.0 + text::width(&now_label.0, MIN_SIZE));
+        sequential_total(timeline).map_or(0.0, |_| 8.0 + text::width(&now_label.0, MIN_FONT_SIZE));
     let mut start = frame.x + 8.0 + reserved;
     let mut item = |key: &str, time: Span, (label_text, color): (String, Color)| {
-        let (x, width) = (plot.x(time), text::width(&label_text, MIN_SIZE));
+        let (x, width) = (plot.x(time), text::width(&label_text, MIN_FONT_SIZE));
         let center = Point::new(x.max(start + width / 2.0).min(end - width / 2.0), y);
         (start, end) = (frame.x + 8.0, center.x - width / 2.0 - 8.0);
         let line = Rect::new(x - 0.75, area.y - 3.0, 1.5, area.height + 5.0);
         let label = plain(center, &label_text, Anchor::Middle, color);
-        let label = if color == Color::Soft { label } else { label.bold() };
-        Item::new(key, frame).shapes([Shape::rect(line, 0.0).solid(color), label]).backdrop()
+        let label = if color == Color::SecondaryText { label } else { label.bold() };
+        Item::new(key, frame)
+            .shapes([Shape::rect(line, 0.0).fill_without_stroke(color), label])
+            .into_backdrop()
     };
     let sequential = sequential_total(timeline).map(|total| {
-        item("one-by-one", total, (format!("one by one: {}", short_duration(total)), Color::Soft))
+        item(
+            "one-by-one",
+            total,
+            (format!("one by one: {}", short_duration(total)), Color::SecondaryText),
+        )
     });
     sequential.into_iter().chain([item("now", timeline.elapsed, now_label)]).collect()
 }

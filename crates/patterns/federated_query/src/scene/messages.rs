@@ -28,7 +28,7 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
         let is_busy = ends.any(|ends| ends == [from, to] || ends == [to, from]);
         let attempt = attempts.iter().rfind(|it| from == ENGINE && it.to == to);
         if ctx.shot.is_cut(from, to) {
-            scene.add_cut(&key, &layout.track(lesson, from, to));
+            scene.add_cut_link(&key, &layout.track(lesson, from, to));
         } else if attempt.is_some_and(|it| it.why != Why::First && it.outcome == Outcome::Rows) {
             scene.add(layout.track(lesson, from, to).solid_item(key, Color::Answer));
         } else if usual == Some(to) || is_busy || attempt.is_some() {
@@ -51,11 +51,12 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
         for number in 1..lesson.replicas {
             let (key, arrow) = (format!("arrow-{source}-{number}"), layout.arrow(source, number));
             if ctx.shot.is_cut(lesson.replica(source, 0), lesson.replica(source, number)) {
-                scene.add_cut(&key, &arrow);
+                scene.add_cut_link(&key, &arrow);
             } else {
-                let head = Shape::path(arrow.at(1.0), "M7-4l-6 4 6 4").stroke(Color::Edge, 1.5);
+                let head = Shape::path(arrow.at(1.0), "M7-4l-6 4 6 4").stroke(Color::ThinLine, 1.5);
                 let mut item = arrow.dotted_item(key);
-                item.shapes = vec![arrow.trail(1.0, Color::Edge).stroke(Color::Edge, 1.5), head];
+                item.shapes =
+                    vec![arrow.trail(1.0, Color::ThinLine).stroke(Color::ThinLine, 1.5), head];
                 scene.add(item);
             }
         }
@@ -113,7 +114,7 @@ fn next_copy(ctx: &SceneContext<'_>) -> Option<Item> {
     let label = format!("next copy in {}", format::seconds(Span(remaining_us)));
     let lane = ctx.layout.label_position(ctx.lesson.last_feed(), ctx.lesson.replicas.min(2) - 1);
     let center = lane.offset(0.0, ctx.layout.pick([-16.0, -14.0, 8.0]));
-    Some(Item::of_text("next-copy", plain(center, &label, Anchor::Middle, Color::Soft)))
+    Some(Item::of_text("next-copy", plain(center, &label, Anchor::Middle, Color::SecondaryText)))
 }
 
 pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
@@ -142,7 +143,7 @@ pub(super) fn add_message(
     match message {
         Message::Sold { .. } => scene.send(flight, track, content),
         Message::Replicate { .. } => {
-            scene.add_absorbed_message(flight, track, content.colored(Color::Soft))
+            scene.add_absorbed_message(flight, track, content.colored(Color::SecondaryText))
         }
         Message::TooOld { .. } => {
             scene.add_absorbed_message(flight, track, content.colored(Color::Bad))

@@ -47,7 +47,7 @@ use timeline::Timeline;
 /// The cues that a chapter uses to select what is shown.
 pub(super) mod cue {
     /// Replaces the overview with the close-up, except in the narrow layout.
-    pub(crate) const CLOSE_UP: &str = lesson::SceneOptions::CLOSE_UP;
+    pub(crate) const CLOSE_UP: &str = lesson::SceneOptions::CLOSE_UP_CUE;
     /// Enlarges the feed whose prices fall, and reduces the other sources to outlines.
     pub(crate) const FEED: &str = "feed";
     /// Enlarges the table of holdings, and shows how many rows it has.
@@ -96,7 +96,7 @@ pub(super) fn draw(lesson: &Federation, shot: &Shot<'_, Federation>, room: Room)
     }
     let verdict = status_line::verdict(&ctx, shown.as_ref());
     scene.summary = ctx.summary(shown.as_ref(), &verdict.0);
-    scene.verdict = Some(verdict);
+    scene.verdict_line = Some(verdict);
     Some(scene)
 }
 

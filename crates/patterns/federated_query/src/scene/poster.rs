@@ -16,13 +16,13 @@ pub(in super::super) fn poster(shot: &Shot<'_, Federation>) -> Vec<Item> {
     });
     let Some((expected, paid, age)) = sale else { return Vec::new() };
     let screen = shapes::laptop("screen", Rect::new(26.0, 22.0, 130.0, 84.0)).shapes([
-        Shape::label(Point::new(91.0, 54.0), price(expected), 22.0).fill(Color::Bad),
-        Shape::label(Point::new(91.0, 80.0), format!("{} old", seconds(age)), 14.0)
+        Shape::centered_label(Point::new(91.0, 54.0), price(expected), 22.0).fill(Color::Bad),
+        Shape::centered_label(Point::new(91.0, 80.0), format!("{} old", seconds(age)), 14.0)
             .fill(Color::Bad),
     ]);
     let real = Item::new("real", Rect::new(180.0, 36.0, 124.0, 60.0)).shapes([
-        Shape::text(Point::new(184.0, 64.0), price(paid), 26.0).bold().fit(118.0),
-        Shape::text(Point::new(184.0, 85.0), "is the real price", 14.0).fill(Color::Soft),
+        Shape::text(Point::new(184.0, 64.0), price(paid), 26.0).bold().shrink_text_to_fit(118.0),
+        Shape::text(Point::new(184.0, 85.0), "is the real price", 14.0).fill(Color::SecondaryText),
     ]);
     vec![screen, real]
 }

@@ -7,7 +7,7 @@ use super::shapes::plain;
 use super::{INSET, SceneContext, cue};
 use crate::engine::cast::{ENGINE, MANAGER};
 use crate::engine::message::Note;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, things};
 use sim::{LocalTime, Span};
 
@@ -68,7 +68,7 @@ impl<'s> PriceChart<'s> {
     }
 
     fn ink(&self) -> Color {
-        if self.has_missed_jump { Color::Bad } else { Color::Soft }
+        if self.has_missed_jump { Color::Bad } else { Color::SecondaryText }
     }
 
     fn gap(&self) -> String {
@@ -86,14 +86,15 @@ impl<'s> PriceChart<'s> {
 
     pub(super) fn inset(&self, frame: Rect) -> Item {
         let title = format!("Price of {}", self.symbol);
-        things::titled_panel(INSET, frame, &title, Color::Edge).child(self.chart(frame))
+        things::titled_panel(INSET, frame, &title, Color::ThinLine).child(self.chart(frame))
     }
 
     /// Returns the chart without a border and a title.
     pub(super) fn chart(&self, frame: Rect) -> Item {
         let labels = [(self.holder, self.copied), ("live", self.live())];
         let labels = labels.map(|(name, cents)| format!("{name} {}", price(cents)));
-        let margin = labels.iter().map(|it| text::width(it, MIN_SIZE)).fold(0.0, f64::max) + 32.0;
+        let margin =
+            labels.iter().map(|it| text::width(it, MIN_FONT_SIZE)).fold(0.0, f64::max) + 32.0;
         let area = frame.sub_rect(14.0, 40.0, frame.width - margin, frame.height - 74.0);
         let prices = || self.steps.iter().map(|(_, cents)| *cents).chain([self.copied]);
         let top = prices().fold(self.copied + self.copied / 100, i64::max);
@@ -123,14 +124,15 @@ impl<'s> PriceChart<'s> {
         let axis = [area.at(0.0, area.height + 10.0), area.at(area.width, area.height + 10.0)];
         let foot = frame.at(14.0, frame.height - 13.0);
         let age = format!("The {} is {} old", self.holder, seconds(self.age));
-        Item::new("chart", frame).backdrop().shapes([
-            Shape::polygon(&[&line[..], &flat[1..]].concat()).solid(self.ink().tint()),
-            Shape::line(&axis).stroke(Color::Edge, 1.0),
+        Item::new("chart", frame).into_backdrop().shapes([
+            Shape::polygon(&[&line[..], &flat[1..]].concat())
+                .fill_without_stroke(self.ink().tint()),
+            Shape::line(&axis).stroke(Color::ThinLine, 1.0),
             Shape::line(&line).stroke(self.color, 2.5),
             Shape::line(&flat).stroke(self.ink(), 2.0).dash(Dash::Dashed),
             label(&labels[0], flat[0].y - shift, self.ink()),
             label(&labels[1], y(self.live()) + shift, self.color),
-            plain(foot, &age, Anchor::Start, Color::Soft),
+            plain(foot, &age, Anchor::Start, Color::SecondaryText),
             plain(frame.at(frame.width - 12.0, 16.0), &self.gap(), Anchor::End, self.ink()).bold(),
         ])
     }
@@ -145,12 +147,12 @@ pub(super) fn before_copy(ctx: &SceneContext<'_>) -> Option<Item> {
         .filter(|_| ctx.is_central() && lesson.reads_prices())?;
     let (symbol, live) = ctx.quote(feed, primary.ticks.len())?;
     let center = frame.center().offset(0.0, 4.0);
-    let prices = Item::new("live", frame).backdrop().shapes([
-        Shape::label(center, format!("live {}", price(live)), 20.0).fill(ctx.color(feed)),
-        plain(center.offset(0.0, 26.0), "no copy yet", Anchor::Middle, Color::Soft),
+    let prices = Item::new("live", frame).into_backdrop().shapes([
+        Shape::centered_label(center, format!("live {}", price(live)), 20.0).fill(ctx.color(feed)),
+        plain(center.offset(0.0, 26.0), "no copy yet", Anchor::Middle, Color::SecondaryText),
     ]);
     Some(
-        things::titled_panel(INSET, frame, &format!("Price of {symbol}"), Color::Edge)
+        things::titled_panel(INSET, frame, &format!("Price of {symbol}"), Color::ThinLine)
             .child(prices),
     )
 }

@@ -109,7 +109,7 @@ impl<'s> ShownResult<'s> {
         let highlight = read.and_then(highlight).filter(|it| !is_stale || *it == Color::Warn);
         let is_misread = answer.reads_of(index).any(|it| lesson.misread_feed() == Some(it.source));
         Row {
-            color: read.map_or(Color::Edge, |it| ctx.color(it.source)),
+            color: read.map_or(Color::ThinLine, |it| ctx.color(it.source)),
             name,
             detail,
             value,

@@ -7,7 +7,7 @@ use super::{SceneContext, format};
 use crate::Federation;
 use crate::engine::cast::{ENGINE, MANAGER};
 use crate::engine::queries::Question;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, DeliveryProgress, Item, Rect, Scene, Shape, Sign};
 use lesson::kit::words::dollars;
 
@@ -19,12 +19,12 @@ const ROWS: u8 = 3;
 /// Returns the screen. In free play, the total is an item of its own, so that it can be clicked.
 pub(super) fn items<'s>(ctx: &SceneContext<'s>, shown: Option<&ShownResult<'s>>) -> Vec<Item> {
     let mut screen = screen(ctx, shown);
-    let is_live = ctx.shot.has_cue(lesson::live::CUE);
+    let is_live = ctx.shot.has_cue(lesson::live::LIVE_SCENE_CUE);
     let Some(total) = screen.children.pop_if(|it| is_live && it.key == "total") else {
         return vec![screen];
     };
     screen.bounds.height = total.bounds.y - screen.bounds.y;
-    vec![screen, total.part_of(MANAGER)]
+    vec![screen, total.with_click_node(MANAGER)]
 }
 
 fn screen<'s>(ctx: &SceneContext<'s>, shown: Option<&ShownResult<'s>>) -> Item {
@@ -33,18 +33,19 @@ fn screen<'s>(ctx: &SceneContext<'s>, shown: Option<&ShownResult<'s>>) -> Item {
     let count = if layout.is_narrow() { 1 } else { ROWS };
     let foot = layout.pick([42.0, 31.0, 23.0]);
     let foot = frame.sub_rect(14.0, frame.height - foot, frame.width - 28.0, foot - 1.0);
-    let mut screen = shapes::laptop("screen", frame).part_of(MANAGER);
+    let mut screen = shapes::laptop("screen", frame).with_click_node(MANAGER);
     let wordings = question(ctx.lesson);
     if !layout.is_narrow() {
         let title = text::first_fitting(&wordings, 14.0, foot.width);
         let rule = Shape::line(&[foot.at(0.0, 0.0), foot.at(foot.width, 0.0)]);
         let title = Shape::text(line(0.0).at(8.0, -10.0), title, 14.0).bold();
-        screen = screen.shapes([title, rule.stroke(Color::Edge, 1.0)]);
+        screen = screen.shapes([title, rule.stroke(Color::ThinLine, 1.0)]);
     }
     let Some(shown) = shown else {
         let blank = |row: u8| {
             let line = line(f64::from(row));
-            Shape::rect(Rect::around(line.center(), foot.width, 12.0), 6.0).solid(Color::METAL)
+            Shape::rect(Rect::around(line.center(), foot.width, 12.0), 6.0)
+                .fill_without_stroke(Color::METAL)
         };
         let blanks = Item::new("blank", line(0.0).union(line(f64::from(count - 1))));
         let blanks = if layout.is_narrow() {
@@ -61,7 +62,8 @@ fn screen<'s>(ctx: &SceneContext<'s>, shown: Option<&ShownResult<'s>>) -> Item {
         0 => rows.is_empty().then(|| "no rows".to_string()),
         _ => Some(format!("{more} more")),
     };
-    let rest = rest.map(|it| plain(line(3.0).at(17.0, 8.0), &it, Anchor::Start, Color::Soft));
+    let rest =
+        rest.map(|it| plain(line(3.0).at(17.0, 8.0), &it, Anchor::Start, Color::SecondaryText));
     screen
         .children(warning(ctx, shown, line(0.0)))
         .children((first..).zip(&rows).map(|(at, it)| row(at, it, line(f64::from(at)))))
@@ -95,7 +97,7 @@ pub(super) fn warning(
     };
     let wordings = [format!("Warning: {label}"), label];
     Some(Item::new("warning", frame).shapes([
-        Shape::rect(frame, 5.0).solid(Color::Bad),
+        Shape::rect(frame, 5.0).fill_without_stroke(Color::Bad),
         shapes::fitted(frame.center(), &wordings, frame.width - 8.0, Color::TextOnFill),
     ]))
 }
@@ -119,11 +121,15 @@ pub(super) fn add_stale_tags<'s>(
         let line = line(ctx, f64::from(index));
         let frame = line.sub_rect(line.width + 16.0, 0.0, 48.0, line.height);
         if scene.items.iter().all(|it| it.is_backdrop || !it.bounds.overlaps(frame)) {
-            scene.add(Item::new(format!("stale-{index}"), frame).shapes([
-                Shape::path(frame.at(1.0, frame.height / 2.0), "M0-6l-9 6 9 6z").solid(Color::Bad),
-                Shape::rect(frame, 4.0).solid(Color::Bad),
-                Shape::label(frame.center(), "stale", MIN_SIZE).fill(Color::TextOnFill),
-            ]));
+            scene.add(
+                Item::new(format!("stale-{index}"), frame).shapes([
+                    Shape::path(frame.at(1.0, frame.height / 2.0), "M0-6l-9 6 9 6z")
+                        .fill_without_stroke(Color::Bad),
+                    Shape::rect(frame, 4.0).fill_without_stroke(Color::Bad),
+                    Shape::centered_label(frame.center(), "stale", MIN_FONT_SIZE)
+                        .fill(Color::TextOnFill),
+                ]),
+            );
         }
     }
 }
@@ -159,7 +165,7 @@ fn question(lesson: &Federation) -> [String; 2] {
 /// Draws one row of the result: its name, a detail, its value and the age of its data. If the frame
 /// is too narrow, the detail is dropped first and then the age.
 fn row(index: u8, row: &Row, frame: Rect) -> Item {
-    let width = |label: &str| text::width(label, MIN_SIZE);
+    let width = |label: &str| text::width(label, MIN_FONT_SIZE);
     let at = |x: f64| frame.at(x, frame.height / 2.0);
     let emphasized = |shape: Shape| row.highlight.map_or(shape.clone(), |it| shape.fill(it).bold());
     let (left, right) = (21.0 + width(&row.name), frame.width - 6.0);
@@ -168,17 +174,21 @@ fn row(index: u8, row: &Row, frame: Rect) -> Item {
     let detail_end = value_end - width(&row.value).max(52.0) - 7.0;
     let age = age.map(|age| {
         let wordings = format::age(age);
-        let label = text::first_fitting(&wordings, MIN_SIZE, AGE_WIDTH - 4.0);
-        emphasized(plain(at(right), label, Anchor::End, Color::Soft))
+        let label = text::first_fitting(&wordings, MIN_FONT_SIZE, AGE_WIDTH - 4.0);
+        emphasized(plain(at(right), label, Anchor::End, Color::SecondaryText))
     });
     let has_detail = !row.detail.is_empty() && left + width(&row.detail) <= detail_end;
     Item::new(format!("row-{index}"), frame)
         .shapes([
-            Shape::rect(frame, 5.0).solid(row.highlight.map_or(Color::Panel, Color::tint)),
-            Shape::rect(Rect::around(at(8.5), 5.0, 13.0), 2.0).solid(row.color),
+            Shape::rect(frame, 5.0)
+                .fill_without_stroke(row.highlight.map_or(Color::Panel, Color::tint)),
+            Shape::rect(Rect::around(at(8.5), 5.0, 13.0), 2.0).fill_without_stroke(row.color),
             emphasized(plain(at(17.0), &row.name, Anchor::Start, Color::Ink).bold()),
         ])
-        .shapes(has_detail.then(|| plain(at(detail_end), &row.detail, Anchor::End, Color::Soft)))
+        .shapes(
+            has_detail
+                .then(|| plain(at(detail_end), &row.detail, Anchor::End, Color::SecondaryText)),
+        )
         .shape(emphasized(plain(at(value_end), &row.value, Anchor::End, Color::Ink)))
         .shapes(age)
 }
@@ -189,9 +199,11 @@ pub(super) fn waiting(ctx: &SceneContext<'_>, frame: Rect) -> Item {
     let is_waiting = ctx.manager().is_some_and(|it| !it.open.is_empty());
     let label = if is_waiting { "waiting" } else { "no result yet" };
     Item::new(label, frame)
-        .shape(plain(start, "Result", Anchor::Start, Color::Soft))
-        .shape(plain(end, label, Anchor::End, Color::Soft))
-        .shapes(is_waiting.then(|| Sign::Wait.shape(end.offset(-62.0, 0.0), Color::Soft, 0.9)))
+        .shape(plain(start, "Result", Anchor::Start, Color::SecondaryText))
+        .shape(plain(end, label, Anchor::End, Color::SecondaryText))
+        .shapes(
+            is_waiting.then(|| Sign::Wait.shape(end.offset(-62.0, 0.0), Color::SecondaryText, 0.9)),
+        )
 }
 
 pub(super) fn total(shown: &ShownResult<'_>, frame: Rect, size: f64) -> Item {
@@ -212,12 +224,13 @@ pub(super) fn total(shown: &ShownResult<'_>, frame: Rect, size: f64) -> Item {
         [_, partial, _] if !answer.missing.is_empty() => (partial, Color::Warn),
         [whole, ..] => (whole, Color::Ink),
     };
-    let max_width = frame.width - text::width(label, MIN_SIZE) - 4.0;
-    let value = text::first_fitting(&wordings, MIN_SIZE, max_width);
-    let value = Shape::label(start.offset(frame.width, 0.0), value, size).anchor(Anchor::End);
+    let max_width = frame.width - text::width(label, MIN_FONT_SIZE) - 4.0;
+    let value = text::first_fitting(&wordings, MIN_FONT_SIZE, max_width);
+    let value =
+        Shape::centered_label(start.offset(frame.width, 0.0), value, size).anchor(Anchor::End);
     let label = match ink {
-        Color::Ink => plain(start, label, Anchor::Start, Color::Soft),
+        Color::Ink => plain(start, label, Anchor::Start, Color::SecondaryText),
         _ => plain(start, label, Anchor::Start, ink).bold(),
     };
-    Item::new("total", frame).shapes([label, value.fit(max_width).fill(ink)])
+    Item::new("total", frame).shapes([label, value.shrink_text_to_fit(max_width).fill(ink)])
 }

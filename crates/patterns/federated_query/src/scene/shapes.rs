@@ -1,7 +1,7 @@
 //! Draws the shapes that several parts of the scene share: text that fits a given width, database
 //! cylinders, the warning sign on stale data, and the laptop.
 
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
 
 /// Minimum height of a line of text.
@@ -14,12 +14,19 @@ pub(super) fn fitted<S: AsRef<str>>(
     max_width: f64,
     ink: Color,
 ) -> Shape {
-    Shape::label(center, text::first_fitting(wordings, MIN_SIZE, max_width), MIN_SIZE).fill(ink)
+    Shape::centered_label(
+        center,
+        text::first_fitting(wordings, MIN_FONT_SIZE, max_width),
+        MIN_FONT_SIZE,
+    )
+    .fill(ink)
 }
 
 /// Returns regular text that is centered vertically on `at`.
 pub(super) fn plain(at: Point, content: &str, anchor: Anchor, ink: Color) -> Shape {
-    Shape::text(at.offset(0.0, 0.36 * MIN_SIZE), content, MIN_SIZE).anchor(anchor).fill(ink)
+    Shape::text(at.offset(0.0, 0.36 * MIN_FONT_SIZE), content, MIN_FONT_SIZE)
+        .anchor(anchor)
+        .fill(ink)
 }
 
 /// A line of text in a box or a cylinder.
@@ -48,8 +55,8 @@ impl Line {
     fn shapes(&self, center: Point, max_width: f64) -> Vec<Shape> {
         // Text is measured as bold. Regular text is narrower, so allow it slightly more room.
         let max_width = if self.is_bold { max_width } else { max_width / 0.96 };
-        let content = text::first_fitting(&self.wordings, MIN_SIZE, max_width);
-        let width = text::width(content, MIN_SIZE);
+        let content = text::first_fitting(&self.wordings, MIN_FONT_SIZE, max_width);
+        let width = text::width(content, MIN_FONT_SIZE);
         let icon = self.icon.filter(|_| width + 16.0 <= max_width);
         let shift = if icon.is_some() && width > 0.0 { 8.0 } else { 0.0 };
         let label = plain(center.offset(shift, 0.0), content, Anchor::Middle, self.ink);
@@ -127,7 +134,7 @@ pub(super) fn cylinder(
 pub(super) fn warning(frame: Rect) -> Item {
     let center = frame.at(4.0, 3.0);
     let sign = Sign::Alert.shape(center, Color::Bad, 0.8).fill(Color::Panel);
-    Item::new("warning", Rect::around(center, 16.0, 16.0)).shape(sign).backdrop()
+    Item::new("warning", Rect::around(center, 16.0, 16.0)).shape(sign).into_backdrop()
 }
 
 /// Returns a laptop whose screen is `frame`. Its base is 7 units high and 6 wider on each side.

@@ -38,7 +38,7 @@ fn scene_at_last(query: &str, fact: &str) -> Scene {
 
 /// Returns the text of the items whose keys start with `prefix`, messages included.
 fn item_text(scene: &Scene, prefix: &str) -> String {
-    let layers = scene.layers();
+    let layers = scene.items_back_to_front();
     let texts = layers.iter().filter(|item| item.key.starts_with(prefix)).flat_map(Item::texts);
     texts.map(|text| text.content.replace('\u{a0}', " ")).collect::<Vec<_>>().join(" ")
 }
@@ -179,20 +179,20 @@ fn the_screen_never_shows_a_total_that_the_engine_has_replaced() {
 #[test]
 fn the_verdict_describes_the_last_result() {
     for (id, verdict, color) in [
-        ("rows-return", "Waiting for the result", Color::Soft),
+        ("rows-return", "Waiting for the result", Color::SecondaryText),
         ("join-and-sum", "Complete, data up to 1.6\u{a0}s old", Color::Answer),
         ("stale-result", "Complete, data up to 5.2\u{a0}s old", Color::Warn),
         ("from-the-copy", "Complete, data up to 6.4\u{a0}s old", Color::Warn),
         ("partial-result", "Partial: Feed B is missing", Color::Warn),
     ] {
-        assert_eq!(part_scene(id, Room::Wide).verdict, Some((verdict.to_string(), color)));
+        assert_eq!(part_scene(id, Room::Wide).verdict_line, Some((verdict.to_string(), color)));
     }
 }
 
 #[test]
 fn the_runs_at_the_end_give_a_complete_and_a_wrong_result() {
     let runs = STORY.storyboard().chapters[2].parts.last().expect("a part").run_buttons;
-    let color = |query| scene_at_last(query, "receives-result").verdict.expect("a verdict").1;
+    let color = |query| scene_at_last(query, "receives-result").verdict_line.expect("a verdict").1;
     assert_eq!([color(runs[0].1), color(runs[1].1)], [Color::Answer, Color::Bad]);
     let is_missing = |(.., note): &(_, _, Note)| matches!(note, Note::Missing { .. });
     assert!(!notes::<Federation>(runs[0].1).iter().any(is_missing));

@@ -92,7 +92,7 @@ settings! {
         delay: Span = Param::delay(|_| Value::Span(Span::ms(10))).range(|_| (10, 1_000_000)),
             |it: &Values| it.span("delay");
         /// The legacy way to break a rule, kept for old links. The `off` setting is more general.
-        mistake: Mistake = Param::mistake::<Mistake>().offers_when(mistake_applies),
+        mistake: Mistake = Param::mistake::<Mistake>().options_available_when(mistake_applies),
             |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.
         off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);

@@ -80,7 +80,7 @@ fn asks_again(
     let mut part = market::next_result(run, "from-the-copy", feed, query, price)?;
     part.title = "The manager asks again";
     let has_figures_of_question = (feed.symbol, price.shown) == ("SAGE", 18_000)
-        && run.span(feed.fall, query.asked) == Span::ms(2_600);
+        && run.time_between(feed.fall, query.asked) == Span::ms(2_600);
     if price.origin == Origin::Copy && has_figures_of_question {
         let reason =
             "The query reads only the copy, and the next copy is still more than 3 seconds away.";

@@ -236,10 +236,10 @@ fn rows_return(run: &Run, story: &mut Telling, query: &Query, from: u32) {
 }
 
 fn last_rows(run: &Run, story: &mut Telling, query: &Query) {
-    let times = query.sub_queries.iter().map(|it| run.span(it.sent, it.ended).0);
-    let wait = short_duration(run.span(query.planned, query.answered));
+    let times = query.sub_queries.iter().map(|it| run.time_between(it.sent, it.ended).0);
+    let wait = short_duration(run.time_between(query.planned, query.answered));
     let part = story.part("slowest", query.answered, "The last rows arrive");
-    part.focus(ENGINE).cues(&[LATENCY]).word(wait.clone(), Color::Answer);
+    part.focus(ENGINE).cues(&[LATENCY]).color_word(wait.clone(), Color::Answer);
     match Order::of(run) {
         Order::AtOnce => {
             let is_usual = times.clone().map(|us| (us + 500) / 1_000).eq([34, 34, 30, 32]);
@@ -276,7 +276,7 @@ fn sum<'s>(story: &'s mut Telling, query: &Query) -> Option<&'s mut ToldPart> {
 }
 
 fn join(run: &Run, story: &mut Telling, query: &Query) -> Option<()> {
-    let at_sources = run.span(query.planned, query.answered);
+    let at_sources = run.time_between(query.planned, query.answered);
     let wait = short_duration(query.wait(run));
     let trip = short_duration(rounded_rest(query.wait(run), at_sources));
     let at_sources = short_duration(at_sources);
@@ -284,7 +284,7 @@ fn join(run: &Run, story: &mut Telling, query: &Query) -> Option<()> {
         "The [[manager]] waited {wait}: [[{at_sources}]] for the sources, and {trip} for the trip \
          to the engine and back."
     ));
-    part.word(at_sources, Color::Answer);
+    part.color_word(at_sources, Color::Answer);
     if query.answer.consistency != Consistency::Consistent {
         part.button("Read all prices as of one moment", "moment=common").detail(
             "Each row says how old its price was when the engine read it. The prices come from \

@@ -254,7 +254,7 @@ fn waits_for_primary(
     } else if (replies.count(), query.sub_queries.len()) == (3, 4) {
         part.say(format!(
             "Three sources answer the next query within {}, but the join waits for the fourth.",
-            short_duration(run.span(query.planned, event))
+            short_duration(run.time_between(query.planned, event))
         ));
     } else {
         part.say("In the next query, the join waits for this feed's rows.");

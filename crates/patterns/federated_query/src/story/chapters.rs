@@ -57,14 +57,14 @@ pub(crate) static STORY: Story<Federation> =
         .layout_cues(&[CLOSE_UP, FEED, RESULT]);
 
 const WORDS: &[ColoredWord] = &[
-    ColoredWord::node("manager", Color::Id(3), "M"),
-    ColoredWord::node("central database", Color::Ink, "E"),
-    ColoredWord::node("query engine", Color::Ink, "E"),
-    ColoredWord::node("Portfolio DB", Color::Id(0), "P1"),
-    ColoredWord::node("Feed A", Color::Id(2), "FA1"),
-    ColoredWord::node("Feed B", Color::Id(1), "FB1"),
-    ColoredWord::node("Analytics", Color::Id(4), "R1"),
-    ColoredWord::node("replica", Color::Bad, "FB2"),
+    ColoredWord::for_node("manager", Color::Id(3), "M"),
+    ColoredWord::for_node("central database", Color::Ink, "E"),
+    ColoredWord::for_node("query engine", Color::Ink, "E"),
+    ColoredWord::for_node("Portfolio DB", Color::Id(0), "P1"),
+    ColoredWord::for_node("Feed A", Color::Id(2), "FA1"),
+    ColoredWord::for_node("Feed B", Color::Id(1), "FB1"),
+    ColoredWord::for_node("Analytics", Color::Id(4), "R1"),
+    ColoredWord::for_node("replica", Color::Bad, "FB2"),
     ColoredWord::new("sub-query", Color::Request),
     ColoredWord::new("freshness bound", Color::Warn),
     ColoredWord::new("$180.00", Color::Bad),

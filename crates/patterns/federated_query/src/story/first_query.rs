@@ -36,7 +36,7 @@ fn retry_part(run: &Run, query: &Query) -> Option<ToldPart> {
             bound(run)?
         )
     } else {
-        let wait = short_duration(run.span(sub_query.sent, retry.at));
+        let wait = short_duration(run.time_between(sub_query.sent, retry.at));
         format!(
             "No rows come from the replica of [[{source}]] for {wait}, so the engine asks {next}."
         )
@@ -70,7 +70,7 @@ pub(super) fn slow_copy(run: &Run) -> String {
     let copied = first_note(run, 0, &|note| matches!(note, Note::Copied { .. }));
     match copied.filter(|_| Order::of(run) == Order::OneByOne) {
         Some((event, _)) => {
-            let time = short_duration(run.span(0, event));
+            let time = short_duration(run.time_between(0, event));
             format!("“One by one” slows only the copying, which takes {time}.")
         }
         None => String::new(),

@@ -16,7 +16,7 @@ use lesson::telling::{Telling, ToldPart, intern_all};
 
 /// Returns an amount as a marked word, and gives it `color` in `part`.
 pub(super) fn marked(part: &mut ToldPart, cents: i64, color: Color) -> String {
-    part.word(dollars(cents), color);
+    part.color_word(dollars(cents), color);
     format!("[[{}]]", dollars(cents))
 }
 

@@ -6,7 +6,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::cast::{ENGINE, MANAGER};
 use crate::engine::message::Message;
 use crate::text::short_duration;
-use lesson::telling::Disturbance;
+use lesson::telling::FaultOrRepair;
 use sim::NodeId;
 use sim::fault::MessageFault;
 
@@ -27,60 +27,60 @@ pub(super) const NOUNS: &[(&str, &str)] = &[
     ("Analytics replica", "the Analytics replica"),
 ];
 
-pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
+pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<String> {
     let text = match *fault {
-        Disturbance::Crash(MANAGER) => {
+        FaultOrRepair::Crash(MANAGER) => {
             "The manager loses any result on her screen, and cannot query or sell until her \
              laptop is back."
         }
-        Disturbance::Crash(ENGINE) if is_central(run) => {
+        FaultOrRepair::Crash(ENGINE) if is_central(run) => {
             "Every query goes through this one machine. It loses its copy, and answers nothing \
              until it is back."
         }
-        Disturbance::Crash(ENGINE) => {
+        FaultOrRepair::Crash(ENGINE) => {
             "Every query goes through the engine. It forgets its open queries, but the data is \
              safe at the sources."
         }
-        Disturbance::Crash(_) if run.settings.replicas == 1 && is_central(run) => {
+        FaultOrRepair::Crash(_) if run.settings.replicas == 1 && is_central(run) => {
             "The primary is this source's only machine. The central copy keeps the rows that it \
              has, but gets no newer ones from there."
         }
-        Disturbance::Crash(_) if run.settings.replicas == 1 => {
+        FaultOrRepair::Crash(_) if run.settings.replicas == 1 => {
             "This source has no replica, so no machine is left to serve its sub-queries."
         }
-        Disturbance::Crash(id) if run.settings.replica_of(id) == 0 => {
+        FaultOrRepair::Crash(id) if run.settings.replica_of(id) == 0 => {
             "The primary has the source's live data. A replica keeps its copy, but that copy now \
              ages, because no more updates are sent."
         }
-        Disturbance::Crash(_) => {
+        FaultOrRepair::Crash(_) => {
             "The engine asks replicas first, and is not told of the crash. It notices only when \
              a sub-query gets no reply. A crash does not stop rows that are already on their way."
         }
-        Disturbance::Restart(ENGINE) if is_central(run) => {
+        FaultOrRepair::Restart(ENGINE) if is_central(run) => {
             "It has lost its copy in the crash, so it starts a new one at once."
         }
-        Disturbance::Split(ref side) if run.is_cut_off(MANAGER, ENGINE, event) => {
+        FaultOrRepair::Split(ref side) if run.is_cut_off(MANAGER, ENGINE, event) => {
             return Some(manager_cut_off(run, side));
         }
-        Disturbance::Split(_) if is_central(run) => {
+        FaultOrRepair::Split(_) if is_central(run) => {
             "Queries read the central copy, so they need not cross the cut. A new copy or a sale \
              has to reach the source."
         }
-        Disturbance::Split(ref side) if side.iter().all(|id| is_replicated_primary(run, *id)) => {
+        FaultOrRepair::Split(ref side) if side.iter().all(|id| is_replicated_primary(run, *id)) => {
             "The engine asks replicas first, and this cut spares them. But a cut-off primary \
              cannot update its replica, or answer in its place."
         }
-        Disturbance::Split(_) => {
+        FaultOrRepair::Split(_) => {
             "No sub-query, update or sale crosses the cut. To the engine, a machine on the other \
              side looks as if it had crashed."
         }
-        Disturbance::Command(_, "slow" | "speed") => {
+        FaultOrRepair::Command(_, "slow" | "speed") => {
             "This machine now serves sub-queries at another speed. A join has to wait for its \
              slowest source."
         }
-        Disturbance::Message(_, MessageFault::Deliver) => return None,
-        Disturbance::Message(index, MessageFault::Duplicate) => second_copy(run, index)?,
-        Disturbance::Message(index, _) => missing_message(run, index)?,
+        FaultOrRepair::Message(_, MessageFault::Deliver) => return None,
+        FaultOrRepair::Message(index, MessageFault::Duplicate) => second_copy(run, index)?,
+        FaultOrRepair::Message(index, _) => missing_message(run, index)?,
         _ => return None,
     };
     Some(text.to_string())

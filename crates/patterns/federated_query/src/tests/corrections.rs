@@ -91,7 +91,7 @@ fn the_manager_reports_a_query_that_she_gives_up() {
 #[test]
 fn a_wrong_digest_of_this_version_is_a_mismatch() {
     let is_mismatch =
-        |shared: &str, trace| matches!(compare(shared, trace), DigestMatch::Differs(..));
+        |shared: &str, trace| matches!(compare(shared, trace), DigestMatch::DiffersBetween(..));
     // The first plan was corrected, and the second is a bind join that never changed.
     let traces = ["execution=sequential", "join=bind&rows=1000"].map(|query| (query, run(query)));
     for (query, trace) in &traces {

@@ -73,7 +73,10 @@ fn each_experiment_tells_its_own_point_and_asks_one_question() {
         assert_eq!(told.join(" "), format!("query split {parts} result ending"));
         let questions: Vec<_> = trace.parts.iter().filter_map(|it| it.question.as_ref()).collect();
         let [question] = questions[..] else { panic!("{id}: {questions:?}") };
-        assert!(question.options[question.answer.unwrap().0].starts_with(answer), "{id}");
+        assert!(
+            question.options[question.answer_and_reveal_event.unwrap().0].starts_with(answer),
+            "{id}"
+        );
         assert!(narration(&trace, "ending").contains(ending), "{id}");
     }
 }
@@ -125,7 +128,7 @@ fn the_scene_shows_each_reply_before_and_after_the_engine() {
         let trace = run_experiment(id);
         for room in Room::ALL {
             let scene = view::stage::scene(&trace, trace.last(), room, &SceneOptions::default());
-            let layers = scene.expect("a scene").layers();
+            let layers = scene.expect("a scene").items_back_to_front();
             let texts: Vec<_> = layers.iter().flat_map(Item::texts).collect();
             let shows =
                 |value| texts.iter().any(|it| it.content.replace('\u{a0}', " ").contains(value));

@@ -60,11 +60,11 @@ fn emitters(query: &str, predicate: fn(&Note) -> bool) -> Vec<NodeId> {
 
 /// Returns the id and caption of each story part that occurred.
 fn narrated(trace: &Trace) -> Vec<(&'static str, &str)> {
-    let occurred = trace.parts.iter().filter(|part| part.at.is_some());
+    let occurred = trace.parts.iter().filter(|part| part.trigger_event.is_some());
     occurred.map(|part| (part.name, part.text.as_str())).collect()
 }
 
 /// Returns the event at which the story part with this id occurred.
 fn part_event(trace: &Trace, id: &str) -> Option<u32> {
-    trace.parts.iter().find(|part| part.name == id)?.at
+    trace.parts.iter().find(|part| part.name == id)?.trigger_event
 }

@@ -46,7 +46,9 @@ fn questions_are_answered_by_the_run() {
         let trace = run(query);
         let asked =
             trace.parts.iter().filter_map(|part| Some((part.name, part.question.as_ref()?)));
-        asked.map(|(id, question)| (id, question.answer.map(|(answer, _)| answer))).collect()
+        asked
+            .map(|(id, question)| (id, question.answer_and_reveal_event.map(|(answer, _)| answer)))
+            .collect()
     };
     let all = |split, lost, sells| {
         vec![("split", Some(split)), ("update-lost", Some(lost)), ("sells", Some(sells))]
@@ -65,7 +67,7 @@ fn the_hedge_question_ignores_other_missing_sources() {
     assert_eq!(results(query)[0].1.absent.len(), 1);
     let trace = run(query);
     let hedge = trace.parts.iter().find(|part| part.name == "hedge").expect("the part occurs");
-    let answer = hedge.question.as_ref().and_then(|question| question.answer);
+    let answer = hedge.question.as_ref().and_then(|question| question.answer_and_reveal_event);
     assert_eq!(answer.map(|(option, _)| option), Some(0));
 }
 
@@ -90,7 +92,7 @@ fn the_result_caption_states_the_sequential_latency() {
     let sequential = run("latency=constant&execution=sequential");
     for trace in [&parallel, &sequential] {
         let split = trace.parts.iter().find(|part| part.name == "split").expect("the part occurs");
-        let answer = split.question.as_ref().and_then(|question| question.answer);
+        let answer = split.question.as_ref().and_then(|question| question.answer_and_reveal_event);
         assert_eq!(answer.map(|(_, event)| event), part_event(trace, "result"));
     }
     let time =
@@ -190,7 +192,7 @@ fn a_replica_is_counted_twice() {
 fn the_plan_names_what_its_result_lacks() {
     let result = |id: &str| {
         let trace = run_experiment(id);
-        trace.tree(trace.last()).result.expect("there is a result")
+        trace.tree(trace.last()).result_summary.expect("there is a result")
     };
     assert!(result("partial").contains("Feed B"));
     assert!(!result("say-missing").contains("Feed B"), "that rule is off");

@@ -25,7 +25,7 @@ const ORACLES: &[Oracle] = &[
         };
         let mut answers = numbered(trace, "ANSWER");
         let alone = answers.find(|(_, number)| !asked(number));
-        alone.map(|(at, _)| trace.messages[at as usize].sent_by)
+        alone.map(|(at, _)| trace.messages[at as usize].send_event)
     }),
     ("copied", |trace| end_if_positive(trace, "copied_bytes")),
     ("result", |trace| end_if_positive(trace, "answered")),
@@ -77,7 +77,7 @@ fn answered_on_old_prices(trace: &Trace) -> Option<u32> {
         .iter()
         .flat_map(|record| record.notes.iter().map(|note| (note, record.time)))
         // New prices have a flag only if they jump.
-        .filter(|(note, _)| note.fact_id == "has-new-prices" && note.flag.is_some())
+        .filter(|(note, _)| note.fact_id == "has-new-prices" && note.flag_label.is_some())
         .map(|(note, time)| (note.node, time))
         .collect();
     let updates = |replica: NodeId, primary: NodeId| {
@@ -122,7 +122,7 @@ fn answered_on_old_prices(trace: &Trace) -> Option<u32> {
                     .iter()
                     .any(|(sent_at, arrival)| *arrival < query_arrival && sent_at >= jump);
                 (same && quiet && !knows && *jump < answer_time && *jump < query_arrival)
-                    .then(|| trace.messages[*answer as usize].sent_by)
+                    .then(|| trace.messages[*answer as usize].send_event)
             })
         })
     })

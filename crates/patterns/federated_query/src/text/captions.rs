@@ -28,7 +28,7 @@ pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
         let message = describe(lesson, sent.name.from, &sent.message);
         return Some(sentence(&["On its way to ", &to, ", ", &message, " ", &predicate]));
     }
-    match now.step.event.as_ref().filter(|_| now.step.applied.outcome == Outcome::Done)? {
+    match now.step.event.as_ref().filter(|_| now.step.applied.outcome == Outcome::TookEffect)? {
         Event::Start if lesson.centralised == Switch::On => Some(timeout(now, ENGINE, Timer::Copy)),
         Event::Deliver { from, to, message } => Some(arrival(now, *from, *to, message)),
         Event::Timer { node, timer } => Some(timeout(now, *node, *timer)),

@@ -16,7 +16,7 @@ fn later_query(sequel: &Sequel) -> Result<(), String> {
     let trace = sequel.with(&["ask.M", "ask.M"], OLD);
     let asked = trace.event_at(sequel.start().after(OLD));
     let result = Run::<Federation>::read(&trace, |run| {
-        run.first(asked, |note| match note {
+        run.find_note_from(asked, |note| match note {
             Note::Received { answer, .. } => Some(answer.clone()),
             _ => None,
         })

@@ -128,7 +128,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         return is_wait(asked, option);
     }
     let message = trace.record(asked.decided).message.expect("the result");
-    let computed = trace.messages[message as usize].sent_by;
+    let computed = trace.messages[message as usize].send_event;
     let is_partial = says(trace, computed, "partial");
     let has_new_prices = has_new_prices(trace, computed);
     match option {
@@ -268,7 +268,7 @@ fn each_row_has_its_cell_and_names_its_cause() {
 #[test]
 fn the_close_up_marks_a_fault_outside_the_feed_that_it_follows() {
     let direction =
-        SceneOptions { cues: vec![SceneOptions::CLOSE_UP, "feed"], ..SceneOptions::default() };
+        SceneOptions { cues: vec![SceneOptions::CLOSE_UP_CUE, "feed"], ..SceneOptions::default() };
     for (query, key) in [
         ("do=9s.crash.R2", "replica-3-1"),
         ("do=9s.split.P1", "primary-0"),
@@ -322,7 +322,7 @@ fn a_request_that_never_ends_has_an_outcome() {
 /// Returns the adaptive story's parts about results with old prices, each with its event.
 fn old_prices(trace: &Trace) -> Vec<(u32, &str)> {
     let parts = trace.parts.iter().filter(|it| it.text.contains("before the sudden change"));
-    parts.filter_map(|part| Some((part.at?, part.text.as_str()))).collect()
+    parts.filter_map(|part| Some((part.trigger_event?, part.text.as_str()))).collect()
 }
 
 #[test]
@@ -330,7 +330,9 @@ fn the_adaptive_story_blames_only_a_feed_that_the_result_depends_on() {
     for query in ["centralised=on&freshness=1s&seed=15", "freshness=60s&seed=15"] {
         let trace = run(query);
         assert!(!old_prices(&trace)[0].1.contains('$'), "{query}");
-        assert!(trace.parts.iter().all(|it| it.name != "within-bound" || it.at.is_none()));
+        assert!(
+            trace.parts.iter().all(|it| it.name != "within-bound" || it.trigger_event.is_none())
+        );
     }
     assert!(old_prices(&run("centralised=on"))[0].1.contains('$'));
 }

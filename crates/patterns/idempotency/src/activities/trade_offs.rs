@@ -2,8 +2,8 @@
 //! the pictures of **All values**.
 
 use lesson::kit::trade_offs::{
-    BadEvent, Change, Column, Effect, Effects, Figure, Outcome, Picture, Played, Setting,
-    Statistic, TradeOffs, Unit, has_fact,
+    BadEvent, Change, Column, Effect, Effects, Figure, FigureUnit, Outcome, Picture, Played,
+    Setting, Statistic, TradeOffs, has_fact,
 };
 use lesson::kit::words::pluralize;
 use lesson::{Value, Values};
@@ -19,7 +19,7 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
         // A guarantee reports this too, but only after the entry below.
         BadEvent {
             occurs_at: |trace, at| {
-                let mut broken = trace.record(at).breaks.iter();
+                let mut broken = trace.record(at).violated_guarantees.iter();
                 broken.any(|index| trace.verdicts[*index as usize].name == "once")
             },
             occurred_text: "a purchase is charged twice",
@@ -71,15 +71,15 @@ fn retry_window(values: &Values, backoff: &str) -> u64 {
 }
 
 fn paid() -> Figure {
-    Figure::metric("paid", Unit::Number).more_is_better()
+    Figure::metric("paid", FigureUnit::Number).more_is_better()
 }
 
 fn requests() -> Figure {
-    Figure::metric("requests", Unit::Number)
+    Figure::metric("requests", FigureUnit::Number)
 }
 
 fn charges(change: &Change<'_>, id: &'static str, fault: &str, interventions: &str) -> Effect {
-    let figure = Figure::metric("charges", Unit::Dollars).scaled_by(PRICE);
+    let figure = Figure::metric("charges", FigureUnit::Dollars).scaled_by(PRICE);
     Effect::new(id, title(change, fault), purchase(interventions), figure, tell_charges)
 }
 
@@ -101,7 +101,8 @@ fn keys(change: &Change<'_>) -> Effects {
 }
 
 fn attempts(change: &Change<'_>) -> Effects {
-    let ([before, now], is_raised) = (change.amounts("attempts"), change.is_raised("attempts"));
+    let ([before, now], is_raised) =
+        (change.numeric_values("attempts"), change.is_raised("attempts"));
     let count = if is_raised { now - 1 } else { now };
     let (lost, verb) = (
         pluralize(count.unsigned_abs(), "lost request"),
@@ -131,10 +132,11 @@ fn attempts(change: &Change<'_>) -> Effects {
 }
 
 fn backoff(change: &Change<'_>) -> Effects {
-    let [before, now] = change.keywords("backoff");
+    let [before, now] = change.choice_keywords("backoff");
     let has_jitter = change.either_side_is("backoff", "jitter");
     let mut all = if has_jitter { in_a_rush(change.now, now) } else { Vec::new() };
-    let (figure, fault) = (Figure::metric("finish_ms", Unit::Millis), "her first request is lost");
+    let (figure, fault) =
+        (Figure::metric("finish_ms", FigureUnit::Millis), "her first request is lost");
     let wait = Effect::new("wait", title(change, fault), losing(1), figure, tell_paid);
     let time = if has_jitter { "up to 1\u{a0}s" } else { "1\u{a0}s" };
     // The outage ends between the last attempts of the two sides.
@@ -143,7 +145,7 @@ fn backoff(change: &Change<'_>) -> Effects {
     } else {
         retry_window(change.now, "none") + START.0
     };
-    let length = Unit::Millis.text(Some(outage as f64 / 1_000.0));
+    let length = FigureUnit::Millis.text(Some(outage as f64 / 1_000.0));
     let query = purchase(&format!("{OUTAGE}~{}.restart.S", Time(START.0 + outage).exact()));
     let title = title(change, &format!("the service is down for {length}"));
     let outlasts = Effect::new("outlasts", title, query, paid(), tell_paid);
@@ -187,15 +189,18 @@ fn count(run: &Played<'_>, metric: &'static str) -> i64 {
 
 /// Returns the event at which the last phone sees “Paid” or gives up.
 fn last_answer(run: &Played<'_>) -> u32 {
-    run.last("confirmed").max(run.last("gives-up")).unwrap_or(run.end())
+    run.last_event_with_fact("confirmed")
+        .max(run.last_event_with_fact("gives-up"))
+        .unwrap_or(run.end())
 }
 
 fn tell_charges(run: &Played<'_>) -> Outcome {
-    let (last, charges) = (run.last("charged").unwrap_or(run.end()), count(run, "charges"));
-    let total = Unit::Dollars.text(Some(charges as f64 * PRICE));
+    let (last, charges) =
+        (run.last_event_with_fact("charged").unwrap_or(run.end()), count(run, "charges"));
+    let total = FigureUnit::Dollars.text(Some(charges as f64 * PRICE));
     let text = match charges {
         ..=1 => return Outcome::new(last_answer(run), total, "Ana is charged once."),
-        _ if run.first("expires").is_some_and(|expiry| expiry < last) => {
+        _ if run.first_event_with_fact("expires").is_some_and(|expiry| expiry < last) => {
             format!("A retry comes after its key has expired: {charges} charges.")
         }
         2 => "Ana is charged twice for one purchase.".to_string(),
@@ -206,14 +211,14 @@ fn tell_charges(run: &Played<'_>) -> Outcome {
 
 fn tell_paid(run: &Played<'_>) -> Outcome {
     let sent = pluralize(count(run, "requests").unsigned_abs(), "request");
-    let Some(event) = run.first("confirmed") else {
+    let Some(event) = run.first_event_with_fact("confirmed") else {
         return Outcome::new(
             last_answer(run),
             "gives up",
             format!("The phone gives up after {sent}."),
         );
     };
-    let wait = Unit::Millis.text(run.metric("finish_ms"));
+    let wait = FigureUnit::Millis.text(run.metric("finish_ms"));
     Outcome::new(event, "paid", format!("Ana sees “Paid” after {sent} and {wait}."))
 }
 
@@ -226,7 +231,7 @@ fn tell_rush(run: &Played<'_>) -> Outcome {
 fn lossy(columns: fn(&Values) -> Vec<Column>) -> Picture {
     Picture::new(columns, "one purchase by Ana alone, on a network that loses messages.")
         .base_query("loss=20%")
-        .assuming("loss", "Loss", LOSSES)
+        .with_assumption("loss", "Loss", LOSSES)
 }
 
 /// The title of a run of a [lossy] picture.
@@ -234,14 +239,14 @@ const LOSSY: &str = "Ana pays $40, and the network loses messages.";
 
 fn keys_picture(_: &Values) -> Picture {
     lossy(|_| {
-        let saved = Figure::facts("saves-key", Unit::Number);
+        let saved = Figure::facts("saves-key", FigureUnit::Number);
         vec![
             Column::new(
                 "twice",
                 "Charged more than once",
                 purchase(""),
                 300,
-                Figure::broken("once"),
+                Figure::guarantee_broken("once"),
             )
             .with_failure_demo(|broken| broken > 0.0, LOSSY, tell_charges),
             Column::new(
@@ -258,7 +263,7 @@ fn keys_picture(_: &Values) -> Picture {
 fn attempts_picture(_: &Values) -> Picture {
     let columns = |_: &Values| {
         let load = Column::new("load", "Requests in an outage", purchase(OUTAGE), 1, requests());
-        let paid = Figure::metric("paid", Unit::Share);
+        let paid = Figure::metric("paid", FigureUnit::Share);
         let failed = Column::new("failed", "Purchases without “Paid”", purchase(""), 300, paid)
             .statistic(Statistic::Share(|paid| paid == 0.0))
             .with_failure_demo(|paid| paid == 0.0, LOSSY, tell_paid);
@@ -272,11 +277,18 @@ fn backoff_picture(values: &Values) -> Picture {
         let (customers, query) = rush(values);
         let runs = if values.get("backoff") == Value::Choice("jitter") { 40 } else { 1 };
         let title = format!("{customers} customers pay at the same moment.");
-        let (wait, end) = (Figure::metric("finish_ms", Unit::Millis), Figure::wait_for("gives-up"));
+        let (wait, end) =
+            (Figure::metric("finish_ms", FigureUnit::Millis), Figure::wait_for("gives-up"));
         vec![
             Column::new("paid", "Paid in a rush", &query, runs, paid()),
-            Column::new("failed", "Rushes with a failure", query, runs, Figure::broken("paid"))
-                .with_failure_demo(|broken| broken > 0.0, title, tell_rush),
+            Column::new(
+                "failed",
+                "Rushes with a failure",
+                query,
+                runs,
+                Figure::guarantee_broken("paid"),
+            )
+            .with_failure_demo(|broken| broken > 0.0, title, tell_rush),
             Column::new("wait", "“Paid” after a lost request", losing(1), runs, wait),
             Column::new("outage", "Keeps trying for", purchase(OUTAGE), runs, end.more_is_better()),
         ]

@@ -53,5 +53,5 @@ fn time_to_confirm(run: &Run<'_, Idempotency>) -> Option<Span> {
     let mut confirmed = SortedSet::new();
     let firsts = arrivals.iter().filter(|(_, purchase)| confirmed.insert(*purchase));
     let last = firsts.map(|(event, _)| *event).max()?;
-    Some(run.times[last as usize].since(run.envelopes.first()?.sent))
+    Some(run.event_times[last as usize].since(run.envelopes.first()?.sent_at))
 }

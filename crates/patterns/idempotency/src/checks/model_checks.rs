@@ -4,7 +4,7 @@ use super::guarantees::{ONCE, ONE_PARCEL, SHIPPED};
 use lesson::kit::tables::{
     Commands, ONE_CRASH, ONE_DUPLICATE, ONE_LOST_MESSAGE, expect_holds, expect_violation,
 };
-use lesson::{Bounds, DeliveryMode, Timers};
+use lesson::{Bounds, DeliveryMode, TimerModel};
 use pieces::{ModelChecks, model_checks};
 
 pub(crate) const PAY: Commands = &["pay.Ana"];
@@ -12,14 +12,17 @@ pub(crate) const PAY: Commands = &["pay.Ana"];
 /// Lets timers fire at any moment, so that a result holds for every timeout and every backoff. The
 /// number of firings needs a bound, because the timer that resends the outbox is periodic.
 pub(crate) const fn with_timers(bounds: Bounds) -> Bounds {
-    Bounds { timers: Timers::AtMost(5), ..bounds }
+    Bounds { timers: TimerModel::AtMost(5), ..bounds }
 }
 
 /// Any message may be lost, delayed or delivered any number of times, and one node may crash.
-const ANY_NETWORK: Bounds =
-    Bounds { delivery_mode: DeliveryMode::Redeliverable, timers: Timers::Any, ..ONE_CRASH };
+const ANY_NETWORK: Bounds = Bounds {
+    delivery_mode: DeliveryMode::Redeliverable,
+    timers: TimerModel::FireAnytime,
+    ..ONE_CRASH
+};
 pub(crate) const LOSS_AND_CRASH: Bounds =
-    Bounds { drops: 1, timers: Timers::AtMost(4), ..ONE_CRASH };
+    Bounds { max_drops: 1, timers: TimerModel::AtMost(4), ..ONE_CRASH };
 /// The search starts after a purchase has shipped, with a copy of its request still in flight.
 const LATE_COPY: Bounds = Bounds {
     opening_moves: &[

@@ -35,22 +35,24 @@ fn under_loss(settings: &Idempotency) -> Vec<TheoreticalMean> {
         TheoreticalMean {
             metric: "paid",
             mean: paid,
-            source: "1 − (1 − q)^A, with q = (1 − loss)²",
+            derivation: "1 − (1 − q)^A, with q = (1 − loss)²",
         },
         TheoreticalMean {
             metric: "requests",
             mean: paid / q,
-            source: "(1 − (1 − q)^A) / q, q = (1 − loss)²",
+            derivation: "(1 − (1 − q)^A) / q, q = (1 − loss)²",
         },
     ];
     if !settings.keys {
         let mean = (1.0 - p) * paid / q;
-        all.push(TheoreticalMean { metric: "charges", mean, source: "(1 − loss) × requests" });
+        all.push(TheoreticalMean {
+            metric: "charges", mean, derivation: "(1 − loss) × requests"
+        });
     } else if settings.short_ttl().is_none() {
         all.push(TheoreticalMean {
             metric: "charges",
             mean: 1.0 - every_attempt(p),
-            source: "1 − loss^A",
+            derivation: "1 − loss^A",
         });
     }
     all
@@ -61,13 +63,13 @@ fn under_loss(settings: &Idempotency) -> Vec<TheoreticalMean> {
 fn in_waves(settings: &Idempotency, round_trip: Span) -> Vec<TheoreticalMean> {
     let waves = settings.customers.div_ceil(WORKERS);
     let sizes = (0..waves.min(settings.attempts)).map(|wave| settings.customers - wave * WORKERS);
-    let source = "M + (M − 4) + (M − 8) + …";
+    let derivation = "M + (M − 4) + (M − 8) + …";
     let mut all =
-        vec![TheoreticalMean { metric: "requests", mean: sizes.sum::<u32>().into(), source }];
+        vec![TheoreticalMean { metric: "requests", mean: sizes.sum::<u32>().into(), derivation }];
     if waves <= settings.attempts {
         let last_wave = Idempotency { attempts: waves, ..settings.clone() }.retry_window();
         let mean = last_wave.as_ms() + round_trip.as_ms();
-        all.push(TheoreticalMean { metric: "finish_ms", mean, source: "⌈M / 4⌉ waves" });
+        all.push(TheoreticalMean { metric: "finish_ms", mean, derivation: "⌈M / 4⌉ waves" });
     }
     all
 }

@@ -141,7 +141,7 @@ impl Protocol for Idempotency {
     }
 
     /// `rests` already waits for everything that the outbox can still do.
-    fn can_recover(&self, _: &'static str) -> bool {
+    fn may_recover_late(&self, _: &'static str) -> bool {
         false
     }
 

@@ -6,24 +6,31 @@ use super::{ANA_COLOR, View};
 use crate::engine::message::PRICE;
 use crate::engine::phone::Phase;
 use crate::engine::protocol::{self, ANA, CROWD};
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::things::{self, Mood, Outfit, Tail};
 use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
 use lesson::kit::words::dollars;
-use lesson::live::CUE;
+use lesson::live::LIVE_SCENE_CUE;
 use pieces::scene::{Icon, Tile, casing};
 use sim::Status;
 
 pub(super) fn items(view: &View<'_>) -> Vec<Item> {
     let below = if view.settings.has_crowd() { crowd(view) } else { card(view, view.layout.card) };
     let [ana, bubble] = person_with_bubble(view, view.layout.feet, view.layout.bubble);
-    if !view.shot.has_cue(CUE) {
-        return vec![ana.part_of(ANA), bubble, phone(view), below];
+    if !view.shot.has_cue(LIVE_SCENE_CUE) {
+        return vec![ana.with_click_node(ANA), bubble, phone(view), below];
     }
     // Only top-level items get clicks, and only backdrops may overlap. So the phone is a backdrop
     // under its key, and an empty item keeps labels out of its area.
     let area = Item::new("area-phone", view.layout.phone);
-    vec![ana.part_of(ANA), bubble, area, phone(view).backdrop(), key_switch(view), below]
+    vec![
+        ana.with_click_node(ANA),
+        bubble,
+        area,
+        phone(view).into_backdrop(),
+        key_switch(view),
+        below,
+    ]
 }
 
 /// Returns the picture for the home page: Ana, and what her card was charged.
@@ -77,20 +84,22 @@ fn phone(view: &View<'_>) -> Item {
     let screen = frame.sub_rect(rim, 16.0 * scale, frame.width - 2.0 * rim, 186.0 * scale);
     let cup = |x: f64| Rect::around(at(64.0).offset(x * scale, 0.0), 14.0 * scale, 24.0 * scale);
     let status = Rect::around(at(140.0), screen.width - rim * 2.0, 28.0 * scale.max(0.8));
-    let has_key = view.settings.keys && !view.shot.has_cue(CUE);
+    let has_key = view.settings.keys && !view.shot.has_cue(LIVE_SCENE_CUE);
     let key = view.purchase.filter(|_| has_key).map(|purchase| purchase.request.key.to_string());
     let key = key.map(|key| key_row(view, format!("key-{key}"), &key, Color::Ink));
     Item::new("phone", frame)
         .shapes([
             casing(Shape::rect(frame, 18.0 * scale).fill(Color::METAL), view.shot.status(ANA)),
-            Shape::rect(screen, 10.0 * scale).stroke(Color::Edge, 1.0),
-            Shape::path(at(8.0), "M-12 0h24").scaled(scale).stroke(Color::Soft, 2.5 * scale),
+            Shape::rect(screen, 10.0 * scale).stroke(Color::ThinLine, 1.0),
+            Shape::path(at(8.0), "M-12 0h24")
+                .scaled(scale)
+                .stroke(Color::SecondaryText, 2.5 * scale),
             Shape::path(at(60.0), "M-22 0v-8a22 22 0 0 1 44 0v8")
                 .scaled(scale)
                 .stroke(Color::Ink, 4.0 * scale),
             Shape::rect(cup(-22.0), 6.0 * scale).fill(ANA_COLOR),
             Shape::rect(cup(22.0), 6.0 * scale).fill(ANA_COLOR),
-            Shape::label(at(100.0), "$40", (22.0 * scale).max(15.0)),
+            Shape::centered_label(at(100.0), "$40", (22.0 * scale).max(15.0)),
         ])
         .child(status_entry(view).item("status", status))
         .children(key)
@@ -109,9 +118,9 @@ fn key_row(view: &View<'_>, name: String, text: &str, color: Color) -> Item {
     let at = |y: f64| frame.at(frame.width / 2.0, y * scale);
     let rule = [-0.5, 0.5].map(|side| at(166.0).offset(side * width, 0.0));
     Item::new(name, Rect::around(at(184.0), width, 20.0))
-        .shape(Shape::line(&rule).stroke(Color::Edge, 1.0))
+        .shape(Shape::line(&rule).stroke(Color::ThinLine, 1.0))
         .shape(Sign::Key.shape(at(184.0).offset(-18.0, 0.0), color, 1.0))
-        .shape(Shape::label(at(184.0), text, 14.0).anchor(Anchor::Start))
+        .shape(Shape::centered_label(at(184.0), text, 14.0).anchor(Anchor::Start))
 }
 
 /// Returns the key's row in free play. It is always there, because a click on it switches keys.
@@ -121,7 +130,7 @@ fn key_switch(view: &View<'_>) -> Item {
         Some(purchase) => (purchase.request.key.to_string(), Color::Ink),
         None => ("on".to_string(), Color::Ink),
     };
-    key_row(view, "key".to_string(), &text, color).backdrop()
+    key_row(view, "key".to_string(), &text, color).into_backdrop()
 }
 
 fn status_entry(view: &View<'_>) -> Tile {
@@ -150,19 +159,21 @@ fn card(view: &View<'_>, frame: Rect) -> Item {
         count => (dollars(-i64::from(PRICE) * count), 28.0),
     };
     let (chip, name, amount) = if frame.height < 40.0 {
-        let name = Shape::text(frame.at(38.0, 19.0), "Ana’s card", MIN_SIZE);
-        let amount = Shape::text(frame.at(frame.width - 8.0, 20.5), amount, 18.0).fit(80.0);
+        let name = Shape::text(frame.at(38.0, 19.0), "Ana’s card", MIN_FONT_SIZE);
+        let amount =
+            Shape::text(frame.at(frame.width - 8.0, 20.5), amount, 18.0).shrink_text_to_fit(80.0);
         (frame.sub_rect(8.0, 6.0, 22.0, 16.0), name, amount)
     } else {
         let right = |y: f64| frame.at(frame.width - 10.0, y);
-        let name = Shape::text(right(25.0), "Ana’s card", MIN_SIZE).anchor(Anchor::End);
-        let amount = Shape::text(right(frame.height - 13.0), amount, size).fit(frame.width - 24.0);
+        let name = Shape::text(right(25.0), "Ana’s card", MIN_FONT_SIZE).anchor(Anchor::End);
+        let amount = Shape::text(right(frame.height - 13.0), amount, size)
+            .shrink_text_to_fit(frame.width - 24.0);
         (frame.sub_rect(11.0, 11.0, 24.0, 18.0), name, amount)
     };
-    Item::new("card", frame).part_of(ANA).shapes([
+    Item::new("card", frame).with_click_node(ANA).shapes([
         Shape::rect(frame, 10.0).fill(fill.tint()).stroke(ink, 1.5),
         Shape::rect(chip, 4.0).fill(Color::GOLD).stroke(Color::Ink, 1.2),
-        name.fill(Color::Soft),
+        name.fill(Color::SecondaryText),
         amount.bold().anchor(Anchor::End).fill(ink),
     ])
 }
@@ -181,10 +192,10 @@ fn crowd(view: &View<'_>) -> Item {
         None => (crowd_progress(view), format!("{paid}/{count} paid"), Color::Ink),
     };
     let candidates = [format!("Crowd: {label}"), label, short];
-    let label = text::first_fitting(&candidates, MIN_SIZE, frame.width - 6.0);
+    let label = text::first_fitting(&candidates, MIN_FONT_SIZE, frame.width - 6.0);
     let item = Item::new("crowd", frame).node(CROWD).shapes([
         casing(Shape::rect(frame, 10.0), view.shot.status(CROWD)),
-        Shape::label(frame.at(frame.width / 2.0, 14.0), label, MIN_SIZE).fill(ink),
+        Shape::centered_label(frame.at(frame.width / 2.0, 14.0), label, MIN_FONT_SIZE).fill(ink),
     ]);
     if view.layout.is_narrow() {
         return item;
@@ -197,13 +208,13 @@ fn crowd(view: &View<'_>) -> Item {
     item.shapes((0..count).map(|index| {
         let (column, row) = (f64::from(index % columns), f64::from(index / columns));
         let color = match purchases.get(index as usize).map(|it| it.phase) {
-            None => Color::Edge,
+            None => Color::ThinLine,
             Some(Phase::Waiting | Phase::Sleeping) => Color::GOLD,
             Some(Phase::Unknown) => Color::Bad,
             Some(Phase::Paid) => Color::Answer,
         };
         let center = area.at(across * (column + 0.5), down * (row + 0.5));
         let figure = Shape::path(center, "M-4 5c0-6 8-6 8 0zM0-5a2.4 2.4 0 1 0 .01 0z");
-        figure.scaled((across / 9.0).min(down / 11.0).min(3.0)).solid(color)
+        figure.scaled((across / 9.0).min(down / 11.0).min(3.0)).fill_without_stroke(color)
     }))
 }

@@ -62,9 +62,9 @@ pub(super) fn all(view: &View<'_>) -> Vec<Exchange> {
                 let matches_reply = |it: &&mut Exchange| match (sent.copy_of, it.arrival) {
                     (Some(original), _) => it.contains(original),
                     (None, Some(arrival)) if matches!(answer, Answer::Paid(_)) => {
-                        it.replies.is_empty() && !has_crashed(view, arrival, sent.sent_by)
+                        it.replies.is_empty() && !has_crashed(view, arrival, sent.send_event)
                     }
-                    (None, arrival) => arrival == Some(sent.sent_by),
+                    (None, arrival) => arrival == Some(sent.send_event),
                 };
                 // Every charge takes equally long, so “Paid” answers the oldest running request.
                 let same = all.iter_mut().filter(|it| it.request == request);

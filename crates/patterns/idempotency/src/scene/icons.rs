@@ -1,7 +1,7 @@
 //! Draws the shapes that several parts of the scene share. Dollar bills and parcels are red if
 //! there are more than there should be, and a missing parcel is only an outline.
 
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Color, Point, Rect, Shape};
 use pieces::scene::Icon;
 pub(super) use pieces::scene::{missing_parcel, parcel};
@@ -14,7 +14,7 @@ pub(super) const BILL: Icon =
 pub(super) fn bill(center: Point, color: Color) -> [Shape; 2] {
     let paper = Shape::rect(Rect::around(center, 38.0, 22.0), 3.0).fill(Color::BANKNOTE);
     let width = if color == Color::Ink { 1.2 } else { 2.0 };
-    [paper.stroke(color, width), Shape::label(center, "$40", MIN_SIZE)]
+    [paper.stroke(color, width), Shape::centered_label(center, "$40", MIN_FONT_SIZE)]
 }
 
 /// Returns the outline color of a bill or parcel: red for all but the first `expected` ones.

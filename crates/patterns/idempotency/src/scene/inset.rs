@@ -7,7 +7,7 @@
 use super::{ONCE, View, icons, tables};
 use crate::engine::message::Message;
 use crate::engine::phone::Phase;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
 use lesson::pluralize;
 use sim::{Span, Time};
@@ -53,7 +53,10 @@ fn counts(view: &View<'_>) -> [Count; 3] {
             value: view.exchanges.len() as u32,
             is_correct: None,
             draw: |at, _| {
-                vec![Shape::rect(Rect::around(at, 38.0, 18.0), 9.0).solid(Color::Request)]
+                vec![
+                    Shape::rect(Rect::around(at, 38.0, 18.0), 9.0)
+                        .fill_without_stroke(Color::Request),
+                ]
             },
         },
         Count {
@@ -81,7 +84,7 @@ fn tally(view: &View<'_>) -> Item {
     };
     let counts = counts(view);
     let is_wrong = counts.iter().any(|count| count.is_correct == Some(false));
-    let (panel, body) = panel(view, &title, if is_wrong { Color::Bad } else { Color::Edge });
+    let (panel, body) = panel(view, &title, if is_wrong { Color::Bad } else { Color::ThinLine });
     panel.children((0..).zip(&counts).map(|(index, count)| {
         let index = f64::from(index);
         if view.layout.is_narrow() {
@@ -105,12 +108,13 @@ impl Count {
             Item::new(format!("{sign:?}"), Rect::around(center, 12.0, 12.0))
                 .shape(sign.shape(center, color, 0.9))
         });
-        let value = Shape::label(at, self.value.to_string(), size).fit(2.0 * gap - 14.0);
+        let value = Shape::centered_label(at, self.value.to_string(), size)
+            .shrink_text_to_fit(2.0 * gap - 14.0);
         Item::new(self.key, frame).shape(value.fill(color)).children(mark)
     }
 
     fn column(&self, frame: Rect) -> Item {
-        let name = Shape::text(frame.at(frame.width / 2.0, 15.0), self.name, MIN_SIZE);
+        let name = Shape::text(frame.at(frame.width / 2.0, 15.0), self.name, MIN_FONT_SIZE);
         self.value_item(frame, frame.at(frame.width / 2.0, 32.0), 19.0, 20.0)
             .shape(name.anchor(Anchor::Middle))
     }
@@ -144,7 +148,7 @@ fn funnel(view: &View<'_>) -> Item {
     let [left, right] = [0.24, 0.78].map(|share| body.width * share);
     let caption = |x: f64, text: String| {
         let y = if view.layout.is_narrow() { body.height / 2.0 } else { body.height - 12.0 };
-        Shape::label(body.at(x, y), text, 16.0).fit(body.width * 0.44)
+        Shape::centered_label(body.at(x, y), text, 16.0).shrink_text_to_fit(body.width * 0.44)
     };
     let item = Item::new("funnel", body).shapes([
         caption(left, pluralize(requests, "request")).fill(Color::Request),
@@ -157,7 +161,8 @@ fn funnel(view: &View<'_>) -> Item {
     let bill = body.at(right, height / 2.0);
     let request = |(index, exchange): (u32, &super::Exchange)| {
         let center = body.at(left, height * (f64::from(index) + 0.5) / f64::from(requests));
-        let key = Shape::label(center.offset(13.0, 0.0), exchange.request.key.to_string(), 15.0);
+        let key =
+            Shape::centered_label(center.offset(13.0, 0.0), exchange.request.key.to_string(), 15.0);
         [
             Shape::line(&[center.offset(44.0, 0.0), bill]).stroke(Color::Request, 2.5),
             Shape::rect(Rect::around(center, 88.0, 30.0), 15.0).tinted(Color::Request),
@@ -185,7 +190,7 @@ fn load_chart(view: &View<'_>, start: Time) -> Item {
             bins[(sent.sent_at.since(start).0 / bin.0) as usize] += 1;
         }
     }
-    let (panel, body) = panel(view, &format!("Requests in each {bin}"), Color::Edge);
+    let (panel, body) = panel(view, &format!("Requests in each {bin}"), Color::ThinLine);
     let plot = body.sub_rect(0.0, 2.0, body.width, body.height - 20.0);
     let max_count = bins.iter().copied().fold(view.settings.customers, u32::max);
     let bar = |(index, count): (u32, u32)| {
@@ -193,17 +198,20 @@ fn load_chart(view: &View<'_>, start: Time) -> Item {
             (plot.width / BINS as f64, plot.height * f64::from(count) / f64::from(max_count));
         let bar =
             plot.sub_rect(pitch * f64::from(index), plot.height - height, pitch - 1.0, height);
-        Shape::rect(bar, 1.0).solid(Color::Request)
+        Shape::rect(bar, 1.0).fill_without_stroke(Color::Request)
     };
     let axis = [plot.at(0.0, plot.height), plot.at(plot.width, plot.height)];
     let total = format!("{} in all", bins.iter().sum::<u32>());
     let below = |x: f64, text: String, anchor| {
-        Shape::text(plot.at(x, plot.height + 15.0), text, MIN_SIZE).anchor(anchor)
+        Shape::text(plot.at(x, plot.height + 15.0), text, MIN_FONT_SIZE).anchor(anchor)
     };
-    panel.child(Item::new("chart", body).shapes((0..).zip(bins).map(bar)).shapes([
-        Shape::line(&axis).stroke(Color::Soft, 1.0),
-        below(0.0, "0".to_string(), Anchor::Start).fill(Color::Soft),
-        below(plot.width * 0.42, total, Anchor::Middle).bold(),
-        below(plot.width, bin.times(BINS as u64).to_string(), Anchor::End).fill(Color::Soft),
-    ]))
+    panel.child(
+        Item::new("chart", body).shapes((0..).zip(bins).map(bar)).shapes([
+            Shape::line(&axis).stroke(Color::SecondaryText, 1.0),
+            below(0.0, "0".to_string(), Anchor::Start).fill(Color::SecondaryText),
+            below(plot.width * 0.42, total, Anchor::Middle).bold(),
+            below(plot.width, bin.times(BINS as u64).to_string(), Anchor::End)
+                .fill(Color::SecondaryText),
+        ]),
+    )
 }

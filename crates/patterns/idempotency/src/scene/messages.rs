@@ -11,7 +11,7 @@ use super::layout::TrackPair;
 use super::{EXPIRY, ONLY_CHARGES, OUTBOX, View};
 use crate::engine::message::{Answer, Message, PRICE, Request};
 use crate::engine::protocol::{ANA, CROWD, SERVICE, WAREHOUSE};
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{
     CapsuleContent, Color, DeliveryProgress, Item, Point, Scene, SceneMessage, Shape, Sign, Track,
     things,
@@ -26,7 +26,7 @@ impl<'s> View<'s> {
         let (shot, event) = (self.shot, self.shot.event);
         let all = (0..).zip(&shot.trace.messages).zip(shot.payloads);
         all.map(|((id, traced), message)| (id, traced, message))
-            .take_while(move |it| it.1.sent_by <= event)
+            .take_while(move |it| it.1.send_event <= event)
     }
 }
 
@@ -52,7 +52,7 @@ fn add_track(view: &View<'_>, scene: &mut Scene, key: String, track: &Track, end
     if view.shot.world.is_link_intact(ends[0], ends[1]) {
         scene.add(track.dotted_item(key));
     } else {
-        scene.add_cut(&key, track);
+        scene.add_cut_link(&key, track);
     }
 }
 
@@ -166,9 +166,9 @@ fn heading(view: &View<'_>, lane: usize, exchange: &Exchange) -> Item {
     };
     let track = &view.layout.lane(lane)[0];
     let (indent, lift) = if view.layout.is_narrow() { (9.0, 20.0) } else { (14.0, 22.0) };
-    let label = text::first_fitting(&candidates, MIN_SIZE, track.length() - indent - 2.0);
-    let text = Shape::text(track.at(0.0).offset(indent, -lift), label, MIN_SIZE);
-    Item::of_text(format!("lane-{lane}: {label}"), text.bold().fill(Color::Soft))
+    let label = text::first_fitting(&candidates, MIN_FONT_SIZE, track.length() - indent - 2.0);
+    let text = Shape::text(track.at(0.0).offset(indent, -lift), label, MIN_FONT_SIZE);
+    Item::of_text(format!("lane-{lane}: {label}"), text.bold().fill(Color::SecondaryText))
 }
 
 /// Draws the outcome of a request and of its reply, on the tracks that have nothing in flight.
@@ -224,14 +224,14 @@ fn add_capsule(
         if let (DeliveryProgress::Lost, Some(capsule)) =
             (flight.progress, scene.capsules.last_mut())
         {
-            capsule.fraction = 0.45;
+            capsule.track_fraction = 0.45;
         }
         return;
     };
     if view.settings.keys && (count == 1 || view.rush().is_none()) {
-        content.key = Some(request.key.to_string());
+        content.carried_key = Some(request.key.to_string());
         content.short_label = if count == 1 { format!("${PRICE}") } else { format!("{count} ×") };
     }
-    content.color = (flight.progress == DeliveryProgress::Arrived).then_some(Color::Soft);
+    content.color = (flight.progress == DeliveryProgress::Arrived).then_some(Color::SecondaryText);
     scene.send(flight, outward, content);
 }

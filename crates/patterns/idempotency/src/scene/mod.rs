@@ -83,7 +83,7 @@ pub(super) fn draw(settings: &Idempotency, shot: &Shot<'_, Idempotency>, room: R
     scene.items.extend(tables::backoff_table(&view));
     messages::add(&view, &mut scene);
     scene.summary = view.summary();
-    scene.verdict = (!shot.has_cue(ONLY_CHARGES)).then(|| status_line::verdict(&view));
+    scene.verdict_line = (!shot.has_cue(ONLY_CHARGES)).then(|| status_line::verdict(&view));
     scene
 }
 

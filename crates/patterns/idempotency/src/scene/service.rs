@@ -8,7 +8,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Key, Note};
 use crate::engine::protocol::SERVICE;
 use crate::engine::service::WORKERS;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Anchor, Color, Item, Rect, Room, Shape, Sign, things};
 use lesson::kit::words::{capitalize, pluralize};
 use pieces::scene::{Icon, Tile};
@@ -61,10 +61,11 @@ pub(super) fn item(view: &View<'_>) -> Item {
         let wall = Shape::rect(database, 10.0).fill(Color::WALL);
         let is_explained = view.shot.has_cue(STORAGE) && !is_narrow;
         let title = if is_explained { "Database: survives a crash" } else { "Database" };
-        (title, Color::Soft, wall.stroke(Color::Edge, 1.0))
+        (title, Color::SecondaryText, wall.stroke(Color::ThinLine, 1.0))
     };
     let heading = database.at(if is_narrow { 10.0 } else { 20.0 }, (slots[0].y - database.y) / 2.0);
-    let title = Shape::label(heading.offset(11.0, 0.0), title, MIN_SIZE).anchor(Anchor::Start);
+    let title = Shape::centered_label(heading.offset(11.0, 0.0), title, MIN_FONT_SIZE)
+        .anchor(Anchor::Start);
     let mut item = things::server("service", frame, &name, Color::Ink, view.shot.status(SERVICE))
         .shapes([edge, Sign::Disk.shape(heading, ink, 0.9), title.fill(ink)]);
 
@@ -103,15 +104,17 @@ pub(super) fn item(view: &View<'_>) -> Item {
 /// Returns the label of a row. The narrow layout has space only for the label "Memory".
 fn label(view: &View<'_>, name: &str, row: usize, slot: Rect) -> Option<Item> {
     let beside =
-        |indent: f64| Shape::text(slot.at(-indent, slot.height / 2.0 + 5.0), name, MIN_SIZE);
+        |indent: f64| Shape::text(slot.at(-indent, slot.height / 2.0 + 5.0), name, MIN_FONT_SIZE);
     let text = match view.layout.room {
         _ if name.is_empty() => return None,
         Room::Wide => beside(68.0),
         Room::Presenting => beside(63.0),
-        Room::Narrow if row == MEMORY_ROW => Shape::text(slot.at(2.0, -5.0), name, MIN_SIZE).bold(),
+        Room::Narrow if row == MEMORY_ROW => {
+            Shape::text(slot.at(2.0, -5.0), name, MIN_FONT_SIZE).bold()
+        }
         Room::Narrow => return None,
     };
-    Some(Item::of_text(name, text.fill(Color::Soft)))
+    Some(Item::of_text(name, text.fill(Color::SecondaryText)))
 }
 
 /// Returns one entry for each charge, or a single one for all if they need more than `slots` rows.
@@ -221,7 +224,7 @@ fn memory(view: &View<'_>) -> Option<Tile> {
 fn workers(view: &View<'_>, row: Rect) -> Item {
     let pitch = (row.width + 4.0) / f64::from(WORKERS);
     let slot = |worker: u32| row.sub_rect(pitch * f64::from(worker), 0.0, pitch - 4.0, row.height);
-    let outline = |worker| Shape::rect(slot(worker), 7.0).hollow().stroke(Color::Edge, 1.3);
+    let outline = |worker| Shape::rect(slot(worker), 7.0).hollow().stroke(Color::ThinLine, 1.3);
     let job = |worker: &u32| {
         let (frame, sign) =
             (slot(*worker), Sign::Wait.shape(slot(*worker).center(), Color::Warn, 1.0));

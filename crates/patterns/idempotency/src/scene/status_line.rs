@@ -32,6 +32,6 @@ pub(super) fn verdict(view: &View<'_>) -> (String, Color) {
 /// Whether the line is about an expired key. In free play, the keys of old purchases expire all the
 /// time, so the line mentions that only after a second charge.
 fn shows_expiry(view: &View<'_>) -> bool {
-    let is_routine = view.shot.has_cue(lesson::live::CUE) && !view.is_overcharged();
+    let is_routine = view.shot.has_cue(lesson::live::LIVE_SCENE_CUE) && !view.is_overcharged();
     !view.shot.world.history().expired.is_empty() && !is_routine
 }

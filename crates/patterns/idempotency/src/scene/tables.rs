@@ -9,7 +9,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::Note;
 use crate::engine::protocol::SERVICE;
 use crate::settings::Backoff;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Item, Rect, Shape, Sign};
 use lesson::run::trace::FaultIntervalKind;
 use pieces::scene::panel;
@@ -164,7 +164,7 @@ fn table_in(view: &View<'_>, frame: Rect, title: &str, rows: &[Row<'_>]) -> Item
 
 fn row(view: &View<'_>, frame: Rect, (name, detail, value, color): Row<'_>) -> Item {
     let (size, detail) =
-        if view.layout.is_narrow() { (MIN_SIZE, Detail::Blank) } else { (16.0, detail) };
+        if view.layout.is_narrow() { (MIN_FONT_SIZE, Detail::Blank) } else { (16.0, detail) };
     let middle = frame.height / 2.0;
     let (y, below) = match detail {
         Detail::Blank => (middle, Vec::new()),
@@ -176,18 +176,20 @@ fn row(view: &View<'_>, frame: Rect, (name, detail, value, color): Row<'_>) -> I
             )
         }
         Detail::Text(text) => {
-            let remark = Shape::text(frame.at(0.0, middle + 16.0), text, MIN_SIZE);
-            (middle - 9.0, vec![remark.fill(Color::Soft)])
+            let remark = Shape::text(frame.at(0.0, middle + 16.0), text, MIN_FONT_SIZE);
+            (middle - 9.0, vec![remark.fill(Color::SecondaryText)])
         }
         Detail::Bar(share) => {
             let bar = frame.sub_rect(0.0, middle + 6.0, frame.width * share, 9.0);
-            (middle - 7.0, vec![Shape::rect(bar, 3.0).solid(color)])
+            (middle - 7.0, vec![Shape::rect(bar, 3.0).fill_without_stroke(color)])
         }
         Detail::Dots(shares) => (middle - 12.0, dots(frame, shares, color)),
     };
     Item::new(name, frame).shapes(below).shapes([
         Shape::text(frame.at(0.0, y + 0.36 * size), name, size),
-        Shape::label(frame.at(frame.width, y), value, size).anchor(Anchor::End).fill(color),
+        Shape::centered_label(frame.at(frame.width, y), value, size)
+            .anchor(Anchor::End)
+            .fill(color),
     ])
 }
 
@@ -195,8 +197,9 @@ fn dots(frame: Rect, shares: &[f64], color: Color) -> Vec<Shape> {
     let floor = frame.height - 6.0;
     let dot = |(index, share): (usize, &f64)| {
         let below = shares[..index].iter().filter(|other| *other == share).count() as f64;
-        Shape::circle(frame.at(frame.width * share, floor - 6.0 - 10.0 * below), 4.6).solid(color)
+        Shape::circle(frame.at(frame.width * share, floor - 6.0 - 10.0 * below), 4.6)
+            .fill_without_stroke(color)
     };
     let axis = Shape::line(&[frame.at(0.0, floor), frame.at(frame.width, floor)]);
-    shares.iter().enumerate().map(dot).chain([axis.stroke(Color::Edge, 1.5)]).collect()
+    shares.iter().enumerate().map(dot).chain([axis.stroke(Color::ThinLine, 1.5)]).collect()
 }

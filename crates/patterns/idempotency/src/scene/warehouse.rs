@@ -4,7 +4,7 @@
 use super::{View, icons};
 use crate::engine::message::Note;
 use crate::engine::protocol::{self, WAREHOUSE};
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Color, Item, Rect, Shape, things};
 use lesson::pluralize;
 use pieces::scene::casing;
@@ -25,12 +25,12 @@ pub(super) fn item(view: &View<'_>) -> Item {
     let mut item = Item::new("warehouse", frame).node(WAREHOUSE).shapes([
         casing(Shape::rect(walls, 0.0).stroke(edge, 1.5).fill(Color::Panel), status),
         casing(arch.fill(Color::ROOF), status),
-        Shape::label(name, "Warehouse", if is_narrow { MIN_SIZE } else { 15.0 }),
+        Shape::centered_label(name, "Warehouse", if is_narrow { MIN_FONT_SIZE } else { 15.0 }),
     ]);
     let (wordings, color) = caption(view);
-    let wording = text::first_fitting(&wordings, MIN_SIZE, walls.width - 4.0);
+    let wording = text::first_fitting(&wordings, MIN_FONT_SIZE, walls.width - 4.0);
     let caption = |y: f64| {
-        let label = Shape::label(walls.at(walls.width / 2.0, y), wording, MIN_SIZE);
+        let label = Shape::centered_label(walls.at(walls.width / 2.0, y), wording, MIN_FONT_SIZE);
         Item::of_text(wording, label.fill(color))
     };
     let shipped = view.shipped();
@@ -62,13 +62,13 @@ fn caption(view: &View<'_>) -> (Vec<String>, Color) {
             );
         }
         None if shipped == 0 && view.is_parcel_missing() => ("Nothing shipped", Color::Bad),
-        None if shipped == 0 => ("No order yet", Color::Soft),
+        None if shipped == 0 => ("No order yet", Color::SecondaryText),
         None if shipped <= PARCELS_MAX && !view.settings.has_crowd() => {
-            ("Shipped to Ana", Color::Soft)
+            ("Shipped to Ana", Color::SecondaryText)
         }
         None => {
             let count = pluralize(shipped, "parcel");
-            return (vec![format!("{count} shipped"), count], Color::Soft);
+            return (vec![format!("{count} shipped"), count], Color::SecondaryText);
         }
     };
     (vec![label.to_string()], color)

@@ -33,10 +33,10 @@ pub(crate) static STORY: Story<Idempotency> =
         .suggested_experiments(&["still-running", "two-writes", "storm"]);
 
 const WORDS: &[ColoredWord] = &[
-    ColoredWord::node("Ana", ANA_COLOR, "Ana"),
-    ColoredWord::node("phone", ANA_COLOR, "Ana"),
-    ColoredWord::node("payment service", Color::Ink, "S"),
-    ColoredWord::node("warehouse", Color::Ink, "W"),
+    ColoredWord::for_node("Ana", ANA_COLOR, "Ana"),
+    ColoredWord::for_node("phone", ANA_COLOR, "Ana"),
+    ColoredWord::for_node("payment service", Color::Ink, "S"),
+    ColoredWord::for_node("warehouse", Color::Ink, "W"),
     ColoredWord::new("lost", Color::Bad),
     ColoredWord::new("$80", Color::Bad),
     ColoredWord::new("crashes", Color::Bad),

@@ -7,7 +7,7 @@ use crate::engine::protocol::{self, ANA, SERVICE};
 use crate::settings::Backoff;
 use lesson::kit::words::dollars;
 use lesson::run::trace::{self, FaultIntervalKind, MessageOutcome};
-use lesson::telling::Obstacle;
+use lesson::telling::DeliveryObstacle;
 use sim::{OpId, Status};
 
 /// The events of one purchase.
@@ -66,7 +66,8 @@ impl Payment {
     }
 
     pub(crate) fn of(run: &Run, id: OpId) -> Payment {
-        let events = |is_wanted: &dyn Fn(Note) -> bool| run.events(|note| is_wanted(*note));
+        let events =
+            |is_wanted: &dyn Fn(Note) -> bool| run.events_with_note(|note| is_wanted(*note));
         let first = |is_wanted: &dyn Fn(Note) -> bool| events(is_wanted).first().copied();
         let charges = run.notes(0).iter().filter_map(|(at, _, note)| match *note {
             Note::Charges(key, charge) if key.purchase == id => {
@@ -115,7 +116,7 @@ impl Payment {
     pub(crate) fn requests<'r>(&self, run: &Run<'r>, event: u32) -> Vec<&'r trace::Message> {
         let is_request = |sent| matches!(sent, Message::Charge(it) if it.key.purchase == self.id);
         let mut all = messages(run, &is_request);
-        all.retain(|request| request.sent_by <= event);
+        all.retain(|request| request.send_event <= event);
         all
     }
 
@@ -123,7 +124,7 @@ impl Payment {
     pub(crate) fn rejected(&self, run: &Run) -> Option<u32> {
         let is_ours =
             |event: &u32| request_at(run, *event).is_some_and(|it| it.key.purchase == self.id);
-        run.events(|note| *note == Note::Sheds).into_iter().find(is_ours)
+        run.events_with_note(|note| *note == Note::Sheds).into_iter().find(is_ours)
     }
 
     pub(crate) fn sequel(&self, run: &Run) -> Option<Sequel> {
@@ -170,7 +171,7 @@ impl Payment {
 impl Charge {
     /// Returns the first charge of any customer.
     pub(crate) fn first(run: &Run) -> Option<Charge> {
-        let at = *run.events(|note| matches!(note, Note::Charges(..))).first()?;
+        let at = *run.events_with_note(|note| matches!(note, Note::Charges(..))).first()?;
         Some(Charge { at, id: 1 })
     }
 
@@ -191,12 +192,12 @@ impl Charge {
 
     /// Returns the event that first sends OrderPaid.
     pub(crate) fn ordered(self, run: &Run) -> Option<u32> {
-        messages(run, &|it| it == Message::OrderPaid(self.id)).first().map(|order| order.sent_by)
+        messages(run, &|it| it == Message::OrderPaid(self.id)).first().map(|order| order.send_event)
     }
 
     /// Returns the event of each parcel.
     pub(crate) fn parcels(self, run: &Run) -> Vec<u32> {
-        run.events(|note| *note == Note::Ships(self.id))
+        run.events_with_note(|note| *note == Note::Ships(self.id))
     }
 
     /// Whether a crash has erased OrderPaid before it reached the warehouse.
@@ -237,7 +238,7 @@ pub(super) fn has_missed_restart(run: &Run) -> bool {
         run.trace.interventions.iter().filter(|intervention| intervention.no_effect.is_some());
     let is_early = |event| {
         run.trace.record(event).node == Some(SERVICE)
-            && run.crash_or_pause(SERVICE, event) != Some(Obstacle::Down(SERVICE))
+            && run.crash_or_pause(SERVICE, event) != Some(DeliveryObstacle::Down(SERVICE))
     };
     run.end.status(SERVICE) == Status::Down
         && no_effect.filter_map(|intervention| intervention.event).any(is_early)

@@ -77,7 +77,7 @@ fn save_the_message(run: &Run, story: &mut Telling) -> Option<()> {
 
 /// Moves `part` to the repeat that the warehouse skips, if there is one, and explains that.
 fn ships_once(run: &Run, part: &mut ToldPart, payment: &Payment, charge: Charge) {
-    if let Some(skipped) = run.events(|note| *note == Note::Skips(charge.id)).first() {
+    if let Some(skipped) = run.events_with_note(|note| *note == Note::Skips(charge.id)).first() {
         part.event = *skipped;
         if first_loss(run, &|it| it == Message::Ack(charge.id)).is_some() {
             part.detail(
@@ -122,7 +122,7 @@ fn keys_expire(run: &Run, story: &mut Telling) -> Option<()> {
             }
         }
         Sequel::Replayed(event) => {
-            let age = duration(run.span(charge.at, event));
+            let age = duration(run.time_between(charge.at, event));
             part.say(lifetime(run.settings)).say(format!(
                 "The retry comes {age} after the charge and finds its [[key]], so [[Ana]] pays \
                  once."

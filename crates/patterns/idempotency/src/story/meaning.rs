@@ -5,70 +5,72 @@ use super::facts::Payment;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Answer, Message};
 use crate::engine::protocol::{ANA, SERVICE, WAREHOUSE};
-use lesson::telling::Disturbance;
+use lesson::telling::FaultOrRepair;
 use sim::MessageFault;
 
-pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
+pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<String> {
     let has_outbox = run.settings.is_on(Line::Outbox);
     let has_shipped = Payment::of_ana(run, 1).parcels.iter().any(|shipped| *shipped < event);
     let blocks_orders = run.is_cut_off(SERVICE, WAREHOUSE, event);
     let sentence = match fault {
-        Disturbance::Crash(SERVICE) if has_outbox => {
+        FaultOrRepair::Crash(SERVICE) if has_outbox => {
             "The service loses any request that it is working on, and answers no new one. \
              Everything in its database is safe, and what it has already sent can still arrive."
         }
-        Disturbance::Crash(SERVICE) if run.crash_or_pause(SERVICE, run.trace.last()).is_none() => {
+        FaultOrRepair::Crash(SERVICE)
+            if run.crash_or_pause(SERVICE, run.trace.last()).is_none() =>
+        {
             "The service is down until its restart later in this run. Saved charges are safe, but \
              it loses any running request, and any OrderPaid that waits in its memory."
         }
-        Disturbance::Crash(SERVICE) => {
+        FaultOrRepair::Crash(SERVICE) => {
             "Saved charges are safe in the database. But the service loses any running request, \
              and any OrderPaid that waits in its memory."
         }
-        Disturbance::Crash(WAREHOUSE) if has_shipped => {
+        FaultOrRepair::Crash(WAREHOUSE) if has_shipped => {
             "Ana's parcel has already left, but a crashed warehouse ships nothing more. That does \
              not stop payments, because the service does not wait for it."
         }
-        Disturbance::Crash(WAREHOUSE) => {
+        FaultOrRepair::Crash(WAREHOUSE) => {
             "A crashed warehouse ships nothing. That does not stop payments, because the service \
              does not wait for it."
         }
-        Disturbance::Crash(_) => {
+        FaultOrRepair::Crash(_) => {
             "A crashed phone sends nothing and misses any reply. That does not cancel a request \
              that it has already sent."
         }
-        Disturbance::Pause(SERVICE) => {
+        FaultOrRepair::Pause(SERVICE) => {
             "Requests wait for the paused service, so it can still charge the card once it \
              resumes. To the phone, the pause looks like a crash."
         }
-        Disturbance::Restart(SERVICE) if has_outbox => {
+        FaultOrRepair::Restart(SERVICE) if has_outbox => {
             "The service answers again, and resends each OrderPaid that the warehouse has not \
              acknowledged."
         }
-        Disturbance::Restart(ANA) => {
+        FaultOrRepair::Restart(ANA) => {
             "The phone finds any open purchase on its disk, and treats it as timed out."
         }
-        Disturbance::Split(_) if blocks_orders && run.is_cut_off(ANA, SERVICE, event) => {
+        FaultOrRepair::Split(_) if blocks_orders && run.is_cut_off(ANA, SERVICE, event) => {
             "Requests, replies and orders for the warehouse are all lost at the cut. The phone \
              cannot tell that from a slow or crashed service."
         }
-        Disturbance::Split(_) if run.is_cut_off(ANA, SERVICE, event) => {
+        FaultOrRepair::Split(_) if run.is_cut_off(ANA, SERVICE, event) => {
             "Requests and replies across the cut are lost. The phone cannot tell that from a slow \
              or crashed service."
         }
-        Disturbance::Split(_) if blocks_orders && has_shipped => {
+        FaultOrRepair::Split(_) if blocks_orders && has_shipped => {
             "Ana's parcel has already left, and the cut does not affect payments. But no further \
              OrderPaid reaches the warehouse while it lasts."
         }
-        Disturbance::Split(_) if blocks_orders => {
+        FaultOrRepair::Split(_) if blocks_orders => {
             "The cut does not affect payments, but no OrderPaid reaches the warehouse while it \
              lasts."
         }
-        Disturbance::Message(_, MessageFault::Deliver) => return None,
-        Disturbance::Message(index, MessageFault::Duplicate) => {
+        FaultOrRepair::Message(_, MessageFault::Deliver) => return None,
+        FaultOrRepair::Message(index, MessageFault::Duplicate) => {
             of_duplicate(run, run.end.payloads[*index])?
         }
-        Disturbance::Message(index, _) => of_missing(run, run.end.payloads[*index])?,
+        FaultOrRepair::Message(index, _) => of_missing(run, run.end.payloads[*index])?,
         _ => return None,
     };
     Some(sentence.to_string())

@@ -25,6 +25,6 @@ pub(super) fn say_total(part: &mut ToldPart, payment: &Payment) {
     part.say(format!("[[Ana]] pays [[{total}]] instead of $40."));
     // The story's own words include $80.
     if payment.charges.len() > 2 {
-        part.word(total, Color::Bad);
+        part.color_word(total, Color::Bad);
     }
 }

@@ -75,7 +75,7 @@ fn every_button_of_a_part_opens_its_further_run_or_an_experiment() {
 fn the_saved_order_is_narrated_between_the_crash_and_the_retry() {
     let trace = run_experiment("outbox-crash");
     let narrated: Vec<_> =
-        trace.parts.iter().filter(|it| it.at.is_some()).map(|it| it.name).collect();
+        trace.parts.iter().filter(|it| it.trigger_event.is_some()).map(|it| it.name).collect();
     let expected = ["crash", "relay", "backoff", "retry"];
     assert!(narrated.windows(4).any(|names| names == expected), "{narrated:?}");
 }

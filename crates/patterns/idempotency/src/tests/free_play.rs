@@ -92,7 +92,7 @@ fn a_click_on_the_key_decides_whether_a_doubled_request_charges_twice() {
 
 #[test]
 fn a_clickable_part_is_drawn_above_its_owner() {
-    let layers = Game::open(lesson(), "").scene(Room::Wide).expect("a scene").layers();
+    let layers = Game::open(lesson(), "").scene(Room::Wide).expect("a scene").items_back_to_front();
     let depth = |key: &str| layers.iter().position(|item| item.key == key).expect(key);
     assert!(depth("key") > depth("phone"));
 }
@@ -106,7 +106,7 @@ fn a_charge_or_a_parcel_rewinds_to_the_moment_that_made_it() {
         let at = |click: &ClickEffect| {
             let ClickEffect::Rewind(_, event) = click else { panic!("{click:?}") };
             let scores = game.live().scores_at(*event).collect::<Vec<_>>();
-            [2, 3].map(|index| scores[index].1.text(game.now).0).join("/")
+            [2, 3].map(|index| scores[index].1.text_and_remark(game.now).0).join("/")
         };
         clicks.iter().map(at).collect::<Vec<_>>()
     };

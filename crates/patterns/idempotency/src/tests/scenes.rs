@@ -51,7 +51,7 @@ fn the_first_request_stays_in_view_with_its_late_reply() {
 #[test]
 fn the_verdict_names_the_key_ttl_and_changes_when_a_key_expires() {
     let query = experiment::<Idempotency>("key-expires");
-    let verdict = |event| scene(query, event, Room::Wide).verdict.expect("a verdict");
+    let verdict = |event| scene(query, event, Room::Wide).verdict_line.expect("a verdict");
     assert!(verdict(0).0.contains("60\u{a0}s"));
     assert_eq!([verdict(0).1, verdict(END).1], [Color::Answer, Color::Bad]);
 }
@@ -60,7 +60,7 @@ fn the_verdict_names_the_key_ttl_and_changes_when_a_key_expires() {
 fn the_narrow_room_names_the_memory_and_the_amount_of_a_request() {
     let scene = scene("", 1, Room::Narrow);
     assert!(scenes::texts(&scene).iter().any(|text| text == "Memory"));
-    let request = scene.capsules[0].item();
+    let request = scene.capsules[0].to_item();
     assert_eq!(request.texts().iter().map(|it| &it.content).collect::<Vec<_>>(), ["$40", "7f3a"]);
 }
 
@@ -68,7 +68,7 @@ fn the_narrow_room_names_the_memory_and_the_amount_of_a_request() {
 fn only_a_request_with_a_key_shows_the_gold_key() {
     let keys = |query, event, room| {
         let capsules = scene(query, event, room).capsules;
-        let shapes = capsules.iter().flat_map(|capsule| capsule.item().shapes);
+        let shapes = capsules.iter().flat_map(|capsule| capsule.to_item().shapes);
         shapes.filter(|shape| shape.fill == Some(Color::GOLD)).count()
     };
     for room in Room::ALL {

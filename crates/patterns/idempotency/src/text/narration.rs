@@ -27,7 +27,7 @@ fn has_crowd_retried(shot: &Shot<'_, Idempotency>) -> bool {
 }
 
 fn is_about_crowd(shot: &Shot<'_, Idempotency>) -> bool {
-    let key = shot.note_now(|_, note| match note {
+    let key = shot.find_current_note(|_, note| match note {
         Note::Starts(key) | Note::Replays(key) | Note::Charges(key, _) | Note::Expires(key) => {
             Some(key)
         }

@@ -9,7 +9,7 @@ use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::protocol::{BEN, DATABASE, clerk, name};
 use crate::engine::rows::Row;
 use crate::scene::color_of;
-use lesson::live::{ActionStyle, AnyIntervention, Button, Dice, Journal, Play, Setup, Task};
+use lesson::live::{ActionStyle, AnyIntervention, Button, Dice, Journal, Play, Setup, TryThisTask};
 use lesson::{Arg, Moment, Shot};
 use pieces::free_play::{OpenOutages, PendingMessageFaults, disable_if_down};
 use sim::{Intervention, NodeId, Span, Time, World};
@@ -26,24 +26,24 @@ const BUTTON_IDS: [[&str; 5]; 3] = [
     ["cy-read", "cy-adult", "cy-kid", "cy-commit", "cy-rollback"],
 ];
 
-const MAKE_WAIT: Task = Task {
+const MAKE_WAIT: TryThisTask = TryThisTask {
     id: "wait",
     title: "Make Ben wait",
     hint: "Let Ana sell to an adult. Before she commits, let Ben do the same.",
 };
-const OVERBOOK: Task = Task {
+const OVERBOOK: TryThisTask = TryThisTask {
     id: "overbook",
     title: "Overbook the boat",
     hint: "Use snapshot with “Lock reads” off. On a new boat, let Ana sell to 2 adults and Ben \
            to 1 kid, then commit both.",
 };
-const LOSE_UPDATE: Task = Task {
+const LOSE_UPDATE: TryThisTask = TryThisTask {
     id: "lost-update",
     title: "Lose an update",
     hint: "Use read committed with “Lock reads” off. On a new boat, let both clerks sell to \
            an adult, and then commit both.",
 };
-const DEADLOCK: Task = Task {
+const DEADLOCK: TryThisTask = TryThisTask {
     id: "deadlock",
     title: "Cause a deadlock",
     hint: "Use snapshot with “Lock reads” off. On a new boat, let Ana sell to an adult and Ben to \
@@ -66,7 +66,10 @@ impl Play<Isolation> for FreePlay {
         opens_at: Time(0),
         slowdown_tenths: 80,
         greeting: "The ticket office is open.",
-        traffic: Some((8, "A boat now comes every {}, and two clerks sell its last seats.")),
+        traffic_interval_and_text: Some((
+            8,
+            "A boat now comes every {}, and two clerks sell its last seats.",
+        )),
         tasks: &[MAKE_WAIT, OVERBOOK, LOSE_UPDATE, DEADLOCK],
         scores: &[],
         request_bars_label: "Length of each transaction",

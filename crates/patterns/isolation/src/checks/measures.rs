@@ -26,7 +26,7 @@ pub(crate) const QUANTITIES: &[MetricStatement] = &[
 pub(crate) fn metrics(run: &Run<'_, Isolation>) -> Vec<Metric> {
     let history = run.world.history();
     let tally = history.tally;
-    let end = run.times.last().copied().unwrap_or(Time(0));
+    let end = run.event_times.last().copied().unwrap_or(Time(0));
     let count = |name, label, count: u32| Metric::new(name, label, Some(count.into()));
     let first_abort = tally.first_abort.map(|time| time.since(Time(0)).as_ms());
     let mut all = vec![

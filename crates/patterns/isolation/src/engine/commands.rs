@@ -68,7 +68,7 @@ impl Display for Command {
 pub(crate) fn specs() -> Vec<CommandSpec> {
     const MAX: i64 = COUNT_MAX as i64;
     const ROW: ArgSpec = ArgSpec { label: "Row", kind: ArgKind::Word(&Row::NAMES) };
-    const ROWS: ArgSpec = ArgSpec { label: "Row", kind: ArgKind::Row("seen", "all") };
+    const ROWS: ArgSpec = ArgSpec { label: "Row", kind: ArgKind::CardRowName("seen", "all") };
     const TICKETS: ArgSpec =
         ArgSpec { label: "Number of tickets", kind: ArgKind::Number(1, SEATS as i64, 2) };
     const VALUE: ArgSpec = ArgSpec { label: "Value", kind: ArgKind::Number(0, MAX, 2) };

@@ -3,12 +3,12 @@
 use super::entry::{Entry, Mark};
 use super::layout::Layout;
 use super::{color_of, figures};
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::things::Mood;
 use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
 
 /// The width of a monospaced character.
-const CHARACTER: f64 = 0.602 * MIN_SIZE;
+const CHARACTER: f64 = 0.602 * MIN_FONT_SIZE;
 /// The gap between two words, except in a full statement.
 const SPACE: f64 = 5.0;
 const LINE_HEIGHT: f64 = 17.0;
@@ -54,7 +54,7 @@ pub(super) fn item(entry: &Entry, area: Rect, layout: &Layout) -> Item {
     let mut pen = Pen { at, left, right: area.right() - 5.0 };
     let mut layers = vec![match &entry.reply {
         Some((words, color)) => ("reply", reply(words, *color, &mut pen)),
-        None => (Item::CODE_KEY, statement(entry, layout, &mut pen)),
+        None => (Item::SOURCE_CODE_ITEM_KEY, statement(entry, layout, &mut pen)),
     }];
     layers.push(("result", result(entry, layout, &mut pen)));
     layers.push(("mark", Vec::from_iter(entry.mark.and_then(|it| mark(it, layout, &mut pen)))));
@@ -62,7 +62,7 @@ pub(super) fn item(entry: &Entry, area: Rect, layout: &Layout) -> Item {
     let frame = Rect { height: pen.at.y + 4.0 + padding - area.y, ..area };
     let mut item = Item::new(&entry.key, frame).shape(background(entry, frame));
     for (key, shapes) in layers.into_iter().filter(|(_, shapes)| !shapes.is_empty()) {
-        item.children.push(Item::new(key, frame).shapes(shapes).backdrop());
+        item.children.push(Item::new(key, frame).shapes(shapes).into_backdrop());
     }
     if layout.is_narrow() {
         let center = frame.at(11.0, 10.0);
@@ -78,7 +78,7 @@ fn background(entry: &Entry, frame: Rect) -> Shape {
         Some((_, Color::Bad)) => shape.tinted(Color::Bad).stroke(Color::Bad, 1.2),
         Some((_, color)) => shape.stroke(color, 1.2),
         None if entry.mark == Some(Mark::Lost) => shape.fill(tint).stroke(Color::Bad, 1.5),
-        None => shape.solid(tint),
+        None => shape.fill_without_stroke(tint),
     }
 }
 
@@ -95,7 +95,7 @@ fn statement(entry: &Entry, layout: &Layout, pen: &mut Pen) -> Vec<Shape> {
                 pen.reserve(CHARACTER * "FOR UPDATE".len() as f64);
             }
             let at = pen.advance(CHARACTER * word.len() as f64, gap);
-            let shape = Shape::text(at, word, MIN_SIZE);
+            let shape = Shape::text(at, word, MIN_FONT_SIZE);
             let is_keyword = word.starts_with(|c: char| c.is_ascii_uppercase());
             shapes.push(if is_keyword { shape.bold().fill(color) } else { shape });
         }
@@ -108,12 +108,12 @@ fn reply(words: &str, color: Color, pen: &mut Pen) -> Vec<Shape> {
     if words.is_empty() {
         return shapes;
     }
-    let width = text::width(words, MIN_SIZE);
+    let width = text::width(words, MIN_FONT_SIZE);
     if pen.left + SIGN_WIDTH + SPACE + width <= pen.right {
         let sign = if color == Color::Bad { Sign::Cross } else { Sign::Check };
         shapes.push(sign.shape(pen.advance(SIGN_WIDTH, SPACE).offset(5.0, -4.5), color, 0.7));
     }
-    shapes.push(Shape::text(pen.advance(width, SPACE), words, MIN_SIZE).bold().fill(color));
+    shapes.push(Shape::text(pen.advance(width, SPACE), words, MIN_FONT_SIZE).bold().fill(color));
     shapes
 }
 
@@ -124,23 +124,25 @@ fn result(entry: &Entry, layout: &Layout, pen: &mut Pen) -> Vec<Shape> {
     if layout.has_full_sql {
         pen.break_line();
     }
-    let widths = entry.values.iter().map(|it| text::width(&it.words, MIN_SIZE) + 2.0 * SPACE);
+    let widths = entry.values.iter().map(|it| text::width(&it.words, MIN_FONT_SIZE) + 2.0 * SPACE);
     pen.reserve(SIGN_WIDTH + widths.sum::<f64>());
     let arrow = Shape::path(pen.advance(SIGN_WIDTH, SPACE), "M0-4.5h10m-4-4l4 4-4 4");
-    let mut shapes = vec![arrow.stroke(Color::Soft, 1.4)];
+    let mut shapes = vec![arrow.stroke(Color::SecondaryText, 1.4)];
     for (index, value) in entry.values.iter().enumerate() {
         if value.is_behind_anomaly {
-            let width = text::width(&value.words, MIN_SIZE) + 2.0 * HIGHLIGHT_PADDING;
+            let width = text::width(&value.words, MIN_FONT_SIZE) + 2.0 * HIGHLIGHT_PADDING;
             let at = pen.advance(width, SPACE);
             let frame = Rect::new(at.x, at.y - 12.8, width, 16.0);
-            shapes.push(Shape::rect(frame, 4.0).solid(Color::Bad));
-            shapes
-                .push(Shape::label(frame.center(), &value.words, MIN_SIZE).fill(Color::TextOnFill));
+            shapes.push(Shape::rect(frame, 4.0).fill_without_stroke(Color::Bad));
+            shapes.push(
+                Shape::centered_label(frame.center(), &value.words, MIN_FONT_SIZE)
+                    .fill(Color::TextOnFill),
+            );
         } else {
             let comma = if index + 1 < entry.values.len() { "," } else { "" };
             let words = format!("{}{comma}", value.words);
-            let at = pen.advance(text::width(&words, MIN_SIZE), SPACE);
-            shapes.push(Shape::text(at, words, MIN_SIZE).bold());
+            let at = pen.advance(text::width(&words, MIN_FONT_SIZE), SPACE);
+            shapes.push(Shape::text(at, words, MIN_FONT_SIZE).bold());
         }
     }
     shapes
@@ -152,13 +154,18 @@ fn mark(mark: Mark, layout: &Layout, pen: &mut Pen) -> Option<Shape> {
         return Some(sign.shape(Point::new(pen.right - 5.0, pen.at.y - 4.5), color, 0.72));
     }
     let words = mark.words()?;
-    let width = text::width(&words, MIN_SIZE);
+    let width = text::width(&words, MIN_FONT_SIZE);
     // Unlike "sold out", the number of free seats is not worth a line of its own.
     let has_room = layout.has_full_sql && pen.at.x + width <= pen.right;
     if matches!(mark, Mark::FreeSeats(1..)) && !has_room {
         return None;
     }
     pen.reserve(width);
-    let shape = Shape::text(Point::new(pen.right, pen.at.y), words, MIN_SIZE).anchor(Anchor::End);
-    Some(if mark == Mark::Lost { shape.bold().fill(Color::Bad) } else { shape.fill(Color::Soft) })
+    let shape =
+        Shape::text(Point::new(pen.right, pen.at.y), words, MIN_FONT_SIZE).anchor(Anchor::End);
+    Some(if mark == Mark::Lost {
+        shape.bold().fill(Color::Bad)
+    } else {
+        shape.fill(Color::SecondaryText)
+    })
 }

@@ -21,7 +21,7 @@ pub(crate) fn outline(at: Point, scale: f64, path: &'static str) -> Shape {
 
 /// Returns the head of a passenger, with a radius of 14 units at scale 1.
 pub(crate) fn head(center: Point, scale: f64, row: Row, mood: Mood) -> Vec<Shape> {
-    head_with_hair(center, scale, row, mood, Color::Soft)
+    head_with_hair(center, scale, row, mood, Color::SecondaryText)
 }
 
 /// Returns the head that stands for a clerk, or for one of that clerk's transactions.
@@ -36,7 +36,7 @@ fn head_with_hair(center: Point, scale: f64, row: Row, mood: Mood, hair: Color) 
         Row::Adults => (Color::SKIN, line(HAIR).fill(hair), None),
         Row::Kids => (Color::SKIN, line(CAP).fill(Color::GOLD), None),
         Row::Dogs => (Color::WOOD, line(DOG_EARS).fill(Color::Id(2)), Some(DOG_NOSE)),
-        Row::Cats => (Color::METAL, line(CAT_EARS).fill(Color::Edge), Some(WHISKERS)),
+        Row::Cats => (Color::METAL, line(CAT_EARS).fill(Color::ThinLine), Some(WHISKERS)),
     };
     let mouth = match mood {
         Mood::Plain => "M-3 8h6",
@@ -44,7 +44,7 @@ fn head_with_hair(center: Point, scale: f64, row: Row, mood: Mood, hair: Color) 
         Mood::Sad => "M-4 10q4-5 8 0",
     };
     // Fur is dark in the dark theme.
-    let features = if skin == Color::SKIN { Color::ON_SKIN } else { Color::Ink };
+    let features = if skin == Color::SKIN { Color::FACE_FEATURES } else { Color::Ink };
     let mut shapes = vec![
         Shape::circle(center, 14.0 * scale).fill(skin).stroke(Color::Ink, 1.5 * scale),
         top,
@@ -81,6 +81,6 @@ pub(crate) fn raised_ticket(feet: Point, scale: f64, who: Passenger) -> [Shape; 
 pub(crate) fn eye(center: Point, color: Color) -> [Shape; 2] {
     [
         Shape::path(center, "M-9 0q9-10 18 0-9 10-18 0").stroke(color, 1.5),
-        Shape::circle(center, 3.2).solid(color),
+        Shape::circle(center, 3.2).fill_without_stroke(color),
     ]
 }

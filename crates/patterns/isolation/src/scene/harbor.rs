@@ -7,7 +7,7 @@ use super::{View, figures};
 use crate::checks::boat::Passenger;
 use crate::engine::protocol::code;
 use crate::engine::rows::{Party, SEATS};
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::things::{self, Mood};
 use lesson::draw::{Color, Item, Point, Rect, Shape};
 use lesson::pluralize;
@@ -45,15 +45,15 @@ pub(super) fn items(view: &View<'_>, river: &River) -> Vec<Item> {
     let passengers = &view.history.boat.passengers;
     let (seated, overbooked) = passengers.split_at(passengers.len().min(SEATS.into()));
     let is_wasted = has_wasted_seats(view);
-    harbor.add_seats(seated, if is_wasted { Color::Bad } else { Color::Edge });
+    harbor.add_seats(seated, if is_wasted { Color::Bad } else { Color::ThinLine });
     harbor.add_hull(view.history.boat.tickets());
     let group = |labels, color, people| Group { people, labels, color, has_tickets: false };
-    let refusal = if is_wasted { Color::Bad } else { Color::Soft };
+    let refusal = if is_wasted { Color::Bad } else { Color::SecondaryText };
     let seatless = group(["too many", "no seat"], Color::Bad, overbooked.to_vec());
     let mut groups = vec![
         Group { has_tickets: true, ..seatless },
         group(["turned away", "refused"], refusal, customers(view, |desk| &desk.turned_away)),
-        group(["buying"; 2], Color::Soft, customers(view, |desk| &desk.buying)),
+        group(["buying"; 2], Color::SecondaryText, customers(view, |desk| &desk.buying)),
     ];
     groups.retain(|group| !group.people.is_empty());
     let length = (river.bow.x - river.left) / river.scale - MOORING;
@@ -64,7 +64,7 @@ pub(super) fn items(view: &View<'_>, river: &River) -> Vec<Item> {
         harbor.add_group(group, -MOORING - share * index as f64, share);
         let label = label(river, group, label_end);
         label_end = label.bounds.x - 4.0;
-        harbor.item.children.push(label.backdrop());
+        harbor.item.children.push(label.into_backdrop());
     }
     vec![water(river), harbor.item]
 }
@@ -100,8 +100,8 @@ fn water(river: &River) -> Item {
     let timbers = posts.take_while(|post| post.x > area.x).chain([planks]);
     let body = surface(format!("M0 0{waves}v{}H0z", (depth / scale) as u32));
     Item::new("water", Rect::new(area.x, river.bow.y, area.width, depth))
-        .backdrop()
-        .shape(body.solid(Color::Request.tint()))
+        .into_backdrop()
+        .shape(body.fill_without_stroke(Color::Request.tint()))
         .shape(surface(format!("M0 0{waves}")).stroke(Color::Request, 0.5))
         .shapes(timbers.map(|it| Shape::rect(it, 0.0).fill(Color::ROOF)))
 }
@@ -131,7 +131,7 @@ impl Harbor<'_> {
         for index in 0..SEATS {
             let x = OVERHANG + self.river.pitch * f64::from(index);
             let who = seated.get(usize::from(index));
-            let color = if who.is_some() { Color::Edge } else { empty_color };
+            let color = if who.is_some() { Color::ThinLine } else { empty_color };
             let seat = self.river.rect(x - 20.0, -52.0, 40.0, 38.0);
             self.item.shapes.push(Shape::rect(seat, 8.0 * self.river.scale).tinted(color));
             let person = who.map(|who| self.person(*who, x, Mood::Glad));
@@ -146,11 +146,11 @@ impl Harbor<'_> {
         let hull = format!("M0-26q14 6 30 6H{deck_end}q16 0 30-6q-8 40-46 42H46q-38-2-46-42z");
         let mast = river.at(length - 20.0, DECK);
         let words = format!("{}, 6 seats", pluralize(tickets, "ticket"));
-        let size = (15.0 * river.scale).max(MIN_SIZE);
+        let size = (15.0 * river.scale).max(MIN_FONT_SIZE);
         self.item.shapes.extend([
             figures::outline(mast, river.scale, "M0 0v-54l22 8-22 8").fill(Color::GOLD),
             Shape::path(river.bow, hull).scaled(river.scale).fill(Color::WOOD),
-            Shape::label(river.at(length / 2.0, -2.0), words, size),
+            Shape::centered_label(river.at(length / 2.0, -2.0), words, size),
         ]);
     }
 
@@ -180,7 +180,10 @@ fn label(river: &River, group: &Group, right: f64) -> Item {
     let width = things::chip_width(&words, None);
     if right - width < river.area.x {
         let center = Point::new(river.left.midpoint(river.bow.x), river.area.height - 8.0);
-        return Item::of_text(long, Shape::label(center, short, MIN_SIZE).fill(group.color));
+        return Item::of_text(
+            long,
+            Shape::centered_label(center, short, MIN_FONT_SIZE).fill(group.color),
+        );
     }
     let center = Point::new(right - width / 2.0, river.area.height - 14.0);
     things::chip(long, center, &words, group.color, None)

@@ -5,17 +5,18 @@ use super::order::{Order, ends};
 use super::{View, figures, reasons};
 use crate::checks::dependencies::{Dependency, Reason};
 use crate::engine::message::TxId;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::things::{self, Mood};
 use lesson::draw::{Color, Dash, Item, Point, Rect, Shape, Sign, Track};
 
 pub(super) fn item(view: &View<'_>, order: &Order) -> Item {
     let frame = view.layout.inset;
-    let border = if order.color == Color::Bad { Color::Bad } else { Color::Edge };
+    let border = if order.color == Color::Bad { Color::Bad } else { Color::ThinLine };
     let key = format!("verdict: {}", order.verdict);
     if view.layout.is_narrow() {
         let center = frame.at(frame.width / 2.0, frame.height - 11.0);
-        let verdict = Shape::label(center, order.anomaly.unwrap_or(&order.verdict), MIN_SIZE);
+        let verdict =
+            Shape::centered_label(center, order.anomaly.unwrap_or(&order.verdict), MIN_FONT_SIZE);
         let ring = Ring::new(order, frame.sub_rect(8.0, 2.0, frame.width - 16.0, 37.0));
         let inset = Item::new("order", frame).shape(Shape::rect(frame, 8.0).stroke(border, 1.5));
         return inset.children(ring.items()).child(Item::of_text(key, verdict.fill(order.color)));
@@ -28,7 +29,7 @@ pub(super) fn item(view: &View<'_>, order: &Order) -> Item {
     let chip_width = things::chip_width(&order.verdict, sign);
     let center = frame.at(frame.width - 8.0 - chip_width / 2.0, 20.0);
     let titles = [&order.title, order.anomaly.unwrap_or(&order.title)];
-    let title = text::first_fitting(&titles, MIN_SIZE, frame.width - chip_width - 24.0);
+    let title = text::first_fitting(&titles, MIN_FONT_SIZE, frame.width - chip_width - 24.0);
     let chip = things::chip(&key, center, &order.verdict, order.color, sign);
     let mut inset = things::titled_panel("order", frame, title, border).child(chip);
     let mut body = frame.sub_rect(6.0, 35.0, frame.width - 10.0, frame.height - 41.0);
@@ -75,7 +76,9 @@ impl Ring<'_> {
         let index = self.index(tx);
         let unit = match self.order.members.len() {
             3 => TRIANGLE[index],
-            count => Point::default().polar(1.0, 270.0 + 360.0 * index as f64 / count as f64),
+            count => {
+                Point::default().polar_offset(1.0, 270.0 + 360.0 * index as f64 / count as f64)
+            }
         };
         let inner = self.area.grown(-18.0 * self.scale);
         let height = inner.height.min(inner.width);
@@ -133,7 +136,9 @@ impl Ring<'_> {
         let color = self.order.color;
         let key = format!("arrow-{}-{}: {arrow}", self.index(from), self.index(to));
         let line = curve.trail(0.95, color).dash(dash);
-        let mut item = Item::new(key, self.area).shapes([line, tip.solid(color)]).backdrop();
+        let mut item = Item::new(key, self.area)
+            .shapes([line, tip.fill_without_stroke(color)])
+            .into_backdrop();
         if self.order.members.len() == 2 && self.scale > 0.8 && !self.order.is_past {
             item.shapes.extend(badge(arrow.reason, curve.at(0.47), color, curve.length()));
         }
@@ -155,9 +160,9 @@ fn badge(reason: Reason, center: Point, color: Color, length: f64) -> Vec<Shape>
         }
         Reason::Locked if length < 80.0 => vec![disc, Sign::Wait.shape(center, color, 0.9)],
         Reason::Locked => {
-            let words = text::first_fitting(&["waits for", "waits"], MIN_SIZE, length / 2.0);
-            let frame = Rect::around(center, text::width(words, MIN_SIZE) + 12.0, 22.0);
-            let label = Shape::label(center, words, MIN_SIZE).fill(color);
+            let words = text::first_fitting(&["waits for", "waits"], MIN_FONT_SIZE, length / 2.0);
+            let frame = Rect::around(center, text::width(words, MIN_FONT_SIZE) + 12.0, 22.0);
+            let label = Shape::centered_label(center, words, MIN_FONT_SIZE).fill(color);
             vec![Shape::rect(frame, 11.0).stroke(color, 1.5), label]
         }
     }

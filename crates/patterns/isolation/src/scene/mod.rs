@@ -68,7 +68,7 @@ pub(crate) fn draw(settings: &Settings, shot: &Shot<'_, Isolation>, room: Room) 
     show_abort_before_retry(shot, &mut scene);
     scene.add(table::item(&view));
     scene.add(inset::item(&view, &order));
-    scene.verdict = Some(view.verdict());
+    scene.verdict_line = Some(view.verdict());
     scene.summary = view.summary(&order, &entries);
     scene
 }
@@ -88,8 +88,8 @@ pub(crate) fn poster(settings: &Settings, shot: &Shot<'_, Isolation>) -> Vec<Ite
 
 /// A retry leaves in the step in which Aborted arrives, and would take its place on the track.
 fn show_abort_before_retry(shot: &Shot<'_, Isolation>, scene: &mut Scene) {
-    let retry = shot.note_now(|_, note| (note.1 == Step::Retries).then_some(()));
-    if retry.is_none() || shot.has_cue(lesson::live::CUE) {
+    let retry = shot.find_current_note(|_, note| (note.1 == Step::Retries).then_some(()));
+    if retry.is_none() || shot.has_cue(lesson::live::LIVE_SCENE_CUE) {
         return;
     }
     let record = shot.trace.record(shot.event);
@@ -104,7 +104,7 @@ impl<'s> View<'s> {
         let desks: Vec<Desk> = settings.clerk_ids().iter().map(|id| Desk::of(shot, *id)).collect();
         let mut layout = Layout::new(room, desks.len());
         // Free play needs the room for more statements.
-        layout.has_full_sql &= !shot.has_cue(lesson::live::CUE);
+        layout.has_full_sql &= !shot.has_cue(lesson::live::LIVE_SCENE_CUE);
         let transcript = Transcript::of(settings, shot);
         View { settings, shot, history: shot.world.history(), desks, transcript, layout }
     }
@@ -132,7 +132,7 @@ impl<'s> View<'s> {
         let commits = pluralize(tally.commits, "commit");
         let aborts = pluralize(tally.aborts, "abort");
         let is_wrong = boat.overbooked() > 0 || anomalies.disorder.is_some();
-        let color = if is_wrong { Color::Bad } else { Color::Soft };
+        let color = if is_wrong { Color::Bad } else { Color::SecondaryText };
         let harm = match (boat.overbooked(), &anomalies.disorder) {
             (0, Some(Disorder::UndoneRead(_))) => "but a dirty read".to_string(),
             (0, Some(Disorder::Cycle(_))) => "but no order fits".to_string(),

@@ -5,7 +5,7 @@ use super::order::{Order, ends};
 use crate::checks::dependencies::{Dependency, Reason};
 use crate::checks::history::History;
 use crate::engine::protocol::ANA;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Color, Item, Rect, Shape};
 use pieces::scene::Grid;
 
@@ -17,7 +17,7 @@ pub(crate) const ARROWS_MAX: usize = 4;
 pub(crate) fn items(order: &Order, history: &History, area: Rect) -> Vec<Item> {
     if order.arrows.is_empty() {
         let hint = ["Arrows, if any, show who", "has to go first, and why."].map(String::from);
-        let lines = two_lines(hint, area).map(|line| line.fill(Color::Soft));
+        let lines = two_lines(hint, area).map(|line| line.fill(Color::SecondaryText));
         return vec![Item::new("hint", area).shapes(lines)];
     }
     let grid = Grid::new(area, 1, order.arrows.len(), 0.0);
@@ -27,7 +27,8 @@ pub(crate) fn items(order: &Order, history: &History, area: Rect) -> Vec<Item> {
         let item = Item::new(format!("reason-{index}: {arrow}"), frame);
         if order.arrows.len() > 2 {
             let at = frame.at(0.0, frame.height / 2.0 + 4.0);
-            return item.shape(Shape::text(at, short(order, history, arrow), MIN_SIZE).fill(color));
+            return item
+                .shape(Shape::text(at, short(order, history, arrow), MIN_FONT_SIZE).fill(color));
         }
         let [claim, detail] = two_lines(long(order, history, arrow), frame);
         item.shapes([claim.bold().fill(color), detail])
@@ -36,7 +37,8 @@ pub(crate) fn items(order: &Order, history: &History, area: Rect) -> Vec<Item> {
 }
 
 fn two_lines([first, second]: [String; 2], frame: Rect) -> [Shape; 2] {
-    let line = |words, y: f64| Shape::text(frame.at(0.0, frame.height / 2.0 + y), words, MIN_SIZE);
+    let line =
+        |words, y: f64| Shape::text(frame.at(0.0, frame.height / 2.0 + y), words, MIN_FONT_SIZE);
     [line(first, -4.0), line(second, 13.0)]
 }
 

@@ -6,7 +6,7 @@ use crate::checks::versions::{Fate, VERSIONS_SHOWN};
 use crate::engine::protocol::{DATABASE, database};
 use crate::engine::rows::Row;
 use crate::engine::table::Version;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::things::{self, Mood, TITLE_HEIGHT};
 use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
 use pieces::scene::{Grid, casing};
@@ -36,13 +36,13 @@ fn server(view: &View<'_>) -> Item {
         let corner = frame.at(frame.width - 14.0, 14.0);
         return Item::new("database", frame)
             .shape(casing(Shape::rect(frame, 8.0), status))
-            .shape(Shape::text(frame.at(8.0, 18.0), "Database", MIN_SIZE).bold())
+            .shape(Shape::text(frame.at(8.0, 18.0), "Database", MIN_FONT_SIZE).bold())
             .shapes(
                 things::outage_label(status).map(|(_, color, sign)| sign.shape(corner, color, 0.8)),
             );
     }
     let titles = ["Database", "DB"].map(|name| format!("{name}: {}", view.settings.level.name()));
-    let title = text::first_fitting(&titles, MIN_SIZE, frame.width - 40.0);
+    let title = text::first_fitting(&titles, MIN_FONT_SIZE, frame.width - 40.0);
     things::server("database", frame, title, Color::Ink, status)
 }
 
@@ -51,7 +51,7 @@ fn captioned_row(view: &View<'_>, row: Row, frame: Rect) -> Item {
     let area = frame.sub_rect(54.0, height / 2.0 - 9.0, frame.width - 96.0, height);
     let center = Point::new(frame.x + 27.0, area.center().y + 1.0);
     let baseline = area.bottom() + 15.0;
-    let name = Shape::text(Point::new(center.x, baseline), row.name(), MIN_SIZE);
+    let name = Shape::text(Point::new(center.x, baseline), row.name(), MIN_FONT_SIZE);
     let divider = Shape::line(&[frame.at(8.0, 0.0), frame.at(frame.width - 8.0, 0.0)]);
     let mut item = Item::new(row.name(), frame)
         .shapes(figures::head(center, 0.85, row, Mood::Plain))
@@ -69,7 +69,9 @@ fn captioned_row(view: &View<'_>, row: Row, frame: Rect) -> Item {
 }
 
 fn caption(fate: Fate, cell: Rect, baseline: f64) -> Shape {
-    let text = |x, word| Shape::text(Point::new(x, baseline), word, MIN_SIZE).fill(Color::Soft);
+    let text = |x, word| {
+        Shape::text(Point::new(x, baseline), word, MIN_FONT_SIZE).fill(Color::SecondaryText)
+    };
     let centered = |word| text(cell.center().x, word).anchor(Anchor::Middle);
     match fate {
         Fate::Uncommitted => text(cell.x, "uncommitted"),
@@ -85,7 +87,7 @@ fn flat_row(view: &View<'_>, row: Row, frame: Rect) -> Item {
     let area = frame.sub_rect(78.0, 2.5, frame.width - 120.0, frame.height - 5.0);
     Item::new(row.name(), frame)
         .shapes(figures::head(frame.at(16.0, middle + 1.0), 0.66, row, Mood::Plain))
-        .shape(Shape::text(frame.at(32.0, middle + 5.0), row.name(), MIN_SIZE).bold())
+        .shape(Shape::text(frame.at(32.0, middle + 5.0), row.name(), MIN_FONT_SIZE).bold())
         .children(versions_and_lock(view, row, area))
 }
 
@@ -119,7 +121,7 @@ fn phone_row(view: &View<'_>, row: Row, frame: Rect, count: usize) -> Item {
     let label = if count == 1 {
         figures::head(frame.at(12.0, 16.0), 0.6, row, Mood::Plain)
     } else {
-        vec![Shape::text(frame.at(6.0, 20.0), row.name(), MIN_SIZE).fill(Color::Soft)]
+        vec![Shape::text(frame.at(6.0, 20.0), row.name(), MIN_FONT_SIZE).fill(Color::SecondaryText)]
     };
     let width = 32.0 * count as f64 - 7.0;
     let cells =
@@ -135,7 +137,7 @@ fn tile(frame: Rect, version: Version, fate: Fate) -> Item {
     let writer = version.writer.map(|writer| writer.clerk);
     let color = match fate {
         Fate::Lost | Fate::Undone => Color::Bad,
-        Fate::Replaced => Color::Soft,
+        Fate::Replaced => Color::SecondaryText,
         Fate::Current | Fate::Uncommitted => writer.map_or(Color::Ink, color_of),
     };
     let border = Shape::rect(frame, 7.0).stroke(color, 2.0);
@@ -143,14 +145,14 @@ fn tile(frame: Rect, version: Version, fate: Fate) -> Item {
         Fate::Uncommitted => border.dash(Dash::Dashed),
         Fate::Current if writer.is_none() => border.fill(Color::WALL),
         Fate::Current | Fate::Lost => border.tinted(color),
-        Fate::Replaced => border.stroke(Color::Edge, 1.0),
+        Fate::Replaced => border.stroke(Color::ThinLine, 1.0),
         Fate::Undone => border.tinted(color).dash(Dash::Dashed),
     };
     let writer = writer.filter(|_| frame.width > 40.0);
     let shift = if writer.is_some() { 0.22 * frame.width } else { 0.0 };
     let value = version.value.map_or("−".to_string(), |value| value.to_string());
     let size = (0.66 * frame.height).round();
-    let number = Shape::label(frame.center().offset(shift, 0.0), value, size).fill(color);
+    let number = Shape::centered_label(frame.center().offset(shift, 0.0), value, size).fill(color);
     let left = frame.center().offset(-shift, 1.0);
     let slash = [frame.at(-1.0, frame.height - 1.0), frame.at(frame.width + 1.0, 1.0)];
     let slash = Item::new("slash", frame).shape(Shape::line(&slash).stroke(Color::Bad, 1.6));
@@ -159,5 +161,5 @@ fn tile(frame: Rect, version: Version, fate: Fate) -> Item {
         .children(
             writer.map(|clerk| figures::face("writer", left, size / 32.0, clerk, Mood::Plain)),
         )
-        .children((color == Color::Bad).then(|| slash.backdrop()))
+        .children((color == Color::Bad).then(|| slash.into_backdrop()))
 }

@@ -4,7 +4,7 @@
 use super::entry::Entry;
 use super::{View, color_of, entry_box, figures};
 use crate::engine::protocol::{self, code, name};
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
 use pieces::scene::casing;
 
@@ -17,10 +17,12 @@ pub(super) fn items(view: &View<'_>, entries: &[Entry]) -> Vec<Item> {
     let mut items: Vec<Item> = (0..view.desks.len()).map(|index| window(view, index)).collect();
     if view.layout.is_narrow() {
         let frame = view.layout.entries.grown(4.0);
-        let border = Shape::rect(frame, 8.0).stroke(Color::Edge, 1.0);
-        let list = Item::new("statements", frame).shape(border).backdrop();
+        let border = Shape::rect(frame, 8.0).stroke(Color::ThinLine, 1.0);
+        let list = Item::new("statements", frame).shape(border).into_backdrop();
         items.push(list.children(entries.is_empty().then(|| placeholder(frame))));
-        items.extend(shown.iter().zip(boxes).map(|(entry, item)| item.part_of(entry.tx.clerk)));
+        items.extend(
+            shown.iter().zip(boxes).map(|(entry, item)| item.with_click_node(entry.tx.clerk)),
+        );
         return items;
     }
     if entries.is_empty() {
@@ -38,8 +40,8 @@ pub(super) fn items(view: &View<'_>, entries: &[Entry]) -> Vec<Item> {
 }
 
 fn placeholder(frame: Rect) -> Item {
-    let words = Shape::text(frame.center(), "No SQL sent yet", MIN_SIZE);
-    Item::of_text("placeholder", words.anchor(Anchor::Middle).fill(Color::Soft))
+    let words = Shape::text(frame.center(), "No SQL sent yet", MIN_FONT_SIZE);
+    Item::of_text("placeholder", words.anchor(Anchor::Middle).fill(Color::SecondaryText))
 }
 
 fn column(view: &View<'_>, entry: &Entry) -> usize {
@@ -93,14 +95,14 @@ fn spine(view: &View<'_>, entries: &[Entry], boxes: &[Item]) -> Option<Item> {
     let frame = above.sub_rect(0.0, above.height, above.width, end - above.bottom());
     let line = Shape::line(&[frame.at(12.0, 0.0), frame.at(12.0, frame.height)]);
     let Some(wait) = &entry.wait else {
-        let item = Item::new(format!("open-{}", entry.key), frame).backdrop();
+        let item = Item::new(format!("open-{}", entry.key), frame).into_backdrop();
         let item = item.shape(line.stroke(color_of(entry.tx.clerk), 2.0));
         return Some(Item { opacity: 0.35, ..item });
     };
     let wordings = [format!("{wait}'s lock"), wait.clone()];
-    let words = text::first_fitting(&wordings, MIN_SIZE, frame.width - 24.0);
-    let label = Shape::label(frame.at(24.0, frame.height / 2.0), words, MIN_SIZE);
-    Some(Item::new(format!("wait-{}", entry.key), frame).backdrop().shapes([
+    let words = text::first_fitting(&wordings, MIN_FONT_SIZE, frame.width - 24.0);
+    let label = Shape::centered_label(frame.at(24.0, frame.height / 2.0), words, MIN_FONT_SIZE);
+    Some(Item::new(format!("wait-{}", entry.key), frame).into_backdrop().shapes([
         line.stroke(Color::Warn, 2.0).dash(Dash::Dashed),
         label.anchor(Anchor::Start).fill(Color::Warn),
     ]))
@@ -117,14 +119,14 @@ fn window(view: &View<'_>, index: usize) -> Item {
     let face = |center, scale| figures::face("face", center, scale, desk.clerk, desk.mood());
     let title =
         |at, size| Shape::text(at, name(desk.clerk), size).bold().fill(color_of(desk.clerk));
-    let label = |at: Point, words: &str, color| Shape::text(at, words, MIN_SIZE).fill(color);
+    let label = |at: Point, words: &str, color| Shape::text(at, words, MIN_FONT_SIZE).fill(color);
     let keyed = |words: &str, shape| Item::of_text(format!("state: {words}"), shape);
     if !layout.is_narrow() {
         let bar = Rect { height: layout.entries.y - frame.y - 5.0, ..frame };
         let middle = bar.height / 2.0;
         let state = desk.state.map(|(word, color, _)| {
             let wordings = [desk.full_state(), word.into()];
-            let words = text::first_fitting(&wordings, MIN_SIZE, bar.width - 84.0);
+            let words = text::first_fitting(&wordings, MIN_FONT_SIZE, bar.width - 84.0);
             let at = bar.at(bar.width - 10.0, middle + 5.5);
             keyed(words, label(at, words, color).bold().anchor(Anchor::End))
         });
@@ -140,9 +142,9 @@ fn window(view: &View<'_>, index: usize) -> Item {
         let sign = desk.state.and_then(|(_, color, sign)| {
             Some(sign?.shape(left.offset(frame.width - 16.0, 0.0), color, 0.8))
         });
-        return item.shape(title(left.offset(29.0, 5.0), MIN_SIZE)).shapes(sign);
+        return item.shape(title(left.offset(29.0, 5.0), MIN_FONT_SIZE)).shapes(sign);
     }
     let state =
         desk.state.map(|(it, color, _)| keyed(it, label(left.offset(29.0, 13.0), it, color)));
-    item.shape(title(left.offset(29.0, -3.0), MIN_SIZE)).children(state)
+    item.shape(title(left.offset(29.0, -3.0), MIN_FONT_SIZE)).children(state)
 }

@@ -10,8 +10,8 @@ use crate::engine::protocol::{ANA, BEN, DATABASE, database, name};
 use crate::settings::Level;
 use lesson::kit::words::capitalize;
 use lesson::run::trace::{self, FaultIntervalKind, MessageOutcome};
-use lesson::telling::Obstacle;
-use pieces::causes::{holdups, message_obstacle, messages};
+use lesson::telling::DeliveryObstacle;
+use pieces::causes::{fault_delays, message_obstacle, messages};
 use sim::{NodeId, Status, Time};
 
 /// Explains the result that `request` has at `event`: the faults and their effect, in order.
@@ -30,7 +30,7 @@ pub(super) fn cause(run: &Run, request: &Request, event: u32) -> String {
             let is_affected = wait.is_some() || (has_seats && !is_overbooked && do_sales_meet(run));
             let fault =
                 theirs().filter(|_| is_affected && (wait.is_some() || own.is_none())).or(own);
-            let is_held = !holdups(run, Time(0), event).is_empty();
+            let is_held = !fault_delays(run, Time(0), event).is_empty();
             let lock = || Some(format!("{} {} waits for the lock.", theirs()?, name(clerk)));
             let fault = fault.or_else(|| lock().filter(|_| is_held));
             let fault = fault.or_else(|| earlier_crash(run, request));
@@ -53,7 +53,7 @@ pub(super) fn cause(run: &Run, request: &Request, event: u32) -> String {
 fn is_troubled_afterward(run: &Run, request: &Request, event: u32) -> bool {
     let tx = request.tx;
     let mut steps =
-        run.events(|it| it.0 == tx && matches!(it.1, Step::Wrote(_) | Step::SoldOut(..)));
+        run.events_with_note(|it| it.0 == tx && matches!(it.1, Step::Wrote(_) | Step::SoldOut(..)));
     request.progress == Progress::Committed
         && trouble(run, tx.clerk, event).is_some()
         && steps.pop().is_some_and(|last| trouble(run, tx.clerk, last).is_none())
@@ -63,9 +63,10 @@ fn is_troubled_afterward(run: &Run, request: &Request, event: u32) -> bool {
 pub(super) fn trouble(run: &Run, clerk: NodeId, event: u32) -> Option<String> {
     let is_end =
         |note: &Note| note.0.clerk == clerk && matches!(note.1, Step::Committed | Step::RolledBack);
-    let event = run.events(is_end).pop().map_or(event, |end| end.min(event));
+    let event = run.events_with_note(is_end).pop().map_or(event, |end| end.min(event));
     let start = run.orders().iter().find(|it| it.node == clerk)?.due_event;
-    let is_awaited = |resume| resume < run.trace.last() && run.span(resume, resume + 1).0 == 0;
+    let is_awaited =
+        |resume| resume < run.trace.last() && run.time_between(resume, resume + 1).0 == 0;
     let begun = run.trace.fault_intervals.iter().filter(|it| it.start_event <= event);
     let stop =
         begun.rev().filter(|it| it.end_event.is_none_or(|end| end > start)).find_map(|interval| {
@@ -94,8 +95,9 @@ pub(super) fn trouble(run: &Run, clerk: NodeId, event: u32) -> Option<String> {
 }
 
 fn undone_by_restart(run: &Run, clerk: NodeId, event: u32) -> Option<String> {
-    let aborts =
-        run.events(|it| it.0.clerk == clerk && it.1 == Step::Ended(End::Aborted(Cause::Restart)));
+    let aborts = run.events_with_note(|it| {
+        it.0.clerk == clerk && it.1 == Step::Ended(End::Aborted(Cause::Restart))
+    });
     aborts.first().filter(|abort| **abort <= event)?;
     Some(format!("The database's restart undoes {}'s open transaction.", name(clerk)))
 }
@@ -103,7 +105,7 @@ fn undone_by_restart(run: &Run, clerk: NodeId, event: u32) -> Option<String> {
 /// Tells a crash that has aborted an attempt of `request`, unless its latest abort says so.
 fn earlier_crash(run: &Run, request: &Request) -> Option<String> {
     let tx = request.tx;
-    let aborts = run.events(|it| {
+    let aborts = run.events_with_note(|it| {
         it.0.request() == tx.request() && it.1 == Step::Ended(End::Aborted(Cause::Restart))
     });
     let is_untold = !aborts.is_empty() && request.abort != Some(Cause::Restart);
@@ -125,12 +127,12 @@ fn mishap(run: &Run, message: &trace::Message, content: Message, event: u32) -> 
         Message::Reply(id, _) => format!("a reply to {}", id.tx),
     };
     let fate = match message_obstacle(run, message, event)? {
-        Obstacle::Down(DATABASE) => "arrives while the database is down",
-        Obstacle::Paused(DATABASE) => "waits while the database is paused",
-        Obstacle::Cut(..) => "is lost at the cut",
-        Obstacle::Lost(..) => return Some(format!("The network loses {what}.")),
-        Obstacle::Late(..) if message.held_at.is_some() => "is held back",
-        Obstacle::Late(..) => "is delayed",
+        DeliveryObstacle::Down(DATABASE) => "arrives while the database is down",
+        DeliveryObstacle::Paused(DATABASE) => "waits while the database is paused",
+        DeliveryObstacle::Cut(..) => "is lost at the cut",
+        DeliveryObstacle::Lost(..) => return Some(format!("The network loses {what}.")),
+        DeliveryObstacle::Late(..) if message.held_at.is_some() => "is held back",
+        DeliveryObstacle::Late(..) => "is delayed",
         _ => return None,
     };
     Some(capitalize(&format!("{what} {fate}.")))
@@ -140,7 +142,7 @@ fn mishap(run: &Run, message: &trace::Message, content: Message, event: u32) -> 
 fn long_wait(run: &Run, request: &Request) -> Option<String> {
     const CRASH: &str = "when the database crashes, so no reply comes";
     let tx = request.tx;
-    let (since, holder) = run.first(0, |note| match note.1 {
+    let (since, holder) = run.find_note_from(0, |note| match note.1 {
         Step::Waits(_, holder) if note.0.request() == tx.request() => Some(holder),
         _ => None,
     })?;
@@ -215,7 +217,8 @@ fn do_sales_meet(run: &Run) -> bool {
 }
 
 fn first_writer(run: &Run) -> Option<TxId> {
-    let (_, tx) = run.first(0, |note| matches!(note.1, Step::Wrote(_)).then_some(note.0))?;
+    let (_, tx) =
+        run.find_note_from(0, |note| matches!(note.1, Step::Wrote(_)).then_some(note.0))?;
     Some(tx)
 }
 

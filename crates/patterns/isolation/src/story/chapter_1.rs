@@ -58,7 +58,7 @@ fn sends_rollback(run: &Run, story: &mut Telling, ben: &Attempt) -> Option<()> {
     let (rollback, _) = messages.find(|(it, content)| {
         it.name.from == ANA && matches!(content, Message::Statement(_, Statement::Rollback))
     })?;
-    let at = rollback.sent_by;
+    let at = rollback.send_event;
     story.parts.last().filter(|last| last.event < at)?;
     let part = story.part("sends-rollback", at, "The payment fails").focus(&["view-A"]);
     part.say("Her customers cannot pay, so [[Ana]] sends ROLLBACK to undo the sale.");
@@ -88,7 +88,7 @@ fn locked_read(run: &Run, story: &mut Telling, ana: &Attempt, ben: &Attempt) -> 
         "With “Lock reads” on, [[Ana]] has locked the rows that she read. [[Ben]] cannot count \
          until her transaction ends.",
     );
-    let wait = duration(run.span(since, ana.ended?.0));
+    let wait = duration(run.time_between(since, ana.ended?.0));
     card_declined(story, ana, ben.sold().and(ben.told)?)?.say(format!(
         "[[Ana]] rolls back. After waiting {wait}, [[Ben]] counts only the 4 committed tickets, \
          and his customers have the seats."

@@ -31,8 +31,8 @@ pub(crate) static STORY: Story<Isolation> =
             ("snapshot", "snapshot (repeatable read)"),
         ])
         .colored_words(&[
-            ColoredWord::node("Ana", color_of(ANA), "A"),
-            ColoredWord::node("Ben", color_of(BEN), "B"),
+            ColoredWord::for_node("Ana", color_of(ANA), "A"),
+            ColoredWord::for_node("Ben", color_of(BEN), "B"),
         ])
         .fast_forwarding(&[
             ("two-moments", 0..11, "Ana counts the adults, and Ben commits"),

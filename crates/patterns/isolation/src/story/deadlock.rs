@@ -20,7 +20,7 @@ pub(super) const TWO_LOCKS: Further<Isolation> = Further::unplaced(
 .opening_with("This is a new run, in which both clerks change the same two rows.");
 
 fn tell(run: &Run, story: &mut Telling) -> Option<()> {
-    let (waits, _) = run.first(0, |Note(tx, step)| {
+    let (waits, _) = run.find_note_from(0, |Note(tx, step)| {
         (tx.clerk == ANA && matches!(step, Step::Waits(Row::Kids, _))).then_some(())
     })?;
     story.part("opposite-orders", waits, "Two locks").focus(&["database"]).say(

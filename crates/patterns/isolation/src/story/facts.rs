@@ -119,7 +119,7 @@ impl Race {
         let anas_commit = ana.sold()?;
         if let Some(at) = ben.sold_out {
             let result = match ben.read_waits {
-                Some(since) => RaceResult::Waited(run.span(since, anas_commit)),
+                Some(since) => RaceResult::Waited(run.time_between(since, anas_commit)),
                 None if ben.is_dirty => RaceResult::LuckyDirtyRead,
                 None => return None,
             };

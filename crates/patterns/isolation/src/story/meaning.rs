@@ -4,40 +4,40 @@ use super::Run;
 use crate::engine::message::Message;
 use crate::engine::note::Step;
 use crate::engine::protocol::DATABASE;
-use lesson::telling::Disturbance;
+use lesson::telling::FaultOrRepair;
 use sim::NodeId;
 use sim::fault::MessageFault;
 
-pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
+pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<String> {
     let text = match *fault {
-        Disturbance::Crash(DATABASE) => {
+        FaultOrRepair::Crash(DATABASE) => {
             "Committed sales are safe on its disk, but no open transaction can commit any more."
         }
-        Disturbance::Crash(clerk) if is_between_transactions(run, clerk, event) => {
+        FaultOrRepair::Crash(clerk) if is_between_transactions(run, clerk, event) => {
             "The clerk has no open transaction, so nothing is undone. Committed sales are safe in \
              the database."
         }
-        Disturbance::Crash(clerk) if begins_retry(run, clerk, event) => {
+        FaultOrRepair::Crash(clerk) if begins_retry(run, clerk, event) => {
             "After the abort, the clerk has begun to retry the transaction. The computer forgets \
              that retry, but the database is not told."
         }
-        Disturbance::Crash(_) => {
+        FaultOrRepair::Crash(_) => {
             "The clerk's computer forgets any open transaction. The database is not told, so it \
              keeps that transaction open for now, with any writes and locks."
         }
-        Disturbance::Restart(DATABASE) => {
+        FaultOrRepair::Restart(DATABASE) => {
             "It keeps every committed sale, and aborts any transaction that was open."
         }
-        Disturbance::Restart(_) => "The clerk's next statement begins a new transaction.",
-        Disturbance::Split(_) if cuts_transaction(run, event) => {
+        FaultOrRepair::Restart(_) => "The clerk's next statement begins a new transaction.",
+        FaultOrRepair::Split(_) if cuts_transaction(run, event) => {
             "Statements and replies across the cut are lost. The database is not told, so it keeps \
              a cut-off clerk's transaction and any locks for now."
         }
-        Disturbance::Split(_) => {
+        FaultOrRepair::Split(_) => {
             "Statements and replies across the cut are lost. Committed sales are safe, and no \
              cut-off clerk has an unfinished write."
         }
-        Disturbance::Message(index, fault) => message_fault(run.end.payloads.get(index)?, fault)?,
+        FaultOrRepair::Message(index, fault) => message_fault(run.end.payloads.get(index)?, fault)?,
         _ => return None,
     };
     Some(text.to_string())
@@ -45,8 +45,9 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
 
 /// Whether `clerk` has begun a retry that has not reached the database by `event`.
 fn begins_retry(run: &Run, clerk: NodeId, event: u32) -> bool {
-    let latest = run.events(|note| note.0.clerk == clerk).into_iter().rfind(|at| *at < event);
-    let retries = run.events(|note| note.0.clerk == clerk && note.1 == Step::Retries);
+    let latest =
+        run.events_with_note(|note| note.0.clerk == clerk).into_iter().rfind(|at| *at < event);
+    let retries = run.events_with_note(|note| note.0.clerk == clerk && note.1 == Step::Retries);
     latest.is_some_and(|at| retries.contains(&at))
 }
 

@@ -11,7 +11,7 @@ use lesson::kit::words::{capitalize, english_list};
 use lesson::pluralize;
 use lesson::run::trace::{FaultIntervalKind, PlannedIntervention};
 use lesson::telling::Outcome;
-use pieces::causes::{clause, connection_obstacle};
+use pieces::causes::{connection_obstacle, obstacle_clause};
 use sim::{NodeId, Span};
 
 /// The change in a wait that customers notice.
@@ -88,7 +88,7 @@ fn transaction(run: &Run, request: &Request, number: u32) -> Outcome {
     let has_ended = matches!(request.progress, Progress::Committed | Progress::RolledBack);
     let outcome = with_row(outcome.because(cause(run, request, event)), tx.clerk, number, &cell);
     let wait = time.since(ordered.unwrap_or(time));
-    if has_ended { outcome.waited(wait, NOTICED) } else { outcome.failed() }
+    if has_ended { outcome.with_wait(wait, NOTICED) } else { outcome.failed() }
 }
 
 /// Returns the last step of `request`, or the later fault that keeps its clerk from finishing it.
@@ -96,7 +96,7 @@ fn decided(run: &Run, request: &Request) -> u32 {
     if request.progress == Progress::TimedOut {
         let is_timeout =
             |it: &Note| it.0.request() == request.tx.request() && it.1 == Step::TimedOut;
-        return run.events(is_timeout).pop().unwrap_or(request.event);
+        return run.events_with_note(is_timeout).pop().unwrap_or(request.event);
     }
     if !request.is_open() && request.progress != Progress::Forgotten {
         return request.event;
@@ -146,7 +146,7 @@ fn boat(run: &Run, writers: &[&str]) -> Outcome {
         }
         _ => format!("{} each commit a write.", english_list(writers)),
     };
-    let last_commit = run.events(|note| note.1 == Step::Ended(End::Committed)).pop();
+    let last_commit = run.events_with_note(|note| note.1 == Step::Ended(End::Committed)).pop();
     let event = last_commit.filter(|_| is_overbooked).unwrap_or(run.trace.last());
     let tickets = pluralize(history.boat.tickets(), "ticket");
     let outcome = Outcome::new(event, format!("The boat has {tickets} for 6 seats."));
@@ -165,7 +165,7 @@ fn stopped_clerk(run: &Run) -> Option<NodeId> {
     let is_stopped = |clerk: &NodeId| {
         let mut orders = run.orders().into_iter().filter(|it| it.node == *clerk);
         // An idle retry hides the conflict that has aborted the first attempt.
-        run.events(|note| note.0.clerk == *clerk && note.1 == Step::Retries).is_empty()
+        run.events_with_note(|note| note.0.clerk == *clerk && note.1 == Step::Retries).is_empty()
             && requests::all_of(run.end, *clerk).iter().all(is_cut_short)
             && !orders.any(|it| matches!(it.command, Command::Send(Statement::Rollback)))
             && trouble(run, *clerk, run.trace.last()).is_some()
@@ -192,7 +192,7 @@ fn next_sale(run: &Run) -> Outcome {
 fn obstacle(run: &Run, clerk: NodeId) -> Option<String> {
     let world = run.end.world;
     if let Some(barrier) = connection_obstacle(run, DATABASE, clerk, run.trace.last()) {
-        return Some(clause(run, barrier, run.trace.last()));
+        return Some(obstacle_clause(run, barrier, run.trace.last()));
     }
     let holder = database(world).locks.holders.iter().flatten().find(|it| it.clerk != clerk)?;
     Some(format!("{holder}'s lock is never released"))

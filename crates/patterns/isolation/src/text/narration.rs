@@ -6,7 +6,8 @@ use lesson::Shot;
 
 /// Decides the condition `has=NAME`.
 pub(crate) fn has(_: &Isolation, shot: &Shot<'_, Isolation>, name: &str) -> bool {
-    let ended = shot.note_now(|_, Note(tx, step)| matches!(step, Step::Ended(_)).then_some(*tx));
+    let ended =
+        shot.find_current_note(|_, Note(tx, step)| matches!(step, Step::Ended(_)).then_some(*tx));
     let transaction = ended.and_then(|tx| shot.world.history().get(tx));
     name == "writes" && transaction.is_some_and(|it| !it.writes.is_empty())
 }

@@ -110,7 +110,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
 fn reply_to_ben(trace: &Trace, event: u32) -> &str {
     let mut replies =
         trace.messages.iter().filter(|it| Some(it.name.to) == trace.node_by_code("B"));
-    &replies.find(|it| it.sent_by > event).expect("a reply").label
+    &replies.find(|it| it.send_event > event).expect("a reply").label
 }
 
 fn has_problem(trace: &Trace, further_run: &str) -> bool {

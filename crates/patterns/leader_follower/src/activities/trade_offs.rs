@@ -4,8 +4,8 @@
 use crate::checks::guarantees::{FRESH, MONOTONIC, OWN_WRITES};
 use lesson::kit::names::letter;
 use lesson::kit::trade_offs::{
-    BadEvent, Change, Column, Effect, Effects, Figure, Outcome, OutcomeFn, Picture, Played,
-    Setting, TradeOffs, Unit, has_fact,
+    BadEvent, Change, Column, Effect, Effects, Figure, FigureUnit, Outcome, OutcomeFn, Picture,
+    Played, Setting, TradeOffs, has_fact,
 };
 use lesson::run::trace::{RecordKind, Trace};
 use lesson::{Value, Values};
@@ -14,7 +14,7 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[
         Setting::new("replication", replication, replication_rows),
         Setting::new("reads", reads, read_rows),
-        Setting::new("lag", lag, lag_curves).as_condition(),
+        Setting::new("lag", lag, lag_curves).as_environmental(),
     ],
     happenings: &[
         BadEvent {
@@ -142,11 +142,11 @@ fn effect(
 }
 
 fn share(metric: &'static str) -> Figure {
-    Figure::metric(metric, Unit::Share)
+    Figure::metric(metric, FigureUnit::Share)
 }
 
 fn save_latency() -> Figure {
-    Figure::metric("save_latency_ms", Unit::Millis)
+    Figure::metric("save_latency_ms", FigureUnit::Millis)
 }
 
 fn save_wait(change: &Change<'_>) -> Effect {
@@ -158,7 +158,7 @@ fn ben_reloads(change: &Change<'_>, title: &str) -> Effect {
         ("outdated", title),
         change,
         |it| it.early_reload("Ben"),
-        Figure::broken(FRESH),
+        Figure::guarantee_broken(FRESH),
         tell_page,
     )
     .worse("Ben can **see the old address** after Ana has seen “Saved”.")
@@ -184,7 +184,8 @@ fn replication(change: &Change<'_>) -> Effects {
         .better("Once Ana sees “Saved”, **no follower shows the old address**.");
     let title = "One follower is slow. Once Ana sees “Saved”, the leader is cut off.";
     let script = |it: &Design| it.slow_save(|time| format!("~{time}us.split.A"));
-    let figure = Figure::of(copies, Unit::Count("follower has", "followers have")).more_is_better();
+    let figure = Figure::from_trace_fn(copies, FigureUnit::Count("follower has", "followers have"))
+        .more_is_better();
     let copies = effect(("copies", title), change, script, figure, tell_copies)
         .better("Once Ana sees “Saved”, **every follower has her address**.")
         .worse("When Ana sees “Saved”, **some followers may still lack her address**.");
@@ -200,7 +201,7 @@ fn replication(change: &Change<'_>) -> Effects {
     let late = effect(("late", SAVES), change, |_| save("", ""), share("timeouts"), tell_save)
         .better("Saves **no longer time out**, because they wait for no follower.")
         .worse("**Saves time out**, because the followers take longer than Ana waits.");
-    Effects::of(match change.keywords("replication") {
+    Effects::of(match change.choice_keywords("replication") {
         [_, "async"] | ["async", "semi"] => vec![lost, late, wait],
         ["async", _] => vec![outdated, lost, late, blocked, wait],
         _ => vec![outdated, copies, blocked],
@@ -209,15 +210,20 @@ fn replication(change: &Change<'_>) -> Effects {
 
 fn reads(change: &Change<'_>) -> Effects {
     let ana = |it: &Design| it.early_reload("Ana");
-    let own =
-        effect(("own-change", ANA_RELOADS), change, ana, Figure::broken(OWN_WRITES), tell_page)
-            .better("After Ana saves, a lagging follower **cannot show her the old address**.")
-            .worse("Ana can save a new address, reload, and **see the old one**.")
-            .spoiling_parts(&["ana-moves", "saved"]);
+    let own = effect(
+        ("own-change", ANA_RELOADS),
+        change,
+        ana,
+        Figure::guarantee_broken(OWN_WRITES),
+        tell_page,
+    )
+    .better("After Ana saves, a lagging follower **cannot show her the old address**.")
+    .worse("Ana can save a new address, reload, and **see the old one**.")
+    .spoiling_parts(&["ana-moves", "saved"]);
     let outdated = ben_reloads(change, BEN_RELOADS)
         .better("Ben **sees a saved address at once**, however far the followers lag.");
     let twice = "Ana saves. Ben reloads the page twice, while a follower lags.";
-    let figure = Figure::broken(MONOTONIC);
+    let figure = Figure::guarantee_broken(MONOTONIC);
     let back = effect(("goes-back", twice), change, Design::two_reloads, figure, tell_second_page)
         .better("A lagging follower **cannot take Ben back** to an older address.")
         .worse("Ben can see the new address, reload, and **see the old one again**.");
@@ -226,13 +232,13 @@ fn reads(change: &Change<'_>) -> Effects {
         .better("Followers share the reloads, and can answer **while the leader is down**.")
         .worse("The leader answers every reload, so **no page loads while it is down**.");
     let held = |title, script: fn(&Design) -> String| {
-        let figure = Figure::facts("holds-read", Unit::Number);
+        let figure = Figure::facts("holds-read", FigureUnit::Number);
         effect(("held", title), change, script, figure, tell_reload)
             .better("A reload **never waits** for a follower to catch up.")
             .worse("A reload **may have to wait** until its follower has caught up.")
     };
     let [first, second] = [held(ANA_RELOADS, ana), held(twice, Design::two_reloads)];
-    Effects::of(match change.keywords("reads") {
+    Effects::of(match change.choice_keywords("reads") {
         ["any", "leader"] => vec![outdated, back, down],
         ["leader", "any"] => vec![own, back, down],
         _ if change.either_side_is("reads", "any") => vec![own, first, back, second],
@@ -243,7 +249,8 @@ fn reads(change: &Change<'_>) -> Effects {
 fn lag(change: &Change<'_>) -> Effects {
     let (low, high) = change.range("lag");
     let between = low.midpoint(high).unsigned_abs();
-    let [before, now] = change.amounts("lag").map(|it| Unit::Millis.text(Some(it as f64 / 1e3)));
+    let [before, now] =
+        change.numeric_values("lag").map(|it| FigureUnit::Millis.text(Some(it as f64 / 1e3)));
     // The timeout may move with the lag, so a run alone does not tell the direction.
     let say = |effect: Effect, [less, more]: [&str; 2]| {
         let text = |result| format!("Followers lag **{now}**, not {before}, so {result}.");
@@ -262,7 +269,7 @@ fn lag(change: &Change<'_>) -> Effects {
     );
     let wait = say(save_wait(change), ["Ana sees “Saved” sooner", "Ana waits longer for “Saved”"]);
     let tell = |run: &Played<'_>| {
-        let event = run.first("applies").unwrap_or(run.end());
+        let event = run.first_event_with_fact("applies").unwrap_or(run.end());
         Outcome::new(event, "copied", format!("A follower has the address after {}.", run.text()))
     };
     let copied = say(
@@ -270,7 +277,7 @@ fn lag(change: &Change<'_>) -> Effects {
             ("copied", SAVES),
             change,
             |_| save("", ""),
-            Figure::of(copy_time, Unit::Millis),
+            Figure::from_trace_fn(copy_time, FigureUnit::Millis),
             tell,
         ),
         ["they get Ana’s address sooner", "they get Ana’s address later"],
@@ -296,41 +303,44 @@ fn copy_time(trace: &Trace) -> Option<f64> {
 }
 
 fn wait(run: &Played<'_>, event: u32) -> String {
-    Unit::Millis.text(since_request(run.trace, event))
+    FigureUnit::Millis.text(since_request(run.trace, event))
 }
 
 fn tell_copies(run: &Played<'_>) -> Outcome {
-    let Some(event) = run.first("confirmed") else { return tell_save(run) };
+    let Some(event) = run.first_event_with_fact("confirmed") else { return tell_save(run) };
     Outcome::new(event, "saved", format!("Ana sees “Saved” when {} her address.", run.text()))
 }
 
 fn tell_save(run: &Played<'_>) -> Outcome {
-    if let Some(event) = run.first("confirmed") {
+    if let Some(event) = run.first_event_with_fact("confirmed") {
         return Outcome::new(
             event,
             "saved",
             format!("Ana sees “Saved” after {}.", wait(run, event)),
         );
     }
-    let event = run.first("save-times-out").unwrap_or(run.end());
+    let event = run.first_event_with_fact("save-times-out").unwrap_or(run.end());
     Outcome::new(event, "no answer", "Ana’s save times out without an answer.")
 }
 
 fn tell_loss(run: &Played<'_>) -> Outcome {
-    let shown = run.first("shown").or(run.first("leads")).unwrap_or(run.end());
+    let shown = run
+        .first_event_with_fact("shown")
+        .or(run.first_event_with_fact("leads"))
+        .unwrap_or(run.end());
     if run.metric("lost_writes") > Some(0.0) {
         Outcome::new(shown, "lost", "Ana saw “Saved”, but her change is lost.")
-    } else if run.first("confirmed").is_some() {
+    } else if run.first_event_with_fact("confirmed").is_some() {
         Outcome::new(shown, "kept", "The new leader has Ana’s change.")
     } else {
-        let event = run.first("save-times-out").unwrap_or(shown);
+        let event = run.first_event_with_fact("save-times-out").unwrap_or(shown);
         Outcome::new(event, "no answer", "Ana never sees “Saved”, so she knows to try again.")
     }
 }
 
 /// Says how long the last reload takes.
 fn tell_reload(run: &Played<'_>) -> Outcome {
-    match (run.first("reload-times-out"), run.last("shown")) {
+    match (run.first_event_with_fact("reload-times-out"), run.last_event_with_fact("shown")) {
         (None, Some(event)) => {
             Outcome::new(event, "loads", format!("The page loads after {}.", wait(run, event)))
         }
@@ -343,8 +353,10 @@ fn tell_reload(run: &Played<'_>) -> Outcome {
 }
 
 fn tell_page(run: &Played<'_>) -> Outcome {
-    let is_saved = run.first("confirmed").is_some_and(|event| Some(event) < run.first("reloads"));
-    match run.first("shown") {
+    let is_saved = run
+        .first_event_with_fact("confirmed")
+        .is_some_and(|event| Some(event) < run.first_event_with_fact("reloads"));
+    match run.first_event_with_fact("shown") {
         Some(event) if run.metric("stale") > Some(0.0) => {
             Outcome::new(event, "outdated", "The page shows Oak St, although Elm St is saved.")
         }
@@ -368,7 +380,7 @@ const JITTERS: &[(&str, &str)] =
 
 fn picture(columns: fn(&Values) -> Vec<Column>, assumes: &str) -> Picture {
     Picture::new(columns, format!("{assumes} Users wait 10 lags for an answer, and at least 2 s."))
-        .assuming("latency", "Jitter", JITTERS)
+        .with_assumption("latency", "Jitter", JITTERS)
 }
 
 /// Declares the share of the runs of `query` in which `metric` counts a failure.
@@ -417,14 +429,14 @@ fn replication_rows(_: &Values) -> Picture {
     };
     let assumes = "a failover three quarters of a lag after a save, or a reload at any follower \
                    100 ms after “Saved”.";
-    picture(columns, assumes).assuming("lag", "Average lag", LAGS)
+    picture(columns, assumes).with_assumption("lag", "Average lag", LAGS)
 }
 
 fn read_rows(_: &Values) -> Picture {
     let columns = |values: &Values| {
         let it = Design::of(values);
         let reload = |user| (it.patient(&save("", &it.reload(SAVE + it.lag, user))), RUNS);
-        let figure = Figure::metric("reload_latency_ms", Unit::Millis);
+        let figure = Figure::metric("reload_latency_ms", FigureUnit::Millis);
         let (label, down) = (("down", "No page with the leader down"), it.crashed_leader());
         vec![
             failures(("ana", "Outdated for Ana"), reload("Ana"), "stale", ANA_RELOADS, tell_page),
@@ -433,7 +445,7 @@ fn read_rows(_: &Values) -> Picture {
             failures(label, (it.patient(&down), 1), "timeouts", LEADER_CRASHES, tell_reload),
         ]
     };
-    picture(columns, "a reload one average lag after Ana clicks Save.").assuming(
+    picture(columns, "a reload one average lag after Ana clicks Save.").with_assumption(
         "lag",
         "Average lag",
         LAGS,

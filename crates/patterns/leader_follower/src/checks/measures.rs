@@ -68,7 +68,7 @@ fn save_latency(config: &LeaderFollower) -> TheoreticalMean {
     TheoreticalMean {
         metric: "save_latency_ms",
         mean,
-        source: "order statistics of exponential lags",
+        derivation: "order statistics of exponential lags",
     }
 }
 
@@ -85,13 +85,13 @@ fn stale_share(config: &LeaderFollower) -> TheoreticalMean {
         Reads::Any => unacknowledged * libm::exp(-head_start / config.lag.as_ms()),
         Reads::Session | Reads::Leader => 0.0,
     };
-    TheoreticalMean { metric: "stale", mean, source: "the tail of an exponential lag" }
+    TheoreticalMean { metric: "stale", mean, derivation: "the tail of an exponential lag" }
 }
 
 fn lost_writes(config: &LeaderFollower) -> TheoreticalMean {
-    let (mean, source) = match config.replication {
+    let (mean, derivation) = match config.replication {
         Replication::Async => (config.lag.as_ms() / WRITE_INTERVAL.as_ms(), "write rate × lag"),
         Replication::Semi | Replication::Sync => (0.0, "every saved change is on two nodes"),
     };
-    TheoreticalMean { metric: "lost_writes", mean, source }
+    TheoreticalMean { metric: "lost_writes", mean, derivation }
 }

@@ -17,7 +17,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
             "With sessions, Ana sees her own change despite a lost and a duplicated message",
             "",
             &["save.Ana.elm", "reload.Ana.C"],
-            Bounds { duplicates: 1, ..ONE_LOST_MESSAGE },
+            Bounds { max_duplicates: 1, ..ONE_LOST_MESSAGE },
             OWN_WRITES,
             3_178,
         )

@@ -97,7 +97,7 @@ pub(crate) static RULES: [Rule; 8] = [
             DURABLE,
             9,
         ),
-        on: Some(("replication", "semi")),
+        enabling_setting: Some(("replication", "semi")),
         ..rule(
             "wait-for-acks",
             DURABLE,

@@ -12,7 +12,7 @@ use crate::engine::position::Position;
 use crate::engine::protocol::Node;
 use crate::engine::replica::Replica;
 use crate::settings::Replication;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Color, Item, Point, Rect, Shape, Sign, things};
 use sim::NodeId;
 
@@ -95,12 +95,12 @@ fn positions(view: &View<'_>) -> Option<Explanation> {
     Some(Explanation {
         title: "What the coins mean",
         sections: vec![
-            section("Position", entry, "a change’s number\nin the log", Color::Soft),
+            section("Position", entry, "a change’s number\nin the log", Color::SecondaryText),
             section(
                 "Ana’s session",
                 session,
                 "the highest position\nshe wrote or saw",
-                Color::Soft,
+                Color::SecondaryText,
             ),
         ],
         gist: ("coin: log position", Color::Warn),
@@ -113,7 +113,7 @@ fn replicas(view: &View<'_>, is_checked: impl Fn(NodeId) -> bool) -> Vec<Piece> 
         if is_checked(id) {
             chip(letter(id), Color::Answer, Some(Sign::Check))
         } else {
-            chip(letter(id), Color::Soft, None)
+            chip(letter(id), Color::SecondaryText, None)
         }
     };
     view.config.replicas().map(replica).collect()
@@ -125,7 +125,7 @@ fn no_wait(view: &View<'_>) -> Option<Explanation> {
     Some(Explanation {
         title: "Before Ana saves",
         sections: vec![
-            section("Sessions", vec![on], "protect her reads", Color::Soft),
+            section("Sessions", vec![on], "protect her reads", Color::SecondaryText),
             section(
                 "“Saved” waits for",
                 alone,
@@ -152,8 +152,13 @@ fn failover(view: &View<'_>) -> Option<Explanation> {
     Some(Explanation {
         title: "The failover",
         sections: vec![
-            section("Highest position leads", reports.flatten().collect(), &winner, Color::Soft),
-            section("New leader, new epoch", vec![new], "", Color::Soft),
+            section(
+                "Highest position leads",
+                reports.flatten().collect(),
+                &winner,
+                Color::SecondaryText,
+            ),
+            section("New leader, new epoch", vec![new], "", Color::SecondaryText),
             section("Fencing", vec![old], "its changes are rejected", Color::Bad),
         ],
         gist: ("old epoch rejected", Color::Bad),
@@ -170,7 +175,12 @@ fn epoch_first(view: &View<'_>) -> Option<Explanation> {
     Some(Explanation {
         title: "Why no wait?",
         sections: vec![
-            section("Ana’s session asked for", position(needs, Color::Soft), "", Color::Soft),
+            section(
+                "Ana’s session asked for",
+                position(needs, Color::SecondaryText),
+                "",
+                Color::SecondaryText,
+            ),
             section(
                 &holder,
                 position(has, Color::Warn),
@@ -204,7 +214,7 @@ fn second_copy(view: &View<'_>) -> Option<Explanation> {
                 "“Saved” waited for",
                 replicas(view, had_copy),
                 "one follower’s copy",
-                Color::Soft,
+                Color::SecondaryText,
             ),
             section("After the failover", vec![kept], "nothing is lost", Color::Answer),
             section(
@@ -260,7 +270,7 @@ impl Explanation {
             y += area.height;
             section.item(area)
         });
-        things::titled_panel("inset", frame, self.title, Color::Edge).children(sections)
+        things::titled_panel("inset", frame, self.title, Color::ThinLine).children(sections)
     }
 
     /// Describes the panel for a screen reader.
@@ -296,12 +306,15 @@ impl Section {
         let (caption, color) = &self.caption;
         let line = |(row, line): (u32, &str)| {
             let center = top.offset(0.0, 57.0 + LINE_HEIGHT * f64::from(row));
-            Shape::label(center, line, MIN_SIZE).fill(*color)
+            Shape::centered_label(center, line, MIN_FONT_SIZE).fill(*color)
         };
         let divider = [frame.at(8.0, 0.0), frame.at(frame.width - 8.0, 0.0)];
         Item::new(&self.heading, frame)
-            .shape(Shape::line(&divider).stroke(Color::Edge, 1.0))
-            .shape(Shape::label(top.offset(0.0, 8.0), &self.heading, 15.0).fit(frame.width - 12.0))
+            .shape(Shape::line(&divider).stroke(Color::ThinLine, 1.0))
+            .shape(
+                Shape::centered_label(top.offset(0.0, 8.0), &self.heading, 15.0)
+                    .shrink_text_to_fit(frame.width - 12.0),
+            )
             .shapes((0..).zip(caption.lines()).map(line))
             .children(pieces)
     }
@@ -330,7 +343,7 @@ impl Piece {
 pub(super) fn note_item(slot: Rect, wordings: &[String; 2], color: Color) -> Option<Item> {
     let is_too_tall = |text: &str| LINE_HEIGHT * text.lines().count() as f64 - 2.0 > slot.height;
     let [long, short] = wordings;
-    let is_too_wide = long.lines().any(|line| text::width(line, MIN_SIZE) + 8.0 > slot.width);
+    let is_too_wide = long.lines().any(|line| text::width(line, MIN_FONT_SIZE) + 8.0 > slot.width);
     let wording = if is_too_wide || is_too_tall(long) { short } else { long };
     if is_too_tall(wording) {
         return None;
@@ -339,7 +352,7 @@ pub(super) fn note_item(slot: Rect, wordings: &[String; 2], color: Color) -> Opt
     let top = -LINE_HEIGHT * (lines.len() as f64 - 1.0) / 2.0;
     let line = |(row, line): (u32, &str)| {
         let center = slot.center().offset(0.0, top + LINE_HEIGHT * f64::from(row));
-        Shape::label(center, line, MIN_SIZE).fill(color)
+        Shape::centered_label(center, line, MIN_FONT_SIZE).fill(color)
     };
     Some(Item::new("note", slot).shapes((0..).zip(lines).map(line)))
 }

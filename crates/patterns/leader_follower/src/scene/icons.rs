@@ -3,7 +3,7 @@
 //! that does not fit.
 
 use crate::engine::address::Address;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Color, Point, Rect, Shape};
 
 pub(crate) const OAK: Color = Color::Id(2);
@@ -23,7 +23,7 @@ pub fn color(address: &Address) -> Color {
 /// Returns the first label that fits in `max_width`: the full address, its street, or "Other".
 pub(super) fn label(address: &Address, max_width: f64) -> String {
     let wordings = [&address.to_string(), address.street(), "Other"];
-    text::first_fitting(&wordings, MIN_SIZE, max_width).to_string()
+    text::first_fitting(&wordings, MIN_FONT_SIZE, max_width).to_string()
 }
 
 /// Returns a building that stands on `ground`: a tower for Elm St, and otherwise a house.
@@ -42,13 +42,13 @@ pub fn building(address: &Address, ground: Point, scale: f64) -> [Shape; 4] {
     [
         path(walls).fill(color.tint()),
         path(roof).fill(color),
-        path(windows).solid(color),
+        path(windows).fill_without_stroke(color),
         path("M-4 0v-11h8V0z").fill(Color::Panel),
     ]
 }
 
 pub(super) fn coin_width(number: u32) -> f64 {
-    (text::width(&number.to_string(), MIN_SIZE) + 10.0).max(22.0)
+    (text::width(&number.to_string(), MIN_FONT_SIZE) + 10.0).max(22.0)
 }
 
 /// Returns a gold coin whose left edge is at `left`.
@@ -58,8 +58,8 @@ pub fn coin(left: Point, number: u32) -> [Shape; 3] {
         Shape::rect(frame, 11.0).fill(Color::GOLD).stroke(Color::Ink, 1.2),
         // Put the number on a tinted center, because no text color is readable on gold in both
         // themes.
-        Shape::rect(frame.grown(-3.0), 8.0).solid(Color::Warn.tint()),
-        Shape::label(frame.center(), number.to_string(), MIN_SIZE),
+        Shape::rect(frame.grown(-3.0), 8.0).fill_without_stroke(Color::Warn.tint()),
+        Shape::centered_label(frame.center(), number.to_string(), MIN_FONT_SIZE),
     ]
 }
 

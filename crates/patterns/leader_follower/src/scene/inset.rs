@@ -12,7 +12,7 @@ use crate::engine::note::Note;
 use crate::engine::position::Position;
 use crate::engine::protocol::{Node, replicas};
 use crate::engine::replica::{PendingRequest, Replica};
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, things};
 use lesson::kit::words::{english_list, pluralize};
 use lesson::live::duration;
@@ -218,10 +218,10 @@ pub(super) fn inset(view: &View<'_>) -> Item {
     let height = frame.height * 0.27;
     let divider = frame.sub_rect(12.0, frame.height - height, frame.width - 24.0, 0.0);
     let chart = frame.sub_rect(10.0, 34.0, frame.width - 20.0, frame.height - height - 40.0);
-    things::titled_panel("inset", frame, "Each node over time", Color::Edge)
+    things::titled_panel("inset", frame, "Each node over time", Color::ThinLine)
         .shape(
             Shape::line(&[divider.at(0.0, 0.0), divider.at(divider.width, 0.0)])
-                .stroke(Color::Edge, 1.0),
+                .stroke(Color::ThinLine, 1.0),
         )
         .child(timeline(view, chart))
         .child(fact_line(&fact, divider.center().offset(0.0, height * 0.28), frame.width - 12.0))
@@ -230,7 +230,7 @@ pub(super) fn inset(view: &View<'_>) -> Item {
 
 /// Returns the width of a piece of a fact, including the gap after its coin.
 fn piece_width((content, coin): &(String, Option<u32>)) -> f64 {
-    text::width(content, MIN_SIZE) + coin.map_or(0.0, |number| coin_width(number) + 16.0)
+    text::width(content, MIN_FONT_SIZE) + coin.map_or(0.0, |number| coin_width(number) + 16.0)
 }
 
 fn line_width(pieces: &[(String, Option<u32>)]) -> f64 {
@@ -240,15 +240,18 @@ fn line_width(pieces: &[(String, Option<u32>)]) -> f64 {
 /// Returns the pieces of a fact in one centered line.
 fn fact_line(pieces: &[(String, Option<u32>)], center: Point, max_width: f64) -> Item {
     if let [(content, None)] = pieces {
-        return Item::of_text("fact", Shape::label(center, content, 16.0).fit(max_width));
+        return Item::of_text(
+            "fact",
+            Shape::centered_label(center, content, 16.0).shrink_text_to_fit(max_width),
+        );
     }
     let total = line_width(pieces);
     let mut item = Item::new("positions", Rect::around(center, total, 22.0));
     let mut left = center.offset(-total / 2.0, 0.0);
     for piece @ (content, coin) in pieces {
-        let after = left.offset(text::width(content, MIN_SIZE) + 4.0, 0.0);
+        let after = left.offset(text::width(content, MIN_FONT_SIZE) + 4.0, 0.0);
         item = item
-            .shape(Shape::label(left, content, MIN_SIZE).anchor(Anchor::Start))
+            .shape(Shape::centered_label(left, content, MIN_FONT_SIZE).anchor(Anchor::Start))
             .shapes(coin.iter().flat_map(|number| icons::coin(after, *number)));
         left.x += piece_width(piece);
     }

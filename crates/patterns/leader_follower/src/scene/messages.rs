@@ -28,7 +28,7 @@ pub(super) fn add_tracks(view: &View<'_>, scene: &mut Scene) {
             let key = format!("track-{}-{}", other.0, replica.0);
             let is_stream = is_replica(other) && (leads(other) || leads(replica));
             if shot.is_cut(other, replica) {
-                scene.add_cut(&key, &view.layout.track(other, replica));
+                scene.add_cut_link(&key, &view.layout.track(other, replica));
             } else if shot.has_cue(ROLES) && (is_stream || other == active_user) {
                 let color =
                     if leads(other) || leads(replica) { Color::Request } else { Color::Answer };
@@ -131,7 +131,7 @@ fn capsule_content(
     let plain = |label: &str| CapsuleContent::new(label, label);
     let with_position = |content: CapsuleContent, position: &Position| {
         let cell = view.shows_positions().then(|| (position.length.to_string(), Color::Warn));
-        CapsuleContent { cells: cell.into_iter().collect(), ..content }
+        CapsuleContent { trailing_cells: cell.into_iter().collect(), ..content }
     };
     match sent.message {
         Message::Write { address, .. } => {

@@ -84,13 +84,13 @@ pub(super) fn draw(config: &LeaderFollower, shot: &Shot<'_, LeaderFollower>, roo
         scene.add(inset::inset(&view));
     }
     scene.summary = view.summary();
-    scene.verdict = view.shows_positions().then(|| status_line::verdict(config));
+    scene.verdict_line = view.shows_positions().then(|| status_line::verdict(config));
     scene
 }
 
 impl<'s> View<'s> {
     fn is_live(&self) -> bool {
-        self.shot.has_cue(lesson::live::CUE)
+        self.shot.has_cue(lesson::live::LIVE_SCENE_CUE)
     }
 
     /// Returns `page` as the scene judges it. Free play moves on from a loss after the next save.

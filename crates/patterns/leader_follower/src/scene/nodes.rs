@@ -10,7 +10,7 @@ use crate::engine::manager::Manager;
 use crate::engine::position::Position;
 use crate::engine::replica::Replica;
 use crate::text::cards::manager_status;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::things::{self, TITLE_HEIGHT};
 use lesson::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign};
 use sim::{NodeId, Status};
@@ -30,7 +30,9 @@ pub(super) fn replica(view: &View<'_>, id: NodeId, replica: &Replica) -> Item {
         } else {
             frame.at(27.0 + text::width(&title, TITLE_SIZE), TITLE_HEIGHT / 2.0)
         };
-        Item::new("crown", Rect::around(center, 22.0, 16.0)).shape(icons::crown(center)).backdrop()
+        Item::new("crown", Rect::around(center, 22.0, 16.0))
+            .shape(icons::crown(center))
+            .into_backdrop()
     });
     let mut server =
         things::server(&format!("node-{}", letter(id)), frame, &title, Color::Ink, status);
@@ -61,7 +63,7 @@ fn title(view: &View<'_>, id: NodeId, replica: &Replica) -> String {
     let has_epochs = status == Status::Up && replica.epoch.max(view.leader().1.epoch) > 1;
     let full = if has_epochs { format!("{name}, epoch {}", replica.epoch) } else { name.clone() };
     let max_width = view.layout.replica(id).width - 40.0;
-    text::first_fitting(&[full, name, letter.to_string()], MIN_SIZE, max_width).to_string()
+    text::first_fitting(&[full, name, letter.to_string()], MIN_FONT_SIZE, max_width).to_string()
 }
 
 /// Returns the last entries of the log, and a placeholder if the replica lacks the next one.
@@ -122,11 +124,15 @@ fn entry(view: &View<'_>, replica: &Replica, index: usize, slot: Rect) -> Item {
 fn card(key: &str, slot: Rect, address: &Address, border: Color, dash: Dash) -> Item {
     let (ground, scale, name) = if slot.height < TALL_SLOT {
         let name = icons::label(address, slot.width - 52.0);
-        let name = Shape::label(slot.at(49.0, slot.height / 2.0), name, MIN_SIZE);
+        let name = Shape::centered_label(slot.at(49.0, slot.height / 2.0), name, MIN_FONT_SIZE);
         (slot.at(36.0, slot.height / 2.0 + 9.0), 0.42, name.anchor(Anchor::Start))
     } else {
         let name = icons::label(address, slot.width - 12.0);
-        let name = Shape::label(slot.at(slot.width / 2.0, slot.height - 11.0), name, MIN_SIZE);
+        let name = Shape::centered_label(
+            slot.at(slot.width / 2.0, slot.height - 11.0),
+            name,
+            MIN_FONT_SIZE,
+        );
         let scale = ((slot.height - 29.0) / BUILDING_HEIGHT).min(slot.width / 100.0);
         (slot.at((slot.width / 2.0).max(36.0), slot.height - 23.0), scale, name)
     };
@@ -145,18 +151,19 @@ fn placeholder(replica: &Replica, obstacle: Option<Obstacle>, slot: Rect) -> Ite
     let (words, ink) = match obstacle {
         Some(Obstacle::Cut) => ("cut off", Color::Bad),
         Some(Obstacle::NoResend) => ("not resent", Color::Bad),
-        Some(Obstacle::Outage) => ("not here", Color::Soft),
-        None => ("not yet", if is_awaited { Color::Warn } else { Color::Soft }),
+        Some(Obstacle::Outage) => ("not here", Color::SecondaryText),
+        None => ("not yet", if is_awaited { Color::Warn } else { Color::SecondaryText }),
     };
-    let border = if ink == Color::Soft { Color::Edge } else { ink };
-    let lines = text::wrap(words, MIN_SIZE, slot.width - 12.0);
+    let border = if ink == Color::SecondaryText { Color::ThinLine } else { ink };
+    let lines = text::wrap(words, MIN_FONT_SIZE, slot.width - 12.0);
     let text_height = LINE * lines.len() as f64;
     let hourglass_height = (slot.height - text_height - 10.0).min(26.0);
     let has_hourglass = is_awaited && hourglass_height >= 14.0;
     let shift = if has_hourglass { hourglass_height / 2.0 } else { 0.0 };
     let top = slot.center().offset(0.0, shift - text_height / 2.0);
     let label = |(row, line): (u32, String)| {
-        Shape::label(top.offset(0.0, LINE * (f64::from(row) + 0.5)), line, MIN_SIZE).fill(ink)
+        Shape::centered_label(top.offset(0.0, LINE * (f64::from(row) + 0.5)), line, MIN_FONT_SIZE)
+            .fill(ink)
     };
     let hourglass = Sign::Wait.shape(top.offset(0.0, -shift), ink, hourglass_height / 22.0);
     Item::new(if is_awaited { "awaited" } else { "missing" }, slot)
@@ -167,7 +174,7 @@ fn placeholder(replica: &Replica, obstacle: Option<Obstacle>, slot: Rect) -> Ite
 
 pub(super) fn manager(view: &View<'_>, id: NodeId, manager: &Manager) -> Item {
     let (frame, status) = (view.layout.manager(), view.shot.status(id));
-    let color = if manager.epoch == 1 { Color::Soft } else { Color::Ink };
+    let color = if manager.epoch == 1 { Color::SecondaryText } else { Color::Ink };
     let outage = things::outage_label(status).map(|(word, ..)| word);
     if view.layout.is_narrow() {
         let title = match (outage, manager.epoch) {
@@ -178,7 +185,7 @@ pub(super) fn manager(view: &View<'_>, id: NodeId, manager: &Manager) -> Item {
         let border = things::outage_label(status).map_or(color, |(_, color, _)| color);
         return Item::new("manager", frame)
             .shape(Shape::rect(frame, 12.0).fill(Color::METAL).stroke(border, 1.5))
-            .shape(Shape::label(frame.center(), title, 14.0))
+            .shape(Shape::centered_label(frame.center(), title, 14.0))
             .node(id);
     }
     let status_text = match outage {
@@ -188,6 +195,9 @@ pub(super) fn manager(view: &View<'_>, id: NodeId, manager: &Manager) -> Item {
     };
     let center = frame.center().offset(0.0, TITLE_HEIGHT / 2.0);
     things::server("manager", frame, "Failover manager", color, status)
-        .child(Item::of_text("progress", Shape::label(center, status_text, MIN_SIZE).fill(color)))
+        .child(Item::of_text(
+            "progress",
+            Shape::centered_label(center, status_text, MIN_FONT_SIZE).fill(color),
+        ))
         .node(id)
 }

@@ -7,7 +7,7 @@ use crate::engine::address::Address;
 use crate::engine::cast::{index, letter};
 use crate::engine::message::Message;
 use crate::engine::note::Note;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
 use lesson::live::duration;
 use lesson::run::trace::FaultIntervalKind;
@@ -53,14 +53,20 @@ pub(super) fn timeline(view: &View<'_>, frame: Rect) -> Item {
     let area = frame.sub_rect(22.0, 30.0, frame.width - 24.0, frame.height - 52.0);
     let chart = Chart { view, area, start, horizon };
     let tick = |x: f64, text: String, anchor| {
-        Shape::text(area.at(x, area.height + 17.0), text, MIN_SIZE).anchor(anchor).fill(Color::Soft)
+        Shape::text(area.at(x, area.height + 17.0), text, MIN_FONT_SIZE)
+            .anchor(anchor)
+            .fill(Color::SecondaryText)
     };
     let axis = [area.at(0.0, area.height), area.at(area.width, area.height)];
     let name = |id| {
-        Shape::label(Point::new(frame.x + 7.0, chart.row(id).center().y), letter(id), MIN_SIZE)
+        Shape::centered_label(
+            Point::new(frame.x + 7.0, chart.row(id).center().y),
+            letter(id),
+            MIN_FONT_SIZE,
+        )
     };
     Item::new("timeline", frame)
-        .shape(Shape::line(&axis).stroke(Color::Edge, 1.5))
+        .shape(Shape::line(&axis).stroke(Color::ThinLine, 1.5))
         .shape(tick(LEAD_IN, first, Anchor::Middle))
         .shape(tick(area.width, last, Anchor::End))
         .shapes(view.config.replicas().map(name))
@@ -79,7 +85,7 @@ fn marks(view: &View<'_>, start: Time) -> Vec<Mark> {
         replica: None,
     });
     let failover = latest(|note| matches!(note, Note::Promoted { .. })).map(|(event, id, _)| {
-        Mark { label: "failover", event: *event, color: Color::Soft, replica: Some(*id) }
+        Mark { label: "failover", event: *event, color: Color::SecondaryText, replica: Some(*id) }
     });
     let read = shot.deliveries().rfind(|(_, sent)| matches!(sent.message, Message::Read { .. }));
     let reload = read.map(|(event, sent)| Mark {
@@ -166,7 +172,7 @@ impl Chart<'_> {
 
     /// Returns the bars and their marks. Labels that would overlap are pushed apart.
     fn bars_and_marks(&self, frame: Rect, marks: Vec<Mark>) -> Vec<Item> {
-        let width = |mark: &Mark| text::width(mark.label, MIN_SIZE) + 6.0;
+        let width = |mark: &Mark| text::width(mark.label, MIN_FONT_SIZE) + 6.0;
         let (mut min_left, mut remaining_width) = (frame.x, marks.iter().map(width).sum::<f64>());
         let (mut items, mut dots) = (Vec::new(), Vec::new());
         for mark in &marks {
@@ -179,7 +185,10 @@ impl Chart<'_> {
             items.push(
                 Item::new(format!("{}-{}", mark.label, mark.event), slot)
                     .shape(line.stroke(mark.color, 1.5).dash(Dash::Dashed))
-                    .shape(Shape::label(slot.center(), mark.label, MIN_SIZE).fill(mark.color)),
+                    .shape(
+                        Shape::centered_label(slot.center(), mark.label, MIN_FONT_SIZE)
+                            .fill(mark.color),
+                    ),
             );
             dots.extend(mark.replica.map(|id| {
                 let center = Point::new(x, self.row(id).bottom());
@@ -189,7 +198,7 @@ impl Chart<'_> {
             }));
         }
         let bars = self.view.config.replicas().flat_map(|id| self.bar(id));
-        items.extend(bars.chain(dots).map(Item::backdrop));
+        items.extend(bars.chain(dots).map(Item::into_backdrop));
         items
     }
 }
@@ -199,8 +208,8 @@ fn segment(key: String, frame: Rect, address: Option<&Address>) -> Item {
         Some(address) => (icons::label(address, 40.0), icons::color(address), Dash::Solid),
         None => ("crashed".to_string(), Color::Bad, Dash::Dashed),
     };
-    let fits = text::width(&name, MIN_SIZE) + 2.0 <= frame.width;
-    let label = Shape::label(frame.center(), name, MIN_SIZE).fill(color);
+    let fits = text::width(&name, MIN_FONT_SIZE) + 2.0 <= frame.width;
+    let label = Shape::centered_label(frame.center(), name, MIN_FONT_SIZE).fill(color);
     Item::new(key, frame)
         .shape(Shape::rect(frame, 4.0).tinted(color).stroke(color, 1.2).dash(dash))
         .children(fits.then(|| Item::of_text("name", label)))

@@ -16,7 +16,7 @@ use crate::engine::protocol::Node;
 use crate::engine::user::User;
 use crate::settings::Reads;
 use lesson::Shot;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::things::{self, Mood, Outfit, Tail};
 use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
 use lesson::live::duration;
@@ -183,7 +183,7 @@ pub(super) fn items(view: &View<'_>, id: NodeId, user: &User) -> Vec<Item> {
     let timing = timing(view, id, user).filter(|_| view.layout.is_narrow());
     let banner = timing.or_else(|| banner(view, id, user));
     let phone = phone(&key, layout.phone, &screen(view, id, user), banner, session);
-    let mut items = [person.part_of(id), phone.node(id)];
+    let mut items = [person.with_click_node(id), phone.node(id)];
     if id == BEN && is_idle(view, id) {
         items.iter_mut().for_each(dim);
     }
@@ -197,16 +197,16 @@ fn is_idle(view: &View<'_>, id: NodeId) -> bool {
     shot.status(id) == Status::Up
         && notes(view, id).next().is_none()
         && shot.trace.record(shot.event).node != Some(id)
-        && shot.named().all(|node| node != id)
+        && shot.mentioned_nodes().all(|node| node != id)
 }
 
 /// Repaints `item` in pale colors. Lowering its opacity would leave its text too little contrast.
 pub(super) fn dim(item: &mut Item) {
     for shape in &mut item.shapes {
         let is_text = shape.as_text().is_some();
-        shape.stroke = shape.stroke.map(|_| Color::Edge);
+        shape.stroke = shape.stroke.map(|_| Color::ThinLine);
         shape.fill = shape.fill.map(|fill| match fill {
-            _ if is_text => Color::Soft,
+            _ if is_text => Color::SecondaryText,
             Color::METAL | Color::SKIN | Color::GOLD => Color::WALL,
             Color::Material(_) => fill,
             _ => fill.tint(),
@@ -233,7 +233,7 @@ fn phone(
     let main = glass.sub_rect(0.0, top, glass.width, glass.height - top - bottom);
     let pane = match screen {
         Screen::WrongAddress(_) => Shape::rect(glass, 11.0).tinted(Color::Bad),
-        _ => Shape::rect(glass, 11.0).stroke(Color::Edge, 1.0),
+        _ => Shape::rect(glass, 11.0).stroke(Color::ThinLine, 1.0),
     };
     let heading = glass.at(glass.width / 2.0, top - 13.0);
     let heading = match banner {
@@ -243,15 +243,18 @@ fn phone(
             let frame = Rect::around(heading, width, things::CHIP_HEIGHT);
             Item::new(&text, frame).shapes([
                 Shape::rect(frame, 7.0).tinted(color).stroke(color, 1.0),
-                Shape::label(heading, &text, MIN_SIZE).fill(color),
+                Shape::centered_label(heading, &text, MIN_FONT_SIZE).fill(color),
             ])
         }
-        None => Item::of_text("title", Shape::label(heading, "Deliver to", 14.0).fill(Color::Soft)),
+        None => Item::of_text(
+            "title",
+            Shape::centered_label(heading, "Deliver to", 14.0).fill(Color::SecondaryText),
+        ),
     };
     let footer = glass.sub_rect(0.0, glass.height - bottom, glass.width, bottom);
     Item::new(key, frame)
         .shapes([Shape::rect(frame, 16.0).fill(Color::METAL), pane])
-        .shapes((speaker_height > 0.0).then(|| speaker.stroke(Color::Soft, 2.5)))
+        .shapes((speaker_height > 0.0).then(|| speaker.stroke(Color::SecondaryText, 2.5)))
         .children([heading, main_area(main, screen)])
         .children(session.map(|session| session_row(footer, session)))
 }
@@ -265,14 +268,15 @@ fn main_area(area: Rect, screen: &Screen<'_>) -> Item {
         Screen::Notice(text, color, _) => ((*text).to_string(), *color),
     };
     let (center, scale, caption) = if area.height > 80.0 {
-        let caption = Shape::label(area.at(area.width / 2.0, area.height - 14.5), &text, 19.0);
+        let caption =
+            Shape::centered_label(area.at(area.width / 2.0, area.height - 14.5), &text, 19.0);
         (area.center().offset(0.0, -12.0), ((area.height - 34.0) / 47.0).min(1.25), caption)
     } else {
         // A sign is narrower than a building.
         let indent = if matches!(screen, Screen::Notice(..)) { 40.0 } else { 48.0 };
-        let caption = Shape::label(area.at(indent, area.height / 2.0), &text, 17.0);
+        let caption = Shape::centered_label(area.at(indent, area.height / 2.0), &text, 17.0);
         let scale = (area.height / 52.0).min(0.85);
-        let caption = caption.anchor(Anchor::Start).fit(area.width - indent - 4.0);
+        let caption = caption.anchor(Anchor::Start).shrink_text_to_fit(area.width - indent - 4.0);
         (area.at(indent / 2.0 + 1.0, area.height / 2.0), scale, caption)
     };
     let item = Item::new(format!("shows-{text}"), area).shape(caption.fill(color));
@@ -286,12 +290,13 @@ fn main_area(area: Rect, screen: &Screen<'_>) -> Item {
 
 fn session_row(row: Rect, SessionRow { length, epoch }: SessionRow) -> Item {
     let label = |text: String, shift: f64| {
-        let label = Shape::label(row.at(12.0, row.height / 2.0 + shift), text, MIN_SIZE);
+        let label =
+            Shape::centered_label(row.at(12.0, row.height / 2.0 + shift), text, MIN_FONT_SIZE);
         label.anchor(Anchor::Start)
     };
     // Without "at", the coin would read as the number of the session.
     let max_width = row.width - 26.0 - coin_width(length);
-    let title = text::first_fitting(&["Session at", "Session"], MIN_SIZE, max_width);
+    let title = text::first_fitting(&["Session at", "Session"], MIN_FONT_SIZE, max_width);
     let title = label(title.to_string(), if epoch.is_some() { -8.0 } else { 0.0 });
     let left = row.at(row.width - 12.0 - coin_width(length), row.height / 2.0);
     // Give the item a different key in each epoch. Otherwise, when the session moves to a lower
@@ -300,9 +305,11 @@ fn session_row(row: Rect, SessionRow { length, epoch }: SessionRow) -> Item {
         .shapes(icons::coin(left, length))
         .children(epoch.map(|it| Item::of_text("epoch", label(format!("epoch {it}"), 7.0))));
     Item::new("session", row)
-        .shape(Shape::line(&[row.at(0.0, 0.0), row.at(row.width, 0.0)]).stroke(Color::Edge, 1.0))
-        .shape(title.fill(Color::Soft))
-        .child(position.backdrop())
+        .shape(
+            Shape::line(&[row.at(0.0, 0.0), row.at(row.width, 0.0)]).stroke(Color::ThinLine, 1.0),
+        )
+        .shape(title.fill(Color::SecondaryText))
+        .child(position.into_backdrop())
 }
 
 /// Describes a user's phone for a screen reader.

@@ -303,7 +303,7 @@ fn gives_up(run: &Run, held: &[&Request]) -> Option<String> {
 
 /// Whether a reply that is sent at the event `ready`, or never, misses the timeout of `request`.
 fn is_too_late(run: &Run, ready: Option<u32>, request: &Request) -> bool {
-    ready.is_none_or(|ready| ready > request.ended || run.span(ready, request.ended) <= HOP)
+    ready.is_none_or(|ready| ready > request.ended || run.time_between(ready, request.ended) <= HOP)
 }
 
 /// Sums up a run in which no node holds a read.

@@ -218,10 +218,11 @@ fn ana_reloads(
 /// Tells why `node` holds a read whose page arrives at the event `shown`.
 fn held_read(run: &Run, node: &str, shown: u32, failover: &Failover) -> String {
     let lag = run.settings.lag;
-    let is_lag = run.span(failover.promoted, shown).0 == lag.0 + HOP.0;
+    let is_lag = run.time_between(failover.promoted, shown).0 == lag.0 + HOP.0;
     // Without a fault, NewEpoch, Report and Promote take one hop each.
-    let starts = run.events(|note| matches!(note, Note::StartedEpoch { .. }));
-    let is_slow = starts.first().is_some_and(|at| run.span(*at, failover.promoted) > HOP.times(3));
+    let starts = run.events_with_note(|note| matches!(note, Note::StartedEpoch { .. }));
+    let is_slow =
+        starts.first().is_some_and(|at| run.time_between(*at, failover.promoted) > HOP.times(3));
     let opening = if is_slow {
         "The failover is held up, so the".to_string()
     } else if is_lag {
@@ -307,7 +308,7 @@ fn old_leader_steps_down(run: &Run, story: &mut Telling, failover: &Failover) {
         ));
         return;
     }
-    let rejection = run.first(0, |note| matches!(note, Note::Fenced { .. }).then_some(()));
+    let rejection = run.find_note_from(0, |note| matches!(note, Note::Fenced { .. }).then_some(()));
     part.say(if steps_down(run) == applied {
         "The new leader’s log reaches [[Node A]], which learns of epoch 2 and becomes a follower."
     } else if rejection.is_some() {

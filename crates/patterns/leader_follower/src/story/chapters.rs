@@ -41,14 +41,14 @@ pub(crate) static STORY: Story<LeaderFollower> =
         .layout_cues(&[LOSS_AFTER_RELOAD, NO_POSITIONS]);
 
 const WORDS: &[ColoredWord] = &[
-    ColoredWord::node("Ana", user_color(ANA), "Ana"),
-    ColoredWord::node("Ben", user_color(BEN), "Ben"),
-    ColoredWord::node("Leader A", Color::Ink, "A"),
-    ColoredWord::node("Node A", Color::Ink, "A"),
-    ColoredWord::node("Leader B", Color::Ink, "B"),
-    ColoredWord::node("Follower B", Color::Ink, "B"),
-    ColoredWord::node("Follower C", Color::Ink, "C"),
-    ColoredWord::node("failover manager", Color::Ink, "M"),
+    ColoredWord::for_node("Ana", user_color(ANA), "Ana"),
+    ColoredWord::for_node("Ben", user_color(BEN), "Ben"),
+    ColoredWord::for_node("Leader A", Color::Ink, "A"),
+    ColoredWord::for_node("Node A", Color::Ink, "A"),
+    ColoredWord::for_node("Leader B", Color::Ink, "B"),
+    ColoredWord::for_node("Follower B", Color::Ink, "B"),
+    ColoredWord::for_node("Follower C", Color::Ink, "C"),
+    ColoredWord::for_node("failover manager", Color::Ink, "M"),
     ColoredWord::new("Oak St", OAK),
     ColoredWord::new("Elm St", ELM),
     ColoredWord::new("crashes", Color::Bad),

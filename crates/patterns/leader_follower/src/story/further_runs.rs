@@ -28,7 +28,7 @@ pub(super) const FURTHER_RUNS: &[Further<LeaderFollower>] = &[
         second_copy,
     )
     .opening_with("This is a new run, in which the leader waits for a second copy.")
-    .scripts(&[chapter_scripts::second_copy]),
+    .with_script_overrides(&[chapter_scripts::second_copy]),
     Further::new(
         CONSISTENT_OR_AVAILABLE,
         27,
@@ -38,7 +38,7 @@ pub(super) const FURTHER_RUNS: &[Further<LeaderFollower>] = &[
         partition,
     )
     .opening_with("This is a new run, in which the leader is cut off.")
-    .scripts(&[chapter_scripts::partition]),
+    .with_script_overrides(&[chapter_scripts::partition]),
 ];
 
 /// The lag from which the leader of the first run crashes before any acknowledgment reaches it.

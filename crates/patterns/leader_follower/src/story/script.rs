@@ -50,7 +50,11 @@ fn save_and_reload() -> Script {
     let is_saved = |now: &Now<'_>| now.notes().any(|(_, note)| matches!(note, Note::Saved { .. }));
     vec![
         command_at(Span::ms(100), ANA, Command::Save(Address::Elm)),
-        Cue::once(is_saved, THINK_TIME, Intervention::Command(ANA, Command::Reload(None))),
+        Cue::after_condition(
+            is_saved,
+            THINK_TIME,
+            Intervention::Command(ANA, Command::Reload(None)),
+        ),
     ]
 }
 

@@ -22,7 +22,7 @@ fn the_verdict_follows_the_settings_and_rules_and_never_looks_like_a_failure() {
         ("replication=sync&off=wait-for-acks", "1 node", "may wait"),
         ("off=wait-for-position", "1 node", "never wait"),
     ] {
-        let (text, color) = scene(query, 0, Room::Wide).verdict.expect("a verdict");
+        let (text, color) = scene(query, 0, Room::Wide).verdict_line.expect("a verdict");
         assert!(text.contains(saves) && text.contains(reads), "{query}: {text}");
         assert_eq!(color, Color::Ink);
     }
@@ -70,7 +70,7 @@ fn a_held_read_stays_in_place_while_another_read_and_its_reply_are_under_way() {
             .iter()
             .find(|it| it.message.progress == DeliveryProgress::QueuedAtPausedNode)
             .expect("a read")
-            .fraction
+            .track_fraction
     };
     assert_eq!([9, 10].map(held), [held(8); 2]);
 }
@@ -80,7 +80,7 @@ fn ben_is_dimmed_until_he_acts_or_fails_and_ana_never_is() {
     for room in Room::ALL {
         let is_dimmed = |user, query, event| {
             let scene = scene(query, event, room);
-            scene.node(user).expect("a phone").shapes[0].stroke == Some(Color::Edge)
+            scene.node(user).expect("a phone").shapes[0].stroke == Some(Color::ThinLine)
         };
         assert_eq!([0, 4, 12, 17].map(|at| is_dimmed(BEN, "", at)), [true, true, false, false]);
         assert!(!is_dimmed(BEN, "do=1ms.crash.Ben", 4));

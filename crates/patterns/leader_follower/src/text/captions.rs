@@ -21,11 +21,11 @@ pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
         return Some(format!("On its way to {}, {message} {predicate}.", actor(now, sent.name.to)));
     }
     let (node, predicate) = match (now.step.event.as_ref()?, now.step.applied.outcome) {
-        (Event::Deliver { from, to, message }, Outcome::Done) => {
+        (Event::Deliver { from, to, message }, Outcome::TookEffect) => {
             (to, format!("receives {}{}", describe(now, *from, message), effect(now, *to, message)))
         }
-        (Event::Timer { node, timer }, Outcome::Done) => (node, timeout(now, *timer)),
-        (Event::Command { node, command }, Outcome::Done) => (node, action(command)),
+        (Event::Timer { node, timer }, Outcome::TookEffect) => (node, timeout(now, *timer)),
+        (Event::Command { node, command }, Outcome::TookEffect) => (node, action(command)),
         (Event::Command { node, command }, Outcome::Lost(why) | Outcome::NoEffect(why)) => {
             (node, format!("tries to {command}. It has no effect: {why}"))
         }

@@ -9,7 +9,7 @@ use crate::engine::manager::{Manager, Phase};
 use crate::engine::protocol::{Cluster, Node};
 use crate::engine::replica::{PendingRequest, Replica};
 use crate::engine::user::User;
-use lesson::kit::cards::with_status;
+use lesson::kit::cards::adjust_for_node_status;
 use lesson::{Card, NodeState, Row, Tone};
 use sim::{NodeId, Status};
 
@@ -45,7 +45,7 @@ pub(crate) fn card(config: &LeaderFollower, world: &Cluster, id: NodeId) -> Card
         Node::Replica(replica) => replica_card(replica),
         Node::Manager(manager) => manager_card(config, manager),
     };
-    with_status(card, world.slot(id).status)
+    adjust_for_node_status(card, world.slot(id).status)
 }
 
 fn user_card(user: &User) -> Card {

@@ -10,7 +10,7 @@ use sim::NodeId;
 
 /// Returns the name on a node's card, without its role if the event changes that.
 pub(crate) fn name(shot: &Shot<'_, LeaderFollower>, id: NodeId) -> String {
-    let changed = shot.note_now(|node, note| {
+    let changed = shot.find_current_note(|node, note| {
         matches!(note, Note::Promoted { .. } | Note::SteppedDown { .. }).then_some(node)
     });
     if changed == Some(id) { cast::name(id) } else { title(shot.world, id) }

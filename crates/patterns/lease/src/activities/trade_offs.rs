@@ -2,8 +2,8 @@
 //! demonstrate them, and the pictures of **All values**.
 
 use lesson::kit::trade_offs::{
-    BadEvent, Change, Column, Effect, Effects, Figure, Outcome, Picture, Played, Setting,
-    TradeOffs, Unit, has_fact,
+    BadEvent, Change, Column, Effect, Effects, Figure, FigureUnit, Outcome, Picture, Played,
+    Setting, TradeOffs, has_fact,
 };
 use lesson::{Value, Values};
 use sim::Span;
@@ -12,7 +12,7 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[
         Setting::new("lease", lease_effects, lease_picture),
         Setting::new("deadline", deadline_effects, deadline_picture),
-        Setting::new("skew", drift_effects, drift_picture).as_condition(),
+        Setting::new("skew", drift_effects, drift_picture).as_environmental(),
         Setting::new("fencing", fencing_effects, fencing_picture),
     ],
     happenings: &[BadEvent {
@@ -66,7 +66,8 @@ fn with_same_delay(change: &Change<'_>, effect: impl Fn(&Values) -> Effect) -> E
     let side = if change.is_raised("delay") { change.before } else { change.now };
     let (mut effect, delay) = (effect(side), side.span("delay"));
     if change.before.get("delay") != change.now.get("delay") {
-        effect.title += &format!(" Messages take {}.", Unit::Millis.text(Some(delay.as_ms())));
+        effect.title +=
+            &format!(" Messages take {}.", FigureUnit::Millis.text(Some(delay.as_ms())));
         effect.queries = effect.queries.map(|it| format!("delay={}us&{it}", delay.0));
     }
     effect
@@ -74,7 +75,7 @@ fn with_same_delay(change: &Change<'_>, effect: impl Fn(&Values) -> Effect) -> E
 
 /// The time for which a holder can work without a renewal.
 fn outage(change: &Change<'_>) -> Effect {
-    let tell = |run: &Played<'_>| match run.first("stops") {
+    let tell = |run: &Played<'_>| match run.first_event_with_fact("stops") {
         Some(event) => {
             Outcome::new(event, "stops", format!("Node A may set prices for {}.", run.text()))
         }
@@ -98,14 +99,17 @@ fn outage_column(values: &Values) -> Column {
 fn takeover(change: &Change<'_>) -> Effect {
     let text =
         "If the holder crashes right after a grant, prices resume after **{now}**, not {before}.";
-    let tell = |run: &Played<'_>| match run.last("holds").filter(|_| run.value().is_some()) {
+    let tell = |run: &Played<'_>| match run
+        .last_event_with_fact("holds")
+        .filter(|_| run.figure_value().is_some())
+    {
         Some(event) => {
             Outcome::new(event, "new holder", format!("The next holder takes {}.", run.text()))
         }
         None => Outcome::new(run.end(), "no holder", "No node takes over."),
     };
     let title = "Node A gets the lease, then crashes.";
-    let figure = || Figure::metric("unavailable_ms", Unit::Millis);
+    let figure = || Figure::metric("unavailable_ms", FigureUnit::Millis);
     with_same_delay(change, |it| Effect::new("takeover", title, crash_query(it), figure(), tell))
         .either(text)
         .spoiling_parts(&["crash", "holder-crashes"])
@@ -118,19 +122,19 @@ fn renewal_query(values: &Values) -> String {
 }
 
 fn renewal_rate() -> Figure {
-    Figure::metric("renewals_per_min", Unit::Number)
+    Figure::metric("renewals_per_min", FigureUnit::Number)
 }
 
 fn renewals(change: &Change<'_>) -> Effect {
     let title = "Node A gets the lease and keeps renewing it.";
     let effect = Effect::new("renewals", title, "", renewal_rate(), |run| {
-        let Some(event) = run.first("is-renewed") else {
+        let Some(event) = run.first_event_with_fact("is-renewed") else {
             return Outcome::new(run.end(), "no renewal", "No renewal succeeds.");
         };
         Outcome::new(event, "renewed", format!("Node A renews {} times a minute.", run.text()))
     });
     let effect = effect.queries_per_side([change.before, change.now].map(renewal_query));
-    match change.amounts("renew") {
+    match change.numeric_values("renew") {
         [before, now] if now > before => {
             effect.better("**Fewer renewals** load the coordinator: {now} a minute, not {before}.")
         }
@@ -161,7 +165,7 @@ fn margin(change: &Change<'_>) -> Option<Effect> {
     let clock = format!("0.clock.A.0,{:.1}%", 100.0 - slow);
     let query = format!("{QUIET}&delay={}us&do={clock}~{}", delay.0, cut_off(change.now, delay));
     let title = format!("On a fast network, Node A is cut off while its clock runs {slow}% slow.");
-    let effect = Effect::new("margin", title, query, Figure::broken("one"), tell_holders)
+    let effect = Effect::new("margin", title, query, Figure::guarantee_broken("one"), tell_holders)
         .better(format!("A clock can run **{is}% slow** without two holders, up from {was}%."))
         .worse(format!("A clock over **{is}% slow** risks two holders; it took {was}% before."));
     (was != is).then_some(effect)
@@ -173,7 +177,10 @@ fn tell_holders(run: &Played<'_>) -> Outcome {
             Outcome::new(event, "two holders", "Node A still uses the lease when another gets it.")
         }
         None => {
-            let event = run.last("holds").max(run.first("stops")).unwrap_or(run.end());
+            let event = run
+                .last_event_with_fact("holds")
+                .max(run.first_event_with_fact("stops"))
+                .unwrap_or(run.end());
             Outcome::new(event, "one holder", "Node A stops before another node gets the lease.")
         }
     }
@@ -182,7 +189,7 @@ fn tell_holders(run: &Played<'_>) -> Outcome {
 /// Explains a step of the duration `name` that is too small to show in rounded figures.
 fn or_slight(effects: Effects, change: &Change<'_>, name: &str) -> Effects {
     let (least, most) = change.range(name);
-    let step = Unit::Millis.text(Some((most - least) as f64 / 1_000.0));
+    let step = FigureUnit::Millis.text(Some((most - least) as f64 / 1_000.0));
     let text = format!("Almost nothing: the two values are only {step} apart.");
     if (most - least) * 10 < most { effects.or_gain(&text).or_price(text) } else { effects }
 }
@@ -214,7 +221,7 @@ fn lease_effects(change: &Change<'_>) -> Effects {
 
 fn lease_picture(_: &Values) -> Picture {
     let columns = |values: &Values| {
-        let wait = Figure::metric("unavailable_ms", Unit::Millis);
+        let wait = Figure::metric("unavailable_ms", FigureUnit::Millis);
         let label = "Wait for the next holder after a crash";
         vec![
             Column::new("renewals", "Renewals a minute", renewal_query(values), 1, renewal_rate()),
@@ -242,21 +249,27 @@ fn deadline_effects(change: &Change<'_>) -> Effects {
 
 fn deadline_picture(values: &Values) -> Picture {
     let columns = |values: &Values| {
-        let margin = Figure::metric("margin_ms", Unit::Millis).more_is_better();
+        let margin = Figure::metric("margin_ms", FigureUnit::Millis).more_is_better();
         let label = "Safety margin against two holders";
         vec![outage_column(values), Column::new("margin", label, cut_query(values), 1, margin)]
     };
     let lease = values.span("lease");
     let all =
         [2, 10, 20, 30, 40, 50, 66, 80, 90, 100].map(|it| format!("{}us", lease.0 * it / 100));
-    let lease = Unit::Millis.text(Some(lease.as_ms()));
+    let lease = FigureUnit::Millis.text(Some(lease.as_ms()));
     let assumes = format!("your lease of {lease}. Node A is cut off right after it gets it.");
     Picture::new(columns, assumes).setting_values(&all.join(" "))
 }
 
 fn drift_effects(change: &Change<'_>) -> Effects {
     let holders = |it: &Values| {
-        Effect::new("holders", CUT_OFF, cut_query(it), Figure::broken("one"), tell_holders)
+        Effect::new(
+            "holders",
+            CUT_OFF,
+            cut_query(it),
+            Figure::guarantee_broken("one"),
+            tell_holders,
+        )
     };
     let holders = with_same_delay(change, holders)
         .better("When it is cut off, Node A now **stops before the next holder starts**.")
@@ -270,7 +283,7 @@ fn drift_effects(change: &Change<'_>) -> Effects {
 
 fn drift_picture(_: &Values) -> Picture {
     let columns = |values: &Values| {
-        let (query, broken) = (cut_query(values), Figure::broken("one"));
+        let (query, broken) = (cut_query(values), Figure::guarantee_broken("one"));
         let holders = Column::new("holders", "Runs with two holders at once", query, 1, broken);
         vec![outage_column(values), holders.with_failure_demo(|it| it > 0.0, CUT_OFF, tell_holders)]
     };
@@ -294,7 +307,7 @@ fn pause_query(values: &Values) -> String {
 }
 
 fn tell_late_write(run: &Played<'_>) -> Outcome {
-    match (run.violation_event("order"), run.first("rejects-write")) {
+    match (run.violation_event("order"), run.first_event_with_fact("rejects-write")) {
         (Some(event), _) => Outcome::new(event, "overwritten", "The old $95 overwrites $96."),
         (_, Some(event)) => {
             Outcome::new(event, "rejected", "The store rejects the old token and keeps $96.")
@@ -304,7 +317,7 @@ fn tell_late_write(run: &Played<'_>) -> Outcome {
 }
 
 fn fencing_effects(change: &Change<'_>) -> Effects {
-    let (query, broken) = (pause_query(change.now), Figure::broken("order"));
+    let (query, broken) = (pause_query(change.now), Figure::guarantee_broken("order"));
     let effects = Effects::of([Effect::new("overwrite", PAUSED, query, broken, tell_late_write)
         .better("A paused former holder **cannot overwrite a newer price** when it resumes.")
         .worse("A paused former holder can resume and **overwrite a newer price**.")
@@ -323,9 +336,9 @@ fn fencing_effects(change: &Change<'_>) -> Effects {
 fn fencing_picture(_: &Values) -> Picture {
     let columns = |values: &Values| {
         let column = |id, label, figure| Column::new(id, label, pause_query(values), 1, figure);
-        let rejected = Figure::metric("rejected", Unit::Number).more_is_better();
+        let rejected = Figure::metric("rejected", FigureUnit::Number).more_is_better();
         vec![
-            column("overwrite", "Newer price overwritten", Figure::broken("order"))
+            column("overwrite", "Newer price overwritten", Figure::guarantee_broken("order"))
                 .with_failure_demo(|it| it > 0.0, PAUSED, tell_late_write),
             column("rejected", "Late writes rejected", rejected),
         ]

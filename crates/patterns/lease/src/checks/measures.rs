@@ -54,7 +54,7 @@ pub(crate) fn metrics(lease: &Lease, run: &Run<'_, Lease>) -> Vec<Metric> {
 fn longest_vacancy(run: &Run<'_, Lease>) -> Option<Span> {
     let holders = &run.world.history().holders;
     let longest = *holders.gaps.iter().max()?;
-    let end = run.times.last()?;
+    let end = run.event_times.last()?;
     Some(holders.vacant_since.map_or(longest, |since| longest.max(end.since(since))))
 }
 
@@ -102,7 +102,7 @@ pub(crate) fn theory(lease: &Lease) -> Vec<TheoreticalMean> {
     let gap = gap + 4.0 * lease.delay.as_ms() + fsync;
     let rate = 60_000.0 / lease.renew.as_ms();
     vec![
-        TheoreticalMean { metric: "unavailable_ms", mean: gap, source: text::GAP_EXPECTED },
-        TheoreticalMean { metric: "renewals_per_min", mean: rate, source: text::RATE_EXPECTED },
+        TheoreticalMean { metric: "unavailable_ms", mean: gap, derivation: text::GAP_EXPECTED },
+        TheoreticalMean { metric: "renewals_per_min", mean: rate, derivation: text::RATE_EXPECTED },
     ]
 }

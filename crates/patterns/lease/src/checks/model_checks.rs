@@ -11,7 +11,7 @@
 
 use super::guarantees::{FRESH, ONE, ORDER};
 use lesson::kit::tables::{expect_holds, expect_violation};
-use lesson::{Bounds, TimedBounds, Timers};
+use lesson::{Bounds, TimedBounds, TimerModel};
 use pieces::{ModelChecks, model_checks};
 use sim::Span;
 
@@ -29,11 +29,11 @@ const DRIFT_RATES_PPM: &[u32] = &[820_000, 1_000_000, 1_220_000];
 /// The base timing: nine ticks, clocks without drift, and messages that take no time.
 pub(crate) const BASE_PACE: TimedBounds = TimedBounds {
     tick: Span::ms(100),
-    ticks: 9,
+    last_tick: 9,
     max_delay_ticks: 0,
     clock_rates: &[],
     fallible_nodes: &[],
-    pauses: 0,
+    max_pauses: 0,
 };
 const DRIFTING: TimedBounds = TimedBounds {
     max_delay_ticks: 1,
@@ -48,7 +48,7 @@ const EXCESS_DRIFT: TimedBounds =
 pub(crate) const SLOW: TimedBounds = TimedBounds { clock_rates: &[("A", &[900_000])], ..BASE_PACE };
 /// Node A may be paused.
 pub(crate) const PAUSED: TimedBounds =
-    TimedBounds { ticks: 8, fallible_nodes: &["A"], pauses: 1, ..BASE_PACE };
+    TimedBounds { last_tick: 8, fallible_nodes: &["A"], max_pauses: 1, ..BASE_PACE };
 /// Messages take up to four ticks.
 pub(crate) const LATE: TimedBounds = TimedBounds { max_delay_ticks: 4, ..BASE_PACE };
 /// The coordinator may crash.
@@ -57,11 +57,12 @@ const BOTH_CRASH: TimedBounds = TimedBounds { fallible_nodes: &["B", "L"], ..BAS
 
 /// Returns bounds for a timed check with the given `pace`, without crashes or lost messages.
 pub(crate) const fn timed(pace: &'static TimedBounds) -> Bounds {
-    Bounds { timers: Timers::DiscreteTime(pace), ..Bounds::NO_FAULTS_OR_TIMERS }
+    Bounds { timers: TimerModel::DiscreteTime(pace), ..Bounds::NO_FAULTS_OR_TIMERS }
 }
 
 /// Node B and the coordinator may crash and restart.
-pub(crate) const CRASH_RESTART: Bounds = Bounds { crashes: 2, restarts: 2, ..timed(&BOTH_CRASH) };
+pub(crate) const CRASH_RESTART: Bounds =
+    Bounds { max_crashes: 2, max_restarts: 2, ..timed(&BOTH_CRASH) };
 
 /// The model checks. Those that stay within the lease's assumptions must hold in every
 /// interleaving. Those that break one assumption or rule must find a shortest counterexample.

@@ -248,7 +248,7 @@ pub(crate) static RULES: [Rule; 12] = [
         check: shortest_violation(
             ticking!("renew=600ms&off=token-survives"),
             &[],
-            Bounds { crashes: 1, restarts: 1, ..timed(&CRASHING) },
+            Bounds { max_crashes: 1, max_restarts: 1, ..timed(&CRASHING) },
             TOKENS,
             22,
         ),

@@ -6,7 +6,7 @@ use super::labels::{amount, bold};
 use super::trades::Trade;
 use crate::engine::message::SHARES;
 use crate::text::{price, role};
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Anchor, Color, Item, Rect, Shape, Sign, things};
 
 /// Returns the inset that compares what the traders paid. With leases, it appears only if some
@@ -14,7 +14,7 @@ use lesson::draw::{Anchor, Color, Item, Rect, Shape, Sign, things};
 pub(super) fn bill(ctx: &SceneContext<'_>) -> Option<Item> {
     let stale = ctx.trades.iter().flatten().find(|trade| trade.is_stale());
     let frame = ctx.layout.panel.filter(|_| stale.is_some() || !ctx.lease.is_leased())?;
-    let border = if stale.is_some() { Color::Bad } else { Color::Edge };
+    let border = if stale.is_some() { Color::Bad } else { Color::ThinLine };
     let mut inset =
         things::titled_panel("bill", frame, &format!("What {SHARES} shares cost"), border);
     let is_short = frame.height < 100.0;
@@ -51,14 +51,14 @@ fn bill_row(number: u16, row: Rect, trade: Option<Trade>, max_price: i64) -> Ite
     let (text, color) = match trade {
         Some(trade) if trade.is_stale() => (price(paid * SHARES), Color::Bad),
         Some(_) => (price(paid * SHARES), Color::Answer),
-        None => ("has not bought yet".to_string(), Color::Soft),
+        None => ("has not bought yet".to_string(), Color::SecondaryText),
     };
     let fair = length(paid.min(due));
     Item::new(format!("trader-{number}"), row).shapes([
-        Shape::text(row.at(0.0, baseline), role::trader(number), MIN_SIZE),
+        Shape::text(row.at(0.0, baseline), role::trader(number), MIN_FONT_SIZE),
         Shape::rect(Rect { width: length(paid), ..rail }, 4.0).tinted(color),
         Shape::rect(rail.sub_rect(fair, 0.0, length(paid) - fair, rail.height), 3.0)
-            .solid(Color::Bad),
+            .fill_without_stroke(Color::Bad),
         bold(rail.at(8.0, baseline), &text, color, Anchor::Start),
     ])
 }

@@ -8,7 +8,7 @@ use super::{SceneContext, color};
 use crate::Keeping;
 use crate::engine::coordinator::{Coordinator, LeaseRecord};
 use crate::text::node;
-use lesson::draw::text::{MIN_SIZE, width};
+use lesson::draw::text::{MIN_FONT_SIZE, width};
 use lesson::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use sim::{NodeId, Span, Status};
 
@@ -43,7 +43,7 @@ pub(super) fn record_view(ctx: &SceneContext<'_>, id: NodeId) -> RecordView {
             plain("Waits out old leases", "Waits", Color::Warn, Some(window.left(now)))
         }
         Some(LeaseRecord::Free) | None => {
-            plain("The lease is free", "Lease is free", Color::Soft, None)
+            plain("The lease is free", "Lease is free", Color::SecondaryText, None)
         }
     }
 }
@@ -98,7 +98,7 @@ fn disk_remark(
 fn countdown(rail: Rect, share: f64, color: Color) -> [Shape; 2] {
     let filled = Rect { width: rail.width * share, ..rail };
     [(rail, Color::METAL), (filled, color)]
-        .map(|(rect, color)| Shape::rect(rect, rail.height / 2.0).solid(color))
+        .map(|(rect, color)| Shape::rect(rect, rail.height / 2.0).fill_without_stroke(color))
 }
 
 fn large(server: Item, record: &RecordView, share: f64) -> Item {
@@ -128,9 +128,9 @@ fn small(item: Item, (name, status): (&str, Status), record: &RecordView, share:
     };
     // Put the remaining time (or "crashed" or "paused") on the upper line, beside the name. If it
     // does not fit there, put it on the lower line, beside the record.
-    let (available, needed) = (frame.width - 16.0, width(&note, MIN_SIZE) + 4.0);
+    let (available, needed) = (frame.width - 16.0, width(&note, MIN_FONT_SIZE) + 4.0);
     let (upper, lower) = (frame.height * 0.38, frame.height * 0.74);
-    let (y, rest) = if width(name, MIN_SIZE) + needed <= available {
+    let (y, rest) = if width(name, MIN_FONT_SIZE) + needed <= available {
         (upper, available)
     } else {
         (lower, available - needed)

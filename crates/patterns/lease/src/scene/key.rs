@@ -27,10 +27,12 @@ impl Key {
     pub(super) fn item(self, center: Point, scale: f64, color: Color) -> Item {
         let outline = Shape::path(center, if scale < 0.7 { SHORT } else { LONG }).scaled(scale);
         let bounds = Rect::around(center, 60.0 * scale, 60.0 * scale);
-        let number = |token: u32| Shape::label(center, token.to_string(), 18.0).fit(27.0 * scale);
+        let number = |token: u32| {
+            Shape::centered_label(center, token.to_string(), 18.0).shrink_text_to_fit(27.0 * scale)
+        };
         let item = match self {
             Key::Missing => Item::new("no-key", bounds)
-                .shape(outline.stroke(Color::Edge, 1.5).dash(Dash::Dashed)),
+                .shape(outline.stroke(Color::ThinLine, 1.5).dash(Dash::Dashed)),
             Key::Free => Item::new("free-key", bounds).shapes([
                 outline.fill(Color::GOLD),
                 Shape::circle(center, 8.0 * scale).fill(Color::Panel),
@@ -47,13 +49,14 @@ impl Key {
                     ring.stroke(Color::METAL, width),
                     left.stroke(color, width),
                     outline.fill(Color::GOLD),
-                    Shape::circle(center, (15.0 * scale).max(10.0)).solid(Color::Panel),
+                    Shape::circle(center, (15.0 * scale).max(10.0))
+                        .fill_without_stroke(Color::Panel),
                     number(token),
                 ])
             }
         };
         // Mark the key as a backdrop, which other items may overlap. The node's status text can
         // then use the empty corner of the key's bounds, below the shaft.
-        item.backdrop()
+        item.into_backdrop()
     }
 }

@@ -2,7 +2,7 @@
 //! wording that fits. Also builds the label for an inaccurate clock, such as "Clock runs at 60%".
 
 use crate::text::price;
-use lesson::draw::text::{MIN_SIZE, first_fitting, width};
+use lesson::draw::text::{MIN_FONT_SIZE, first_fitting, width};
 use lesson::draw::{Anchor, Color, Item, Point, Shape, Sign, things};
 use sim::time::TRUE_RATE_PPM;
 use sim::{Clock, Span};
@@ -26,12 +26,12 @@ pub(super) fn amount(dollars: i64, max_width: f64) -> String {
         1_000..999_500 => format!("${}k", (dollars + 500) / 1_000),
         _ => format!("${}M", (dollars + 500_000) / 1_000_000),
     };
-    first_fitting(&[price(dollars), rounded], MIN_SIZE, max_width).to_string()
+    first_fitting(&[price(dollars), rounded], MIN_FONT_SIZE, max_width).to_string()
 }
 
 /// Returns bold text in the smallest allowed font size, with its baseline at `at`.
 pub(super) fn bold(at: Point, label: &str, color: Color, anchor: Anchor) -> Shape {
-    Shape::text(at, label, MIN_SIZE).bold().fill(color).anchor(anchor)
+    Shape::text(at, label, MIN_FONT_SIZE).bold().fill(color).anchor(anchor)
 }
 
 /// Returns the first of `wordings` that fits into `max_width`, or an empty string.
@@ -39,7 +39,7 @@ pub(super) fn fitting<S: AsRef<str>>(wordings: &[S], max_width: f64) -> &str {
     wordings
         .iter()
         .map(AsRef::as_ref)
-        .find(|it| width(it, MIN_SIZE) <= max_width)
+        .find(|it| width(it, MIN_FONT_SIZE) <= max_width)
         .unwrap_or_default()
 }
 

@@ -86,7 +86,7 @@ fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene, busy: &[(NodeId, NodeId
             };
             let key = format!("track-{}-{}", node.0, other.0);
             if ctx.shot.is_cut(node, other) {
-                scene.add_cut(&key, &ctx.layout.track(node, other));
+                scene.add_cut_link(&key, &ctx.layout.track(node, other));
             } else if is_usual || busy.contains(&(node, other)) {
                 scene.add(ctx.layout.track(node, other).dotted_item(key));
             }
@@ -149,7 +149,7 @@ fn capsule_content(message: &Message, layout: &Layout) -> CapsuleContent {
     if let Some(token) = message_token(message) {
         let text =
             if layout.room == Room::Wide { format!("token {token}") } else { token.to_string() };
-        content.cells.push((text, Color::Warn));
+        content.trailing_cells.push((text, Color::Warn));
         // Writes and loads travel between the two nodes, where only the wide room has space.
         let is_to_store = matches!(message, Message::Write { .. } | Message::Load { .. });
         let is_tight = layout.has_large_timeline || layout.room == Room::Presenting;

@@ -74,7 +74,7 @@ pub(super) fn draw(lease: &Lease, shot: &Shot<'_, Lease>, room: Room) -> Scene {
     // trade that the text tells.
     let record = shot.trace.record(shot.event);
     let recipient = record.message.and(record.node);
-    let trades = |id| shot.named().any(|it| it == id) && recipient == Some(id);
+    let trades = |id| shot.mentioned_nodes().any(|it| it == id) && recipient == Some(id);
     let is_well = |id| shot.world.is_up(id) && !trader::has_given_up(shot, id) && !trades(id);
     let is_large = shot.has_cue(cue::TIMELINE) && (1..=2).all(|it| is_well(lease.trader_id(it)));
     let ctx = SceneContext {
@@ -101,7 +101,7 @@ pub(super) fn draw(lease: &Lease, shot: &Shot<'_, Lease>, room: Room) -> Scene {
     scene.items.extend(timeline::item(&ctx));
     scene.items.extend(bill::bill(&ctx).or_else(|| callout::item(&ctx)));
     scene.summary = summary::summary(&ctx);
-    scene.verdict = Some(status_line::verdict(&ctx));
+    scene.verdict_line = Some(status_line::verdict(&ctx));
     scene
 }
 
@@ -133,7 +133,7 @@ impl<'s> SceneContext<'s> {
     }
 
     fn is_live(&self) -> bool {
-        self.shot.has_cue(lesson::live::CUE)
+        self.shot.has_cue(lesson::live::LIVE_SCENE_CUE)
     }
 
     /// Returns the notes of the current event, last first. In free play, the next event may follow

@@ -7,7 +7,7 @@ use super::labels::{amount, bold, fitting, seconds};
 use super::{SceneContext, color, cue};
 use crate::engine::client::{Client, Stage};
 use crate::text;
-use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::text::{MIN_FONT_SIZE, first_fitting};
 use lesson::draw::{Anchor, Color, Dash, Geometry, Item, Rect, Shape, things};
 use lesson::kit::names::letter;
 use sim::{NodeId, Status};
@@ -68,7 +68,7 @@ fn node_content(ctx: &SceneContext<'_>, id: NodeId, client: &Client) -> NodeCont
         (None, None, None) if ctx.shot.has_cue(cue::GRANT_SENT) => {
             (Key::Missing, phrase("lease on its way", "coming", color(id)))
         }
-        (None, None, None) => (Key::Missing, word("no lease", Color::Soft)),
+        (None, None, None) => (Key::Missing, word("no lease", Color::SecondaryText)),
     };
     let writing = client.writing.values().rfind(|it| client.holds_with(it.token));
     // A former holder that still serves its outdated copy is at fault, so its price is red. If a
@@ -99,7 +99,7 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, server: Item, content: &NodeContent
     let body = frame.sub_rect(0.0, 32.0, frame.width, frame.height - 32.0);
     if ctx.shot.status(id) == Status::Down {
         let message = if ctx.lease.is_leased() { "no more renewals" } else { "no answers" };
-        let label = Shape::label(body.center(), message, 14.0).fill(Color::Bad);
+        let label = Shape::centered_label(body.center(), message, 14.0).fill(Color::Bad);
         return server.child(Item::of_text("silent", label));
     }
     if !ctx.lease.is_leased() {
@@ -110,7 +110,7 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, server: Item, content: &NodeContent
     let (long, short, ink) = &content.state;
     let at = body.at(40.0 + 38.0 * scale, body.height - 8.0);
     let wordings = [long, short];
-    let state = first_fitting(&wordings, MIN_SIZE, frame.right() - at.x - 4.0);
+    let state = first_fitting(&wordings, MIN_FONT_SIZE, frame.right() - at.x - 4.0);
     server
         .child(content.key.item(bow, scale, color(id)))
         .child(Item::of_text("state", bold(at, state, *ink, Anchor::Start)))
@@ -124,16 +124,20 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, server: Item, content: &NodeContent
 fn price(content: &NodeContent, slot: Rect, size: f64) -> Item {
     let line = |dy: f64, text: &str, color| {
         let at = slot.center().offset(0.0, dy);
-        Shape::text(at, text, MIN_SIZE).anchor(Anchor::Middle).fill(color)
+        Shape::text(at, text, MIN_FONT_SIZE).anchor(Anchor::Middle).fill(color)
     };
     let bounds = Rect::around(slot.center(), slot.width, size + 20.0);
     let Some((caption, dollars, color)) = content.price else {
-        let lines = [line(-3.0, "reads from", Color::Soft), line(13.0, "the store", Color::Soft)];
+        let lines = [
+            line(-3.0, "reads from", Color::SecondaryText),
+            line(13.0, "the store", Color::SecondaryText),
+        ];
         return Item::new("no-copy", bounds).shapes(lines);
     };
     let text = amount(dollars, slot.width);
-    let value = Shape::label(slot.center().offset(0.0, 9.0), text, size).fit(slot.width);
-    let caption_color = if color == Color::Ink { Color::Soft } else { color };
+    let value = Shape::centered_label(slot.center().offset(0.0, 9.0), text, size)
+        .shrink_text_to_fit(slot.width);
+    let caption_color = if color == Color::Ink { Color::SecondaryText } else { color };
     Item::new("copy", bounds)
         .shapes([line(3.0 - size / 2.0, caption, caption_color), value.fill(color)])
 }
@@ -145,9 +149,11 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item, content: &NodeContent) 
     let ink = outage.map_or(color(id), |it| it.1);
     let body = if status == Status::Down { edge.tint() } else { Color::Panel };
     let mut item = item.shapes([
-        Shape::rect(frame, 12.0).solid(body),
-        Shape::rect(frame.sub_rect(0.0, 0.0, frame.width, 22.0), 11.0).solid(ink.tint()),
-        Shape::rect(frame.sub_rect(0.0, 11.0, frame.width, 11.0), 0.0).solid(ink.tint()),
+        Shape::rect(frame, 12.0).fill_without_stroke(body),
+        Shape::rect(frame.sub_rect(0.0, 0.0, frame.width, 22.0), 11.0)
+            .fill_without_stroke(ink.tint()),
+        Shape::rect(frame.sub_rect(0.0, 11.0, frame.width, 11.0), 0.0)
+            .fill_without_stroke(ink.tint()),
         Shape::rect(frame, 12.0).hollow().stroke(edge, 1.5).dash(dash),
         bold(frame.at(9.0, 16.5), &text::node(id), ink, Anchor::Start),
     ]);
@@ -155,7 +161,7 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item, content: &NodeContent) 
     let state = match outage {
         Some((word, color, _)) => (word, color),
         None if ctx.lease.is_leased() => (content.state.1.as_str(), content.state.2),
-        None => ("own copy", Color::Soft),
+        None => ("own copy", Color::SecondaryText),
     };
     let below = |(wording, ink): (&str, Color)| {
         let wording = fitting(&[wording, "copy"], frame.width - 4.0).to_string();
@@ -163,7 +169,9 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item, content: &NodeContent) 
     };
     let max_width = if ctx.lease.is_leased() { frame.width - 60.0 } else { frame.width - 8.0 };
     let value = content.price.map(|(_, dollars, ink)| {
-        Shape::label(center(38.0), amount(dollars, max_width), 20.0).fit(max_width).fill(ink)
+        Shape::centered_label(center(38.0), amount(dollars, max_width), 20.0)
+            .shrink_text_to_fit(max_width)
+            .fill(ink)
     });
     if let Some((.., sign)) = outage.filter(|_| status == Status::Down) {
         return item.child(below(state)).child(

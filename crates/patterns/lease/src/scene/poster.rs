@@ -36,9 +36,11 @@ pub(crate) fn poster(lease: &Lease, shot: &Shot<'_, Lease>) -> Vec<Item> {
     let at = slot.center().offset(split, -10.0);
     let others = format!("Others pay {}.", price(trade.correct));
     let bubble = bubble.shapes([
-        Shape::label(at.offset(-2.0, 0.0), start, SIZE).anchor(Anchor::End),
-        Shape::label(at.offset(2.0, 0.0), paid, SIZE).anchor(Anchor::Start).fill(Color::Bad),
-        Shape::label(slot.center().offset(0.0, 10.0), others, SIZE),
+        Shape::centered_label(at.offset(-2.0, 0.0), start, SIZE).anchor(Anchor::End),
+        Shape::centered_label(at.offset(2.0, 0.0), paid, SIZE)
+            .anchor(Anchor::Start)
+            .fill(Color::Bad),
+        Shape::centered_label(slot.center().offset(0.0, 10.0), others, SIZE),
     ]);
     vec![person, bubble]
 }

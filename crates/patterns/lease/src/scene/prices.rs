@@ -6,7 +6,7 @@ use super::{SceneContext, color, cue};
 use crate::checks::ledger::RECENT_MAX;
 use crate::engine::roles::FIRST_PRICE;
 use crate::text::price;
-use lesson::draw::text::{MIN_SIZE, width};
+use lesson::draw::text::{MIN_FONT_SIZE, width};
 use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape};
 
 const CELL_HEIGHT: f64 = 22.0;
@@ -21,20 +21,21 @@ fn latest(ctx: &SceneContext<'_>) -> Vec<(String, Color)> {
     let stored = ledger.recent().map(|entry| {
         (price(entry.price), if entry.newer.is_some() { Color::Bad } else { color(entry.by) })
     });
-    let first = (ledger.recent().count() < RECENT_MAX).then(|| (price(FIRST_PRICE), Color::Soft));
+    let first =
+        (ledger.recent().count() < RECENT_MAX).then(|| (price(FIRST_PRICE), Color::SecondaryText));
     first.into_iter().chain(stored).collect()
 }
 
 /// Returns the strip beside the store. Long prices leave room for fewer of them.
 pub(super) fn strip(ctx: &SceneContext<'_>) -> Option<Item> {
     let (frame, mut prices) = (ctx.layout.history?, latest(ctx));
-    let pitch = |text: &str| width(text, MIN_SIZE) + 9.0;
+    let pitch = |text: &str| width(text, MIN_FONT_SIZE) + 9.0;
     while prices.iter().map(|it| pitch(&it.0)).sum::<f64>() > frame.width {
         prices.remove(0);
     }
     prices.first()?;
     let (titles, ink) = match ctx.shot.world.history().ledger().out_of_order {
-        0 => (vec!["Price history".to_string()], Color::Soft),
+        0 => (vec!["Price history".to_string()], Color::SecondaryText),
         count => {
             let title = |name| format!("{name}{count} out of order");
             (["Price history: ", "History: ", ""].map(title).to_vec(), Color::Bad)
@@ -51,9 +52,10 @@ pub(super) fn strip(ctx: &SceneContext<'_>) -> Option<Item> {
         } else {
             (outline, color)
         };
-        item = item.shapes([outline, Shape::label(cell.center(), text, MIN_SIZE).fill(ink)]);
+        item = item
+            .shapes([outline, Shape::centered_label(cell.center(), text, MIN_FONT_SIZE).fill(ink)]);
     }
-    Some(item.part_of(ctx.lease.store()))
+    Some(item.with_click_node(ctx.lease.store()))
 }
 
 /// Returns the last two prices as a line inside the store, centered on the baseline at `at`. It
@@ -62,14 +64,14 @@ pub(super) fn line(ctx: &SceneContext<'_>, at: Point, max_width: f64) -> Option<
     const ARROW: f64 = 18.0;
     let prices = latest(ctx);
     let [.., (before, first), (last, second)] = &prices[..] else { return None };
-    let widths = [before, last].map(|text| width(text, MIN_SIZE));
+    let widths = [before, last].map(|text| width(text, MIN_FONT_SIZE));
     let total = widths[0] + ARROW + widths[1];
     let start = at.offset(-total / 2.0, 0.0);
     let shapes = [
         bold(start, before, *first, Anchor::Start),
         Shape::path(start.offset(widths[0] + 4.0, -4.5), "M0 0h10M6-3l4 3-4 3")
             .hollow()
-            .stroke(Color::Soft, 1.3),
+            .stroke(Color::SecondaryText, 1.3),
         bold(start.offset(total, 0.0), last, *second, Anchor::End),
     ];
     let bounds = shapes.iter().filter_map(Shape::as_text).map(|it| it.bounds()).reduce(Rect::union);

@@ -34,7 +34,7 @@ pub(super) fn item(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
         }
         let mut chip = stale.chip(&format!("untold-{}", id.0), between, gap - 6.0)?;
         let line = Shape::line(&[-gap, gap].map(|dx| between.offset(dx / 2.0, 0.0)));
-        chip.shapes.insert(0, line.stroke(Color::Edge, 2.0).dash(Dash::Dotted));
+        chip.shapes.insert(0, line.stroke(Color::ThinLine, 2.0).dash(Dash::Dotted));
         return Some(chip);
     }
     let is_up = ctx.shot.status(id) != Status::Down;

@@ -25,7 +25,7 @@ pub(super) fn fencing(ctx: &SceneContext<'_>) -> Vec<Item> {
         _ => None,
     });
     if ctx.lease.fencing {
-        items.extend(gate(ctx, decision).map(|item| item.part_of(id)));
+        items.extend(gate(ctx, decision).map(|item| item.with_click_node(id)));
     } else {
         let remark = Remark::new(&["No fencing"], Color::Warn, Sign::Alert);
         items.extend(remark.chip("no-gate", ctx.layout.gate.center(), ctx.layout.gate.width));
@@ -79,7 +79,7 @@ pub(super) fn cylinder(ctx: &SceneContext<'_>) -> Item {
     Item::new("store", frame)
         .shapes(outline)
         .shape(bold(top.offset(-10.0, y - 1.0), role::STORE, Color::Ink, Anchor::End))
-        .shape(price.bold().fit(max_width).fill(ink))
+        .shape(price.bold().shrink_text_to_fit(max_width).fill(ink))
         .children(second_line)
 }
 
@@ -101,11 +101,11 @@ fn gate(ctx: &SceneContext<'_>, decision: Option<Decision>) -> [Item; 2] {
     let stripes = (0..(bar.width as i32 - 8) / 20).map(|at| format!("M{} -5h10v10h-10z", at * 20));
     let stripes = Shape::path(bar.at(12.0, 6.0), stripes.collect::<String>());
     let dash = if ctx.lease.is_enabled(Line::RejectLower) { Dash::Solid } else { Dash::Dashed };
-    let barrier = Item::new("barrier", frame).backdrop().shapes([
+    let barrier = Item::new("barrier", frame).into_backdrop().shapes([
         post(0.0),
         post(frame.width - 9.0),
         Shape::rect(bar, 4.0).dash(dash),
-        stripes.solid(if color == Color::Ink { Color::Soft } else { color }),
+        stripes.fill_without_stroke(if color == Color::Ink { Color::SecondaryText } else { color }),
     ]);
 
     let width = if is_small { frame.width * 0.78 } else { (frame.width - 18.0).min(196.0) };
@@ -120,7 +120,7 @@ fn gate(ctx: &SceneContext<'_>, decision: Option<Decision>) -> [Item; 2] {
         fitting(&["highest token seen:", "highest seen:", "highest:", "seen:"], max_width);
     let texts = match decision {
         Some(Decision::Rejected { token, highest }) if ctx.layout.decision.is_none() => {
-            vec![Shape::label(center, comparison(token, highest), 15.0).fill(color)]
+            vec![Shape::centered_label(center, comparison(token, highest), 15.0).fill(color)]
         }
         _ => vec![Shape::text(plate.at(6.0, 19.0), caption, 13.5).fill(color), number],
     };

@@ -40,7 +40,7 @@ fn text_of<'i>(items: impl IntoIterator<Item = &'i Item>) -> String {
 /// visible messages.
 fn item_text(scene: &Scene, key: &str) -> String {
     if key == "messages" {
-        return text_of(&scene.visible_capsules().map(|it| it.item()).collect::<Vec<_>>());
+        return text_of(&scene.visible_capsules().map(|it| it.to_item()).collect::<Vec<_>>());
     }
     text_of(scene.item(key))
 }
@@ -188,7 +188,7 @@ fn a_late_write_marks_its_sender_and_the_trader_but_not_the_holder() {
             let scene = scene(&trace, trade, room);
             let red = ["node-A", "node-B", "bubble-1"].map(|key| is_red(&scene, key));
             assert_eq!(red, [true, false, true], "{id} {room:?}");
-            assert_eq!(scene.verdict.expect("a verdict").0, "A newer price was overwritten");
+            assert_eq!(scene.verdict_line.expect("a verdict").0, "A newer price was overwritten");
         }
         assert_eq!(metric(&trace, "stale_dollars"), Some(100.0));
         let cards = trace.state_queries().cards(trade);
@@ -216,7 +216,7 @@ fn the_verdict_shows_the_margin_that_the_engine_measures() {
         let trace = run::<Lease>(query);
         let margin = metric(&trace, "margin_ms").expect("a margin").abs() / 1_000.0;
         assert!(expected.contains(&format!(" {margin:.1} s")));
-        assert_eq!(scene(&trace, 0, Room::Wide).verdict, Some((expected.to_string(), color)));
+        assert_eq!(scene(&trace, 0, Room::Wide).verdict_line, Some((expected.to_string(), color)));
     }
 }
 

@@ -10,7 +10,7 @@ use super::labels::{bold, fitting, seconds};
 use super::terms::{self, Term};
 use super::{SceneContext, color, cue};
 use crate::text::node;
-use lesson::draw::text::{MIN_SIZE, width};
+use lesson::draw::text::{MIN_FONT_SIZE, width};
 use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, things};
 use lesson::kit::names::letter;
 use sim::{NodeId, Time};
@@ -64,13 +64,13 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let held = terms.iter().filter(|it| it.is_holder_side()).collect();
     let timeline = Timeline { ctx, terms, held, row, from, to };
     let (result, ink) = timeline.conclusion();
-    let border = if timeline.overlaps().is_empty() { Color::Edge } else { Color::Bad };
+    let border = if timeline.overlaps().is_empty() { Color::ThinLine } else { Color::Bad };
     let mut inset = things::titled_panel("inset", frame, "The lease over time", border);
     if is_short {
         inset.shapes.truncate(1);
     }
     let name = |text: &str, dy: f64| {
-        Shape::text(frame.at(12.0, top + height / 2.0 + 5.0 + dy), text, MIN_SIZE)
+        Shape::text(frame.at(12.0, top + height / 2.0 + 5.0 + dy), text, MIN_FONT_SIZE)
     };
     let coordinators = if ctx.lease.coordinators() > 1 { "Reserved ×3" } else { "Reserved" };
     let bars = timeline.bars();
@@ -83,10 +83,12 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
             .children(timeline.axis())
             .children(needs_legend.then(|| legend(frame)))
             .children(timeline.annotations())
-            .child(Item::of_text("result", line.fit(frame.width - 22.0)));
+            .child(Item::of_text("result", line.shrink_text_to_fit(frame.width - 22.0)));
     }
     let needle = Rect::new(timeline.x(now) - 1.0, row.y - 2.0, 2.0, 2.0 * pitch);
-    Some(inset.child(layer("needle", needle).shape(Shape::rect(needle, 1.0).solid(Color::Ink))))
+    Some(inset.child(
+        layer("needle", needle).shape(Shape::rect(needle, 1.0).fill_without_stroke(Color::Ink)),
+    ))
 }
 
 /// Returns a legend for the safety margin, placed beside the title. It is used when a margin bar is
@@ -99,7 +101,7 @@ fn legend(frame: Rect) -> Item {
 
 /// Returns an item that may overlap others, as bars on one row do.
 fn layer(key: impl Into<String>, bounds: Rect) -> Item {
-    Item::new(key, bounds).backdrop()
+    Item::new(key, bounds).into_backdrop()
 }
 
 impl Timeline<'_> {
@@ -131,7 +133,7 @@ impl Timeline<'_> {
             let bar = layer(format!("margin-{}-{}", held.by.0, held.start_event), rect);
             let outline = Shape::rect(rect, 4.0).tinted(Color::Warn).stroke(Color::Warn, 0.8);
             let word = fitting(&["margin"], rect.width - 2.0);
-            let word = Shape::label(rect.center(), word, MIN_SIZE).fill(Color::Warn);
+            let word = Shape::centered_label(rect.center(), word, MIN_FONT_SIZE).fill(Color::Warn);
             bars.push(bar.shapes([outline, word]));
         }
         let coordinators = self.ctx.lease.coordinators();
@@ -148,7 +150,7 @@ impl Timeline<'_> {
             let rect = self.rect_between(from, to);
             let outline = Shape::rect(Rect { width: rect.width.max(3.0), ..rect }, 2.0);
             let key = format!("overlap-{}", bars.len());
-            bars.push(layer(key, rect).shape(outline.solid(Color::Bad)));
+            bars.push(layer(key, rect).shape(outline.fill_without_stroke(Color::Bad)));
         }
         // A label that a later bar covers is left out.
         for index in 0..bars.len() {
@@ -208,7 +210,9 @@ impl Timeline<'_> {
                 whole
             };
             let at = Point::new(self.x(Time(time)), self.axis_y());
-            let label = Shape::text(at, text, MIN_SIZE).anchor(Anchor::Middle).fill(Color::Soft);
+            let label = Shape::text(at, text, MIN_FONT_SIZE)
+                .anchor(Anchor::Middle)
+                .fill(Color::SecondaryText);
             let tick = Item::of_text(format!("tick-{time}"), label);
             let is_free = ticks.last().is_none_or(|last| !last.bounds.overlaps(tick.bounds));
             if is_free && tick.bounds.right() < self.row.right() + 10.0 {
@@ -231,7 +235,7 @@ impl Timeline<'_> {
 
     /// Returns a label centered on `at`, shifted left if needed to stay inside the inset.
     fn label(&self, key: &str, at: Point, text: &str, ink: Color) -> Item {
-        let x = at.x.min(self.row.right() + 8.0 - width(text, MIN_SIZE) / 2.0);
+        let x = at.x.min(self.row.right() + 8.0 - width(text, MIN_FONT_SIZE) / 2.0);
         Item::of_text(key, bold(Point::new(x, at.y), text, ink, Anchor::Middle))
     }
 
@@ -260,7 +264,10 @@ impl Timeline<'_> {
         let band = Rect { y: self.row.y - 5.0, height: 3.0, ..self.rect_between(from, to) };
         let at = Point::new(band.center().x, self.row.y - 9.0);
         let text = self.label("paused", at, &format!("pause of {}", node(who)), Color::Warn);
-        vec![layer("pause", band).shape(Shape::rect(band, 1.5).solid(Color::Warn)), text]
+        vec![
+            layer("pause", band).shape(Shape::rect(band, 1.5).fill_without_stroke(Color::Warn)),
+            text,
+        ]
     }
 
     /// Returns whether a message from a coordinator is on its way to `holder`.
@@ -286,7 +293,7 @@ impl Timeline<'_> {
             return line("The pause outlasted the lease", Color::Bad);
         }
         let Some(last) = self.held.last() else {
-            return line(NO_HOLDER, Color::Soft);
+            return line(NO_HOLDER, Color::SecondaryText);
         };
         let is_over = last.end() <= now;
         let is_next = |it: &Term| it.holder.is_some_and(|it| it != last.by) && it.to > now;
@@ -303,7 +310,7 @@ impl Timeline<'_> {
                 (format!("Still reserved for {}", node(last.by)), Color::Warn)
             }
             _ if is_over && self.terms.iter().any(is_next) => line(NO_OVERLAP, Color::Answer),
-            _ if is_over => line(NO_HOLDER, Color::Soft),
+            _ if is_over => line(NO_HOLDER, Color::SecondaryText),
             (_, Some(earlier)) if earlier.crash.is_some() && reaches_store => {
                 let gap = seconds(last.from.since(earlier.end()));
                 (format!("No writes for {gap} after the crash"), Color::Ink)
@@ -312,7 +319,7 @@ impl Timeline<'_> {
             // While a reply to a renewal is in flight, the coordinator has extended its term but
             // the holder has not. The difference is then not the safety margin.
             (_, None) if self.awaits_reply(last.by) => {
-                line("A reply is on its way to the holder", Color::Soft)
+                line("A reply is on its way to the holder", Color::SecondaryText)
             }
             // The gap between the bars also includes a message's delay, which no node can rely on.
             (Some(end), None) if end > last.to => match super::status_line::margin(self.ctx) {

@@ -8,7 +8,7 @@ use crate::Lease;
 use crate::engine::message::Note;
 use crate::text::role;
 use lesson::Shot;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::things::{self, Mood, Outfit};
 use lesson::draw::{Anchor, Color, Item, Point, Shape, Sign};
 use sim::NodeId;
@@ -56,13 +56,13 @@ pub(super) fn items(ctx: &SceneContext<'_>, number: u16) -> Vec<Item> {
                 None if trade.is_stale() && !trade.is_overwritten => ("stale", paid, Color::Bad),
                 _ if trade.is_stale() => ("sees", paid, Color::Bad),
                 _ if trade.paid == ctx.price() => ("sees", paid, Color::Answer),
-                _ => ("saw", paid, Color::Soft),
+                _ => ("saw", paid, Color::SecondaryText),
             })
         }
         (None, None) => None,
     };
-    let bubble =
-        speech.map(|speech| bubble(&format!("bubble-{number}"), layout, speech).part_of(id));
+    let bubble = speech
+        .map(|speech| bubble(&format!("bubble-{number}"), layout, speech).with_click_node(id));
     let loss_chip =
         trade.filter(|it| it.is_stale()).zip(layout.loss_chip).and_then(|(trade, slot)| {
             let (error, direction) = trade.error();
@@ -82,9 +82,11 @@ fn bubble(key: &str, layout: TraderLayout, (caption, text, color): (&str, String
     } else {
         Shape::path(frame.at(frame.width - 1.0, frame.height / 2.0), "M0-6l9 6-9 6")
     };
-    let caption = Shape::text(frame.at(frame.width / 2.0, frame.height * 0.35), caption, MIN_SIZE);
+    let caption =
+        Shape::text(frame.at(frame.width / 2.0, frame.height * 0.35), caption, MIN_FONT_SIZE);
     let center = frame.at(frame.width / 2.0, frame.height * 0.68);
-    let value = Shape::label(center, text, frame.height * 0.45).fit(frame.width - 8.0);
+    let value = Shape::centered_label(center, text, frame.height * 0.45)
+        .shrink_text_to_fit(frame.width - 8.0);
     Item::new(key, frame).shapes([
         Shape::rect(frame, 12.0).tinted(color),
         tail.tinted(color),

@@ -62,7 +62,7 @@ settings! {
         delay: Span = Param::delay(|_| Value::Span(Span::ms(20))), |it: &Values| it.span("delay");
         /// The legacy way to switch off a rule, kept so that old links work. `off` replaces it.
         mistake: Mistake = Param::mistake::<Mistake>().applies_when(leased)
-            .offers_when(is_applicable),
+            .options_available_when(is_applicable),
             |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.
         off: Lines = Param::off(algorithm::OFF_VALUES).applies_when(leased),

@@ -119,7 +119,7 @@ fn rejection(run: &Run) -> Option<u32> {
 
 fn stops_first(run: &Run, story: &mut Telling, grant: Grant) -> Option<()> {
     let lease = run.settings;
-    let rejected = rejection(run).filter(|at| run.span(0, *at).0 < lease.lease.0 / 2);
+    let rejected = rejection(run).filter(|at| run.time_between(0, *at).0 < lease.lease.0 / 2);
     let at = rejected.unwrap_or(0).max(grant.at);
     if has_clock_fault(run, at) {
         return None;
@@ -215,7 +215,7 @@ fn same_price(run: &Run, story: &mut Telling) -> Option<()> {
     let second = Trade::after(run, 0, B).filter(|it| it.paid == Some(95))?;
     let at = first.ended.max(second.ended);
     // If Trader 2 has missed its turn, this is its trade after the holder's crash.
-    if run.span(0, at) >= run.settings.lease || time_left(run, B, at).is_some() {
+    if run.time_between(0, at) >= run.settings.lease || time_left(run, B, at).is_some() {
         return None;
     }
     let part = story.part("same-price", at, "Both traders see $95");

@@ -151,7 +151,7 @@ fn others_move_on(
 }
 
 fn old_holder(run: &Run, story: &mut Telling, pause: &FaultInterval, sent: u32) -> Option<()> {
-    let length = rounded(run.span(pause.start_event, pause.end_event?));
+    let length = rounded(run.time_between(pause.start_event, pause.end_event?));
     let part = story.part("old-holder", sent, "The old holder resumes").focus(NODE_A);
     part.say(format!(
         "After {length}, [[Node A]] resumes and sends its write, unaware that its lease has \

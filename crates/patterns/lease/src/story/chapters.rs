@@ -50,12 +50,12 @@ pub(crate) static STORY: Story<Lease> =
         .layout_cues(&[BOTH_TRADES, GRADUAL, NO_HISTORY, TIMELINE]);
 
 const WORDS: &[ColoredWord] = &[
-    ColoredWord::node("Node A", Color::Id(0), "A"),
-    ColoredWord::node("Node B", Color::Id(1), "B"),
-    ColoredWord::node("Trader 1", Color::Id(3), "T1"),
-    ColoredWord::node("Trader 2", Color::Id(4), "T2"),
-    ColoredWord::node("coordinator", Color::Ink, "L"),
-    ColoredWord::node("store", Color::Ink, "S"),
+    ColoredWord::for_node("Node A", Color::Id(0), "A"),
+    ColoredWord::for_node("Node B", Color::Id(1), "B"),
+    ColoredWord::for_node("Trader 1", Color::Id(3), "T1"),
+    ColoredWord::for_node("Trader 2", Color::Id(4), "T2"),
+    ColoredWord::for_node("coordinator", Color::Ink, "L"),
+    ColoredWord::for_node("store", Color::Ink, "S"),
     ColoredWord::new("$100", Color::Bad),
     ColoredWord::new("margin", Color::Warn),
     ColoredWord::new("Renew", Color::Request),

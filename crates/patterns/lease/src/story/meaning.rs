@@ -3,34 +3,34 @@
 use super::Run;
 use super::facts::leases::time_left;
 use super::message_faults::{duplicated, missing};
-use lesson::telling::Disturbance;
+use lesson::telling::FaultOrRepair;
 use sim::NodeId;
 use sim::fault::MessageFault;
 
-pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
+pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<String> {
     let lease = run.settings;
     let text = match *fault {
-        Disturbance::Message(_, MessageFault::Deliver) => return None,
-        Disturbance::Message(index, MessageFault::Duplicate) => {
+        FaultOrRepair::Message(_, MessageFault::Deliver) => return None,
+        FaultOrRepair::Message(index, MessageFault::Duplicate) => {
             duplicated(run.end.payloads.get(index)?)?
         }
-        Disturbance::Message(index, _) => return missing(lease, run.end.payloads.get(index)?),
-        Disturbance::Crash(id) => crash(run, id, event),
-        Disturbance::Pause(id) if time_left(run, id, event).is_some() => {
+        FaultOrRepair::Message(index, _) => return missing(lease, run.end.payloads.get(index)?),
+        FaultOrRepair::Crash(id) => crash(run, id, event),
+        FaultOrRepair::Pause(id) if time_left(run, id, event).is_some() => {
             "A paused holder neither answers traders nor renews its lease, but the lease’s time \
              keeps running."
         }
-        Disturbance::Restart(id) if id.0 < lease.nodes && lease.is_leased() => {
+        FaultOrRepair::Restart(id) if id.0 < lease.nodes && lease.is_leased() => {
             "The node comes back without a lease, so it has to ask for one before it may set the \
              price."
         }
-        Disturbance::Split(ref side) if *side == [lease.store()] => {
+        FaultOrRepair::Split(ref side) if *side == [lease.store()] => {
             "No node can read or save the price in the store while this cut lasts."
         }
-        Disturbance::Split(ref side) if side.iter().all(|id| *id > lease.store()) => {
+        FaultOrRepair::Split(ref side) if side.iter().all(|id| *id > lease.store()) => {
             "A trader who reaches no node cannot buy. The nodes do not depend on the traders."
         }
-        Disturbance::Split(_) if lease.is_leased() => {
+        FaultOrRepair::Split(_) if lease.is_leased() => {
             "Every message across the cut is lost. A node needs the network to get or renew the \
              lease, to use the store, and to answer traders."
         }

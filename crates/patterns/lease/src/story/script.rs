@@ -18,7 +18,7 @@ use sim::{Fault, Intervention, NodeId, Span, Time};
 pub(crate) fn script(lease: &Lease) -> Vec<Cue<Lease>> {
     if lease.workload == Workload::Crash && lease.is_leased() {
         let fails = |now: &Now| now.notes().any(|note| *note.1 == Note::Fails);
-        return vec![Cue::once(fails, Span(0), Intervention::Fault(Fault::Crash(A)))];
+        return vec![Cue::after_condition(fails, Span(0), Intervention::Fault(Fault::Crash(A)))];
     }
     let at = |twentieths: u64, intervention| {
         Cue::at(Time(lease.lease.0 * twentieths / 20), intervention)
@@ -36,8 +36,8 @@ pub(crate) fn script(lease: &Lease) -> Vec<Cue<Lease>> {
     ];
     let others = lease.clients().filter(|id| *id != A);
     let takes_over = |id| move |now: &Now| new_holder(now).is_some_and(|(who, _)| who == id);
-    script.extend(others.map(|id| Cue::once(takes_over(id), later, update(id, 96))));
-    script.push(Cue::once(has_new_writer, later, read(1, B)));
+    script.extend(others.map(|id| Cue::after_condition(takes_over(id), later, update(id, 96))));
+    script.push(Cue::after_condition(has_new_writer, later, read(1, B)));
     script
 }
 
@@ -46,7 +46,7 @@ pub(super) fn conditional_lines(run: &Run) -> Vec<(u32, String)> {
     let code = |id: NodeId| &run.trace.cast[id.index()].code;
     let mut lines = Vec::new();
     for (line, cue) in (1..).zip(script(run.settings)) {
-        let Cue::Once(.., Intervention::Command(id, command)) = cue else { continue };
+        let Cue::AfterCondition(.., Intervention::Command(id, command)) = cue else { continue };
         match command {
             Command::Update(price) => lines.push((line, format!("update.{}.{price}", code(id)))),
             Command::Read(at) => lines.push((line, format!("read.{}.{}", code(id), code(at)))),

@@ -16,7 +16,7 @@ use crate::scene::cue;
 use crate::text::node;
 use lesson::kit::words::{capitalize, count_in_words};
 use lesson::run::trace::FaultIntervalKind;
-use lesson::telling::{Obstacle, Question, Telling, ToldPart, intern_all, intern_label};
+use lesson::telling::{DeliveryObstacle, Question, Telling, ToldPart, intern_all, intern_label};
 use sim::Span;
 
 const WAIT: Question = Question {
@@ -42,7 +42,7 @@ pub(super) fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     if time_left(run, A, crash.start_event).is_none() {
         return Some(());
     }
-    let wait = rounded(run.span(crash.start_event, grant.at));
+    let wait = rounded(run.time_between(crash.start_event, grant.at));
     part.say(format!("For {wait} after the crash, no node could change the price."));
     let lease = run.settings;
     if Margin::of(lease) == Margin::Exceeded {
@@ -122,7 +122,7 @@ fn next_holder(run: &Run, story: &mut Telling, crash: u32, grant: Grant) -> Opti
 }
 
 fn crash_lasts(run: &Run, event: u32) -> bool {
-    run.crash_or_pause(A, event) == Some(Obstacle::Down(A))
+    run.crash_or_pause(A, event) == Some(DeliveryObstacle::Down(A))
 }
 
 /// Asks how long the takeover takes, unless it follows the crash at once or lags behind the expiry.
@@ -130,13 +130,13 @@ fn answer_wait(run: &Run, part: &mut ToldPart, crash: u32, grant: Grant) -> Opti
     let length = run.settings.lease;
     let mut earlier = run.notes(0).iter().filter(|(at, ..)| *at < grant.at);
     let (renewal, ..) = earlier.rfind(|(.., it)| matches!(it, Note::Extended { to: A, .. }))?;
-    let wait = run.span(crash, grant.at);
-    if wait.0 < length.0 / 4 || run.span(*renewal, grant.at).0 > length.0 * 6 / 5 {
+    let wait = run.time_between(crash, grant.at);
+    if wait.0 < length.0 / 4 || run.time_between(*renewal, grant.at).0 > length.0 * 6 / 5 {
         return None;
     }
     let question =
         if (Span::ms(3_500)..Span::ms(4_500)).contains(&wait) { WAIT } else { OTHER_WAIT };
-    let when = match (run.span(crash.min(*renewal), crash).0 + 50_000) / 100_000 {
+    let when = match (run.time_between(crash.min(*renewal), crash).0 + 50_000) / 100_000 {
         0 => "at about the time of".to_string(),
         tenths => format!("about {} before", Span::ms(100 * tenths)),
     };

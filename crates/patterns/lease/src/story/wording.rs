@@ -31,7 +31,7 @@ pub(super) fn grantor_focus(lease: &Lease) -> &'static [&'static str] {
 
 /// Returns a token as a marked word of `part`.
 pub(super) fn marked_token(part: &mut ToldPart, token: u32) -> String {
-    part.word(format!("token {token}"), Color::Warn);
+    part.color_word(format!("token {token}"), Color::Warn);
     format!("[[token {token}]]")
 }
 

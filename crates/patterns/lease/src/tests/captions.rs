@@ -11,7 +11,8 @@ use testing::wording::assert_only_in;
 
 #[track_caller]
 fn caption(query: &str, id: &str) -> String {
-    let part = run(query).parts.into_iter().find(|part| part.name == id && part.at.is_some());
+    let part =
+        run(query).parts.into_iter().find(|part| part.name == id && part.trigger_event.is_some());
     part.unwrap_or_else(|| panic!("“{id}” is not told in {query}")).text
 }
 

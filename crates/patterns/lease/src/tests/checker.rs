@@ -24,7 +24,7 @@ fn timed_checker(query: &str, commands: Vec<(NodeId, Command)>) -> TimedChecker<
     let lease = Lease::new(&values);
     TimedChecker {
         tick: Span::ms(100),
-        ticks: 9,
+        last_tick: 9,
         max_delay_ticks: 1,
         states_max: 300_000,
         ..TimedChecker::new(lease, commands)
@@ -80,7 +80,7 @@ fn three_clocks_within_the_bound_never_make_two_holders() {
     let slow = TimedChecker { clock_rates: all.clone(), ..timed_checker(NOT_RENEWED, vec![]) };
     let checker =
         TimedChecker { clock_rates: all, max_delay_ticks: 0, ..timed_checker(RENEWED, vec![]) };
-    let lossy = TimedChecker { drops: 1, ticks: 8, ..checker.clone() };
+    let lossy = TimedChecker { max_drops: 1, last_tick: 8, ..checker.clone() };
     let found = [
         proves(&slow, guarantees::ONE),
         proves(&checker, guarantees::ONE),
@@ -99,10 +99,10 @@ fn three_clocks_within_the_bound_never_make_two_holders() {
 fn a_pause_needs_fencing() {
     let commands = vec![(A, Command::Update(95)), (B, Command::Update(96))];
     let with = |fencing: &str| TimedChecker {
-        pauses: 1,
+        max_pauses: 1,
         fallible_nodes: vec![A],
         max_delay_ticks: 0,
-        ticks: 8,
+        last_tick: 8,
         ..timed_checker(&format!("{NOT_RENEWED}&fencing={fencing}"), commands.clone())
     };
     let states = [proves(&with("on"), guarantees::ORDER), proves(&with("on"), guarantees::HIGHEST)];
@@ -116,8 +116,8 @@ fn a_pause_needs_fencing() {
 fn a_coordinator_that_crashes_grants_nothing_twice() {
     for coordinator in ["single", "durable"] {
         let checker = TimedChecker {
-            crashes: 2,
-            restarts: 2,
+            max_crashes: 2,
+            max_restarts: 2,
             max_delay_ticks: 0,
             fallible_nodes: vec![B, L],
             ..timed_checker(&format!("{NOT_RENEWED}&coordinator={coordinator}"), vec![])
@@ -131,10 +131,10 @@ fn a_coordinator_that_crashes_grants_nothing_twice() {
 #[test]
 fn a_majority_of_three_is_exclusive() {
     let checker = TimedChecker {
-        ticks: 7,
+        last_tick: 7,
         max_delay_ticks: 0,
-        crashes: 1,
-        restarts: 1,
+        max_crashes: 1,
+        max_restarts: 1,
         fallible_nodes: vec![L],
         ..timed_checker(&format!("{NOT_RENEWED}&coordinator=replicated"), vec![])
     };

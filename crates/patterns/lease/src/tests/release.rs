@@ -50,7 +50,7 @@ fn a_prepared_write_finishes_before_the_release() {
     assert_eq!(metric(&observed, "stale_trades"), Some(0.0));
     assert_no_write_after_loss(query);
     let part = observed.parts.iter().find(|part| part.name == "give-back");
-    assert!(part.is_some_and(|part| part.at.is_some()));
+    assert!(part.is_some_and(|part| part.trigger_event.is_some()));
 }
 
 /// Asks the holder to release its lease while one or two of its writes are being prepared, in

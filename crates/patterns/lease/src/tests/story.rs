@@ -15,7 +15,7 @@ use testing::support::{link, stories};
 #[test]
 fn the_default_story_is_the_scenario() {
     let trace = run("");
-    let occurred = trace.parts.iter().filter(|part| part.at.is_some());
+    let occurred = trace.parts.iter().filter(|part| part.trigger_event.is_some());
     let ids: Vec<&str> = occurred.map(|part| part.name).collect();
     assert_eq!(
         ids,
@@ -34,7 +34,7 @@ fn each_new_token_of_a_returning_holder_is_told_before_its_write() {
     let [first, second] = leases[..] else { panic!("{leases:?}") };
     assert!(first.text.contains("new lease, with token 34"), "{}", first.text);
     assert!(second.text.contains("second time") && second.text.contains("token 35"));
-    assert!(second.at < write.at);
+    assert!(second.trigger_event < write.trigger_event);
 }
 
 /// Extra runs, needed because some story parts occur in no experiment.
@@ -62,7 +62,8 @@ fn every_part_occurs_in_some_run_and_no_text_is_too_long() {
     {
         let trace = lease.run(&link);
         lengths.check_story(&trace);
-        occurred.extend(trace.parts.iter().filter_map(|part| part.at.map(|_| part.name)));
+        occurred
+            .extend(trace.parts.iter().filter_map(|part| part.trigger_event.map(|_| part.name)));
         for record in &trace.records {
             let notes: usize = record.notes.iter().map(|note| note.text.chars().count() + 1).sum();
             lengths.check("event", &format!("{}{}", record.text, " ".repeat(notes)), 190);
@@ -85,7 +86,7 @@ fn alternative_answers_are_correct_in_their_runs() {
 fn captions_follow_the_active_rules() {
     let caption = |query: &str, id: &str| {
         let trace = run(query);
-        let part = trace.parts.iter().find(|part| part.name == id && part.at.is_some());
+        let part = trace.parts.iter().find(|part| part.name == id && part.trigger_event.is_some());
         part.map(|part| part.text.clone()).unwrap_or_else(|| panic!("{query}: no {id}"))
     };
     let usual = caption("", "holds");

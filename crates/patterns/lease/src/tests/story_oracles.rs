@@ -36,7 +36,7 @@ fn two_holders(trace: &Trace) -> Option<u32> {
     let all = trace
         .overlaps()
         .into_iter()
-        .map(|it| (bar(it.intervals.0).node, bar(it.intervals.1).start_event));
+        .map(|it| (bar(it.interval_indexes.0).node, bar(it.interval_indexes.1).start_event));
     // A later clock change moves the end of an interval that was measured on that clock.
     all.into_iter().find(|(other, at)| holds(trace, *other, *at, *at)).map(|(_, at)| at)
 }
@@ -45,7 +45,9 @@ fn two_holders(trace: &Trace) -> Option<u32> {
 fn acquisitions(trace: &Trace) -> Vec<(u32, NodeId, u32)> {
     let all = announced(trace, "holds").flat_map(|at| {
         let notes = trace.record(at).notes.iter().filter(|note| note.fact_id == "holds");
-        notes.filter_map(move |note| Some((at, note.node, parse_token(note.flag.as_deref()?)?)))
+        notes.filter_map(move |note| {
+            Some((at, note.node, parse_token(note.flag_label.as_deref()?)?))
+        })
     });
     all.collect()
 }
@@ -69,7 +71,7 @@ fn stale_write_in_flight(trace: &Trace) -> Option<u32> {
         let token = token(message)?;
         let mut later = acquired.iter().filter(|(_, _, later)| *later > token);
         let (at, ..) = later.find(|(at, ..)| trace.record(*at).time < end)?;
-        Some(message.sent_by.max(*at))
+        Some(message.send_event.max(*at))
     });
     found.min()
 }

@@ -7,12 +7,14 @@ use crate::engine::message::{Customer, Message, Order};
 use crate::engine::note::Note;
 use crate::engine::protocol::{Cluster, Node, SHOP};
 use lesson::live::{
-    ActionStyle, AnyIntervention, Button, Dice, Figure, Journal, Play, ScoreSpec, Setup, Task,
-    duration,
+    ActionStyle, AnyIntervention, Button, Dice, Figure, Journal, Play, ScoreSpec, Setup,
+    TryThisTask, duration,
 };
 use lesson::run::Trace;
 use lesson::{Arg, Moment, Shot, Tone};
-use pieces::free_play::{FeedWording, FinishedRequest, Observer, RequestResult, disable_if_down};
+use pieces::free_play::{
+    FeedObserver, FeedWording, FinishedRequest, RequestResult, disable_if_down,
+};
 use sim::{DeliveryStatus, Intervention, MessageFault, NodeId, OpId, Span, Status, Time, World};
 
 const RUSH: u32 = 6;
@@ -23,17 +25,17 @@ const REPEATS: ScoreSpec = ScoreSpec { id: "repeats", label: "Repeats" };
 const DEAD_LETTERS: ScoreSpec = ScoreSpec { id: "dead_letters", label: "Dead letters" };
 const LOST: ScoreSpec = ScoreSpec { id: "lost", label: "Lost" };
 
-const BACKLOG: Task = Task {
+const BACKLOG: TryThisTask = TryThisTask {
     id: "lag",
     title: "Reach a lag of 6",
     hint: "Place orders faster than the packers can ship them.",
 };
-const REBALANCE: Task = Task {
+const REBALANCE: TryThisTask = TryThisTask {
     id: "rebalance",
     title: "Cause a rebalance",
     hint: "Keep a packer silent for longer than the session timeout.",
 };
-const REJECTION: Task = Task {
+const REJECTION: TryThisTask = TryThisTask {
     id: "rejected",
     title: "Get a commit rejected",
     hint: "Click a packer while it packs, and pause it. Resume it after the rebalance.",
@@ -41,7 +43,7 @@ const REJECTION: Task = Task {
 
 #[derive(Clone, Default)]
 pub(crate) struct FreePlay {
-    observer: Observer,
+    observer: FeedObserver,
     lost: Vec<Order>,
 }
 
@@ -85,7 +87,7 @@ impl Play<MessageQueue> for FreePlay {
         opens_at: Time(0),
         slowdown_tenths: 25,
         greeting: "The shop is open.",
-        traffic: Some((2, "A customer now places an order every {}.")),
+        traffic_interval_and_text: Some((2, "A customer now places an order every {}.")),
         tasks: &[BACKLOG, REBALANCE, REJECTION],
         scores: &[PARCELS, LAG, REPEATS, LOST, DEAD_LETTERS],
         request_bars_label: "Wait for each parcel",
@@ -193,7 +195,7 @@ const WORDING: FeedWording<MessageQueue> = FeedWording {
     request_result: result,
     loss_reason: lost,
     batch_result: |batch| {
-        let (shipped, wait) = (batch.count - batch.bad_count, duration(batch.wait));
+        let (shipped, wait) = (batch.count - batch.bad_count, duration(batch.time_to_finish));
         format!("{shipped} of {} orders shipped within {wait}.", batch.count)
     },
 };

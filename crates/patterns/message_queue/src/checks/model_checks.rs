@@ -2,7 +2,7 @@
 
 use super::guarantees::{FORWARD, IN_ORDER, ONCE};
 use lesson::kit::tables::{Commands, expect_holds, expect_violation};
-use lesson::{Bounds, Check, Timers};
+use lesson::{Bounds, Check, TimerModel};
 use pieces::{ModelChecks, model_checks};
 
 pub(crate) const TWO_ORDERS: Commands = &["order.S.Ana", "order.S.Ana"];
@@ -23,8 +23,8 @@ macro_rules! takeover {
         ];
         Bounds {
             opening_moves: opening,
-            crashes: 1,
-            timers: Timers::AtMost(3),
+            max_crashes: 1,
+            timers: TimerModel::AtMost(3),
             ..Bounds::NO_FAULTS_OR_TIMERS
         }
     }};

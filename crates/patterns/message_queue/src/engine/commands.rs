@@ -28,7 +28,7 @@ impl fmt::Display for Command {
 
 impl Command {
     pub(crate) fn specs() -> Vec<CommandSpec> {
-        const NAME: ArgKind = ArgKind::Row("customer", "Ana");
+        const NAME: ArgKind = ArgKind::CardRowName("customer", "Ana");
         const CUSTOMER: &[ArgSpec] = &[ArgSpec { label: "Customer", kind: NAME }];
         const COUNT: &[ArgSpec] =
             &[ArgSpec { label: "Number of orders", kind: ArgKind::Number(2, 12, 6) }];

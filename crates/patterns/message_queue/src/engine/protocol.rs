@@ -166,7 +166,7 @@ impl Protocol for MessageQueue {
     }
 
     /// A poison message without a limit on tries stays stuck.
-    fn can_recover(&self, _: &'static str) -> bool {
+    fn may_recover_late(&self, _: &'static str) -> bool {
         self.is_on(Line::DeadLetter) || !self.commits_after()
     }
 

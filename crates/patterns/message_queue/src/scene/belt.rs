@@ -6,7 +6,7 @@ use super::layout::{BRACKET, FLAG, Row};
 use super::{View, packer_color};
 use crate::engine::broker::Partition;
 use crate::engine::protocol::Cluster;
-use lesson::draw::text::{self, MIN_SIZE, first_fitting};
+use lesson::draw::text::{self, MIN_FONT_SIZE, first_fitting};
 use lesson::draw::{Color, Item, Point, Rect, Shape};
 
 /// The width of a belt's title, which the flag keeps clear of.
@@ -63,7 +63,9 @@ pub(crate) fn item(view: &View<'_>, index: usize, partition: &Partition) -> Item
     let baseline = belt.at(2.0, 13.5 - FLAG - record_height);
     let outlet = Rect::around(belt.at(belt.width - 3.0, belt.height / 2.0), 15.0, 11.0);
     Item::new(format!("partition-{index}"), frame)
-        .shape(Shape::text(baseline, format!("Partition {index}"), MIN_SIZE).bold().fill(color))
+        .shape(
+            Shape::text(baseline, format!("Partition {index}"), MIN_FONT_SIZE).bold().fill(color),
+        )
         .shape(Shape::rect(outlet, 0.0).tinted(color))
         .shapes(conveyor(&slots))
         .children(records(view, &slots, partition))
@@ -76,10 +78,13 @@ fn conveyor(slots: &Slots) -> Vec<Shape> {
     let belt = slots.row.belt;
     let radius = belt.height / 2.0;
     let y = belt.center().y;
-    let mut shapes = vec![Shape::rect(belt, radius).fill(Color::Soft)];
+    let mut shapes = vec![Shape::rect(belt, radius).fill(Color::SecondaryText)];
     for offset in slots.first..slots.end() {
         let center = Point::new(slots.record(offset).center().x, y);
-        shapes.push(Shape::label(center, offset.to_string(), MIN_SIZE).fill(Color::TextOnFill));
+        shapes.push(
+            Shape::centered_label(center, offset.to_string(), MIN_FONT_SIZE)
+                .fill(Color::TextOnFill),
+        );
     }
     for offset in slots.first..=slots.end() {
         let x = slots.edge(offset).max(belt.x + radius).min(belt.right() - radius);
@@ -111,8 +116,11 @@ fn stack(frame: Rect, count: usize) -> Item {
     let sheet = |x, y| frame.sub_rect(x, y, frame.width - 4.0, frame.height * 0.92);
     let front = sheet(0.0, frame.height * 0.08);
     Item::new("stack", frame)
-        .shapes([sheet(4.0, 0.0), front].map(|it| Shape::rect(it, 2.0).stroke(Color::Soft, 1.3)))
-        .shape(Shape::label(front.center(), format!("+{count}"), MIN_SIZE))
+        .shapes(
+            [sheet(4.0, 0.0), front]
+                .map(|it| Shape::rect(it, 2.0).stroke(Color::SecondaryText, 1.3)),
+        )
+        .shape(Shape::centered_label(front.center(), format!("+{count}"), MIN_FONT_SIZE))
 }
 
 /// Draws the flag in front of the first record that is not committed. It points at that record,
@@ -125,17 +133,17 @@ fn flag(slots: &Slots, offset: u32) -> Item {
     let wordings = [format!("offset {offset}"), offset.to_string()];
     // The skull of a low record reaches up to the flag, which must then stay short.
     let room = if slots.row.record_height < 30.0 { 0.0 } else { left.max(belt.right() - top.x) };
-    let label = first_fitting(&wordings, MIN_SIZE, room - FLAG_PADDING);
-    let width = text::width(label, MIN_SIZE) + FLAG_PADDING;
+    let label = first_fitting(&wordings, MIN_FONT_SIZE, room - FLAG_PADDING);
+    let width = text::width(label, MIN_FONT_SIZE) + FLAG_PADDING;
     let direction = if width <= left { -1.0 } else { 1.0 };
     let at = |(x, y): (f64, f64)| top.offset(direction * x, y);
     let cloth = [(0.0, 0.0), (width - 7.0, 0.0), (width, 9.0), (width - 7.0, 18.0), (0.0, 18.0)];
-    let label = Shape::label(at((width / 2.0 - 2.0, 9.0)), label, MIN_SIZE);
+    let label = Shape::centered_label(at((width / 2.0 - 2.0, 9.0)), label, MIN_FONT_SIZE);
     Item::new("flag", Rect::around(at((width / 2.0, height / 2.0)), width, height))
         .shape(Shape::polygon(&cloth.map(at)).fill(Color::GOLD).stroke(Color::Ink, 1.2))
         .shape(Shape::line(&[top, top.offset(0.0, height)]).stroke(Color::Ink, 3.0))
         .shape(label.fill(Color::Material("--on-gold")))
-        .backdrop()
+        .into_backdrop()
 }
 
 /// Marks the orders behind one that the owner has failed to pack, if the row has room for that.
@@ -150,8 +158,11 @@ fn bracket(view: &View<'_>, slots: &Slots, partition: &Partition) -> Option<Item
     let width = slots.edge(partition.offset as usize + 1) + 2.0 - left;
     let frame = Rect::new(left, top, width, BRACKET);
     let corners = [(6.0, 3.0), (6.0, 7.0), (width - 6.0, 7.0), (width - 6.0, 3.0)];
-    Some(Item::new("blocked", frame).shapes([
-        Shape::line(&corners.map(|(x, y)| frame.at(x, y))).stroke(Color::Bad, 1.8),
-        Shape::label(frame.at(width / 2.0, 15.0), "blocked", MIN_SIZE).fill(Color::Bad),
-    ]))
+    Some(
+        Item::new("blocked", frame).shapes([
+            Shape::line(&corners.map(|(x, y)| frame.at(x, y))).stroke(Color::Bad, 1.8),
+            Shape::centered_label(frame.at(width / 2.0, 15.0), "blocked", MIN_FONT_SIZE)
+                .fill(Color::Bad),
+        ]),
+    )
 }

@@ -3,7 +3,7 @@
 use super::{View, belt, icons};
 use crate::engine::broker::Broker;
 use crate::engine::protocol::BROKER;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Color, Item, Room, Shape, Sign, things};
 use lesson::pluralize;
 use pieces::scene::{Icon, Tile};
@@ -28,10 +28,12 @@ fn title_details(view: &View<'_>, broker: &Broker, status: Status) -> Vec<Shape>
     let frame = view.layout.broker;
     let generation = broker.generation;
     let dead = broker.dead_letters.len();
-    let label = |x, text| Shape::text(frame.at(x, 21.0), text, MIN_SIZE).bold().fill(Color::Soft);
+    let label = |x, text| {
+        Shape::text(frame.at(x, 21.0), text, MIN_FONT_SIZE).bold().fill(Color::SecondaryText)
+    };
     match view.layout.room {
         Room::Wide => vec![
-            Sign::Disk.shape(frame.at(80.0, 16.0), Color::Soft, 1.0),
+            Sign::Disk.shape(frame.at(80.0, 16.0), Color::SecondaryText, 1.0),
             label(100.0, format!("generation {generation}")),
         ],
         _ if status != Status::Up => Vec::new(),

@@ -7,7 +7,7 @@ use crate::engine::broker::Broker;
 use crate::engine::message::{Message, PackerId};
 use crate::engine::note::Note;
 use crate::engine::protocol::{BROKER, Cluster, SHOP};
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{
     CapsuleContent, Color, Dash, DeliveryProgress, Item, Point, Rect, Scene, Shape, Sign, Track,
 };
@@ -52,7 +52,7 @@ pub(crate) fn add(view: &View<'_>, scene: &mut Scene) {
 /// Adds `line`, or a cut along its `track`.
 fn add_line(view: &View<'_>, scene: &mut Scene, ends: [NodeId; 2], track: &Track, line: Item) {
     if view.shot.is_cut(ends[0], ends[1]) {
-        scene.add_cut(&line.key, track);
+        scene.add_cut_link(&line.key, track);
     } else {
         scene.add(line);
     }
@@ -94,7 +94,8 @@ fn partition_of(view: &View<'_>, id: u32) -> Option<usize> {
         Message::Stored(_) | Message::Result { .. } => {
             let message = &trace.messages[id as usize];
             let original = message.copy_of.map_or(message, |id| &trace.messages[id as usize]);
-            let request = trace.record(original.sent_by).message.filter(|request| *request < id)?;
+            let request =
+                trace.record(original.send_event).message.filter(|request| *request < id)?;
             partition_of(view, request)
         }
         _ => None,
@@ -150,7 +151,7 @@ fn former_partition(view: &View<'_>, broker: &Broker, packer: PackerId) -> Optio
 
 /// Returns the packer and the generation of a commit that the current event rejects.
 fn rejection(view: &View<'_>) -> Option<(PackerId, u32)> {
-    view.shot.note_now(|_, note| match *note {
+    view.shot.find_current_note(|_, note| match *note {
         Note::Rejected { packer, generation, .. } => Some((packer, generation)),
         _ => None,
     })
@@ -197,7 +198,7 @@ fn add_dock_track(view: &View<'_>, scene: &mut Scene, packer: PackerId) {
     } else {
         ("shipped", Color::Bad)
     };
-    let head = Shape::path(track.at(1.0), "M1 0l-12-7v14z").solid(color);
+    let head = Shape::path(track.at(1.0), "M1 0l-12-7v14z").fill_without_stroke(color);
     scene.add(track.solid_item(format!("delivery-{}", packer.0), color).shape(head));
     let lines = [verb, &repeat.order.to_string()];
     let key = format!("delivered-{}", packer.0);
@@ -206,7 +207,8 @@ fn add_dock_track(view: &View<'_>, scene: &mut Scene, packer: PackerId) {
 
 /// Draws two lines of text, high enough above `point` to leave room for a message there.
 fn caption(key: &str, point: Point, lines: [&str; 2], color: Color) -> Item {
-    let line = |text, y| Shape::label(point.offset(0.0, y), text, MIN_SIZE).fill(color);
+    let line =
+        |text, y| Shape::centered_label(point.offset(0.0, y), text, MIN_FONT_SIZE).fill(color);
     let shapes = [line(lines[0], -44.0), line(lines[1], -28.0)];
     let bounds = shapes.iter().filter_map(Shape::as_text).map(|text| text.bounds());
     Item::new(key, bounds.reduce(Rect::union).unwrap_or_default()).shapes(shapes)
@@ -223,7 +225,7 @@ fn capsule(view: &View<'_>, message: &Message) -> CapsuleContent {
             // The full label would hide the chute.
             content.label = order.to_string();
         }
-        content.sign = order.is_poison.then_some(Sign::Alert);
+        content.leading_sign = order.is_poison.then_some(Sign::Alert);
         let color = if order.is_poison { Color::Bad } else { customer_color(order.customer) };
         return content.colored(color);
     }

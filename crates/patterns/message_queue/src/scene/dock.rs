@@ -5,7 +5,7 @@ use super::{View, customer_color, icons};
 use crate::checks::guarantees::missing;
 use crate::engine::message::Order;
 use crate::engine::protocol::Cluster;
-use lesson::draw::text::{self, MIN_SIZE, first_fitting};
+use lesson::draw::text::{self, MIN_FONT_SIZE, first_fitting};
 use lesson::draw::{Color, Dash, Item, Rect, Shape, Sign, Track, things};
 use lesson::pluralize;
 use pieces::scene::{Grid, casing, parcel};
@@ -41,12 +41,12 @@ pub(crate) fn item(view: &View<'_>) -> Item {
         if content == Place::Again { Item { key: format!("again-{index}"), ..item } } else { item }
     };
     let title = title(view, columns * rows);
-    let title = Shape::label(frame.at(frame.width / 2.0, eaves * 0.62), title, 15.0);
+    let title = Shape::centered_label(frame.at(frame.width / 2.0, eaves * 0.62), title, 15.0);
     Item::new("dock", frame)
         .node(node)
         .shape(casing(Shape::rect(walls, 0.0), status))
         .shape(casing(roof(Rect { height: eaves, ..frame }), status))
-        .shape(title.fit(frame.width - 60.0))
+        .shape(title.shrink_text_to_fit(frame.width - 60.0))
         .shapes((0..rows).map(shelf))
         .children(places(view, columns * rows).into_iter().enumerate().map(stand))
 }
@@ -67,7 +67,7 @@ fn title(view: &View<'_>, places: usize) -> String {
         return "Dock".to_string();
     }
     let wordings = [pluralize(count as u64, "parcel"), count.to_string()];
-    format!("Dock: {}", first_fitting(&wordings, MIN_SIZE, view.layout.dock.width - 90.0))
+    format!("Dock: {}", first_fitting(&wordings, MIN_FONT_SIZE, view.layout.dock.width - 90.0))
 }
 
 /// Returns the `most` important places in their order, each with its index among all places.
@@ -111,7 +111,8 @@ pub(crate) fn place(order: Order, content: Place, cell: Rect) -> Item {
     let outline = Shape::rect(frame, 3.0).dash(Dash::Dashed);
     let boxed = |edge| {
         let color = customer_color(order.customer);
-        let label = [Shape::rect(sticker, 3.0).solid(color.tint()), name.clone().fill(color)];
+        let label =
+            [Shape::rect(sticker, 3.0).fill_without_stroke(color.tint()), name.clone().fill(color)];
         [parcel(center, scale, edge), label].concat()
     };
     let marked =
@@ -127,13 +128,13 @@ pub(crate) fn place(order: Order, content: Place, cell: Rect) -> Item {
             .shapes(tag(frame, "skipped", Color::Answer)),
         Place::Lost => item("lost").shapes([
             outline.tinted(Color::Bad).stroke(Color::Bad, 2.2),
-            marked(Shape::label(emblem, "?", 10.0 * scale).fill(Color::Bad)),
+            marked(Shape::centered_label(emblem, "?", 10.0 * scale).fill(Color::Bad)),
             name.fill(Color::Bad),
         ]),
         Place::Waiting => item("waiting").shapes([
-            outline.stroke(Color::Edge, 1.5),
-            marked(Sign::Wait.shape(emblem, Color::Soft, scale / 2.3)),
-            name.fill(Color::Soft),
+            outline.stroke(Color::ThinLine, 1.5),
+            marked(Sign::Wait.shape(emblem, Color::SecondaryText, scale / 2.3)),
+            name.fill(Color::SecondaryText),
         ]),
     }
 }
@@ -141,9 +142,9 @@ pub(crate) fn place(order: Order, content: Place, cell: Rect) -> Item {
 /// Returns a word on the top edge of a parcel.
 fn tag(parcel: Rect, word: &str, color: Color) -> [Shape; 2] {
     let center = parcel.at(parcel.width / 2.0, -1.0);
-    let frame = Rect::around(center, text::width(word, MIN_SIZE) + 8.0, 18.0);
+    let frame = Rect::around(center, text::width(word, MIN_FONT_SIZE) + 8.0, 18.0);
     [
-        Shape::rect(frame, 5.0).solid(color),
-        Shape::label(center, word, MIN_SIZE).fill(Color::TextOnFill),
+        Shape::rect(frame, 5.0).fill_without_stroke(color),
+        Shape::centered_label(center, word, MIN_FONT_SIZE).fill(Color::TextOnFill),
     ]
 }

@@ -3,7 +3,7 @@
 
 use super::{customer_color, packer_color};
 use crate::engine::message::{Order, PackerId};
-use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::text::{MIN_FONT_SIZE, first_fitting};
 use lesson::draw::things::{self, Mood, Outfit};
 use lesson::draw::{Color, Geometry, Item, Point, Rect, Shape, Sign};
 
@@ -22,7 +22,7 @@ pub(crate) enum Stamp {
 }
 
 pub(crate) fn skull(center: Point, color: Color, scale: f64) -> Shape {
-    Shape::path(center, SKULL).solid(color).scaled(scale)
+    Shape::path(center, SKULL).fill_without_stroke(color).scaled(scale)
 }
 
 /// Returns a person without a name, 56 units high at scale 1.
@@ -49,7 +49,7 @@ pub(crate) fn worker(feet: Point, packer: PackerId, mood: Mood, scale: f64) -> V
 /// Returns an order's name, or only its number if the name is wider than `width`.
 pub(crate) fn name(order: Order, center: Point, width: f64) -> Shape {
     let wordings = [order.to_string(), format!("#{}", order.nth)];
-    Shape::label(center, first_fitting(&wordings, MIN_SIZE, width), MIN_SIZE)
+    Shape::centered_label(center, first_fitting(&wordings, MIN_FONT_SIZE, width), MIN_FONT_SIZE)
 }
 
 /// Draws an order as a slip of paper. A low slip has only the name, and any skull on its corner.
@@ -67,7 +67,7 @@ pub(crate) fn slip(order: Order, stamp: Stamp, frame: Rect) -> Item {
     }
     let corner = frame.at(9.0, frame.height - 25.0);
     item.shapes([
-        Shape::circle(corner, 9.0).solid(Color::Bad),
+        Shape::circle(corner, 9.0).fill_without_stroke(Color::Bad),
         skull(corner, Color::TextOnFill, 0.7),
     ])
 }
@@ -92,7 +92,7 @@ fn paper(order: Order, stamp: Stamp, frame: Rect) -> (Shape, Color) {
         }
         Stamp::Open => (sheet.tinted(color), color),
         Stamp::Committed if !order.is_poison => {
-            (sheet.tinted(Color::Edge).fill(Color::WALL), Color::Soft)
+            (sheet.tinted(Color::ThinLine).fill(Color::WALL), Color::SecondaryText)
         }
         Stamp::Committed | Stamp::Lost => (sheet.tinted(Color::Bad), Color::Bad),
     }

@@ -9,7 +9,7 @@ use crate::engine::broker::Broker;
 use crate::engine::message::Order;
 use crate::engine::packer::TRIES;
 use crate::engine::protocol::Cluster;
-use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::text::{MIN_FONT_SIZE, first_fitting};
 use lesson::draw::things::{self, Mood};
 use lesson::draw::{Color, Item, Point, Rect, Shape, Sign};
 use pieces::scene::{missing_parcel, parcel};
@@ -20,18 +20,18 @@ const SLIPS_MAX: usize = 7;
 pub(crate) fn item(view: &View<'_>, explanation: &Explanation<'_>) -> Item {
     let Explanation { title, line, color, .. } = explanation;
     let frame = view.layout.inset;
-    let title = first_fitting(title, MIN_SIZE, frame.width - 16.0);
-    let border = if *color == Color::Ink { Color::Edge } else { *color };
+    let title = first_fitting(title, MIN_FONT_SIZE, frame.width - 16.0);
+    let border = if *color == Color::Ink { Color::ThinLine } else { *color };
     let left = frame.at(12.0, frame.height / 2.0 + 12.0);
     let picture = picture(view, &explanation.picture, left);
     let x = picture.as_ref().map_or(left.x, |it| it.bounds.right() + 14.0);
     let width = frame.right() - 6.0 - x;
     let size = if view.layout.is_narrow() { 15.0 } else { 21.0 };
-    let line = first_fitting(line, MIN_SIZE, width);
+    let line = first_fitting(line, MIN_FONT_SIZE, width);
     let line = Shape::text(Point::new(x, left.y + size / 3.0), line, size).bold().fill(*color);
     // The line fades with its picture, and so never slides across another one.
     let key = format!("line-{}", picture.as_ref().map_or("", |it| &it.key));
-    let line = Item::of_text(key, line.fit(width));
+    let line = Item::of_text(key, line.shrink_text_to_fit(width));
     things::titled_panel("inset", frame, title, border).children(picture).child(line)
 }
 
@@ -89,7 +89,7 @@ fn failures(count: u32, left: Point) -> Item {
         if index < count {
             item.shapes([ring.tinted(Color::Bad), Sign::Cross.shape(center, Color::Bad, 1.0)])
         } else {
-            item.shape(ring.tinted(Color::Edge))
+            item.shape(ring.tinted(Color::ThinLine))
         }
     };
     strip("failures", left, 38.0 + 33.0 * f64::from(TRIES))

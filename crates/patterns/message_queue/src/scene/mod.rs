@@ -65,7 +65,7 @@ pub(crate) fn draw(settings: &MessageQueue, shot: &Shot<'_, MessageQueue>, room:
         scene.items.extend(customer::items(&view, feet, bubble));
     }
     scene.summary = summary::text(&view, &explanation);
-    scene.verdict = settings.queue.then(|| verdict(settings));
+    scene.verdict_line = settings.queue.then(|| verdict(settings));
     scene
 }
 

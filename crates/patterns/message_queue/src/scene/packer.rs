@@ -58,10 +58,11 @@ pub(crate) fn item(view: &View<'_>, packer: PackerId, frame: Rect) -> Item {
         .children(held.or(outage));
     if view.layout.is_narrow() {
         let label = format!("{}: {}", packer.0, state.short);
-        return item.shape(Shape::label(table.center(), label, 14.0).fill(color));
+        return item.shape(Shape::centered_label(table.center(), label, 14.0).fill(color));
     }
     let name = table.at(table.width / 2.0, table.height / 2.0 - 12.0);
-    item.shape(Shape::label(name, packer.to_string(), 14.0).fill(color)).child(chip(&state, table))
+    item.shape(Shape::centered_label(name, packer.to_string(), 14.0).fill(color))
+        .child(chip(&state, table))
 }
 
 fn chip(state: &State, table: Rect) -> Item {
@@ -93,8 +94,10 @@ fn state(view: &View<'_>, packer: PackerId) -> State {
         return work(view, job);
     }
     match view.shot.world.broker() {
-        None => State::new("waiting", Color::Soft, None),
-        Some(broker) if broker.load(packer) > 0 => State::new("polling", Color::Soft, None),
+        None => State::new("waiting", Color::SecondaryText, None),
+        Some(broker) if broker.load(packer) > 0 => {
+            State::new("polling", Color::SecondaryText, None)
+        }
         Some(_) => State::new("no partition", Color::Warn, Some(Sign::Alert)).or_short("idle"),
     }
 }

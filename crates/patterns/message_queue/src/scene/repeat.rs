@@ -52,7 +52,7 @@ fn cause(settings: &MessageQueue, shot: &Now<'_>, order: Order) -> Option<[Strin
     let taken = shot.notes().iter().filter(|(.., note)| *note == Note::Took(order));
     let mut records: Vec<&Message> = taken.filter_map(|(at, ..)| received(shot, *at)).collect();
     // A paused packer may take its record after its successor has.
-    sort_by_key(&mut records, |record| record.sent_by);
+    sort_by_key(&mut records, |record| record.send_event);
     let [.., earlier, later] = records[..] else { return None };
     let partitions = &shot.world.broker()?.partitions;
     let moves_back = |note: &Note| match *note {
@@ -61,7 +61,7 @@ fn cause(settings: &MessageQueue, shot: &Now<'_>, order: Order) -> Option<[Strin
         }
         _ => false,
     };
-    let between = earlier.sent_by..=later.sent_by;
+    let between = earlier.send_event..=later.send_event;
     if shot.notes().iter().any(|(at, _, note)| between.contains(at) && moves_back(note)) {
         let short = "The flag moved back";
         return Some([format!("{short}, so {order} was handed out again"), short.to_string()]);
@@ -70,7 +70,8 @@ fn cause(settings: &MessageQueue, shot: &Now<'_>, order: Order) -> Option<[Strin
     let had = |kind: FaultIntervalKind| {
         let mut faults = shot.trace.fault_intervals.iter().filter(|it| it.kind == kind);
         faults.any(|it| {
-            it.start_event < later.sent_by && it.end_event.is_none_or(|to| to > earlier.sent_by)
+            it.start_event < later.send_event
+                && it.end_event.is_none_or(|to| to > earlier.send_event)
         })
     };
     let fate = if had(FaultIntervalKind::Down(node)) {

@@ -4,7 +4,7 @@
 use super::{View, customer_color, icons};
 use crate::engine::message::{Customer, Order};
 use crate::engine::protocol::{Cluster, SHOP};
-use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::text::{MIN_FONT_SIZE, first_fitting};
 use lesson::draw::things::{self, Mood};
 use lesson::draw::{Color, Item, Rect, Shape};
 use pieces::scene::{Tile, casing};
@@ -19,7 +19,7 @@ pub(crate) fn item(view: &View<'_>) -> Item {
     if most.height < HEADER {
         let total = format!("Shop: {}", orders.len());
         return building(view, most)
-            .shape(Shape::label(most.at(most.width / 2.0, 27.0), total, MIN_SIZE))
+            .shape(Shape::centered_label(most.at(most.width / 2.0, 27.0), total, MIN_FONT_SIZE))
             .child(awning(view, Rect { height: 18.0, ..most }));
     }
     let latest_of = |customer: &Customer| orders.iter().rfind(|it| it.customer == *customer);
@@ -34,7 +34,7 @@ pub(crate) fn item(view: &View<'_>) -> Item {
         .shape(
             Shape::rect(frame.sub_rect(0.0, height - 7.0, frame.width, 7.0), 3.0).fill(Color::WALL),
         )
-        .shape(Shape::label(frame.at(frame.width / 2.0, 14.0), "Shop", 15.0))
+        .shape(Shape::centered_label(frame.at(frame.width / 2.0, 14.0), "Shop", 15.0))
         .child(awning(view, frame.sub_rect(0.0, 27.0, frame.width, 26.0)))
         .children(latest.iter().enumerate().map(|(index, order)| tally(**order, row(index))))
         .children(latest.is_empty().then_some(door))
@@ -68,8 +68,12 @@ fn tally(latest: Order, frame: Rect) -> Item {
     let color = customer_color(latest.customer);
     let width = frame.width - 34.0;
     let wordings = [format!("×{}", latest.nth), latest.nth.to_string()];
-    let count = first_fitting(&wordings, MIN_SIZE, width);
+    let count = first_fitting(&wordings, MIN_FONT_SIZE, width);
     Item::new(latest.customer.name(), frame)
         .shapes(icons::figure(frame.at(frame.width / 4.0, 40.0), color, Mood::Plain, 0.64))
-        .shape(Shape::label(frame.at(32.0 + width / 2.0, 24.0), count, 17.0).fill(color).fit(width))
+        .shape(
+            Shape::centered_label(frame.at(32.0 + width / 2.0, 24.0), count, 17.0)
+                .fill(color)
+                .shrink_text_to_fit(width),
+        )
 }

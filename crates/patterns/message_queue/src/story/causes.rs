@@ -12,7 +12,9 @@ use crate::engine::note::Note;
 use crate::engine::progress::{can_talk, is_heard};
 use crate::engine::protocol::{BROKER, Cluster, SHOP};
 use lesson::kit::words::english_list;
-use pieces::causes::{because_clause, clause, connection_obstacle, message_obstacle, messages};
+use pieces::causes::{
+    because_clause, connection_obstacle, message_obstacle, messages, obstacle_clause,
+};
 use sim::{NodeId, Status};
 
 /// Returns the event at which `order` is lost, and the cause.
@@ -21,7 +23,7 @@ pub(super) fn why_lost(run: &Run, order: Order) -> Option<(u32, String)> {
         return Some((at, "The packer gives up on a bad address.".into()));
     }
     if run.settings.queue {
-        let took = run.events(|note| *note == Note::Took(order)).pop()?;
+        let took = run.events_with_note(|note| *note == Note::Took(order)).pop()?;
         let packer = packer_of(run, took)?;
         let at = crash(run, packer, took)?.start_event;
         job_before(run, packer, at).filter(|job| job.order == order)?;
@@ -139,11 +141,11 @@ pub(super) fn packers_obstacle(run: &Run, packer: PackerId) -> Option<String> {
 /// Returns a clause that says why two nodes cannot talk at the end, if so.
 pub(super) fn obstacle(run: &Run, from: NodeId, to: NodeId) -> Option<String> {
     let last = run.trace.last();
-    Some(clause(run, connection_obstacle(run, from, to, last)?, last))
+    Some(obstacle_clause(run, connection_obstacle(run, from, to, last)?, last))
 }
 
 /// Returns a clause that says that `node` is not running at the end, if so.
 pub(super) fn outage(run: &Run, node: NodeId) -> Option<String> {
     let last = run.trace.last();
-    Some(clause(run, run.crash_or_pause(node, last)?, last))
+    Some(obstacle_clause(run, run.crash_or_pause(node, last)?, last))
 }

@@ -46,7 +46,7 @@ fn direct_call(run: &Run, story: &mut Telling) -> Option<()> {
     }
     let (at, loss) = lost_call(run, ANA_1).filter(|_| lost(run.end).contains(&ANA_1))?;
     let cause = match loss {
-        LossReason::Down => NEEDS_BOTH,
+        LossReason::ReceiverDown => NEEDS_BOTH,
         _ => "The network did not deliver it, and a direct call keeps no copy.",
     };
     let reason = "The shop sends it only once, and nothing keeps it for the packer.";

@@ -169,7 +169,7 @@ fn flag(run: &Run, story: &mut Telling) -> Option<()> {
 /// Returns the first order to be committed, with the event by which it has also shipped.
 fn first_finished(run: &Run) -> Option<(u32, Order)> {
     let partitions = &run.end.world.broker()?.partitions;
-    let (committed, order) = run.first(0, |note| match *note {
+    let (committed, order) = run.find_note_from(0, |note| match *note {
         Note::Committed { partition, .. } => partitions[partition as usize].log.first(),
         _ => None,
     })?;
@@ -235,7 +235,9 @@ fn catching_up(run: &Run, story: &mut Telling) -> Option<()> {
     let second = shipped(run, ANA_2).filter(|second| *second > first)?;
     shipped(run, BEN_1).filter(|_| run.end.world.history().shipped_twice.is_none())?;
     let packer = packer_of(run, first)?;
-    let at = run.events(|note| matches!(note, Note::Shipped(_) | Note::Committed { .. })).pop()?;
+    let at = run
+        .events_with_note(|note| matches!(note, Note::Shipped(_) | Note::Committed { .. }))
+        .pop()?;
     let result = if packer_of(run, second) == Some(packer) {
         " and ships [[Ana]]’s parcels"
     } else {

@@ -157,7 +157,7 @@ fn late_parcel(run: &Run, story: &mut Telling, pause: &Pause) -> Option<()> {
 
 /// Tells the zombie's commit, and returns its event.
 fn rejected_commit(run: &Run, story: &mut Telling, pause: &Pause) -> Option<u32> {
-    let (at, generation) = run.first(pause.to, |note| match *note {
+    let (at, generation) = run.find_note_from(pause.to, |note| match *note {
         Note::Rejected { packer: PACKER_1, generation, .. } => Some(generation),
         _ => None,
     })?;

@@ -10,10 +10,10 @@ use crate::engine::protocol::{BROKER, Cluster, DELAY, RESEND, SHOP};
 use lesson::kit::words::capitalize;
 use lesson::live::duration;
 use lesson::run::trace::FaultIntervalKind;
-use lesson::telling::Obstacle;
+use lesson::telling::DeliveryObstacle;
 use pieces::causes::{
-    because_clause, clause, connection_obstacle, holdups, message_obstacle, message_obstacles,
-    messages, noun_for_node,
+    because_clause, connection_obstacle, fault_delays, message_obstacle, message_obstacles,
+    messages, noun_for_node, obstacle_clause,
 };
 use sim::{NodeId, Time};
 
@@ -68,8 +68,8 @@ impl Journey {
         let packer = packer_of(run, shipped)?;
         let is_own =
             |it: &Note| matches!(it, Note::Ordered(other) if other.customer == order.customer);
-        let began = *run.events(is_own).first()?;
-        let takes = run.events(|it| *it == Note::Took(order));
+        let began = *run.events_with_note(is_own).first()?;
+        let takes = run.events_with_note(|it| *it == Note::Took(order));
         let taken = takes.into_iter().rfind(|it| *it < shipped)?;
         Some(Journey { order, packer, began, taken, shipped })
     }
@@ -122,13 +122,14 @@ impl Journey {
             let is_packer =
                 interval.kind == FaultIntervalKind::Down(run.settings.node_of(self.packer));
             if is_packer && !run.settings.queue {
-                let pause = holdups(run, Time(0), self.began).first().map(|it| it.obstacle);
+                let pause = fault_delays(run, Time(0), self.began).first().map(|it| it.obstacle);
                 let why = because_clause(run, pause, self.shipped);
                 return Some(format!(
                     "By luck, the call arrives only after Packer 1 has restarted{why}."
                 ));
             }
-            let span = duration(Some(run.span(interval.start_event, end)).filter(|it| it.0 > 0)?);
+            let span =
+                duration(Some(run.time_between(interval.start_event, end)).filter(|it| it.0 > 0)?);
             if node == run.settings.node_of(self.packer) && !run.settings.is_on(Line::Rebalance) {
                 return Some(format!(
                     "Nobody replaces {}, so no other packer gets its orders. They wait until it \
@@ -154,10 +155,12 @@ impl Journey {
             }
             let obstacle = message_obstacle(run, message, self.shipped)?;
             let fate = match obstacle {
-                Obstacle::Late(..) if message.held_at.is_some() => "held back".to_string(),
-                Obstacle::Late(..) => "delayed".to_string(),
-                Obstacle::Lost(..) => "lost, but a retry gets through".to_string(),
-                Obstacle::Cut(..) => format!("lost, because {}", clause(run, obstacle, until)),
+                DeliveryObstacle::Late(..) if message.held_at.is_some() => "held back".to_string(),
+                DeliveryObstacle::Late(..) => "delayed".to_string(),
+                DeliveryObstacle::Lost(..) => "lost, but a retry gets through".to_string(),
+                DeliveryObstacle::Cut(..) => {
+                    format!("lost, because {}", obstacle_clause(run, obstacle, until))
+                }
                 _ => return None,
             };
             // After a retry, nobody waits for the original.
@@ -165,7 +168,8 @@ impl Journey {
             let at =
                 run.trace.event_at(run.trace.message_end_time(message).unwrap_or(retry).min(retry));
             // The broker keeps a packer's earlier poll, so a repeated one may not be needed.
-            if matches!(content, Message::Poll { .. }) && has_open_poll(run, from, message.sent_by)
+            if matches!(content, Message::Poll { .. })
+                && has_open_poll(run, from, message.send_event)
             {
                 return None;
             }
@@ -174,7 +178,8 @@ impl Journey {
             let refetched = message.sent_at.after(RESEND).after(DELAY.times(2));
             let is_awaited = matches!(content, Message::Poll { .. })
                 && run.trace.record(self.taken).time == refetched;
-            let is_on_way = (blocks || is_awaited || at >= self.began) && message.sent_by < until;
+            let is_on_way =
+                (blocks || is_awaited || at >= self.began) && message.send_event < until;
             let sequel = if blocks { " Later orders wait for it." } else { "" };
             let sender = noun_for_node(run, from);
             is_on_way.then(|| {
@@ -227,11 +232,11 @@ fn timeout(run: &Run, packer: PackerId, event: u32) -> String {
     let last = messages(run, event, &|it, _| (it.name.from, it.name.to) == (node, BROKER)).pop();
     let mishap = last.and_then(|(message, _)| message_obstacle(run, message, event));
     let state = match run.crash_or_pause(node, event) {
-        Some(Obstacle::Down(_)) => "down",
+        Some(DeliveryObstacle::Down(_)) => "down",
         Some(_) => "paused",
         None => return format!("{packer} times out{}", because_clause(run, mishap, event)),
     };
-    let after = mishap.map(|it| format!(" while {}", clause(run, it, event)));
+    let after = mishap.map(|it| format!(" while {}", obstacle_clause(run, it, event)));
     format!("{packer} is {state} and times out{}", after.unwrap_or_default())
 }
 
@@ -240,8 +245,8 @@ fn rejoining(run: &Run, packer: PackerId, event: u32) -> String {
     let node = run.settings.node_of(packer);
     let faults =
         message_obstacles(run, event, &|it, _| (it.name.from, it.name.to) == (node, BROKER));
-    let cut = faults.into_iter().rfind(|it| matches!(it, Obstacle::Cut(..)));
-    let after = cut.map(|it| format!(", after {}", clause(run, it, event)));
+    let cut = faults.into_iter().rfind(|it| matches!(it, DeliveryObstacle::Cut(..)));
+    let after = cut.map(|it| format!(", after {}", obstacle_clause(run, it, event)));
     format!("{packer} rejoins and causes a rebalance{}", after.unwrap_or_default())
 }
 
@@ -252,7 +257,7 @@ fn has_open_poll(run: &Run, node: NodeId, event: u32) -> bool {
 /// Tells that Packer 1, the first owner of the partition of `order`, has nothing to repeat.
 fn idle_packer(run: &Run, order: Order) -> Option<String> {
     appended(run, order).filter(|(_, partition)| *partition == 0)?;
-    let takes = run.events(|note| matches!(note, Note::Took(_)));
+    let takes = run.events_with_note(|note| matches!(note, Note::Took(_)));
     let is_idle = takes.iter().all(|at| packer_of(run, *at) != Some(PACKER_1));
     let node = run.settings.node_of(PACKER_1);
     let at = shipped(run, order)?;
@@ -282,7 +287,9 @@ pub(super) fn why_repeated(run: &Run, order: Order) -> Option<String> {
     if !run.settings.queue {
         return Some("The call arrives twice, and the dock does not check for repeats.".into());
     }
-    let [.., from, to] = run.events(|note| *note == Note::Took(order))[..] else { return None };
+    let [.., from, to] = run.events_with_note(|note| *note == Note::Took(order))[..] else {
+        return None;
+    };
     let worker = packer_of(run, from)?;
     let earlier = run.notes(0).iter().filter(|(at, ..)| *at < to);
     let rebalances = earlier.filter_map(|&(at, _, note)| match note {

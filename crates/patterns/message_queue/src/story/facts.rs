@@ -27,7 +27,7 @@ pub(super) fn shipped(run: &Run, order: Order) -> Option<u32> {
 
 /// Returns the event at which `order` is appended, and its partition.
 pub(super) fn appended(run: &Run, order: Order) -> Option<(u32, usize)> {
-    run.first(0, |note| match *note {
+    run.find_note_from(0, |note| match *note {
         Note::Appended(it, partition) if it == order => Some(partition as usize),
         _ => None,
     })
@@ -81,7 +81,7 @@ pub(super) struct Removal {
 
 impl Removal {
     pub(crate) fn find(run: &Run) -> Option<Removal> {
-        let (at, generation) = run.first(0, |note| match *note {
+        let (at, generation) = run.find_note_from(0, |note| match *note {
             Note::Rebalanced { packer: PACKER_1, cause: Cause::Silent, generation } => {
                 Some(generation)
             }
@@ -120,7 +120,7 @@ pub(super) enum Repeat {
 
 impl Repeat {
     pub(crate) fn find(run: &Run, order: Order) -> Option<(u32, Repeat)> {
-        run.first(0, |note| match *note {
+        run.find_note_from(0, |note| match *note {
             Note::ShippedAgain(it) if it == order => Some(Repeat::Shipped),
             Note::Skipped(it) if it == order => Some(Repeat::Skipped),
             _ => None,

@@ -5,18 +5,18 @@ use super::facts::PACKER_1;
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
 use crate::engine::protocol::{BROKER, Node, SHOP};
-use lesson::telling::{Disturbance, Obstacle};
+use lesson::telling::{DeliveryObstacle, FaultOrRepair};
 use sim::fault::MessageFault;
 
-pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
-    let is_down = |node| run.crash_or_pause(node, event) == Some(Obstacle::Down(node));
+pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<String> {
+    let is_down = |node| run.crash_or_pause(node, event) == Some(DeliveryObstacle::Down(node));
     let is_unheard = |packer| {
         let node = run.settings.node_of(packer);
         run.is_cut_off(node, BROKER, event) && !is_down(node)
     };
     let is_call_cut = run.is_cut_off(SHOP, run.settings.node_of(PACKER_1), event);
     let text = match *fault {
-        Disturbance::Crash(id) => match run.end.world.node(id) {
+        FaultOrRepair::Crash(id) => match run.end.world.node(id) {
             Node::Shop(_) => "It takes no new orders, but those that it has sent travel on.",
             Node::Broker(_) => {
                 "Its log is safe on disk, but it accepts and hands out no more orders. Only an \
@@ -31,35 +31,37 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
                 "No parcel can ship, so a packer has to hold a packed order and retry."
             }
         },
-        Disturbance::Restart(BROKER) if run.settings.queue => {
+        FaultOrRepair::Restart(BROKER) if run.settings.queue => {
             "It goes on from the log on its disk. Every packer’s session timeout starts over."
         }
-        Disturbance::Split(ref side) if matches!(side[..], [node] if is_down(node)) => {
+        FaultOrRepair::Split(ref side) if matches!(side[..], [node] if is_down(node)) => {
             "It has already crashed. So the messages that are lost in the cut would not reach it \
              anyway, until it runs again."
         }
-        Disturbance::Split(_)
+        FaultOrRepair::Split(_)
             if run.settings.queue && run.settings.packer_ids().any(is_unheard) =>
         {
             "Requests across the cut are lost, and are repeated every second. To the broker, a \
              packer on the other side looks as if it had crashed."
         }
-        Disturbance::Split(_) if run.settings.queue => {
+        FaultOrRepair::Split(_) if run.settings.queue => {
             "No order can cross the cut. Its sender keeps it, and tries again every second."
         }
-        Disturbance::Split(_) if !is_call_cut => {
+        FaultOrRepair::Split(_) if !is_call_cut => {
             "The shop’s calls do not cross this cut. But a packer that is cut off from the dock \
              cannot ship what it has packed."
         }
-        Disturbance::Split(_) => "Messages across the cut are lost, and the shop calls only once.",
-        Disturbance::Message(_, MessageFault::Deliver) => return None,
-        Disturbance::Message(index, _)
+        FaultOrRepair::Split(_) => {
+            "Messages across the cut are lost, and the shop calls only once."
+        }
+        FaultOrRepair::Message(_, MessageFault::Deliver) => return None,
+        FaultOrRepair::Message(index, _)
             if run.settings.queue && is_down(run.trace.messages[index].name.to) =>
         {
             "Its receiver has crashed, and misses every message anyway while it is down."
         }
-        Disturbance::Message(index, MessageFault::Duplicate) => second_copy(run, index)?,
-        Disturbance::Message(index, _) => missing_message(run, index)?,
+        FaultOrRepair::Message(index, MessageFault::Duplicate) => second_copy(run, index)?,
+        FaultOrRepair::Message(index, _) => missing_message(run, index)?,
         _ => return None,
     };
     Some(text.to_string())

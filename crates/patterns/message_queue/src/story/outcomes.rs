@@ -70,8 +70,8 @@ fn orders(run: &Run, customer: Customer) -> Option<Outcome> {
         repeat(run, customer),
     ];
     let harms: Vec<Harm> = harms.into_iter().flatten().collect();
-    let ships = run.events(|note| matches!(note, Note::Shipped(it) if is_own(it)));
-    let dead = run.events(|note| matches!(note, Note::DeadLettered(it) if is_own(it)));
+    let ships = run.events_with_note(|note| matches!(note, Note::Shipped(it) if is_own(it)));
+    let dead = run.events_with_note(|note| matches!(note, Note::DeadLettered(it) if is_own(it)));
     let event = *harms.iter().map(|harm| &harm.event).chain(&ships).chain(&dead).max()?;
 
     let count = match parcels.len() {
@@ -101,10 +101,11 @@ fn orders(run: &Run, customer: Customer) -> Option<Outcome> {
     if !harms.is_empty() {
         return Some(outcome.failed());
     }
-    let placed = *run.events(|note| matches!(note, Note::Ordered(it) if is_own(it))).first()?;
+    let placed =
+        *run.events_with_note(|note| matches!(note, Note::Ordered(it) if is_own(it))).first()?;
     let order = run.orders().into_iter().find(|it| it.event == Some(placed));
     let due = order.and_then(|it| it.time).unwrap_or_default();
-    Some(outcome.waited(run.trace.record(event).time.since(due), TOLERANCE))
+    Some(outcome.with_wait(run.trace.record(event).time.since(due), TOLERANCE))
 }
 
 fn order_count(count: usize) -> String {
@@ -133,7 +134,7 @@ fn repeat(run: &Run, customer: Customer) -> Option<Harm> {
         _ => None,
     };
     let order = run.notes(0).iter().rev().find_map(|(.., note)| repeated(note))?;
-    let events = run.events(|note| repeated(note).is_some());
+    let events = run.events_with_note(|note| repeated(note).is_some());
     Some(Harm {
         event: *events.last()?,
         brief: format!("{} extra", events.len()),

@@ -6,7 +6,7 @@ use super::facts::PACKER_1;
 use crate::engine::protocol::{BROKER, Cluster, SHOP};
 use lesson::kit::words::{capitalize, english_list};
 use lesson::telling::Outcome;
-use pieces::causes::{clause, one_way_obstacle};
+use pieces::causes::{obstacle_clause, one_way_obstacle};
 
 pub(super) fn new_orders(run: &Run) -> Outcome {
     let obstacle = first_obstacle(run);
@@ -27,7 +27,7 @@ fn first_obstacle(run: &Run) -> Option<(&'static str, String)> {
         return Some(("cannot be placed", fault));
     }
     let last = run.trace.last();
-    let way_to = |node| Some(clause(run, one_way_obstacle(run, SHOP, node, last)?, last));
+    let way_to = |node| Some(obstacle_clause(run, one_way_obstacle(run, SHOP, node, last)?, last));
     let Some(broker) = run.end.world.broker() else {
         let call = way_to(run.settings.node_of(PACKER_1)).map(|it| ("would not ship", it));
         return call.or(packers_obstacle(run, PACKER_1).map(|it| ("would pile up", it)));

@@ -5,7 +5,7 @@ use super::facts::{Pause, Repeat};
 use crate::MessageQueue;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Order, PackerId};
-use lesson::telling::{Tell, Telling, intern_all};
+use lesson::telling::{Telling, WritePartsFn, intern_all};
 use sim::sorted::sort_by_key;
 
 pub(super) const COMMIT_FIRST: &str = "With “Commit” set to before work";
@@ -27,7 +27,7 @@ pub(super) fn focus_on(packer: PackerId, others: &[&str]) -> &'static [&'static 
 pub(super) fn tell_in_order(
     run: &Run,
     story: &mut Telling,
-    parts: &[Tell<MessageQueue>],
+    parts: &[WritePartsFn<MessageQueue>],
 ) -> Option<()> {
     let mut fit = Some(());
     for tell in parts {
@@ -42,7 +42,7 @@ pub(super) fn why_not_replaced(run: &Run, pause: &Pause) -> Option<String> {
     let session = run.settings.session;
     let reason = if !run.settings.is_on(Line::Rebalance) {
         "With rebalancing switched off,".to_string()
-    } else if pause.removal.is_none() && run.span(pause.from, pause.to) < session {
+    } else if pause.removal.is_none() && run.time_between(pause.from, pause.to) < session {
         format!("The session timeout of {session} outlasts the pause, so")
     } else {
         return None;

@@ -18,13 +18,13 @@ type Now<'m> = Moment<'m, MessageQueue>;
 /// faults do not depend on the settings, because they identify a script when runs are compared.
 pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
     let clause = match (&now.step.event, now.step.applied.outcome) {
-        (None, Outcome::Done) | (Some(Event::Deliver { .. }), Outcome::Lost(_)) => {
+        (None, Outcome::TookEffect) | (Some(Event::Deliver { .. }), Outcome::Lost(_)) => {
             return network::caption(now);
         }
         (Some(Event::Command { node, command }), Outcome::Lost(_)) => {
             format!("{} is not running, so it cannot {command}", name(now, *node))
         }
-        (Some(event), Outcome::Done) => clause(now, event)?,
+        (Some(event), Outcome::TookEffect) => clause(now, event)?,
         _ => return None,
     };
     Some(capitalize(&clause) + ".")
@@ -124,7 +124,9 @@ fn request_at_broker(now: &Now<'_>, broker: &Broker, packer: PackerId, message: 
             ", so it keeps that packer in the group"
         }
         Message::Heartbeat => ", but has removed that packer, which must poll to rejoin",
-        _ if now.step.applied.lines.is_empty() => ", but ignores it, because it is out of date",
+        _ if now.step.applied.reached_lines.is_empty() => {
+            ", but ignores it, because it is out of date"
+        }
         Message::Commit { .. } => ", but the flag is already at that offset",
         _ if broker.polls.contains_key(&packer) => ", but has no order for that packer",
         _ => &and_sends(now),

@@ -6,7 +6,7 @@ mod rows;
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::Record;
-use lesson::telling::Disturbance;
+use lesson::telling::FaultOrRepair;
 use testing::stories::{Asked, CatalogEntry, Subject};
 
 /// Returns the query of a chapter, or of the further run `pause` or `crash`, with these settings
@@ -255,7 +255,7 @@ fn orders_that_the_shop_never_takes_have_an_outcome() {
 #[test]
 fn a_cut_promises_no_retry_of_a_direct_call() {
     let trace = run(changed!(1, "queue=off", "~200ms.split.D"));
-    let cut = Disturbance::Split(vec![trace.node_by_code("D").expect("the dock")]);
+    let cut = FaultOrRepair::Split(vec![trace.node_by_code("D").expect("the dock")]);
     let text = story().fault_meaning(&trace, &cut, trace.last()).expect("a meaning");
     assert!(text.contains("calls do not cross this cut"), "{text}");
 }

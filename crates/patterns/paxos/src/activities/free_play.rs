@@ -10,10 +10,10 @@ use crate::engine::protocol::attempt;
 use crate::text::captions::message_title;
 use lesson::live::{
     ActionStyle, AnyIntervention, Button, ClickEffect, Dice, EntryId, Journal, Play, ScoreSpec,
-    Setup, Task, duration,
+    Setup, TryThisTask, duration,
 };
 use lesson::{Arg, Moment, Shot, Tone};
-use pieces::free_play::{FeedWording, Observer, RequestResult, disable_if_down};
+use pieces::free_play::{FeedObserver, FeedWording, RequestResult, disable_if_down};
 use sim::{Intervention, MessageFault, NodeId, Span, Status, Time, World};
 
 /// Maximum time between Traffic's two proposals for a car.
@@ -23,18 +23,18 @@ const FINISHED: ScoreSpec = ScoreSpec { id: "finished", label: "Finished cars" }
 const RUINED: ScoreSpec = ScoreSpec { id: "ruined", label: "Ruined cars" };
 const BALLOTS: ScoreSpec = ScoreSpec { id: "ballots", label: "Ballots" };
 
-const ADOPT: Task = Task {
+const ADOPT: TryThisTask = TryThisTask {
     id: "adopt",
     title: "Make Tom adopt gold",
     hint: "Let Mia paint her half. Then let Tom propose for the same car.",
 };
-const REJECT: Task = Task {
+const REJECT: TryThisTask = TryThisTask {
     id: "reject",
     title: "Cause a Reject",
     hint: "Press “Next car”, and let Tom propose before Mia has her promises. You can pause the \
            clock for that.",
 };
-const RUIN: Task = Task {
+const RUIN: TryThisTask = TryThisTask {
     id: "ruin",
     title: "Ruin a car",
     hint: "Set Q1 to 1, crash Acceptor A, and let Mia paint the next car. Then repair A, and let \
@@ -110,7 +110,7 @@ fn unknown_choice(now: &Moment<'_, Paxos>, car: Car) -> String {
 
 #[derive(Clone, Default)]
 pub(crate) struct FreePlay {
-    observer: Observer,
+    observer: FeedObserver,
     /// The car of the learner's latest proposal. Only that car completes tasks.
     own_car: Option<Car>,
     /// The car and the feed's entry of each robot's latest proposal, until it adopts a color.
@@ -125,7 +125,10 @@ impl Play<Paxos> for FreePlay {
         opens_at: Time(0),
         slowdown_tenths: 200,
         greeting: "The first car is waiting for its paint.",
-        traffic: Some((20, "A car now arrives every {}, and both robots propose a color.")),
+        traffic_interval_and_text: Some((
+            20,
+            "A car now arrives every {}, and both robots propose a color.",
+        )),
         tasks: &[ADOPT, REJECT, RUIN],
         scores: &[FINISHED, RUINED, BALLOTS],
         request_bars_label: "Wait for each proposal",

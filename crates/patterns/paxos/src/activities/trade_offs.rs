@@ -8,7 +8,8 @@ use crate::engine::cast::{acceptors, code};
 use crate::settings::Settings;
 use crate::story::script::{DUEL, split_vote};
 use lesson::kit::trade_offs::{
-    Change, Column, Effect, Effects, Figure, Outcome, Picture, Played, Setting, TradeOffs, Unit,
+    Change, Column, Effect, Effects, Figure, FigureUnit, Outcome, Picture, Played, Setting,
+    TradeOffs,
 };
 use lesson::{Values, pluralize};
 use pieces::trade_offs::{Scenario, outcome_at_last_note};
@@ -74,7 +75,7 @@ fn lost_try(values: &Values) -> Scenario<Paxos> {
 
 fn agreement(change: &Change<'_>) -> Effect {
     let title = "Mia paints gold. Then Tom reaches as few of her acceptors as possible.";
-    Effect::new(AGREEMENT, title, "", Figure::broken(AGREEMENT), tell_agreement)
+    Effect::new(AGREEMENT, title, "", Figure::guarantee_broken(AGREEMENT), tell_agreement)
         .queries_per_side(sides(change).each_ref().map(least_overlap))
         .better("Tom can no longer get purple chosen after gold, so the car **keeps one color**.")
         .worse("Tom can get purple chosen after gold, so the car **can get two colors**.")
@@ -82,7 +83,7 @@ fn agreement(change: &Change<'_>) -> Effect {
 }
 
 fn tell_agreement(run: &Played<'_>) -> Outcome {
-    let event = run.last("painted").unwrap_or(run.end());
+    let event = run.last_event_with_fact("painted").unwrap_or(run.end());
     match run.violation_event(AGREEMENT) {
         Some(_) => Outcome::new(event, "two colors", "Tom paints purple, so the car is ruined."),
         None => Outcome::new(event, "one color", "Tom hears of gold, and paints that too."),
@@ -91,8 +92,8 @@ fn tell_agreement(run: &Played<'_>) -> Outcome {
 
 /// Compares whether the robots get to paint.
 fn progress(title: &str, query: &str) -> Effect {
-    Effect::new(PROGRESS, title, query, Figure::broken(PROGRESS), |run| {
-        let painted = run.last("painted").unwrap_or(run.end());
+    Effect::new(PROGRESS, title, query, Figure::guarantee_broken(PROGRESS), |run| {
+        let painted = run.last_event_with_fact("painted").unwrap_or(run.end());
         match run.violation_event(PROGRESS) {
             Some(event) => {
                 Outcome::new(event, "gives up", "No try gets a quorum, so Mia gives up.")
@@ -137,14 +138,14 @@ fn q1(change: &Change<'_>) -> Effects {
     let few = pluralize(running, "acceptor");
     let title = format!("Mia's Prepare finds only {few} running.");
     let query = with_crashes(now.n.saturating_sub(running), "0");
-    let tell = |run: &Played<'_>| match run.first("asked") {
+    let tell = |run: &Played<'_>| match run.first_event_with_fact("asked") {
         Some(event) => Outcome::new(event, "phase 2", "Mia has enough promises, and sends Accept."),
         None => Outcome::new(run.end(), "gives up", "Mia never has enough promises."),
     };
     let phase_1 = Effect::new("phase-1", title, query, Figure::wait_for("asked"), tell)
         .better(format!("Phase 1 **still finishes** with only {few} running."))
         .worse(format!("Phase 1 **cannot finish** with only {few} running."))
-        .stopping_early();
+        .stop_at_first_outcome();
     quorum_effects(change, "q1", phase_1)
 }
 
@@ -205,7 +206,13 @@ fn protocol(change: &Change<'_>) -> Effects {
 }
 
 fn ruined_column(settings: &Settings) -> Column {
-    Column::new("ruined", "Ruined cars", least_overlap(settings), 1, Figure::broken(AGREEMENT))
+    Column::new(
+        "ruined",
+        "Ruined cars",
+        least_overlap(settings),
+        1,
+        Figure::guarantee_broken(AGREEMENT),
+    )
 }
 
 /// Returns a column with the number of crashes despite which a node reports `fact`. `query` returns
@@ -216,9 +223,9 @@ fn survived(
     n: u16,
     query: &dyn Fn(u16) -> String,
 ) -> Column {
-    let figure = Figure::facts(fact, Unit::Number).more_is_better();
+    let figure = Figure::facts(fact, FigureUnit::Number).more_is_better();
     Column::new(fact, label, "", 1, figure)
-        .leading_passes((1..=n).map(query).collect(), |it| it > 0.0)
+        .passing_streak((1..=n).map(query).collect(), |it| it > 0.0)
 }
 
 fn quorum_columns(values: &Values) -> Vec<Column> {
@@ -230,7 +237,7 @@ fn quorum_columns(values: &Values) -> Vec<Column> {
     if !settings.is_paxos() {
         return vec![ruined_column(&settings), phase_2];
     }
-    vec![ruined_column(&settings), phase_1.sole_setting("q1"), phase_2.sole_setting("q2")]
+    vec![ruined_column(&settings), phase_1.depending_only_on("q1"), phase_2.depending_only_on("q2")]
 }
 
 fn quorum_picture(values: &Values) -> Picture {
@@ -240,7 +247,9 @@ fn quorum_picture(values: &Values) -> Picture {
         return picture;
     }
     let caption = "Above the line, Q1\u{a0}+\u{a0}Q2\u{a0}>\u{a0}N";
-    picture.grid("q1", "q2").boundary(|it| Settings::set(it).quorums_overlap(), caption)
+    picture
+        .with_grid_axes("q1", "q2")
+        .with_grid_boundary(|it| Settings::set(it).quorums_overlap(), caption)
 }
 
 fn n_picture(_: &Values) -> Picture {
@@ -274,7 +283,7 @@ fn protocol_picture(_: &Values) -> Picture {
                 "Blocked votes",
                 split_vote(&settings),
                 1,
-                Figure::broken(PROGRESS),
+                Figure::guarantee_broken(PROGRESS),
             ),
             scenario(MIA_ALONE_TITLE, MIA_ALONE).column("painted_ms", "Mia paints at"),
         ]

@@ -3,14 +3,14 @@
 
 use super::guarantees::AGREEMENT;
 use lesson::kit::tables::{Commands, ONE_CRASH, expect_holds, expect_violation};
-use lesson::{Bounds, Check, Timers};
+use lesson::{Bounds, Check, TimerModel};
 use pieces::{ModelChecks, model_checks};
 
 pub(crate) const PROPOSALS: Commands = &["propose.M.gold", "propose.T.purple"];
 pub(crate) const SECOND_THOUGHTS: Commands = &["propose.M.gold", "propose.M.purple"];
 
 const CALM: Bounds = Bounds::NO_FAULTS_OR_TIMERS;
-const ONE_TIMER: Bounds = Bounds { timers: Timers::AtMost(1), ..CALM };
+const ONE_TIMER: Bounds = Bounds { timers: TimerModel::AtMost(1), ..CALM };
 
 /// Only A has accepted gold, and Tom asks for purple because B and C have reported no color.
 /// Mia's retry can then hear both colors, which is too deep for a search from the start.

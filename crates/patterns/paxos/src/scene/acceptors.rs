@@ -8,7 +8,7 @@ use crate::engine::ballot::{Ballot, Vote};
 use crate::engine::cast::{code, person};
 use crate::engine::protocol::slot;
 use crate::story::facts::round::Round;
-use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::text::{MIN_FONT_SIZE, first_fitting};
 use lesson::draw::{Anchor, Color, Item, Rect, Shape, Sign, things};
 use pieces::scene::casing;
 use sim::NodeId;
@@ -45,7 +45,9 @@ pub(super) fn items(view: &View<'_>) -> Vec<Item> {
 fn heading(view: &View<'_>, columns: &[Column]) -> Item {
     let frame = view.layout.heading();
     let end = frame.at(view.layout.label_width - 8.0, frame.height / 2.0);
-    let title = Shape::label(end, "Ballot", MIN_SIZE).anchor(Anchor::End).fill(Color::Soft);
+    let title = Shape::centered_label(end, "Ballot", MIN_FONT_SIZE)
+        .anchor(Anchor::End)
+        .fill(Color::SecondaryText);
     let title = Item::of_text("title", title);
     let mut item = Item::new("ballots", frame.union(title.bounds)).child(title);
     for (index, Column { ballot, .. }) in columns.iter().enumerate() {
@@ -90,7 +92,8 @@ impl Row<'_> {
             (None, Some((word, ..))) => format!("{letter} {word}"),
             (None, None) => format!("Acceptor {letter}"),
         };
-        let name = Shape::label(self.frame.at(7.0, middle), name, MIN_SIZE).anchor(Anchor::Start);
+        let name = Shape::centered_label(self.frame.at(7.0, middle), name, MIN_FONT_SIZE)
+            .anchor(Anchor::Start);
         let color = outage.map_or(Color::Ink, |(_, color, _)| color);
         let mut items = vec![Item::of_text("name", name.fill(color))];
         let width = self.view.layout.label_width;
@@ -108,9 +111,9 @@ impl Row<'_> {
             ];
             let (words, color) = match (self.hidden_vote(), outage) {
                 (Some(_), Some((word, ..))) => (word, color),
-                _ => (first_fitting(&wordings, MIN_SIZE, width - 9.0), Color::Soft),
+                _ => (first_fitting(&wordings, MIN_FONT_SIZE, width - 9.0), Color::SecondaryText),
             };
-            let line = Shape::text(self.frame.at(7.0, middle + 23.0), words, MIN_SIZE);
+            let line = Shape::text(self.frame.at(7.0, middle + 23.0), words, MIN_FONT_SIZE);
             items.push(Item::of_text("promised", line.fill(color)));
         }
         items
@@ -127,7 +130,9 @@ impl Row<'_> {
         if let Some((word, color, sign)) = things::outage_label(self.view.shot.status(self.id)) {
             let corner = self.frame.at(self.frame.width - 7.0, 7.0);
             let shapes = [Shape::circle(corner, 8.0).tinted(color), sign.shape(corner, color, 0.6)];
-            items.push(Item::new(word, Rect::around(corner, 16.0, 16.0)).shapes(shapes).backdrop());
+            items.push(
+                Item::new(word, Rect::around(corner, 16.0, 16.0)).shapes(shapes).into_backdrop(),
+            );
         }
         items
     }
@@ -164,10 +169,11 @@ impl Row<'_> {
         // The spare slats wait under the bar, so that they unfold when the shutter moves.
         let slats = (0..SLATS_PER_CELL * (self.view.layout.columns - 1).max(2)).map(|index| {
             let x = (pitch * f64::from(index)).min(area.width);
-            Shape::rect(area.sub_rect(x, 0.0, 0.8, area.height), 0.0).solid(Color::Edge)
+            Shape::rect(area.sub_rect(x, 0.0, 0.8, area.height), 0.0)
+                .fill_without_stroke(Color::ThinLine)
         });
-        let sheet = Shape::rect(area, 0.0).solid(Color::METAL);
-        Some(Item::new("shutter", area).shape(sheet).shapes(slats).backdrop())
+        let sheet = Shape::rect(area, 0.0).fill_without_stroke(Color::METAL);
+        Some(Item::new("shutter", area).shape(sheet).shapes(slats).into_backdrop())
     }
 
     /// Returns the bar at the edge of the shutter, with a padlock if the row has room for one.
@@ -177,10 +183,13 @@ impl Row<'_> {
         let top = bar.at(1.5, 1.0);
         let padlock = [
             Shape::path(top, "M-3-2v-2a3 3 0 0 1 6 0v2").stroke(Color::Ink, 1.8),
-            Shape::rect(Rect::around(top.offset(0.0, 2.0), 11.0, 9.0), 2.0).solid(Color::Ink),
+            Shape::rect(Rect::around(top.offset(0.0, 2.0), 11.0, 9.0), 2.0)
+                .fill_without_stroke(Color::Ink),
             Shape::path(top, "M0 1v2").stroke(Color::Panel, 1.8),
         ];
-        let item = Item::new("lock", bar).shape(Shape::rect(bar, 1.0).solid(Color::Ink)).backdrop();
+        let item = Item::new("lock", bar)
+            .shape(Shape::rect(bar, 1.0).fill_without_stroke(Color::Ink))
+            .into_backdrop();
         let has_room = self.frame.height >= TALL || !self.view.layout.is_narrow();
         Some(if has_room { item.shapes(padlock) } else { item })
     }
@@ -202,7 +211,7 @@ impl Row<'_> {
                 Sign::Cross.shape(frame.center().offset(10.0, 0.0), Color::Bad, 1.1),
             ]));
         }
-        let empty = Shape::rect(frame, 6.0).hollow().stroke(Color::Edge, 0.8);
+        let empty = Shape::rect(frame, 6.0).hollow().stroke(Color::ThinLine, 0.8);
         let is_open = ballot.number >= self.slot.promised;
         item.children(is_open.then(|| Item::new("open", frame).shape(empty)))
     }
@@ -217,7 +226,7 @@ impl Row<'_> {
         if self.view.choices.contains(&vote) {
             let color = if self.view.choices.len() == 1 { Color::Answer } else { Color::Bad };
             let ring = Shape::rect(frame.grown(3.0), 9.0).hollow().stroke(color, 2.6);
-            items.push(Item::new("chosen", frame).shape(ring).backdrop());
+            items.push(Item::new("chosen", frame).shape(ring).into_backdrop());
         }
         items
     }

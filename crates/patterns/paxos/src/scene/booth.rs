@@ -35,8 +35,8 @@ pub(super) fn items(view: &View<'_>) -> Vec<Item> {
     let floor = view.layout.floor;
     let scale = view.layout.scale;
     let platform = Rect::around(floor.offset(0.0, 4.0), 400.0 * scale, 7.0);
-    let slab = Shape::rect(platform, 3.5).fill(Color::ROOF).stroke(Color::Edge, 1.2);
-    let mut items = vec![Item::new("platform", platform).shape(slab).backdrop()];
+    let slab = Shape::rect(platform, 3.5).fill(Color::ROOF).stroke(Color::ThinLine, 1.2);
+    let mut items = vec![Item::new("platform", platform).shape(slab).into_backdrop()];
     items.extend(ROBOTS.map(|robot| arm(view, robot)));
     let mut car = car(floor, scale, view.history.halves);
     if view.history.is_ruined() {
@@ -56,7 +56,7 @@ pub(super) fn car(floor: Point, scale: f64, halves: [Option<Paint>; 2]) -> Item 
         let hub = floor.offset(x * scale, -22.0 * scale);
         [
             Shape::circle(hub, 22.0 * scale).fill(DARK),
-            Shape::circle(hub, 9.0 * scale).solid(Color::Edge),
+            Shape::circle(hub, 9.0 * scale).fill_without_stroke(Color::ThinLine),
         ]
     };
     let bounds = Rect::around(floor.offset(0.0, -55.0 * scale), 304.0 * scale, 110.0 * scale);
@@ -75,7 +75,13 @@ fn signs(view: &View<'_>) -> Vec<Item> {
     let right = view.layout.floor.offset(62.0, -rise);
     let mut signs = Vec::new();
     if view.car != FIRST_CAR {
-        signs.push(things::chip("number", left, &format!("car {}", view.car), Color::Soft, None));
+        signs.push(things::chip(
+            "number",
+            left,
+            &format!("car {}", view.car),
+            Color::SecondaryText,
+            None,
+        ));
     }
     if view.layout.is_narrow() {
         return signs;
@@ -106,7 +112,7 @@ fn arm(view: &View<'_>, robot: NodeId) -> Item {
             part(NOZZLE).rotated(aim).fill(Color::Panel),
         ])
         .children(spray(view, robot))
-        .backdrop()
+        .into_backdrop()
 }
 
 /// Returns the spray of `robot` for a moment after it has painted.
@@ -119,11 +125,12 @@ fn spray(view: &View<'_>, robot: NodeId) -> Option<Item> {
     let scale = view.layout.scale;
     let [.., wrist] = view.layout.arm;
     let place = |it: Point| view.layout.on_side_of(robot, wrist.offset(it.x * scale, it.y * scale));
-    let mut spray = Item::new("spray", Rect::around(place(SPRAY_START), 0.0, 0.0)).backdrop();
+    let mut spray = Item::new("spray", Rect::around(place(SPRAY_START), 0.0, 0.0)).into_backdrop();
     for end in SPRAY_ENDS {
         for step in 1..=DROPS_PER_JET {
             let center = place(SPRAY_START.toward(end, f64::from(step) / f64::from(DROPS_PER_JET)));
-            spray = spray.shape(Shape::circle(center, 2.3 * scale).solid(coat(color)));
+            spray =
+                spray.shape(Shape::circle(center, 2.3 * scale).fill_without_stroke(coat(color)));
         }
     }
     Some(spray)

@@ -6,7 +6,7 @@ use super::paint::ink;
 use crate::engine::cast::ROBOTS;
 use crate::engine::message::{Message, Note};
 use crate::engine::protocol::attempt;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{
     Capsule, CapsuleContent, CapsuleDetail, Color, DeliveryProgress, Item, Scene, Shape, Sign,
     Track,
@@ -25,15 +25,18 @@ pub(super) fn draw(view: &View<'_>, scene: &mut Scene) {
             connection.draw(scene, view.shot, |message| content(view, *message));
         }
     }
-    let is_ignored =
-        matches!(view.shot.note_now(|_, note| Some(*note)), Some(Note::Outdated | Note::Repeated));
+    let is_ignored = matches!(
+        view.shot.find_current_note(|_, note| Some(*note)),
+        Some(Note::Outdated | Note::Repeated)
+    );
     scene.capsules.retain(|capsule| !is_old_loss(view, capsule));
     for capsule in scene.capsules.iter_mut().filter(|capsule| !capsule.is_hidden()) {
         if view.layout.is_narrow() {
-            capsule.fraction = NARROW_POSITION;
+            capsule.track_fraction = NARROW_POSITION;
         }
         if capsule.message.progress == DeliveryProgress::Arrived && is_ignored {
-            capsule.content = CapsuleContent::new("not counted", "extra").colored(Color::Soft);
+            capsule.content =
+                CapsuleContent::new("not counted", "extra").colored(Color::SecondaryText);
         }
         if capsule.message.progress == DeliveryProgress::Lost {
             mark_as_lost(view, capsule);
@@ -71,9 +74,11 @@ fn content(view: &View<'_>, message: Message) -> CapsuleContent {
         (_, None) => label.clone(),
     };
     let mut content = CapsuleContent::new(label, short);
-    content.cells.extend(color.map(|color| (color.to_string(), ink(color))));
+    content.trailing_cells.extend(color.map(|color| (color.to_string(), ink(color))));
     match message {
-        Message::Promise(_, None) => content.cells.push(("none".into(), Color::Soft)),
+        Message::Promise(_, None) => {
+            content.trailing_cells.push(("none".into(), Color::SecondaryText))
+        }
         Message::Reject(..) => content.color = Some(Color::Bad),
         // A narrow capsule has no room to name its color.
         _ if view.layout.is_narrow() => content.color = color.map(ink),
@@ -111,17 +116,17 @@ fn mark_as_lost(view: &View<'_>, capsule: &mut Capsule) {
 }
 
 fn mark_as_delayed(view: &View<'_>, capsule: &mut Capsule) {
-    capsule.content.color = Some(Color::Soft);
+    capsule.content.color = Some(Color::SecondaryText);
     if !view.layout.is_narrow() {
-        capsule.content.sign = Some(Sign::Wait);
+        capsule.content.leading_sign = Some(Sign::Wait);
         capsule.content.short_label = capsule.content.label.clone();
     }
 }
 
 /// Writes "delayed" above the track of `message`, if the rows are far enough apart.
 fn add_delay_label(view: &View<'_>, track: &Track, message: MessageName, items: &mut Vec<Item>) {
-    let word =
-        Shape::label(track.at(0.5).offset(0.0, -23.0), "delayed", MIN_SIZE).fill(Color::Soft);
+    let word = Shape::centered_label(track.at(0.5).offset(0.0, -23.0), "delayed", MIN_FONT_SIZE)
+        .fill(Color::SecondaryText);
     let label = Item::of_text(format!("delayed-{}-{}", message.from.0, message.to.0), word);
     let is_free = items.iter().all(|it| it.is_backdrop || !it.bounds.overlaps(label.bounds));
     if is_free && view.settings.n <= 3 {

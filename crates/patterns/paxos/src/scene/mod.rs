@@ -56,7 +56,7 @@ pub(crate) fn draw(settings: &Settings, shot: &Shot<'_, Paxos>, room: Room) -> S
     scene.items.extend(acceptors::items(&view));
     scene.items.extend(headline::items(&view));
     legend::draw(&view, &mut scene);
-    scene.verdict = Some(headline::status_line(settings));
+    scene.verdict_line = Some(headline::status_line(settings));
     scene.summary = summary::text(&view);
     messages::draw(&view, &mut scene);
     scene

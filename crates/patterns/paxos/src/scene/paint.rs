@@ -2,7 +2,7 @@
 
 use crate::engine::ballot::Paint;
 use crate::engine::cast::MIA;
-use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::text::{MIN_FONT_SIZE, first_fitting};
 use lesson::draw::{Color, Dash, Item, Point, Rect, Shape};
 use sim::NodeId;
 
@@ -33,7 +33,11 @@ pub(crate) const fn ink(color: Paint) -> Color {
 
 /// Returns the first of `wordings` that fits `frame`, in its center.
 pub(crate) fn label(frame: Rect, wordings: &[&str]) -> Shape {
-    Shape::label(frame.center(), first_fitting(wordings, MIN_SIZE, frame.width - 4.0), MIN_SIZE)
+    Shape::centered_label(
+        frame.center(),
+        first_fitting(wordings, MIN_FONT_SIZE, frame.width - 4.0),
+        MIN_FONT_SIZE,
+    )
 }
 
 /// Returns a painted box with the first of `wordings` that fits.

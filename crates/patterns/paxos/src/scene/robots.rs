@@ -7,7 +7,7 @@ use crate::engine::ballot::Paint;
 use crate::engine::cast::{code, person};
 use crate::engine::message::Reply;
 use crate::story::facts::round::Round;
-use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::text::{MIN_FONT_SIZE, first_fitting};
 use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, things};
 use pieces::scene::casing;
 use sim::NodeId;
@@ -38,10 +38,10 @@ fn machine(view: &View<'_>, robot: NodeId) -> Item {
     let divider = Shape::line(&[frame.at(1.0, 70.0), frame.at(frame.width - 1.0, 70.0)]);
     let machine =
         things::server(&key, frame, view.shot.trace.name(robot), crew_color(robot), status)
-            .shape(divider.stroke(Color::Edge, 0.8));
+            .shape(divider.stroke(Color::ThinLine, 0.8));
     let Some(round) = round else {
         let word = things::outage_label(status).map_or("idle", |(word, ..)| word);
-        return machine.child(Item::of_text("state", caption(line, word, Color::Soft)));
+        return machine.child(Item::of_text("state", caption(line, word, Color::SecondaryText)));
     };
     let replies = view.acceptors().map(|id| reply_row(view, round, id));
     machine.children(plan(view, round, line)).children(replies)
@@ -50,13 +50,15 @@ fn machine(view: &View<'_>, robot: NodeId) -> Item {
 /// Returns the name above a robot that is too narrow for a title bar.
 fn name_tag(view: &View<'_>, robot: NodeId) -> Item {
     let center = view.layout.on_side_of(robot, Point::new(24.0, 41.0));
-    let name = Shape::label(center, "Robot", MIN_SIZE).fill(crew_color(robot));
+    let name = Shape::centered_label(center, "Robot", MIN_FONT_SIZE).fill(crew_color(robot));
     Item::of_text(format!("name-{}", person(robot)), name)
 }
 
 /// Returns text at the left end of `line`.
 fn caption(line: Rect, words: &str, color: Color) -> Shape {
-    Shape::label(line.at(2.0, line.height / 2.0), words, MIN_SIZE).anchor(Anchor::Start).fill(color)
+    Shape::centered_label(line.at(2.0, line.height / 2.0), words, MIN_FONT_SIZE)
+        .anchor(Anchor::Start)
+        .fill(color)
 }
 
 /// Returns the ballot and its color. Right after an adoption, the robot's own is struck out.
@@ -72,7 +74,7 @@ fn plan(view: &View<'_>, round: &Round, line: Rect) -> Vec<Item> {
     let number = round.ballot.number;
     let numbered = [format!("Ballot {number}"), number.to_string()];
     let title = if view.settings.is_paxos() {
-        first_fitting(&numbered, MIN_SIZE, line.width - SWATCH_WIDTH - 4.0)
+        first_fitting(&numbered, MIN_FONT_SIZE, line.width - SWATCH_WIDTH - 4.0)
     } else {
         "Proposes"
     };
@@ -100,11 +102,11 @@ fn reply_row(view: &View<'_>, round: &Round, acceptor: NodeId) -> Item {
     let outline = Shape::rect(frame, 6.0);
     let content = match reply(view, round, acceptor) {
         None if round.painted.is_some() => {
-            Item::of_text("spare", paint::label(frame, &["not needed"]).fill(Color::Soft))
+            Item::of_text("spare", paint::label(frame, &["not needed"]).fill(Color::SecondaryText))
         }
         None => Item::new("unknown", frame)
-            .shape(outline.hollow().stroke(Color::Edge, 1.3).dash(Dash::Dashed))
-            .shape(Shape::label(frame.center(), "?", 18.0).fill(Color::Soft)),
+            .shape(outline.hollow().stroke(Color::ThinLine, 1.3).dash(Dash::Dashed))
+            .shape(Shape::centered_label(frame.center(), "?", 18.0).fill(Color::SecondaryText)),
         Some(Reply { vote: None, .. }) => Item::new("empty", frame)
             .shape(outline.fill(Color::WALL))
             .shape(paint::label(frame, &["no color yet"])),
@@ -118,7 +120,7 @@ fn reply_row(view: &View<'_>, round: &Round, acceptor: NodeId) -> Item {
         }
     };
     let letter = code(acceptor).to_string();
-    Item::new(&letter, line).shape(caption(line, &letter, Color::Soft)).child(content)
+    Item::new(&letter, line).shape(caption(line, &letter, Color::SecondaryText)).child(content)
 }
 
 /// Returns a reply in the narrow room: a drop of its color, or a check mark if it has none.
@@ -126,8 +128,10 @@ fn reply_mark(view: &View<'_>, round: &Round, acceptor: NodeId) -> Item {
     let frame = reply_frame(view, round, acceptor);
     let center = frame.center();
     let (kind, shape) = match reply(view, round, acceptor) {
-        None if round.painted.is_some() => ("spare", paint::label(frame, &["−"]).fill(Color::Soft)),
-        None => ("unknown", paint::label(frame, &["?"]).fill(Color::Soft)),
+        None if round.painted.is_some() => {
+            ("spare", paint::label(frame, &["−"]).fill(Color::SecondaryText))
+        }
+        None => ("unknown", paint::label(frame, &["?"]).fill(Color::SecondaryText)),
         Some(Reply { vote: None, .. }) => ("empty", Sign::Check.shape(center, Color::Answer, 0.8)),
         Some(Reply { vote: Some(vote), .. }) => ("color", paint::droplet(center, vote.color)),
     };
@@ -140,12 +144,13 @@ fn band(view: &View<'_>, round: &Round, acceptor: NodeId) -> Option<Item> {
     let vote = reply(view, round, acceptor)?.vote;
     let lane = view.layout.lane(acceptor);
     let key = format!("quorum-{}-{}", person(robot), code(acceptor));
-    let band = |area, color| Item::new(key, area).shape(Shape::rect(area, 0.0).solid(color));
+    let band =
+        |area, color| Item::new(key, area).shape(Shape::rect(area, 0.0).fill_without_stroke(color));
     if let Some(report) = round.adopted.filter(|report| Some(*report) == vote) {
-        return Some(Item { opacity: 0.5, ..band(lane, coat(report.color)).backdrop() });
+        return Some(Item { opacity: 0.5, ..band(lane, coat(report.color)).into_backdrop() });
     }
     let half = view.layout.frame_on_side_of(robot, Rect { width: lane.width / 2.0, ..lane });
-    Some(band(half, crew_color(robot).tint()).backdrop())
+    Some(band(half, crew_color(robot).tint()).into_backdrop())
 }
 
 /// Returns the number of replies that the robot has and needs.

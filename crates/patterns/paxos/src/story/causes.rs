@@ -10,7 +10,7 @@ use crate::engine::ballot::Paint;
 use crate::engine::cast::{MIA, TOM, codes, person};
 use crate::engine::message::Note;
 use lesson::telling::PlannedCommand;
-use pieces::causes::{clause, outage};
+use pieces::causes::{obstacle_clause, outage};
 use sim::OpId;
 
 const DUEL: &str = "The robots duel: each new Prepare closes the other's ballot.";
@@ -28,7 +28,7 @@ pub(super) fn order_of<'r>(
 /// Returns a clause about the crash or the pause that has stopped the robot of `request`.
 fn stoppage(run: &Run, request: OpId, event: u32) -> Option<String> {
     let stop = outage(run.trace, request.node, order_of(run, request, event)?.due_event, event)?;
-    Some(clause(run, stop, event))
+    Some(obstacle_clause(run, stop, event))
 }
 
 /// Explains the color of a robot's half, and any earlier try.
@@ -74,8 +74,9 @@ fn why_stalled(run: &Run) -> Option<String> {
 
 /// Returns the start of Tom's first ballot, and the faults that have kept Mia's open until then.
 pub(super) fn stall(run: &Run) -> Option<(u32, String)> {
-    let (his, ()) =
-        run.first(0, |it| matches!(it, Note::Started(it, _) if it.number == 2).then_some(()))?;
+    let (his, ()) = run.find_note_from(0, |it| {
+        matches!(it, Note::Started(it, _) if it.number == 2).then_some(())
+    })?;
     let mia = Round::numbered(run.end, 1)?;
     let is_open = mia.painted.or(mia.abandoned).is_some_and(|end| end > his);
     let settings = &run.settings.0;

@@ -41,8 +41,8 @@ pub(crate) static STORY: Story<Paxos> =
         .suggested_experiments(&["no-overlap", "proposer-crashes", "majority-holds"]);
 
 const WORDS: &[ColoredWord] = &[
-    ColoredWord::node("Mia", crew_color(MIA), "M"),
-    ColoredWord::node("Tom", crew_color(TOM), "T"),
+    ColoredWord::for_node("Mia", crew_color(MIA), "M"),
+    ColoredWord::for_node("Tom", crew_color(TOM), "T"),
     ColoredWord::new("gold", ink(Paint::Gold)),
     ColoredWord::new("purple", ink(Paint::Purple)),
     ColoredWord::new("Purple", ink(Paint::Purple)),

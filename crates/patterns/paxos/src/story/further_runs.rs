@@ -26,7 +26,9 @@ pub(super) const FIRST_COLOR: Further<Paxos> = Further::new(
     keep_first,
 )
 .opening_with("This is a new run, in which acceptors keep their first color.")
-.scripts(&[|Paxos(settings)| (settings.n < 3).then(|| split_vote(settings).to_string())]);
+.with_script_overrides(&[|Paxos(settings)| {
+    (settings.n < 3).then(|| split_vote(settings).to_string())
+}]);
 
 pub(super) const BACKOFF: Further<Paxos> = Further::new(
     WITH_BACKOFF,

@@ -22,7 +22,7 @@ macro_rules! lone_vote {
 pub(super) const TWO_REPORTS: Further<Paxos> =
     Further::unplaced(MIA_PAINTS, "See what happens if reports differ", lone_vote!(), tell)
         .opening_with("This is a new run, in which some messages are lost.")
-        .scripts(&[script]);
+        .with_script_overrides(&[script]);
 
 const LOWEST_WINS: &str = concat!("off=highest&", lone_vote!(), "&note=chapter.3.lone-vote&at=38");
 

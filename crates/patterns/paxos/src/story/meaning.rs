@@ -8,10 +8,10 @@ use crate::engine::message::Message;
 use crate::engine::proposer::TIMEOUT;
 use crate::settings::Settings;
 use lesson::live::duration;
-use lesson::telling::Disturbance;
+use lesson::telling::FaultOrRepair;
 use sim::MessageFault;
 
-pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
+pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<String> {
     let settings = &run.settings.0;
     let has_disk = settings.is_on(Line::SavePromise) && settings.is_on(Line::SaveAccepted);
     let quorum = format!(
@@ -20,23 +20,23 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         settings.n
     );
     Some(match *fault {
-        Disturbance::Crash(id) if is_robot(id) => {
+        FaultOrRepair::Crash(id) if is_robot(id) => {
             "It forgets any unfinished proposal, but the acceptors keep their votes.".into()
         }
-        Disturbance::Crash(_) => format!(
+        FaultOrRepair::Crash(_) => format!(
             "It answers nothing more, but any reply that it has already sent can still count. \
              {quorum}"
         ),
-        Disturbance::Restart(id) if is_robot(id) => {
+        FaultOrRepair::Restart(id) if is_robot(id) => {
             "It can take a new proposal, but does not continue an earlier one.".into()
         }
-        Disturbance::Restart(_) if has_disk => {
+        FaultOrRepair::Restart(_) if has_disk => {
             "Its disk has kept any promise and vote, so it can join a quorum again.".into()
         }
-        Disturbance::Split(_) => {
+        FaultOrRepair::Split(_) => {
             format!("Only the acceptors on a robot's own side can reply to it. {quorum}")
         }
-        Disturbance::Message(index, kind) => {
+        FaultOrRepair::Message(index, kind) => {
             let message = *run.end.payloads.get(index)?;
             match kind {
                 MessageFault::Deliver => return None,

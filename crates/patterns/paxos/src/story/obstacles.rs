@@ -6,12 +6,12 @@ use crate::engine::cast::{acceptors, codes, is_robot};
 use crate::engine::message::Message;
 use lesson::kit::words::english_list;
 use lesson::run::trace;
-use lesson::telling::Obstacle;
+use lesson::telling::DeliveryObstacle;
 use pieces::causes::{connection_obstacle, is_cut_one_way, message_obstacle, messages};
 use sim::{NodeId, OpId, SortedSet};
 
 /// Acceptors, each with its latest obstacle.
-pub(super) struct Obstacles(Vec<(NodeId, Obstacle)>);
+pub(super) struct Obstacles(Vec<(NodeId, DeliveryObstacle)>);
 
 impl Obstacles {
     /// Returns the faults that have hit any try of `request` by `event`.
@@ -23,7 +23,7 @@ impl Obstacles {
     pub(crate) fn of_phase(run: &Run, round: &Round, event: u32) -> Obstacles {
         let phase = round.asked.filter(|asked| *asked < event).unwrap_or(0)..event;
         Obstacles::find(run, event, &|it, content| {
-            content.ballot() == round.ballot && phase.contains(&it.sent_by)
+            content.ballot() == round.ballot && phase.contains(&it.send_event)
         })
     }
 
@@ -37,10 +37,10 @@ impl Obstacles {
         let latest = |id: NodeId| {
             let own = all.iter().filter(|(it, _)| it.name.from == id || it.name.to == id);
             let mut hits = own.filter_map(|(it, _)| match message_obstacle(run, it, event)? {
-                Obstacle::Down(node) | Obstacle::Paused(node) if node != id => None,
+                DeliveryObstacle::Down(node) | DeliveryObstacle::Paused(node) if node != id => None,
                 // The loss makes no difference if the message could not have crossed anyway.
-                Obstacle::Lost(from, to) if run.is_cut_off(from, to, it.sent_by) => {
-                    Some(Obstacle::Cut(from, to))
+                DeliveryObstacle::Lost(from, to) if run.is_cut_off(from, to, it.send_event) => {
+                    Some(DeliveryObstacle::Cut(from, to))
                 }
                 obstacle => Some(obstacle),
             });
@@ -65,7 +65,7 @@ impl Obstacles {
                 continue;
             }
             let (way, verbs, state) = words;
-            let is_blocked = way.is_some() && matches!(obstacle, Obstacle::Cut(..));
+            let is_blocked = way.is_some() && matches!(obstacle, DeliveryObstacle::Cut(..));
             let number = usize::from(group.len() > 1 || is_blocked);
             let noun = way.map(|way| format!("{} {way} ", ["a message", "messages"][number]));
             let subject = noun.unwrap_or_default() + &codes(&group);
@@ -78,18 +78,24 @@ impl Obstacles {
 /// The direction if messages are the subject, the verb for one and for several, and the state.
 type Wording = (Option<&'static str>, [&'static str; 2], &'static str);
 
-fn wording(run: &Run, obstacle: Obstacle, event: u32) -> Wording {
+fn wording(run: &Run, obstacle: DeliveryObstacle, event: u32) -> Wording {
     let way = |to| Some(if is_robot(to) { "from" } else { "to" });
     let (way, lasts, state) = match obstacle {
-        Obstacle::Down(id) => (None, run.crash_or_pause(id, event) == Some(obstacle), "down"),
-        Obstacle::Paused(id) => (None, run.crash_or_pause(id, event) == Some(obstacle), "paused"),
-        Obstacle::SlowDisk(_) => (None, true, "slow"),
-        Obstacle::Cut(from, to) if is_cut_one_way(run.trace, from, to, event) => {
+        DeliveryObstacle::Down(id) => {
+            (None, run.crash_or_pause(id, event) == Some(obstacle), "down")
+        }
+        DeliveryObstacle::Paused(id) => {
+            (None, run.crash_or_pause(id, event) == Some(obstacle), "paused")
+        }
+        DeliveryObstacle::SlowDisk(_) => (None, true, "slow"),
+        DeliveryObstacle::Cut(from, to) if is_cut_one_way(run.trace, from, to, event) => {
             (way(to), true, "stopped by the cut")
         }
-        Obstacle::Cut(from, to) => (None, run.is_cut_off(from, to, event), "across the cut"),
-        Obstacle::Lost(_, to) => (way(to), true, "lost"),
-        Obstacle::Late(_, to) => (way(to), true, "delayed"),
+        DeliveryObstacle::Cut(from, to) => {
+            (None, run.is_cut_off(from, to, event), "across the cut")
+        }
+        DeliveryObstacle::Lost(_, to) => (way(to), true, "lost"),
+        DeliveryObstacle::Late(_, to) => (way(to), true, "delayed"),
     };
     (way, if lasts { ["is", "are"] } else { ["was", "were"] }, state)
 }

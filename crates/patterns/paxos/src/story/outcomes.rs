@@ -12,9 +12,9 @@ use crate::engine::message::Note;
 use crate::text::rules_off::RULES_OFF;
 use lesson::algorithm::LineEnum;
 use lesson::kit::words::{capitalize, english_list};
-use lesson::telling::{Obstacle, Outcome};
+use lesson::telling::{DeliveryObstacle, Outcome};
 use lesson::{Choice, pluralize};
-use pieces::causes::{clauses, with_wait_and_holdups};
+use pieces::causes::{obstacle_clauses, with_wait_and_holdups};
 use sim::{NodeId, Span};
 
 /// The change in a wait that Mia or Tom notices.
@@ -83,7 +83,7 @@ fn half(run: &Run, request: &Request) -> Option<Outcome> {
     let faults = Obstacles::of_request(run, request.id, request.ended).clause(run, request.ended);
     for holdup in &mut outcome.fault_delays {
         if let Some(faults) = &faults
-            && holdup.obstacle != Obstacle::Paused(request.id.node)
+            && holdup.obstacle != DeliveryObstacle::Paused(request.id.node)
         {
             holdup.sentence = format!("{name} waits longer for a quorum, because {faults}.");
         }
@@ -102,7 +102,8 @@ fn missed_command(run: &Run, robot: NodeId) -> Option<Outcome> {
 }
 
 fn lasting_pause(run: &Run, robot: NodeId) -> Option<String> {
-    let is_paused = run.crash_or_pause(robot, run.trace.last()) == Some(Obstacle::Paused(robot));
+    let is_paused =
+        run.crash_or_pause(robot, run.trace.last()) == Some(DeliveryObstacle::Paused(robot));
     is_paused.then(|| format!("{}'s robot stays paused, so it takes no step.", person(robot)))
 }
 
@@ -120,7 +121,7 @@ fn car(run: &Run) -> Outcome {
             (format!("half {color}"), format!("{name} never paints, so that half stays bare."))
         }
     };
-    let painted = run.events(|note| matches!(note, Note::Painted(_))).pop();
+    let painted = run.events_with_note(|note| matches!(note, Note::Painted(_))).pop();
     let event = painted.filter(|_| !car.halves.contains(&None)).unwrap_or(run.trace.last());
     let outcome = Outcome::new(event, format!("The car ends up {state}.")).because(cause);
     // An unfinished car can still be painted, but a ruined one cannot.
@@ -151,7 +152,7 @@ fn next_car(run: &Run) -> Outcome {
     let needed = run.settings.0.largest_quorum();
     let stops =
         Vec::from_iter(ROBOTS.into_iter().filter_map(|robot| run.crash_or_pause(robot, last)));
-    let stops = clauses(run, &stops, last);
+    let stops = obstacle_clauses(run, &stops, last);
     let [hers, his] = ROBOTS.map(|robot| Obstacles::at_end(run, robot));
     let (who, worst) = if hers.clause(run, last) == his.clause(run, last) {
         ("each robot", hers)

@@ -15,7 +15,7 @@ use crate::engine::commands::Command;
 use crate::story::script::DUEL;
 use claims::Claim;
 use lesson::link::Link;
-use lesson::{Check, CheckResult, Expected, Lesson};
+use lesson::{Check, CheckResult, ExpectedResult, Lesson};
 use sim::Checker;
 use sim::search::assert_symmetric;
 use testing::free_play::{self, Game};
@@ -53,8 +53,8 @@ fn every_model_check_ends_within_the_limit_of_a_browser() {
     for check in effort::thin(2, CHECKS.iter().copied().chain(of_rules)) {
         let checked = lesson().check(&check).advance(u32::MAX);
         let result = match checked.found {
-            Some(CheckResult::Holds) => Expected::Holds(checked.states),
-            Some(CheckResult::Broken(path)) => Expected::Breaks(path.moves.len()),
+            Some(CheckResult::Holds) => ExpectedResult::HoldsInStates(checked.states),
+            Some(CheckResult::Broken(path)) => ExpectedResult::BreaksInMoves(path.moves.len()),
             other => panic!("{}: {other:?}", check.params),
         };
         assert_eq!(result, check.expected, "{}", check.params);
@@ -66,7 +66,7 @@ fn every_model_check_ends_within_the_limit_of_a_browser() {
 fn the_proof_with_both_colors_reported_needs_the_highest_report() {
     let proof = lesson().check(&BOTH_REPORTED).advance(u32::MAX);
     assert!(matches!(proof.found, Some(CheckResult::Holds)));
-    assert_eq!(Expected::Holds(proof.states), BOTH_REPORTED.expected);
+    assert_eq!(ExpectedResult::HoldsInStates(proof.states), BOTH_REPORTED.expected);
     let check = Check { params: "backoff=on&off=highest", ..BOTH_REPORTED };
     assert!(matches!(lesson().check(&check).advance(u32::MAX).found, Some(CheckResult::Broken(_))));
 }
@@ -78,7 +78,7 @@ fn acceptors_are_interchangeable() {
         let values = Paxos::params().resolve(&Link::parse(&format!("paxos?{query}")).params).0;
         let commands = vec![(MIA, propose(Paint::Gold)), (TOM, propose(Paint::Purple))];
         let checker = Checker::new(Paxos::new(&values), commands);
-        assert_symmetric(Checker { states_max: 3_000, duplicates: 1, ..checker });
+        assert_symmetric(Checker { states_max: 3_000, max_duplicates: 1, ..checker });
     }
 }
 

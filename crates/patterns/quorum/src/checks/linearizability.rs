@@ -153,7 +153,7 @@ impl<'h> Access<'h> {
 
     fn operation(&self, intern: &mut impl FnMut(Vec<(Version, &'h str)>) -> u32) -> RegisterOp {
         let end = self.success().map(|(position, _)| position);
-        let (access, returned) = match self.read {
+        let (access, response) = match self.read {
             Some(copy) => {
                 let items = copy.items().iter().map(|it| (it.version, it.value.as_str()));
                 let result = intern(items.collect());
@@ -172,7 +172,7 @@ impl<'h> Access<'h> {
         Operation {
             call: Call { access, add: self.is_in_add.then_some(invocation_index) },
             invocation_index,
-            returned,
+            response,
         }
     }
 

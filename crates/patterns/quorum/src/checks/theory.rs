@@ -133,7 +133,7 @@ pub(crate) fn expected(quorum: &Quorum) -> Vec<TheoreticalMean> {
     if !plain {
         return Vec::new();
     }
-    let theory = |metric, mean, source| TheoreticalMean { metric, mean, source };
+    let theory = |metric, mean, derivation| TheoreticalMean { metric, mean, derivation };
     match quorum.contact {
         Contact::Quorum => {
             let fresh = 1.0 - miss_probability(quorum.n, quorum.r, quorum.w);
@@ -141,11 +141,11 @@ pub(crate) fn expected(quorum: &Quorum) -> Vec<TheoreticalMean> {
         }
         Contact::All => {
             let Means { fresh, read_ms, write_ms } = wars_means(quorum, after, WARS_SAMPLES);
-            let source = text::WARS;
+            let derivation = text::WARS;
             vec![
-                theory("fresh", fresh, source),
-                theory("read_latency_ms", read_ms, source),
-                theory("write_latency_ms", write_ms, source),
+                theory("fresh", fresh, derivation),
+                theory("read_latency_ms", read_ms, derivation),
+                theory("write_latency_ms", write_ms, derivation),
             ]
         }
     }

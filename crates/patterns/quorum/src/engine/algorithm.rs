@@ -93,7 +93,7 @@ const TWO_WRITES: &[&str] = &["write.A.latex", "write.A.iodine"];
 /// setting, so the order must never change.
 pub(crate) static RULES: [Rule; 14] = [
     Rule {
-        on: Some(("write_back", "on")),
+        enabling_setting: Some(("write_back", "on")),
         ..rule(
             "ask-first",
             LINEARIZABLE,
@@ -127,7 +127,7 @@ pub(crate) static RULES: [Rule; 14] = [
         )
     },
     Rule {
-        on: Some(("handoff", "hints")),
+        enabling_setting: Some(("handoff", "hints")),
         ..rule(
             "keep-hint",
             CONVERGED,
@@ -171,7 +171,7 @@ pub(crate) static RULES: [Rule; 14] = [
         )
     },
     Rule {
-        on: Some(("write_back", "on")),
+        enabling_setting: Some(("write_back", "on")),
         ..rule(
             "write-back",
             LINEARIZABLE,
@@ -197,7 +197,7 @@ pub(crate) static RULES: [Rule; 14] = [
         check: shortest_violation(
             "n=3&off=count-once",
             WRITE,
-            Bounds { duplicates: 1, ..Bounds::NO_FAULTS_OR_TIMERS },
+            Bounds { max_duplicates: 1, ..Bounds::NO_FAULTS_OR_TIMERS },
             DURABLE,
             5,
         ),
@@ -256,7 +256,7 @@ pub(crate) static RULES: [Rule; 14] = [
         )
     },
     Rule {
-        on: Some(("anti_entropy", "40ms")),
+        enabling_setting: Some(("anti_entropy", "40ms")),
         ..rule(
             "compare",
             CONVERGED,

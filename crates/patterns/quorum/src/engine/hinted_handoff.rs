@@ -100,7 +100,7 @@ pub(crate) fn hint_ack(copy: &Copy) -> Message {
 
 /// Whether this step keeps a hint that earlier releases dropped with an undelivered sibling.
 pub(crate) fn keeps_undelivered_sibling(now: &Moment<'_, Quorum>) -> bool {
-    let Some((owner, keeper, Message::Replayed { version, .. })) = now.arrived() else {
+    let Some((owner, keeper, Message::Replayed { version, .. })) = now.delivered_message() else {
         return false;
     };
     let hint = now.world.node(keeper).hints.get(&owner);

@@ -8,7 +8,7 @@ use super::{READ, SceneContext, WRITE};
 use crate::engine::chart;
 use crate::engine::record::{Copy, clinic as name, letter};
 use crate::text::names::entry_count;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, things};
 use lesson::run::trace::FaultIntervalKind;
 use sim::{NodeId, Status};
@@ -37,12 +37,12 @@ pub(super) fn clinic(ctx: &SceneContext<'_>, id: NodeId) -> Item {
         let gable = (middle - 12.0).min(24.0);
         let half = [(0.0, roof), (11.0, 22.0), (middle - gable, 22.0), (middle, 0.0)];
         let label = first_fitting(&[name(id), letter(id.0).to_string()], (width - 16.0) * 0.9);
-        let title = Shape::label(frame.at(middle, 35.0), label, 15.0).fill(ink);
+        let title = Shape::centered_label(frame.at(middle, 35.0), label, 15.0).fill(ink);
         (half.to_vec(), [emblem(frame.at(middle, 15.0)), title])
     } else {
         let label = if width >= 90.0 { name(id) } else { letter(id.0).to_string() };
         let sign = emblem(frame.at(middle - 3.0 - text::width(&label, 14.0) / 2.0, 15.5));
-        let title = Shape::label(frame.at(middle + 6.0, 15.5), label, 14.0).fill(ink);
+        let title = Shape::centered_label(frame.at(middle + 6.0, 15.5), label, 14.0).fill(ink);
         (vec![(0.0, roof), (3.0, 7.0), (middle, 0.0)], [sign, title])
     };
     let side = named_side(ctx, id);
@@ -63,7 +63,10 @@ pub(super) fn clinic(ctx: &SceneContext<'_>, id: NodeId) -> Item {
         Some((word, ..)) => {
             let short = if status == Status::Down { "off" } else { "idle" };
             let label = first_fitting(&[word.to_string(), short.to_string()], walls.width - 2.0);
-            vec![Item::of_text(word, Shape::label(walls.center(), label, MIN_SIZE).fill(ink))]
+            vec![Item::of_text(
+                word,
+                Shape::centered_label(walls.center(), label, MIN_FONT_SIZE).fill(ink),
+            )]
         }
         None => interior(ctx, id, walls),
     };
@@ -76,10 +79,10 @@ fn side_title(id: NodeId, side: u16, walls: Rect) -> Shape {
     let number = side + 1;
     let wordings =
         [format!("{letter}: side {number}"), format!("{letter}:{number}"), letter.to_string()];
-    Shape::label(
+    Shape::centered_label(
         walls.at(walls.width / 2.0, -10.0),
         first_fitting(&wordings, walls.width),
-        MIN_SIZE,
+        MIN_FONT_SIZE,
     )
 }
 
@@ -93,7 +96,7 @@ fn interior(ctx: &SceneContext<'_>, id: NodeId, walls: Rect) -> Vec<Item> {
     let entrance = Item::new("entrance", entrance).shapes([
         Shape::rect(entrance.sub_rect(0.0, 0.0, 20.0, 16.0), 2.0).fill(Color::Request.tint()),
         Shape::rect(entrance.sub_rect(0.0, 24.0, 20.0, 36.0), 0.0).fill(Color::WOOD),
-        Shape::circle(entrance.at(5.0, 43.0), 1.3).solid(Color::Ink),
+        Shape::circle(entrance.at(5.0, 43.0), 1.3).fill_without_stroke(Color::Ink),
     ]);
     vec![clipboard(ctx, id, walls.sub_rect(5.0, 11.0, 100.0, 52.0)), entrance]
 }
@@ -161,7 +164,7 @@ fn clipboard(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
         _ if !ctx.lesson.is_replica(id) && !hints.is_empty() => Color::Warn,
         _ if second_write == Some(copy.newest()) => READ,
         copy if is_current(ctx, copy) => WRITE,
-        _ => Color::Soft,
+        _ => Color::SecondaryText,
     };
     let max_width = frame.width - 4.0;
     let (value, version) = if ctx.lesson.is_replica(id) {
@@ -189,11 +192,11 @@ fn clipboard(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
     let value = if frame.height < TWO_LINES { String::new() } else { value };
     let is_allergy = color == WRITE && !chart::has_chart(copy);
     let has_alert =
-        is_allergy && !value.is_empty() && text::width(&value, MIN_SIZE) + 20.0 < max_width;
+        is_allergy && !value.is_empty() && text::width(&value, MIN_FONT_SIZE) + 20.0 < max_width;
     let (middle, shift) = (frame.width / 2.0, if has_alert { 9.0 } else { 0.0 });
     let (center, pitch) = (frame.height / 2.0 + 2.5, if value.is_empty() { 0.0 } else { 9.0 });
-    let alert = frame.at(middle - text::width(&value, MIN_SIZE) / 2.0 - 1.0, center - pitch);
-    let ink = if color == Color::Soft { Color::Ink } else { color };
+    let alert = frame.at(middle - text::width(&value, MIN_FONT_SIZE) / 2.0 - 1.0, center - pitch);
+    let ink = if color == Color::SecondaryText { Color::Ink } else { color };
     let clip = (frame.width * 0.3).min(26.0);
     let sibling = Shape::rect(frame.sub_rect(3.0, 3.0, frame.width, frame.height), 5.0);
     Item::new("chart", frame)
@@ -202,8 +205,10 @@ fn clipboard(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
             Shape::rect(frame, 5.0).tinted(color).stroke(color, 1.4),
             Shape::rect(frame.sub_rect(middle - clip / 2.0, -4.0, clip, 8.0), 3.0)
                 .fill(Color::METAL),
-            Shape::label(frame.at(middle + shift, center - pitch), value, MIN_SIZE).fill(ink),
-            Shape::label(frame.at(middle, center + pitch), version, MIN_SIZE).fill(color),
+            Shape::centered_label(frame.at(middle + shift, center - pitch), value, MIN_FONT_SIZE)
+                .fill(ink),
+            Shape::centered_label(frame.at(middle, center + pitch), version, MIN_FONT_SIZE)
+                .fill(color),
         ])
         .children(has_alert.then(|| {
             let sign = Sign::Alert.shape(alert, color, 0.75);

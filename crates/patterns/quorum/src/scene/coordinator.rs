@@ -9,7 +9,7 @@ use super::{SceneContext, color};
 use crate::engine::algorithm::Line;
 use crate::engine::message::OpKind;
 use crate::engine::record::{clinic, letter};
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Color, Dash, Item, Point, Rect, Room, Shape, things};
 use sim::{NodeId, Status};
 
@@ -55,12 +55,15 @@ pub(super) fn coordinator(ctx: &SceneContext<'_>, side: OpKind, key: &str) -> It
     };
     let item = item.children(match note {
         Some(note) => {
-            vec![Item::of_text(note, Shape::label(body.center(), note, 14.0).fill(Color::Soft))]
+            vec![Item::of_text(
+                note,
+                Shape::centered_label(body.center(), note, 14.0).fill(Color::SecondaryText),
+            )]
         }
         None => reply_counter(ctx, side, body),
     });
     match node {
-        Some(node) => item.part_of(node),
+        Some(node) => item.with_click_node(node),
         None => item,
     }
 }
@@ -129,19 +132,24 @@ fn reply_counter(ctx: &SceneContext<'_>, side: OpKind, body: Rect) -> Vec<Item> 
         _ => format!("Has {received}, needs {needs}"),
     };
     let ink = if request.is_some_and(Request::has_failed) { Color::Bad } else { Color::Ink };
-    let tally = Shape::label(body.at(body.width / 2.0, 14.0), tally, 14.0).fill(ink);
+    let tally = Shape::centered_label(body.at(body.width / 2.0, 14.0), tally, 14.0).fill(ink);
     let pip = |index: u16| {
         let center = slot(body, index, needs);
         let ring = Shape::circle(center, 11.0);
         let (key, shapes) = match counted.get(usize::from(index)) {
             Some((from, _)) => {
                 let name = letter(from.0).to_string();
-                let label = Shape::label(center, &name, MIN_SIZE).fill(Color::TextOnFill);
-                (format!("{several}-{index}-{name}"), vec![ring.solid(color(side)), label])
+                let label =
+                    Shape::centered_label(center, &name, MIN_FONT_SIZE).fill(Color::TextOnFill);
+                (
+                    format!("{several}-{index}-{name}"),
+                    vec![ring.fill_without_stroke(color(side)), label],
+                )
             }
             None => {
-                let ring = ring.hollow().stroke(Color::Soft, 1.3).dash(Dash::Dashed);
-                let label = Shape::label(center, "?", MIN_SIZE).fill(Color::Soft);
+                let ring = ring.hollow().stroke(Color::SecondaryText, 1.3).dash(Dash::Dashed);
+                let label =
+                    Shape::centered_label(center, "?", MIN_FONT_SIZE).fill(Color::SecondaryText);
                 (format!("{several}-{index}"), vec![ring, label])
             }
         };
@@ -151,7 +159,7 @@ fn reply_counter(ctx: &SceneContext<'_>, side: OpKind, body: Rect) -> Vec<Item> 
     let warning = is_at_risk.then(|| {
         let frame = body.grown(-3.0);
         let panel = Shape::rect(frame, 8.0).tinted(Color::Warn).stroke(Color::Warn, 2.0);
-        Item::new("warning", frame).shape(panel).backdrop()
+        Item::new("warning", frame).shape(panel).into_backdrop()
     });
     warning.into_iter().chain([Item::of_text(several, tally)]).chain((0..needs).map(pip)).collect()
 }

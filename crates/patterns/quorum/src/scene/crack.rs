@@ -40,7 +40,7 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
             continue;
         }
         let frame = ctx.layout.clinic(left);
-        let is_live = ctx.shot.has_cue(lesson::live::CUE);
+        let is_live = ctx.shot.has_cue(lesson::live::LIVE_SCENE_CUE);
         let x = (frame.right() + ctx.layout.clinic(right).x) / 2.0;
         if is_live && items.is_empty() && ctx.layout.room != Room::Presenting {
             let center = Point::new(x, frame.y - 16.0);
@@ -56,7 +56,7 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
         };
         let line = Shape::line(&(0..=14).map(corner).collect::<Vec<_>>()).stroke(Color::Bad, 3.0);
         let bounds = Rect::new(x - 4.0, top, 8.0, bottom - top);
-        items.push(Item::new(format!("cut-crack-{}", right.0), bounds).shape(line).backdrop());
+        items.push(Item::new(format!("cut-crack-{}", right.0), bounds).shape(line).into_backdrop());
     }
     items
 }

@@ -11,7 +11,7 @@ use crate::engine::chart::{self, ChartEntry};
 use crate::engine::message::OpKind;
 use crate::engine::record::{Copy, clinic};
 use crate::text::names::entry_count;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::things::{self, Mood, Outfit, Tail};
 use lesson::draw::{Color, Item, Point, Rect, Room, Shape};
 
@@ -86,9 +86,10 @@ pub(super) fn items(ctx: &SceneContext<'_>, side: OpKind) -> Vec<Item> {
 /// Names the clinic of a doctor's latest request, below her name.
 fn clinic_label(ctx: &SceneContext<'_>, side: OpKind, doctor: &Item) -> Option<Item> {
     let caption = format!("at {}", clinic(ctx.requests.clinic(side)?));
-    let margin = text::width(&caption, MIN_SIZE) / 2.0 + 2.0;
+    let margin = text::width(&caption, MIN_FONT_SIZE) / 2.0 + 2.0;
     let x = doctor.bounds.center().x.max(margin).min(ctx.layout.room.area().width - margin);
-    let label = Shape::label(Point::new(x, doctor.bounds.bottom() + 10.0), caption, MIN_SIZE);
+    let label =
+        Shape::centered_label(Point::new(x, doctor.bounds.bottom() + 10.0), caption, MIN_FONT_SIZE);
     Some(Item::of_text(format!("{}-place", doctor.key), label.fill(color(side))))
 }
 

@@ -5,7 +5,7 @@ use super::SceneContext;
 use super::labels::shortened;
 use crate::engine::chart::{self, ChartEntry};
 use crate::text::names::entry_count;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::things::{self, Tail};
 use lesson::draw::{Color, Item, Rect, Shape};
 
@@ -48,11 +48,12 @@ impl<'s> Listing<'s> {
         let missing = self.missing.iter().map(|entry| (entry, Color::Bad));
         let all = missing.chain(self.shown.iter().map(|entry| (entry, Color::Ink))).take(listed);
         let labeled = all.map(|(entry, ink)| {
-            let fits = |full: &String| text::width(full, MIN_SIZE) < width - 2.0;
+            let fits = |full: &String| text::width(full, MIN_FONT_SIZE) < width - 2.0;
             let full = Some(entry.to_string()).filter(|full| (!is_row || count == 1) && fits(full));
             (full.unwrap_or_else(|| shortened(entry.text, width - 4.0)), ink)
         });
-        let rest = (total > listed).then(|| (format!("{} more", total - listed), Color::Soft));
+        let rest =
+            (total > listed).then(|| (format!("{} more", total - listed), Color::SecondaryText));
         let lines = if is_row { 1 } else { count };
         let color = if self.missing.is_empty() { Color::Answer } else { Color::Bad };
         let slot = slot.sub_rect(0.0, 0.0, slot.width, slot.height.max(14.0 + LINE * lines as f64));
@@ -61,9 +62,10 @@ impl<'s> Listing<'s> {
         for (index, (label, ink)) in labeled.chain(rest).enumerate() {
             let offset = index as f64 - (count - 1) as f64 / 2.0;
             let (x, y) = if is_row { (offset * width, 0.0) } else { (0.0, offset * LINE) };
-            let (center, half) = (slot.center().offset(x, y), text::width(&label, MIN_SIZE) / 2.0);
+            let (center, half) =
+                (slot.center().offset(x, y), text::width(&label, MIN_FONT_SIZE) / 2.0);
             let strike = Shape::line(&[center.offset(-half, 1.0), center.offset(half, 1.0)]);
-            bubble.shapes.push(Shape::label(center, label, MIN_SIZE).fill(ink));
+            bubble.shapes.push(Shape::centered_label(center, label, MIN_FONT_SIZE).fill(ink));
             bubble.shapes.extend((ink == Color::Bad).then(|| strike.stroke(ink, 1.2)));
         }
         bubble

@@ -13,7 +13,7 @@ use super::{READ, SceneContext, WRITE, repair};
 use crate::Handoff;
 use crate::engine::message::{Message, OpKind};
 use crate::engine::record::{Copy, letter};
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
 use lesson::kit::words::pluralize;
 use sim::{NodeId, SortedSet, Status};
@@ -157,47 +157,50 @@ fn row(ctx: &SceneContext<'_>, index: usize, row: &Row<'_>) -> Item {
             _ if is_write_back(ctx, row) && is_member(ctx, row, id) => {
                 let version = labels::short_version(ctx.copy(id));
                 let wordings = vec![format!("stored {version}"), version];
-                ("written", outline.solid(row.color), wordings, Color::TextOnFill)
+                ("written", outline.fill_without_stroke(row.color), wordings, Color::TextOnFill)
             }
             Some((_, copy)) if !is_write_back(ctx, row) => {
                 let owners = row.request.into_iter().flat_map(|it| it.replaced_by(id)).collect();
                 let mut wordings = read_labels(ctx, row, id, copy.as_ref());
                 wordings.extend(reply_labels(copy.as_ref(), &owners));
-                ("counted", outline.solid(row.color), wordings, Color::TextOnFill)
+                ("counted", outline.fill_without_stroke(row.color), wordings, Color::TextOnFill)
             }
             _ if is_write_back(ctx, row)
                 && row.request.is_some_and(|it| it.written_back.contains(&id)) =>
             {
-                let outline = outline.hollow().stroke(Color::Edge, 1.2).dash(Dash::Dashed);
+                let outline = outline.hollow().stroke(Color::ThinLine, 1.2).dash(Dash::Dashed);
                 ("late", outline, vec!["stored, late ACK".into(), "late".into()], row.color)
             }
             _ if !gap.is_empty() => {
                 ("gap", outline.tinted(Color::Bad).dash(Dash::Dashed), gap, Color::Bad)
             }
             _ => {
-                let outline = outline.hollow().stroke(Color::Edge, 1.2).dash(Dash::Dashed);
+                let outline = outline.hollow().stroke(Color::ThinLine, 1.2).dash(Dash::Dashed);
                 let read = row.request.filter(|_| row.color == READ);
                 match read.and_then(|it| repair::reply(ctx, it, id)).map(labels::short_version) {
                     Some(it) => {
                         let wordings = vec![format!("late reply: {it}"), format!("late {it}"), it];
                         ("late", outline, wordings, row.color)
                     }
-                    None => ("empty", outline, Vec::new(), Color::Soft),
+                    None => ("empty", outline, Vec::new(), Color::SecondaryText),
                 }
             }
         };
-        let label =
-            Shape::label(frame.center(), first_fitting(&wordings, frame.width - 6.0), MIN_SIZE);
+        let label = Shape::centered_label(
+            frame.center(),
+            first_fitting(&wordings, frame.width - 6.0),
+            MIN_FONT_SIZE,
+        );
         Item::new(format!("{}-{state}", letter(id.0)), frame).shapes([outline, label.fill(ink)])
     };
     let mut cells: Vec<Item> = ctx.nodes().map(cell).collect();
     if ctx.layout.has_row_titles() {
         let first = cells[0].bounds;
-        let (gap, size) = if ctx.layout.is_wide() { (16.0, 14.0) } else { (6.0, MIN_SIZE) };
+        let (gap, size) = if ctx.layout.is_wide() { (16.0, 14.0) } else { (6.0, MIN_FONT_SIZE) };
         let first_word = row.title.split(' ').next().unwrap_or_default();
         let wordings = [row.title, first_word];
         let title = text::first_fitting(&wordings, size, first.x - gap);
-        let title = Shape::label(first.at(-gap, first.height / 2.0), title, size);
+        let title = Shape::centered_label(first.at(-gap, first.height / 2.0), title, size);
         cells.push(Item::of_text(row.title, title.anchor(Anchor::End).fill(row.color)));
     }
     let bounds = cells.iter().map(|cell| cell.bounds).reduce(Rect::union).unwrap_or_default();
@@ -260,7 +263,7 @@ fn overlaps(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
         let margin = if ctx.layout.room == Room::Wide && rows.len() == 2 { 4.0 } else { 2.5 };
         let bounds = top.union(ctx.layout.cell(id, at + 1)).grown(margin);
         let shape = Shape::rect(bounds, 9.0).tinted(Color::Answer).stroke(Color::Answer, 2.2);
-        Item::new(format!("overlap-{}", letter(id.0)), bounds).shape(shape).backdrop()
+        Item::new(format!("overlap-{}", letter(id.0)), bounds).shape(shape).into_backdrop()
     };
     in_both(ctx, rows).unwrap_or_default().into_iter().map(frame).collect()
 }
@@ -278,7 +281,7 @@ fn separate_quorums(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
             let bounds = clinics.union(ctx.layout.cell(*last, 1)).grown(margin);
             let shape = Shape::rect(bounds, 9.0).tinted(row.color).stroke(row.color, 2.2);
             let key = format!("apart-{}", letter(first.0));
-            frames.push(Item::new(key, bounds).shape(shape).backdrop());
+            frames.push(Item::new(key, bounds).shape(shape).into_backdrop());
         }
     }
     frames
@@ -302,7 +305,9 @@ fn write_status(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     Some(match ctx.layout.room {
         Room::Wide => things::chip(&key, center.offset(0.0, 6.0), long, color, Some(sign)),
         Room::Presenting => things::chip(&key, center.offset(0.0, 8.0), long, color, None),
-        Room::Narrow => Item::of_text(key, Shape::label(center, short, MIN_SIZE).fill(color)),
+        Room::Narrow => {
+            Item::of_text(key, Shape::centered_label(center, short, MIN_FONT_SIZE).fill(color))
+        }
     })
 }
 
@@ -325,6 +330,7 @@ fn legend(ctx: &SceneContext<'_>) -> Option<Item> {
         Room::Wide => (Point::new(520.0, 424.0), 800.0),
         Room::Presenting => (Point::new(432.0, 340.0), 600.0),
     };
-    let text = Shape::label(center, first_fitting(wordings, max_width), MIN_SIZE).fill(Color::Soft);
+    let text = Shape::centered_label(center, first_fitting(wordings, max_width), MIN_FONT_SIZE)
+        .fill(Color::SecondaryText);
     Some(Item::of_text("legend", text))
 }

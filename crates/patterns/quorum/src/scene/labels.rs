@@ -3,7 +3,7 @@
 use crate::engine::chart;
 use crate::engine::record::{Copy, INITIAL_VERSION, letter};
 use crate::text::names::entry_count;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::kit::words::english_list;
 use sim::NodeId;
 
@@ -67,7 +67,7 @@ pub(super) fn shortened(label: &str, max_width: f64) -> String {
     let cuts = cuts.map(|(at, _)| format!("{}…", &label[..at]));
     let initial = label.chars().next().map(String::from);
     let mut wordings = std::iter::once(label.to_string()).chain(cuts).chain(initial);
-    wordings.find(|it| text::width(it, MIN_SIZE) <= max_width).unwrap_or_default()
+    wordings.find(|it| text::width(it, MIN_FONT_SIZE) <= max_width).unwrap_or_default()
 }
 
 /// Returns the first wording that fits in `max_width`, or an empty string. Users can enter any text
@@ -75,7 +75,7 @@ pub(super) fn shortened(label: &str, max_width: f64) -> String {
 pub(super) fn first_fitting(wordings: &[String], max_width: f64) -> String {
     wordings
         .iter()
-        .find(|label| text::width(label, MIN_SIZE) <= max_width)
+        .find(|label| text::width(label, MIN_FONT_SIZE) <= max_width)
         .cloned()
         .unwrap_or_default()
 }

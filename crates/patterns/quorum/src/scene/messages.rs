@@ -22,7 +22,7 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
     for id in ctx.nodes() {
         let (key, track) = (format!("track-{side:?}-{}", id.0), ctx.layout.to_clinic(side, id));
         if ctx.shot.is_cut(request.op.node, id) {
-            scene.add_cut(&key, &track);
+            scene.add_cut_link(&key, &track);
         } else if request.has_reply_from(id) {
             scene.add(track.solid_item(key, color(side)));
         } else if ctx.lesson.is_replica(id) {
@@ -71,7 +71,7 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
         if is_obsolete(ctx, delivery, sent.message) {
             let has_label = !ctx.layout.has_two_lanes && is_latest(ctx, sent.message);
             content = if has_label {
-                content.colored(Color::Soft)
+                content.colored(Color::SecondaryText)
             } else {
                 CapsuleContent { color: content.color, ..CapsuleContent::default() }
             };

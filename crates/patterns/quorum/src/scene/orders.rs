@@ -19,7 +19,7 @@ pub(super) struct Untaken {
 
 /// Returns a doctor's orders by time. In free play, the feed tells what becomes of them.
 fn orders<'s>(shot: &Shot<'s, Quorum>, side: OpKind) -> Vec<Order<'s>> {
-    if shot.has_cue(live::CUE) || shot.trace.fault_intervals.is_empty() {
+    if shot.has_cue(live::LIVE_SCENE_CUE) || shot.trace.fault_intervals.is_empty() {
         return Vec::new();
     }
     let mut all = Order::all_by_time(shot.trace);

@@ -5,7 +5,7 @@ use super::labels::{allergies, capitalized};
 use super::requests::Requests;
 use crate::Quorum;
 use lesson::Shot;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::things::{self, Mood, Outfit, Tail};
 use lesson::draw::{Color, Geometry, Item, Point, Rect, Shape, Sign};
 
@@ -17,7 +17,7 @@ pub(crate) fn poster(lesson: &Quorum, shot: &Shot<'_, Quorum>) -> Vec<Item> {
     let slot = Rect::new(120.0, 26.0, 174.0, 56.0);
     let mut items = vec![doctor(), things::bubble("speech", slot, &text, Color::Ink, Tail::Left)];
     if read.missed_write(lesson, shot).is_some() {
-        let text = Shape::text(Point::new(144.0, 109.0), "The patient is allergic", MIN_SIZE);
+        let text = Shape::text(Point::new(144.0, 109.0), "The patient is allergic", MIN_FONT_SIZE);
         items.push(Item::new("warning", Rect::new(120.0, 94.0, 186.0, 22.0)).shapes([
             Sign::Alert.shape(Point::new(130.0, 104.0), Color::Bad, 0.85),
             text.bold().fill(Color::Bad),

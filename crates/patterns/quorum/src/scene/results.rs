@@ -56,14 +56,18 @@ pub(super) fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
     let line = |index: usize, label: String, color: Color| {
         let cell = ctx.layout.cell(last, index);
         let free = ctx.layout.room.area().width - cell.right() - 18.0;
-        let text = Shape::label(cell.at(cell.width + 14.0, cell.height / 2.0), label, 16.0);
-        Item::of_text(format!("result-{index}"), text.anchor(Anchor::Start).fit(free).fill(color))
+        let text =
+            Shape::centered_label(cell.at(cell.width + 14.0, cell.height / 2.0), label, 16.0);
+        Item::of_text(
+            format!("result-{index}"),
+            text.anchor(Anchor::Start).shrink_text_to_fit(free).fill(color),
+        )
     };
     let narrow_y = if ctx.layout.has_readable_charts() { 304.0 } else { 293.0 };
     let below = |label: String, color: Color| {
         Item::of_text(
             "result-0",
-            Shape::label(Point::new(180.0, narrow_y), label, 14.0).fill(color),
+            Shape::centered_label(Point::new(180.0, narrow_y), label, 14.0).fill(color),
         )
     };
     if ctx.requests.has_two_writers {
@@ -130,7 +134,7 @@ pub(super) fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
         } else if index > 1 && has_seen_write {
             Color::Bad
         } else {
-            Color::Soft
+            Color::SecondaryText
         };
         Some(line(index, first_fitting(&wordings, MAX_WIDTH), color))
     });

@@ -5,7 +5,7 @@
 use super::{READ, SceneContext, WRITE};
 use crate::Quorum;
 use crate::engine::message::OpKind;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Color, Item, Point, Room, Shape, Sign, things};
 use sim::NodeId;
 
@@ -24,7 +24,10 @@ pub(super) fn trade_off(ctx: &SceneContext<'_>) -> Item {
             things::chip(&label, center, &label, color, None)
         } else {
             let center = Point::new(area.center().x, 302.5 + side * 8.5);
-            Item::of_text(label.clone(), Shape::label(center, label, MIN_SIZE).fill(color))
+            Item::of_text(
+                label.clone(),
+                Shape::centered_label(center, label, MIN_FONT_SIZE).fill(color),
+            )
         }
     });
     Item::new("trade-off", usual.bounds.union(fast.bounds)).children([usual, fast])

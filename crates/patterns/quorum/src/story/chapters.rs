@@ -45,10 +45,10 @@ pub(crate) static STORY: Story<Quorum> =
             ColoredWord::new("both", Color::Answer),
             ColoredWord::new("crashed", Color::Bad),
             ColoredWord::new("“No allergies”", Color::Bad),
-            ColoredWord::node("Clinic A", Color::Ink, "A"),
-            ColoredWord::node("Clinic B", Color::Ink, "B"),
-            ColoredWord::node("Clinic D", Color::Ink, "D"),
-            ColoredWord::node("Clinic E", Color::Ink, "E"),
+            ColoredWord::for_node("Clinic A", Color::Ink, "A"),
+            ColoredWord::for_node("Clinic B", Color::Ink, "B"),
+            ColoredWord::for_node("Clinic D", Color::Ink, "D"),
+            ColoredWord::for_node("Clinic E", Color::Ink, "E"),
         ])
         .fast_forwarding(&[
             ("choose-quorums", 0..11, "a read needs only one reply"),

@@ -6,14 +6,14 @@ use super::phrases::{counted, no_quorum, replies, spelled};
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
 use crate::{Contact, Handoff, Quorum};
-use lesson::telling::Disturbance;
+use lesson::telling::FaultOrRepair;
 use sim::MessageFault;
 
-pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
+pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<String> {
     let is_clinic = |id| Clinics::all(run).has(id);
     let is_durable = run.settings.is_enabled(Line::SaveFirst);
     let mut text = match *fault {
-        Disturbance::Message(index, kind) => {
+        FaultOrRepair::Message(index, kind) => {
             let message = run.end.payloads.get(index)?;
             return match kind {
                 MessageFault::Deliver => None,
@@ -26,27 +26,27 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
                 _ => missing(run.settings, message),
             };
         }
-        Disturbance::Crash(id) | Disturbance::Restart(id) if !is_clinic(id) => return None,
-        Disturbance::Crash(_) if is_durable => {
+        FaultOrRepair::Crash(id) | FaultOrRepair::Restart(id) if !is_clinic(id) => return None,
+        FaultOrRepair::Crash(_) if is_durable => {
             "A crashed clinic answers nothing more, but its chart is safe on its disk. Any \
              message that it has already sent can still arrive."
                 .to_string()
         }
-        Disturbance::Crash(_) => {
+        FaultOrRepair::Crash(_) => {
             "A crashed clinic answers nothing. With a rule off, it also loses its chart.".into()
         }
-        Disturbance::Restart(_) if is_durable => {
+        FaultOrRepair::Restart(_) if is_durable => {
             "The clinic answers again with the chart on its disk, which lacks any write that it \
              has missed."
                 .to_string()
         }
-        Disturbance::Split(_) if run.settings.handoff == Handoff::Sloppy => format!(
+        FaultOrRepair::Split(_) if run.settings.handoff == Handoff::Sloppy => format!(
             "A doctor now reaches only her side of the cut. A write needs {} from clinics or \
              stand-ins, and a read needs {}.",
             counted(run.settings.w, "ACK"),
             counted(run.settings.r, "clinic")
         ),
-        Disturbance::Split(_) => format!(
+        FaultOrRepair::Split(_) => format!(
             "A doctor now reaches only the clinics on her side of the cut. A write \
              needs {}, and a read needs {}.",
             counted(run.settings.w, "clinic"),
@@ -54,7 +54,7 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         ),
         _ => return None,
     };
-    if let Disturbance::Crash(id) = *fault
+    if let FaultOrRepair::Crash(id) = *fault
         && Order::all(run, &Request::all(run)).iter().any(|order| order.clinic == id)
     {
         text += " The coordinator that handles a doctor’s requests there stops too.";

@@ -24,8 +24,12 @@ pub(super) fn conditional_lines(quorum: &Quorum) -> Vec<(u32, String)> {
     let mut lines = Vec::new();
     for (line, cue) in (1..).zip(script(quorum)) {
         let (verb, clinic) = match cue {
-            Cue::Once(.., Intervention::Command(clinic, Command::Read)) => ("read", clinic),
-            Cue::Once(.., Intervention::Fault(Fault::Restart(clinic))) => ("restart", clinic),
+            Cue::AfterCondition(.., Intervention::Command(clinic, Command::Read)) => {
+                ("read", clinic)
+            }
+            Cue::AfterCondition(.., Intervention::Fault(Fault::Restart(clinic))) => {
+                ("restart", clinic)
+            }
             _ => continue,
         };
         lines.push((line, format!("{verb}.{}", letter(clinic.0))));
@@ -74,18 +78,18 @@ fn scenario(quorum: &Quorum) -> Vec<Cue<Quorum>> {
     cues.push(Cue::at(Time(6_000), write(A, "penicillin")));
     if n >= 3 {
         let restart = Intervention::Fault(Fault::Restart(last));
-        cues.push(Cue::once(ended(OpKind::Write, 1), Span::ms(2), restart));
+        cues.push(Cue::after_condition(ended(OpKind::Write, 1), Span::ms(2), restart));
     }
     let first_reader = match (quorum.clients, slow) {
         (1, _) => A,
         (_, Some(slow)) => slow,
         (_, None) => NodeId(1 % n),
     };
-    cues.push(Cue::once(ended(OpKind::Write, 1), Span::ms(6), read(first_reader)));
+    cues.push(Cue::after_condition(ended(OpKind::Write, 1), Span::ms(6), read(first_reader)));
     for doctor in 3..=quorum.clients {
         let at = NodeId((doctor - 2) % n);
         let earlier = usize::from(doctor - 2);
-        cues.push(Cue::once(ended(OpKind::Read, earlier), Span::ms(6), read(at)));
+        cues.push(Cue::after_condition(ended(OpKind::Read, earlier), Span::ms(6), read(at)));
     }
     cues
 }
@@ -100,9 +104,9 @@ fn probe(quorum: &Quorum) -> Vec<Cue<Quorum>> {
     for number in 1..writes {
         let earlier = number as usize;
         let next = write(A, allergy(number.into()));
-        cues.push(Cue::once(ended(OpKind::Write, earlier), Span(0), next));
+        cues.push(Cue::after_condition(ended(OpKind::Write, earlier), Span(0), next));
     }
-    cues.push(Cue::once(ended(OpKind::Write, writes as usize), after, read(reader)));
+    cues.push(Cue::after_condition(ended(OpKind::Write, writes as usize), after, read(reader)));
     cues
 }
 

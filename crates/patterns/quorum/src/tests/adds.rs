@@ -78,7 +78,7 @@ fn claim_12_siblings_keep_both_entries_and_a_later_add_merges_them() {
     assert_eq!(badges(&merged), ["v3"; 5]);
     // Only linearizability breaks, because a single copy has no siblings.
     assert_violated(&merged, LINEARIZABLE);
-    assert_eq!(merged.records.iter().flat_map(|record| &record.breaks).count(), 1);
+    assert_eq!(merged.records.iter().flat_map(|record| &record.violated_guarantees).count(), 1);
     assert_holds(&merged, COMPLETE);
     let ending = part_text(&merged, "ending").expect("an ending");
     assert!(ending.contains("“history: asthma, prescription: iron, allergy: latex”"), "{ending}");

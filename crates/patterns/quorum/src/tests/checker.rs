@@ -72,8 +72,8 @@ fn no_fault_of_an_opening_counts_against_the_bounds() {
 fn overlapping_quorums_never_read_stale_with_loss_and_duplication() {
     let commands = vec![write(A, "penicillin"), read(B)];
     for query in ["n=3&r=2&w=2&read_repair=off", "n=2&r=1&w=2", "n=2&r=2&w=1"] {
-        for (drops, duplicates) in [(0, 0), (1, 0), (0, 1)] {
-            let checker = Checker { drops, duplicates, ..checker(query, commands.clone()) };
+        for (max_drops, max_duplicates) in [(0, 0), (1, 0), (0, 1)] {
+            let checker = Checker { max_drops, max_duplicates, ..checker(query, commands.clone()) };
             let states = proves(&checker, guarantees::FRESH);
             assert!(states > 50, "{query}: only {states} states");
         }
@@ -94,7 +94,7 @@ fn the_later_of_two_writes_is_read_in_any_order() {
 #[test]
 fn a_crash_and_a_restart_lose_no_confirmed_write() {
     let checker = checker("n=3&r=2&w=2&read_repair=off", vec![write(A, "penicillin")]);
-    let checker = Checker { crashes: 1, restarts: 1, ..checker };
+    let checker = Checker { max_crashes: 1, max_restarts: 1, ..checker };
     proves(&checker, guarantees::DURABLE);
     let forgetful = Checker {
         protocol: Quorum { mistake: Mistake::Forgetful, ..checker.protocol.clone() },

@@ -74,7 +74,7 @@ fn a_stand_in_that_counts_twice_is_explained() {
 fn outdated_rate(game: &Game, event: u32) -> (usize, usize) {
     match game.live().scores_at(event).find(|(name, _)| name.id == "outdated").map(|it| it.1.value)
     {
-        Some(Figure::Rate(outdated, reads)) => (outdated, reads),
+        Some(Figure::Ratio(outdated, reads)) => (outdated, reads),
         other => panic!("{other:?}"),
     }
 }

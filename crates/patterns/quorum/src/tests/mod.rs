@@ -49,7 +49,7 @@ fn mean(query: &str, name: &str, seeds: u64) -> f64 {
 
 /// Returns the text of the story part with this id, if it occurred.
 fn part_text(trace: &Trace, id: &str) -> Option<String> {
-    let part = trace.parts.iter().find(|part| part.name == id && part.at.is_some());
+    let part = trace.parts.iter().find(|part| part.name == id && part.trigger_event.is_some());
     part.map(|part| part.text.clone())
 }
 
@@ -308,7 +308,7 @@ fn p999(mut values: Vec<f64>) -> f64 {
 #[test]
 fn the_default_story_is_the_scenario() {
     let trace = run("");
-    let occurred = trace.parts.iter().filter(|part| part.at.is_some());
+    let occurred = trace.parts.iter().filter(|part| part.trigger_event.is_some());
     let ids: Vec<&str> = occurred.map(|part| part.name).collect();
     assert_eq!(
         ids,
@@ -329,7 +329,7 @@ fn the_default_story_is_the_scenario() {
         .parts
         .iter()
         .filter_map(|told| told.question.as_ref())
-        .map(|prediction| prediction.answer.map(|(option, _)| option))
+        .map(|prediction| prediction.answer_and_reveal_event.map(|(option, _)| option))
         .collect();
     assert!(answers.len() >= 3, "at least three predictions");
     assert!(answers.iter().all(Option::is_some), "{answers:?}");

@@ -15,7 +15,7 @@ use crate::story::adaptive::wording::adds::{self, Basis};
 use crate::story::adaptive::wording::{self, CrashLoss, MissReason, Unconfirmed};
 use crate::text;
 use crate::{Handoff, Line, Quorum};
-use lesson::kit::faults::{crashed, restarted};
+use lesson::kit::faults::{node_crashed_in_step, node_restarted_in_step};
 use lesson::narration::ENDING_PART_ID;
 use lesson::run::watch;
 use lesson::{Lesson, Moment};
@@ -127,7 +127,7 @@ impl Oracle {
         }
         self.arrived(now);
         self.sent(now);
-        if let Some(clinic_id) = crashed(now) {
+        if let Some(clinic_id) = node_crashed_in_step(now) {
             self.abandoned.extend(self.invoked_at.keys().filter(|op| op.node == clinic_id));
             let after = quorum.boot(clinic_id, Some(now.world.node(clinic_id))).copy;
             let loses =
@@ -143,7 +143,7 @@ impl Oracle {
                 .into_iter()
                 .for_each(|loses| self.allow("crash", wording::crash(clinic_id, loses)));
         }
-        if let Some(clinic_id) = restarted(now) {
+        if let Some(clinic_id) = node_restarted_in_step(now) {
             let copy = &now.world.node(clinic_id).copy;
             let saved = self.copies.get(clinic_id.index()) == Some(copy);
             self.allow("restart", wording::restart(clinic_id, copy, saved));
@@ -164,12 +164,12 @@ impl Oracle {
         let op = OpId { node, number: clinic.numbered };
         self.invoked_at.entry(op).or_insert(now.step.time);
         self.invoked_step.entry(op).or_insert(now.step.index);
-        if *command == Command::Read && now.step.applied.outcome == Outcome::Done {
+        if *command == Command::Read && now.step.applied.outcome == Outcome::TookEffect {
             self.reads.insert(op);
         }
         if let Command::Write(value) = command
             && let Some(entry) = chart::added(value)
-            && now.step.applied.outcome == Outcome::Done
+            && now.step.applied.outcome == Outcome::TookEffect
         {
             self.allow("add", adds::first_add(node, entry, now.protocol.replies_needed()));
             for (earlier, value) in self.adds.clone() {
@@ -180,7 +180,7 @@ impl Oracle {
             }
             self.adds.insert(op, value.clone());
         }
-        if *command == Command::Read && crashed(now) == Some(node) {
+        if *command == Command::Read && node_crashed_in_step(now) == Some(node) {
             self.allow("read", wording::read_crashes(node));
         } else if *command == Command::Read {
             let own = now.protocol.is_replica(node).then_some(&clinic.copy);
@@ -279,7 +279,7 @@ impl Oracle {
         // separately.
         let history = now.world.history();
         let answered = now.notes().any(|(_, note)| matches!(note, Note::Answered { .. }));
-        match now.arrived() {
+        match now.delivered_message() {
             Some((from, to, Message::Has { op, copy, .. })) => {
                 self.responders.entry(*op).or_default().push(from);
                 self.read_replies.push((to, from, copy.clone()));
@@ -426,7 +426,7 @@ impl Oracle {
         let lacks = |id: &NodeId| !copy_at(now, *id).covers(version, now.protocol.conflict);
         let lacking = now.protocol.replicas().filter(lacks).count();
         let in_flight =
-            now.envelopes.iter().filter(|it| matches!(it.status, DeliveryStatus::Due(_)));
+            now.envelopes.iter().filter(|it| matches!(it.status, DeliveryStatus::DueAt(_)));
         let writes = in_flight
             .filter(|it| it.name.from == op.node && now.world.is_link_intact(op.node, it.name.to))
             .filter(
@@ -514,7 +514,7 @@ fn story_texts_match_the_facts_of_the_run() {
         watch::<Quorum>(&link, |now| {
             oracle.observe(now);
             // `tests/runs/stories` checks the ending.
-            let told = trace.parts.iter().filter(|part| part.at == Some(now.step.index));
+            let told = trace.parts.iter().filter(|part| part.trigger_event == Some(now.step.index));
             for part in told.filter(|part| part.name != ENDING_PART_ID) {
                 *seen.entry(part.name).or_insert(0) += 1;
                 if now.crashed_mid_step() && wording::SENDING_PARTS.contains(&part.name) {

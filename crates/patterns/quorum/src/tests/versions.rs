@@ -143,7 +143,8 @@ fn events_and_cards_agree() {
                 format!("workload=busy&clients=4&latency=exponential&seed={seed}{extra_params}");
             let trace = run(&query);
             moments::<Quorum>(&query, |now| {
-                let Some((_, to, message)) = now.arrived().filter(|(from, to, _)| from == to)
+                let Some((_, to, message)) =
+                    now.delivered_message().filter(|(from, to, _)| from == to)
                 else {
                     return;
                 };

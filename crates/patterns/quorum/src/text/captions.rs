@@ -9,7 +9,7 @@ use crate::engine::coordinator::Phase;
 use crate::engine::message::{Command, Message, Note, OpKind, Timer};
 use crate::engine::record::{Copy, clinic};
 use lesson::Moment;
-use lesson::kit::faults::restarted;
+use lesson::kit::faults::node_restarted_in_step;
 use lesson::kit::words::{capitalize, english_list, pluralize};
 use sim::{DeliveryStatus, Event, NodeId, OpId, Outcome};
 
@@ -17,7 +17,7 @@ type Now<'m> = Moment<'m, Quorum>;
 
 /// Returns the caption of an event, or `None` where the shared one fits.
 pub(crate) fn caption(now: &Now) -> Option<String> {
-    let text = match (&now.step.event, now.arrived()) {
+    let text = match (&now.step.event, now.delivered_message()) {
         (_, Some((from, to, message))) => arrival(now, from, to, message),
         (Some(Event::Command { node, command }), _) => request(now, *node, command),
         (Some(Event::Timer { node, timer }), _) => expiry(now, *node, *timer),
@@ -42,7 +42,7 @@ fn request(now: &Now, node: NodeId, command: &Command) -> String {
         }
         Command::Read => ("Doctor 2", "open", "the chart".to_string()),
     };
-    if now.step.applied.outcome == Outcome::Done {
+    if now.step.applied.outcome == Outcome::TookEffect {
         format!("{doctor} {verb}s {object} at {place}")
     } else {
         format!("{doctor} cannot {verb} {object}, because {place} is not running")
@@ -51,11 +51,11 @@ fn request(now: &Now, node: NodeId, command: &Command) -> String {
 
 fn starts_second_write(now: &Now, node: NodeId) -> bool {
     let latest = OpId { node, number: now.world.node(node).numbered };
-    now.step.applied.outcome == Outcome::Done && is_second_write(now.world, latest)
+    now.step.applied.outcome == Outcome::TookEffect && is_second_write(now.world, latest)
 }
 
 fn restart(now: &Now) -> Option<String> {
-    let node = restarted(now).filter(|node| now.protocol.is_replica(*node))?;
+    let node = node_restarted_in_step(now).filter(|node| now.protocol.is_replica(*node))?;
     let how = if now.protocol.is_enabled(Line::SaveFirst) {
         "with the chart on its disk"
     } else {
@@ -119,7 +119,7 @@ fn arrival(now: &Now, from: NodeId, to: NodeId, message: &Message) -> String {
 fn storing(now: &Now, node: NodeId, copy: &Copy) -> String {
     let local = &now.world.node(node).copy;
     // The engine reaches this line exactly when the copy changes, even if the rule is off.
-    let has_changed = now.step.applied.lines.intersects(Line::SaveFirst.into());
+    let has_changed = now.step.applied.reached_lines.intersects(Line::SaveFirst.into());
     let verb = if local.items().len() > 1 {
         if has_changed { " and now holds " } else { " and still holds " }
     } else if has_changed && delivers_second_write(now) {
@@ -137,7 +137,7 @@ fn storing(now: &Now, node: NodeId, copy: &Copy) -> String {
 }
 
 fn delivers_second_write(now: &Now) -> bool {
-    let Some((_, _, Message::Write { op, .. })) = now.arrived() else { return false };
+    let Some((_, _, Message::Write { op, .. })) = now.delivered_message() else { return false };
     is_second_write(now.world, *op)
 }
 

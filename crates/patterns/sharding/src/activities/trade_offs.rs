@@ -8,8 +8,8 @@ use crate::engine::algorithm::{Line, RULES};
 use lesson::algorithm::off;
 use lesson::kit::names::letter;
 use lesson::kit::trade_offs::{
-    BadEvent, Change, Column, Effect, Effects, Figure, Outcome, Picture, Played, Setting, Source,
-    TradeOffs, Unit, has_fact,
+    BadEvent, Change, Column, Effect, Effects, Figure, FigureSource, FigureUnit, Outcome, Picture,
+    Played, Setting, TradeOffs, has_fact,
 };
 use lesson::run::Trace;
 use lesson::{Value, Values};
@@ -66,15 +66,15 @@ fn join(values: &Values) -> String {
 }
 
 fn fullest() -> Figure {
-    Figure::metric("fullest", Unit::Number)
+    Figure::metric("fullest", FigureUnit::Number)
 }
 
 fn moved() -> Figure {
-    Figure::metric("moved_percent", Unit::Share).scaled_by(0.01)
+    Figure::metric("moved_percent", FigureUnit::Share).scaled_by(0.01)
 }
 
 fn ring_points() -> Figure {
-    Figure::metric("virtual_nodes", Unit::Number)
+    Figure::metric("virtual_nodes", FigureUnit::Number)
 }
 
 /// Declares how full the fullest node is. Only the direction that the settings call for has a
@@ -94,7 +94,7 @@ fn spread(seed: u32, better: Option<&str>, worse: Option<&str>) -> Effect {
 
 /// Says that carts spread more or less evenly, which the learner's one ring need not show.
 fn on_average(how: &str, values: &Values) -> String {
-    let carts = Unit::Count("cart", "carts").text(Some(values.count("carts").into()));
+    let carts = FigureUnit::Count("cart", "carts").text(Some(values.count("carts").into()));
     format!(
         "On average, carts **spread {how} evenly**, but with {carts}, chance can outweigh that."
     )
@@ -154,11 +154,15 @@ fn vnodes_picture(values: &Values) -> Picture {
 
 fn tell_moved(run: &Played<'_>) -> Outcome {
     let text = format!("{} of the carts have moved to another node.", run.text());
-    Outcome::new(run.last("move-done").unwrap_or(run.end()), format!("{} moved", run.text()), text)
+    Outcome::new(
+        run.last_event_with_fact("move-done").unwrap_or(run.end()),
+        format!("{} moved", run.text()),
+        text,
+    )
 }
 
 fn placement(change: &Change<'_>) -> Effects {
-    let (values, is_mod) = (change.now, change.keywords("placement")[1] == "mod");
+    let (values, is_mod) = (change.now, change.choice_keywords("placement")[1] == "mod");
     let seeds = typical_seeds(values);
     let is_story =
         |it: &&Values| it.get("hashes") == Value::Choice("story") && it.count("carts") == 12;
@@ -214,9 +218,9 @@ fn nodes(change: &Change<'_>) -> Effects {
     } else {
         (None, Some("On average, each node **holds more carts** and serves more shoppers."))
     };
-    let figure = Figure::of(awaited, Unit::Number);
+    let figure = Figure::from_trace_fn(awaited, FigureUnit::Number);
     let waits = Effect::new("waits", "One more node joins.", "", figure, |run| {
-        let event = run.first("new-map").unwrap_or(run.end());
+        let event = run.first_event_with_fact("new-map").unwrap_or(run.end());
         let text = format!("The coordinator waits for {} nodes to report Done.", run.text());
         Outcome::new(event, format!("{} nodes", run.text()), text)
     });
@@ -233,7 +237,7 @@ fn nodes(change: &Change<'_>) -> Effects {
 fn nodes_picture(_: &Values) -> Picture {
     let columns = |values: &Values| {
         let query = format!("carts=100&{QUIET}&{}", join(values));
-        let sent = Figure::new(Source::Messages, Unit::Number);
+        let sent = Figure::new(FigureSource::Messages, FigureUnit::Number);
         let messages = Column::new("messages", "Messages for a join", query, 20, sent);
         vec![fullest_column(), messages]
     };

@@ -113,11 +113,12 @@ pub(crate) fn theory(store: &Sharding) -> Vec<TheoreticalMean> {
         Placement::Mod => (n / (n + 1.0), "N / (N + 1)", 0.0),
     };
     let mut all = vec![
-        TheoreticalMean { metric: "moved_percent", mean: 100.0 * moved, source: formula },
+        TheoreticalMean { metric: "moved_percent", mean: 100.0 * moved, derivation: formula },
         TheoreticalMean {
             metric: "variance",
             mean: arc_variance + (n - 1.0 - arc_variance) / k,
-            source: "a + (N − 1 − a) / K, where a is (N − 1) / (NV + 1) on a ring and otherwise 0",
+            derivation: "a + (N − 1 − a) / K, where a is (N − 1) / (NV + 1) on a ring and \
+                         otherwise 0",
         },
     ];
     let views = store.traffic_total();
@@ -129,7 +130,7 @@ pub(crate) fn theory(store: &Sharding) -> Vec<TheoreticalMean> {
             metric: "hot_node_percent",
             // Any other cart is on the hot cart's node with probability (1 + `arc_variance`) / N.
             mean: 100.0 * (hot_share + (1.0 - hot_share) * (1.0 + arc_variance) / n),
-            source: "the hot cart's own share, plus about 1 / N of the rest",
+            derivation: "the hot cart's own share, plus about 1 / N of the rest",
         });
     }
     all

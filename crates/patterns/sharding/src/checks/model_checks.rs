@@ -2,7 +2,7 @@
 
 use super::guarantees::{FRESH, KEPT, MINIMAL, ONE_OWNER, SETTLED};
 use lesson::kit::tables::{Commands, expect_holds, expect_violation};
-use lesson::{Bounds, Timers};
+use lesson::{Bounds, TimerModel};
 use pieces::{ModelChecks, model_checks};
 
 /// The smallest settings under which a cart moves. When Node C joins, it takes the only cart from
@@ -20,9 +20,10 @@ pub(crate) const JOINING: Bounds = Bounds {
     opening_moves: &["command.K", "deliver.K-B.NewMap", "deliver.B-K.Done"],
     ..Bounds::NO_FAULTS_OR_TIMERS
 };
-const FAULTY: Bounds = Bounds { drops: 1, duplicates: 1, crashes: 1, restarts: 1, ..JOINING };
-const RESENDING: Bounds = Bounds { timers: Timers::AtMost(1), drops: 1, ..JOINING };
-pub(crate) const DUPLICATING: Bounds = Bounds { duplicates: 1, ..JOINING };
+const FAULTY: Bounds =
+    Bounds { max_drops: 1, max_duplicates: 1, max_crashes: 1, max_restarts: 1, ..JOINING };
+const RESENDING: Bounds = Bounds { timers: TimerModel::AtMost(1), max_drops: 1, ..JOINING };
+pub(crate) const DUPLICATING: Bounds = Bounds { max_duplicates: 1, ..JOINING };
 
 pub(crate) const JOIN: Commands = &["join.K.C"];
 pub(crate) const VIEW: Commands = &["join.K.C", "view.R.63"];

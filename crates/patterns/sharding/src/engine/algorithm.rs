@@ -111,7 +111,7 @@ pub(crate) static RULES: [Rule; 7] = [
         check: shortest_violation(
             small!("resend"),
             JOIN,
-            Bounds { drops: 1, ..JOINING },
+            Bounds { max_drops: 1, ..JOINING },
             SETTLED,
             6,
         ),

@@ -3,7 +3,7 @@
 //! `shopper.rs`.
 
 use crate::engine::placement::Key;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Color, Dash, Item, Point, Rect, Shape};
 
 #[derive(Copy, Clone, PartialEq, Eq)]
@@ -31,7 +31,7 @@ pub(super) struct Cart {
 impl Cart {
     /// Returns the width and height of the cart.
     pub(super) fn extent(self, size: Size) -> (f64, f64) {
-        let digits = text::width(&self.key.max(10).to_string(), MIN_SIZE);
+        let digits = text::width(&self.key.max(10).to_string(), MIN_FONT_SIZE);
         match size {
             Size::Full => (digits + 17.0, 32.0),
             Size::Tag => (digits + 5.0, 17.0),
@@ -48,7 +48,7 @@ impl Cart {
             Style::Dashed => shape.tinted(color).fill(Color::Panel).dash(Dash::Dashed),
         };
         let ink = if style == Style::Filled { Color::TextOnFill } else { color };
-        let label = |at| Shape::label(at, key.to_string(), MIN_SIZE).fill(ink);
+        let label = |at| Shape::centered_label(at, key.to_string(), MIN_FONT_SIZE).fill(ink);
         if size == Size::Tag {
             let tag = paint(Shape::rect(frame, 4.0).stroke(color, 1.1));
             return Item::new(format!("tag-{key}"), frame).shapes([tag, label(center)]);
@@ -57,7 +57,7 @@ impl Cart {
         // basket then moves together with its number.
         let right = width.round() as u32;
         let basket = format!("M4 4H{}l-3 20H7z", right - 1);
-        let wheel = |x| Shape::circle(frame.at(x, 29.0), 2.4).solid(color);
+        let wheel = |x| Shape::circle(frame.at(x, 29.0), 2.4).fill_without_stroke(color);
         Item::new(format!("cart-{key}"), frame).shapes([
             paint(Shape::path(frame.at(0.0, 0.0), basket)),
             Shape::path(frame.at(0.0, 0.0), "M0 0h3l1 4").stroke(color, 1.5),
@@ -92,5 +92,5 @@ pub(super) fn arrange_in_grid(carts: &[Cart], sizes: &[Size], area: Rect) -> Opt
 pub(super) fn flame(center: Point) -> Item {
     const OUTLINE: &str = "M0 9c-9 0-10-9-5-14 1 3 2 3 3 3-1-5 1-9 5-11 0 6 6 8 6 14 0 5-4 8-9 8z";
     let flame = Shape::path(center.offset(0.0, 2.0), OUTLINE).fill(Color::GOLD);
-    Item::new("flame", Rect::around(center, 18.0, 24.0)).shape(flame).backdrop()
+    Item::new("flame", Rect::around(center, 18.0, 24.0)).shape(flame).into_backdrop()
 }

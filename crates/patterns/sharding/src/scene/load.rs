@@ -8,7 +8,7 @@ use crate::engine::app_server::AppServer;
 use crate::engine::placement::{APP, letter, name};
 use crate::engine::protocol::app;
 use crate::engine::shard::CAPACITY;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
 use sim::{NodeId, Status};
 
@@ -84,8 +84,10 @@ pub(super) fn inset(view: &View<'_>) -> (Item, String) {
     let is_asked = |id: NodeId| Load::routed(view.store, app(world), id).served() > 0.0;
     let has_losses = app(world).map.nodes.iter().any(|id| is_asked(id) && is_lost(id));
     let (conclusion, ink) = match overloaded[..] {
-        _ if view.shot.has_cue(EVEN) => ("If requests spread evenly".to_string(), Color::Soft),
-        _ if !world.is_up(APP) => ("If the app server ran".to_string(), Color::Soft),
+        _ if view.shot.has_cue(EVEN) => {
+            ("If requests spread evenly".to_string(), Color::SecondaryText)
+        }
+        _ if !world.is_up(APP) => ("If the app server ran".to_string(), Color::SecondaryText),
         _ if has_losses && overloaded.iter().all(|(id, _)| is_lost(*id)) => {
             ("Requests go unanswered".to_string(), Color::Bad)
         }
@@ -133,12 +135,13 @@ fn limit_line(view: &View<'_>, plot: Rect, y: f64, label_space: f64) -> Item {
     let dashed = |from: Point, length: f64| {
         Shape::line(&[from, from.offset(length, 0.0)]).stroke(Color::Warn, 2.0).dash(Dash::Dashed)
     };
-    let legend =
-        |at, text: String| Shape::label(at, text, MIN_SIZE).anchor(Anchor::Start).fill(Color::Warn);
+    let legend = |at, text: String| {
+        Shape::centered_label(at, text, MIN_FONT_SIZE).anchor(Anchor::Start).fill(Color::Warn)
+    };
     let item =
         Item::new("limit", view.layout.inset).shape(dashed(Point::new(plot.x, y), plot.width));
     let text = format!("a node’s limit: {CAPACITY}");
-    let width = text::width(&text, MIN_SIZE);
+    let width = text::width(&text, MIN_FONT_SIZE);
     let shapes = if view.layout.is_narrow() {
         let at = Point::new(view.layout.inset.right() - 62.0, plot.y + 10.0);
         vec![
@@ -151,24 +154,25 @@ fn limit_line(view: &View<'_>, plot: Rect, y: f64, label_space: f64) -> Item {
         let at = plot.at(0.0, -36.0);
         vec![dashed(at, 24.0), legend(at.offset(30.0, 0.0), text)]
     };
-    item.shapes(shapes).backdrop()
+    item.shapes(shapes).into_backdrop()
 }
 
 /// Returns the bar of the views that the app server's cache answers.
 fn cache_bar(view: &View<'_>, column: Rect, unit: f64) -> Item {
     let (rate, middle) = (cached(view), column.width / 2.0);
     let frame = column.sub_rect(8.0, column.height - rate * unit, column.width - 16.0, rate * unit);
-    let label = |at: Point, text: &str, size| Shape::label(at, text, size).fill(Color::Answer);
+    let label =
+        |at: Point, text: &str, size| Shape::centered_label(at, text, size).fill(Color::Answer);
     let (value, foot) =
         ((rate.round() as u32).to_string(), column.at(middle, column.height + 10.0));
-    let item = Item::new("bar-cache", view.layout.inset).backdrop();
+    let item = Item::new("bar-cache", view.layout.inset).into_backdrop();
     let item = item.shapes((rate > 0.0).then(|| Shape::rect(frame, 4.0).tinted(Color::Answer)));
     if view.layout.is_narrow() {
         let wordings = [format!("cache {value}"), "cache".to_string()];
         return item.shape(fitting_label(foot, &wordings, column.width, Color::Answer));
     }
     let lines = [(-8.0, "reads"), (8.0, "only")].into_iter().filter(|_| frame.height >= 44.0);
-    item.shapes(lines.map(|(dy, text)| label(frame.center().offset(0.0, dy), text, MIN_SIZE)))
+    item.shapes(lines.map(|(dy, text)| label(frame.center().offset(0.0, dy), text, MIN_FONT_SIZE)))
         .shapes([
             label(foot.offset(0.0, 4.0), "Cache", 15.0),
             label(frame.at(frame.width / 2.0, -12.0), &value, 15.0),
@@ -187,14 +191,14 @@ fn bar(view: &View<'_>, id: NodeId, load: Load, column: Rect, unit: f64) -> Item
     };
     let (base, extra) = (segment(0.0, load.base), segment(load.base, load.served()));
     let dash = if view.shot.has_cue(EVEN) { Dash::Dashed } else { Dash::Solid };
-    let mut item = Item::new(format!("bar-{}", letter(id)), view.layout.inset).backdrop();
+    let mut item = Item::new(format!("bar-{}", letter(id)), view.layout.inset).into_backdrop();
     if load.base > 0.0 {
         item = item.shape(Shape::rect(base, 4.0).tinted(color(id)).dash(dash));
     }
     let hot = Item::new("hot", extra).shape(Shape::rect(extra, 4.0).tinted(Color::Bad));
     // An empty segment is kept, though invisible, so that it grows when the hot requests come.
     let opacity = if load.hot > 0.0 { 1.0 } else { 0.0 };
-    item = item.child(Item { opacity, ..hot.backdrop() });
+    item = item.child(Item { opacity, ..hot.into_backdrop() });
     let (value, middle) = (load.served().round() as u32, column.width / 2.0);
     let ink = if load.is_overloaded() { Color::Bad } else { Color::Ink };
     let foot = column.at(middle, column.height + 10.0);
@@ -209,6 +213,9 @@ fn bar(view: &View<'_>, id: NodeId, load: Load, column: Rect, unit: f64) -> Item
         item = item.children([flame(center.offset(0.0, -16.0)), cart]);
     }
     let top = column.at(middle, column.height - load.served() * unit - 12.0);
-    item.shape(Shape::label(foot.offset(0.0, 4.0), letter(id), 15.0).fill(color(id)))
-        .child(Item::of_text("value", Shape::label(top, value.to_string(), 15.0).fill(ink)))
+    item.shape(Shape::centered_label(foot.offset(0.0, 4.0), letter(id), 15.0).fill(color(id)))
+        .child(Item::of_text(
+            "value",
+            Shape::centered_label(top, value.to_string(), 15.0).fill(ink),
+        ))
 }

@@ -88,7 +88,7 @@ fn add_tracks(view: &View<'_>, scene: &mut Scene) {
     for (from, to) in pairs {
         let (key, track) = (format!("track-{}-{}", from.0, to.0), view.layout.track(from, to));
         if view.shot.is_cut(from, to) {
-            scene.add_cut(&key, &track);
+            scene.add_cut_link(&key, &track);
         } else if from == APP && !view.shot.has_cue(EVEN) && Load::of(view, to).is_overloaded() {
             let mut busy = track.solid_item(format!("busy-{key}"), Color::Bad);
             busy.shapes[0].stroke_width = 6.0;

@@ -23,7 +23,7 @@ use super::settings::Placement;
 use crate::engine::placement::{FIRST_SHARD, Key, Map, name};
 use crate::engine::protocol::{app, coordinator, shards};
 use layout::Layout;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Color, Item, Point, Room, Scene, Shape, things};
 use lesson::{Shot, pluralize};
 use shopper::ShopperRequest;
@@ -86,9 +86,9 @@ pub(super) fn draw(store: &Sharding, shot: &Shot<'_, Sharding>, room: Room) -> S
     };
     scene.add(inset);
     scene.summary = view.summary(&conclusion);
-    scene.verdict = (!shot.has_cue(NO_MOVE)).then(|| status_line::verdict(store, shot.world));
-    if shot.has_cue(lesson::live::CUE) {
-        scene.verdict = Some(status_line::live_verdict(store, shot.world));
+    scene.verdict_line = (!shot.has_cue(NO_MOVE)).then(|| status_line::verdict(store, shot.world));
+    if shot.has_cue(lesson::live::LIVE_SCENE_CUE) {
+        scene.verdict_line = Some(status_line::live_verdict(store, shot.world));
         scene.items = scene.items.into_iter().flat_map(with_clickable_parts).collect();
     }
     scene
@@ -109,11 +109,11 @@ fn with_clickable_parts(mut item: Item) -> Vec<Item> {
         std::mem::take(&mut item.children).into_iter().partition(is_clickable);
     let lift = |part: Item| {
         let (key, opacity) = (format!("{}-in-{}", part.key, item.key), part.opacity * item.opacity);
-        Item { key, opacity, ..part }.backdrop()
+        Item { key, opacity, ..part }.into_backdrop()
     };
     let parts: Vec<Item> = parts.into_iter().map(lift).collect();
     let area = Item::new(format!("area-{}", item.key), item.bounds);
-    [area, item.children(rest).backdrop()].into_iter().chain(parts).collect()
+    [area, item.children(rest).into_backdrop()].into_iter().chain(parts).collect()
 }
 
 fn color(node: NodeId) -> Color {
@@ -129,9 +129,9 @@ fn fitting_label<S: AsRef<str>>(
     max_width: f64,
     color: Color,
 ) -> Shape {
-    let content = text::first_fitting(wordings, MIN_SIZE, max_width);
-    let content = if text::width(content, MIN_SIZE) <= max_width { content } else { "" };
-    Shape::label(center, content, MIN_SIZE).fill(color)
+    let content = text::first_fitting(wordings, MIN_FONT_SIZE, max_width);
+    let content = if text::width(content, MIN_FONT_SIZE) <= max_width { content } else { "" };
+    Shape::centered_label(center, content, MIN_FONT_SIZE).fill(color)
 }
 
 impl View<'_> {
@@ -158,11 +158,13 @@ impl View<'_> {
         let (title, rise, size) = match self.layout.room {
             Room::Wide => (title, 22.0, 17.0),
             Room::Presenting => (title, 18.0, 15.0),
-            Room::Narrow => ("", 11.0, MIN_SIZE),
+            Room::Narrow => ("", 11.0, MIN_FONT_SIZE),
         };
         let center = frame.at(frame.width / 2.0, frame.height - rise);
-        let line = Shape::label(center, &conclusion, size).fit(frame.width - 14.0).fill(color);
-        (things::titled_panel("inset", frame, title, Color::Edge).shape(line), conclusion)
+        let line = Shape::centered_label(center, &conclusion, size)
+            .shrink_text_to_fit(frame.width - 14.0)
+            .fill(color);
+        (things::titled_panel("inset", frame, title, Color::ThinLine).shape(line), conclusion)
     }
 
     fn summary(&self, conclusion: &str) -> String {

@@ -7,7 +7,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::placement::{Key, NodeSet, letter};
 use crate::engine::protocol::moving_carts;
 use crate::settings::Hashes;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Color, Item, Point, Rect, Shape, Sign};
 use lesson::pluralize;
 
@@ -42,7 +42,10 @@ pub(super) fn inset(view: &View<'_>) -> (Item, String) {
     let title = if shows_all { "The owner of each cart" } else { "The owners of the first carts" };
     let (panel, conclusion) = view.panel(title, conclusion, ink);
     let heading = |column: usize, text: String| {
-        Item::of_text(text.clone(), Shape::label(cell(view, 0, column), text, MIN_SIZE))
+        Item::of_text(
+            text.clone(),
+            Shape::centered_label(cell(view, 0, column), text, MIN_FONT_SIZE),
+        )
     };
     let first = if store.settings.hashes == Hashes::Story { "Hash" } else { "Cart" };
     let owners = columns(view).map(|(at, nodes)| heading(at, format!("mod {}", nodes.len())));
@@ -79,13 +82,13 @@ fn row(view: &View<'_>, row: usize, key: Key) -> Item {
         item = item.shape(Shape::rect(frame, 6.0).tinted(mark).stroke(mark, 1.2));
     }
     let ink = if moves && is_narrow { Color::Bad } else { Color::Ink };
-    item = item.shape(Shape::label(at(0), key.to_string(), MIN_SIZE).fill(ink));
+    item = item.shape(Shape::centered_label(at(0), key.to_string(), MIN_FONT_SIZE).fill(ink));
     for (column, nodes) in columns(view) {
         let owner = hashing.owner(nodes, key);
         let tag = Rect::around(at(column), width, height);
         item = item.child(Item::new(format!("owner-{column}"), tag).shapes([
             Shape::rect(tag, 5.0).tinted(color(owner)).stroke(color(owner), 1.0),
-            Shape::label(at(column), letter(owner), MIN_SIZE).fill(color(owner)),
+            Shape::centered_label(at(column), letter(owner), MIN_FONT_SIZE).fill(color(owner)),
         ]));
     }
     if view.map.version == 1 || is_narrow {
@@ -98,6 +101,6 @@ fn row(view: &View<'_>, row: usize, key: Key) -> Item {
     };
     let relation = Shape::path(at(1).toward(at(2), 0.5), relation).stroke(ink, 1.5);
     item.child(
-        Item::new("change", frame).shapes([relation, sign.shape(at(3), ink, 0.8)]).backdrop(),
+        Item::new("change", frame).shapes([relation, sign.shape(at(3), ink, 0.8)]).into_backdrop(),
     )
 }

@@ -10,7 +10,7 @@ use super::{TRACE_KEY, View, color, fitting_label};
 use crate::engine::placement::{Hashing, Key, letter, name};
 use crate::engine::protocol::moving_carts;
 use crate::settings::Hashes;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Color, Item, Point, Rect, Room, Shape};
 use lesson::pluralize;
 use sim::NodeId;
@@ -35,7 +35,9 @@ impl RingGeometry {
     /// Returns a point on the ring. A positive `depth` moves it inward, or below the flat line.
     fn at(self, turn: f64, depth: f64) -> Point {
         match self {
-            RingGeometry::Round { center, radius } => center.polar(radius - depth, 360.0 * turn),
+            RingGeometry::Round { center, radius } => {
+                center.polar_offset(radius - depth, 360.0 * turn)
+            }
             RingGeometry::Flat { start, length } => start.offset(length * turn, depth),
         }
     }
@@ -68,15 +70,17 @@ pub(super) fn inset(view: &View<'_>) -> (Item, String) {
     if let RingGeometry::Round { center, radius } = geometry {
         panel = panel.shapes(clockwise_arrow(center, radius * 0.33));
         if view.shot.has_cue(TRACE_KEY) && view.store.settings.hashes == Hashes::Story {
-            let end = |turn, hash| Shape::label(geometry.at(turn, -20.0), hash, MIN_SIZE);
-            panel = panel.shapes([end(0.99, "99"), end(0.015, "0")].map(|it| it.fill(Color::Soft)));
+            let end =
+                |turn, hash| Shape::centered_label(geometry.at(turn, -20.0), hash, MIN_FONT_SIZE);
+            panel = panel
+                .shapes([end(0.99, "99"), end(0.015, "0")].map(|it| it.fill(Color::SecondaryText)));
         }
     }
     let hashing = &view.store.hashing;
     let parts =
         [arcs(view, hashing, geometry), points(view, hashing, geometry), carts(view, geometry)]
             .concat();
-    (panel.children(parts.into_iter().map(Item::backdrop)), conclusion)
+    (panel.children(parts.into_iter().map(Item::into_backdrop)), conclusion)
 }
 
 fn panel(view: &View<'_>) -> (Item, String) {
@@ -107,7 +111,7 @@ fn panel(view: &View<'_>) -> (Item, String) {
     let frame = layout.inset;
     let line = |rise: f64, text: &str| {
         let center = frame.at(frame.width / 2.0, frame.height * 0.865 - rise);
-        fitting_label(center, &[text], frame.width, Color::Soft)
+        fitting_label(center, &[text], frame.width, Color::SecondaryText)
     };
     let note = is_random.then(|| line(18.0, "Cart numbers are IDs, not hashes"));
     (panel.shape(line(0.0, &text)).shapes(note), conclusion)
@@ -144,12 +148,14 @@ fn shown_carts(view: &View<'_>) -> Vec<Key> {
 /// Returns the arrow in the middle of the ring. It shows that a cart's owner is found by going
 /// clockwise.
 fn clockwise_arrow(center: Point, radius: f64) -> [Shape; 4] {
-    let head = Shape::path(center.polar(radius, 70.0), "M-3-6L8 0-3 6z").rotated(70.0);
+    let head = Shape::path(center.polar_offset(radius, 70.0), "M-3-6L8 0-3 6z").rotated(70.0);
     [
-        Shape::arc(center, radius, (-70.0, 70.0)).stroke(Color::Edge, 2.0),
-        head.solid(Color::Edge),
-        Shape::label(center.offset(0.0, -8.0), "next", MIN_SIZE).fill(Color::Soft),
-        Shape::label(center.offset(0.0, 9.0), "clockwise", MIN_SIZE).fill(Color::Soft),
+        Shape::arc(center, radius, (-70.0, 70.0)).stroke(Color::ThinLine, 2.0),
+        head.fill_without_stroke(Color::ThinLine),
+        Shape::centered_label(center.offset(0.0, -8.0), "next", MIN_FONT_SIZE)
+            .fill(Color::SecondaryText),
+        Shape::centered_label(center.offset(0.0, 9.0), "clockwise", MIN_FONT_SIZE)
+            .fill(Color::SecondaryText),
     ]
 }
 
@@ -215,14 +221,14 @@ pub(super) fn points(view: &View<'_>, hashing: &Hashing, geometry: RingGeometry)
         let item = Item::new(format!("point-{}-{hash}", node.0), bounds);
         // A point that is too close to a letter is a dot, unless the letter's circle would hide it.
         if !lettered.contains(point) {
-            let dot = Shape::circle(center, 3.0).solid(color);
+            let dot = Shape::circle(center, 3.0).fill_without_stroke(color);
             return (nearest >= largest + 3.0).then(|| item.shape(dot));
         }
         let is_new = view.map.joined() == Some(node);
         let (fill, ink) = if is_new { (color, Color::TextOnFill) } else { (color.tint(), color) };
         Some(item.shapes([
             Shape::circle(center, (nearest / 2.0 - 0.75).min(largest)).tinted(color).fill(fill),
-            Shape::label(center, letter(node), MIN_SIZE).fill(ink),
+            Shape::centered_label(center, letter(node), MIN_FONT_SIZE).fill(ink),
         ]))
     };
     points.iter().filter_map(item).collect()

@@ -39,7 +39,7 @@ pub(super) enum Outcome<'s> {
 /// Returns Ana's latest request, and the index of its note. In free play, only the learner's
 /// requests are hers. Those of Traffic come from other shoppers.
 fn latest_request<'s>(shot: &Shot<'s, Sharding>) -> Option<(usize, &'s Request)> {
-    let is_live = shot.has_cue(lesson::live::CUE);
+    let is_live = shot.has_cue(lesson::live::LIVE_SCENE_CUE);
     find_request(shot, |event| !is_live || is_by_learner(shot, event))
 }
 
@@ -74,7 +74,7 @@ fn has_untaken_request(shot: &Shot<'_, Sharding>, asked: u32) -> bool {
             && (asked + 1..=shot.event).contains(&order.due_event)
     };
     !shot.world.is_up(APP)
-        && !shot.has_cue(lesson::live::CUE)
+        && !shot.has_cue(lesson::live::LIVE_SCENE_CUE)
         && PlannedCommand::all_as_listed(shot.trace).iter().any(is_later)
 }
 
@@ -122,9 +122,11 @@ impl<'s> ShopperRequest<'s> {
             }
             (Outcome::Pending, None) => ("Loading".into(), String::new(), Color::Warn),
             (Outcome::NoAnswer, _) => ("No answer".into(), String::new(), Color::Bad),
-            (Outcome::Shown { items, missing, .. }, _) if items.is_empty() => {
-                ("Cart is empty".into(), String::new(), missing.map_or(Color::Soft, |_| Color::Bad))
-            }
+            (Outcome::Shown { items, missing, .. }, _) if items.is_empty() => (
+                "Cart is empty".into(),
+                String::new(),
+                missing.map_or(Color::SecondaryText, |_| Color::Bad),
+            ),
             (Outcome::Shown { missing: Some(item), .. }, _) => {
                 (format!("{} is gone", capitalize(item)), "Item is gone".into(), Color::Bad)
             }
@@ -147,7 +149,7 @@ pub(super) fn items(view: &View<'_>) -> Vec<Item> {
     } else {
         phone(view.ana_cart, view.shopper_request.as_ref(), frame)
     };
-    let mut items = vec![main.part_of(APP)];
+    let mut items = vec![main.with_click_node(APP)];
     if !view.layout.is_narrow() {
         let end = app.at(0.0, app.height * 0.6);
         items.push(
@@ -174,8 +176,10 @@ fn ana(latest: Option<&ShopperRequest<'_>>, feet: Point) -> Item {
 fn phone(ana_cart: Key, latest: Option<&ShopperRequest<'_>>, frame: Rect) -> Item {
     let key = latest.map_or(ana_cart, |latest| latest.request.key);
     let title = if key == ana_cart { "Ana’s cart:" } else { "Cart" };
-    let (status, color) = latest
-        .map_or_else(|| (vec!["Not opened".to_string()], Color::Soft), ShopperRequest::status);
+    let (status, color) = latest.map_or_else(
+        || (vec!["Not opened".to_string()], Color::SecondaryText),
+        ShopperRequest::status,
+    );
     let is_tall = frame.height > 100.0;
     let screen = if is_tall {
         frame.sub_rect(6.0, 15.0, frame.width - 12.0, frame.height - 23.0)
@@ -185,18 +189,18 @@ fn phone(ana_cart: Key, latest: Option<&ShopperRequest<'_>>, frame: Rect) -> Ite
     let line = |y: f64, wordings: &[String], color| {
         fitting_label(screen.at(screen.width / 2.0, y), wordings, screen.width - 2.0, color)
     };
-    let glass = Shape::rect(screen, 9.0).stroke(Color::Edge, 1.0);
+    let glass = Shape::rect(screen, 9.0).stroke(Color::ThinLine, 1.0);
     let item = Item::new("shopper", frame).shapes([
         Shape::rect(frame, if is_tall { 18.0 } else { 12.0 }).fill(Color::METAL),
         if color == Color::Bad { glass.tinted(color) } else { glass },
-        line(if is_tall { 15.0 } else { 13.0 }, &[format!("{title} {key}")], Color::Soft),
+        line(if is_tall { 15.0 } else { 13.0 }, &[format!("{title} {key}")], Color::SecondaryText),
         line(screen.height - 14.0, &status, color),
     ]);
     if !is_tall {
         return item;
     }
-    let speaker =
-        Shape::path(frame.at(frame.width / 2.0, 8.0), "M-12 0h24").stroke(Color::Soft, 2.5);
+    let speaker = Shape::path(frame.at(frame.width / 2.0, 8.0), "M-12 0h24")
+        .stroke(Color::SecondaryText, 2.5);
     item.shape(speaker).child(basket(latest, screen.center(), (screen.height - 50.0) / 88.0))
 }
 
@@ -212,7 +216,7 @@ fn basket(latest: Option<&ShopperRequest<'_>>, center: Point, scale: f64) -> Ite
     let ink = match latest.map(|latest| latest.status().1) {
         Some(Color::Bad) => Color::Bad,
         Some(_) => Color::Ink,
-        None => Color::Edge,
+        None => Color::ThinLine,
     };
     let frame = Rect::around(center, 84.0 * scale, 80.0 * scale);
     let path = |d: &'static str| Shape::path(center, d).scaled(scale);
@@ -225,13 +229,14 @@ fn basket(latest: Option<&ShopperRequest<'_>>, center: Point, scale: f64) -> Ite
         let shape = Shape::path(at, outline).scaled(scale);
         let pending = shape.clone().stroke(Color::Warn, 1.5).dash(Dash::Dashed);
         let shape = fill.map_or(pending, |fill| shape.fill(fill));
-        Item::new(format!("item-{index}"), frame).shape(shape).backdrop()
+        Item::new(format!("item-{index}"), frame).shape(shape).into_backdrop()
     });
-    let wheel =
-        |x: f64| Shape::circle(center.offset(x * scale, 33.0 * scale), 4.5 * scale).solid(ink);
+    let wheel = |x: f64| {
+        Shape::circle(center.offset(x * scale, 33.0 * scale), 4.5 * scale).fill_without_stroke(ink)
+    };
     let body = if ink == Color::Ink { Color::WALL } else { ink.tint() };
     Item::new("basket", frame).children(goods).shapes([
-        path("M-30-8h64l-9 32h-48z").solid(body),
+        path("M-30-8h64l-9 32h-48z").fill_without_stroke(body),
         path("M-42-22h9l10 46h48l9-32h-64").stroke(ink, 2.4),
         wheel(-15.0),
         wheel(16.0),
@@ -267,7 +272,7 @@ fn crowd(view: &View<'_>) -> Item {
             |y, text: &str, color| fitting_label(phone.at(51.0, y), &[text], phone.width, color);
         return Item::new("shopper", phone).shapes([
             Shape::rect(phone, 12.0).tinted(color),
-            line(16.0, name, Color::Soft),
+            line(16.0, name, Color::SecondaryText),
             line(36.0, &short, color),
         ]);
     }
@@ -275,10 +280,10 @@ fn crowd(view: &View<'_>) -> Item {
     let fan = |(index, id): (u16, u16)| {
         let feet = frame.at(22.5 + 45.0 * f64::from(index), 121.0);
         things::person(&index.to_string(), feet, "", (Color::Id(id), Outfit::Casual), mood)
-            .backdrop()
+            .into_backdrop()
     };
     Item::new("shopper", frame)
-        .shape(fitting_label(frame.at(90.0, 134.0), &[name], frame.width, Color::Soft))
+        .shape(fitting_label(frame.at(90.0, 134.0), &[name], frame.width, Color::SecondaryText))
         .child(things::bubble(
             "speech",
             frame.sub_rect(0.0, 0.0, 180.0, 52.0),

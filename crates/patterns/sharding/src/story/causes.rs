@@ -9,7 +9,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{BOOK, Message, Note};
 use crate::engine::placement::{APP, COORDINATOR, name};
 use lesson::kit::words::capitalize;
-use lesson::telling::Obstacle;
+use lesson::telling::DeliveryObstacle;
 use pieces::causes::{because_clause, message_obstacles, outage};
 use sim::NodeId;
 
@@ -22,7 +22,7 @@ pub(super) fn why_unanswered(run: &Run, visit: &Visit, now: u32) -> String {
     let timeout = run.settings.settings.timeout;
     let node = last_asked(run, visit);
     let obstacle = obstacles(run, visit, node).pop();
-    let is_slowed = obstacle.is_none_or(|it| matches!(it, Obstacle::Late(..)));
+    let is_slowed = obstacle.is_none_or(|it| matches!(it, DeliveryObstacle::Late(..)));
     let is_stuck = is_slowed && (obstacle.is_none() || visit.served(run).is_none());
     wait_at(run, visit, node, visit.ended).filter(|_| is_stuck).unwrap_or_else(|| {
         let why = reasons(run, "because", obstacle.as_slice(), now);
@@ -52,7 +52,7 @@ pub(super) fn last_asked(run: &Run, visit: &Visit) -> NodeId {
 }
 
 /// Returns the faults that hit the messages of `visit`, or `node` while it has the request.
-fn obstacles(run: &Run, visit: &Visit, node: NodeId) -> Vec<Obstacle> {
+fn obstacles(run: &Run, visit: &Visit, node: NodeId) -> Vec<DeliveryObstacle> {
     let served = visit.served(run).map_or(visit.ended, |(event, _)| event.min(visit.ended));
     let mut all = message_obstacles(run, visit.ended, &|_, it| visit.has(it));
     all.extend(visit.arrival(run, node).and_then(|at| outage(run.trace, node, at, served)));
@@ -65,7 +65,8 @@ fn wait_at(run: &Run, visit: &Visit, node: NodeId, event: u32) -> Option<String>
     let owner = name(node);
     if shard.waiting.iter().all(|(_, message)| !visit.has(message)) {
         let queue = shard_at(run, node, visit.arrival(run, node)?)?.queue;
-        let pause = outage(run.trace, node, 0, event).filter(|it| *it == Obstacle::Paused(node));
+        let pause =
+            outage(run.trace, node, 0, event).filter(|it| *it == DeliveryObstacle::Paused(node));
         let pause = reasons(run, "and", pause.as_slice(), event);
         return (queue.len() > 1).then(|| format!("Requests have had to queue at {owner}{pause}."));
     }
@@ -105,7 +106,8 @@ pub(super) fn why_missing(run: &Run, visit: &Visit) -> Option<String> {
 /// Whether a handoff can explain that the cart lacks an added item.
 fn is_overwritten(run: &Run, visit: &Visit) -> bool {
     let store = run.settings;
-    let imports =
-        run.events(|it| matches!(it, Note::Imported(keys) if keys.contains(&visit.request.key)));
+    let imports = run.events_with_note(
+        |it| matches!(it, Note::Imported(keys) if keys.contains(&visit.request.key)),
+    );
     store.is_on(Line::CheckOwner) && (imports.len() > 1 || !store.is_on(Line::WaitForCart))
 }

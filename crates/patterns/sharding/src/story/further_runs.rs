@@ -27,7 +27,7 @@ fn with_a_cache(run: &Run, story: &mut Telling) -> Option<()> {
     if !settings.cache || settings.hot == 0 {
         return without_hits(run, story);
     }
-    let hits = run.events(|note| matches!(note, Note::Cached { .. }));
+    let hits = run.events_with_note(|note| matches!(note, Note::Cached { .. }));
     let traffic = Traffic::at(run, *hits.iter().take(HITS_SHOWN).max()?)?;
     let part = story.part(WITH_A_CACHE, traffic.at, "Cache the hot cart").focus(&["app", "inset"]);
     part.say("With a cache, its own copy of the cart, the [[app server]] answers the fans itself.");

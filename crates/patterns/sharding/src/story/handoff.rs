@@ -240,7 +240,7 @@ fn new_owner(run: &Run, story: &mut Telling, moving: &Move, add: &Visit) -> Opti
     part.focus(focus(&[], &[moving.from, moving.to]));
     part.say(format!("The [[app server]] now asks {}, which {action}", marked(moving.to)));
     if is_held && run.settings.is_on(Line::WaitForCart) && run.settings.is_on(Line::HandOff) {
-        let is_brief = add.answer.is_some() && run.span(add.began, add.ended) <= MOMENT;
+        let is_brief = add.answer.is_some() && run.time_between(add.began, add.ended) <= MOMENT;
         let waits = if is_brief { "waits a moment" } else { "has to wait" };
         part.say(format!("[[Ana]] {waits}, but two nodes never serve her cart at the same time."));
         part.button("See a node that does not wait", "off=wait-for-cart");

@@ -8,38 +8,38 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
 use crate::engine::placement::{APP, COORDINATOR};
 use crate::engine::protocol::coordinator;
-use lesson::telling::Disturbance;
+use lesson::telling::FaultOrRepair;
 use sim::fault::MessageFault;
 
-pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
+pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<String> {
     let sentence = match *fault {
-        Disturbance::Crash(APP) => {
+        FaultOrRepair::Crash(APP) => {
             "The app server routes every request, so no shopper gets an answer while it is down. \
              The carts stay on their nodes."
         }
-        Disturbance::Crash(COORDINATOR) => {
+        FaultOrRepair::Crash(COORDINATOR) => {
             "The coordinator keeps the list of nodes, so no join can start or finish while it is \
              down. The other servers keep using their own copies of that list."
         }
-        Disturbance::Crash(node) if shard_at(run, node, event)?.stored().next().is_none() => {
+        FaultOrRepair::Crash(node) if shard_at(run, node, event)?.stored().next().is_none() => {
             "This node stores no cart. But a cart that is assigned to it cannot be used while it \
              is down."
         }
-        Disturbance::Crash(_) => {
+        FaultOrRepair::Crash(_) => {
             "Its carts are safe on its disk. But sharding gives each cart only one owner, so no \
              other node steps in for it."
         }
-        Disturbance::Restart(APP) => "It routes requests again, but repeats no earlier one.",
-        Disturbance::Restart(COORDINATOR) => {
+        FaultOrRepair::Restart(APP) => "It routes requests again, but repeats no earlier one.",
+        FaultOrRepair::Restart(COORDINATOR) => {
             "It still has its list of nodes, and knows which of them have yet to report back."
         }
-        Disturbance::Restart(_) => {
+        FaultOrRepair::Restart(_) => {
             "It answers again with what is on its disk, but has lost any waiting requests."
         }
-        Disturbance::Split(_) => return Some(split(run, event)),
-        Disturbance::Message(_, MessageFault::Deliver) => return None,
-        Disturbance::Message(index, MessageFault::Duplicate) => second_copy(run, index)?,
-        Disturbance::Message(index, _) => missing_message(run, index)?,
+        FaultOrRepair::Split(_) => return Some(split(run, event)),
+        FaultOrRepair::Message(_, MessageFault::Deliver) => return None,
+        FaultOrRepair::Message(index, MessageFault::Duplicate) => second_copy(run, index)?,
+        FaultOrRepair::Message(index, _) => missing_message(run, index)?,
         _ => return None,
     };
     Some(sentence.to_string())

@@ -3,7 +3,7 @@
 use super::Run;
 use crate::engine::placement::{APP, COORDINATOR, letter};
 use lesson::kit::words::english_list;
-use lesson::telling::Obstacle;
+use lesson::telling::DeliveryObstacle;
 use pieces::causes;
 use sim::NodeId;
 
@@ -24,9 +24,9 @@ pub(super) fn named(nodes: &[NodeId]) -> String {
 }
 
 /// Words `obstacle`. A lasting split at a server names every node behind it.
-pub(super) fn clause(run: &Run, obstacle: Obstacle, event: u32) -> String {
-    if let Obstacle::Cut(server @ (APP | COORDINATOR), node)
-    | Obstacle::Cut(node, server @ (APP | COORDINATOR)) = obstacle
+pub(super) fn clause(run: &Run, obstacle: DeliveryObstacle, event: u32) -> String {
+    if let DeliveryObstacle::Cut(server @ (APP | COORDINATOR), node)
+    | DeliveryObstacle::Cut(node, server @ (APP | COORDINATOR)) = obstacle
     {
         let nodes = cut_off_from(run, server, event);
         if nodes.contains(&node) {
@@ -37,14 +37,19 @@ pub(super) fn clause(run: &Run, obstacle: Obstacle, event: u32) -> String {
             );
         }
     }
-    causes::clause(run, obstacle, event)
+    causes::obstacle_clause(run, obstacle, event)
 }
 
 /// Returns ", because" or another `conjunction` with the distinct `obstacles`, if there are any.
 /// One connection stands for all that a split cuts.
-pub(super) fn reasons(run: &Run, conjunction: &str, obstacles: &[Obstacle], event: u32) -> String {
-    let is_split = |obstacle: &Obstacle| match *obstacle {
-        Obstacle::Cut(from, to) => !causes::is_cut_one_way(run.trace, from, to, event),
+pub(super) fn reasons(
+    run: &Run,
+    conjunction: &str,
+    obstacles: &[DeliveryObstacle],
+    event: u32,
+) -> String {
+    let is_split = |obstacle: &DeliveryObstacle| match *obstacle {
+        DeliveryObstacle::Cut(from, to) => !causes::is_cut_one_way(run.trace, from, to, event),
         _ => false,
     };
     let mut clauses = Vec::new();

@@ -72,7 +72,7 @@ fn random_timeouts_and_resend_intervals_break_no_guarantee() {
 
 #[test]
 fn a_clickable_part_is_drawn_above_its_owner() {
-    let layers = Game::open(lesson(), "").scene(Room::Wide).expect("a scene").layers();
+    let layers = Game::open(lesson(), "").scene(Room::Wide).expect("a scene").items_back_to_front();
     let depth = |key: &str| layers.iter().position(|item| item.key == key).expect(key);
     assert!(depth("cart-63-in-node-C") > depth("node-C"));
 }

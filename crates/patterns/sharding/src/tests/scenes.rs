@@ -86,7 +86,7 @@ fn the_ring_shows_the_followed_cart_and_the_letter_of_its_next_point() {
 
 #[test]
 fn the_cost_of_a_join_is_not_shown_as_a_success() {
-    let (_, color) = last_scene("vnodes=16", Room::Wide).verdict.expect("a verdict");
+    let (_, color) = last_scene("vnodes=16", Room::Wide).verdict_line.expect("a verdict");
     assert_ne!(color, Color::Answer);
 }
 

@@ -21,17 +21,17 @@ pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
         return Some(format!("On its way to {}, {message} {predicate}.", actor(sent.name.to)));
     }
     let (node, predicate) = match (now.step.event.as_ref()?, now.step.applied.outcome) {
-        (Event::Deliver { from, to, message }, Outcome::Done) => {
+        (Event::Deliver { from, to, message }, Outcome::TookEffect) => {
             (to, format!("receives {}{}", describe(*from, message), effect(now, *to, message)))
         }
-        (Event::Timer { timer: Timer::Traffic, .. }, Outcome::Done) => return visit(now),
-        (Event::Timer { node, timer }, Outcome::Done) => (node, timeout(now, *node, *timer)),
-        (Event::Command { node: APP, command }, Outcome::Done) => {
+        (Event::Timer { timer: Timer::Traffic, .. }, Outcome::TookEffect) => return visit(now),
+        (Event::Timer { node, timer }, Outcome::TookEffect) => (node, timeout(now, *node, *timer)),
+        (Event::Command { node: APP, command }, Outcome::TookEffect) => {
             // The Traffic of free play also gives commands, which are not Ana's.
             let shopper = if now.step.intervention.is_some() { "Ana" } else { "A shopper" };
             return Some(format!("{shopper} wants to {command}."));
         }
-        (Event::Command { node, command: Command::Change(change) }, Outcome::Done) => {
+        (Event::Command { node, command: Command::Change(change) }, Outcome::TookEffect) => {
             (node, format!("is asked to {change}"))
         }
         (Event::Command { node, command }, Outcome::Lost(why) | Outcome::NoEffect(why)) => {

@@ -6,7 +6,7 @@ use crate::engine::message::{Carts, Items, contents, describe_carts, keys};
 use crate::engine::placement::{Key, Map, NodeSet, letter, name};
 use crate::engine::protocol::Node;
 use crate::engine::shard::Shard;
-use lesson::kit::cards::with_status;
+use lesson::kit::cards::adjust_for_node_status;
 use lesson::{Card, NodeState, Row, Tone, pluralize};
 use sim::{NodeId, Status, World};
 
@@ -39,7 +39,10 @@ pub(crate) fn card(world: &World<Sharding>, node: NodeId) -> Card {
         Node::Shard(shard) => (shard.map, shard_rows(shard)),
     };
     rows.insert(0, Row::durable("map", describe(map)));
-    with_status(Card { line: describe(map), rows, ..Card::default() }, world.slot(node).status)
+    adjust_for_node_status(
+        Card { line: describe(map), rows, ..Card::default() },
+        world.slot(node).status,
+    )
 }
 
 fn shard_rows(shard: &Shard) -> Vec<Row> {

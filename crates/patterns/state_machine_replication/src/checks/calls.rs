@@ -175,7 +175,7 @@ impl Calls {
         let op = |call: &&Call| Operation {
             call: call.ask,
             invocation_index: call.began,
-            returned: call.ended.map(|(position, _, view)| (position, view)),
+            response: call.ended.map(|(position, _, view)| (position, view)),
         };
         let ops = calls.iter().map(op).collect();
         (calls, ops)

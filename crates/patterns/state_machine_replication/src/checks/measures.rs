@@ -32,7 +32,7 @@ pub(crate) fn metrics(run: &Run<'_, Raft>) -> Vec<Metric> {
     let all = &timings.vacancies;
     let later = if all.len() > 1 { &all[1..] } else { &all[..] };
     let leaderless_us: u64 = later.iter().map(|(span, _)| span.0).sum();
-    let end = run.times.last().copied().unwrap_or_default();
+    let end = run.event_times.last().copied().unwrap_or_default();
     let open = timings.leaderless_since().map_or(Span(0), |since| end.since(since));
     let down = Span(all.iter().map(|(span, _)| span.0).sum::<u64>() + open.0);
     let sent = run.envelopes.iter().filter(|envelope| envelope.copy_of.is_none()).count();
@@ -144,8 +144,8 @@ pub(crate) fn expected(raft: &Raft) -> Vec<TheoreticalMean> {
         && raft.off.is_empty();
     match raft.workload {
         Workload::Steady if is_modeled && raft.sensors == 1 => {
-            let (mean, source) = (commit_ms(raft), text::COMMIT_TIME);
-            vec![TheoreticalMean { metric: "commit_ms", mean, source }]
+            let (mean, derivation) = (commit_ms(raft), text::COMMIT_TIME);
+            vec![TheoreticalMean { metric: "commit_ms", mean, derivation }]
         }
         Workload::Election
             if is_modeled && raft.latency == Latency::Constant && raft.prevote == Switch::Off =>
@@ -188,7 +188,7 @@ fn elections(raft: &Raft) -> Vec<TheoreticalMean> {
     let win_time = 2.0 * request_latency;
     let timer_offset = raft.delay.as_ms() - raft.heartbeat.as_ms() / 2.0;
     let split_time = split / (1.0 - split) * (first_timeout + request_latency / 2.0);
-    let theory = |metric, mean, source| TheoreticalMean { metric, mean, source };
+    let theory = |metric, mean, derivation| TheoreticalMean { metric, mean, derivation };
     let shares = theory("split_share", split, text::SPLIT_SHARE);
     let time = theory(
         "election_ms",

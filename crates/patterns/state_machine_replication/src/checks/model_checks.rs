@@ -18,23 +18,23 @@ use super::guarantees::{
     ALONE, COMPLETE, COPIED, DURABLE, IN_ORDER, LINEARIZABLE, NOT_DEPOSED, ONCE, ONE_VOTE, SAME,
 };
 use lesson::kit::tables::{expect_holds, expect_violation};
-use lesson::{Bounds, Check, Timers};
+use lesson::{Bounds, Check, TimerModel};
 use pieces::{ModelChecks, model_checks};
 
 /// Returns bounds in which at most `max_timers` timers fire. Messages arrive in any order or not at
 /// all, and no node crashes.
 pub(crate) const fn timers(max_timers: u8) -> Bounds {
-    Bounds { timers: Timers::AtMost(max_timers), ..Bounds::NO_FAULTS_OR_TIMERS }
+    Bounds { timers: TimerModel::AtMost(max_timers), ..Bounds::NO_FAULTS_OR_TIMERS }
 }
 
 /// Like `timers`, plus one crash and one restart.
 pub(crate) const fn crash(max_timers: u8) -> Bounds {
-    Bounds { crashes: 1, restarts: 1, ..timers(max_timers) }
+    Bounds { max_crashes: 1, max_restarts: 1, ..timers(max_timers) }
 }
 
 /// Like `timers`, plus one duplicated message.
 pub(crate) const fn duplicate(max_timers: u8) -> Bounds {
-    Bounds { duplicates: 1, ..timers(max_timers) }
+    Bounds { max_duplicates: 1, ..timers(max_timers) }
 }
 
 /// Starts from panel (b) of Figure 8 in the Raft paper. A was leader in term 1 and C in term 2, and

@@ -15,7 +15,7 @@ use sim::{Event, Fault};
 
 /// Whether this step takes a path that has been fixed since an earlier release.
 pub(crate) fn is_corrected(now: &Moment<'_, Raft>) -> bool {
-    let Some((from, to, message)) = now.arrived() else {
+    let Some((from, to, message)) = now.delivered_message() else {
         let is_restart = matches!(now.step.event, Some(Event::Fault(Fault::Restart(_))));
         return is_restart && sends_subscription(now);
     };
@@ -52,7 +52,7 @@ pub(crate) fn is_corrected(now: &Moment<'_, Raft>) -> bool {
 /// Returns the release that changed a corrected step. Before 0.8.0, no fix concerned a rejection
 /// that names a round.
 pub(crate) fn corrected_in(now: &Moment<'_, Raft>) -> Release {
-    match now.arrived() {
+    match now.delivered_message() {
         Some((.., Message::Rejected { round, .. })) if is_recheck(*round) => Release::V0_9,
         Some((.., Message::Rejected { round: 1.., .. })) => Release::V0_8,
         _ => Release::V0_7,
@@ -69,7 +69,7 @@ fn sends_subscription(now: &Moment<'_, Raft>) -> bool {
 /// Whether the leader of `term` has sent a heartbeat round of an earlier term to the node whose
 /// rejection it receives in this step.
 fn rejects_old_round(now: &Moment<'_, Raft>, term: u32) -> bool {
-    let Some((follower, leader, _)) = now.arrived() else { return false };
+    let Some((follower, leader, _)) = now.delivered_message() else { return false };
     let mut sent =
         now.envelopes.iter().filter(|it| (it.name.from, it.name.to) == (leader, follower));
     !now.protocol.uses_leases()
@@ -82,7 +82,7 @@ fn rejects_old_round(now: &Moment<'_, Raft>, term: u32) -> bool {
 
 /// Whether this step delivers a follower's first reply to `round` of `term`, or to any later round.
 fn is_first_reply(now: &Moment<'_, Raft>, term: u32, round: u32) -> bool {
-    let Some((follower, leader, _)) = now.arrived() else { return false };
+    let Some((follower, leader, _)) = now.delivered_message() else { return false };
     let mut earlier = now.envelopes.iter().filter(|it| {
         (it.name.from, it.name.to) == (follower, leader)
             && matches!(it.status, DeliveryStatus::Arrived(at) if at < now.step.index)

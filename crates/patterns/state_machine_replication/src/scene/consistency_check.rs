@@ -58,6 +58,6 @@ impl Check {
             Shape::rect(inner(cell), 5.0).hollow().stroke(Color::Request, 2.2)
         };
         let rings = self.followers.iter().chain([&self.leader]).map(ring);
-        Some(Item::new("checked", grid.cells).shapes(rings).backdrop())
+        Some(Item::new("checked", grid.cells).shapes(rings).into_backdrop())
     }
 }

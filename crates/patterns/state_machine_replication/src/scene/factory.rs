@@ -6,7 +6,7 @@ use super::factory_state::{Condition, FactoryState};
 use super::{GUIDED, SceneContext, cue};
 use crate::engine::machine::{Action, Quantity};
 use crate::text::names;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Color, Dash, Item, Point, Rect, Shape, Sign, things};
 
 /// SVG path of a gear of radius 10.
@@ -30,9 +30,10 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     let ends = layout.sensors.iter().map(|frame| frame.center().y);
     let (top, bottom) = ends
         .fold((layout.machine.y, layout.machine.y), |(top, bottom), y| (y.min(top), y.max(bottom)));
-    let cable = Shape::line(&[Point::new(x, top), Point::new(x, bottom)]).stroke(Color::Soft, 2.0);
+    let cable =
+        Shape::line(&[Point::new(x, top), Point::new(x, bottom)]).stroke(Color::SecondaryText, 2.0);
     let mut items = vec![
-        Item::new("cable", machine.bounds).shape(cable).backdrop(),
+        Item::new("cable", machine.bounds).shape(cable).into_backdrop(),
         machine.children([drawing, label]),
     ];
     items.extend((1..).zip(&layout.sensors).map(|(number, frame)| sensor(ctx, number, *frame)));
@@ -48,7 +49,7 @@ pub(super) fn body(at: Point, scale: f64, factory: &FactoryState) -> Item {
         Condition::Running => (Color::METAL, Color::GOLD),
         Condition::Slowed => (Color::Warn.tint(), Color::GOLD),
         Condition::Overheating => (Color::Bad.tint(), Color::Bad),
-        Condition::ShutDown => (Color::METAL, Color::Edge),
+        Condition::ShutDown => (Color::METAL, Color::ThinLine),
     };
     let gear = |center: Point, size: f64, angle: f64| {
         let teeth = Shape::path(center, GEAR).scaled(size * scale).rotated(angle).fill(gears);
@@ -70,10 +71,10 @@ pub(super) fn body(at: Point, scale: f64, factory: &FactoryState) -> Item {
             part("M-64 44v-76l12-12h72l12 12v76z").fill(casing),
             Shape::circle(spot(-16.0, -6.0), 33.0 * scale),
             part("M-64 32h96v12h-96z").fill(Color::GOLD),
-            part(STRIPES).solid(Color::Ink),
+            part(STRIPES).fill_without_stroke(Color::Ink),
             part("M46-2h22v20h-22z").fill(Color::WOOD),
             part("M40 30v14M68 30v14M57-2v7"),
-            part(RIVETS).stroke(Color::Soft, 3.6 * scale),
+            part(RIVETS).stroke(Color::SecondaryText, 3.6 * scale),
         ])
         .shapes(gear(spot(-25.0, -13.0), 1.8, factory.angle))
         .shapes(gear(spot(-2.0, 7.0), 1.3, -factory.angle))
@@ -86,10 +87,14 @@ pub(super) fn condition_icon(condition: Condition, at: Point, scale: f64) -> [Sh
     let part = |d: &'static str| Shape::path(at, d).scaled(scale);
     let hole = |d: &'static str, width: f64| part(d).stroke(Color::Panel, width * scale);
     match condition {
-        Condition::Running => [part(GEAR).solid(color), hole("M0 0v.1", 6.4)],
-        Condition::Slowed => [part(GEAR).solid(color), hole("M-3.5-2L0 2.5 3.5-2", 2.2)],
-        Condition::ShutDown => [part(OCTAGON).solid(color), hole("M-4.5 0h9", 2.8)],
-        Condition::Overheating => [part("M0-9L10 8H-10z").solid(color), hole("M0-3v4M0 5v.1", 2.0)],
+        Condition::Running => [part(GEAR).fill_without_stroke(color), hole("M0 0v.1", 6.4)],
+        Condition::Slowed => {
+            [part(GEAR).fill_without_stroke(color), hole("M-3.5-2L0 2.5 3.5-2", 2.2)]
+        }
+        Condition::ShutDown => [part(OCTAGON).fill_without_stroke(color), hole("M-4.5 0h9", 2.8)],
+        Condition::Overheating => {
+            [part("M0-9L10 8H-10z").fill_without_stroke(color), hole("M0-3v4M0 5v.1", 2.0)]
+        }
     }
 }
 
@@ -97,7 +102,8 @@ pub(super) fn condition_icon(condition: Condition, at: Point, scale: f64) -> [Sh
 pub(super) fn condition_label(key: &str, frame: Rect, condition: Condition) -> Item {
     let (color, has_sign) = (condition.color(), frame.width > 110.0);
     let center = frame.center().offset(if has_sign { 11.0 } else { 0.0 }, 0.0);
-    let label = Shape::label(center, condition.word(), 15.0).fit(frame.width - 36.0);
+    let label = Shape::centered_label(center, condition.word(), 15.0)
+        .shrink_text_to_fit(frame.width - 36.0);
     let icon = condition_icon(condition, frame.at(18.0, frame.height / 2.0), 0.9);
     Item::new(key, frame)
         .shapes([Shape::rect(frame, 6.0).tinted(color), label.fill(color)])
@@ -112,11 +118,12 @@ fn sensor(ctx: &SceneContext<'_>, number: u16, frame: Rect) -> Item {
         (Some((word, color, _)), _) => (word.to_string(), color),
         (None, Some(Action::Alert)) => (names::request(Action::Alert), Color::Bad),
         (None, Some(action)) => (names::request(action), Color::Ink),
-        (None, None) => ("no reading".to_string(), Color::Soft),
+        (None, None) => ("no reading".to_string(), Color::SecondaryText),
     };
     let indent = if ctx.layout.is_narrow() { 5.0 } else { 34.0 };
     let (start, spread) = (frame.at(indent, frame.height / 2.0), frame.height / 5.0 + 0.8);
-    let name = Shape::text(start.offset(0.0, 4.6 - spread), format!("Sensor {number}"), MIN_SIZE);
+    let name =
+        Shape::text(start.offset(0.0, 4.6 - spread), format!("Sensor {number}"), MIN_FONT_SIZE);
     let max_width = frame.width - indent - 3.0;
     let tries = ctx.factory.tries[id.index()];
     let retried = match ctx.shot.world.node(id).client() {
@@ -125,13 +132,17 @@ fn sensor(ctx: &SceneContext<'_>, number: u16, frame: Rect) -> Item {
     };
     let wordings = [retried.as_str(), &value, "reading"];
     let skipped = usize::from(tries < 2 || outage.is_some());
-    let value = text::first_fitting(&wordings[skipped..], MIN_SIZE, max_width).to_string();
+    let value = text::first_fitting(&wordings[skipped..], MIN_FONT_SIZE, max_width).to_string();
     let value = Shape::text(start.offset(0.0, 4.6 + spread), value, 15.0);
-    let value = if color == Color::Soft { value.fit(0.0) } else { value.bold().fit(max_width) };
+    let value = if color == Color::SecondaryText {
+        value.shrink_text_to_fit(0.0)
+    } else {
+        value.bold().shrink_text_to_fit(max_width)
+    };
     let dash = if outage.is_some() { Dash::Dashed } else { Dash::Solid };
     let mut item = Item::new(format!("sensor-{number}"), frame).node(id).shapes([
         Shape::rect(frame, 9.0).tinted(color).dash(dash),
-        name.fill(Color::Soft),
+        name.fill(Color::SecondaryText),
         value.fill(color),
     ]);
     if !ctx.layout.is_narrow() {
@@ -141,7 +152,7 @@ fn sensor(ctx: &SceneContext<'_>, number: u16, frame: Rect) -> Item {
     }
     let is_pending = ctx.shot.world.node(id).client().is_some_and(|client| client.open.is_some());
     let hourglass = Sign::Wait.shape(frame.at(frame.width - 12.0, 11.0), Color::Warn, 0.85);
-    let waiting = Item::new("waiting", frame).shape(hourglass).backdrop();
+    let waiting = Item::new("waiting", frame).shape(hourglass).into_backdrop();
     // The first chapter does not speak of replies to sensors.
     let is_explained = ctx.is_replicated() || !ctx.shot.has_cue(GUIDED);
     item.children((is_pending && is_explained && !ctx.is_down(id)).then_some(waiting))

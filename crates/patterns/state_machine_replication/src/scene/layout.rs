@@ -216,7 +216,8 @@ fn ring_of(count: u16, ring: Rect, room: Room) -> Vec<Point> {
         _ => {}
     }
     let angle = |at: u16| 270.0 + (2.0 - f64::from(at)) * 360.0 / f64::from(count);
-    let unit: Vec<Point> = (0..count).map(|at| Point::default().polar(1.0, angle(at))).collect();
+    let unit: Vec<Point> =
+        (0..count).map(|at| Point::default().polar_offset(1.0, angle(at))).collect();
     let (right, low) = unit.iter().fold((0.0, 0.0), |(x, y), it| (it.x.max(x), it.y.max(y)));
     let position = |it: &Point| {
         let share = (it.x + 1.0) / (right + 1.0);

@@ -256,8 +256,11 @@ fn append_content(
     if looks_alike || receivers.any(|other| reach(other) > reach(sent.to)) {
         return plain(tile).colored(color);
     }
-    let cells = vec![(tile.clone(), color)];
-    CapsuleContent { cells, ..CapsuleContent::new(names::kind(sent.message), tile).colored(color) }
+    let trailing_cells = vec![(tile.clone(), color)];
+    CapsuleContent {
+        trailing_cells,
+        ..CapsuleContent::new(names::kind(sent.message), tile).colored(color)
+    }
 }
 
 /// Returns the capsule for a successful AppendEntries response. It gets a label only if it reports

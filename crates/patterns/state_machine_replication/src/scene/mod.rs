@@ -28,7 +28,7 @@ use crate::engine::voters::Voters;
 use factory_state::{Condition, FactoryState};
 use layout::Layout;
 use lesson::Shot;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Color, Item, Point, Rect, Room, Scene, Shape};
 pub(super) use remarks::cue;
 use sim::{NodeId, Status};
@@ -79,7 +79,7 @@ pub(super) fn draw(raft: &Raft, shot: &Shot<'_, Raft>, room: Room) -> Option<Sce
     network::add_tracks(&ctx, &counts, partition.as_ref(), &mut scene);
     messages::add_messages(&ctx, &counts, partition.as_ref(), &mut scene);
     scene.summary = ctx.summary();
-    scene.verdict = ctx.is_replicated().then(|| ctx.verdict());
+    scene.verdict_line = ctx.is_replicated().then(|| ctx.verdict());
     Some(scene)
 }
 
@@ -90,8 +90,9 @@ pub(super) fn poster(raft: &Raft, shot: &Shot<'_, Raft>) -> Vec<Item> {
         vec![factory::body(Point::new(78.0, 90.0), 0.86, &FactoryState::of(raft, shot))];
     for (id, y) in raft.servers().zip([30.0, 86.0]) {
         let Some(server) = shot.world.node(id).server() else { continue };
-        let says = Shape::text(Point::new(170.0, y), format!("{} says", text::node(id)), MIN_SIZE);
-        items.push(Item::of_text(format!("says-{}", id.0), says.fill(Color::Soft)));
+        let says =
+            Shape::text(Point::new(170.0, y), format!("{} says", text::node(id)), MIN_FONT_SIZE);
+        items.push(Item::of_text(format!("says-{}", id.0), says.fill(Color::SecondaryText)));
         let frame = Rect::new(170.0, y + 8.0, 118.0, 28.0);
         let condition = Condition::from(server.machine.view.status);
         items.push(factory::condition_label(&format!("answer-{}", id.0), frame, condition));
@@ -105,7 +106,7 @@ impl<'s> SceneContext<'s> {
     }
 
     fn is_live(&self) -> bool {
-        self.shot.has_cue(lesson::live::CUE)
+        self.shot.has_cue(lesson::live::LIVE_SCENE_CUE)
     }
 
     fn is_down(&self, id: NodeId) -> bool {

@@ -108,7 +108,8 @@ impl PartitionLine {
     }
 
     fn item(&self, ctx: &SceneContext<'_>) -> Item {
-        let (corners, item) = (self.corners(ctx), Item::new("crack", ctx.layout.ring).backdrop());
+        let (corners, item) =
+            (self.corners(ctx), Item::new("crack", ctx.layout.ring).into_backdrop());
         item.shape(jagged(&corners)).shapes(sensor_fences(ctx))
     }
 
@@ -267,16 +268,16 @@ pub(super) fn add_tracks(
             match crossing.map(|share| track.at(share)) {
                 Some(_) if is_settled && b.0 < ctx.raft.nodes => {}
                 Some(at) => scene.add(track.dotted_item(format!("cut-{key}")).shapes([
-                    Shape::circle(at, 8.0).solid(BACKGROUND),
+                    Shape::circle(at, 8.0).fill_without_stroke(BACKGROUND),
                     Sign::Cross.shape(at, Color::Bad, 0.9),
                 ])),
-                None => scene.add_cut(&key, &track),
+                None => scene.add_cut_link(&key, &track),
             }
         } else if is_confirmed {
             let at = track.at(0.5);
             let badge = Rect::around(at, 20.0, 20.0);
             scene.add(track.solid_item(format!("stored-{key}"), Color::Answer).shapes([
-                Shape::rect(badge, 10.0).solid(Color::Answer),
+                Shape::rect(badge, 10.0).fill_without_stroke(Color::Answer),
                 Sign::Check.shape(at, Color::TextOnFill, 0.8),
             ]));
         } else if ctx.is_live() || !partition.is_some_and(|it| it.meets(ctx, &track)) {
@@ -297,7 +298,7 @@ pub(super) fn add_tracks(
         && ctx.raft.servers().any(|id| ctx.shot.is_cut(NodeId(0), id))
     {
         // A chapter's focus on the split then falls on the ring with its crosses.
-        scene.add(Item::new("crack", ctx.layout.ring).backdrop());
+        scene.add(Item::new("crack", ctx.layout.ring).into_backdrop());
     }
 }
 

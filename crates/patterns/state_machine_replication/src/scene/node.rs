@@ -9,7 +9,7 @@ use crate::engine::lease::lease_duration;
 use crate::engine::state::{Health, Role, Server};
 use crate::engine::voters::MembershipStatus;
 use crate::text::letter;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use sim::NodeId;
 use sim::time::TRUE_RATE_PPM;
@@ -32,9 +32,9 @@ pub(super) fn role(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> (&'st
         Role::PreCandidate(_) if ctx.voters.has(id) => ("timed out", Color::Warn),
         Role::PreCandidate(_) | Role::Follower(_) => {
             match ctx.raft.membership_status(ctx.shot.world, id) {
-                MembershipStatus::Votes => (FOLLOWER, Color::Soft),
+                MembershipStatus::Votes => (FOLLOWER, Color::SecondaryText),
                 MembershipStatus::Copies => ("joining", Color::Request),
-                MembershipStatus::StandsBy => ("standby", Color::Soft),
+                MembershipStatus::StandsBy => ("standby", Color::SecondaryText),
                 MembershipStatus::Removed => ("removed", Color::Warn),
             }
         }
@@ -72,24 +72,24 @@ pub(super) fn node(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Item 
     let subscript = (!has_term && (1..100).contains(&term)).then(|| term.to_string());
     let shift = subscript.as_ref().map_or(0.0, |digits| 4.0 * digits.len() as f64);
     let name = center.offset(-shift, if has_term { -10.0 } else { 0.0 });
-    let name = Shape::label(name, letter(id), 11.0 + 0.3 * radius);
+    let name = Shape::centered_label(name, letter(id), 11.0 + 0.3 * radius);
     let frame = Rect::around(center, 2.0 * radius + 12.0, 2.0 * radius + 12.0);
     let mut item = Item::new(format!("node-{}", letter(id)), frame).node(id);
     item = item.shapes([disc, name.fill(if outage.is_some() { color } else { Color::Ink })]);
     if has_term {
         let wordings = [format!("term {term}"), term.to_string()];
-        let wording = text::first_fitting(&wordings, MIN_SIZE, 2.0 * radius + 4.0);
-        let label = Shape::text(center.offset(0.0, radius / 4.0 + 5.0), wording, MIN_SIZE);
+        let wording = text::first_fitting(&wordings, MIN_FONT_SIZE, 2.0 * radius + 4.0);
+        let label = Shape::text(center.offset(0.0, radius / 4.0 + 5.0), wording, MIN_FONT_SIZE);
         let label = if radius < 30.0 { label } else { label.bold() };
         let label = label.anchor(Anchor::Middle).fill(color);
         item = item.child(Item::of_text(format!("term-{term}"), label));
     }
     if let Some(digits) = subscript {
-        let label = Shape::text(center.offset(6.5 - shift, 8.0), digits, MIN_SIZE);
+        let label = Shape::text(center.offset(6.5 - shift, 8.0), digits, MIN_FONT_SIZE);
         item = item.child(Item::of_text(format!("term-{term}"), label.fill(color)));
     }
     let corner = |side: f64| center.offset(side * 0.85 * radius, -0.75 * radius);
-    let marked = |key: &str, shape: Shape| Item::new(key, frame).shape(shape).backdrop();
+    let marked = |key: &str, shape: Shape| Item::new(key, frame).shape(shape).into_backdrop();
     let is_damaged = server.disk.health == Health::Damaged;
     let size = 0.6 + radius / 40.0;
     let disk = Sign::Disk.shape(corner(-1.0), Color::Bad, 1.0).fill(Color::Bad.tint());
@@ -128,7 +128,7 @@ fn countdown_arc(
         }
         Role::Follower(_) | Role::Candidate(_) => {
             let left = ctx.shot.trace.countdown(id, ctx.shot.event)?.fraction_left(ctx.shot.now());
-            Some(("timer", arc(left, if left < 0.25 { Color::Warn } else { Color::Edge })))
+            Some(("timer", arc(left, if left < 0.25 { Color::Warn } else { Color::ThinLine })))
         }
     }
 }
@@ -146,7 +146,11 @@ fn crown(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
         }
         Role::Follower(_) | Role::PreCandidate(_) | Role::Halted => return None,
     };
-    Some(Item::new("crown", Rect::around(at, 26.0 * scale, 18.0 * scale)).shape(shape).backdrop())
+    Some(
+        Item::new("crown", Rect::around(at, 26.0 * scale, 18.0 * scale))
+            .shape(shape)
+            .into_backdrop(),
+    )
 }
 
 /// Returns the label with a node's role. It has an opaque background, which hides the tracks behind
@@ -157,14 +161,18 @@ fn label(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
         return None;
     }
     let center = ctx.layout.label(id).center();
-    let size = if ctx.layout.radius >= 30.0 && color != Color::Soft { 15.0 } else { MIN_SIZE };
+    let size = if ctx.layout.radius >= 30.0 && color != Color::SecondaryText {
+        15.0
+    } else {
+        MIN_FONT_SIZE
+    };
     let frame = Rect::around(center, text::width(word, size) + 4.0, 16.0);
-    let caption = if color == Color::Soft {
+    let caption = if color == Color::SecondaryText {
         Shape::text(center.offset(0.0, 0.36 * size), word, size).anchor(Anchor::Middle)
     } else {
-        Shape::label(center, word, size)
+        Shape::centered_label(center, word, size)
     };
-    let plate = Shape::rect(frame, 6.0).solid(BACKGROUND);
+    let plate = Shape::rect(frame, 6.0).fill_without_stroke(BACKGROUND);
     Some(Item::new(format!("role-{word}"), frame).shapes([plate, caption.fill(color)]))
 }
 
@@ -175,9 +183,9 @@ fn clock_rate(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     }
     let center = ctx.layout.nodes[id.index()].offset(0.0, ctx.layout.radius + 32.5);
     let rate = ctx.shot.world.slot(id).clock.rate_ppm();
-    let label = Shape::label(center, format!("clock {}%", rate / 10_000), MIN_SIZE);
+    let label = Shape::centered_label(center, format!("clock {}%", rate / 10_000), MIN_FONT_SIZE);
     let mut clock = Item::of_text("clock", label.fill(Color::Warn));
-    clock.shapes.insert(0, Shape::rect(clock.bounds, 6.0).solid(BACKGROUND));
+    clock.shapes.insert(0, Shape::rect(clock.bounds, 6.0).fill_without_stroke(BACKGROUND));
     (rate != TRUE_RATE_PPM && ctx.layout.room.area().contains(clock.bounds)).then_some(clock)
 }
 
@@ -191,12 +199,12 @@ pub(super) fn timer_label(ctx: &SceneContext<'_>) -> Option<Item> {
         ctx.raft.nodes <= 5 && !(ctx.layout.is_narrow() && ctx.shot.has_cue(cue::SILENCE));
     let id = lowest.filter(|_| ctx.shot.has_cue(TIMER) && has_room)?;
     let arc = 360.0 * ctx.shot.trace.countdown(id, ctx.shot.event)?.fraction_left(ctx.shot.now());
-    let on_arc = |angle: f64| center(id).polar(ctx.layout.radius + 6.0, angle);
+    let on_arc = |angle: f64| center(id).polar_offset(ctx.layout.radius + 6.0, angle);
     let end = on_arc(110.0).offset(if ctx.layout.is_narrow() { 10.0 } else { 22.0 }, 18.0);
-    let label = Shape::text(end.offset(3.0, 5.0), "election timer", MIN_SIZE).bold();
+    let label = Shape::text(end.offset(3.0, 5.0), "election timer", MIN_FONT_SIZE).bold();
     let corners = [on_arc((arc - 6.0).min(110.0)), end.offset(-5.0, 0.0), end];
-    let line = Shape::line(&corners).stroke(Color::Soft, 1.2);
-    let item = Item::of_text("timer-label", label.fill(Color::Soft)).shape(line);
+    let line = Shape::line(&corners).stroke(Color::SecondaryText, 1.2);
+    let item = Item::of_text("timer-label", label.fill(Color::SecondaryText)).shape(line);
     // The line to a shorter arc would cross the node.
     (arc > 45.0 && is_free(ctx, item.bounds)).then_some(item)
 }

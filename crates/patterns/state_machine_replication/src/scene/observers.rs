@@ -10,7 +10,7 @@ use super::{GUIDED, SceneContext, factory};
 use crate::engine::message::Item as Event;
 use crate::engine::state::{Node, Server, Subscription};
 use crate::text::names;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::things::{self, Mood, Outfit, Tail};
 use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape};
 use sim::NodeId;
@@ -26,7 +26,7 @@ pub(super) fn is_shown(ctx: &SceneContext<'_>, id: NodeId) -> bool {
         return is_in_use(ctx, id);
     }
     // A changed chapter may tell the operator's check.
-    let is_told = ctx.shot.named().any(|it| it == id)
+    let is_told = ctx.shot.mentioned_nodes().any(|it| it == id)
         && ctx.factory.last_request[id.index()].is_some()
         && super::remarks::item(ctx).is_none();
     !ctx.shot.has_cue(GUIDED)
@@ -64,7 +64,8 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
         (raft.operators(), operator(ctx)),
     ];
     let enter = |(id, item): (NodeId, Item)| {
-        if is_shown(ctx, id) { item } else { Item::new(item.key, item.bounds).backdrop() }.node(id)
+        if is_shown(ctx, id) { item } else { Item::new(item.key, item.bounds).into_backdrop() }
+            .node(id)
     };
     // A placeholder would take clicks in free play.
     let is_kept = |(id, _): &(NodeId, Item)| !ctx.is_live() || is_shown(ctx, *id);
@@ -81,8 +82,8 @@ fn event_color(event: Event) -> Color {
 /// Returns the name under an observer, or a word such as "crashed" if it is not running.
 fn caption(ctx: &SceneContext<'_>, id: NodeId, at: Point, name: &str) -> Shape {
     match things::outage_label(ctx.shot.status(id)) {
-        Some((word, color, _)) => Shape::text(at, word, MIN_SIZE).bold().fill(color),
-        None => Shape::text(at, name, MIN_SIZE).fill(Color::Soft),
+        Some((word, color, _)) => Shape::text(at, word, MIN_FONT_SIZE).bold().fill(color),
+        None => Shape::text(at, name, MIN_FONT_SIZE).fill(Color::SecondaryText),
     }
     .anchor(Anchor::Middle)
 }
@@ -109,11 +110,13 @@ fn stream(ctx: &SceneContext<'_>) -> Item {
         let (tile, color) = (belt.grown(-height / 10.0), event_color(event));
         Item::new(format!("event-{number}"), belt).shapes([
             Shape::rect(tile, 5.0).tinted(color).stroke(color, 1.0),
-            Shape::label(center, names::event(event), MIN_SIZE).fill(color),
+            Shape::centered_label(center, names::event(event), MIN_FONT_SIZE).fill(color),
         ])
     });
-    let shapes =
-        [Shape::rect(belt, 0.0).solid(Color::METAL), Shape::path(belt.at(0.0, 0.0), rails)];
+    let shapes = [
+        Shape::rect(belt, 0.0).fill_without_stroke(Color::METAL),
+        Shape::path(belt.at(0.0, 0.0), rails),
+    ];
     let item = Item::new("stream", frame).shapes(shapes);
     item.shape(caption(ctx, id, baseline, name)).children(record)
 }
@@ -130,7 +133,7 @@ fn database(ctx: &SceneContext<'_>) -> Item {
     let sign = stored.map(|condition| {
         let shapes =
             factory::condition_icon(condition, center.offset(0.0, 7.0 * scale), 0.85 * scale);
-        Item::new(condition.word(), frame).shapes(shapes).backdrop()
+        Item::new(condition.word(), frame).shapes(shapes).into_backdrop()
     });
     Item::new("database", frame)
         .shapes([drum, caption(ctx, id, baseline, "Database")])
@@ -150,7 +153,7 @@ fn operator_card(ctx: &SceneContext<'_>) -> Option<(&'static str, String, Color)
     let is_subscribed = node.subscriber()?.wants == Subscription::Events;
     Some(match ctx.factory.update? {
         OperatorUpdate::Event(_) if !is_subscribed => {
-            ("gets", "no events".to_string(), Color::Soft)
+            ("gets", "no events".to_string(), Color::SecondaryText)
         }
         OperatorUpdate::Event(event) => ("was told", names::event(event), event_color(event)),
         OperatorUpdate::Reply(status) => {
@@ -167,28 +170,31 @@ fn operator(ctx: &SceneContext<'_>) -> Item {
     if ctx.layout.is_narrow() {
         let (frame, baseline) = frame(ctx, center, 74.0);
         let (label, color) =
-            content.map_or(("Operator".to_string(), Color::Soft), |it| (it.1, it.2));
+            content.map_or(("Operator".to_string(), Color::SecondaryText), |it| (it.1, it.2));
         let mouth =
             if is_wrong { "M-5-1v.5M5-1v.5M-4 8q4-4 8 0" } else { "M-5-1v.5M5-1v.5M-3 7h6" };
         return Item::new("operator", frame).shapes([
             Shape::circle(center, 11.0).fill(Color::SKIN),
             Shape::path(center.offset(0.0, 28.0), HELMET).scaled(0.78).fill(Color::GOLD),
-            Shape::path(center.offset(0.0, 1.0), mouth).scaled(0.8).stroke(Color::ON_SKIN, 1.5),
-            Shape::text(baseline, label, MIN_SIZE).anchor(Anchor::Middle).fill(color),
+            Shape::path(center.offset(0.0, 1.0), mouth)
+                .scaled(0.8)
+                .stroke(Color::FACE_FEATURES, 1.5),
+            Shape::text(baseline, label, MIN_FONT_SIZE).anchor(Anchor::Middle).fill(color),
         ]);
     }
     let (feet, mood) = (center.offset(0.0, 20.0), if is_wrong { Mood::Sad } else { Mood::Plain });
     let person = things::person("operator", feet, "Operator", (Color::Id(2), Outfit::Casual), mood);
     let mut item = person.shape(Shape::path(feet, HELMET).fill(Color::GOLD));
     if let Some((heading, label, color)) = content {
-        let width = text::width(&label, MIN_SIZE).max(text::width(heading, MIN_SIZE)) + 12.0;
+        let width =
+            text::width(&label, MIN_FONT_SIZE).max(text::width(heading, MIN_FONT_SIZE)) + 12.0;
         let card = Rect::new(center.x + 31.0, center.y - 16.0, width, 38.0);
-        let heading = Shape::text(card.at(width / 2.0, 15.0), heading, MIN_SIZE);
+        let heading = Shape::text(card.at(width / 2.0, 15.0), heading, MIN_FONT_SIZE);
         item.bounds = item.bounds.union(card);
         item = item.child(Item::new(format!("knows-{label}"), card).shapes([
             Shape::rect(card, 8.0).tinted(color).stroke(color, 1.0),
             heading.anchor(Anchor::Middle).fill(color),
-            Shape::label(card.at(width / 2.0, 26.5), label, MIN_SIZE).fill(color),
+            Shape::centered_label(card.at(width / 2.0, 26.5), label, MIN_FONT_SIZE).fill(color),
         ]));
     }
     item

@@ -12,7 +12,7 @@ use crate::engine::machine::Action;
 use crate::engine::message::Note;
 use crate::engine::state::Server;
 use crate::text::letter;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Color, Item, Rect, Shape};
 use lesson::live::duration;
 use sim::NodeId;
@@ -206,7 +206,7 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let ((lines, short), table) = (wording(ctx)?, ctx.layout.grid.frame);
     let is_narrow = ctx.layout.is_narrow();
     let (lines, pitch, frame) = if is_narrow {
-        let lines = (!short.is_empty()).then(|| text::wrap(&short, MIN_SIZE, 70.0))?;
+        let lines = (!short.is_empty()).then(|| text::wrap(&short, MIN_FONT_SIZE, 70.0))?;
         (lines, 18.0, Rect::new(table.right() + 4.0, table.y, 73.0, 0.0))
     } else {
         (lines, 21.0, Rect { y: table.bottom() + 9.0, ..table })
@@ -217,9 +217,13 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let labels = lines.iter().enumerate().map(|(at, line)| {
         let center = frame.at(frame.width / 2.0, 6.0 + pitch * (at as f64 + 0.5));
         match at {
-            _ if is_narrow => Shape::label(center, line, MIN_SIZE).fill(Color::Request),
-            0 => Shape::label(center, line, 16.0).fit(frame.width - 16.0).fill(Color::Request),
-            _ => Shape::label(center, line, MIN_SIZE),
+            _ if is_narrow => {
+                Shape::centered_label(center, line, MIN_FONT_SIZE).fill(Color::Request)
+            }
+            0 => Shape::centered_label(center, line, 16.0)
+                .shrink_text_to_fit(frame.width - 16.0)
+                .fill(Color::Request),
+            _ => Shape::centered_label(center, line, MIN_FONT_SIZE),
         }
     });
     let card = Shape::rect(frame, 8.0).tinted(Color::Request).stroke(Color::Request, 1.0);

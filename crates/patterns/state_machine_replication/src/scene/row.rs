@@ -11,7 +11,7 @@ use crate::engine::log::{Entry, Log, Payload};
 use crate::engine::machine::Action;
 use crate::engine::state::{Role, Server};
 use crate::text::{letter, names};
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
 use sim::NodeId;
 use std::ops::Range;
@@ -91,14 +91,14 @@ pub(super) fn row(
     let y = grid.cells.y + f64::from(id.0) * grid.row_height;
     let frame = Rect::new(grid.frame.x, y, grid.frame.width, grid.row_height);
     let (is_down, middle) = (ctx.is_down(id), frame.center().y);
-    let name = Shape::label(Point::new(grid.cells.x - 9.0, middle), letter(id), 15.0);
-    let mut row = Item::new(format!("row-{}", letter(id)), frame).part_of(id);
+    let name = Shape::centered_label(Point::new(grid.cells.x - 9.0, middle), letter(id), 15.0);
+    let mut row = Item::new(format!("row-{}", letter(id)), frame).with_click_node(id);
     row = row.shape(name.fill(if is_down { Color::Bad } else { Color::Ink }));
     if server.lead().is_some() && !is_down {
         let at = Point::new((frame.x + grid.cells.x - 15.0) / 2.0, middle);
         let crown = Shape::path(at, CROWN).scaled(0.62).stroke(Color::Ink, 1.1);
         let crown = crown.fill(crown_color(ctx, server));
-        row = row.child(Item::new("crown", frame).shape(crown).backdrop());
+        row = row.child(Item::new("crown", frame).shape(crown).into_backdrop());
     }
     let cells = Rect { x: grid.cells.x, width: grid.cells.width, ..frame };
     let overwritten = removed.filter(|_| ctx.shot.has_cue(OVERWRITTEN));
@@ -136,7 +136,7 @@ fn tiles(
             0 => ["log is empty".to_string(), String::new()],
             _ => [format!("ends at entry {last}"), format!("ends at {last}")],
         };
-        return vec![remark(cells, &wordings, Color::Soft)];
+        return vec![remark(cells, &wordings, Color::SecondaryText)];
     }
     let mut tiles = Vec::new();
     if base >= window.first {
@@ -175,11 +175,11 @@ fn tiles(
 }
 
 fn remark(frame: Rect, wordings: &[String], color: Color) -> Item {
-    let label = text::first_fitting(wordings, MIN_SIZE, frame.width - 8.0);
-    let label = Shape::label(frame.at(6.0, frame.height / 2.0), label, MIN_SIZE);
+    let label = text::first_fitting(wordings, MIN_FONT_SIZE, frame.width - 8.0);
+    let label = Shape::centered_label(frame.at(6.0, frame.height / 2.0), label, MIN_FONT_SIZE);
     let label = label.anchor(Anchor::Start).fill(color);
     Item::new("remark", frame)
-        .shapes([Shape::rect(frame.grown(-1.0), 0.0).solid(Color::Panel), label])
+        .shapes([Shape::rect(frame.grown(-1.0), 0.0).fill_without_stroke(Color::Panel), label])
 }
 
 /// Returns the frame of the tile in `cell`.
@@ -191,10 +191,10 @@ pub(super) fn inner(cell: Rect) -> Rect {
 fn snapshot(frame: Rect, last: u32) -> Item {
     let long = format!("snapshot up to {last}");
     let wordings = [long.as_str(), "snapshot", "saved", ""];
-    let label = text::first_fitting(&wordings, MIN_SIZE, frame.width - 6.0);
+    let label = text::first_fitting(&wordings, MIN_FONT_SIZE, frame.width - 6.0);
     Item::new("snapshot", frame).shapes([
         Shape::rect(inner(frame), 5.0).fill(Color::METAL).stroke(Color::Ink, 1.3),
-        Shape::label(frame.center(), label, MIN_SIZE),
+        Shape::centered_label(frame.center(), label, MIN_FONT_SIZE),
     ])
 }
 
@@ -224,7 +224,7 @@ fn tile(
     // The tile stays blank if no name fits.
     wordings.push(String::new());
     let max_width = if is_dense { cell.width - 1.0 } else { (cell.width - 7.0).max(47.0) };
-    let first = text::first_fitting(&wordings, MIN_SIZE, max_width);
+    let first = text::first_fitting(&wordings, MIN_FONT_SIZE, max_width);
     let is_tall = cell.height >= 32.0 && entry.term > 0;
     let second = match footnote {
         Footnote::Text(text) if is_tall && !is_dense => text,
@@ -233,14 +233,14 @@ fn tile(
     let band = frame.sub_rect(0.0, 0.54 * frame.height, frame.width, 0.46 * frame.height);
     let check = (is_tall && is_counted).then(|| {
         [
-            Shape::rect(band, 4.0).solid(Color::Answer),
+            Shape::rect(band, 4.0).fill_without_stroke(Color::Answer),
             Sign::Check.shape(band.center(), Color::TextOnFill, 0.85),
         ]
     });
-    let has_second = !second.is_empty() && text::width(&second, MIN_SIZE) <= cell.width - 1.0;
+    let has_second = !second.is_empty() && text::width(&second, MIN_FONT_SIZE) <= cell.width - 1.0;
     let line = |label: &str, shift: f64| {
         let at = cell.center().offset(0.0, 4.8 + shift);
-        Shape::text(at, label, MIN_SIZE).anchor(Anchor::Middle).fill(color)
+        Shape::text(at, label, MIN_FONT_SIZE).anchor(Anchor::Middle).fill(color)
     };
     let spread = if cell.height > 40.0 { 8.0 } else { 6.8 };
     let first = line(first, if has_second || check.is_some() { -spread } else { 0.0 });
@@ -267,6 +267,7 @@ fn state(ctx: &SceneContext<'_>, frame: Rect, (id, server): (NodeId, &Server)) -
             factory::condition_icon(condition, at, scale).to_vec(),
         )
     };
-    let label = Shape::label(at.offset(18.0, 0.0), word, 15.0).anchor(Anchor::Start).fill(color);
+    let label =
+        Shape::centered_label(at.offset(18.0, 0.0), word, 15.0).anchor(Anchor::Start).fill(color);
     Item::new(word, frame).shapes(shapes).shapes((!ctx.is_replicated()).then_some(label))
 }

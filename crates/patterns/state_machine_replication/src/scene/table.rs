@@ -8,7 +8,7 @@ use super::factory_state::OperatorUpdate;
 use super::footer_lines::{self, ReplicaCount, StatusLine};
 use super::row::{self, Window};
 use super::{BACKGROUND, SceneContext, timer_chart};
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, things};
 
 pub(super) fn table(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Item {
@@ -26,7 +26,7 @@ pub(super) fn table(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Item {
         (true, true) => "Log terms",
     };
     let is_contradicted = matches!(ctx.factory.update, Some(OperatorUpdate::Contradiction(..)));
-    let border = if is_contradicted { Color::Bad } else { Color::Edge };
+    let border = if is_contradicted { Color::Bad } else { Color::ThinLine };
     let mut table = things::titled_panel("logs", frame, title, border);
     table.shapes.retain(|shape| shape.as_text().is_none_or(|text| !text.content.is_empty()));
     if ctx.is_replicated() {
@@ -53,8 +53,8 @@ fn column(ctx: &SceneContext<'_>, window: &Window, counts: &[ReplicaCount]) -> O
     let x = window.right_edge(count.index - 1);
     let frame = Rect::new(x, cells.y - 17.0, window.cell, cells.height + 18.0);
     let color = if count.is_committed { Color::Answer } else { Color::Warn };
-    let tint = Item::new("column", frame).shape(Shape::rect(frame, 7.0).solid(color));
-    Some(Item { opacity: 0.12, ..tint.backdrop() })
+    let tint = Item::new("column", frame).shape(Shape::rect(frame, 7.0).fill_without_stroke(color));
+    Some(Item { opacity: 0.12, ..tint.into_backdrop() })
 }
 
 /// Returns the empty slots of all logs as one shape.
@@ -70,14 +70,17 @@ fn slots(ctx: &SceneContext<'_>, window: &Window) -> Item {
         }
     }
     let shape = Shape::path(grid.cells.at(0.0, 0.0), d).fill(BACKGROUND).stroke(BACKGROUND, 5.0);
-    Item::new("slots", grid.cells).shape(shape).backdrop()
+    Item::new("slots", grid.cells).shape(shape).into_backdrop()
 }
 
 fn headings(ctx: &SceneContext<'_>, window: &Window) -> Vec<Item> {
     let (frame, cells) = (ctx.layout.grid.frame, ctx.layout.grid.cells);
     let heading = |title: String, x: f64| {
-        let text = Shape::text(Point::new(x, cells.y - 4.0), title.clone(), MIN_SIZE);
-        Item::of_text(format!("heading-{title}"), text.anchor(Anchor::Middle).fill(Color::Soft))
+        let text = Shape::text(Point::new(x, cells.y - 4.0), title.clone(), MIN_FONT_SIZE);
+        Item::of_text(
+            format!("heading-{title}"),
+            text.anchor(Anchor::Middle).fill(Color::SecondaryText),
+        )
     };
     let middle = (cells.right() + frame.right()) / 2.0;
     let state = heading("State".to_string(), middle.min(frame.right() - 20.0));
@@ -104,16 +107,16 @@ fn commit_line(ctx: &SceneContext<'_>, window: &Window, title: &str) -> Option<I
     if last == 0 || last + 1 < window.first || ctx.shot.has_cue(OVERWRITTEN) {
         return None;
     }
-    let mut item = Item::new("commit-line", grid.frame).backdrop();
+    let mut item = Item::new("commit-line", grid.frame).into_backdrop();
     let (x, y) = (window.right_edge(last), grid.cells.y);
-    let bar = |frame: Rect| Shape::rect(frame.grown(1.0), 1.0).solid(Color::Ink);
+    let bar = |frame: Rect| Shape::rect(frame.grown(1.0), 1.0).fill_without_stroke(Color::Ink);
     // In the narrow room, the heading "State" begins above the end of the last column.
     let mut top = if ctx.layout.is_narrow() { y } else { y - 14.0 };
     if !title.is_empty() {
-        let earliest = grid.frame.x + text::width(title, MIN_SIZE) + 96.0;
+        let earliest = grid.frame.x + text::width(title, MIN_FONT_SIZE) + 96.0;
         let end = (x - 7.0).max(earliest);
         top = if end < x { grid.frame.y + 9.0 } else { top };
-        let label = Shape::text(Point::new(end, grid.frame.y + 22.0), "committed", MIN_SIZE);
+        let label = Shape::text(Point::new(end, grid.frame.y + 22.0), "committed", MIN_FONT_SIZE);
         item = item.shape(label.bold().anchor(Anchor::End));
     }
     item = item.shape(bar(Rect::new(x, top, 0.0, y - top)));
@@ -158,7 +161,8 @@ fn footer(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Vec<Item> {
 fn dot_key(slot: Rect) -> Item {
     let entry = |x: f64, label: &str, color: Color, fill: Color| {
         let at = slot.at(x, slot.height / 2.0);
-        let label = Shape::label(at.offset(12.0, 0.0), label, MIN_SIZE).anchor(Anchor::Start);
+        let label =
+            Shape::centered_label(at.offset(12.0, 0.0), label, MIN_FONT_SIZE).anchor(Anchor::Start);
         [Shape::circle(at, 6.0).fill(fill).stroke(color, 1.8), label.fill(color)]
     };
     Item::new("dots", slot)
@@ -169,9 +173,11 @@ fn dot_key(slot: Rect) -> Item {
 fn footer_line(line: &StatusLine, slot: Rect) -> Item {
     let pill = Rect { width: things::chip_width(&line.figure, Some(line.sign)), ..slot };
     let wordings = Vec::from_iter(line.wordings.iter().map(String::as_str).chain([""]));
-    let label = text::first_fitting(&wordings, MIN_SIZE, slot.width - pill.width - 8.0);
-    let label = Shape::label(pill.at(pill.width + 8.0, slot.height / 2.0), label, MIN_SIZE);
-    let figure = Shape::label(pill.center().offset(9.0, 0.0), line.figure.clone(), MIN_SIZE);
+    let label = text::first_fitting(&wordings, MIN_FONT_SIZE, slot.width - pill.width - 8.0);
+    let label =
+        Shape::centered_label(pill.at(pill.width + 8.0, slot.height / 2.0), label, MIN_FONT_SIZE);
+    let figure =
+        Shape::centered_label(pill.center().offset(9.0, 0.0), line.figure.clone(), MIN_FONT_SIZE);
     Item::new(line.key.clone(), slot).shapes([
         Shape::rect(pill, 7.0).tinted(line.color).stroke(line.color, 1.0),
         line.sign.shape(pill.at(14.0, slot.height / 2.0), line.color, 0.75),

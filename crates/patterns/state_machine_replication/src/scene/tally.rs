@@ -6,7 +6,7 @@ use super::{SceneContext, cue};
 use crate::engine::message::{Message, Note};
 use crate::engine::rules::{Answer, Round};
 use crate::text::{letter, names};
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Color, Rect, Shape};
 use lesson::kit::words::pluralize;
 use sim::NodeId;
@@ -41,8 +41,8 @@ impl Tally {
 
     /// Draws the title, and below it the groups side by side.
     pub(super) fn shapes(&self, frame: Rect) -> Vec<Shape> {
-        let title = Shape::label(frame.at(frame.width / 2.0, 15.0), &self.title, 16.0);
-        let mut shapes = vec![title.fit(frame.width - 16.0).fill(Color::Request)];
+        let title = Shape::centered_label(frame.at(frame.width / 2.0, 15.0), &self.title, 16.0);
+        let mut shapes = vec![title.shrink_text_to_fit(frame.width - 16.0).fill(Color::Request)];
         let groups = || self.groups.iter().filter(|group| !group.tiles.is_empty());
         let spare = frame.width - groups().map(Group::width).sum::<f64>();
         let gap = spare / (groups().count() + 1) as f64;
@@ -57,7 +57,7 @@ impl Tally {
 
 impl Group {
     fn tile_width(&self) -> f64 {
-        self.tiles.iter().map(|it| text::width(it, MIN_SIZE) + 8.0).fold(28.0, f64::max)
+        self.tiles.iter().map(|it| text::width(it, MIN_FONT_SIZE) + 8.0).fold(28.0, f64::max)
     }
 
     fn row_width(&self) -> f64 {
@@ -65,7 +65,7 @@ impl Group {
     }
 
     fn width(&self) -> f64 {
-        self.row_width().max(text::width(&self.caption, MIN_SIZE))
+        self.row_width().max(text::width(&self.caption, MIN_FONT_SIZE))
     }
 
     /// Draws the tiles in `row`, and the caption below it.
@@ -74,10 +74,11 @@ impl Group {
         let tile = |(index, label): (u32, &String)| {
             let frame =
                 row.sub_rect(left + f64::from(index) * (width + TILE_GAP), 0.0, width, row.height);
-            let label = Shape::label(frame.center(), label, MIN_SIZE);
+            let label = Shape::centered_label(frame.center(), label, MIN_FONT_SIZE);
             [Shape::rect(frame, 5.0).tinted(self.color), label.fill(self.color)]
         };
-        let caption = Shape::label(row.center().offset(0.0, 22.5), &self.caption, MIN_SIZE);
+        let caption =
+            Shape::centered_label(row.center().offset(0.0, 22.5), &self.caption, MIN_FONT_SIZE);
         (0..).zip(&self.tiles).flat_map(tile).chain([caption.fill(self.color)]).collect()
     }
 }
@@ -110,7 +111,7 @@ fn votes(ctx: &SceneContext<'_>) -> Option<Tally> {
         title: "One vote each, so only one winner".to_string(),
         groups: vec![
             Group { tiles: majority, caption: won, color: Color::Answer },
-            Group { tiles: rest, caption: left, color: Color::Soft },
+            Group { tiles: rest, caption: left, color: Color::SecondaryText },
         ],
     })
 }
@@ -127,7 +128,7 @@ fn copies(ctx: &SceneContext<'_>) -> Option<Tally> {
         title: format!("A majority commits {}", names::entry(server.log.get(server.commit)?)),
         groups: vec![
             Group { tiles: majority, caption: enough, color: Color::Answer },
-            Group { tiles: rest, caption: "not needed".to_string(), color: Color::Soft },
+            Group { tiles: rest, caption: "not needed".to_string(), color: Color::SecondaryText },
         ],
     })
 }

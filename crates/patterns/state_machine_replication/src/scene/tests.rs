@@ -258,12 +258,12 @@ fn the_verdict_is_red_exactly_when_the_alert_cannot_be_committed() {
         "1ms.split.A,B~1ms.crash.E",
     ] {
         let trace = run::<Raft>(&format!("skip=all&do={faults}~400ms.alert.S1"));
-        let (_, color) = scene_at(&trace, trace.last()).verdict.expect("a verdict");
+        let (_, color) = scene_at(&trace, trace.last()).verdict_line.expect("a verdict");
         assert_eq!(color == Color::Bad, events(&trace, "commits").next().is_none(), "{faults}");
     }
-    let (text, _) = part("elected", Room::Wide).verdict.expect("a verdict");
+    let (text, _) = part("elected", Room::Wide).verdict_line.expect("a verdict");
     assert_eq!(text, "Majority: 3 of 5, tolerates 2 failures");
-    assert_eq!(part("two-nodes", Room::Wide).verdict, None);
+    assert_eq!(part("two-nodes", Room::Wide).verdict_line, None);
 }
 
 #[test]

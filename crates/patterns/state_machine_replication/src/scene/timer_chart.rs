@@ -4,7 +4,7 @@
 use super::{SceneContext, cue};
 use crate::engine::message::{Message, Note};
 use crate::text::letter;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, things};
 use sim::{NodeId, Time};
 
@@ -31,10 +31,10 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     } else {
         "Election timers over time"
     };
-    let mut panel = things::titled_panel("timers", frame, title, Color::Edge);
+    let mut panel = things::titled_panel("timers", frame, title, Color::ThinLine);
     if ctx.layout.is_narrow() {
-        let title = Shape::text(frame.at(12.0, 14.0), title, MIN_SIZE);
-        panel.shapes[1] = title.bold().fill(Color::Soft);
+        let title = Shape::text(frame.at(12.0, 14.0), title, MIN_FONT_SIZE);
+        panel.shapes[1] = title.bold().fill(Color::SecondaryText);
     }
     Some(panel.children(ctx.raft.servers().map(|id| chart.row(id))))
 }
@@ -81,19 +81,23 @@ impl<'c> Chart<'c> {
         let y = grid.cells.y + f64::from(id.0) * grid.row_height;
         let frame = Rect::new(grid.frame.x, y, grid.frame.width, grid.row_height);
         let at = |time: Time| Point::new(self.x(time), frame.center().y);
-        let name =
-            Shape::label(Point::new(grid.cells.x - 12.0, frame.center().y), letter(id), 15.0);
+        let name = Shape::centered_label(
+            Point::new(grid.cells.x - 12.0, frame.center().y),
+            letter(id),
+            15.0,
+        );
         let heartbeats = self.heartbeats(id);
         let (name, timer) = if self.ctx.is_down(id) {
             let last = at(heartbeats.last().copied().unwrap_or(self.start));
-            let label = Shape::label(last.offset(32.0, 0.0), "heartbeats stop", MIN_SIZE);
+            let label =
+                Shape::centered_label(last.offset(32.0, 0.0), "heartbeats stop", MIN_FONT_SIZE);
             let crash = Sign::Bolt.shape(last.offset(20.0, 0.0), Color::Bad, 0.9);
             (name.fill(Color::Bad), vec![crash, label.anchor(Anchor::Start).fill(Color::Bad)])
         } else {
             (name, self.timer(id, frame, &heartbeats))
         };
         let heart = |time: &Time| Sign::Heart.shape(at(*time), Color::Request, 0.85);
-        let row = Item::new(format!("timer-{}", letter(id)), frame).part_of(id);
+        let row = Item::new(format!("timer-{}", letter(id)), frame).with_click_node(id);
         row.shape(name).shapes(timer).shapes(heartbeats.iter().map(heart))
     }
 
@@ -108,19 +112,19 @@ impl<'c> Chart<'c> {
         };
         let cut_short = resets.windows(2).map(|pair| bar(pair[0], pair[1]));
         let mut shapes: Vec<Shape> =
-            cut_short.map(|it| Shape::rect(it, 5.0).solid(Color::METAL)).collect();
+            cut_short.map(|it| Shape::rect(it, 5.0).fill_without_stroke(Color::METAL)).collect();
         let (whole, ms) = (bar(timer.start, timer.due), timer.due.since(timer.start).0 / 1_000);
         let length = format!("{ms} ms");
         let (wordings, color, fill) = if id == self.first {
             let wordings = [": runs out first", ": runs out", ""].map(|it| format!("{length}{it}"));
             (wordings.to_vec(), Color::Warn, Color::Warn.tint())
         } else {
-            (vec![length], Color::Soft, Color::METAL)
+            (vec![length], Color::SecondaryText, Color::METAL)
         };
-        let label = text::first_fitting(&wordings, MIN_SIZE, whole.width - 16.0);
-        let label = Shape::label(whole.at(12.0, height / 2.0), label, MIN_SIZE);
+        let label = text::first_fitting(&wordings, MIN_FONT_SIZE, whole.width - 16.0);
+        let label = Shape::centered_label(whole.at(12.0, height / 2.0), label, MIN_FONT_SIZE);
         shapes.extend([
-            Shape::rect(bar(timer.start, self.timeout), 5.0).solid(fill),
+            Shape::rect(bar(timer.start, self.timeout), 5.0).fill_without_stroke(fill),
             Shape::rect(whole, 5.0)
                 .hollow()
                 .stroke(color, if id == self.first { 2.2 } else { 1.0 }),

@@ -16,7 +16,7 @@ use crate::{Raft, Replication, text};
 use lesson::kit::words::{capitalize, number_in_words};
 use lesson::run::trace::MessageOutcome;
 use lesson::telling::{Plot, Telling, ToldPart};
-use pieces::causes::clause;
+use pieces::causes::obstacle_clause;
 use sim::NodeId;
 use sim::sorted::sort_by_key;
 
@@ -245,7 +245,7 @@ fn no_election(run: &Run, story: &mut Telling, partition: &Partition) {
     let part = story.part("two-leaders", at, "The other side").focus(LOGS);
     let has_majority = run.at(at, |now| raft.has_majority(now.world));
     let because = match raft.servers().find_map(|id| run.slow_disk(id, at)) {
-        Some(disk) if has_majority => format!(", while {}", clause(run, disk, at)),
+        Some(disk) if has_majority => format!(", while {}", obstacle_clause(run, disk, at)),
         _ => text::because(raft, run.at(at, |now| raft.obstacle(now.world))),
     };
     part.say(format!("No leader is elected during the partition{because}."));

@@ -5,7 +5,7 @@ use super::wording::USUAL_TIMEOUT;
 use crate::text::letter;
 use crate::{Raft, Replication};
 use lesson::Lesson;
-use lesson::run::limits::limits_within;
+use lesson::run::limits::limits_with_max_events;
 use sim::{NodeId, Protocol, Simulation, Span};
 
 /// The seed of the chapters.
@@ -79,7 +79,7 @@ impl Plan {
 
 /// Returns the winner of the first election in an undisturbed run, and its time in milliseconds.
 fn first_leader(raft: &Raft) -> Option<(NodeId, u64)> {
-    let limits = limits_within(raft.election_most.times(4), SEARCHED_EVENTS);
+    let limits = limits_with_max_events(raft.election_most.times(4), SEARCHED_EVENTS);
     let mut simulation = Simulation::new(raft, raft.network(), SEED, limits);
     loop {
         let time = simulation.step().ok()?.time;

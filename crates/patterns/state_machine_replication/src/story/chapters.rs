@@ -53,14 +53,14 @@ pub(crate) static STORY: Story<Raft> =
         .layout_cues(&[GUIDED, TIMER]);
 
 const WORDS: &[ColoredWord] = &[
-    ColoredWord::node("Node A", Color::Ink, "A"),
-    ColoredWord::node("Node B", Color::Ink, "B"),
-    ColoredWord::node("Node C", Color::Ink, "C"),
-    ColoredWord::node("Node D", Color::Ink, "D"),
-    ColoredWord::node("Node E", Color::Ink, "E"),
-    ColoredWord::node("Sensor 1", Color::Ink, "S1"),
-    ColoredWord::node("Sensor 2", Color::Ink, "S2"),
-    ColoredWord::node("operator", Color::Id(2), "OP"),
+    ColoredWord::for_node("Node A", Color::Ink, "A"),
+    ColoredWord::for_node("Node B", Color::Ink, "B"),
+    ColoredWord::for_node("Node C", Color::Ink, "C"),
+    ColoredWord::for_node("Node D", Color::Ink, "D"),
+    ColoredWord::for_node("Node E", Color::Ink, "E"),
+    ColoredWord::for_node("Sensor 1", Color::Ink, "S1"),
+    ColoredWord::for_node("Sensor 2", Color::Ink, "S2"),
+    ColoredWord::for_node("operator", Color::Id(2), "OP"),
     ColoredWord::new("term 1", Color::Id(0)),
     ColoredWord::new("term 2", Color::Id(1)),
     ColoredWord::new("AppendEntries", Color::Id(0)),

@@ -44,7 +44,7 @@ fn endless_tie(run: &Run, story: &mut Telling) -> Option<()> {
 
 /// Returns the first event at which a node gives up in the term `number`.
 fn first_defeat(run: &Run, number: u32) -> Option<u32> {
-    let (at, ()) = run.first(0, |note| match note {
+    let (at, ()) = run.find_note_from(0, |note| match note {
         Note::SplitVote { term } | Note::StepsDown { term, .. } => (*term == number).then_some(()),
         _ => None,
     })?;

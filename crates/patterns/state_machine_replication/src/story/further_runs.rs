@@ -23,7 +23,7 @@ const TILES_MAX: usize = 5;
 pub(super) const FURTHER_RUNS: &[Further<Raft>] =
     &[Further::new(CONSISTENCY_FIRST, 366, "See a retry applied once", LOST_REPLY, tell)
         .opening_with("This is a new run, in which the reply to an alert will be lost.")
-        .scripts(&[chapter_scripts::lost_reply])];
+        .with_script_overrides(&[chapter_scripts::lost_reply])];
 
 fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     let alert = Request::first(run, Action::Alert)?;

@@ -38,7 +38,7 @@ pub(super) fn tell(
     let Some(commit) = commit else { return confirmed_and_lost(run, story, &alert) };
     let part = shutdown(run, story, &alert, append?, commit)?;
     if run.settings.election != USUAL_TIMEOUT {
-        let length = duration(run.span(partition.at, partition.healed));
+        let length = duration(run.time_between(partition.at, partition.healed));
         part.say(format!("This run's partition lasted {length}."));
     }
     Some(())
@@ -174,7 +174,8 @@ fn shutdown<'t>(
         part.say(format!("A majority now stores the alert{later}, so entry {index} is committed."));
     }
     let heat = alert.age(run, commit.at);
-    if tries > 1 && tries == alert.tries(run, at) && heat == run.span(alert.sent, commit.at) {
+    if tries > 1 && tries == alert.tries(run, at) && heat == run.time_between(alert.sent, commit.at)
+    {
         part.cues(&[cue::TRIES]);
     }
     Some(

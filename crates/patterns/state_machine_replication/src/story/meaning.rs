@@ -3,50 +3,52 @@
 use super::facts::cluster::leaders;
 use super::{Run, message_faults};
 use crate::Replication;
-use lesson::telling::Disturbance;
+use lesson::telling::FaultOrRepair;
 use sim::NodeId;
 
-pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
+pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<String> {
     let raft = run.settings;
     let is_replicated = raft.replication == Replication::Raft;
     let text = match *fault {
-        Disturbance::Message(index, fault) => {
+        FaultOrRepair::Message(index, fault) => {
             return message_faults::meaning(run, index, fault).map(String::from);
         }
-        Disturbance::Pause(id) if id >= raft.stream() => return Some(other_crash(run, id).into()),
-        Disturbance::Crash(id) if id.0 >= raft.nodes => return Some(other_crash(run, id).into()),
-        Disturbance::Crash(_) if !is_replicated => {
+        FaultOrRepair::Pause(id) if id >= raft.stream() => {
+            return Some(other_crash(run, id).into());
+        }
+        FaultOrRepair::Crash(id) if id.0 >= raft.nodes => return Some(other_crash(run, id).into()),
+        FaultOrRepair::Crash(_) if !is_replicated => {
             "The node misses every input while it is down, and no other node keeps them for it."
         }
-        Disturbance::Split(_) if !is_replicated => {
+        FaultOrRepair::Split(_) if !is_replicated => {
             "Messages across the cut are lost for good. Here the only messages run between a node \
              and its sensor or the operator."
         }
         _ if !is_replicated => return None,
-        Disturbance::Split(ref side) if side.iter().all(|id| id.0 >= raft.nodes) => {
+        FaultOrRepair::Split(ref side) if side.iter().all(|id| id.0 >= raft.nodes) => {
             let text = "Requests and news across this cut are lost. It does not run between the \
                         nodes, so it stops no vote and no copy of an entry.";
             return Some(text.to_string());
         }
-        Disturbance::Crash(id) | Disturbance::Pause(id)
+        FaultOrRepair::Crash(id) | FaultOrRepair::Pause(id)
             if leaders(run, event.saturating_sub(1)).has(id) =>
         {
             "This leader’s heartbeats stop, and only an election can replace it."
         }
-        Disturbance::Crash(id)
+        FaultOrRepair::Crash(id)
             if run.with_world_before(event, |world| !world.slot(id).pending_fsyncs.is_empty()) =>
         {
             "The node neither votes nor stores entries while it is down. Its unfinished disk \
              write may survive or be lost."
         }
-        Disturbance::Crash(_) => {
+        FaultOrRepair::Crash(_) => {
             "The node neither votes nor stores entries while it is down, and keeps only what is \
              already on its disk."
         }
-        Disturbance::Restart(id) if id.0 < raft.nodes => {
+        FaultOrRepair::Restart(id) if id.0 < raft.nodes => {
             "The node starts again from its disk, and needs a leader to send it what it has missed."
         }
-        Disturbance::Split(_) => "Requests, votes and entries across the cut are lost.",
+        FaultOrRepair::Split(_) => "Requests, votes and entries across the cut are lost.",
         _ => return None,
     };
     if !is_replicated {

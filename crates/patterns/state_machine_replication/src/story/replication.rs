@@ -133,7 +133,9 @@ fn majority_commits<'t>(
     }
     let reading = requests(run).into_iter().find(|it| it.op.node == run.settings.sensor(2));
     let next = reading.and_then(|reading| reading.appends(run, commit.at).pop());
-    if let Some(next) = next.filter(|it| it.at > append.at && run.span(append.at, it.at) < CLOSE) {
+    if let Some(next) =
+        next.filter(|it| it.at > append.at && run.time_between(append.at, it.at) < CLOSE)
+    {
         part.detail(format!(
             "Sensor 2 sent a reading at almost the same time. It reached the leader after the \
              alert, so it is entry {} in every log.",

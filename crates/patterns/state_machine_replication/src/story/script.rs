@@ -11,7 +11,7 @@ use crate::engine::message::{Command, Note};
 use crate::engine::voters::Change;
 use crate::{Raft, Replication, Workload};
 use lesson::Cue;
-use lesson::kit::faults::crashed;
+use lesson::kit::faults::node_crashed_in_step;
 use sim::{Event, Fault, Intervention, NodeId, Span, Status as NodeStatus, Time};
 
 /// Returns the script for the workload. In the default story, a sensor sends a reading, and a node
@@ -33,7 +33,7 @@ pub(crate) fn script(raft: &Raft) -> Vec<Cue<Raft>> {
                 let reading_cue = send_request(raft, 2, Action::Reading(Quantity::Vibration, 5));
                 // Sensor 2 does not know the leader yet and is redirected first. It starts 15 ms
                 // before the alert, so that both requests reach the leader at about the same time.
-                cues.push(Cue::once(crashed, Span::ms(45), reading_cue));
+                cues.push(Cue::after_condition(crashed, Span::ms(45), reading_cue));
             }
             // With fewer than three voters, no node could take over.
             if raft.replication == Replication::Raft && initial_voters > 2 {
@@ -55,7 +55,7 @@ pub(super) fn conditional_lines(run: &Run) -> Vec<(u32, String)> {
     let failover = failover(run);
     let mut lines = Vec::new();
     for (line, cue) in (1..).zip(script(run.settings)) {
-        let Cue::Once(.., intervention) = cue else { continue };
+        let Cue::AfterCondition(.., intervention) = cue else { continue };
         let text = match intervention {
             Intervention::Command(id, Command::Ask(Action::Reading(quantity, value))) => {
                 format!("reading.{}.{}.{value}", code(id), quantity.word())
@@ -100,27 +100,27 @@ fn send_request(raft: &Raft, sensor: u16, ask: Action) -> Intervention<Raft> {
 /// sends an alert, `last` restarts, and the operators read the machine's state.
 fn main_cues(raft: &Raft, last: NodeId) -> Vec<Cue<Raft>> {
     vec![
-        Cue::once(
+        Cue::after_condition(
             is_ready,
             Span::ms(100),
             send_request(raft, 1, Action::Reading(Quantity::Temperature, 71)),
         ),
-        Cue::once(
+        Cue::after_condition(
             |now| is_answered(now, |ask| matches!(ask, Action::Reading(..))),
             Span::ms(60),
             Intervention::Fault(Fault::Crash(last)),
         ),
-        Cue::once(
+        Cue::after_condition(
             move |now| is_fault(now, &Fault::Crash(last)),
             Span::ms(60),
             send_request(raft, 1, Action::Alert),
         ),
-        Cue::once(
+        Cue::after_condition(
             |now| is_answered(now, |ask| *ask == Action::Alert),
             Span::ms(100),
             Intervention::Fault(Fault::Restart(last)),
         ),
-        Cue::once(
+        Cue::after_condition(
             move |now| is_fault(now, &Fault::Restart(last)),
             Span::ms(150),
             Intervention::Command(raft.operators(), Command::Ask(Action::Read)),
@@ -133,11 +133,15 @@ fn main_cues(raft: &Raft, last: NodeId) -> Vec<Cue<Raft>> {
 fn failover_cues(raft: &Raft) -> Vec<Cue<Raft>> {
     let crash = |id: NodeId| {
         let has_answered = move |now: &Now<'_>| first_read_responder(now) == Some(id);
-        Cue::once(has_answered, raft.election_most, Intervention::Fault(Fault::Crash(id)))
+        Cue::after_condition(
+            has_answered,
+            raft.election_most,
+            Intervention::Fault(Fault::Crash(id)),
+        )
     };
     let mut cues: Vec<Cue<Raft>> = raft.servers().map(crash).collect();
     let reading_cue = send_request(raft, 1, Action::Reading(Quantity::Temperature, 64));
-    cues.push(Cue::once(has_leader_crashed, Span::ms(20), reading_cue));
+    cues.push(Cue::after_condition(has_leader_crashed, Span::ms(20), reading_cue));
     cues
 }
 
@@ -149,7 +153,7 @@ fn replacement_cues(raft: &Raft, new: NodeId) -> Vec<Cue<Raft>> {
     let add = |at| change(at, Change::Add(new));
     if new.0 < 3 {
         let is_read = |now: &Now<'_>| is_answered(now, |ask| *ask == Action::Read);
-        return vec![Cue::once(is_read, Span::ms(100), add(NodeId(0)))];
+        return vec![Cue::after_condition(is_read, Span::ms(100), add(NodeId(0)))];
     }
     let add_and_remove = |id: NodeId| {
         let is_down = move |now: &Now<'_>| now.world.slot(id).status == NodeStatus::Down;
@@ -161,12 +165,12 @@ fn replacement_cues(raft: &Raft, new: NodeId) -> Vec<Cue<Raft>> {
             voters.is_some_and(|it| it.has(new)) && now.notes().any(|(_, note)| commits(note))
         };
         [
-            Cue::once(
+            Cue::after_condition(
                 move |now| is_down(now) && is_answered(now, is_failover_reading),
                 Span::ms(100),
                 add(survivor),
             ),
-            Cue::once(
+            Cue::after_condition(
                 move |now| is_down(now) && is_added(now),
                 Span::ms(100),
                 change(new, Change::Remove(id)),
@@ -185,7 +189,8 @@ fn answered_count(now: &Now<'_>, ask: Action) -> usize {
 /// Returns the node that has just answered the run's first read. Returns `None` unless an alert was
 /// answered before and all nodes are up, as in the default story.
 fn first_read_responder(now: &Now<'_>) -> Option<NodeId> {
-    let (from, ..) = now.arrived().filter(|_| is_answered(now, |ask| *ask == Action::Read))?;
+    let (from, ..) =
+        now.delivered_message().filter(|_| is_answered(now, |ask| *ask == Action::Read))?;
     let is_story = answered_count(now, Action::Read) == 1 && answered_count(now, Action::Alert) > 0;
     let all_up = now.protocol.servers().all(|id| now.world.is_up(id));
     (is_story && all_up).then_some(from)
@@ -193,7 +198,7 @@ fn first_read_responder(now: &Now<'_>) -> Option<NodeId> {
 
 /// Whether a leader has just crashed, after the operators' read was answered.
 fn has_leader_crashed(now: &Now<'_>) -> bool {
-    let server = crashed(now).and_then(|id| now.world.node(id).server());
+    let server = node_crashed_in_step(now).and_then(|id| now.world.node(id).server());
     server.is_some_and(|server| server.lead().is_some()) && answered_count(now, Action::Read) > 0
 }
 
@@ -219,5 +224,5 @@ fn is_fault(now: &Now<'_>, fault: &Fault) -> bool {
 fn crash_on_failure(id: NodeId) -> Cue<Raft> {
     let fails =
         move |now: &Now<'_>| now.notes().any(|(who, note)| who == id && *note == Note::Fails);
-    Cue::once(fails, Span(0), Intervention::Fault(Fault::Crash(id)))
+    Cue::after_condition(fails, Span(0), Intervention::Fault(Fault::Crash(id)))
 }

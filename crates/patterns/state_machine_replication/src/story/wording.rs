@@ -57,7 +57,7 @@ pub(super) fn all_nodes(count: usize) -> String {
 
 fn colored(part: &mut ToldPart, word: String, color: Color) -> String {
     let marked = format!("[[{word}]]");
-    part.word(word, color);
+    part.color_word(word, color);
     marked
 }
 
@@ -91,6 +91,6 @@ pub(super) fn failover_time(run: &Run, from: u32, to: u32) -> String {
     if timeout == USUAL_TIMEOUT {
         return String::new();
     }
-    let wait = duration(run.span(from, to));
+    let wait = duration(run.time_between(from, to));
     format!("With “Min. timeout” at {timeout}, failover takes {wait}.")
 }

@@ -122,7 +122,9 @@ fn reordered_replies_lower_no_match_index() {
         let mut indexes = MatchIndexes::default();
         testing::moments::<Raft>(&query, |now| {
             assert_eq!(indexes.check(now.protocol, now.world), Ok(()), "{query}");
-            if let Some((.., Message::Append { round: RECHECK_ROUND, .. })) = now.arrived() {
+            if let Some((.., Message::Append { round: RECHECK_ROUND, .. })) =
+                now.delivered_message()
+            {
                 rechecks += 1;
             }
         });

@@ -27,7 +27,7 @@ const CHECKED_STEPS: u32 = 1_500;
 /// the run reached it.
 fn part(more: &str, id: &str) -> Option<String> {
     let mut parts = run(&format!("{BASE_QUERY}&{more}")).parts.into_iter();
-    parts.find(|part| part.name == id && part.at.is_some()).map(|part| part.text)
+    parts.find(|part| part.name == id && part.trigger_event.is_some()).map(|part| part.text)
 }
 
 #[track_caller]
@@ -123,7 +123,7 @@ const MORE_PREMISES: &[(&str, Premise)] = &[
     ),
     (text::TOO_FEW, |now| matches!(survivors(now), (up, _, needed) if up < needed)),
     ("has a lease until", |now| {
-        let who = now.arrived().expect("an answer arrives").1;
+        let who = now.delivered_message().expect("an answer arrives").1;
         let lead = now.world.node(who).server().and_then(|server| server.lead());
         let until = lead.and_then(|lead| lead.lease.0.until).expect("a lease");
         now.world.slot(who).clock.past_or_future_true_time(until) > now.step.time

@@ -59,13 +59,13 @@ fn proves_only(checker: &Checker<Raft>, guarantees: &[&str], states: u32) -> Sea
 #[test]
 fn two_elections_in_any_order() {
     let explored = proves(&checker("force=off", 2, Vec::new()), 255_463);
-    assert_eq!(explored.reached_guarantees, [LED, COMMITTED]);
+    assert_eq!(explored.reached_sometimes_guarantees, [LED, COMMITTED]);
 }
 
 #[test]
 fn a_crash_and_a_restart_at_any_moment() {
     let base_checker = checker("force=5ms", 1, Vec::new());
-    proves(&Checker { crashes: 1, restarts: 1, ..base_checker }, 20_035);
+    proves(&Checker { max_crashes: 1, max_restarts: 1, ..base_checker }, 20_035);
 }
 
 #[test]
@@ -73,8 +73,11 @@ fn an_alert_in_any_order_of_messages() {
     let sensor = NodeId(3);
     let alert = vec![(sensor, Command::Ask(Action::Alert))];
     let explored = proves(&checker("force=off", 1, alert), 59_666);
-    assert!(!explored.reached_guarantees.contains(&STOPPED), "without a heartbeat nobody is told");
-    assert_eq!(explored.reached_guarantees, [LED, COMMITTED]);
+    assert!(
+        !explored.reached_sometimes_guarantees.contains(&STOPPED),
+        "without a heartbeat nobody is told"
+    );
+    assert_eq!(explored.reached_sometimes_guarantees, [LED, COMMITTED]);
 }
 
 #[test]
@@ -84,7 +87,7 @@ fn a_log_that_is_lost_and_a_node_that_is_repaired() {
     // Once a disk is damaged, committed entries are no longer guaranteed to be on a majority of
     // disks.
     let all = [ONE_LEADER, ONE_VOTE, COMPLETE, FORWARD, MATCHING, SAME, IN_ORDER];
-    proves_only(&Checker { crashes: 1, restarts: 1, ..base_checker }, &all, 45_625);
+    proves_only(&Checker { max_crashes: 1, max_restarts: 1, ..base_checker }, &all, 45_625);
 }
 
 /// Starts at Figure 8(b) of the Raft paper, after two leaders have each appended an entry that

@@ -106,7 +106,7 @@ fn no_label_claims_a_majority_that_the_status_line_denies() {
     for (fault, has_majority) in [("crash.B", true), ("crash.A", false), ("pause.D", false)] {
         let mut game = Game::open(lesson(), "");
         let scene = game.act("split.B,C").act(fault).wait(25.0).scene(Room::Wide).expect("a scene");
-        let (verdict, _) = scene.verdict.clone().expect("a verdict");
+        let (verdict, _) = scene.verdict_line.clone().expect("a verdict");
         assert_eq!(verdict.starts_with("No majority"), !has_majority, "{fault}");
         assert_eq!(texts(&scene.items).iter().any(claims), has_majority, "{fault}");
     }
@@ -164,7 +164,7 @@ fn a_leader_that_cannot_hear_blocks_the_election_unless_check_quorum_deposes_it(
         assert_eq!(feed.contains("CheckQuorum, is an addition"), is_deposed, "{feed}");
         assert_eq!(feed.contains("leads term 2"), is_deposed, "{feed}");
         let scene = game.scene(Room::Wide).expect("a scene");
-        let (verdict, _) = scene.verdict.clone().expect("a verdict");
+        let (verdict, _) = scene.verdict_line.clone().expect("a verdict");
         assert_eq!(verdict.contains("heartbeats prevent an election"), !is_deposed, "{verdict}");
     }
 }

@@ -20,7 +20,7 @@ use lesson::Lesson;
 use lesson::run::Trace;
 use lesson::run::limits::limits;
 use sim::random::{StreamPurpose, uniform_below};
-use sim::simulation::Priority;
+use sim::simulation::SameTimePriority;
 use sim::{
     Effect, Fault, GuaranteeCheck, Input, Intervention, LocalTime, MessageFault, MessageName,
     NodeId, Protocol, Random, Simulation, Span, Time,
@@ -343,7 +343,12 @@ fn play(number: u64, scenario: &Scenario) -> Result<u32, String> {
         }
     }
     for (number, (time, intervention)) in (0..).zip(interventions) {
-        simulation.schedule_intervention((time, Priority::User), intervention, number, None);
+        simulation.schedule_intervention(
+            (time, SameTimePriority::User),
+            intervention,
+            number,
+            None,
+        );
     }
     let is_checked = |one: &GuaranteeCheck<Raft>| [ALONE, LINEARIZABLE].contains(&one.name);
     let guarantee_checks: Vec<_> = raft.guarantee_checks().into_iter().filter(is_checked).collect();

@@ -15,7 +15,7 @@ use lesson::link::Link;
 use lesson::run::limits::limits;
 use lesson::{CheckResult, Lesson, Tone};
 use sim::random::StreamPurpose;
-use sim::simulation::Priority;
+use sim::simulation::SameTimePriority;
 use sim::{
     Fault, GuaranteeCheck, Input, Intervention, NodeId, Protocol, Random, Simulation, Span, Time,
     When,
@@ -194,7 +194,7 @@ fn a_removed_node_disturbs_only_without_prevote_and_check_quorum() {
         .records
         .iter()
         .find(|it| it.notes.iter().any(|it| it.fact_id == "steps-down" && it.node == C));
-    let broken = first.expect("a leader that steps down").breaks.iter();
+    let broken = first.expect("a leader that steps down").violated_guarantees.iter();
     assert!(broken.map(|at| trace.verdicts[*at as usize].name).eq([NOT_DEPOSED]));
     let (leaders, trace) = leaders_and_trace("undisturbed");
     assert_eq!(leaders, 1);
@@ -346,7 +346,7 @@ fn play(number: u64, off: &str) -> Result<usize, String> {
     for at in 0..10 + rng.below(25) {
         let time = Time(u64::from(100 + rng.below(2_400)) * 1_000);
         simulation.schedule_intervention(
-            (time, Priority::User),
+            (time, SameTimePriority::User),
             random_intervention(&raft, &mut rng),
             at,
             None,

@@ -60,7 +60,7 @@ fn link(id: &str) -> &'static str {
 
 /// Whether story part `id` occurred in the run.
 fn has_part(trace: &Trace, id: &str) -> bool {
-    trace.parts.iter().any(|part| part.name == id && part.at.is_some())
+    trace.parts.iter().any(|part| part.name == id && part.trigger_event.is_some())
 }
 
 /// Whether any node emitted a note whose id is `fact`.

@@ -19,7 +19,7 @@ use crate::story::adaptive::Now;
 use crate::story::adaptive::wording::{self as text, PARTS};
 use crate::{Raft, Replication};
 use lesson::Lesson;
-use lesson::kit::faults::crashed;
+use lesson::kit::faults::node_crashed_in_step;
 use lesson::phrase::phrase_by_id;
 use sim::{DeliveryStatus, NodeId};
 use std::collections::BTreeSet;
@@ -84,14 +84,14 @@ pub(super) const PREMISES: &[(&str, Premise)] = &[
         index.is_some_and(|index| now.world.history().committed().len() >= index as usize)
     }),
     (text::ALL_SAFE, |now| {
-        let who = crashed(now).expect("a node crashes");
+        let who = node_crashed_in_step(now).expect("a node crashes");
         let server = now.world.node(who).server().expect("a node with a log");
         server.disk.health == Health::Sound
             && (server.disk.term, server.disk.vote) == (server.term, server.vote)
             && is_saved(server)
     }),
     (text::LOG_SAFE, |now| {
-        let who = crashed(now).expect("a node crashes");
+        let who = node_crashed_in_step(now).expect("a node crashes");
         let server = now.world.node(who).server().expect("a node with a log");
         server.disk.health == Health::Sound && is_saved(server)
     }),
@@ -290,7 +290,7 @@ fn every_sentence_is_true_when_it_is_shown() {
 /// If the story stopped using a word in `RAFT_TERMS`, its entry in `PREMISES` would check nothing.
 #[test]
 fn the_story_uses_every_raft_term() {
-    let parts = super::run("").parts.into_iter().filter(|part| part.at.is_some());
+    let parts = super::run("").parts.into_iter().filter(|part| part.trigger_event.is_some());
     let texts: Vec<String> = parts.map(|part| format!("{}. {}", part.title, part.text)).collect();
     for term in RAFT_TERMS {
         assert!(texts.iter().any(|text| text.contains(term)), "no part says “{term}”");

@@ -15,7 +15,7 @@ use lesson::Lesson;
 use lesson::run::limits::limits;
 use rand_pcg::Pcg32;
 use sim::random::{StreamPurpose, uniform_below};
-use sim::simulation::{Priority, RunEndReason};
+use sim::simulation::{RunEndReason, SameTimePriority};
 use sim::{
     Fault, Intervention, MessageFault, MessageName, NodeId, Random, Simulation, Span, Time, World,
 };
@@ -71,7 +71,12 @@ impl NemesisRun {
         let mut nemesis = Nemesis::new(raft, rng);
         loop {
             for (time, intervention) in nemesis.plan.drain(..) {
-                simulation.schedule_intervention((time, Priority::User), intervention, 0, None);
+                simulation.schedule_intervention(
+                    (time, SameTimePriority::User),
+                    intervention,
+                    0,
+                    None,
+                );
             }
             let step = match simulation.step() {
                 Ok(step) => step,

@@ -12,7 +12,7 @@ use crate::engine::voters::Change;
 use crate::story::adaptive::Now;
 use crate::text::Forgotten;
 use crate::text::captions::caption;
-use lesson::kit::faults::crashed;
+use lesson::kit::faults::node_crashed_in_step;
 use sim::simulation::RunEndReason;
 use sim::{NodeId, Protocol, When, World};
 use std::collections::{BTreeMap, VecDeque};
@@ -45,7 +45,7 @@ impl Coverage {
                 _ => {}
             }
         }
-        if let Some((from, _, Message::Append { term, .. })) = now.arrived() {
+        if let Some((from, _, Message::Append { term, .. })) = now.delivered_message() {
             self.from_earlier_term += u32::from(history.leading.get(&from) > Some(term));
         }
     }
@@ -93,7 +93,7 @@ impl Confirmations {
     fn check(&mut self, now: &Now<'_>) -> Result<(), String> {
         let server = |id: NodeId| now.world.node(id).server().expect("a node with a log");
         if let Some((from, to, Message::Append { term, .. } | Message::Install { term, .. })) =
-            now.arrived()
+            now.delivered_message()
             && let Some(message_id) = now.step.envelope_index.filter(|_| *term == server(to).term)
         {
             let newest = self.newest.entry((from, to)).or_default();
@@ -130,7 +130,7 @@ fn changes_are_accounted_for(now: &Now<'_>, queued: &mut [usize]) -> Result<(), 
     for id in now.protocol.servers() {
         let lead = now.world.node(id).server().and_then(|server| server.lead());
         let held = lead.map_or(0, |lead| lead.changes.0.queue.len());
-        let has_crashed = crashed(now) == Some(id);
+        let has_crashed = node_crashed_in_step(now) == Some(id);
         let is_leading = now.world.history().leading.contains_key(&id);
         let before = std::mem::replace(&mut queued[id.index()], if is_leading { held } else { 0 });
         let is_reported = || {

@@ -112,7 +112,8 @@ fn figure_8_with_the_mistake_loses_a_committed_entry() {
 /// and 8 are included.
 fn panels(link: &str) -> Vec<&'static str> {
     let trace = super::run(link);
-    let mut parts: Vec<_> = trace.parts.iter().filter_map(|part| Some((part.at?, part))).collect();
+    let mut parts: Vec<_> =
+        trace.parts.iter().filter_map(|part| Some((part.trigger_event?, part))).collect();
     parts.sort_by_key(|(at, _)| *at);
     let ids = parts.iter().map(|(_, part)| part.name);
     ids.filter(|id| id.starts_with("figure-") || id.starts_with("term-")).collect()

@@ -10,7 +10,7 @@ use crate::engine::message::Command;
 use lesson::Lesson;
 use lesson::run::limits::limits;
 use sim::random::StreamPurpose;
-use sim::simulation::Priority;
+use sim::simulation::SameTimePriority;
 use sim::{
     Fault, GuaranteeCheck, Intervention, MessageFault, MessageName, NodeId, Protocol, Random,
     Simulation, Span, Time, When,
@@ -112,7 +112,7 @@ fn play(number: u64, broken: Option<(&str, &str)>) -> Result<(u32, usize), Strin
     for at in 0..rng.between(5, 30) {
         let time = Time(u64::from(rng.between(100, 2_500)) * 1_000);
         simulation.schedule_intervention(
-            (time, Priority::User),
+            (time, SameTimePriority::User),
             random_intervention(&raft, &mut rng),
             at,
             None,
@@ -129,7 +129,12 @@ fn play(number: u64, broken: Option<(&str, &str)>) -> Result<(u32, usize), Strin
         ];
         for (at, intervention) in (1..).zip(interventions) {
             let time = Time(at * u64::from(rng.between(50, 500)) * 1_000);
-            simulation.schedule_intervention((time, Priority::User), intervention, 100, None);
+            simulation.schedule_intervention(
+                (time, SameTimePriority::User),
+                intervention,
+                100,
+                None,
+            );
         }
     }
     let is_checked = |one: &GuaranteeCheck<Raft>| match broken {

@@ -58,7 +58,7 @@ fn the_digest_of_the_stale_read_is_from_an_earlier_version() {
         DigestMatch::FromEarlierRelease(_)
     ));
     let other = run(&format!("{BASE_QUERY}&nodes=3&seed=2"));
-    assert!(matches!(compare(shared, &other), DigestMatch::Differs(..)));
+    assert!(matches!(compare(shared, &other), DigestMatch::DiffersBetween(..)));
 }
 
 /// By acknowledging a heartbeat, a follower promises not to vote for one election timeout (150 ms).

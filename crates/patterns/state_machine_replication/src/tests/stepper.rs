@@ -9,7 +9,7 @@ use lesson::intervention::parse;
 use lesson::link::Link;
 use lesson::run::limits::limits;
 use lesson::run::trace::NodeInfo;
-use sim::simulation::Priority;
+use sim::simulation::SameTimePriority;
 use sim::{Effect, NodeId, Protocol, Simulation, Step};
 
 /// A parsed link query: the pattern with the query's settings, and the interventions to play.
@@ -37,7 +37,12 @@ impl Script {
         let cast: Vec<NodeInfo> = raft.cast().into_iter().map(actor).collect();
         for (number, text) in (0..).zip(&self.link.interventions) {
             let (time, intervention) = parse(raft, &cast, text).expect("an intervention");
-            simulation.schedule_intervention((time, Priority::User), intervention, number, None);
+            simulation.schedule_intervention(
+                (time, SameTimePriority::User),
+                intervention,
+                number,
+                None,
+            );
         }
         Stepper { simulation }
     }

@@ -21,7 +21,7 @@ use testing::{assert_holds, mean, run};
 /// Returns the text of part `id`, if the run reached it.
 fn part(query: &str, id: &str) -> Option<String> {
     let mut parts = run::<Raft>(query).parts.into_iter();
-    parts.find(|part| part.name == id && part.at.is_some()).map(|part| part.text)
+    parts.find(|part| part.name == id && part.trigger_event.is_some()).map(|part| part.text)
 }
 
 /// A sensor reading writes to the state machine, even if it repeats the current value. The
@@ -168,7 +168,7 @@ fn the_third_chapter_cuts_off_the_leader_of_any_cluster() {
 #[test]
 fn no_text_is_too_long() {
     let mut lengths = testing::lengths::Lengths::of::<Raft>(text::SETTINGS, 60);
-    ALL_RULES.iter().for_each(|rule| lengths.check(rule.line, rule.why, 190));
+    ALL_RULES.iter().for_each(|rule| lengths.check(rule.line, rule.purpose, 190));
     let links = Raft::experiments().iter().map(|experiment| experiment.query);
     for link in links.chain(["", "replication=none", "snapshot=2", "nodes=1", "prevote=off"]) {
         lengths.check_story(&run::<Raft>(link));

@@ -304,7 +304,8 @@ fn appends_second_request(trace: &Trace) -> Option<u32> {
 fn caught_up(trace: &Trace) -> Option<u32> {
     let missed = |id: NodeId, from: u32, to: u32| {
         trace.messages.iter().any(|message| {
-            let lost = matches!(message.outcome, MessageOutcome::Lost(event, LossReason::Down)
+            let lost = matches!(message.outcome,
+                MessageOutcome::Lost(event, LossReason::ReceiverDown)
                 if (from..to).contains(&event));
             lost && message.name.to == id
         })
@@ -437,7 +438,7 @@ fn the_story_omits_nothing_that_happened() {
                 let Some(part) = trace.parts.iter().find(|part| part.name == *id) else { continue };
                 let Some(event) = oracle(trace) else { continue };
                 seen.insert(*id);
-                if part.at.is_none() {
+                if part.trigger_event.is_none() {
                     let text = &trace.record(event).text;
                     wrong.push(format!("{id} is not told\n  event {event}: {text}\n  {link}"));
                 }
@@ -480,7 +481,7 @@ fn the_story_is_true_under_the_nemesis() {
         let trace = lesson.run_within(&link, EVENTS);
         for (id, oracle) in ORACLES.iter().filter(|(id, _)| ANNOUNCED.contains(id)) {
             let part = trace.parts.iter().find(|part| part.name == *id);
-            if part.is_some_and(|part| part.at.is_none()) && oracle(&trace).is_some() {
+            if part.is_some_and(|part| part.trigger_event.is_none()) && oracle(&trace).is_some() {
                 wrong.push(format!("{id} is denied: {link}"));
             }
         }
@@ -491,7 +492,7 @@ fn the_story_is_true_under_the_nemesis() {
             .all(|oracle| announced(&trace, oracle).next().is_none());
         let is_replicated = nodes(&trace).len() > 1 && link.param("replication") != Some("none");
         for part in trace.parts.iter().filter(|part| is_plain && part.name.ends_with("crash")) {
-            let Some(at) = part.at.filter(|_| is_replicated) else { continue };
+            let Some(at) = part.trigger_event.filter(|_| is_replicated) else { continue };
             let is_connected = best_reach(&trace, at) > nodes(&trace).len() / 2;
             crashes[usize::from(is_connected)] += 1;
             if part.text.contains("still a majority") != is_connected {

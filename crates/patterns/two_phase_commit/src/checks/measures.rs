@@ -46,7 +46,7 @@ pub(crate) const QUANTITIES: &[MetricStatement] = &[
 /// Returns the metrics of a run.
 pub(crate) fn metrics(lesson: &TwoPhaseCommit, run: &Run<'_, TwoPhaseCommit>) -> Vec<Metric> {
     let history = run.world.history();
-    let end = run.times.last().copied().unwrap_or(Time(0));
+    let end = run.event_times.last().copied().unwrap_or(Time(0));
     let banks = bank_states(lesson, run.world);
     let with_outcome = |decision: Decision| {
         let transfers = history.transactions().filter(|(_, it)| it.task == Task::Transfer);
@@ -175,15 +175,15 @@ pub(crate) fn expected(lesson: &TwoPhaseCommit) -> Vec<TheoreticalMean> {
     let backups = f64::from(lesson.coordinators) - 1.0;
     let (messages, forced) = (messages + 2.0 * backups, forced + backups);
     let commit = commit.filter(|_| !lesson.is_replicated());
-    let theory = |metric, mean, source| TheoreticalMean { metric, mean, source };
+    let theory = |metric, mean, derivation| TheoreticalMean { metric, mean, derivation };
     let mut all = vec![
         theory("messages", messages, text::COUNT_FORMULA),
         theory("forced_writes", forced, text::COUNT_FORMULA),
     ];
-    let source = match lesson.variant {
+    let derivation = match lesson.variant {
         Variant::Saga => text::SEQUENTIAL_FORMULA,
         _ => text::PARALLEL_FORMULA,
     };
-    all.extend(commit.map(|mean| theory("commit_ms", mean, source)));
+    all.extend(commit.map(|mean| theory("commit_ms", mean, derivation)));
     all
 }

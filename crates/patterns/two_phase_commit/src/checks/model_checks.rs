@@ -7,19 +7,19 @@
 
 use super::guarantees::{AGREEMENT, ATOMIC, ISOLATED, LOCKED, MONEY, TERMINATION};
 use lesson::kit::tables::{expect_holds, expect_violation};
-use lesson::{Bounds, DeliveryMode, Timers};
+use lesson::{Bounds, DeliveryMode, TimerModel};
 use pieces::{ModelChecks, model_checks};
 
 /// Messages may be lost, duplicated or delayed without limit, and timers may fire at any moment.
 const UNRELIABLE: Bounds = Bounds {
     delivery_mode: DeliveryMode::Redeliverable,
-    timers: Timers::Any,
+    timers: TimerModel::FireAnytime,
     ..Bounds::NO_FAULTS_OR_TIMERS
 };
 /// Like `UNRELIABLE`, and one node crashes and restarts.
-const UNRELIABLE_AND_CRASH: Bounds = Bounds { crashes: 1, restarts: 1, ..UNRELIABLE };
+const UNRELIABLE_AND_CRASH: Bounds = Bounds { max_crashes: 1, max_restarts: 1, ..UNRELIABLE };
 /// Timers may fire at any moment, and messages arrive once.
-const TIMEOUTS: Bounds = Bounds { timers: Timers::Any, ..Bounds::NO_FAULTS_OR_TIMERS };
+const TIMEOUTS: Bounds = Bounds { timers: TimerModel::FireAnytime, ..Bounds::NO_FAULTS_OR_TIMERS };
 
 const TRANSFER: &[&str] = &["transfer.C.N1.N2.1000"];
 /// A transfer, and an audit at any moment after the transfer was requested.
@@ -60,7 +60,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
             "Presumed abort: all nodes agree, with two crashes and restarts",
             "protocol=presumed-abort",
             TRANSFER,
-            Bounds { crashes: 2, restarts: 2, ..UNRELIABLE },
+            Bounds { max_crashes: 2, max_restarts: 2, ..UNRELIABLE },
             AGREEMENT,
             13092,
         )
@@ -93,7 +93,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
             "Without a protocol, a crash loses money on its way",
             "protocol=none&latency=constant",
             TRANSFER,
-            Bounds { crashes: 1, ..Bounds::NO_FAULTS_OR_TIMERS },
+            Bounds { max_crashes: 1, ..Bounds::NO_FAULTS_OR_TIMERS },
             MONEY,
             3,
         )
@@ -104,7 +104,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
             "Basic: the coordinator crashes, and a node stays in doubt",
             "protocol=basic&latency=constant",
             TRANSFER,
-            Bounds { crashes: 1, ..TIMEOUTS },
+            Bounds { max_crashes: 1, ..TIMEOUTS },
             TERMINATION,
             8,
         )
@@ -137,7 +137,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
             "Broken rule: a restart forgets what was prepared",
             "mistake=forget-prepared&latency=constant",
             TRANSFER,
-            Bounds { crashes: 1, restarts: 1, ..Bounds::NO_FAULTS_OR_TIMERS },
+            Bounds { max_crashes: 1, max_restarts: 1, ..Bounds::NO_FAULTS_OR_TIMERS },
             LOCKED,
             4,
         )
@@ -148,7 +148,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
             "3 coordinators: all nodes agree, with a crash",
             "coordinators=3",
             TRANSFER,
-            Bounds { crashes: 1, timers: Timers::AtMost(1), ..Bounds::NO_FAULTS_OR_TIMERS },
+            Bounds { max_crashes: 1, timers: TimerModel::AtMost(1), ..Bounds::NO_FAULTS_OR_TIMERS },
             AGREEMENT,
             21594,
         )
@@ -161,7 +161,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
             TRANSFER,
             Bounds {
                 opening_moves: CRASH_AFTER_PROPOSAL,
-                timers: Timers::AtMost(1),
+                timers: TimerModel::AtMost(1),
                 ..Bounds::NO_FAULTS_OR_TIMERS
             },
             AGREEMENT,

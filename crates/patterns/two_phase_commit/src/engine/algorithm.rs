@@ -8,7 +8,7 @@ use crate::checks::guarantees::{AGREEMENT, ATOMIC, MONEY, OVERDRAFT, TERMINATION
 use crate::{Mistake, TwoPhaseCommit, Variant};
 use lesson::algorithm::{LineEnum, rule_options};
 use lesson::kit::tables::{ONE_CRASH, ONE_DUPLICATE, shortest_violation};
-use lesson::{Bounds, Rule, Timers, lines};
+use lesson::{Bounds, Rule, TimerModel, lines};
 use pieces::rule;
 use sim::{Context, Lines};
 
@@ -138,18 +138,19 @@ const TRANSFER: &[&str] = &["transfer.C.N1.N2.1000"];
 /// A transfer of more than the account holds.
 const OVERDRAWING_TRANSFER: &[&str] = &["transfer.C.N1.N2.3000"];
 /// Timers may fire at any moment.
-const TIMEOUTS: Bounds = Bounds { timers: Timers::Any, ..Bounds::NO_FAULTS_OR_TIMERS };
+const TIMEOUTS: Bounds = Bounds { timers: TimerModel::FireAnytime, ..Bounds::NO_FAULTS_OR_TIMERS };
 /// Timers may fire at any moment, and one node crashes and restarts.
-const TIMEOUTS_AND_CRASH: Bounds = Bounds { timers: Timers::Any, ..ONE_CRASH };
+const TIMEOUTS_AND_CRASH: Bounds = Bounds { timers: TimerModel::FireAnytime, ..ONE_CRASH };
 
 /// Timers may fire at any moment, and one message is duplicated.
-const TIMEOUTS_AND_DUPLICATE: Bounds = Bounds { timers: Timers::Any, ..ONE_DUPLICATE };
+const TIMEOUTS_AND_DUPLICATE: Bounds = Bounds { timers: TimerModel::FireAnytime, ..ONE_DUPLICATE };
 
 /// Timers may fire at any moment, and one message is lost.
-const TIMEOUTS_AND_LOSS: Bounds = Bounds { drops: 1, ..TIMEOUTS };
+const TIMEOUTS_AND_LOSS: Bounds = Bounds { max_drops: 1, ..TIMEOUTS };
 
 /// Up to two timers fire, at any moment.
-const TWO_TIMEOUTS: Bounds = Bounds { timers: Timers::AtMost(2), ..Bounds::NO_FAULTS_OR_TIMERS };
+const TWO_TIMEOUTS: Bounds =
+    Bounds { timers: TimerModel::AtMost(2), ..Bounds::NO_FAULTS_OR_TIMERS };
 
 /// A run in which a saga's second step times out and the first is compensated.
 pub(crate) const SAGA_COMPENSATES: &str =

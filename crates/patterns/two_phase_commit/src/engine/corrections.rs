@@ -35,14 +35,15 @@ fn sends_early_in_three_phases(now: &Moment<'_, TwoPhaseCommit>) -> bool {
     let (lesson, line) = (now.protocol, Line::CommitPoint.into());
     (lesson.variant, lesson.mistake) == (Variant::ThreePhase, Mistake::SendEarly)
         && !lesson.off.intersects(line)
-        && now.step.applied.lines.intersects(line)
+        && now.step.applied.reached_lines.intersects(line)
 }
 
 /// A Paxos promise must report the last proposal that the node accepted under a lower ballot. The
 /// earlier release omitted that proposal if the node accepted a higher ballot while the promise was
 /// being written. The digest differs once the promise arrives.
 fn promises_after_higher_ballot(now: &Moment<'_, TwoPhaseCommit>) -> bool {
-    let Some((from, _, &Message::Promise { tx, ballot, had: Some(_) })) = now.arrived() else {
+    let Some((from, _, &Message::Promise { tx, ballot, had: Some(_) })) = now.delivered_message()
+    else {
         return false;
     };
     now.world.node(from).wal().accepted(tx).is_some_and(|(accepted, _)| accepted > ballot)

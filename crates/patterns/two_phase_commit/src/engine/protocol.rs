@@ -94,7 +94,7 @@ impl Protocol for TwoPhaseCommit {
     ///
     /// Always false unless `protocol=none` or a rule is off. An intact protocol must not depend on
     /// a single message, so its violations are reported immediately.
-    fn may_restore(
+    fn message_may_restore(
         &self,
         world: &World<Self>,
         guarantee: &'static str,

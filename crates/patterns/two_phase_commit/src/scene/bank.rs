@@ -7,7 +7,7 @@ use crate::checks::balances::{bank_state, initial_total};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::participant::{Bank, Stage};
 use crate::engine::record::{Task, account, money, node, signed};
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Dash, Geometry, Item, Point, Rect, Room, Shape, Sign, things};
 use lesson::live;
 use sim::{NodeId, Span, Status};
@@ -25,7 +25,7 @@ pub(super) fn color(id: NodeId) -> Color {
 
 /// Formats `amount` in full if it fits into `max_width`, and rounded otherwise.
 pub(super) fn fit_amount(amount: i64, max_width: f64) -> String {
-    text::first_fitting(&[money(amount), rounded(amount)], MIN_SIZE, max_width).to_string()
+    text::first_fitting(&[money(amount), rounded(amount)], MIN_FONT_SIZE, max_width).to_string()
 }
 
 /// Formats `amount` in thousands or millions, such as "$12k" or "−$1.5M".
@@ -65,7 +65,10 @@ pub(super) fn state(ctx: &SceneContext<'_>, id: NodeId) -> Option<(Vec<String>, 
     let bank = bank_state(ctx.lesson, ctx.shot.world, id);
     let queued = queue(&bank).map(|wordings| (wordings, Color::Warn, Sign::Wait));
     // While the coordinator is away, the bank's own doubt explains more than its queue does.
-    if queued.is_some() && ctx.shot.has_cue(live::CUE) && ctx.shot.world.is_up(COORDINATOR) {
+    if queued.is_some()
+        && ctx.shot.has_cue(live::LIVE_SCENE_CUE)
+        && ctx.shot.world.is_up(COORDINATOR)
+    {
         return queued;
     }
     if let Some((tx, _)) = bank.held.iter().find(|(_, prepared_tx)| prepared_tx.is_in_doubt()) {
@@ -79,7 +82,7 @@ pub(super) fn state(ctx: &SceneContext<'_>, id: NodeId) -> Option<(Vec<String>, 
             .filter(|_| ctx.has_asked(id, *tx))
         {
             let span = time_in_doubt.until(ctx.shot.now());
-            let is_rounded = ctx.shot.has_cue(live::CUE) || span >= Span::seconds(1);
+            let is_rounded = ctx.shot.has_cue(live::LIVE_SCENE_CUE) || span >= Span::seconds(1);
             let time = if is_rounded { live::duration(span) } else { span.to_string() };
             wordings.insert(0, format!("in doubt {time}"));
         }
@@ -99,10 +102,10 @@ fn open_change(ctx: &SceneContext<'_>, bank: &Bank, max_width: f64) -> Option<St
     if prepared != 0 {
         let plus = if prepared > 0 { "+" } else { "" };
         let wordings = [format!("{}?", signed(prepared)), format!("{plus}{}?", rounded(prepared))];
-        return Some(text::first_fitting(&wordings, MIN_SIZE, max_width).to_string());
+        return Some(text::first_fitting(&wordings, MIN_FONT_SIZE, max_width).to_string());
     }
     let wordings = [format!("{} pending", money(pending)), "pending".to_string()];
-    (pending != 0).then(|| text::first_fitting(&wordings, MIN_SIZE, max_width).to_string())
+    (pending != 0).then(|| text::first_fitting(&wordings, MIN_FONT_SIZE, max_width).to_string())
 }
 
 pub(super) fn bank(ctx: &SceneContext<'_>, id: NodeId) -> Item {
@@ -142,7 +145,7 @@ fn building(ctx: &SceneContext<'_>, id: NodeId, heights: [f64; 2]) -> (Item, Rec
     let name_color = if ctx.shot.status(id) == Status::Down { Color::Bad } else { color(id) };
     let item = Item::new(format!("bank-{}", id.0), frame).shapes([
         paint(Shape::polygon(&gable), Color::ROOF),
-        name.anchor(Anchor::Middle).fit(frame.width - 14.0).fill(name_color),
+        name.anchor(Anchor::Middle).shrink_text_to_fit(frame.width - 14.0).fill(name_color),
         paint(Shape::rect(hall, 0.0), Color::Panel),
         pillar(0.0),
         pillar(hall.width - column),
@@ -156,24 +159,27 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
     let (item, hall, base) = building(ctx, id, [roof, 44.0]);
     let max_width = hall.width - 176.0;
     let title = Shape::text(hall.at(12.0, 24.0), format!("Account {}", account(id)), 14.0);
-    let balance = Shape::text(hall.at(12.0, 57.0), money(bank.balance), 30.0).bold().fit(112.0);
+    let balance = Shape::text(hall.at(12.0, 57.0), money(bank.balance), 30.0)
+        .bold()
+        .shrink_text_to_fit(112.0);
     let change = open_change(ctx, bank, max_width).map(|label| {
-        let label = Shape::text(hall.at(128.0, 55.0), label, 16.0).bold().fit(max_width);
+        let label =
+            Shape::text(hall.at(128.0, 55.0), label, 16.0).bold().shrink_text_to_fit(max_width);
         Item::of_text("change", label.fill(Color::Warn))
     });
     let chip = state(ctx, id).map(|(wordings, color, sign)| {
-        let label = text::first_fitting(&wordings, MIN_SIZE, 140.0);
+        let label = text::first_fitting(&wordings, MIN_FONT_SIZE, 140.0);
         let width = things::chip_width(label, Some(sign));
         let center = base.at(base.width - 8.0 - width / 2.0, base.height / 2.0);
         things::chip("state", center, label, color, Some(sign))
     });
     let taken = chip.as_ref().map_or(0.0, |chip| chip.bounds.width + 4.0);
     let queue = further_queue(ctx, id).map(|wordings| {
-        let label = text::first_fitting(&wordings, MIN_SIZE, hall.width - 140.0);
-        let label = Shape::text(hall.at(hall.width - 46.0, 24.0), label, MIN_SIZE).bold();
+        let label = text::first_fitting(&wordings, MIN_FONT_SIZE, hall.width - 140.0);
+        let label = Shape::text(hall.at(hall.width - 46.0, 24.0), label, MIN_FONT_SIZE).bold();
         Item::of_text("queue", label.anchor(Anchor::End).fill(Color::Warn))
     });
-    item.shapes([title.fill(Color::Soft), balance.fill(balance_color(bank))])
+    item.shapes([title.fill(Color::SecondaryText), balance.fill(balance_color(bank))])
         .children(change)
         .children(queue)
         .children(lock(ctx, (id, bank), hall.at(hall.width - 24.0, 30.0), 1.7))
@@ -198,12 +204,13 @@ fn lock(
         return Some(lock);
     }
     let was_locked = bank_state(ctx.lesson, ctx.shot.before, id).lock.is_some();
-    if !was_locked || ctx.shot.status(id) != Status::Up || ctx.shot.has_cue(live::CUE) {
+    if !was_locked || ctx.shot.status(id) != Status::Up || ctx.shot.has_cue(live::LIVE_SCENE_CUE) {
         return None;
     }
     // The shackle swings around its left leg.
     let hinge = Point::new(-5.0 * scale, -2.0 * scale);
-    let swung = Point::default().polar(hinge.distance(Point::default()), SHACKLE_BEARING + OPEN);
+    let swung =
+        Point::default().polar_offset(hinge.distance(Point::default()), SHACKLE_BEARING + OPEN);
     let shackle = lock.shapes.first_mut()?;
     if let Geometry::Path { at, degrees, .. } = &mut shackle.geometry {
         *at = at.offset(hinge.x - swung.x, hinge.y - swung.y);
@@ -236,7 +243,7 @@ fn banknotes(ctx: &SceneContext<'_>, bank: &Bank, row: Rect) -> Vec<Item> {
         } else {
             (paper, "$")
         };
-        let face = Shape::label(frame.center(), face, MIN_SIZE);
+        let face = Shape::centered_label(frame.center(), face, MIN_FONT_SIZE);
         Item::new(key, frame).shapes([paper, face])
     };
     (0..current.max(if_committed)).map(note).collect()
@@ -260,19 +267,24 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
     let max_width = hall.width - 4.0;
     let line = |share: f64| Point::new(hall.center().x, hall.y + hall.height * share);
     let titles = [format!("Account {}", account(id)), account(id).to_string()];
-    let title = text::first_fitting(&titles, MIN_SIZE, max_width - 40.0);
-    let title = Shape::text(line(0.27), title, MIN_SIZE).anchor(Anchor::Middle).fill(Color::Soft);
+    let title = text::first_fitting(&titles, MIN_FONT_SIZE, max_width - 40.0);
+    let title = Shape::text(line(0.27), title, MIN_FONT_SIZE)
+        .anchor(Anchor::Middle)
+        .fill(Color::SecondaryText);
     let balance = fit_amount(bank.balance, max_width);
-    let balance = Shape::label(line(0.51), balance, size).fit(max_width);
+    let balance = Shape::centered_label(line(0.51), balance, size).shrink_text_to_fit(max_width);
     let change = open_change(ctx, bank, max_width).map(|label| {
-        Item::of_text("change", Shape::label(line(0.84), label, MIN_SIZE).fill(Color::Warn))
+        Item::of_text(
+            "change",
+            Shape::centered_label(line(0.84), label, MIN_FONT_SIZE).fill(Color::Warn),
+        )
     });
     let state = state(ctx, id).map(|(own, color, _)| {
         let wordings =
             further_queue(ctx, id).map_or(own.clone(), |queue| in_one_line(&own, &queue));
-        let label = text::first_fitting(&wordings, MIN_SIZE, base.width - 6.0);
+        let label = text::first_fitting(&wordings, MIN_FONT_SIZE, base.width - 6.0);
         let center = base.at(base.width / 2.0, (base.height + 29.0) / 2.0 - 1.0);
-        Item::of_text("state", Shape::label(center, label, MIN_SIZE).fill(color))
+        Item::of_text("state", Shape::centered_label(center, label, MIN_FONT_SIZE).fill(color))
     });
     let margin = if base.width < 100.0 { 0.5 } else { 4.0 };
     item.shapes([title, balance.fill(balance_color(bank))])

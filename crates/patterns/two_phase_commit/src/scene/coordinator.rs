@@ -10,7 +10,7 @@ use crate::engine::message::{Message, Note};
 use crate::engine::nodes::{COORDINATOR, Node};
 use crate::engine::record::{Decision, Record, account, money, node};
 use crate::text::Names;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::things::{self, TITLE_HEIGHT};
 use lesson::draw::{Color, Dash, Item, Point, Rect, Room, Shape, Sign};
 use sim::{NodeId, Status};
@@ -147,9 +147,9 @@ fn status_text(ctx: &SceneContext<'_>, row: Rect) -> Item {
         }
         _ if ctx.shot.has_cue(GOAL) => ("Goal: both accounts or neither".to_string(), Color::Ink),
         _ if ctx.shot.has_cue(DEPENDS) => ("Only this machine decides".to_string(), Color::Warn),
-        _ => ("No open transfer".to_string(), Color::Soft),
+        _ => ("No open transfer".to_string(), Color::SecondaryText),
     };
-    Item::of_text(label.clone(), Shape::label(row.center(), label, 14.5).fill(color))
+    Item::of_text(label.clone(), Shape::centered_label(row.center(), label, 14.5).fill(color))
 }
 
 /// Whether the coordinator's last delivered message is a presumed abort: an ABORT for a transaction
@@ -188,13 +188,13 @@ fn answer_style(answer: Option<bool>) -> (Color, Option<Sign>) {
     match answer {
         Some(true) => (Color::Answer, Some(Sign::Check)),
         Some(false) => (Color::Bad, Some(Sign::Cross)),
-        None => (Color::Soft, None),
+        None => (Color::SecondaryText, None),
     }
 }
 
 fn answer_row(transaction: &Transaction, row: Rect) -> Vec<Item> {
     let (title, answers) = answers(transaction);
-    let label = Shape::text(row.at(0.0, 18.0), title, 14.0).fill(Color::Soft);
+    let label = Shape::text(row.at(0.0, 18.0), title, 14.0).fill(Color::SecondaryText);
     let mut items = vec![Item::of_text(title, label)];
     if answers.len() > 2 {
         items.extend(answer_dots(transaction, row.at(62.0, 13.0)));
@@ -228,7 +228,10 @@ fn answer_dots(transaction: &Transaction, left: Point) -> Vec<Item> {
         let ring = Shape::circle(center, 11.0).tinted(color).stroke(color, 1.2);
         let shapes = match icon {
             Some(icon) => [ring, icon.shape(center, color, 0.8)],
-            None => [ring.dash(Dash::Dashed), Shape::label(center, id.0.to_string(), MIN_SIZE)],
+            None => [
+                ring.dash(Dash::Dashed),
+                Shape::centered_label(center, id.0.to_string(), MIN_FONT_SIZE),
+            ],
         };
         let key = format!("{title}-{}-{answer:?}", id.0);
         Item::new(key, Rect::around(center, 22.0, 22.0)).shapes(shapes)
@@ -240,7 +243,7 @@ fn answer_dots(transaction: &Transaction, left: Point) -> Vec<Item> {
 pub(super) fn backup(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     let (frame, status) = (ctx.layout.node(id), ctx.shot.status(id));
     let names = [node(id), format!("N{}", id.0)];
-    let name = text::first_fitting(&names, MIN_SIZE, frame.width - 40.0);
+    let name = text::first_fitting(&names, MIN_FONT_SIZE, frame.width - 40.0);
     let log = ctx.shot.world.node(id).wal();
     let latest = log.durable().last().map(|record| record.tx());
     let is_leading = match ctx.shot.world.node(id) {
@@ -253,15 +256,18 @@ pub(super) fn backup(ctx: &SceneContext<'_>, id: NodeId) -> Item {
         _ if is_leading => ("leads", Color::Request),
         (_, Some(Decision::Commit)) => ("commit", Color::Request),
         (_, Some(Decision::Abort)) => ("abort", Color::Warn),
-        (_, None) => ("standby", Color::Soft),
+        (_, None) => ("standby", Color::SecondaryText),
     };
     let line = |down: f64| frame.at(frame.width / 2.0, TITLE_HEIGHT + down);
     let roles = ["Backup coordinator", "Backup"];
-    let role = text::first_fitting(&roles, MIN_SIZE, frame.width - 8.0);
+    let role = text::first_fitting(&roles, MIN_FONT_SIZE, frame.width - 8.0);
     let log_area = frame.sub_rect(4.0, frame.height - 34.0, frame.width - 8.0, 26.0);
     things::server(&format!("backup-{}", id.0), frame, name, Color::Ink, status)
-        .shape(Shape::label(line(18.0), role, MIN_SIZE))
-        .child(Item::of_text("state", Shape::label(line(42.0), state, MIN_SIZE).fill(color)))
+        .shape(Shape::centered_label(line(18.0), role, MIN_FONT_SIZE))
+        .child(Item::of_text(
+            "state",
+            Shape::centered_label(line(42.0), state, MIN_FONT_SIZE).fill(color),
+        ))
         .children(log::tail_or_empty(ctx, id, log_area))
         .node(id)
 }

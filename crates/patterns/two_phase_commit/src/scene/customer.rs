@@ -53,7 +53,7 @@ fn speech(ctx: &SceneContext<'_>) -> Option<(String, Mood, Color)> {
     let mut changes = tx_history.changes.values().zip(&banks);
     let is_payer_locked = changes.any(|(change, bank)| *change < 0 && bank.lock.is_some());
     // In free play, the feed calls a saga done only once its coordinator has logged that.
-    let may_be_undone = ctx.shot.has_cue(live::CUE)
+    let may_be_undone = ctx.shot.has_cue(live::LIVE_SCENE_CUE)
         && lesson.variant == Variant::Saga
         && !tx_history.is_committed();
     let is_canceled = if lesson.variant == Variant::Saga {

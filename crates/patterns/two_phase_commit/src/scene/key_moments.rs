@@ -1,10 +1,10 @@
 //! The order in which the scene shows the causes of a move, and of each chapter's key moment.
 
-use lesson::telling::{ChangeOrder, KeyMoment};
+use lesson::telling::{AnimationOrder, KeyMoment};
 
 /// The banknotes move before the balance changes, and the lock opens after it.
-pub(crate) const CHANGE_ORDER: ChangeOrder =
-    ChangeOrder { causes: "bank-*/note-*", effects: "bank-*/lock" };
+pub(crate) const CHANGE_ORDER: AnimationOrder =
+    AnimationOrder { cause_keys: "bank-*/note-*", effect_keys: "bank-*/lock" };
 
 pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
     // A is debited; the coordinator crashes; B gets nothing; the total drops.

@@ -4,7 +4,7 @@
 
 use super::SceneContext;
 use crate::engine::record::Record;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::things::{self, CHIP_HEIGHT, Storage};
 use lesson::draw::{Color, Item, Rect, Shape, Sign};
 use sim::{NodeId, Status};
@@ -61,13 +61,19 @@ pub(super) fn tail(ctx: &SceneContext<'_>, node: NodeId, slot: Rect) -> Vec<Item
     });
     let mut corner = slot.at(indent, (slot.height - CHIP_HEIGHT) / 2.0);
     for (number, name, color, storage) in newest.into_iter().rev() {
-        items.push(things::record(&format!("log-{number}-{name}"), corner, &name, color, storage));
+        items.push(things::log_record(
+            &format!("log-{number}-{name}"),
+            corner,
+            &name,
+            color,
+            storage,
+        ));
         corner.x += things::record_width(&name) + GAP;
     }
-    let has_room = |name: &&str| corner.x + text::width(name, MIN_SIZE) <= slot.right();
+    let has_room = |name: &&str| corner.x + text::width(name, MIN_FONT_SIZE) <= slot.right();
     items.extend(storage_labels.and_then(|all| all.iter().copied().find(has_room)).map(|name| {
-        let label = Shape::text(corner.offset(0.0, CHIP_HEIGHT / 2.0 + 5.0), name, MIN_SIZE);
-        Item::of_text(name, label.fill(Color::Soft))
+        let label = Shape::text(corner.offset(0.0, CHIP_HEIGHT / 2.0 + 5.0), name, MIN_FONT_SIZE);
+        Item::of_text(name, label.fill(Color::SecondaryText))
     }));
     items
 }
@@ -82,10 +88,13 @@ pub(super) fn tail_or_empty(ctx: &SceneContext<'_>, node: NodeId, slot: Rect) ->
         return items;
     }
     let at = slot.at(DISK_WIDTH + 2.0, slot.height / 2.0 + 5.0);
-    vec![disk(slot), Item::of_text("empty", Shape::text(at, EMPTY, 14.0).fill(Color::Soft))]
+    vec![
+        disk(slot),
+        Item::of_text("empty", Shape::text(at, EMPTY, 14.0).fill(Color::SecondaryText)),
+    ]
 }
 
 fn disk(slot: Rect) -> Item {
     let frame = Rect::around(slot.at(8.0, slot.height / 2.0), 16.0, 18.0);
-    Item::new("disk", frame).shape(Sign::Disk.shape(frame.center(), Color::Soft, 1.0))
+    Item::new("disk", frame).shape(Sign::Disk.shape(frame.center(), Color::SecondaryText, 1.0))
 }

@@ -9,7 +9,7 @@ use lesson::draw::{CapsuleContent, Color};
 pub(super) fn capsule_content(ctx: &SceneContext<'_>, message: &Message) -> CapsuleContent {
     let names = Names::Words(ctx.lesson, ctx.shot.world.history());
     let mut short = names.short_message(message);
-    if ctx.has_numbers && ctx.shot.has_cue(lesson::live::CUE) {
+    if ctx.has_numbers && ctx.shot.has_cue(lesson::live::LIVE_SCENE_CUE) {
         short = format!("{short} {}", names.message_label(message).0);
     }
     let content = CapsuleContent::new(names.message(message), short);

@@ -54,7 +54,7 @@ pub(super) fn draw(
     let in_flight: Vec<_> = in_flight.map(|(_, sent)| (sent.to, sent.message)).collect();
     let total = transit::total_with(lesson, shot.world, &in_flight);
     // A story tells its audit apart from its transfer in words.
-    let counts = |task| task == Task::Transfer || shot.has_cue(lesson::live::CUE);
+    let counts = |task| task == Task::Transfer || shot.has_cue(lesson::live::LIVE_SCENE_CUE);
     let mut counted = shot.world.history().transactions().filter(|(_, it)| counts(it.task));
     let has_numbers = counted.nth(1).is_some();
     let ctx = SceneContext { lesson, shot, layout: Layout::new(lesson, room)?, total, has_numbers };
@@ -90,7 +90,8 @@ pub(super) fn draw(
             messages::capsule_content(&ctx, sent.message),
         );
     }
-    scene.verdict = shot.has_cue(lesson::live::CUE).then(|| status_line::verdict(&ctx));
+    scene.verdict_line =
+        shot.has_cue(lesson::live::LIVE_SCENE_CUE).then(|| status_line::verdict(&ctx));
     scene.summary = ctx.summary();
     Some(scene)
 }
@@ -124,7 +125,7 @@ impl SceneContext<'_> {
             for from in peers.chain([COORDINATOR]) {
                 let key = format!("track-{}-{}", from.0, to.0);
                 if self.shot.is_cut(from, to) {
-                    scene.add_cut(&key, &self.layout.track(from, to));
+                    scene.add_cut_link(&key, &self.layout.track(from, to));
                 } else if self.shot.has_cue(DEPENDS) {
                     scene.add(self.layout.track(from, to).solid_item(key, Color::Warn));
                 } else if from == COORDINATOR && self.successor().is_none() {

@@ -4,7 +4,7 @@ use crate::TwoPhaseCommit;
 use crate::checks::balances::{initial_total, total_money};
 use crate::engine::record::money;
 use lesson::Shot;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Color, Dash, Item, Point, Rect, Shape};
 
 /// Number of banknotes in the picture. Together they stand for one account's initial balance.
@@ -20,11 +20,8 @@ pub(crate) fn poster(lesson: &TwoPhaseCommit, shot: &Shot<'_, TwoPhaseCommit>) -
         let frame = Rect::new(x, y, 34.0, 22.0);
         let (paper, item) = (Shape::rect(frame, 3.0), Item::new(format!("note-{index}"), frame));
         if index < remaining {
-            item.shape(paper.fill(Color::BANKNOTE).stroke(Color::Ink, 1.2)).shape(Shape::label(
-                frame.center(),
-                "$",
-                MIN_SIZE,
-            ))
+            item.shape(paper.fill(Color::BANKNOTE).stroke(Color::Ink, 1.2))
+                .shape(Shape::centered_label(frame.center(), "$", MIN_FONT_SIZE))
         } else {
             item.shape(paper.stroke(Color::Bad, 1.3).dash(Dash::Dashed))
         }
@@ -36,7 +33,8 @@ pub(crate) fn poster(lesson: &TwoPhaseCommit, shot: &Shot<'_, TwoPhaseCommit>) -
         Shape::rect(Rect::new(153.0, 42.0, 9.0, 68.0), 0.0).fill(Color::WALL),
         Shape::rect(Rect::new(22.0, 110.0, 146.0, 9.0), 2.0).fill(Color::WALL),
     ]);
-    let amount = Shape::text(Point::new(188.0, 64.0), money(missing), 26.0).bold().fit(116.0);
+    let amount =
+        Shape::text(Point::new(188.0, 64.0), money(missing), 26.0).bold().shrink_text_to_fit(116.0);
     vec![
         bank.children((0..).zip(STACK).map(note)),
         Item::of_text("amount", amount.fill(Color::Bad)),

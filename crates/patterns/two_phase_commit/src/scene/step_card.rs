@@ -7,7 +7,7 @@ use crate::Variant;
 use crate::checks::balances::bank_state;
 use crate::checks::lock_time::LockTime;
 use crate::engine::record::{Tx, account, money, node};
-use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::text::{MIN_FONT_SIZE, first_fitting};
 use lesson::draw::{Color, Item, Shape};
 use sim::NodeId;
 
@@ -36,12 +36,16 @@ pub(super) fn card(ctx: &SceneContext<'_>) -> Option<Item> {
     let (heading, wordings, color) = content(ctx)?;
     let frame = ctx.layout.step_card();
     let (middle, max_width) = (frame.width / 2.0, frame.width - 12.0);
-    let text = first_fitting(&wordings, MIN_SIZE, max_width);
-    Some(Item::new("notice", frame).shapes([
-        Shape::rect(frame, 10.0).tinted(color).stroke(color, 1.4),
-        Shape::label(frame.at(middle, 16.0), heading, 15.0).fit(max_width).fill(color),
-        Shape::label(frame.at(middle, 37.0), text, MIN_SIZE),
-    ]))
+    let text = first_fitting(&wordings, MIN_FONT_SIZE, max_width);
+    Some(
+        Item::new("notice", frame).shapes([
+            Shape::rect(frame, 10.0).tinted(color).stroke(color, 1.4),
+            Shape::centered_label(frame.at(middle, 16.0), heading, 15.0)
+                .shrink_text_to_fit(max_width)
+                .fill(color),
+            Shape::centered_label(frame.at(middle, 37.0), text, MIN_FONT_SIZE),
+        ]),
+    )
 }
 
 /// Returns the card's heading, alternative texts for its second line (longest first), and its

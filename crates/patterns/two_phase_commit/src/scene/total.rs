@@ -7,7 +7,7 @@ use super::audit::Audit;
 use super::bank::{color, fit_amount};
 use crate::checks::balances::{bank_state, initial_total};
 use crate::engine::record::{Decision, Tx, account, money};
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, things};
 
 /// The width available for `total_text` in presentation mode. The wide layout has more space, and
@@ -65,10 +65,10 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let is_debit_due =
         ctx.layout.room == Room::Narrow && ctx.missing_money() == 0 && outside_accounts(ctx) < 0;
     let (border, ink, sign) = match (audit, ctx.missing_money()) {
-        (None, _) if is_in_transit || is_debit_due => (Color::Edge, Color::Ink, Sign::Wait),
-        (Some(Audit::Runs | Audit::Waits), _) => (Color::Edge, Color::Ink, Sign::Wait),
+        (None, _) if is_in_transit || is_debit_due => (Color::ThinLine, Color::Ink, Sign::Wait),
+        (Some(Audit::Runs | Audit::Waits), _) => (Color::ThinLine, Color::Ink, Sign::Wait),
         (Some(Audit::Sees(sum)), _) if sum != initial => (Color::Warn, Color::Warn, Sign::Alert),
-        (Some(_), _) | (None, 0) => (Color::Edge, Color::Answer, Sign::Check),
+        (Some(_), _) | (None, 0) => (Color::ThinLine, Color::Answer, Sign::Check),
         (None, _) => (Color::Bad, Color::Bad, Sign::Cross),
     };
     let (title, label) = match (ctx.layout.room, audit) {
@@ -84,7 +84,9 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let frame = ctx.layout.inset();
     let size = if ctx.layout.room == Room::Narrow { 16.0 } else { 17.0 };
     let baseline = frame.height - size * 0.6 - if size > 16.0 { 7.0 } else { 0.0 };
-    let label = Shape::text(frame.at(36.0, baseline), label, size).bold().fit(frame.width - 42.0);
+    let label = Shape::text(frame.at(36.0, baseline), label, size)
+        .bold()
+        .shrink_text_to_fit(frame.width - 42.0);
     let item = things::titled_panel("total", frame, title, border)
         .shapes([sign.shape(frame.at(20.0, baseline - 6.0), ink, 1.0), label.fill(ink)]);
     if ctx.layout.room == Room::Narrow {
@@ -130,10 +132,10 @@ fn bar(ctx: &SceneContext<'_>, frame: Rect) -> Vec<Item> {
             frame.sub_rect(left, 0.0, frame.width * amount as f64 / whole as f64, frame.height);
         left += part.width;
         let wordings = [label.as_str(), if label.len() > 1 { "$" } else { "" }, ""];
-        let shown = text::first_fitting(&wordings, MIN_SIZE, part.width - 2.0);
+        let shown = text::first_fitting(&wordings, MIN_FONT_SIZE, part.width - 2.0);
         let shapes = [
             Shape::rect(part, 4.0).tinted(color).dash(dash),
-            Shape::label(part.center(), shown, MIN_SIZE).fill(color),
+            Shape::centered_label(part.center(), shown, MIN_FONT_SIZE).fill(color),
         ];
         Item::new(label, part).shapes(shapes)
     };

@@ -40,9 +40,9 @@ pub(super) const PROTOCOLS: &[(&str, &str)] = &[
 
 pub(super) const WORDS: &[ColoredWord] = &[
     ColoredWord::new("customer", Color::Id(3)),
-    ColoredWord::node("coordinator", Color::Ink, "C"),
-    ColoredWord::node("Node 1", Color::Id(0), "N1"),
-    ColoredWord::node("Node 2", Color::Id(1), "N2"),
+    ColoredWord::for_node("coordinator", Color::Ink, "C"),
+    ColoredWord::for_node("Node 1", Color::Id(0), "N1"),
+    ColoredWord::for_node("Node 2", Color::Id(1), "N2"),
     ColoredWord::new("prepare", Color::Request),
     ColoredWord::new("PREPARED", Color::Ink),
     ColoredWord::new("COMMIT", Color::Request),

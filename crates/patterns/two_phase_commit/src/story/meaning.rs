@@ -8,7 +8,7 @@ use crate::engine::record::account;
 use crate::{TwoPhaseCommit, Variant};
 use lesson::live::duration;
 use lesson::run::trace::MessageOutcome;
-use lesson::telling::Disturbance;
+use lesson::telling::FaultOrRepair;
 use sim::{MessageFault, NodeId};
 
 /// Returns the effect of a crash or a pause of the node `id`. Free play tells it too.
@@ -20,38 +20,38 @@ pub(crate) fn outage(id: NodeId, node: &Node) -> String {
     }
 }
 
-pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
+pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<String> {
     let has_log = run.settings.variant != Variant::None && run.settings.reads_log();
     let effect = |id| outage(id, run.end.world.node(id));
     Some(match *fault {
-        Disturbance::Crash(id) if finishes_write(run, id, event) => format!(
+        FaultOrRepair::Crash(id) if finishes_write(run, id, event) => format!(
             "It loses its memory, but the record that it was writing reaches the disk just \
              in time. {}",
             effect(id)
         ),
-        Disturbance::Crash(id) => {
+        FaultOrRepair::Crash(id) => {
             let mut sent =
-                run.trace.messages.iter().filter(|it| it.name.from == id && it.sent_by < event);
+                run.trace.messages.iter().filter(|it| it.name.from == id && it.send_event < event);
             let is_underway =
                 sent.any(|it| matches!(it.outcome, MessageOutcome::Arrived(at) if at > event));
             let rest = if is_underway { ", but what it has sent can still arrive" } else { "" };
             format!("It loses everything that is not on its disk{rest}. {}", effect(id))
         }
-        Disturbance::Restart(COORDINATOR) if !has_log => {
+        FaultOrRepair::Restart(COORDINATOR) if !has_log => {
             "It takes requests again, but remembers nothing of earlier ones.".to_string()
         }
-        Disturbance::Restart(_) => {
+        FaultOrRepair::Restart(_) => {
             "Its memory is gone, so it knows only what the log on its disk says.".to_string()
         }
-        Disturbance::Split(_) if run.crash_or_pause(COORDINATOR, event).is_some() => {
+        FaultOrRepair::Split(_) if run.crash_or_pause(COORDINATOR, event).is_some() => {
             "Every message across the cut is lost. Even once the coordinator runs again, it cannot \
              reach a node on the other side."
                 .to_string()
         }
-        Disturbance::Split(_) => "Every message across the cut is lost. To the coordinator, a \
+        FaultOrRepair::Split(_) => "Every message across the cut is lost. To the coordinator, a \
                                   node on the other side looks as if it had crashed."
             .to_string(),
-        Disturbance::Message(index, kind) => {
+        FaultOrRepair::Message(index, kind) => {
             let message = run.end.payloads.get(index)?;
             match kind {
                 MessageFault::Deliver => return None,
@@ -80,7 +80,7 @@ fn finishes_write(run: &Run, id: NodeId, event: u32) -> bool {
 /// Whether the message with this `index` would find the coordinator down after the usual delay.
 fn meets_outage(run: &Run, index: usize) -> bool {
     let message = &run.trace.messages[index];
-    let due = run.trace.record(message.sent_by).time.0 + run.settings.delay.0;
+    let due = run.trace.record(message.send_event).time.0 + run.settings.delay.0;
     let is_earlier = |event| run.trace.record(event).time.0 < due;
     let is_down = Outage::find(run, 0)
         .is_some_and(|outage| is_earlier(outage.crash) && !outage.restart.is_some_and(is_earlier));

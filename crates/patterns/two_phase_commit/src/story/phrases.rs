@@ -118,7 +118,7 @@ pub(super) fn total(part: &mut ToldPart, lesson: &TwoPhaseCommit, sum: i64) -> S
         // The story has given this figure the other meaning.
         Some(word) if word.color != color => return text,
         Some(_) => {}
-        None => _ = part.word(text.clone(), color),
+        None => _ = part.color_word(text.clone(), color),
     }
     format!("[[{text}]]")
 }

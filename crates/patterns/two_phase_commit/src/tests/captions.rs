@@ -11,7 +11,7 @@ use lesson::run::trace::VerdictStatus;
 use testing::{metric, verdict_status};
 
 fn event_of(trace: &Trace, part: &str) -> Option<u32> {
-    trace.parts.iter().find(|it| it.name == part)?.at
+    trace.parts.iter().find(|it| it.name == part)?.trigger_event
 }
 
 #[test]

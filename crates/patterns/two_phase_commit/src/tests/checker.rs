@@ -42,12 +42,12 @@ fn checker(query: &str) -> Checker<TwoPhaseCommit> {
     Checker::new(protocol, vec![(C, Command::Share { from, amount })])
 }
 
-/// Allows `crashes` crashes and recoveries, and any loss, delay or duplication of messages.
-fn with_faults(query: &str, crashes: u8) -> Checker<TwoPhaseCommit> {
+/// Allows `max_crashes` crashes and recoveries, and any loss, delay or duplication of messages.
+fn with_faults(query: &str, max_crashes: u8) -> Checker<TwoPhaseCommit> {
     Checker {
         delivery_mode: DeliveryMode::Redeliverable,
-        crashes,
-        restarts: crashes,
+        max_crashes,
+        max_restarts: max_crashes,
         ..checker(query)
     }
 }
@@ -173,7 +173,7 @@ fn a_saga_is_atomic_with_two_participants_and_two_crashes() {
 #[test]
 fn another_coordinator_finds_out_what_was_decided() {
     let replicated = |query: &str| Checker { max_timer_firings: 2, ..checker(query) };
-    let crash = Checker { crashes: 1, ..replicated("coordinators=3") };
+    let crash = Checker { max_crashes: 1, ..replicated("coordinators=3") };
     finds_nothing(crash, &SAFE, 200_000, 12);
     let checker = replicated("coordinators=3&off=ask-majority");
     let explored = checker.explore(&[AGREEMENT]);
@@ -186,7 +186,7 @@ fn another_coordinator_finds_out_what_was_decided() {
 fn the_shortest_blocked_run_of_basic() {
     for (protocol, moves) in [("basic", 8), ("presumed-abort", 8), ("cooperative", 8)] {
         let checker = checker(&format!("protocol={protocol}"));
-        let checker = Checker { crashes: 1, ..checker };
+        let checker = Checker { max_crashes: 1, ..checker };
         let explored = checker.explore(&[TERMINATION]);
         let path = counterexample(&explored, &checker.protocol);
         assert_eq!(path.len(), moves, "{protocol}: {path:#?}");

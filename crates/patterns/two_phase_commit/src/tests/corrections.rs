@@ -43,7 +43,7 @@ fn three_phase_commit_sends_early_when_the_setting_says_so() {
     let old = "f22-uCWJ333TBgXctZCi-UNr_9WEsp";
     assert_eq!(compare(old, &correct), DigestMatch::Same);
     assert_eq!(compare(old, &early), DigestMatch::FromEarlierRelease(22));
-    assert!(matches!(compare(old, &with("off=commit-point")), DigestMatch::Differs(..)));
+    assert!(matches!(compare(old, &with("off=commit-point")), DigestMatch::DiffersBetween(..)));
 }
 
 #[test]

@@ -77,7 +77,8 @@ fn earlier_sends_keep_their_amount_and_follow_the_banks() {
 
 #[test]
 fn a_wait_for_a_lock_and_a_deadlock_are_named() {
-    let verdict = |game: &Game| game.scene(lesson::draw::Room::Wide).unwrap().verdict.unwrap().0;
+    let verdict =
+        |game: &Game| game.scene(lesson::draw::Room::Wide).unwrap().verdict_line.unwrap().0;
     let mut game = Game::open(lesson(), "latency=constant");
     game.press("send").press("send").wait(2.0);
     assert!(game.feed()[2].contains("waits for Transfer 1’s lock"), "{:#?}", game.feed());

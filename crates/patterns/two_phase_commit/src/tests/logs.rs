@@ -106,7 +106,7 @@ fn the_decision_is_resent_if_end_is_lost() {
     let query = "latency=constant&do=80ms.crash.C~200ms.restart.C";
     let mut receivers = Vec::new();
     moments::<TwoPhaseCommit>(query, |now| {
-        if let Some((_, to, Message::Commit { .. })) = now.arrived() {
+        if let Some((_, to, Message::Commit { .. })) = now.delivered_message() {
             receivers.push(to);
         }
     });
@@ -133,7 +133,7 @@ fn in_doubt_is_a_bar_under_the_lane() {
 #[test]
 fn the_default_story_is_the_scenario() {
     let trace = run("");
-    let occurred = trace.parts.iter().filter(|part| part.at.is_some());
+    let occurred = trace.parts.iter().filter(|part| part.trigger_event.is_some());
     let ids: Vec<&str> = occurred.map(|part| part.name).collect();
     assert_eq!(
         ids,
@@ -150,10 +150,10 @@ fn the_default_story_is_the_scenario() {
         ]
     );
     assert!(trace.records.len() <= 40);
-    let asked = trace.parts.iter().filter(|told| told.at.is_some());
+    let asked = trace.parts.iter().filter(|told| told.trigger_event.is_some());
     let answers: Vec<Option<usize>> = asked
         .filter_map(|told| told.question.as_ref())
-        .map(|question| question.answer.map(|(option, _)| option))
+        .map(|question| question.answer_and_reveal_event.map(|(option, _)| option))
         .collect();
     assert_eq!(answers, [Some(0); 3]);
 }

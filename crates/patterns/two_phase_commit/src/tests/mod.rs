@@ -110,6 +110,6 @@ fn commit_point(trace: &Trace) -> u64 {
 
 /// Returns the text of this story part, if it occurred.
 fn part_text(trace: &Trace, part: &str) -> Option<String> {
-    let mut parts = trace.parts.iter().filter(|it| it.at.is_some());
+    let mut parts = trace.parts.iter().filter(|it| it.trigger_event.is_some());
     parts.find(|it| it.name == part).map(|it| it.text.clone())
 }

@@ -154,7 +154,7 @@ fn only_the_end_of_a_transfer_is_narrated() {
     let part = trace.parts.iter().find(|part| part.name == "end").expect("listed");
     let audited = (0..=trace.last())
         .find(|at| trace.record(*at).notes.iter().any(|note| note.fact_id == "adds-up"));
-    assert!(part.at > audited, "{:?} and {audited:?}", part.at);
+    assert!(part.trigger_event > audited, "{:?} and {audited:?}", part.trigger_event);
     for protocol in ["basic", "none", "saga"] {
         let audit = run(&format!("protocol={protocol}&skip=all&do=5ms.audit.C"));
         assert_eq!(part_text(&audit, "end"), None, "{protocol}");

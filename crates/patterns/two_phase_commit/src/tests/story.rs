@@ -131,15 +131,19 @@ fn the_story_names_the_account_that_stays_locked() {
 #[test]
 fn a_node_that_decides_alone_is_narrated_without_asking_who_responds() {
     let trace = run("latency=constant&off=never-guess&do=0.drop.C-N1.2");
-    let event_of = |name: &str| trace.parts.iter().find(|part| part.name == name)?.at;
+    let event_of = |name: &str| trace.parts.iter().find(|part| part.name == name)?.trigger_event;
     assert_eq!(event_of("doubt"), None);
     let aborts = event_of("abort").expect("the abort is narrated");
     assert_eq!(event_of("broken-rule"), Some(aborts));
     assert_eq!(trace.record(aborts).node, Some(N1));
-    assert!(!trace.record(aborts).breaks.is_empty(), "the coordinator has committed");
-    for part in trace.parts.iter().filter(|part| part.at.is_some()) {
+    assert!(!trace.record(aborts).violated_guarantees.is_empty(), "the coordinator has committed");
+    for part in trace.parts.iter().filter(|part| part.trigger_event.is_some()) {
         let question = part.question.as_ref();
-        assert!(question.is_none_or(|it| it.answer.is_some()), "{} has no answer", part.name);
+        assert!(
+            question.is_none_or(|it| it.answer_and_reveal_event.is_some()),
+            "{} has no answer",
+            part.name
+        );
     }
 }
 
@@ -158,7 +162,7 @@ fn the_response_to_a_node_in_doubt_is_named() {
         let trace = run(query);
         let part = trace.parts.iter().find(|part| part.name == "doubt").expect("a part");
         let question = part.question.as_ref().expect(query);
-        let answer = question.answer.map(|(answer, _)| question.options[answer]);
+        let answer = question.answer_and_reveal_event.map(|(answer, _)| question.options[answer]);
         assert_eq!(answer, Some(right), "{query}");
     }
 }
@@ -170,7 +174,7 @@ fn the_response_to_a_node_in_doubt_is_named() {
 fn votes_that_were_not_heard_are_not_called_missing() {
     let trace = run(link("blocked"));
     let part = trace.parts.iter().find(|part| part.name == "votes").expect("listed");
-    assert_eq!(part.at, None);
+    assert_eq!(part.trigger_event, None);
     assert!(part.text.contains("before the coordinator decides"), "{}", part.text);
 }
 
@@ -189,7 +193,7 @@ fn no_text_speaks_of_locks_that_are_not_there() {
     assert_eq!(locks_taken(link("lock")), [false; 4]);
     let [(story, events), unlocked] = ["", link("lock")].map(|query| {
         let trace = run(query);
-        let occurred = trace.parts.iter().filter(|part| part.at.is_some());
+        let occurred = trace.parts.iter().filter(|part| part.trigger_event.is_some());
         let story: Vec<&str> = occurred.map(|part| part.text.as_str()).collect();
         let notes = trace.records.iter().flat_map(|record| &record.notes);
         let events: Vec<&str> = notes.map(|note| note.text.as_str()).collect();
@@ -276,7 +280,7 @@ fn predictions_of_the_story_hold() {
             }));
         });
         for part in &trace.parts {
-            let Some(at) = part.at else { continue };
+            let Some(at) = part.trigger_event else { continue };
             for (_, tx) in seen.closed.iter().filter(|(event, _)| *event == at) {
                 let names = [
                     TRANSFER.to_string(),
@@ -329,7 +333,7 @@ fn a_different_outcome_is_told_again() {
         ("protocol=saga&do=0.audit.C~30ms.audit.C&latency=constant", "audit"),
     ] {
         let trace = run(query);
-        let told = trace.parts.iter().filter(|it| it.name == part && it.at.is_some());
+        let told = trace.parts.iter().filter(|it| it.name == part && it.trigger_event.is_some());
         assert_eq!(told.count(), 2, "{query}");
     }
 }

@@ -18,11 +18,13 @@ pub(super) type Now<'m> = Moment<'m, TwoPhaseCommit>;
 /// Returns the caption, or `None` if the shared one fits.
 pub(crate) fn caption(now: &Now) -> Option<String> {
     let text = match (&now.step.event, now.step.applied.outcome) {
-        (None, Outcome::Done) | (Some(Event::Deliver { .. }), Outcome::Lost(_)) => mishap(now)?,
+        (None, Outcome::TookEffect) | (Some(Event::Deliver { .. }), Outcome::Lost(_)) => {
+            mishap(now)?
+        }
         (Some(Event::Command { command, .. }), Outcome::Lost(_)) => {
             format!("the coordinator is not running, so it misses the request to {command}")
         }
-        (Some(event), Outcome::Done) => handled(now, event)?,
+        (Some(event), Outcome::TookEffect) => handled(now, event)?,
         _ => return None,
     };
     Some(capitalize(&text) + ".")

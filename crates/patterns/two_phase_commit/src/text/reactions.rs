@@ -18,7 +18,7 @@ fn sending(now: &Now) -> Option<String> {
     let message = label(now, &now.sent().next()?.message);
     let to: Vec<NodeId> =
         now.sent().filter(|it| label(now, &it.message) == message).map(|it| it.name.to).collect();
-    if now.arrived().is_some_and(|(from, ..)| to == [from]) {
+    if now.delivered_message().is_some_and(|(from, ..)| to == [from]) {
         return Some(format!("sends {message} back"));
     }
     Some(format!("sends {message} to {}", recipients(now.protocol, &to)))

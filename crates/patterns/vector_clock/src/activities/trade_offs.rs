@@ -7,8 +7,8 @@ use crate::checks::guarantees::{COMPLETE, NO_MORE};
 use crate::checks::history::expected_likes;
 use crate::settings::USERS;
 use lesson::kit::trade_offs::{
-    BadEvent, Change, Column, Effect, Effects, Figure, Outcome, Picture, Played, Setting, Source,
-    TradeOffs, Unit, first_breaks_at,
+    BadEvent, Change, Column, Effect, Effects, Figure, FigureSource, FigureUnit, Outcome, Picture,
+    Played, Setting, TradeOffs, first_breaks_at,
 };
 use lesson::run::Trace;
 use lesson::{Shot, Value, Values, pluralize};
@@ -17,7 +17,7 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[
         Setting::new("merge", merge, merge_picture),
         Setting::new("servers", servers, servers_picture),
-        Setting::new("users", users, users_picture).as_condition(),
+        Setting::new("users", users, users_picture).as_environmental(),
     ],
     happenings: &[
         BadEvent {
@@ -33,7 +33,7 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     ],
 };
 
-const LIKES: Unit = Unit::Count("like", "likes");
+const LIKES: FigureUnit = FigureUnit::Count("like", "likes");
 const AT_ONCE: &str = "Users B and C like the post on different servers, which then sync.";
 const DOUBLE_CLICK: &str = "User B clicks Like twice, and the servers sync.";
 
@@ -96,11 +96,11 @@ fn crashes(values: &Values, count: u32) -> String {
 }
 
 fn bytes() -> Figure {
-    Figure::new(Source::Bytes, Unit::Number)
+    Figure::new(FigureSource::Bytes, FigureUnit::Number)
 }
 
 fn messages() -> Figure {
-    Figure::new(Source::Messages, Unit::Number)
+    Figure::new(FigureSource::Messages, FigureUnit::Number)
 }
 
 fn likes_shown() -> Figure {
@@ -149,7 +149,7 @@ fn merge(change: &Change<'_>) -> Effects {
     let size = Effect::new("size", title, full_round(values, 8), bytes(), tell_bytes);
     if change.either_side_is("merge", "add") {
         // Adding totals miscounts, so its smaller messages are no gain.
-        let shown = Figure::metric("likes_most", Unit::Number);
+        let shown = Figure::metric("likes_most", FigureUnit::Number);
         let twice = Effect::new("twice", AT_ONCE, two_likes(values), shown, tell_count)
             .better(
                 "Syncs **no longer count a like again**; before, 2 likes could show as {before}.",
@@ -170,7 +170,7 @@ fn merge(change: &Change<'_>) -> Effects {
     } else {
         all.push(size.either("Syncing 7 likes takes **{now} bytes**, not {before}."));
     }
-    let kept = change.keywords("merge").map(|word| match word {
+    let kept = change.choice_keywords("merge").map(|word| match word {
         "per-slot-max" => Some("the sum of the entries"),
         "set-of-users" => Some("a list of users’ names"),
         _ => None,
@@ -196,7 +196,7 @@ fn merge(change: &Change<'_>) -> Effects {
 fn merge_picture(_: &Values) -> Picture {
     let columns = |values: &Values| {
         let wrong = |id, label, metric| {
-            let figure = Figure::metric(metric, Unit::Number);
+            let figure = Figure::metric(metric, FigureUnit::Number);
             let column = Column::new(id, label, two_likes(values), 1, figure);
             column.with_failure_demo(|likes| likes > 0.0, AT_ONCE, tell_count)
         };
@@ -225,11 +225,11 @@ fn merge_picture(_: &Values) -> Picture {
 }
 
 fn servers(change: &Change<'_>) -> Effects {
-    let ([before, now], sides) = (change.amounts("servers"), [change.before, change.now]);
+    let ([before, now], sides) = (change.numeric_values("servers"), [change.before, change.now]);
     let down = before.min(now);
     let title = format!("A like spreads, and then {down} servers crash.");
     let online = Effect::new("online", title, "", likes_shown().more_is_better(), |run| {
-        let (mark, text) = match run.value() {
+        let (mark, text) = match run.figure_value() {
             Some(_) => ("online", "A server is still up and shows the like."),
             None => ("offline", "Every server is down, so users cannot see the post."),
         };
@@ -259,11 +259,11 @@ fn servers(change: &Change<'_>) -> Effects {
 fn servers_picture(_: &Values) -> Picture {
     let columns = |values: &Values| {
         let series = (1..=values.count("servers")).map(|count| crashes(values, count)).collect();
-        let figure = Figure::metric("likes_most", Unit::Number);
+        let figure = Figure::metric("likes_most", FigureUnit::Number);
         let label = "Messages when every server syncs once";
         vec![
             Column::new("online", "Crashed servers that the post survives", "", 1, figure)
-                .leading_passes(series, |likes| likes > 0.0),
+                .passing_streak(series, |likes| likes > 0.0),
             Column::new("messages", label, full_round(values, 2), 1, messages()),
         ]
     };
@@ -276,7 +276,7 @@ fn users(change: &Change<'_>) -> Effects {
         Effect::new("size", title, "", bytes(), tell_bytes)
             .either("With users’ names, syncing all likes takes **{now} bytes**, not {before}.")
     } else {
-        let figure = Figure::metric("likes_given", Unit::Count("user", "users"));
+        let figure = Figure::metric("likes_given", FigureUnit::Count("user", "users"));
         Effect::new("likers", title, "", figure, |run| {
             let likes = pluralize(run.values.count("users") - 1, "like");
             let entries = run.values.count("servers");

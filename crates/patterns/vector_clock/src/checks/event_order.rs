@@ -60,8 +60,8 @@ pub(super) fn check(_: &VectorClocks, world: &World<VectorClocks>) -> GuaranteeR
         }
         for comment in server.feed.thread.comments().chain(server.held.values()) {
             // Each comment is written in an event of its own.
-            let origin = comment.dot.who.server;
-            if origin != id && server.events.get(origin) < comment.dot.count {
+            let origin = comment.dot.participant.server;
+            if origin != id && server.events.get(origin) < comment.dot.sequence_number {
                 return Err(broken::uncounted_comment(id, comment));
             }
         }

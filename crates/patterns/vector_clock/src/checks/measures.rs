@@ -98,11 +98,12 @@ fn early_in_copies(run: &Run<'_, VectorClocks>) -> u64 {
         match body {
             Body::Comment(comment) => _ = received.insert((server, comment.dot)),
             Body::State { feed, .. } => {
-                let foreign = feed.thread.comments().filter(|it| it.dot.who.server != server);
+                let foreign =
+                    feed.thread.comments().filter(|it| it.dot.participant.server != server);
                 let new: Vec<_> = foreign.filter(|it| received.insert((server, it.dot))).collect();
                 for parent in new.iter().filter_map(|reply| reply.answers) {
                     let is_shown =
-                        parent.who.server == server || received.contains(&(server, parent));
+                        parent.participant.server == server || received.contains(&(server, parent));
                     early += u64::from(!is_shown);
                 }
             }

@@ -9,7 +9,7 @@ use lesson::kit::tables::{
 use pieces::{ModelChecks, model_checks};
 
 const LOSS_AND_DUPLICATE: Bounds =
-    Bounds { drops: 1, duplicates: 1, ..Bounds::NO_FAULTS_OR_TIMERS };
+    Bounds { max_drops: 1, max_duplicates: 1, ..Bounds::NO_FAULTS_OR_TIMERS };
 
 const LIKES: &[&str] = &["like.S1.B", "like.S2.C", "sync.S1", "sync.S2", "sync.S1"];
 const THREE_SERVERS: &[&str] =

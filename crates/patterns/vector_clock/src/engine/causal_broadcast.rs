@@ -22,7 +22,7 @@ use super::slot::Slot;
 use crate::text::named;
 use crate::{Topology, VectorClocks};
 use sim::sorted::SortedMap;
-use sim::{Context, NodeId, OrderedClock};
+use sim::{Context, LexicographicClock, NodeId};
 
 /// The hold-back queue: comments that have been received but are not shown yet.
 pub(crate) type HoldBackQueue = SortedMap<Dot<Slot>, Comment>;
@@ -39,8 +39,8 @@ impl VectorClocks {
     ) {
         io.line(Line::OnComment);
         let thread = &server.feed.thread;
-        let after = OrderedClock(thread.clock());
-        let dot = Dot { who: server.slot, count: after.0.get(server.slot) + 1 };
+        let after = LexicographicClock(thread.clock());
+        let dot = Dot { participant: server.slot, sequence_number: after.0.get(server.slot) + 1 };
         let parent = thread.newest();
         let (to, answers) = (parent.map(named), parent.map(|comment| comment.dot));
         let comment = Comment { dot, author, text, answers, after };

@@ -23,16 +23,16 @@
 
 pub use sim::Dot;
 use sim::sorted::{SortedMap, SortedSet};
-use sim::{OrderedClock, VectorClock};
+use sim::{LexicographicClock, VectorClock};
 
 /// A grow-only counter: one slot per replica, which only that replica increments.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct GCounter<K: Ord>(pub(crate) OrderedClock<K>);
+pub struct GCounter<K: Ord>(pub(crate) LexicographicClock<K>);
 
 impl<K: Ord + Copy> GCounter<K> {
     /// Creates a counter with the value 0.
     pub fn new() -> Self {
-        GCounter(OrderedClock::default())
+        GCounter(LexicographicClock::default())
     }
 
     /// Adds 1 to the slot of replica `who`.
@@ -86,7 +86,7 @@ impl<K: Ord + Copy> Default for GCounter<K> {
 impl<K: Ord + Copy> FromIterator<(K, u64)> for GCounter<K> {
     /// If a replica occurs more than once, its last count wins.
     fn from_iter<I: IntoIterator<Item = (K, u64)>>(slots: I) -> Self {
-        GCounter(OrderedClock(slots.into_iter().collect()))
+        GCounter(LexicographicClock(slots.into_iter().collect()))
     }
 }
 
@@ -179,19 +179,19 @@ impl<K: Ord + Copy> Default for PNCounter<K> {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct OrSet<T: Ord, K: Ord> {
     pub(crate) dots: SortedMap<T, SortedSet<Dot<K>>>,
-    pub(crate) seen: OrderedClock<K>,
+    pub(crate) seen: LexicographicClock<K>,
 }
 
 impl<T: Ord + Clone, K: Ord + Copy> OrSet<T, K> {
     /// Creates an empty set.
     pub fn new() -> Self {
-        OrSet { dots: SortedMap::new(), seen: OrderedClock::default() }
+        OrSet { dots: SortedMap::new(), seen: LexicographicClock::default() }
     }
 
-    /// Adds `element` at replica `who` and returns the new dot, which replaces all earlier dots of
-    /// the element that this replica has seen.
-    pub fn add(&mut self, who: K, element: T) -> Dot<K> {
-        let dot = Dot { who, count: self.seen.0.tick(who) };
+    /// Adds `element` at replica `participant` and returns the new dot, which replaces all earlier
+    /// dots of the element that this replica has seen.
+    pub fn add(&mut self, participant: K, element: T) -> Dot<K> {
+        let dot = Dot { participant, sequence_number: self.seen.0.tick(participant) };
         self.dots.insert(element, SortedSet::from([dot]));
         dot
     }
@@ -240,7 +240,8 @@ impl<T: Ord + Clone, K: Ord + Copy> OrSet<T, K> {
     /// Merges `other`. A dot survives if both sets have it, or if one has it and the other has
     /// never seen it. A set that has seen a dot but lacks it must have removed it.
     pub fn merge(&mut self, other: &Self) {
-        let unseen = |seen: &VectorClock<K>, dot: &Dot<K>| seen.get(dot.who) < dot.count;
+        let unseen =
+            |seen: &VectorClock<K>, dot: &Dot<K>| seen.get(dot.participant) < dot.sequence_number;
         for (element, own_dots) in &mut self.dots {
             let other_dots = other.dots.get(element);
             own_dots.retain(|dot| {

@@ -8,7 +8,7 @@ use super::likes::Likes;
 use super::slot::{PostClock, Slot};
 use crate::Merge;
 use sim::sorted::SortedMap;
-use sim::{Lines, OrderedClock, VectorClock};
+use sim::{LexicographicClock, Lines, VectorClock};
 use std::cmp::Ordering;
 
 /// The likes of the post, with their version vector.
@@ -99,7 +99,7 @@ pub struct Comment {
     pub(crate) answers: Option<Dot<Slot>>,
     /// The causal dependencies: all comments that the origin server showed when this one was
     /// written.
-    pub(crate) after: OrderedClock<Slot>,
+    pub(crate) after: LexicographicClock<Slot>,
 }
 
 impl Comment {
@@ -141,14 +141,16 @@ impl Thread {
     /// Returns the highest comment number shown for each slot.
     pub(crate) fn clock(&self) -> VectorClock<Slot> {
         // The keys are sorted, so the last dot of each slot is its highest.
-        self.shown.keys().map(|dot| (dot.who, dot.count)).collect()
+        self.shown.keys().map(|dot| (dot.participant, dot.sequence_number)).collect()
     }
 
     /// Returns the comment that a new one replies to. The candidates are the shown comments on
     /// which no other shown comment depends. Among them, the one with the most dependencies wins,
     /// and the highest dot breaks a tie.
     pub(crate) fn newest(&self) -> Option<&Comment> {
-        let follows = |dot: &Dot<Slot>, other: &Comment| other.after.0.get(dot.who) >= dot.count;
+        let follows = |dot: &Dot<Slot>, other: &Comment| {
+            other.after.0.get(dot.participant) >= dot.sequence_number
+        };
         let is_leaf =
             |comment: &&Comment| !self.comments().any(|other| follows(&comment.dot, other));
         let dependency_count =
@@ -166,9 +168,9 @@ impl Thread {
     /// Returns the first missing dependency of `comment` from each slot.
     pub(crate) fn lacks(&self, comment: &Comment) -> impl Iterator<Item = Dot<Slot>> {
         let shown = self.clock();
-        comment.after.0.entries().filter_map(move |(who, count)| {
-            let next = shown.get(who) + 1;
-            (next <= count).then_some(Dot { who, count: next })
+        comment.after.0.entries().filter_map(move |(participant, count)| {
+            let next = shown.get(participant) + 1;
+            (next <= count).then_some(Dot { participant, sequence_number: next })
         })
     }
 

@@ -12,13 +12,13 @@ use super::likes::Change;
 use super::slot::{PostClock, Slot};
 use crate::{Disk, Merge};
 use lesson::{MessageRole, Milestone};
-use sim::{NodeId, OpId, OrderedClock, VectorClock};
+use sim::{LexicographicClock, NodeId, OpId, VectorClock};
 
 /// A message between servers. Every message carries its sender's vector clock.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Message {
     /// The sender's vector clock after the send event.
-    pub(crate) stamp: OrderedClock,
+    pub(crate) stamp: LexicographicClock,
     /// The payload.
     pub(crate) body: Body,
 }

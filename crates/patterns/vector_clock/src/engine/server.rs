@@ -21,7 +21,7 @@ use super::message::{Body, CountedClick, Message, Note, Revision};
 use super::slot::Slot;
 use crate::{Disk, Merge, VectorClocks};
 use sim::sorted::{SortedMap, SortedSet};
-use sim::{Context, Input, NodeId, OpId, OrderedClock, VectorClock};
+use sim::{Context, Input, LexicographicClock, NodeId, OpId, VectorClock};
 
 /// The state of a server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -163,6 +163,6 @@ impl Server {
     /// Sends `body`, stamped with the event clock.
     pub(crate) fn send(&self, to: NodeId, body: Body, io: &mut Context<'_, VectorClocks>) {
         io.line(Line::SendClock);
-        io.send(to, Message { stamp: OrderedClock(self.events.clone()), body });
+        io.send(to, Message { stamp: LexicographicClock(self.events.clone()), body });
     }
 }

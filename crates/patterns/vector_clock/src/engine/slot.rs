@@ -9,7 +9,7 @@
 //! other servers which names it has used.
 
 use sim::vector::{format_counters_short, row};
-use sim::{NodeId, OrderedClock, VectorClock};
+use sim::{LexicographicClock, NodeId, VectorClock};
 use std::cmp::Ordering;
 use std::fmt;
 
@@ -65,13 +65,13 @@ impl fmt::Display for Slot {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PostClock {
     pub(crate) servers: u16,
-    pub(crate) counts: OrderedClock<Slot>,
+    pub(crate) counts: LexicographicClock<Slot>,
 }
 
 impl PostClock {
     /// Creates an all-zero vector for the given number of servers.
     pub(crate) fn new(servers: u16) -> PostClock {
-        PostClock { servers, counts: OrderedClock::default() }
+        PostClock { servers, counts: LexicographicClock::default() }
     }
 
     /// Returns the count of every slot.

@@ -3,7 +3,7 @@
 
 use super::color;
 use crate::engine::slot::{PostClock, Slot};
-use lesson::draw::text::{self, MIN_SIZE, first_fitting};
+use lesson::draw::text::{self, MIN_FONT_SIZE, first_fitting};
 use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape};
 use sim::sorted::SortedSet;
 
@@ -36,7 +36,7 @@ impl Columns {
         let mut slots = slots(clocks, own);
         let values = clocks.iter().flat_map(|clock| clock.counts().entries());
         let largest = values.map(|(_, value)| value).max().unwrap_or_default();
-        let min_width = (text::width(&largest.to_string(), MIN_SIZE) + 4.0).max(CELL_MIN);
+        let min_width = (text::width(&largest.to_string(), MIN_FONT_SIZE) + 4.0).max(CELL_MIN);
         let column_count =
             slots.len().min(((area.width + 2.0) / (min_width + 2.0)) as usize).max(1);
         let omitted = if column_count < slots.len() { slots.len() + 1 - column_count } else { 0 };
@@ -66,8 +66,9 @@ impl Columns {
         let name = |(slot, cell): (Slot, Rect)| {
             let new = if slot.generation > 0 { "new" } else { "" };
             let wordings: [&str; 4] = [&format!("{prefix}{slot}"), &slot.to_string(), new, ""];
-            let name = first_fitting(&wordings, MIN_SIZE, self.width + self.gap - 2.0);
-            let name = Shape::label(cell.center(), name, MIN_SIZE).fill(color(slot.server));
+            let name = first_fitting(&wordings, MIN_FONT_SIZE, self.width + self.gap - 2.0);
+            let name =
+                Shape::centered_label(cell.center(), name, MIN_FONT_SIZE).fill(color(slot.server));
             Item::of_text(format!("name-{slot}"), name)
         };
         self.cells(y, 0.0).map(name).collect()
@@ -88,10 +89,10 @@ impl Columns {
             let (fill, ink) =
                 if is_filled(slot) { (color, Color::TextOnFill) } else { (color.tint(), color) };
             let size = (0.56 * height).round().max(15.0);
-            let value = Shape::label(frame.center(), value.to_string(), size);
+            let value = Shape::centered_label(frame.center(), value.to_string(), size);
             Item::new(format!("{key}-{slot}"), frame).shapes([
                 Shape::rect(frame, 6.0).fill(fill).stroke(color, 1.3),
-                value.fit(frame.width - 4.0).fill(ink),
+                value.shrink_text_to_fit(frame.width - 4.0).fill(ink),
             ])
         };
         self.cells(top, height).map(draw).chain(self.overflow_label(key, top, height)).collect()
@@ -102,8 +103,13 @@ impl Columns {
     pub(super) fn overflow_label(&self, key: &str, top: f64, height: f64) -> Option<Item> {
         let center = self.cell(self.slots.len(), top, height).center();
         let wordings: [&str; 2] = [&format!("+{}", self.omitted), "+"];
-        let more = Shape::label(center, first_fitting(&wordings, MIN_SIZE, self.width), MIN_SIZE);
-        (self.omitted > 0).then(|| Item::of_text(format!("{key}-more"), more.fill(Color::Soft)))
+        let more = Shape::centered_label(
+            center,
+            first_fitting(&wordings, MIN_FONT_SIZE, self.width),
+            MIN_FONT_SIZE,
+        );
+        (self.omitted > 0)
+            .then(|| Item::of_text(format!("{key}-more"), more.fill(Color::SecondaryText)))
     }
 }
 
@@ -120,7 +126,7 @@ pub(crate) fn fit_number(count: i128, max_width: f64) -> String {
     if magnitude >= 10_000_000 {
         wordings.push(format!("{sign}{}e{}", &digits[..1], digits.len() - 1));
     }
-    first_fitting(&wordings, MIN_SIZE, max_width).to_string()
+    first_fitting(&wordings, MIN_FONT_SIZE, max_width).to_string()
 }
 
 /// Returns a like count with its unit, such as "2 likes", or just the number if that is all that
@@ -128,16 +134,16 @@ pub(crate) fn fit_number(count: i128, max_width: f64) -> String {
 pub(super) fn fit_likes(count: i128, max_width: f64) -> String {
     let number = fit_number(count, max_width);
     let unit = if count == 1 { "like" } else { "likes" };
-    first_fitting(&[format!("{number} {unit}"), number], MIN_SIZE, max_width).to_string()
+    first_fitting(&[format!("{number} {unit}"), number], MIN_FONT_SIZE, max_width).to_string()
 }
 
 /// Returns bold text that starts at `start` and is vertically centered on it.
 pub(super) fn caption(start: Point, content: impl Into<String>, size: f64) -> Shape {
-    Shape::label(start, content, size).anchor(Anchor::Start)
+    Shape::centered_label(start, content, size).anchor(Anchor::Start)
 }
 
 /// Returns a thin horizontal divider across the inset panel in `frame`, `y` below its top edge.
 pub(super) fn divider(frame: Rect, y: f64) -> Item {
     let line = Shape::line(&[frame.at(14.0, y), frame.at(frame.width - 14.0, y)]);
-    Item::new("rule", frame).shape(line.stroke(Color::Edge, 1.0)).backdrop()
+    Item::new("rule", frame).shape(line.stroke(Color::ThinLine, 1.0)).into_backdrop()
 }

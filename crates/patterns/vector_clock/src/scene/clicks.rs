@@ -7,7 +7,7 @@ use crate::VectorClocks;
 use crate::engine::message::Note;
 use crate::engine::slot::{PostClock, Slot};
 use lesson::Shot;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Color, Dash, Geometry, Item, Point, Rect, Shape, Sign};
 use sim::sorted::SortedMap;
 use sim::{LocalTime, NodeId};
@@ -122,8 +122,9 @@ pub(super) fn heart(
         Dash::Solid => (outline, Color::TextOnFill),
         _ => (outline.tinted(color).dash(dash), color),
     };
-    let label = if text::width(label, MIN_SIZE) <= size - 6.0 { label } else { "" };
-    let label = Shape::label(center.offset(0.0, -0.3 * scale), label, MIN_SIZE).fill(ink);
+    let label = if text::width(label, MIN_FONT_SIZE) <= size - 6.0 { label } else { "" };
+    let label =
+        Shape::centered_label(center.offset(0.0, -0.3 * scale), label, MIN_FONT_SIZE).fill(ink);
     Item::new(key, Rect::around(center, size, size)).shapes([outline, label])
 }
 
@@ -152,5 +153,5 @@ pub(super) fn hidden(mut item: Item) -> Item {
             text.content.clear();
         }
     }
-    Item { opacity: 0.0, ..item.backdrop() }
+    Item { opacity: 0.0, ..item.into_backdrop() }
 }

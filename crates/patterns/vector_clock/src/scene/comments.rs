@@ -11,7 +11,7 @@ use crate::engine::feed::Comment;
 use crate::engine::message::Note;
 use crate::engine::slot;
 use lesson::Shot;
-use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::text::{MIN_FONT_SIZE, first_fitting};
 use lesson::draw::{Color, Dash, Item, Rect, Shape, Sign, things};
 use sim::NodeId;
 use sim::sorted::sort_by_key;
@@ -30,7 +30,9 @@ pub(super) fn are_the_subject(shot: &Shot<'_, VectorClocks>) -> bool {
         let mut notes = shot.trace.records.iter().flat_map(|record| &record.notes);
         notes.any(|note| facts.contains(&note.fact_id))
     };
-    !shot.has_cue(lesson::live::CUE) && !has(&["likes", "unlikes"]) && has(&["comments", "replies"])
+    !shot.has_cue(lesson::live::LIVE_SCENE_CUE)
+        && !has(&["likes", "unlikes"])
+        && has(&["comments", "replies"])
 }
 
 pub(super) fn has_early_reply(ctx: &SceneContext<'_>, id: NodeId) -> bool {
@@ -68,12 +70,13 @@ pub(super) fn summary(ctx: &SceneContext<'_>, id: NodeId) -> Option<String> {
 pub(super) fn beside_phone(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let layout = ctx.layout.server_layout(id);
     let area = layout.comments.filter(|_| !ctx.is_about_comments)?;
-    list(ctx, id, area, layout.phone.y).map(|list| list.part_of(id))
+    list(ctx, id, area, layout.phone.y).map(|list| list.with_click_node(id))
 }
 
 /// Draws a server's latest comments in `area`, which is a part of that server.
 pub(super) fn on_server(ctx: &SceneContext<'_>, id: NodeId, area: Rect) -> Option<Item> {
-    let label = Shape::label(area.center(), "no comments", MIN_SIZE).fill(Color::Soft);
+    let label = Shape::centered_label(area.center(), "no comments", MIN_FONT_SIZE)
+        .fill(Color::SecondaryText);
     let empty = (!ctx.is_down(id)).then(|| Item::of_text("empty", label));
     list(ctx, id, area, area.y).or(empty)
 }
@@ -101,7 +104,7 @@ fn list(ctx: &SceneContext<'_>, id: NodeId, area: Rect, anchor_y: f64) -> Option
             *state,
             row_frame,
             if *state == State::Waiting { &waiting } else { &wordings },
-            MIN_SIZE,
+            MIN_FONT_SIZE,
         )
     });
     (!all.is_empty()).then(|| item.children(pills))
@@ -111,11 +114,11 @@ fn list(ctx: &SceneContext<'_>, id: NodeId, area: Rect, anchor_y: f64) -> Option
 pub(super) fn inset(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     let (frame, layout, all) = (ctx.layout.inset(), &ctx.layout, comments(ctx, id));
     let has = |wanted: State| all.iter().any(|(_, state)| *state == wanted);
-    let border = if has(State::Early) { Color::Bad } else { Color::Edge };
+    let border = if has(State::Early) { Color::Bad } else { Color::ThinLine };
     let title = format!("Comments at {}", slot::server(id));
     let mut item = things::titled_panel(INSET, frame, &title, border);
     let (margin, top, pitch, rows) = layout.pick((16.0, 42.0, 46.0, 5), (8.0, 30.0, 29.0, 4));
-    let (size, status_width) = layout.pick((16.0, 104.0), (MIN_SIZE, 82.0));
+    let (size, status_width) = layout.pick((16.0, 104.0), (MIN_FONT_SIZE, 82.0));
     let width = frame.width - 2.0 * margin - status_width;
     let height = layout.pick(38.0, 26.0);
     let mut row_frames =
@@ -135,9 +138,10 @@ pub(super) fn inset(ctx: &SceneContext<'_>, id: NodeId) -> Item {
         if gap_before == Some(index)
             && let Some(row_frame) = row_frames.next()
         {
-            let outline = Shape::rect(row_frame, 10.0).stroke(Color::Edge, 1.5).dash(Dash::Dashed);
-            let label =
-                Shape::label(row_frame.center(), "Earlier comment", MIN_SIZE).fill(Color::Soft);
+            let outline =
+                Shape::rect(row_frame, 10.0).stroke(Color::ThinLine, 1.5).dash(Dash::Dashed);
+            let label = Shape::centered_label(row_frame.center(), "Earlier comment", MIN_FONT_SIZE)
+                .fill(Color::SecondaryText);
             item = item.child(Item::new("gap", row_frame).shapes([outline, label])).child(status(
                 "gap",
                 row_frame,
@@ -171,8 +175,8 @@ fn latest<T>(all: &[T], rows: usize) -> (usize, &[T]) {
 }
 
 fn omitted_label(row_frame: Rect, count: usize) -> Item {
-    let label = Shape::label(row_frame.center(), format!("{count} more"), MIN_SIZE);
-    Item::of_text("earlier", label.fill(Color::Soft))
+    let label = Shape::centered_label(row_frame.center(), format!("{count} more"), MIN_FONT_SIZE);
+    Item::of_text("earlier", label.fill(Color::SecondaryText))
 }
 
 fn wordings(comment: &Comment) -> [String; 3] {
@@ -182,14 +186,17 @@ fn wordings(comment: &Comment) -> [String; 3] {
 
 fn pill(comment: &Comment, state: State, frame: Rect, wordings: &[String], size: f64) -> Item {
     let (edge, ink, dash) = match state {
-        State::Shown => (color(comment.dot.who.server), Color::Ink, Dash::Solid),
+        State::Shown => (color(comment.dot.participant.server), Color::Ink, Dash::Solid),
         State::Early => (Color::Bad, Color::Bad, Dash::Solid),
         State::Waiting => (Color::Warn, Color::Warn, Dash::Dashed),
     };
     let label = first_fitting(wordings, size, frame.width - 8.0);
     let start = frame.at(0.2 * frame.height + 2.0, frame.height / 2.0 + 0.36 * size);
-    Item::new(format!("comment-{}-{}", comment.dot.who, comment.dot.count), frame).shapes([
-        Shape::rect(frame, 0.3 * frame.height).tinted(edge).stroke(edge, 1.0).dash(dash),
-        Shape::text(start, label, size).fit(frame.right() - start.x - 2.0).fill(ink),
-    ])
+    Item::new(format!("comment-{}-{}", comment.dot.participant, comment.dot.sequence_number), frame)
+        .shapes([
+            Shape::rect(frame, 0.3 * frame.height).tinted(edge).stroke(edge, 1.0).dash(dash),
+            Shape::text(start, label, size)
+                .shrink_text_to_fit(frame.right() - start.x - 2.0)
+                .fill(ink),
+        ])
 }

@@ -9,7 +9,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::feed::VersionOrder;
 use crate::engine::message::{Comparison, MergeAction};
 use crate::engine::slot::{self, PostClock};
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Item, Rect, Shape, things};
 use sim::{LocalTime, NodeId};
 use std::cmp::Ordering;
@@ -42,7 +42,7 @@ pub(super) fn verdict(found: VersionOrder) -> (&'static str, Color) {
 pub(super) fn inset(ctx: &SceneContext<'_>, id: NodeId, comparison: &Comparison) -> Item {
     let panel = ComparisonPanel::new(ctx, id, comparison);
     let is_wrong = ctx.accuracy(id) == Accuracy::Wrong;
-    let border = if is_wrong { Color::Bad } else { Color::Edge };
+    let border = if is_wrong { Color::Bad } else { Color::ThinLine };
     things::titled_panel(INSET, panel.frame, &panel.title(), border)
         .children(panel.clocks())
         .children(panel.verdict())
@@ -87,7 +87,7 @@ impl<'a, 's> ComparisonPanel<'a, 's> {
 
     /// Returns a text at the start of a row, `dy` below its middle.
     fn row_text(&self, row: usize, text: &str, dy: f64) -> Shape {
-        let (indent, size) = self.ctx.layout.pick((16.0, 14.0), (12.0, MIN_SIZE));
+        let (indent, size) = self.ctx.layout.pick((16.0, 14.0), (12.0, MIN_FONT_SIZE));
         let middle = self.tops[row] - self.frame.y + self.row_height / 2.0;
         caption(self.frame.at(indent, middle + dy), text, size)
     }
@@ -106,7 +106,10 @@ impl<'a, 's> ComparisonPanel<'a, 's> {
         let (up, down) = ctx.layout.pick((-9.0, 9.0), (-5.0, 9.0));
         vec![
             Item::of_text(name, self.row_text(row, name, up)),
-            Item::of_text(format!("time-{row}"), self.row_text(row, time, down).fill(Color::Soft)),
+            Item::of_text(
+                format!("time-{row}"),
+                self.row_text(row, time, down).fill(Color::SecondaryText),
+            ),
         ]
     }
 
@@ -135,9 +138,13 @@ impl<'a, 's> ComparisonPanel<'a, 's> {
             let (sign, ink) = match order(slot) {
                 Ordering::Greater => (">", color(slot.server)),
                 Ordering::Less => ("<", color(slot.server)),
-                Ordering::Equal => ("=", Color::Soft),
+                Ordering::Equal => ("=", Color::SecondaryText),
             };
-            let sign = Shape::label(gap.center().offset(0.0, -1.0), sign, layout.pick(22.0, 16.0));
+            let sign = Shape::centered_label(
+                gap.center().offset(0.0, -1.0),
+                sign,
+                layout.pick(22.0, 16.0),
+            );
             items.push(Item::of_text(format!("sign-{slot}"), sign.fill(ink)));
         }
         items
@@ -159,11 +166,12 @@ impl<'a, 's> ComparisonPanel<'a, 's> {
         let middle = (self.tops[0] + self.tops[1] + self.row_height) / 2.0 - frame.y;
         if !self.ctx.layout.is_wide() {
             let (x, y) = if self.is_short {
-                (146.0 + text::width(word, MIN_SIZE), middle)
+                (146.0 + text::width(word, MIN_FONT_SIZE), middle)
             } else {
                 (frame.width - 10.0, 17.0)
             };
-            let word = Shape::label(frame.at(x, y), word, MIN_SIZE).anchor(Anchor::End);
+            let word =
+                Shape::centered_label(frame.at(x, y), word, MIN_FONT_SIZE).anchor(Anchor::End);
             return vec![Item::of_text(key, word.fill(color))];
         }
         if !self.is_short {
@@ -172,7 +180,7 @@ impl<'a, 's> ComparisonPanel<'a, 's> {
         }
         let bracket = Shape::path(frame.at(238.0, middle - 50.0), "M0 0h8v100h-8");
         vec![
-            Item::new("bracket", frame).shape(bracket.stroke(Color::Edge, 1.5)).backdrop(),
+            Item::new("bracket", frame).shape(bracket.stroke(Color::ThinLine, 1.5)).into_backdrop(),
             things::chip(&key, frame.at(312.0, middle), word, color, None),
         ]
     }

@@ -5,7 +5,7 @@ use super::cells::{caption, divider};
 use super::clicks::heart;
 use super::{HEART, INSET, SceneContext, color};
 use crate::USERS;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Color, Dash, Item, Rect, Shape, Sign, things};
 use lesson::kit::words::pluralize;
 use sim::NodeId;
@@ -22,7 +22,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
         heart(format!("fan-{user}"), center, size, user, color, Dash::Dashed)
     };
     let heading = frame.at(12.0, layout.pick(152.0, 80.0));
-    let heading = caption(heading, "New merge: add the totals", layout.pick(17.0, MIN_SIZE));
+    let heading = caption(heading, "New merge: add the totals", layout.pick(17.0, MIN_FONT_SIZE));
     let (width, height, y) = layout.pick((88.0, 72.0, 218.0), (58.0, 48.0, 117.0));
     let at = |share: f64| frame.at(share * frame.width, y);
     let total = |(share, label, color): (f64, &str, Color)| {
@@ -30,7 +30,8 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
         Item::new(label, body).shapes([
             Shape::rect(body, 10.0).tinted(color),
             Sign::Heart.shape(body.at(width / 2.0, 0.32 * height), HEART, layout.pick(1.6, 1.1)),
-            Shape::label(body.at(width / 2.0, 0.74 * height), label, MIN_SIZE).fill(color),
+            Shape::centered_label(body.at(width / 2.0, 0.74 * height), label, MIN_FONT_SIZE)
+                .fill(color),
         ])
     };
     let totals = [
@@ -39,9 +40,9 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
         (0.84, layout.pick("New total", "Sum"), Color::Warn),
     ];
     let signs = [(0.33, "+"), (0.67, "=")].map(|(share, sign)| {
-        Item::of_text(sign, Shape::label(at(share), sign, layout.pick(30.0, 20.0)))
+        Item::of_text(sign, Shape::centered_label(at(share), sign, layout.pick(30.0, 20.0)))
     });
-    things::titled_panel(INSET, frame, &title, Color::Edge)
+    things::titled_panel(INSET, frame, &title, Color::ThinLine)
         .children((0..).zip(likers).map(like))
         .child(divider(frame, layout.pick(126.0, 66.0)))
         .child(Item::of_text("merge", heading.fill(Color::Warn)))

@@ -1,9 +1,10 @@
 //! The order in which the scene shows the causes of a move, and of each chapter's key moment.
 
-use lesson::telling::{ChangeOrder, KeyMoment};
+use lesson::telling::{AnimationOrder, KeyMoment};
 
 /// The heart reaches the server before its count rises.
-pub(crate) const CHANGE_ORDER: ChangeOrder = ChangeOrder { causes: "tap-*", effects: "" };
+pub(crate) const CHANGE_ORDER: AnimationOrder =
+    AnimationOrder { cause_keys: "tap-*", effect_keys: "" };
 
 pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
     // Server 1 takes the later count; B's like is overwritten; both phones show 1.

@@ -13,7 +13,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::likes::Likes;
 use crate::engine::message::{Command, Note};
 use crate::engine::slot;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use lesson::telling::PlannedCommand;
 use sim::{NodeId, Status};
@@ -24,7 +24,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
         // Before the first click, show the post in the inset if the phones are too small to show
         // it.
         let post = phone::post(frame.at(10.0, 58.0), frame.at(frame.width - 112.0, 52.0));
-        let card = things::titled_panel("post", frame, "The post", Color::Edge).shapes(post);
+        let card = things::titled_panel("post", frame, "The post", Color::ThinLine).shapes(post);
         return (!layout.is_spacious()).then_some(card);
     }
     let mut notes = ctx.shot.notes().iter();
@@ -35,8 +35,12 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
     } else {
         "What each server wrote"
     };
-    let mut item =
-        things::titled_panel(INSET, frame, title, if is_wrong { Color::Bad } else { Color::Edge });
+    let mut item = things::titled_panel(
+        INSET,
+        frame,
+        title,
+        if is_wrong { Color::Bad } else { Color::ThinLine },
+    );
     let (top, pitch) = layout.pick((48.0, 58.0), (29.0, 32.0));
     for id in ctx.lesson.ids().take(2) {
         let row = frame.sub_rect(0.0, top + pitch * f64::from(id.0), frame.width, pitch);
@@ -64,12 +68,13 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
         ("shown", layout.pick(0.74, 0.69), shown, ink),
     ] {
         let x = share * frame.width;
-        let label = Shape::text(frame.at(x, label_y + 5.0), label, layout.pick(14.0, MIN_SIZE));
-        let value = Shape::label(frame.at(x, value_y), value, size).fill(ink);
+        let label =
+            Shape::text(frame.at(x, label_y + 5.0), label, layout.pick(14.0, MIN_FONT_SIZE));
+        let value = Shape::centered_label(frame.at(x, value_y), value, size).fill(ink);
         item = item
             .child(Item::of_text(
                 format!("{key}-label"),
-                label.anchor(Anchor::Middle).fill(Color::Soft),
+                label.anchor(Anchor::Middle).fill(Color::SecondaryText),
             ))
             .child(Item::of_text(key, value));
     }
@@ -116,17 +121,17 @@ fn write_row(
     } else {
         layout.pick([88.0, 176.0, 202.0], [36.0, 96.0, 120.0])
     };
-    let time = caption(at(time_x), time, layout.pick(16.0, MIN_SIZE));
+    let time = caption(at(time_x), time, layout.pick(16.0, MIN_FONT_SIZE));
     let center = at(heart_x);
     let size = layout.pick(42.0, 30.0);
-    let time = time.fit(heart_x - size / 2.0 - time_x);
+    let time = time.shrink_text_to_fit(heart_x - size / 2.0 - time_x);
     // A write that counts several likes shows their number.
     let label = if click.ordinal > 1 { click.ordinal.to_string() } else { click.user.to_string() };
     let mut items = vec![
         Item::of_text(format!("{key}-server"), name),
         Item::of_text(
             format!("{key}-time"),
-            time.fill(if is_lost { Color::Soft } else { Color::Ink }),
+            time.fill(if is_lost { Color::SecondaryText } else { Color::Ink }),
         ),
     ];
     let outcome = if is_lost {

@@ -4,16 +4,16 @@
 use super::SceneContext;
 use super::cells::caption;
 use crate::engine::slot::server;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Color, Item, Room};
 use lesson::kit::words::pluralize;
-use lesson::live::{CUE, duration};
+use lesson::live::{LIVE_SCENE_CUE, duration};
 use lesson::run::trace::RecordKind;
 use sim::Span;
 
 pub(super) fn items(ctx: &SceneContext<'_>, room: Room) -> Vec<Item> {
     let lines = match room {
-        _ if !ctx.shot.has_cue(CUE) => return Vec::new(),
+        _ if !ctx.shot.has_cue(LIVE_SCENE_CUE) => return Vec::new(),
         Room::Wide => 2,
         Room::Presenting => 1,
         Room::Narrow => 0,
@@ -22,7 +22,7 @@ pub(super) fn items(ctx: &SceneContext<'_>, room: Room) -> Vec<Item> {
     let texts = texts.into_iter().filter_map(|(key, text)| Some((key, text?))).take(lines);
     let line = |(row, (key, text)): (u16, (&str, String))| {
         let start = ctx.layout.inset().at(4.0, -11.0 - 20.0 * f64::from(row));
-        Item::of_text(key, caption(start, text, MIN_SIZE).fill(Color::Soft))
+        Item::of_text(key, caption(start, text, MIN_FONT_SIZE).fill(Color::SecondaryText))
     };
     (0..).zip(texts).map(line).collect()
 }

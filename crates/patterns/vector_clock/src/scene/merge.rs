@@ -14,7 +14,7 @@ use crate::engine::feed::VersionOrder;
 use crate::engine::likes::Likes;
 use crate::engine::message::{Comparison, MergeAction};
 use crate::engine::slot;
-use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::text::{MIN_FONT_SIZE, first_fitting};
 use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
 use sim::Dot;
 
@@ -69,7 +69,7 @@ impl<'s> ComparisonPanel<'_, 's> {
         let mut clicks = self.ctx.clicks_in(&self.comparison.clock, self.id);
         if let Likes::Users(users) = &self.ctx.post(self.id).likes {
             clicks.retain(|click| {
-                let dot = Dot { who: click.slot, count: click.ordinal };
+                let dot = Dot { participant: click.slot, sequence_number: click.ordinal };
                 click.is_like && users.dots(&click.user.to_string()).first() == Some(&dot)
             });
         }
@@ -88,14 +88,14 @@ impl<'s> ComparisonPanel<'_, 's> {
     fn result(&self, y: f64, count: i128, color: Color) -> Item {
         let (margin, max_width, size) = self.ctx.layout.pick((18.0, 88.0, 23.0), (6.0, 51.0, 16.0));
         let start = Point::new(self.frame.right() - margin - max_width, y);
-        let text = caption(start, fit_likes(count, max_width), size).fit(max_width);
+        let text = caption(start, fit_likes(count, max_width), size).shrink_text_to_fit(max_width);
         Item::of_text("result", text.fill(color))
     }
 
     fn arrow(&self, y: f64) -> Item {
         let frame = Rect::new(self.frame.right() - 138.0, y - 7.0, 22.0, 14.0);
         let arrow = Shape::path(frame.at(1.0, 7.0), "M0 0h20m-6-6l6 6-6 6");
-        Item::new("arrow", frame).shape(arrow.stroke(Color::Soft, 2.0))
+        Item::new("arrow", frame).shape(arrow.stroke(Color::SecondaryText, 2.0))
     }
 
     /// Returns a remark below the result.
@@ -104,7 +104,8 @@ impl<'s> ComparisonPanel<'_, 's> {
             self.frame.width - self.ctx.layout.pick(18.0, 10.0),
             self.ctx.layout.pick(261.0, 141.0),
         );
-        let note = Shape::text(end, &text, MIN_SIZE).anchor(Anchor::End).fill(Color::Soft);
+        let note =
+            Shape::text(end, &text, MIN_FONT_SIZE).anchor(Anchor::End).fill(Color::SecondaryText);
         Item::of_text(text, note)
     }
 
@@ -147,7 +148,8 @@ impl<'s> ComparisonPanel<'_, 's> {
                 let row = self.frame.sub_rect(12.0 + 114.0 * side, 106.0, 100.0, 32.0);
                 (row.at(0.0, 16.0), row.sub_rect(60.0, 0.0, 36.0, 32.0))
             };
-            let label = caption(start, &name, layout.pick(14.0, MIN_SIZE)).fill(Color::Soft);
+            let label =
+                caption(start, &name, layout.pick(14.0, MIN_FONT_SIZE)).fill(Color::SecondaryText);
             items.push(Item::of_text(format!("only-{name}"), label));
             let hearts = heart_row(&only, area, &|click| click.key());
             if let Some(first) = only.first().filter(|_| hearts.is_empty()) {
@@ -214,8 +216,8 @@ impl<'s> ComparisonPanel<'_, 's> {
     /// resulting like count.
     fn sentence<S: AsRef<str>>(&self, wordings: &[S]) -> Vec<Item> {
         let (layout, frame) = (&self.ctx.layout, self.frame);
-        let (indent, size, max_width) =
-            layout.pick((16.0, 14.0, frame.width - 32.0), (12.0, MIN_SIZE, frame.width - 80.0));
+        let (indent, size, max_width) = layout
+            .pick((16.0, 14.0, frame.width - 32.0), (12.0, MIN_FONT_SIZE, frame.width - 80.0));
         let text = first_fitting(wordings, size, max_width);
         let start = frame.at(indent, layout.pick(200.0, 121.0));
         let y = frame.y + layout.pick(243.0, 121.0);
@@ -276,8 +278,11 @@ impl<'s> ComparisonPanel<'_, 's> {
                 fit_number(count - own_count, 50.0),
                 fit_number(own_count, 50.0)
             );
-            let sum = Shape::label(area.at(area.width - 4.0, largest / 2.0), sum, size);
-            items.push(Item::of_text("sum", sum.anchor(Anchor::End).fit(area.width - 4.0)));
+            let sum = Shape::centered_label(area.at(area.width - 4.0, largest / 2.0), sum, size);
+            items.push(Item::of_text(
+                "sum",
+                sum.anchor(Anchor::End).shrink_text_to_fit(area.width - 4.0),
+            ));
             return items;
         }
         let mut x = area.right() - 2.0 * operator_width - hearts * pitch;
@@ -291,7 +296,7 @@ impl<'s> ComparisonPanel<'_, 's> {
                 if is_shared {
                     let frame = Rect::around(center, pitch - 1.0, pitch - 1.0);
                     let mark = Shape::rect(frame, pitch / 5.0).tinted(Color::Bad);
-                    items.push(Item::new(format!("mark-{key}"), frame).shape(mark).backdrop());
+                    items.push(Item::new(format!("mark-{key}"), frame).shape(mark).into_backdrop());
                     marks.push(frame);
                 }
                 items.push(click.heart(key, center, (0.86 * pitch).max(HEART_MIN)));
@@ -299,7 +304,7 @@ impl<'s> ComparisonPanel<'_, 's> {
             }
             items.push(Item::of_text(
                 operator,
-                Shape::label(Point::new(x + operator_width / 2.0, y), operator, size),
+                Shape::centered_label(Point::new(x + operator_width / 2.0, y), operator, size),
             ));
             x += operator_width;
         }
@@ -314,7 +319,7 @@ impl<'s> ComparisonPanel<'_, 's> {
         let (left, right) = (first.center().x, last.center().x);
         let y = self.frame.y + self.ctx.layout.pick(256.0, 137.0);
         let text = if marks.len() > 2 { "same likes" } else { "same like" };
-        let text = Shape::label(Point::new((left + right) / 2.0, y), text, MIN_SIZE);
+        let text = Shape::centered_label(Point::new((left + right) / 2.0, y), text, MIN_FONT_SIZE);
         let item = Item::of_text("same", text.fill(Color::Bad));
         let (start, end) = (item.bounds.x - 5.0, item.bounds.right() + 5.0);
         let hook = |x: f64, to: f64| {

@@ -111,8 +111,9 @@ pub(super) fn draw(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>, room: R
         // Hide a new ACK while the scene shows the state before the merge, because the ACK is sent
         // after the merge. Also hide it if the scene is small and crowded, because it would cover
         // the copy that has just arrived. Free play does not draw that copy.
-        let is_new_ack =
-            flight.is_reply && sent.send_event == shot.event && !shot.has_cue(lesson::live::CUE);
+        let is_new_ack = flight.is_reply
+            && sent.send_event == shot.event
+            && !shot.has_cue(lesson::live::LIVE_SCENE_CUE);
         let is_crowded = match room {
             Room::Wide => false,
             Room::Presenting => lesson.servers > 4,
@@ -125,7 +126,7 @@ pub(super) fn draw(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>, room: R
         }
     }
     scene.summary = ctx.summary();
-    scene.verdict = Some(ctx.verdict());
+    scene.verdict_line = Some(ctx.verdict());
     scene
 }
 
@@ -160,7 +161,8 @@ impl<'s> SceneContext<'s> {
     /// Returns the like count that every server should end up with.
     fn expected_count(&self) -> i128 {
         // Free play keeps its score by clicks.
-        let notes = if self.shot.has_cue(lesson::live::CUE) { &[] } else { self.shot.notes() };
+        let notes =
+            if self.shot.has_cue(lesson::live::LIVE_SCENE_CUE) { &[] } else { self.shot.notes() };
         count_by_users(self.lesson, notes)
             .unwrap_or_else(|| expected_likes(self.lesson, self.world))
     }
@@ -257,7 +259,7 @@ impl<'s> SceneContext<'s> {
                     (format!("track-{}-{}", from.0, to.0), self.layout.track(from, to));
                 let mut ends = flights.iter().map(|(_, sent)| (sent.from, sent.to));
                 if self.shot.is_cut(from, to) {
-                    scene.add_cut(&key, &track);
+                    scene.add_cut_link(&key, &track);
                 } else if !is_dense || ends.any(|ends| ends == (from, to) || ends == (to, from)) {
                     scene.add(track.dotted_item(key));
                 }

@@ -6,7 +6,7 @@ use super::clicks::{Click, heart_row};
 use super::{INSET, SceneContext, color};
 use crate::Merge;
 use crate::engine::slot::{self, Slot};
-use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::text::{MIN_FONT_SIZE, first_fitting};
 use lesson::draw::{Color, Item, Rect, Shape, things};
 use sim::NodeId;
 
@@ -29,8 +29,8 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let mut item = things::titled_panel(
         INSET,
         frame,
-        first_fitting(&titles, MIN_SIZE, max_width),
-        Color::Edge,
+        first_fitting(&titles, MIN_FONT_SIZE, max_width),
+        Color::ThinLine,
     )
     .children(columns.headers(prefix, area.y - layout.pick(16.0, 11.0)));
     if shows_rule {
@@ -44,10 +44,12 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     for id in ctx.lesson.ids() {
         let row = area.sub_rect(0.0, f64::from(id.0) * (height + gap), area.width, height);
         let start = row.at(margin - left, height / 2.0);
-        let name = caption(start, slot::server(id), layout.pick(15.0, MIN_SIZE)).fill(color(id));
+        let name =
+            caption(start, slot::server(id), layout.pick(15.0, MIN_FONT_SIZE)).fill(color(id));
         item = item.child(Item::of_text(format!("row-{}", id.0), name));
         if ctx.has_lost_disk(id) {
-            let lost = Shape::label(row.center(), "disk lost", MIN_SIZE).fill(Color::Bad);
+            let lost =
+                Shape::centered_label(row.center(), "disk lost", MIN_FONT_SIZE).fill(Color::Bad);
             item = item.child(Item::of_text(format!("lost-{}", id.0), lost));
             continue;
         }
@@ -92,8 +94,9 @@ fn cell(
         if hearts.is_empty() { 0.5 * number_width } else { 0.56 * number_width },
         frame.height / 2.0,
     );
-    let number = Shape::label(center, value.to_string(), size).fit(number_width - 4.0);
-    let cell = Item::new(format!("seen-{}-{slot}", id.0), frame).backdrop().shapes([
+    let number = Shape::centered_label(center, value.to_string(), size)
+        .shrink_text_to_fit(number_width - 4.0);
+    let cell = Item::new(format!("seen-{}-{slot}", id.0), frame).into_backdrop().shapes([
         Shape::rect(frame, (frame.height / 5.0).min(10.0)).tinted(color).stroke(color, 1.3),
         number.fill(color),
     ]);

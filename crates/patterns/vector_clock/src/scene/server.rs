@@ -5,7 +5,7 @@
 use super::cells::{Columns, caption, fit_number};
 use super::{HEART, SceneContext, color, comments};
 use crate::engine::slot;
-use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::text::{MIN_FONT_SIZE, first_fitting};
 use lesson::draw::things::{self, TITLE_HEIGHT};
 use lesson::draw::{Anchor, Color, Item, Rect, Shape, Sign};
 use sim::{LocalTime, NodeId};
@@ -24,7 +24,7 @@ pub(super) fn server(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     let body = frame.sub_rect(0.0, TITLE_HEIGHT, frame.width, frame.height - TITLE_HEIGHT);
     let outage = things::outage_label(status).filter(|_| frame.width < TITLE_WITH_STATUS);
     if let Some((word, color, _)) = outage {
-        let word = Shape::label(body.at(body.width / 2.0, 10.0), word, MIN_SIZE);
+        let word = Shape::centered_label(body.at(body.width / 2.0, 10.0), word, MIN_FONT_SIZE);
         item = item.child(Item::of_text("status", word.fill(color)));
     }
     if ctx.has_lost_disk(id) {
@@ -39,7 +39,8 @@ pub(super) fn server(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     if ctx.layout.is_spacious() || (!ctx.shows_clocks() && frame.width >= COUNT_WITH_TIME) {
         item = item.child(count(ctx, id, body));
     } else if !ctx.shows_clocks() && ctx.count(id) == 0 && outage.is_none() {
-        let label = Shape::label(body.center(), "no likes", MIN_SIZE).fill(Color::Soft);
+        let label = Shape::centered_label(body.center(), "no likes", MIN_FONT_SIZE)
+            .fill(Color::SecondaryText);
         item = item.child(Item::of_text("empty", label));
     }
     if !ctx.shows_clocks() {
@@ -54,8 +55,8 @@ pub(super) fn server(ctx: &SceneContext<'_>, id: NodeId) -> Item {
 fn count(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> Item {
     let frame = body.sub_rect(14.0, body.height / 2.0 - 20.0, 0.38 * body.width - 4.0, 40.0);
     let max_width = frame.width - 37.0;
-    let value =
-        caption(frame.at(37.0, 20.0), fit_number(ctx.count(id), max_width), 30.0).fit(max_width);
+    let value = caption(frame.at(37.0, 20.0), fit_number(ctx.count(id), max_width), 30.0)
+        .shrink_text_to_fit(max_width);
     Item::new("count", frame).shapes([
         Sign::Heart.shape(frame.at(16.0, 19.0), HEART, 1.6),
         value.fill(ctx.count_color(id)),
@@ -65,7 +66,7 @@ fn count(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> Item {
 fn timestamp_label(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> Vec<Item> {
     let Some(written) = ctx.written(id) else { return Vec::new() };
     let end = body.at(body.width - 16.0, body.height / 2.0);
-    let label = Shape::text(end.offset(0.0, -5.0), "written at", 14.0).fill(Color::Soft);
+    let label = Shape::text(end.offset(0.0, -5.0), "written at", 14.0).fill(Color::SecondaryText);
     let time = Shape::text(end.offset(0.0, 16.0), written.to_string(), 18.0);
     vec![
         Item::of_text("written", label.anchor(Anchor::End)),
@@ -76,8 +77,11 @@ fn timestamp_label(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> Vec<Item> 
 /// Returns the timestamp that goes with the vector, as one line that is centered in `area`.
 fn timestamp_line(written: LocalTime, area: Rect) -> Item {
     let wordings = [format!("written at {written}"), format!("at {written}"), written.to_string()];
-    let text = first_fitting(&wordings, MIN_SIZE, area.width);
-    Item::of_text("time", Shape::label(area.center(), text, MIN_SIZE).fill(Color::Soft))
+    let text = first_fitting(&wordings, MIN_FONT_SIZE, area.width);
+    Item::of_text(
+        "time",
+        Shape::centered_label(area.center(), text, MIN_FONT_SIZE).fill(Color::SecondaryText),
+    )
 }
 
 /// Returns the labels of the version vector, and its cells. The labels are the names of the entries

@@ -1,5 +1,5 @@
-//! The status line above the scene (`Scene::verdict`), such as "Servers show 1 of 2 likes". Its
-//! color says whether the running servers' counts are right.
+//! The status line above the scene (`Scene::verdict_line`), such as "Servers show 1 of 2 likes".
+//! Its color says whether the running servers' counts are right.
 
 use super::{Accuracy, SceneContext, cells};
 use crate::engine::message::Note;
@@ -13,7 +13,7 @@ impl SceneContext<'_> {
         let up = || self.lesson.ids().filter(|id| !self.is_down(*id));
         let counts = || up().map(|id| self.shown_count(id));
         let (Some(least), Some(most)) = (counts().min(), counts().max()) else {
-            return ("No server is running".to_string(), Color::Soft);
+            return ("No server is running".to_string(), Color::SecondaryText);
         };
         let text = if self.is_about_comments {
             let notes = self.shot.notes().iter();
@@ -27,7 +27,7 @@ impl SceneContext<'_> {
         } else if !self.clicks.is_empty() && up().all(|id| self.accuracy(id) == Accuracy::Right) {
             Color::Answer
         } else {
-            Color::Soft
+            Color::SecondaryText
         };
         (text, color)
     }

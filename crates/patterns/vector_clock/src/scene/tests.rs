@@ -79,7 +79,7 @@ fn the_earlier_write_is_overwritten_and_no_vector_is_shown() {
     let scene = part("lost-like", Room::Wide);
     assert_eq!(texts(&scene, "inset", "like-0"), ["Server 1", "10 ms", "B", "overwritten"]);
     assert_eq!(texts(&scene, "inset", "like-1"), ["Server 2", "12 ms", "C", "kept"]);
-    assert!(scene.capsules[0].content.cells.is_empty() && !scene.summary.contains('['));
+    assert!(scene.capsules[0].content.trailing_cells.is_empty() && !scene.summary.contains('['));
 }
 
 #[test]
@@ -96,17 +96,17 @@ fn adding_counts_the_shared_like_twice_and_the_maximum_counts_it_once() {
 #[test]
 fn the_verdict_is_neutral_at_each_question_and_colored_at_the_end() {
     for (id, color) in [
-        ("two-likes", Color::Soft),
-        ("later-write", Color::Soft),
-        ("travels", Color::Soft),
-        ("two-more", Color::Soft),
+        ("two-likes", Color::SecondaryText),
+        ("later-write", Color::SecondaryText),
+        ("travels", Color::SecondaryText),
+        ("two-more", Color::SecondaryText),
         ("lost-like", Color::Bad),
         ("repeat", Color::Answer),
         ("counted-twice", Color::Bad),
     ] {
-        assert_eq!(part(id, Room::Wide).verdict.expect("a verdict").1, color, "{id}");
+        assert_eq!(part(id, Room::Wide).verdict_line.expect("a verdict").1, color, "{id}");
     }
-    let (text, _) = last("servers=6&users=8").verdict.expect("a verdict");
+    let (text, _) = last("servers=6&users=8").verdict_line.expect("a verdict");
     assert!(text.chars().count() <= super::status_line::VERDICT_MAX, "{text}");
 }
 
@@ -221,7 +221,7 @@ fn servers_show_their_comments_in_place_of_likes_unless_the_run_has_a_like() {
             assert_eq!(scene.layout_problems(), [""; 0], "{servers} servers in {room:?}");
             assert_eq!(texts(&scene, "server-1", "entry"), [""; 0]);
             assert!(!scene.summary.contains("like"));
-            let (status, _) = scene.verdict.expect("a status line");
+            let (status, _) = scene.verdict_line.expect("a status line");
             assert!(status.contains(" comment") || status == "No server is running", "{status}");
         }
     }
@@ -252,6 +252,6 @@ fn a_double_click_and_an_unlike_without_a_like_are_judged_by_users() {
         ("1ms.like.S1.C~2ms.unlike.S1.C", "Servers show 0 likes", Color::Answer),
     ] {
         let scene = last(&format!("gossip=off&skip=all&do={clicks}~30ms.sync.S1"));
-        assert_eq!(scene.verdict, Some((line.to_string(), color)));
+        assert_eq!(scene.verdict_line, Some((line.to_string(), color)));
     }
 }

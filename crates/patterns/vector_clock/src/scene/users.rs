@@ -5,7 +5,7 @@
 use super::{Accuracy, SceneContext, color, comments};
 use crate::USERS;
 use crate::engine::message::Note;
-use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::text::{MIN_FONT_SIZE, first_fitting};
 use lesson::draw::things::{self, Mood, Outfit, Tail};
 use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape};
 use sim::NodeId;
@@ -37,7 +37,8 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
         }
         let Some((user, name)) = figures.first() else { continue };
         if let Some(center) = layout.name_tag {
-            let tag = Shape::text(center.offset(0.0, 5.0), name, MIN_SIZE).fill(Color::Soft);
+            let tag = Shape::text(center.offset(0.0, 5.0), name, MIN_FONT_SIZE)
+                .fill(Color::SecondaryText);
             items.push(Item::of_text(format!("user-{user}"), tag.anchor(Anchor::Middle)));
         }
         if let Some(area) = layout.speech.filter(|_| mood == Mood::Sad) {
@@ -71,7 +72,7 @@ fn figures<'s>(
         } else {
             [names.join(", "), names.join(","), format!("{} users", names.len())]
         };
-        Some((latest, first_fitting(&wordings, MIN_SIZE, NAME_WIDTH).to_string()))
+        Some((latest, first_fitting(&wordings, MIN_FONT_SIZE, NAME_WIDTH).to_string()))
     };
     single.chunks(1).chain([rest]).filter_map(figure).collect()
 }

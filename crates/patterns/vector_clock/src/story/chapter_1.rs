@@ -56,7 +56,7 @@ fn likes_arrive(facts: &Facts, story: &mut Telling, last: &Like) {
             "With Users set to 2, only [[User {user}]] likes the post, because User A wrote it."
         ),
         [first, _] => {
-            let is_on_time = facts.run.span(first.event, last.event) == Span::ms(2);
+            let is_on_time = facts.run.time_between(first.event, last.event) == Span::ms(2);
             let gap = if is_on_time { "Two milliseconds" } else { "A moment" };
             format!(
                 "[[User {}]] likes the post on {}. {gap} later, [[User {user}]] likes it on \

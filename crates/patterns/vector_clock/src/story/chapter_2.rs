@@ -152,7 +152,7 @@ fn more_likes(facts: &Facts, story: &mut Telling, last: &Like) {
 
 fn travels(facts: &Facts, story: &mut Telling, copy: &Arrival, event: u32) {
     let part = story.part("travels", event, "The clock travels with the count");
-    let pushes = facts.run.events(|note| matches!(note, Note::Pushed { .. }));
+    let pushes = facts.run.events_with_note(|note| matches!(note, Note::Pushed { .. }));
     let is_retry = pushes.first().is_some_and(|first| *first < copy.sent);
     if is_retry && facts.arrivals.iter().all(|other| other.event > event) {
         part.say("An earlier copy has not arrived.");

@@ -66,13 +66,13 @@ const SAFE_MERGE: Further<VectorClocks> = Further::new(
     |run, story| tell(run, story, chapter_3::safe_merge),
 )
 .opening_with("This is a new run, with the same likes and the safe merge.")
-.scripts(&[chapter_scripts::safe_merge]);
+.with_script_overrides(&[chapter_scripts::safe_merge]);
 
 const WORDS: &[ColoredWord] = &[
-    ColoredWord::node("Server 1", Color::Id(0), "S1"),
-    ColoredWord::node("Server 2", Color::Id(1), "S2"),
-    ColoredWord::node("S1", Color::Id(0), "S1"),
-    ColoredWord::node("S2", Color::Id(1), "S2"),
+    ColoredWord::for_node("Server 1", Color::Id(0), "S1"),
+    ColoredWord::for_node("Server 2", Color::Id(1), "S2"),
+    ColoredWord::for_node("S1", Color::Id(0), "S1"),
+    ColoredWord::for_node("S2", Color::Id(1), "S2"),
     ColoredWord::new("User B", Color::Id(0)),
     ColoredWord::new("User C", Color::Id(1)),
     ColoredWord::new("User D", Color::Id(0)),
@@ -99,7 +99,7 @@ fn tell(
             let is_listed = WORDS.iter().any(|listed| listed.text == word);
             for part in story.parts.iter_mut().filter(|_| !is_listed) {
                 if part.text_segments().any(|piece| piece == (word.as_str(), true)) {
-                    part.word(&word, color);
+                    part.color_word(&word, color);
                 }
             }
         }

@@ -163,7 +163,7 @@ impl<'r> Facts<'r> {
         let trace = self.run.trace;
         let message = trace.messages.get(trace.record(event).message? as usize)?;
         let original = message.copy_of.and_then(|id| trace.messages.get(id as usize));
-        let sent = original.unwrap_or(message).sent_by;
+        let sent = original.unwrap_or(message).send_event;
         let mine = self.version(receiver, event).clone();
         let theirs = self.version(found.from, sent).clone();
         let known = mine.known.with(theirs.known);

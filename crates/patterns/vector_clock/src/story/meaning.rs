@@ -5,32 +5,36 @@ use crate::Disk;
 use crate::engine::algorithm::Line;
 use crate::engine::message::Body;
 use lesson::run::trace::MessageOutcome;
-use lesson::telling::Disturbance;
+use lesson::telling::FaultOrRepair;
 use sim::NodeId;
 use sim::fault::MessageFault;
 
-pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
+pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<String> {
     let loses_disk = run.settings.disk == Disk::Lost;
     let text = match fault {
-        Disturbance::Crash(_) if loses_disk => {
+        FaultOrRepair::Crash(_) if loses_disk => {
             "Its users have no connection, and its copy is lost with its disk."
         }
-        Disturbance::Crash(id) if is_still_heard(run, *id, event) => {
+        FaultOrRepair::Crash(id) if is_still_heard(run, *id, event) => {
             "Its users have no connection, but its copy is safe on its disk. The copy that it has \
              already sent travels on."
         }
-        Disturbance::Crash(_) => "Its users have no connection, but its copy is safe on its disk.",
-        Disturbance::Restart(_) if loses_disk => {
+        FaultOrRepair::Crash(_) => {
+            "Its users have no connection, but its copy is safe on its disk."
+        }
+        FaultOrRepair::Restart(_) if loses_disk => {
             "It starts with an empty disk, so only another server’s copy can bring likes back."
         }
-        Disturbance::Restart(_) => {
+        FaultOrRepair::Restart(_) => {
             "It reads its copy from its disk, but has missed whatever was sent while it was down."
         }
-        Disturbance::Pause(_) => {
+        FaultOrRepair::Pause(_) => {
             "It keeps its copy, but new likes and copies from other servers wait until it resumes."
         }
-        Disturbance::Split(_) => "Running servers still accept likes, but no copy crosses the cut.",
-        Disturbance::Message(index, fault) => {
+        FaultOrRepair::Split(_) => {
+            "Running servers still accept likes, but no copy crosses the cut."
+        }
+        FaultOrRepair::Message(index, fault) => {
             message_meaning(run, &run.end.payloads.get(*index)?.body, *fault)?
         }
         _ => return None,
@@ -41,7 +45,7 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
 /// Whether a copy from `sender` is on its way at `event`, and arrives later.
 fn is_still_heard(run: &Run, sender: NodeId, event: u32) -> bool {
     run.trace.messages.iter().zip(run.end.payloads).any(|(message, payload)| {
-        let is_sent = message.name.from == sender && message.sent_by < event;
+        let is_sent = message.name.from == sender && message.send_event < event;
         let arrives_later = matches!(message.outcome, MessageOutcome::Arrived(at) if at > event);
         is_sent && arrives_later && matches!(payload.body, Body::State { .. })
     })

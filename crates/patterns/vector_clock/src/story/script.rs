@@ -25,7 +25,11 @@ pub(crate) fn script(lesson: &VectorClocks) -> Vec<Cue<VectorClocks>> {
     }
     cues.push(Cue::at(Time(40_000), sync(S1)));
     for (from, to, delay) in REPLIES {
-        cues.push(Cue::once(move |now| has_just_received(now, from, to), delay, sync(to)));
+        cues.push(Cue::after_condition(
+            move |now| has_just_received(now, from, to),
+            delay,
+            sync(to),
+        ));
     }
     cues
 }

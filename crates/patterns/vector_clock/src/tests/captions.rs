@@ -27,7 +27,7 @@ fn concurrent_versions_are_not_called_older_or_newer_by_their_sums() {
 #[test]
 fn a_split_into_one_group_separates_no_servers() {
     let trace = run("skip=all&do=1s.split.S1,S2");
-    assert!(trace.parts.iter().any(|part| part.name == "split" && part.at.is_none()));
+    assert!(trace.parts.iter().any(|part| part.name == "split" && part.trigger_event.is_none()));
 }
 
 #[test]

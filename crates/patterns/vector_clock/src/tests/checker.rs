@@ -99,10 +99,10 @@ fn two_servers_keep_every_guarantee_in_every_order() {
         ("per-slot-max", [4_910, 8_932, 24_964, 44_054]),
         ("set-of-users", [4_910, 8_932, 24_964, 44_054]),
     ] {
-        let found = BOUNDS.map(|(drops, duplicates)| {
+        let found = BOUNDS.map(|(max_drops, max_duplicates)| {
             let one = |order: &Vec<_>| {
                 let checker = checker(&format!("merge={merge}"), order.clone());
-                proves(&Checker { drops, duplicates, ..checker })
+                proves(&Checker { max_drops, max_duplicates, ..checker })
             };
             orders.iter().map(one).sum::<u32>()
         });
@@ -118,10 +118,15 @@ fn three_servers_keep_every_guarantee_in_every_order() {
         ("set-of-users", "full", &[2_422, 9_508, 29_411]),
         ("per-slot-max", "line", &[161, 412, 1_337, 3_206]),
     ] {
-        for ((drops, duplicates), states) in BOUNDS.into_iter().zip(states) {
+        for ((max_drops, max_duplicates), states) in BOUNDS.into_iter().zip(states) {
             let query = format!("servers=3&merge={merge}&topology={topology}");
-            let checker = Checker { drops, duplicates, ..checker(&query, commands.clone()) };
-            assert_eq!(proves(&checker), *states, "{merge}, {topology}, {drops}, {duplicates}");
+            let checker =
+                Checker { max_drops, max_duplicates, ..checker(&query, commands.clone()) };
+            assert_eq!(
+                proves(&checker),
+                *states,
+                "{merge}, {topology}, {max_drops}, {max_duplicates}"
+            );
         }
     }
 }
@@ -132,7 +137,8 @@ fn unlikes_and_a_lost_disk_break_no_guarantee() {
         vec![like(S1, "B"), sync(S1), unlike(S2, "B"), sync(S2), like(S1, "B"), sync(S1)];
     for (merge, states) in [("per-slot-max", 5_974), ("set-of-users", 5_974)] {
         let checker = checker(&format!("disk=lost&merge={merge}"), commands.clone());
-        let checker = Checker { crashes: 1, restarts: 1, drops: 1, duplicates: 1, ..checker };
+        let checker =
+            Checker { max_crashes: 1, max_restarts: 1, max_drops: 1, max_duplicates: 1, ..checker };
         assert_eq!(proves(&checker), states, "{merge}");
     }
 }
@@ -176,7 +182,7 @@ fn last_writer_wins_loses_a_like_after_four_moves() {
 fn a_slot_used_again_is_found_after_five_moves() {
     let commands = vec![like(S1, "B"), sync(S1)];
     let checker = checker("disk=lost&mistake=reuse-slot", commands);
-    let checker = Checker { crashes: 1, restarts: 1, ..checker };
+    let checker = Checker { max_crashes: 1, max_restarts: 1, ..checker };
     let path = breaks(&checker, guarantees::OWNER);
     assert_eq!(path.len(), 5, "like, sync, arrival, crash, restart: {path:?}");
     let kept = Checker { protocol: lesson("disk=lost"), ..checker };
@@ -192,7 +198,7 @@ fn replies_wait_in_every_order() {
         || vec![comment(S1, "B", "Where to?"), comment(S2, "C", "To the lake!"), sync(S2)];
     for topology in ["full", "line"] {
         let checker = checker(&format!("servers=3&topology={topology}"), commands());
-        proves(&Checker { drops: 1, duplicates: 1, ..checker });
+        proves(&Checker { max_drops: 1, max_duplicates: 1, ..checker });
     }
     let early = checker("servers=3&causal=off", commands());
     let path = breaks(&early, guarantees::CAUSAL);

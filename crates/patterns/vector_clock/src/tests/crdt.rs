@@ -96,9 +96,9 @@ fn elements_of<T: Ord + Clone>(set: &OrSet<T, u8>) -> Vec<T> {
 #[test]
 fn an_add_wins_over_a_concurrent_remove() {
     let mut here = OrSet::new();
-    assert_eq!(here.add(1, "B"), Dot { who: 1, count: 1 });
+    assert_eq!(here.add(1, "B"), Dot { participant: 1, sequence_number: 1 });
     let mut there = here.clone();
-    assert_eq!(there.remove(&"B"), SortedSet::from([Dot { who: 1, count: 1 }]));
+    assert_eq!(there.remove(&"B"), SortedSet::from([Dot { participant: 1, sequence_number: 1 }]));
     here.add(1, "B");
     for both in [merged(&here, &there, OrSet::merge), merged(&there, &here, OrSet::merge)] {
         assert_eq!(elements_of(&both), ["B"]);

@@ -12,7 +12,7 @@ use crate::text::cards::wording as words;
 use lesson::run::trace::RecordKind;
 use lesson::{Durability, Lesson};
 use sim::random::StreamPurpose;
-use sim::{Event, Fault, NodeId, OrderedClock, Protocol, Random, Time, World};
+use sim::{Event, Fault, LexicographicClock, NodeId, Protocol, Random, Time, World};
 use testing::{assert_holds, assert_no_violations, assert_violated, badges, metric};
 
 #[test]
@@ -108,7 +108,7 @@ fn an_inflated_count_for_a_retired_slot_is_a_violation() {
             feed.post.clock.tick(Slot::first(s1));
         });
         let body = Body::State { feed, revision: Revision::default() };
-        let message = Message { stamp: OrderedClock::default(), body };
+        let message = Message { stamp: LexicographicClock::default(), body };
         for event in [
             Event::Start,
             Event::Command { node: s1, command: Command::Like("B".to_string()) },
@@ -139,7 +139,8 @@ fn a_like_on_a_lost_disk_is_lost_at_the_crash() {
     let at = |interventions: &str| {
         let query = format!("disk=lost&gossip=off&skip=all&do=10ms.like.S1.B~{interventions}");
         let trace = run(&query);
-        let narrated = trace.parts.iter().find(|part| part.name == "lost").and_then(|part| part.at);
+        let narrated =
+            trace.parts.iter().find(|part| part.name == "lost").and_then(|part| part.trigger_event);
         narrated.map(|event| trace.record(event).kind)
     };
     assert_eq!(at("30ms.crash.S1"), Some(RecordKind::Fault));

@@ -82,7 +82,7 @@ fn claim_1_concurrent_likes_are_found_concurrent() {
     let trace = run(query);
     let likes = events(&trace, "likes");
     let [b, c] = likes[..] else { panic!("two likes, not {likes:?}") };
-    assert_eq!(trace.relation(b, c), Relation::Concurrent);
+    assert_eq!(trace.causal_relation(b, c), Relation::Concurrent);
     let clock = |at: u32| trace.record(at).clock.clone().expect("an event has a clock");
     assert!(clock(b).is_concurrent_with(&clock(c)), "the vector clocks say the same");
     assert_no_violations(&trace);

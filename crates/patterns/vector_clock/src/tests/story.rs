@@ -12,7 +12,7 @@ use testing::{messages, metric};
 fn the_default_story_is_the_scenario() {
     let trace = run("");
     assert!(trace.records.len() <= 40, "{} events", trace.records.len());
-    let occurred = trace.parts.iter().filter(|part| part.at.is_some());
+    let occurred = trace.parts.iter().filter(|part| part.trigger_event.is_some());
     let ids: Vec<&str> = occurred.map(|part| part.name).collect();
     assert_eq!(
         ids,
@@ -52,7 +52,7 @@ fn predictions_are_settled_by_the_run() {
         let trace = run(query);
         let predictions = trace.parts.iter().filter_map(|part| part.question.as_ref());
         let answers: Vec<usize> = predictions
-            .filter_map(|prediction| prediction.answer.map(|(option, _)| option))
+            .filter_map(|prediction| prediction.answer_and_reveal_event.map(|(option, _)| option))
             .collect();
         assert_eq!(answers, expected, "{query}");
     }
@@ -61,8 +61,10 @@ fn predictions_are_settled_by_the_run() {
 /// Returns the questions asked in a run as (story part, answer). An answer is the index of the
 /// correct option and the event that settled it, or `None` if the run does not settle the question.
 fn questions_asked(trace: &Trace) -> Vec<(&'static str, Option<(usize, u32)>)> {
-    let narrated = trace.parts.iter().filter(|part| part.at.is_some());
-    narrated.filter_map(|part| Some((part.name, part.question.as_ref()?.answer))).collect()
+    let narrated = trace.parts.iter().filter(|part| part.trigger_event.is_some());
+    narrated
+        .filter_map(|part| Some((part.name, part.question.as_ref()?.answer_and_reveal_event)))
+        .collect()
 }
 
 #[test]
@@ -121,7 +123,8 @@ fn experiments_settle_every_question_they_ask() {
 fn the_narration_distinguishes_version_vectors_from_event_clocks() {
     let narrated = |query: &str| {
         let trace = run(query);
-        let part = trace.parts.iter().find(|part| part.name == "clock" && part.at.is_some());
+        let part =
+            trace.parts.iter().find(|part| part.name == "clock" && part.trigger_event.is_some());
         part.map(|part| part.text.clone()).unwrap_or_else(|| panic!("{query}: not narrated"))
     };
     let text = narrated("");
@@ -240,7 +243,7 @@ fn the_reply_question_is_settled_where_the_reply_overtakes_its_parent() {
         let trace = run(query);
         let told = trace.parts.iter().find(|part| part.name == "overtakes").expect("listed");
         let prediction = told.question.as_ref().unwrap_or_else(|| panic!("{query}: nothing asked"));
-        prediction.answer.map(|(option, _)| option)
+        prediction.answer_and_reveal_event.map(|(option, _)| option)
     };
     let story = "servers=3&gossip=off&skip=all";
     let interventions =

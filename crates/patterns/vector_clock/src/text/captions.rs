@@ -13,7 +13,7 @@ type Now<'m> = Moment<'m, VectorClocks>;
 
 /// Returns the caption of an event, or `None` where the shared one fits.
 pub(crate) fn caption(now: &Now) -> Option<String> {
-    let text = match (&now.step.event, now.arrived()) {
+    let text = match (&now.step.event, now.delivered_message()) {
         (_, Some((from, to, message))) => arrival(now, from, to, &message.body),
         (Some(Event::Command { node, command }), _) => request(now, *node, command),
         (Some(Event::Timer { node, .. }), _) => server(*node) + "'s timer starts an exchange",
@@ -24,7 +24,7 @@ pub(crate) fn caption(now: &Now) -> Option<String> {
 
 fn request(now: &Now, node: NodeId, command: &Command) -> String {
     let name = server(node);
-    let is_done = now.step.applied.outcome == Outcome::Done;
+    let is_done = now.step.applied.outcome == Outcome::TookEffect;
     let (user, action) = match command {
         Command::Like(user) => (user, "likes the post".to_string()),
         Command::Unlike(user) => (user, "clicks Unlike".to_string()),
@@ -66,7 +66,7 @@ fn timestamps(now: &Now, node: NodeId, received: &Feed) -> Option<String> {
         &format!("but keeps its own later one, from {}", own.written)
     } else if own != theirs {
         "but keeps its own"
-    } else if !now.step.applied.lines.intersects(Line::IfNews.into()) {
+    } else if !now.step.applied.reached_lines.intersects(Line::IfNews.into()) {
         "which it already has"
     } else if now.protocol.is_enabled(Line::KeepLarger) {
         "and takes it as the latest write"

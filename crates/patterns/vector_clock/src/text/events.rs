@@ -8,7 +8,7 @@ use crate::engine::crdt::Dot;
 use crate::engine::feed::{Comment, VersionOrder};
 use crate::engine::likes::Likes;
 use crate::engine::message::{Body, Command, Comparison, Early, Message, Note, Timer};
-use lesson::Symbol;
+use lesson::LegendSymbol;
 use std::fmt;
 
 /// Returns the diagram's short label for a note, such as `[0, 1] ∥ [1, 0]`. If the vectors have
@@ -38,14 +38,14 @@ fn fits_flag(Comparison { mine, theirs, .. }: &Comparison) -> bool {
 
 /// Returns the symbols that the diagram's legend must explain for a note: those in the note's flag,
 /// and the vector in its server's badge.
-pub(crate) fn symbols(note: &Note) -> &'static [Symbol] {
+pub(crate) fn symbols(note: &Note) -> &'static [LegendSymbol] {
     match note {
         Note::Compared(comparison) if fits_flag(comparison) => match comparison.found {
-            VersionOrder::Newer => &[Symbol::Vector, Symbol::Older],
-            VersionOrder::Concurrent => &[Symbol::Vector, Symbol::Concurrent],
-            VersionOrder::Same | VersionOrder::Older => &[Symbol::Vector],
+            VersionOrder::Newer => &[LegendSymbol::Vector, LegendSymbol::Older],
+            VersionOrder::Concurrent => &[LegendSymbol::Vector, LegendSymbol::Concurrent],
+            VersionOrder::Same | VersionOrder::Older => &[LegendSymbol::Vector],
         },
-        _ => &[Symbol::Vector],
+        _ => &[LegendSymbol::Vector],
     }
 }
 
@@ -78,8 +78,13 @@ impl fmt::Display for Message {
             Body::Have { .. } => f.write_str("ACK"),
             Body::Comment(Comment { dot, text, after, .. }) => {
                 write!(f, "COMMENT {} “{text}”", dotted(*dot))?;
-                let after: Vec<String> =
-                    after.0.entries().map(|(who, count)| dotted(Dot { who, count })).collect();
+                let after: Vec<String> = after
+                    .0
+                    .entries()
+                    .map(|(participant, sequence_number)| {
+                        dotted(Dot { participant, sequence_number })
+                    })
+                    .collect();
                 if after.is_empty() { Ok(()) } else { write!(f, " after {}", after.join(", ")) }
             }
         }

@@ -38,12 +38,14 @@ pub(crate) fn named(comment: &Comment) -> String {
 
 /// Formats a comment's id (its dot). For example, "S2.1" is the first comment written at Server 2.
 pub(crate) fn dotted(dot: Dot<Slot>) -> String {
-    format!("{}.{}", dot.who, dot.count)
+    format!("{}.{}", dot.participant, dot.sequence_number)
 }
 
 /// Lists missing comments, such as "comment 1 from Server 1".
 pub(crate) fn missing_comments(dots: &[Dot<Slot>]) -> String {
-    let one = |dot: &Dot<Slot>| format!("comment {} from {}", dot.count, server(dot.who.server));
+    let one = |dot: &Dot<Slot>| {
+        format!("comment {} from {}", dot.sequence_number, server(dot.participant.server))
+    };
     let all: Vec<String> = dots.iter().map(one).collect();
     english_list(&all)
 }

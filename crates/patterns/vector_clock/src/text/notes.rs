@@ -65,7 +65,7 @@ impl fmt::Display for Note {
             Note::Compared(comparison) => comparison.to_string(),
             Note::Commented { comment, to } => format!(
                 "{} shows it below {} and sends it on.",
-                server(comment.dot.who.server),
+                server(comment.dot.participant.server),
                 to.as_deref().unwrap_or("the post")
             ),
             Note::Shown { comment, early: Early::No } => format!("It shows {}.", named(comment)),

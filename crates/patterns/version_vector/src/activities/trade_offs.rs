@@ -5,8 +5,8 @@
 use crate::checks::guarantees::KEEPS;
 use lesson::kit::names::letter;
 use lesson::kit::trade_offs::{
-    BadEvent, Change, Column, Effect, Effects, Figure, Outcome, Picture, Played, Setting,
-    TradeOffs, Unit, first_breaks_at, has_fact,
+    BadEvent, Change, Column, Effect, Effects, Figure, FigureUnit, Outcome, Picture, Played,
+    Setting, TradeOffs, first_breaks_at, has_fact,
 };
 use lesson::{Value, Values, pluralize};
 
@@ -15,8 +15,8 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
         Setting::new("scheme", scheme, scheme_picture),
         Setting::new("resolve", resolve, resolve_picture),
         Setting::new("warehouses", warehouses, warehouses_picture),
-        Setting::new("opening", opening, opening_picture).as_condition(),
-        Setting::new("clerks", clerks, clerks_picture).as_condition(),
+        Setting::new("opening", opening, opening_picture).as_environmental(),
+        Setting::new("clerks", clerks, clerks_picture).as_environmental(),
     ],
     happenings: &[
         BadEvent {
@@ -32,8 +32,8 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     ],
 };
 
-const ITEMS: Unit = Unit::Count("item", "items");
-const WRITES: Unit = Unit::Count("write", "writes");
+const ITEMS: FigureUnit = FigureUnit::Count("item", "items");
+const WRITES: FigureUnit = FigureUnit::Count("write", "writes");
 /// The story parts that ask what becomes of two concurrent writes.
 const CONFLICT_QUESTIONS: &[&str] = &["trucks", "sends-record", "apart", "sends"];
 const CLERKS: &str = "The clerks read at Warehouse A, and then each records a delivery there.";
@@ -97,8 +97,8 @@ fn lost() -> Figure {
 
 /// Says which stock the warehouses show at the end, and whether it is right.
 fn tell_stock(run: &Played<'_>) -> Outcome {
-    let [least, most, due] =
-        ["stock_least", "stock_most", "stock_due"].map(|it| Unit::Number.text(run.metric(it)));
+    let [least, most, due] = ["stock_least", "stock_most", "stock_due"]
+        .map(|it| FigureUnit::Number.text(run.metric(it)));
     let (mark, text) = if least != most {
         ("two figures", format!("Staff see both {least} and {most}; the true stock is {due}."))
     } else if least == due {
@@ -123,12 +123,12 @@ fn tell_lost(run: &Played<'_>) -> Outcome {
 }
 
 fn tell_versions(run: &Played<'_>) -> Outcome {
-    let versions = pluralize(run.value().unwrap_or(0.0) as u32, "version");
+    let versions = pluralize(run.figure_value().unwrap_or(0.0) as u32, "version");
     Outcome::new(run.end(), &versions, format!("The record holds {versions}."))
 }
 
 fn scheme(change: &Change<'_>) -> Effects {
-    let versions = || Figure::metric("versions_most", Unit::Number);
+    let versions = || Figure::metric("versions_most", FigureUnit::Number);
     if change.either_side_is("scheme", "last-writer-wins") {
         let (title, query) = movements(change.now, [40, 10], "");
         return Effects::of([
@@ -160,8 +160,8 @@ fn scheme_picture(_: &Values) -> Picture {
         |values: &Values| {
             let (title, apart) = movements(values, [40, 10], "");
             let together = clerk_writes(values, 2, "sync.A");
-            let versions = Figure::metric("versions_most", Unit::Number);
-            let bytes = Figure::metric("sync_bytes", Unit::Count("byte", "bytes"));
+            let versions = Figure::metric("versions_most", FigureUnit::Number);
+            let bytes = Figure::metric("sync_bytes", FigureUnit::Count("byte", "bytes"));
             vec![
                 Column::new("lost", "Lost by two warehouses", &apart, 1, lost()).with_failure_demo(
                     |lost| lost > 0.0,
@@ -195,7 +195,7 @@ fn resolve(change: &Change<'_>) -> Effects {
             effect("choose", counts(values, [20, 10]), lowest)
                 .better("Staff **see both versions** of a conflict, and can choose the right one.")
                 .worse("A rule decides each conflict, and it **can show the wrong stock**."),
-            effect("undecided", shipment, Figure::of(spread, ITEMS))
+            effect("undecided", shipment, Figure::from_trace_fn(spread, ITEMS))
                 .better(
                     "After a conflict, staff see **one stock figure** without having to decide.",
                 )
@@ -234,14 +234,14 @@ fn resolve_picture(_: &Values) -> Picture {
         let moved =
             |items| movements(values, items, if is_asked { "sync.A merge.A sync.A" } else { "" });
         let wrong = |id, label, (title, query): (String, String)| {
-            let figure = Figure::metric("stock_off", Unit::Count("item off", "items off"));
+            let figure = Figure::metric("stock_off", FigureUnit::Count("item off", "items off"));
             Column::new(id, label, query, 1, figure).with_failure_demo(
                 |off| off > 0.0,
                 title,
                 tell_stock,
             )
         };
-        let decisions = Figure::facts("merges-versions", Unit::Number);
+        let decisions = Figure::facts("merges-versions", FigureUnit::Number);
         vec![
             wrong("shipment", "A ships 40, B receives 10", moved([40, 10])),
             wrong("delivery", "A ships 10, B receives 40", moved([10, 40])),
@@ -255,19 +255,19 @@ fn resolve_picture(_: &Values) -> Picture {
 }
 
 fn warehouses(change: &Change<'_>) -> Effects {
-    let [before, now] = change.amounts("warehouses");
+    let [before, now] = change.numeric_values("warehouses");
     let down = before.min(now) as u16;
     let title = format!("A delivery spreads, and then {down} warehouses crash.");
     let stock = Figure::metric("stock_most", ITEMS).more_is_better();
     let online = Effect::new("online", title, crashes(change.now, down), stock, |run| {
-        let (mark, text) = match run.value() {
+        let (mark, text) = match run.figure_value() {
             Some(_) => ("online", "A warehouse is still up and shows the stock."),
             None => ("offline", "Every warehouse is down, so staff cannot see the stock."),
         };
         Outcome::new(run.end(), mark, text)
     });
     let title = "Warehouse A receives 20 items and syncs.";
-    let sent = Figure::metric("sync_messages", Unit::Count("message", "messages"));
+    let sent = Figure::metric("sync_messages", FigureUnit::Count("message", "messages"));
     let messages = Effect::new("messages", title, crashes(change.now, 0), sent, |run| {
         Outcome::new(run.end(), run.text(), format!("The sync takes {}.", run.text()))
     });
@@ -294,10 +294,10 @@ fn warehouses_picture(_: &Values) -> Picture {
     let columns = |values: &Values| {
         let series = (1..=values.count("warehouses") as u16).map(|count| crashes(values, count));
         let [stock, sent] =
-            ["stock_most", "sync_messages"].map(|it| Figure::metric(it, Unit::Number));
+            ["stock_most", "sync_messages"].map(|it| Figure::metric(it, FigureUnit::Number));
         vec![
             Column::new("online", "Crashed warehouses that the record survives", "", 1, stock)
-                .leading_passes(series.collect(), |_| true),
+                .passing_streak(series.collect(), |_| true),
             Column::new("messages", "Messages to sync a delivery", crashes(values, 0), 1, sent),
         ]
     };
@@ -306,7 +306,7 @@ fn warehouses_picture(_: &Values) -> Picture {
 
 fn tell_left(run: &Played<'_>) -> Outcome {
     let left = run.metric("stock_due").unwrap_or(0.0);
-    let (mark, text) = match run.first("rejects") {
+    let (mark, text) = match run.first_event_with_fact("rejects") {
         Some(_) => ("rejected", "The shipment is rejected, because the stock is too low.".into()),
         None if left < 0.0 => {
             ("oversold", format!("They oversell by {}.", ITEMS.text(Some(-left))))
@@ -342,11 +342,11 @@ fn opening_picture(_: &Values) -> Picture {
     let columns = |values: &Values| {
         let query = conflict(values, "ship.A.300 ship.B.300");
         let (shipped, title) =
-            (Figure::metric("movements", Unit::Number), "A and B each ship 300.");
+            (Figure::metric("movements", FigureUnit::Number), "A and B each ship 300.");
         let label = "Runs with a stock below zero";
         vec![
             Column::new("shipped", "Shipments accepted", &query, 1, shipped),
-            Column::new("oversold", label, query, 1, Figure::broken("not_oversold"))
+            Column::new("oversold", label, query, 1, Figure::guarantee_broken("not_oversold"))
                 .with_failure_demo(|broken| broken > 0.0, title, tell_left),
         ]
     };
@@ -378,7 +378,8 @@ fn clerks(change: &Change<'_>) -> Effects {
 fn clerks_picture(_: &Values) -> Picture {
     let columns = |values: &Values| {
         let query = clerk_writes(values, values.count("clerks"), "read.A");
-        let [all, lost] = ["movements", "writes_lost"].map(|it| Figure::metric(it, Unit::Number));
+        let [all, lost] =
+            ["movements", "writes_lost"].map(|it| Figure::metric(it, FigureUnit::Number));
         vec![
             Column::new("writes", "Writes confirmed", &query, 1, all),
             Column::new("lost", "Writes lost", query, 1, lost).with_failure_demo(

@@ -98,11 +98,11 @@ pub(crate) fn theory(lesson: &VersionVectors) -> Vec<TheoreticalMean> {
     if !settles {
         return Vec::new();
     }
-    let (mean, source) = match lesson.scheme {
+    let (mean, derivation) = match lesson.scheme {
         Scheme::LastWriterWins => (12.0, text::TIMESTAMP_SIZE_SOURCE),
         Scheme::VersionVector | Scheme::Dotted => {
             (12.0 * f64::from(lesson.warehouses), text::VECTOR_SIZE_SOURCE)
         }
     };
-    vec![TheoreticalMean { metric: "vector_bytes", mean, source }]
+    vec![TheoreticalMean { metric: "vector_bytes", mean, derivation }]
 }

@@ -11,7 +11,7 @@ use lesson::kit::tables::{
 use pieces::{ModelChecks, model_checks};
 
 const LOSS_AND_DUPLICATE: Bounds =
-    Bounds { drops: 1, duplicates: 1, ..Bounds::NO_FAULTS_OR_TIMERS };
+    Bounds { max_drops: 1, max_duplicates: 1, ..Bounds::NO_FAULTS_OR_TIMERS };
 
 const CONFLICT: &[&str] = &["receive.A.20", "ship.B.40", "receive.A.10", "sync.A", "sync.B"];
 const THREE_WAREHOUSES: &[&str] = &["receive.A.20", "ship.B.40", "sync.A", "ship.C.25", "sync.C"];

@@ -35,14 +35,14 @@ impl ReusedDots {
     }
 
     pub(crate) fn record_write(&mut self, write: &StoredWrite, read: &[Dot]) -> Anomalies {
-        let who = write.dot.who;
-        let earlier = self.lineage.pasts.keys().filter(|id| id.who == who).count();
-        let id = Dot { who, count: earlier as u64 + 1 };
+        let participant = write.dot.participant;
+        let earlier = self.lineage.pasts.keys().filter(|id| id.participant == participant).count();
+        let id = Dot { participant, sequence_number: earlier as u64 + 1 };
         self.lineage.add_write(id, &self.ids_at(write.op.node, read));
         self.dots.insert(id, write.dot);
         let mut candidates = vec![id];
-        candidates.extend(self.ids_at(who, &write.held.dots));
-        self.observe(who, &[id], &candidates, &write.held.dots)
+        candidates.extend(self.ids_at(participant, &write.held.dots));
+        self.observe(participant, &[id], &candidates, &write.held.dots)
     }
 
     pub(crate) fn record_sync(&mut self, who: NodeId, sync: &Comparison) -> Anomalies {
@@ -79,7 +79,7 @@ impl ReusedDots {
     /// Whether both writes have one dot, and `new` has a larger entry of another warehouse.
     fn beats_namesake(&self, new: Dot, old: Dot) -> bool {
         let news = self.lineage.past_of(&[new]).without(&self.lineage.past_of(&[old]));
-        self.dot(new) == self.dot(old) && news.iter().any(|id| id.who != new.who)
+        self.dot(new) == self.dot(old) && news.iter().any(|id| id.participant != new.participant)
     }
 
     /// Returns the ids of the writes that `node` knows by these dots.

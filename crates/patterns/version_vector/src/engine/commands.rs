@@ -15,7 +15,8 @@ const fn items(suggested: i64) -> ArgSpec {
 }
 
 const WAREHOUSE_ARG: ArgSpec = ArgSpec { label: text::WAREHOUSE, kind: ArgKind::Node("warehouse") };
-const VERSION: ArgSpec = ArgSpec { label: text::VERSION, kind: ArgKind::Row(text::VERSION, "A.2") };
+const VERSION: ArgSpec =
+    ArgSpec { label: text::VERSION, kind: ArgKind::CardRowName(text::VERSION, "A.2") };
 
 /// Returns the command argument for the result of a stock count. The command's form offers
 /// `suggested` as the default.

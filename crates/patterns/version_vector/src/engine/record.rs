@@ -17,7 +17,7 @@ use super::vectors::{self, Compare, Pruning, Sibling};
 use super::version::{Value, Vector, Version, dotted};
 use crate::Scheme;
 use sim::sorted::sort_by_key;
-use sim::{Dot, LocalTime, NodeId, OrderedClock, SortedMap, VectorClock};
+use sim::{Dot, LexicographicClock, LocalTime, NodeId, SortedMap, VectorClock};
 use std::fmt;
 
 /// A version with a timestamp from the clock of the warehouse that coordinated the write.
@@ -154,7 +154,7 @@ impl Record {
     /// stored version (see `is_later`).
     pub(crate) fn write(&mut self, write: Write) {
         let Write { version, context, at } = write;
-        let Dot { who, count } = version.dot;
+        let Dot { participant, sequence_number } = version.dot;
         let context = context.unwrap_or_default();
         match &mut self.kind {
             Kind::Newest(newest) => {
@@ -165,14 +165,14 @@ impl Record {
             }
             Kind::Vectors(siblings) => vectors::write(siblings, version, &context),
             Kind::Dotted(set) => {
-                let known = count - 1;
-                if set.join().get(who) < known {
+                let known = sequence_number - 1;
+                if set.join().get(participant) < known {
                     // The writing warehouse's own entry was pruned. Restore it from the warehouse's
                     // write count, so that `update_at` gives the new version the right dot.
-                    let own: VectorClock = [(who, known)].into_iter().collect();
+                    let own: VectorClock = [(participant, known)].into_iter().collect();
                     *set = set.sync(&DvvSet::with_context_list(&own, Vec::new()));
                 }
-                *set = DvvSet::with_context(&context, version).update_at(set, who);
+                *set = DvvSet::with_context(&context, version).update_at(set, participant);
             }
         }
     }
@@ -258,7 +258,7 @@ impl Record {
     /// vector entry, and 8 per time in `ages`. Dots are left out, because `Version::bytes` counts
     /// them as the ids of stock changes.
     pub(crate) fn vector_bytes(&self) -> u64 {
-        let entries = |vector: &OrderedClock| 12 * vector.0.len() as u64;
+        let entries = |vector: &LexicographicClock| 12 * vector.0.len() as u64;
         let tags = match &self.kind {
             Kind::Newest(None) => 0,
             Kind::Newest(Some(_)) => 12,

@@ -31,7 +31,7 @@ impl VersionVectors {
         }
         if versions.len() > 1 && !self.is_enabled(Line::SameForAll) {
             let own: Vec<&Version> =
-                versions.iter().copied().filter(|version| version.dot.who == me).collect();
+                versions.iter().copied().filter(|version| version.dot.participant == me).collect();
             let first = priority(&own).or_else(|| priority(versions));
             return first.map(|version| version.value.clone());
         }
@@ -77,13 +77,20 @@ fn not_in(known: &SortedMap<Dot, i64>, other: &SortedMap<Dot, i64>) -> Vec<(Dot,
 
 /// Returns the newest version from the highest-priority warehouse: A over B over C.
 pub(crate) fn priority<'v>(versions: &[&'v Version]) -> Option<&'v Version> {
-    versions.iter().copied().min_by_key(|version| (version.dot.who, Reverse(version.dot.count)))
+    versions
+        .iter()
+        .copied()
+        .min_by_key(|version| (version.dot.participant, Reverse(version.dot.sequence_number)))
 }
 
 /// Returns the version with the highest stock. Ties are broken by priority.
 pub(crate) fn keep_highest<'v>(versions: &[&'v Version]) -> Option<&'v Version> {
     let rank = |version: &&Version| {
-        (Reverse(version.value.stock), version.dot.who, Reverse(version.dot.count))
+        (
+            Reverse(version.value.stock),
+            version.dot.participant,
+            Reverse(version.dot.sequence_number),
+        )
     };
     versions.iter().copied().min_by_key(rank)
 }

@@ -15,7 +15,7 @@
 
 use super::version::Version;
 use sim::sorted::sort_by_key;
-use sim::{Dot, LocalTime, NodeId, OrderedClock, SortedMap, Span, VectorClock};
+use sim::{Dot, LexicographicClock, LocalTime, NodeId, SortedMap, Span, VectorClock};
 use std::cmp::Ordering;
 
 /// The causal relation of one version vector to another.
@@ -98,7 +98,7 @@ pub(crate) fn prune<K: Ord + Copy>(
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Sibling {
     /// The version's causal history, including the version itself.
-    pub(crate) vector: OrderedClock,
+    pub(crate) vector: LexicographicClock,
     /// The version.
     pub(crate) version: Version,
 }
@@ -129,11 +129,11 @@ pub(crate) fn join(siblings: &[Sibling]) -> VectorClock {
 /// `context` is the vector that the writer had read. The new vector is `context` with one entry set
 /// from `version.dot`. For example, `[1, 2, 0]` and warehouse A's third write give `[3, 2, 0]`.
 pub(crate) fn write(siblings: &mut Vec<Sibling>, version: Version, context: &VectorClock) {
-    let Dot { who, count } = version.dot;
+    let Dot { participant, sequence_number } = version.dot;
     let mut vector = context.clone();
-    vector.set(who, count);
+    vector.set(participant, sequence_number);
     siblings.retain(|sibling| !vector.covers(&sibling.vector.0));
-    insert_sorted(siblings, Sibling { vector: OrderedClock(vector), version });
+    insert_sorted(siblings, Sibling { vector: LexicographicClock(vector), version });
 }
 
 /// Returns the versions in `all` that have no descendant, in their original order. Of several
@@ -174,7 +174,7 @@ pub(crate) fn prune_all(
     rule: Pruning,
 ) -> Vec<NodeId> {
     let one = |sibling: &mut Sibling| {
-        let own = sibling.version.dot.who;
+        let own = sibling.version.dot.participant;
         prune(&mut sibling.vector.0, ages, rule, |who| who == own)
     };
     siblings.iter_mut().flat_map(one).collect()

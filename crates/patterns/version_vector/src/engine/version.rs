@@ -13,7 +13,7 @@ use lesson::kit::names;
 pub(crate) use lesson::kit::words::english_list;
 use lesson::kit::words::pluralize;
 use sim::vector::{format_counters_short, row};
-use sim::{Dot, NodeId, OrderedClock, SortedMap, VectorClock};
+use sim::{Dot, LexicographicClock, NodeId, SortedMap, VectorClock};
 use std::fmt;
 
 /// The stock of the item, and the movements that produced it.
@@ -77,13 +77,13 @@ pub struct Vector {
     /// Number of warehouses.
     pub(crate) warehouses: u16,
     /// The nonzero entries.
-    pub(crate) counts: OrderedClock,
+    pub(crate) counts: LexicographicClock,
 }
 
 impl Vector {
     /// Creates a vector from `counts` for the given number of warehouses.
     pub(crate) fn new(warehouses: u16, counts: VectorClock) -> Vector {
-        Vector { warehouses, counts: OrderedClock(counts) }
+        Vector { warehouses, counts: LexicographicClock(counts) }
     }
 
     /// Returns the entries in warehouse order.
@@ -122,15 +122,16 @@ pub(crate) fn warehouse(id: NodeId) -> String {
 
 /// Formats a dot. For example, "A.2" is the second write that Warehouse A coordinated.
 pub(crate) fn dotted(dot: Dot) -> String {
-    format!("{}.{}", letter(dot.who), dot.count)
+    format!("{}.{}", letter(dot.participant), dot.sequence_number)
 }
 
 /// Parses a dot in the format of [`dotted`].
 pub(crate) fn parse_dot(text: &str) -> Option<Dot> {
-    let (letter, count) = text.split_once('.')?;
+    let (letter, sequence_number) = text.split_once('.')?;
     let [letter @ b'A'..=b'Z'] = letter.as_bytes() else { return None };
-    let count = count.parse().ok().filter(|count| *count > 0)?;
-    Some(Dot { who: NodeId(u16::from(letter - b'A')), count })
+    let sequence_number =
+        sequence_number.parse().ok().filter(|sequence_number| *sequence_number > 0)?;
+    Some(Dot { participant: NodeId(u16::from(letter - b'A')), sequence_number })
 }
 
 /// Lists dots, such as "A.1, A.2 and B.1".

@@ -163,7 +163,7 @@ impl VersionVectors {
         // the write counter after a crash.
         io.line(Line::NumberOnce);
         warehouse.counted += 1;
-        let dot = Dot { who: io.me(), count: warehouse.counted };
+        let dot = Dot { participant: io.me(), sequence_number: warehouse.counted };
         let value = match kind {
             WriteKind::Movement(delta) | WriteKind::Counted(delta) => base.moved(dot, delta),
             WriteKind::Merged | WriteKind::Picked(_) => base,
@@ -180,7 +180,7 @@ impl VersionVectors {
         warehouse.record.write(Write { version, context, at: io.now() });
         warehouse.changes += 1;
         io.line(Line::KeepEntries);
-        let pruned = self.prune_vectors(warehouse, Some(dot.who), io);
+        let pruned = self.prune_vectors(warehouse, Some(dot.participant), io);
         let held = self.summary_with_highlight(warehouse, io);
         let gone = before.into_iter().filter(|old| !held.dots.contains(old)).collect();
         let tag = warehouse.record.tag(dot).filter(|_| held.dots.contains(&dot));

@@ -35,7 +35,7 @@ impl Pile {
     pub(crate) fn item(&self, items: i64, existing: i64) -> Item {
         let in_crates = |items: i64| (items as f64 / self.unit as f64).min(CAPACITY as f64);
         let (all, real) = (in_crates(items), in_crates(existing.clamp(0, items.max(0))));
-        let mut pile = Item::new("crates", Rect::around(self.corner, 0.0, 0.0)).backdrop();
+        let mut pile = Item::new("crates", Rect::around(self.corner, 0.0, 0.0)).into_backdrop();
         for index in (0_u32..).take_while(|index| f64::from(*index) < all) {
             let (column, row) = (f64::from(index % self.columns), f64::from(index / self.columns));
             let foot = self.corner.offset(column * self.pitch, -row * self.pitch);
@@ -48,11 +48,11 @@ impl Pile {
                 let outline = Shape::rect(frame(all), 2.0).tinted(Color::Bad);
                 let outline = outline.stroke(Color::Bad, 1.3).dash(Dash::Dashed);
                 let missing = Item::new(format!("missing-{index}"), frame(all));
-                pile = pile.child(missing.shape(outline).backdrop());
+                pile = pile.child(missing.shape(outline).into_backdrop());
             }
             if real > f64::from(index) {
                 let item = Item::new(format!("crate-{index}"), frame(real));
-                pile = pile.child(item.shapes(crate_shapes(frame(real))).backdrop());
+                pile = pile.child(item.shapes(crate_shapes(frame(real))).into_backdrop());
             }
         }
         pile
@@ -64,7 +64,7 @@ pub(super) fn crate_shapes(frame: Rect) -> [Shape; 2] {
     let tape = frame.sub_rect(frame.width / 2.0 - 1.1, 0.0, 2.2, frame.height * 0.4);
     [
         Shape::rect(frame, 2.0).fill(Color::WOOD).stroke(Color::Ink, 1.1),
-        Shape::rect(tape, 0.0).solid(Color::Ink),
+        Shape::rect(tape, 0.0).fill_without_stroke(Color::Ink),
     ]
 }
 

@@ -19,7 +19,7 @@ use crate::engine::resolve::merge_movements;
 use crate::engine::vectors::CausalOrder;
 use crate::engine::version::{Vector, Version, letter, number};
 use lesson::draw::Color;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use sim::{Dot, NodeId};
 
 pub(super) enum Finding {
@@ -80,7 +80,7 @@ impl Relation {
 pub(super) fn latest(ctx: &SceneContext<'_>) -> (NodeId, Finding) {
     let Some((id, note)) = ctx.latest() else { return (NodeId(0), Finding::StockVsTruth) };
     // The story may also name a clerk, which has no record.
-    let warehouses = || ctx.shot.named().filter(|it| it.0 < ctx.lesson.warehouses);
+    let warehouses = || ctx.shot.mentioned_nodes().filter(|it| it.0 < ctx.lesson.warehouses);
     let named = warehouses().find(|it| *it == id).or_else(|| warehouses().next());
     let (story_names_another, id) = (named.is_some_and(|it| it != id), named.unwrap_or(id));
     let stock = ctx.stock(id);
@@ -125,8 +125,12 @@ fn compared(ctx: &SceneContext<'_>, note: &Note) -> Option<VectorComparison> {
                 }
                 (CompareBy::Sum, _) => ((Relation::Equal, Color::Warn), "sees equal sums"),
                 (_, CausalOrder::After) => NEWER,
-                (_, CausalOrder::Before) => ((Relation::Older, Color::Soft), "keeps its own"),
-                (_, CausalOrder::Same) => ((Relation::Equal, Color::Soft), "sees no difference"),
+                (_, CausalOrder::Before) => {
+                    ((Relation::Older, Color::SecondaryText), "keeps its own")
+                }
+                (_, CausalOrder::Same) => {
+                    ((Relation::Equal, Color::SecondaryText), "sees no difference")
+                }
                 (_, CausalOrder::Concurrent) => return None,
             };
             ([("sent", received), ("own", local)], outcome)
@@ -166,7 +170,7 @@ fn conflict(ctx: &SceneContext<'_>, id: NodeId) -> Conflict {
             reason = if ctx.shot.has_cue(cue::CHANGES) || ctx.shot.has_cue(cue::NO_ACKS) {
                 // These cues mark later parts of a chapter, where the story has already compared
                 // the entries, so a short reason is enough.
-                vec![("neither is newer".to_string(), Color::Soft)]
+                vec![("neither is newer".to_string(), Color::SecondaryText)]
             } else {
                 vec![describe_entry(a, ahead, '>', ","), describe_entry(b, behind, '<', "")]
             };
@@ -174,7 +178,8 @@ fn conflict(ctx: &SceneContext<'_>, id: NodeId) -> Conflict {
         }
     }
     if reason.is_empty() {
-        reason.push((format!("{} siblings at {}", siblings.len(), letter(id)), Color::Soft));
+        reason
+            .push((format!("{} siblings at {}", siblings.len(), letter(id)), Color::SecondaryText));
     }
     let rule = match lesson.resolve {
         _ if !lesson.is_enabled(Line::MovementsOnce) => "the stocks are added up".to_string(),
@@ -183,7 +188,7 @@ fn conflict(ctx: &SceneContext<'_>, id: NodeId) -> Conflict {
             format!("start + changes known at {}", letter(id))
         }
         Resolve::MergeMovements => "start + changes on every branch".to_string(),
-        Resolve::Priority => format!("Warehouse {} has priority", letter(siblings[0].who)),
+        Resolve::Priority => format!("Warehouse {} has priority", letter(siblings[0].participant)),
         Resolve::KeepHighest => "the highest stock wins".to_string(),
         Resolve::KeepSiblings => "a person has to decide".to_string(),
     };
@@ -205,7 +210,7 @@ pub(super) fn calculation(ctx: &SceneContext<'_>, id: NodeId, max_width: f64) ->
     let stocks = |operator: &str| -> TextSpans {
         let piece = |(at, it): (usize, &&Version)| {
             let operator = if at == 0 { "" } else { operator };
-            (format!("{operator}{}", number(it.value.stock)), color(it.dot.who))
+            (format!("{operator}{}", number(it.value.stock)), color(it.dot.participant))
         };
         versions.iter().enumerate().map(piece).collect()
     };
@@ -213,12 +218,13 @@ pub(super) fn calculation(ctx: &SceneContext<'_>, id: NodeId, max_width: f64) ->
         vec![[stocks("+ "), vec![result]].concat()]
     } else if lesson.is_enabled(Line::SameForAll) && lesson.resolve == Resolve::MergeMovements {
         let movements = merge_movements(lesson.opening, &versions).movements;
-        let each = movements.iter().map(|(dot, delta)| term(*delta, dot.who)).collect();
+        let each = movements.iter().map(|(dot, delta)| term(*delta, dot.participant)).collect();
         let total = |who: NodeId| {
-            let own = movements.iter().filter(|(dot, _)| dot.who == who).map(|(_, delta)| *delta);
+            let own =
+                movements.iter().filter(|(dot, _)| dot.participant == who).map(|(_, delta)| *delta);
             own.reduce(i64::saturating_add).map(|delta| term(delta, who))
         };
-        let counted = vec![(format!("+ {} movements", movements.len()), Color::Soft)];
+        let counted = vec![(format!("+ {} movements", movements.len()), Color::SecondaryText)];
         let opening = (number(lesson.opening), Color::Ink);
         let framed =
             |terms: TextSpans| [vec![opening.clone()], terms, vec![result.clone()]].concat();
@@ -231,7 +237,7 @@ pub(super) fn calculation(ctx: &SceneContext<'_>, id: NodeId, max_width: f64) ->
     } else {
         vec![[stocks("or "), vec![(format!("gives {shown}"), stock.ink())]].concat()]
     };
-    forms.into_iter().find(|formula| width(formula, MIN_SIZE) <= max_width)
+    forms.into_iter().find(|formula| width(formula, MIN_FONT_SIZE) <= max_width)
 }
 
 /// If the stock recorded at warehouse `id` is wrong, returns a note that gives the true stock or

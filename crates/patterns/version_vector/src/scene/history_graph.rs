@@ -9,7 +9,7 @@ use super::color;
 use super::labels::{self, arrowhead, caption, cells};
 use super::versions::VersionCard;
 use crate::engine::record::Tag;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Color, Dash, Item, Point, Rect, Shape};
 use sim::sorted::sort_by_key;
 use sim::{Dot, NodeId};
@@ -95,7 +95,7 @@ impl Graph {
     /// continues a branch gets twice its parent's position, so that it outweighs a new branch.
     fn sideways_pull(&self, at: usize) -> f64 {
         let PlacedCard { card, parents, .. } = &self.placed[at];
-        match (parents.as_slice(), card.dot.map(|dot| dot.who)) {
+        match (parents.as_slice(), card.dot.map(|dot| dot.participant)) {
             ([parent], _) if self.placed[*parent].card.dot.is_some() => {
                 2.0 * self.placed[*parent].side
             }
@@ -131,7 +131,7 @@ fn levels(cards: &[VersionCard], siblings: &[Dot]) -> (Vec<Vec<usize>>, Vec<u32>
 impl VersionCard {
     /// Returns the color of the warehouse that coordinated its write.
     pub(super) fn color(&self) -> Color {
-        self.dot.map_or(Color::Soft, |dot| color(dot.who))
+        self.dot.map_or(Color::SecondaryText, |dot| color(dot.participant))
     }
 
     /// Draws the card in `frame`, with the vector entries in `filled` highlighted.
@@ -142,7 +142,7 @@ impl VersionCard {
         } else if self.is_held {
             (outline.stroke(self.color(), 2.0), Color::Ink)
         } else {
-            (outline.stroke(Color::Edge, 1.2), Color::Ink)
+            (outline.stroke(Color::ThinLine, 1.2), Color::Ink)
         };
         let item = Item::new(format!("version-{}", self.event), frame).shape(outline);
         let start = self.dot.is_none().then_some("at start");
@@ -158,7 +158,7 @@ impl VersionCard {
                 tag_area.and_then(|tag_area| cells(tag_area, vector, filled))
             }
             _ => tag_area.zip(label).and_then(|(tag_area, label)| {
-                let fits = text::width(&label, MIN_SIZE) <= tag_area.width;
+                let fits = text::width(&label, MIN_FONT_SIZE) <= tag_area.width;
                 fits.then(|| Item::of_text("tag", caption(tag_area.center(), &label)))
             }),
         };
@@ -192,5 +192,5 @@ pub(super) fn edge(key: String, (from, to): (Point, Point), bend: (f64, f64), in
     Item::new(key, Rect::around(from, 0.0, 0.0).union(Rect::around(to, 0.0, 0.0)))
         .shape(Shape::path(Point::new(x, y), path).stroke(ink, 2.0))
         .shape(arrowhead(to, 180.0, ink))
-        .backdrop()
+        .into_backdrop()
 }

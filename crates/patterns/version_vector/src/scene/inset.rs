@@ -56,7 +56,8 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     } else {
         "Latest versions of the record"
     };
-    let border = if ctx.stock(id).accuracy == Accuracy::Wrong { Color::Bad } else { Color::Edge };
+    let border =
+        if ctx.stock(id).accuracy == Accuracy::Wrong { Color::Bad } else { Color::ThinLine };
     let panel = Panel { ctx, id, frame: if is_large { DRAFT } else { frame }, graph, scale };
     let below = match &finding {
         Finding::Conflict(conflict) => panel.conflict(conflict),
@@ -144,7 +145,8 @@ impl Panel<'_> {
                     if is_right { (Anchor::Start, 9.0) } else { (Anchor::End, -7.0) };
                 let dx = if placed.parents.len() > 1 { -44.0 * self.scale } else { dx };
                 let dx = if self.graph.lanes > 2 || placed.side != 0.0 { dx.max(-7.0) } else { dx };
-                let change = Shape::label(top.offset(dx, -10.0), &card.change, 15.0).fit(44.0);
+                let change = Shape::centered_label(top.offset(dx, -10.0), &card.change, 15.0)
+                    .shrink_text_to_fit(44.0);
                 let change = change.anchor(anchor).fill(card.color());
                 cards.push(Item::of_text(format!("change-{event}"), change));
             }
@@ -191,17 +193,17 @@ impl Panel<'_> {
             let all_shipped = self.graph.tips().all(|it| it.card.is_shipment);
             let total = self.graph.held_branches;
             let (text, ink) = if total > branches {
-                (format!("{branches} of {total} branches"), Color::Soft)
+                (format!("{branches} of {total} branches"), Color::SecondaryText)
             } else if branches == 2 && all_shipped && self.ctx.true_stock < 0 {
                 ("sold on both branches".to_string(), Color::Warn)
             } else {
-                (format!("{branches} separate branches"), Color::Soft)
+                (format!("{branches} separate branches"), Color::SecondaryText)
             };
             labels.push(chip("branches", center, &text, ink, None));
         }
         let ends = [-1.0, 1.0].map(|side| self.middle(256.0).offset(side * 120.0, 0.0));
-        let divider = Shape::line(&ends).stroke(Color::Edge, 1.0);
-        labels.push(Item::new("rule", self.frame).shape(divider).backdrop());
+        let divider = Shape::line(&ends).stroke(Color::ThinLine, 1.0);
+        labels.push(Item::new("rule", self.frame).shape(divider).into_backdrop());
         labels
     }
 
@@ -218,7 +220,7 @@ impl Panel<'_> {
         let mut items = self.outcome_labels();
         if let Some([heading, text]) = inset_notes::introduction(self.ctx) {
             items.extend([
-                Item::of_text("heading", Shape::label(self.middle(180.0), heading, 15.0)),
+                Item::of_text("heading", Shape::centered_label(self.middle(180.0), heading, 15.0)),
                 Item::of_text("remark", caption(self.middle(206.0), &text)),
             ]);
         }
@@ -253,7 +255,7 @@ impl Panel<'_> {
             |y: f64| Rect::new(self.frame.x + 52.0, self.middle(y).y - 13.0, width, 26.0);
         let (upper, lower) = (row_frame(300.0), row_frame(358.0));
         let order = |id: NodeId| new.counts.0.get(id).cmp(&old.counts.0.get(id));
-        let mut grid = Item::new("comparison", self.frame).backdrop();
+        let mut grid = Item::new("comparison", self.frame).into_backdrop();
         grid = grid.shapes(letters(upper, new.warehouses));
         for (((label, vector), frame), wins) in
             compared.rows.iter().zip([upper, lower]).zip([Ordering::Greater, Ordering::Less])
@@ -267,11 +269,12 @@ impl Panel<'_> {
             let (sign, ink) = match order(id) {
                 Ordering::Greater => (">", color(id)),
                 Ordering::Less => ("<", color(id)),
-                Ordering::Equal => ("=", Color::Soft),
+                Ordering::Equal => ("=", Color::SecondaryText),
             };
             let x = upper.x + width / count * (f64::from(id.0) + 0.5);
-            grid =
-                grid.shape(Shape::label(Point::new(x, self.middle(329.0).y), sign, 17.0).fill(ink));
+            grid = grid.shape(
+                Shape::centered_label(Point::new(x, self.middle(329.0).y), sign, 17.0).fill(ink),
+            );
         }
         let beside = Point::new((upper.right() + self.frame.right()) / 2.0, self.middle(329.0).y);
         let sign = (*ink == Color::Answer && new.warehouses <= 3).then_some(Sign::Check);
@@ -333,7 +336,7 @@ impl Panel<'_> {
         };
         let mut items: Vec<Item> = self.graph.tips().filter(is_sibling).map(arrow).collect();
         items.extend(found);
-        let (stock, writers) = (ctx.stock(id), conflict.siblings.iter().map(|dot| dot.who));
+        let (stock, writers) = (ctx.stock(id), conflict.siblings.iter().map(|dot| dot.participant));
         let writers: Vec<NodeId> = writers.collect();
         let vector = tag_frame(join).and_then(|it| cells(it, &stock.record.context(), &writers));
         let card =

@@ -28,7 +28,7 @@ pub(super) fn changes(ctx: &SceneContext<'_>, id: NodeId) -> Option<String> {
         return None;
     }
     let versions = ctx.stock(id).record.versions();
-    let received = versions.iter().find(|it| it.dot.who != id)?;
+    let received = versions.iter().find(|it| it.dot.participant != id)?;
     let each: Vec<String> = received.value.movements.values().map(|delta| signed(*delta)).collect();
-    Some(format!("{} also sent its changes: {}", letter(received.dot.who), each.join(", ")))
+    Some(format!("{} also sent its changes: {}", letter(received.dot.participant), each.join(", ")))
 }

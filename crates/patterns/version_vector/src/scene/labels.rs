@@ -5,7 +5,7 @@
 
 use super::color;
 use crate::engine::version::{Vector, letter, number};
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape};
 use sim::NodeId;
 
@@ -17,7 +17,7 @@ pub(super) type TextSpans = Vec<(String, Color)>;
 pub(super) fn amount(mut value: i64, max_width: f64) -> String {
     let mut label = number(value);
     for suffix in ["k", "M", "B", "T", "P", "E"] {
-        if text::width(&label, MIN_SIZE) <= max_width || value.unsigned_abs() < 1_000 {
+        if text::width(&label, MIN_FONT_SIZE) <= max_width || value.unsigned_abs() < 1_000 {
             break;
         }
         value /= 1_000;
@@ -29,24 +29,24 @@ pub(super) fn amount(mut value: i64, max_width: f64) -> String {
 /// Draws the number of items in stock, or a question mark if `value` is `None`.
 pub(super) fn stock(center: Point, value: Option<i64>, size: f64, max_width: f64) -> Shape {
     let label = value.map_or("?".to_string(), |value| amount(value, max_width));
-    Shape::label(center, label, size).fit(max_width)
+    Shape::centered_label(center, label, size).shrink_text_to_fit(max_width)
 }
 
 /// Returns centered text in a muted color.
 pub(super) fn caption(center: Point, content: &str) -> Shape {
-    let text = Shape::text(center.offset(0.0, 5.0), content, MIN_SIZE);
-    text.anchor(Anchor::Middle).fill(Color::Soft)
+    let text = Shape::text(center.offset(0.0, 5.0), content, MIN_FONT_SIZE);
+    text.anchor(Anchor::Middle).fill(Color::SecondaryText)
 }
 
 /// Returns a vector with one cell for each warehouse, or `None` if its numbers do not fit. The
 /// cells of the warehouses in `filled` are highlighted.
 pub(super) fn cells(frame: Rect, vector: &Vector, filled: &[NodeId]) -> Option<Item> {
     let pitch = frame.width / f64::from(vector.warehouses.max(1));
-    let size = (frame.height * 0.62).max(MIN_SIZE);
+    let size = (frame.height * 0.62).max(MIN_FONT_SIZE);
     let mut item = Item::new("vector", frame);
     for (id, count) in (0..).map(NodeId).zip(vector.entries()) {
         let label = count.to_string();
-        if text::width(&label, MIN_SIZE).max(11.0) + 2.0 > pitch {
+        if text::width(&label, MIN_FONT_SIZE).max(11.0) + 2.0 > pitch {
             return None;
         }
         let cell = frame.sub_rect(pitch * f64::from(id.0) + 1.0, 0.0, pitch - 2.0, frame.height);
@@ -55,7 +55,9 @@ pub(super) fn cells(frame: Rect, vector: &Vector, filled: &[NodeId]) -> Option<I
             if filled.contains(&id) { (own, Color::TextOnFill) } else { (own.tint(), own) };
         item = item.shapes([
             Shape::rect(cell, 5.0).fill(fill).stroke(own, 1.1),
-            Shape::label(cell.center(), label, size).fit(pitch - 2.0).fill(ink),
+            Shape::centered_label(cell.center(), label, size)
+                .shrink_text_to_fit(pitch - 2.0)
+                .fill(ink),
         ]);
     }
     Some(item)
@@ -66,7 +68,7 @@ pub(super) fn letters(frame: Rect, warehouses: u16) -> impl Iterator<Item = Shap
     let pitch = frame.width / f64::from(warehouses);
     (0..warehouses).map(NodeId).map(move |id| {
         let center = frame.at(pitch * (f64::from(id.0) + 0.5), -10.0);
-        Shape::label(center, letter(id), MIN_SIZE).fill(color(id))
+        Shape::centered_label(center, letter(id), MIN_FONT_SIZE).fill(color(id))
     })
 }
 
@@ -76,16 +78,17 @@ pub(super) fn width(spans: &TextSpans, size: f64) -> f64 {
 }
 
 /// Returns a centered line of text on a panel-colored background, shrunk to fit in `max_width`, but
-/// not below `MIN_SIZE`.
+/// not below `MIN_FONT_SIZE`.
 pub(super) fn line(key: &str, center: Point, spans: &TextSpans, size: f64, max_width: f64) -> Item {
-    let size = size.min(size * max_width / width(spans, size).max(1.0)).max(MIN_SIZE);
+    let size = size.min(size * max_width / width(spans, size).max(1.0)).max(MIN_FONT_SIZE);
     let frame = Rect::around(center, width(spans, size).max(0.0), size + 2.0);
-    let mut item = Item::new(key, frame).shape(Shape::rect(frame, 4.0).solid(Color::Panel));
+    let mut item =
+        Item::new(key, frame).shape(Shape::rect(frame, 4.0).fill_without_stroke(Color::Panel));
     let mut left = frame.x;
     for (span, color) in spans {
         let width = text::width(span, size);
         let center = Point::new(left + width / 2.0, center.y);
-        item = item.shape(Shape::label(center, span, size).fill(*color));
+        item = item.shape(Shape::centered_label(center, span, size).fill(*color));
         left += width + 0.3 * size;
     }
     item
@@ -94,5 +97,5 @@ pub(super) fn line(key: &str, center: Point, spans: &TextSpans, size: f64, max_w
 /// Returns an arrowhead whose tip is at `tip`, rotated clockwise by `degrees`. At 0 degrees it
 /// points up.
 pub(super) fn arrowhead(tip: Point, degrees: f64, color: Color) -> Shape {
-    Shape::path(tip, "M0 0l5 9h-10z").solid(color).rotated(degrees)
+    Shape::path(tip, "M0 0l5 9h-10z").fill_without_stroke(color).rotated(degrees)
 }

@@ -40,7 +40,7 @@ pub(super) fn capsule_content(
                 None => CapsuleContent::new(label, short),
             }
         }
-        Message::Have { .. } => CapsuleContent::default().colored(Color::Soft),
+        Message::Have { .. } => CapsuleContent::default().colored(Color::SecondaryText),
         Message::Look { .. } | Message::Booked { .. } => CapsuleContent::new(name, name),
         Message::Stock { versions, value, context, .. } => {
             let short = stock(value.as_ref(), versions.len());
@@ -61,7 +61,7 @@ pub(super) fn capsule_content(
 fn with_vector(content: CapsuleContent, vector: &Vector) -> CapsuleContent {
     let entries = (0..).map(NodeId).zip(vector.entries());
     CapsuleContent {
-        cells: entries.map(|(id, count)| (count.to_string(), color(id))).collect(),
+        trailing_cells: entries.map(|(id, count)| (count.to_string(), color(id))).collect(),
         ..content
     }
 }

@@ -122,7 +122,7 @@ pub(super) fn draw(
     scene.items.extend(people::items(&ctx));
     scene.add(if room == Room::Narrow { narrow_inset::strip(&ctx) } else { inset::inset(&ctx) });
     scene.summary = ctx.summary();
-    scene.verdict = Some(ctx.verdict());
+    scene.verdict_line = Some(ctx.verdict());
     Some(scene)
 }
 

@@ -7,7 +7,7 @@ use super::history_graph::{Graph, PlacedCard, with_stock};
 use super::labels::{self, TextSpans, amount, arrowhead};
 use super::{Accuracy, INSET, SceneContext, cue, inset_notes, versions};
 use crate::engine::version::letter;
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape, Track};
 use sim::NodeId;
 
@@ -19,11 +19,11 @@ pub(super) fn strip(ctx: &SceneContext<'_>) -> Item {
     let max_width = frame.width - 12.0;
     let (border, width) = match ctx.stock(id).accuracy {
         Accuracy::Wrong => (Color::Bad, 2.0),
-        _ => (Color::Edge, 1.0),
+        _ => (Color::ThinLine, 1.0),
     };
     let strip = Item::new(INSET, frame).shape(Shape::rect(frame, 12.0).stroke(border, width));
     let line = |(key, y, spans): (&str, f64, TextSpans)| {
-        let fits = labels::width(&spans, MIN_SIZE) <= max_width;
+        let fits = labels::width(&spans, MIN_FONT_SIZE) <= max_width;
         fits.then(|| labels::line(key, frame.at(frame.width / 2.0, y), &spans, 14.0, max_width))
     };
     let [first, second] = lines(ctx, id, &finding, max_width);
@@ -48,9 +48,9 @@ fn lines(ctx: &SceneContext<'_>, id: NodeId, finding: &Finding, max_width: f64) 
             let result = match error.or_else(|| finding::calculation(ctx, id, max_width)) {
                 Some(spans) => spans,
                 None if ctx.shot.has_cue(cue::UNRESOLVED) => {
-                    vec![span("both are kept as siblings", Color::Soft)]
+                    vec![span("both are kept as siblings", Color::SecondaryText)]
                 }
-                None => vec![span(&conflict.rule, Color::Soft)],
+                None => vec![span(&conflict.rule, Color::SecondaryText)],
             };
             match inset_notes::changes(ctx, id) {
                 Some(changes) => [vec![(changes, Color::Ink)], result],
@@ -68,18 +68,20 @@ fn lines(ctx: &SceneContext<'_>, id: NodeId, finding: &Finding, max_width: f64) 
             let word = relation.word();
             let preposition = if *relation == Relation::Equal { "to" } else { "than" };
             let mut spans = vec![(format!("{new} is {word} {preposition} {old}"), *ink)];
-            if labels::width(&spans, MIN_SIZE) > max_width {
+            if labels::width(&spans, MIN_FONT_SIZE) > max_width {
                 spans = vec![(format!("The vector is {word}"), *ink)];
             }
-            [spans, vec![(format!("Warehouse {name} {reason}"), Color::Soft)]]
+            [spans, vec![(format!("Warehouse {name} {reason}"), Color::SecondaryText)]]
         }
         Finding::StockVsTruth if ctx.layout.inset.height < HISTORY_HEIGHT => [
             balance[..1].to_vec(),
             vec![(format!("True stock: {}", amount(ctx.true_stock, 48.0)), Color::Ink)],
         ],
         Finding::StockVsTruth => match inset_notes::introduction(ctx) {
-            Some([heading, spans]) => [vec![(heading, Color::Ink)], vec![(spans, Color::Soft)]],
-            None => [vec![span("History of the record", Color::Soft)], balance],
+            Some([heading, spans]) => {
+                [vec![(heading, Color::Ink)], vec![(spans, Color::SecondaryText)]]
+            }
+            None => [vec![span("History of the record", Color::SecondaryText)], balance],
         },
     }
 }
@@ -101,13 +103,13 @@ fn history(ctx: &SceneContext<'_>, id: NodeId, finding: &Finding) -> Vec<Item> {
             let key = format!("edge-{}-{}", parent.card.event, it.event);
             edges.push(edge(key, card(parent), frame, it.color()));
         }
-        if placed.parents.len() == 1 && text::width(&it.change, MIN_SIZE) <= 36.0 {
+        if placed.parents.len() == 1 && text::width(&it.change, MIN_FONT_SIZE) <= 36.0 {
             let at = frame.at(-5.0, if placed.side > 0.0 { 23.0 } else { 1.0 });
-            let change = Shape::label(at, &it.change, MIN_SIZE).anchor(Anchor::End);
+            let change = Shape::centered_label(at, &it.change, MIN_FONT_SIZE).anchor(Anchor::End);
             cards.push(Item::of_text(format!("change-{}", it.event), change.fill(it.color())));
         }
         if it.is_overwritten && placed.row + 1 == graph.rows && graph.rows < 4 {
-            let outcome = Shape::label(frame.at(56.0, 12.0), "overwritten", MIN_SIZE);
+            let outcome = Shape::centered_label(frame.at(56.0, 12.0), "overwritten", MIN_FONT_SIZE);
             let outcome = outcome.anchor(Anchor::Start).fill(Color::Bad);
             cards.push(Item::of_text(format!("fate-{}", it.event), outcome));
         }

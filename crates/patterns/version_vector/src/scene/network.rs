@@ -23,7 +23,7 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
             let (key, track) = (format!("track-{}-{}", from.0, to.0), ctx.layout.track(from, to));
             let mut ends = flights.iter().map(|(_, sent)| (sent.from, sent.to));
             if shot.is_cut(from, to) {
-                scene.add_cut(&key, &track);
+                scene.add_cut_link(&key, &track);
             } else if nodes <= SPARSE_MAX || ends.any(|it| it == (from, to) || it == (to, from)) {
                 scene.add(track.dotted_item(key));
             }
@@ -46,7 +46,7 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
         let mut content = capsule_content(ctx, sent.from, sent.message);
         // With its vector, a message that a partition has stopped would lie across the crack.
         if flight.progress == DeliveryProgress::Lost && scene.item("crack").is_some() {
-            content.cells.clear();
+            content.trailing_cells.clear();
         }
         scene.send(*flight, track, content);
         if flight.progress == DeliveryProgress::Arrived
@@ -98,7 +98,7 @@ fn partition(ctx: &SceneContext<'_>) -> Vec<Item> {
     let clearance = if layout.room == Room::Presenting { 96.0 } else { 0.0 };
     corners.push(Point::new(x, layout.stage.bottom() - clearance));
     let crack = Shape::line(&zigzag(&corners)).stroke(Color::Bad, 2.5);
-    items.push(Item::new("crack", layout.stage).shape(crack).backdrop());
+    items.push(Item::new("crack", layout.stage).shape(crack).into_backdrop());
     items
 }
 

@@ -8,7 +8,7 @@ use super::{Accuracy, SceneContext, color, cue};
 use crate::engine::message::{Note, ShownStock, WriteKind};
 use crate::engine::version::{letter, signed};
 use crate::engine::warehouse::Node;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::things::{self, Mood, Outfit, Tail};
 use lesson::draw::{Anchor, Color, Item, Point, Rect, Room, Shape};
 use sim::{NodeId, Status};
@@ -36,8 +36,9 @@ fn has_oversold(ctx: &SceneContext<'_>, id: NodeId) -> bool {
 /// truck waits there otherwise, so that the learner can click it.
 fn truck(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let (road, stock, own) = (ctx.layout.road(id)?, ctx.stock(id), color(id));
-    let empty = ctx.shot.has_cue(lesson::live::CUE).then_some((0, 0));
-    let (delta, write) = stock.movement().zip(stock.write.map(|it| it.dot.count)).or(empty)?;
+    let empty = ctx.shot.has_cue(lesson::live::LIVE_SCENE_CUE).then_some((0, 0));
+    let (delta, write) =
+        stock.movement().zip(stock.write.map(|it| it.dot.sequence_number)).or(empty)?;
     let crates = delta.unsigned_abs().div_ceil(ctx.items_per_crate.unsigned_abs());
     let columns = if crates <= 4 { 4 } else { 8 };
     let pitch = 76.0 / f64::from(columns);
@@ -57,7 +58,7 @@ fn truck(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let height = if id.0 < 2 { 78.0 } else { 70.0 };
     let frame = Rect::new(road.x - 56.0, road.y - height, 112.0, height + 3.0);
     let truck = Item::new(format!("truck-{}-{write}", letter(id)), frame).shapes([
-        part("M-56 2h112").stroke(Color::Edge, 2.0),
+        part("M-56 2h112").stroke(Color::ThinLine, 2.0),
         part("M-54-14h108v6h-108z").fill(Color::METAL),
         part("M24-14v-32h17l13 17v15z").fill(own.tint()),
         part("M30-40h9l8 11h-17z").fill(Color::Panel),
@@ -66,14 +67,18 @@ fn truck(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
         part("M-34-7h.1M36-7h.1").stroke(Color::Ink, 5.0),
     ]);
     if delta == 0 {
-        return Some(truck.part_of(id));
+        return Some(truck.with_click_node(id));
     }
     let truck = truck.shapes([
         Shape::line(&[from, from.toward(tip, 0.8)]).stroke(own, 2.5),
         arrowhead(tip, degrees, own),
-        Shape::label(label, signed(delta), 18.0).anchor(Anchor::Start).fill(own),
+        Shape::centered_label(label, signed(delta), 18.0).anchor(Anchor::Start).fill(own),
     ]);
-    Some(truck.child(pile.item(delta.abs(), delta.abs().saturating_add(missing))).part_of(id))
+    Some(
+        truck
+            .child(pile.item(delta.abs(), delta.abs().saturating_add(missing)))
+            .with_click_node(id),
+    )
 }
 
 /// Returns the person in front of Warehouse A or B, and what that person says.
@@ -102,7 +107,7 @@ fn person(ctx: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
     let bubble = speech.map(|(text, color, _)| {
         things::bubble(&format!("says-{}", letter(id)), slot, &text, color, tail)
     });
-    [person.part_of(id)].into_iter().chain(bubble).collect()
+    [person.with_click_node(id)].into_iter().chain(bubble).collect()
 }
 
 /// Returns the note about the order of the customer in front of warehouse `id`. A leader takes the
@@ -165,7 +170,7 @@ fn worker_speech(ctx: &SceneContext<'_>, id: NodeId) -> Option<(String, Color, M
         Some((format!("{} is correct.", short(shown)), Color::Answer, Mood::Glad))
     } else {
         let is_current = stock.accuracy != Accuracy::Wrong && stock.record.dots() == [write.dot];
-        let own = value.movements.iter().filter(|(dot, _)| dot.who == id);
+        let own = value.movements.iter().filter(|(dot, _)| dot.participant == id);
         let own: Vec<i64> = own.map(|(_, delta)| *delta).take(3).collect();
         let action = match own[..] {
             [first @ 1..100, second @ 1..100] => format!("I received {first}, then {second}."),
@@ -183,7 +188,7 @@ fn clerk(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let (text, ink) = match (things::outage_label(status), read.map(|it| &it.value)) {
         (Some((word, color, _)), _) => (word.to_string(), color),
         _ if ctx.rejects(id) => ("rejected".to_string(), Color::Warn),
-        (_, None) => ("has not read".to_string(), Color::Soft),
+        (_, None) => ("has not read".to_string(), Color::SecondaryText),
         (_, Some(None)) => ("read siblings".to_string(), Color::Warn),
         (_, Some(Some(value))) => (format!("read {}", amount(value.stock, 48.0)), Color::Ink),
     };
@@ -195,7 +200,8 @@ fn clerk(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let mood = if status == Status::Up { Mood::Plain } else { Mood::Sad };
     let item = Item::new(format!("clerk-{}", number + 1), frame).node(id);
     let item = item.child(things::person("person", feet, &name, look, mood));
-    let state = |at| Item::of_text("state", Shape::label(at, text, MIN_SIZE).fill(ink));
+    let state =
+        |at| Item::of_text("state", Shape::centered_label(at, text, MIN_FONT_SIZE).fill(ink));
     if !has_clipboard {
         return Some(item.child(state(feet.offset(0.0, 30.0))));
     }

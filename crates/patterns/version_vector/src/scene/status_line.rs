@@ -1,5 +1,5 @@
-//! The colored status line above the scene (`Scene::verdict`), which compares the true stock with
-//! each warehouse's record. If the line gets too long, it summarizes the records.
+//! The colored status line above the scene (`Scene::verdict_line`), which compares the true stock
+//! with each warehouse's record. If the line gets too long, it summarizes the records.
 
 use super::{Accuracy, SceneContext, labels};
 use lesson::draw::Color;
@@ -30,7 +30,7 @@ impl SceneContext<'_> {
         } else if count(Accuracy::Right) == self.stocks.len() && self.latest().is_some() {
             Color::Answer
         } else {
-            Color::Soft
+            Color::SecondaryText
         };
         (format!("{start} {records}"), color)
     }

@@ -224,13 +224,17 @@ fn the_verdict_agrees_with_the_engine() {
         let trace = run::<VersionVectors>(query);
         let [due, most] =
             ["stock_due", "stock_most"].map(|it| metric(&trace, it).expect("a stock"));
-        let (verdict, ink) = at(query, u32::MAX).verdict.expect("a verdict");
+        let (verdict, ink) = at(query, u32::MAX).verdict_line.expect("a verdict");
         assert!(verdict.starts_with(&format!("Stock: {due} ")), "{verdict}");
         assert!(verdict.ends_with(&format!(" {most}")) && ink == color, "{verdict}");
         assert!(verdict.chars().count() <= super::status_line::VERDICT_MAX, "{verdict}");
     }
     for id in ["trucks", "sends-record", "first-sale"] {
-        assert_eq!(part(id, Room::Wide).verdict.expect("a verdict").1, Color::Soft, "{id}");
+        assert_eq!(
+            part(id, Room::Wide).verdict_line.expect("a verdict").1,
+            Color::SecondaryText,
+            "{id}"
+        );
     }
 }
 
@@ -256,7 +260,7 @@ fn the_suggested_shipment_fits_the_current_stock_of_its_warehouse() {
     let start = Session::open(&Catalog::new(vec![entry()]), link).expect("a known pattern");
     let end = start.update(&Catalog::new(vec![entry()]), Action::End);
     let suggested = |session: &Session, verb| {
-        [0, 1, 2].map(|node| session.suggested_number_at(NodeId(node), verb, (1, 20)))
+        [0, 1, 2].map(|node| session.number_field_default_at(NodeId(node), verb, (1, 20)))
     };
     assert_eq!(suggested(&start, "ship"), [20, 20, 20]);
     assert_eq!(suggested(&end, "ship"), [7, 1, 20]);

@@ -127,7 +127,7 @@ fn card(
         (WriteKind::Counted(_), _) if is_alone => items_counted(write),
         _ if is_alone => held.shows.agreed(),
         _ => {
-            let versions = ctx.stock(dot.who).record.versions();
+            let versions = ctx.stock(dot.participant).record.versions();
             versions.iter().find(|it| it.dot == *dot).map(|it| it.value.stock)
         }
     };

@@ -8,7 +8,7 @@ use super::{Accuracy, SceneContext, WarehouseState, color, cue};
 use crate::engine::message::{Note, WriteKind};
 use crate::engine::record::Tag;
 use crate::engine::version::{letter, number, warehouse};
-use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::text::{MIN_FONT_SIZE, first_fitting};
 use lesson::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use sim::{NodeId, Status};
 
@@ -41,8 +41,14 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
     let mut item = item
         .shapes(building(frame, 32.0, color(id), ctx.shot.status(id)))
         .shape(Shape::rect(base, 2.0).fill(Color::WALL))
-        .shape(Shape::label(frame.at(frame.width / 2.0, 20.0), warehouse(id), 15.0).fill(color(id)))
-        .shape(Shape::text(frame.at(17.0, 49.0), "Copy of total", MIN_SIZE).fill(Color::Soft))
+        .shape(
+            Shape::centered_label(frame.at(frame.width / 2.0, 20.0), warehouse(id), 15.0)
+                .fill(color(id)),
+        )
+        .shape(
+            Shape::text(frame.at(17.0, 49.0), "Copy of total", MIN_FONT_SIZE)
+                .fill(Color::SecondaryText),
+        )
         .child(Item::of_text("stock", figure.anchor(Anchor::Start).fill(stock.ink())))
         .child(pile(ctx, stock, frame));
     let width = 30.0 * f64::from(ctx.lesson.warehouses);
@@ -63,14 +69,17 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
     let (frame, stock) = (item.bounds, ctx.stock(id));
     let middle = frame.width / 2.0;
     let names = [warehouse(id), letter(id).to_string()];
-    let name = first_fitting(&names, MIN_SIZE, frame.width * 0.66);
+    let name = first_fitting(&names, MIN_FONT_SIZE, frame.width * 0.66);
     let figure = labels::stock(frame.at(middle - 10.0, 37.0), stock.shown, 20.0, middle);
     let width = (24.0 * f64::from(ctx.lesson.warehouses)).max(72.0).min(frame.width - 13.0);
     let state = status_label(ctx, id, frame.width - 13.0).map(|(label, color, _)| {
-        Item::of_text("state", Shape::label(frame.at(middle, 83.0), label, MIN_SIZE).fill(color))
+        Item::of_text(
+            "state",
+            Shape::centered_label(frame.at(middle, 83.0), label, MIN_FONT_SIZE).fill(color),
+        )
     });
     item.shapes(building(frame, 24.0, color(id), ctx.shot.status(id)))
-        .shape(Shape::label(frame.at(middle, 15.0), name, MIN_SIZE).fill(color(id)))
+        .shape(Shape::centered_label(frame.at(middle, 15.0), name, MIN_FONT_SIZE).fill(color(id)))
         .shapes(crate_shapes(frame.sub_rect(middle - 32.0, 29.0, 16.0, 16.0)))
         .child(Item::of_text("stock", figure.anchor(Anchor::Start).fill(stock.ink())))
         .child(version(ctx, id, Rect::around(frame.at(middle, 62.0), width, 21.0)))
@@ -103,8 +112,9 @@ fn version(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
         None => "no writes".to_string(),
     };
     let wordings = [label.as_str(), "see State"];
-    let label = first_fitting(&wordings, MIN_SIZE, frame.width);
-    let text = Shape::label(frame.center(), label, frame.height * 0.66).fit(frame.width);
+    let label = first_fitting(&wordings, MIN_FONT_SIZE, frame.width);
+    let text = Shape::centered_label(frame.center(), label, frame.height * 0.66)
+        .shrink_text_to_fit(frame.width);
     Item::of_text("written", text)
 }
 
@@ -123,13 +133,13 @@ fn status_label(
     max_width: f64,
 ) -> Option<(String, Color, Option<Sign>)> {
     let stock = ctx.stock(id);
-    let fitting = |all: &[&str]| first_fitting(all, MIN_SIZE, max_width).to_string();
+    let fitting = |all: &[&str]| first_fitting(all, MIN_FONT_SIZE, max_width).to_string();
     if let Some((word, color, sign)) = things::outage_label(ctx.shot.status(id)) {
         return Some((word.to_string(), color, Some(sign)));
     }
     match ctx.leader() {
         Some(leader) if leader != id => {
-            return Some((fitting(&["takes no orders", "no orders"]), Color::Soft, None));
+            return Some((fitting(&["takes no orders", "no orders"]), Color::SecondaryText, None));
         }
         Some(_) if ctx.rejects(id) => {
             return Some((
@@ -150,7 +160,8 @@ fn status_label(
         let is_merged = stock.shown.is_some_and(|shown| !all.contains(&shown));
         let listed = match each.as_slice() {
             [_, _] if ctx.shot.has_cue(cue::CUSTOMERS) => {
-                let sellers = stock.record.dots().into_iter().map(|it| letter(it.who).to_string());
+                let sellers =
+                    stock.record.dots().into_iter().map(|it| letter(it.participant).to_string());
                 format!("sold at {}", sellers.collect::<Vec<_>>().join(" and at "))
             }
             _ if is_merged && ctx.shot.has_cue(cue::RESOLVED) => {
@@ -173,14 +184,14 @@ fn status_label(
         let all: Vec<String> = ctx.lesson.ids().map(|id| letter(id).to_string()).collect();
         let from =
             if ctx.layout.is_large() { format!(" from {}", all.join(", ")) } else { String::new() };
-        return Some((format!("writes seen{from}"), Color::Soft, None));
+        return Some((format!("writes seen{from}"), Color::SecondaryText, None));
     }
     if let [dot] = stock.record.dots()[..]
-        && dot.who != id
+        && dot.participant != id
         && ctx.shot.has_cue(cue::SOURCE)
     {
-        let from = format!("from {}", letter(dot.who));
-        return Some((fitting(&[&format!("copied {from}"), &from]), color(dot.who), None));
+        let from = format!("from {}", letter(dot.participant));
+        return Some((fitting(&[&format!("copied {from}"), &from]), color(dot.participant), None));
     }
     let write = stock.write.filter(|write| stock.record.dots() == [write.dot])?;
     let label = match write.what {

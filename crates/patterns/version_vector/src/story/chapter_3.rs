@@ -193,7 +193,7 @@ fn too_late(run: &Run, story: &mut Telling, met: Arrival) -> Option<()> {
     let truth = run.settings.opening - 2;
     let part = healed(run, story, met)?;
     if !has_vectors(run) {
-        let loser = letter(if held.dots[0].who == A { B } else { A });
+        let loser = letter(if held.dots[0].participant == A { B } else { A });
         part.say(format!(
             "{}, {who} keeps only the later version in the sync, so {loser}'s sale \
              is [[overwritten]].",

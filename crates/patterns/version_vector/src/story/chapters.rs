@@ -41,9 +41,9 @@ pub(crate) static STORY: Story<VersionVectors> =
             ("workload=empty", "none"),
         ])
         .colored_words(&[
-            ColoredWord::node("Warehouse A", Color::Id(0), "A"),
-            ColoredWord::node("Warehouse B", Color::Id(1), "B"),
-            ColoredWord::node("Warehouse C", Color::Id(2), "C"),
+            ColoredWord::for_node("Warehouse A", Color::Id(0), "A"),
+            ColoredWord::for_node("Warehouse B", Color::Id(1), "B"),
+            ColoredWord::for_node("Warehouse C", Color::Id(2), "C"),
             ColoredWord::new("Customer 1", Color::Id(4)),
             ColoredWord::new("Customer 2", Color::Id(3)),
             ColoredWord::new("overwritten", Color::Bad),

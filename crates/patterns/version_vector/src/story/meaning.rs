@@ -4,38 +4,40 @@ use super::Run;
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
 use lesson::run::trace::MessageOutcome;
-use lesson::telling::Disturbance;
+use lesson::telling::FaultOrRepair;
 use sim::{MessageFault, NodeId};
 
-pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
+pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<String> {
     let text = match *fault {
-        Disturbance::Crash(id) | Disturbance::Restart(id) if id.0 >= run.settings.warehouses => {
+        FaultOrRepair::Crash(id) | FaultOrRepair::Restart(id)
+            if id.0 >= run.settings.warehouses =>
+        {
             "A clerk keeps no record, and forgets in a crash what it has read."
         }
-        Disturbance::Crash(id) if is_still_heard(run, id, event) => {
+        FaultOrRepair::Crash(id) if is_still_heard(run, id, event) => {
             "A crashed warehouse misses orders, deliveries and syncs, but its record is safe on \
              its disk. A record that it has already sent travels on."
         }
-        Disturbance::Crash(_) => {
+        FaultOrRepair::Crash(_) => {
             "A crashed warehouse misses orders, deliveries and syncs, but its record is safe on \
              its disk. The others do not wait for it."
         }
-        Disturbance::Restart(_) => {
+        FaultOrRepair::Restart(_) => {
             "The warehouse works again with the record on its disk. Only a sync can tell it what \
              the others have written."
         }
-        Disturbance::Split(_) if !changes_cuts(run, event) => {
+        FaultOrRepair::Split(_) if !changes_cuts(run, event) => {
             "The partition already separates these warehouses, so this cut blocks no further sync."
         }
-        Disturbance::Split(_) => {
+        FaultOrRepair::Split(_) => {
             "Each warehouse can take orders on its own. But no sync crosses the cut, so the \
              records on its two sides can drift apart."
         }
-        Disturbance::Pause(id) if id.0 < run.settings.warehouses => {
+        FaultOrRepair::Pause(id) if id.0 < run.settings.warehouses => {
             "A paused warehouse keeps its record, but its orders, deliveries and syncs wait until \
              it resumes. The others go on without it."
         }
-        Disturbance::Message(index, fault) => of_message(run, index, fault, event)?,
+        FaultOrRepair::Message(index, fault) => of_message(run, index, fault, event)?,
         _ => return None,
     };
     Some(text.to_string())
@@ -44,7 +46,7 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
 /// Whether a record from `sender` is on its way at `event`, and arrives later.
 fn is_still_heard(run: &Run, sender: NodeId, event: u32) -> bool {
     run.trace.messages.iter().zip(run.end.payloads).any(|(message, payload)| {
-        let is_sent = message.name.from == sender && message.sent_by < event;
+        let is_sent = message.name.from == sender && message.send_event < event;
         let arrives_later = matches!(message.outcome, MessageOutcome::Arrived(at) if at > event);
         is_sent && arrives_later && matches!(payload, Message::Sync { .. } | Message::Back { .. })
     })

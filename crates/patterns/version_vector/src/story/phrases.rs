@@ -48,7 +48,7 @@ pub(super) fn unbroken(tag: &dyn Display) -> String {
 
 /// Returns a correct stock as a marked word of `part`.
 pub(super) fn correct(part: &mut ToldPart, stock: i64) -> String {
-    part.word(number(stock), Color::Answer);
+    part.color_word(number(stock), Color::Answer);
     format!("[[{}]]", number(stock))
 }
 

@@ -22,7 +22,7 @@ pub(crate) fn script(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
 pub(super) fn conditional_lines(lesson: &VersionVectors) -> Vec<(u32, String)> {
     let mut lines: Vec<(u32, String)> = Vec::new();
     for (line, cue) in (1..).zip(script(lesson)) {
-        let Cue::Once(.., Intervention::Command(id, command)) = cue else { continue };
+        let Cue::AfterCondition(.., Intervention::Command(id, command)) = cue else { continue };
         let text = match command {
             Command::Receive(amount) => format!("receive.{}.{amount}", letter(id)),
             Command::Ship(amount) => format!("ship.{}.{amount}", letter(id)),
@@ -55,16 +55,16 @@ fn scenario(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
         Cue::at(at(14), command_at(B, Command::Ship(40))),
         Cue::at(at(18), command_at(A, Command::Receive(10))),
         Cue::at(at(40), command_at(A, Command::Sync)),
-        Cue::once(got_merged_reply, Span::ms(16), command_at(A, Command::Sync)),
-        Cue::once(settled, Span::ms(24), command_at(last, Command::Ship(25))),
-        Cue::once(
+        Cue::after_condition(got_merged_reply, Span::ms(16), command_at(A, Command::Sync)),
+        Cue::after_condition(settled, Span::ms(24), command_at(last, Command::Ship(25))),
+        Cue::after_condition(
             move |now| wrote_after_conflict(now, last),
             Span::ms(16),
             command_at(last, Command::Sync),
         ),
         // From this last sync, the warehouses learn that their peers are up to date, so no periodic
         // sync round is needed afterward.
-        Cue::once(
+        Cue::after_condition(
             |now| settled(now) && write_count(now) > INITIAL_WRITES,
             Span::ms(20),
             command_at(A, Command::Sync),
@@ -89,7 +89,7 @@ fn busy(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
     }
     let expected = TURNS as usize * usize::from(lesson.warehouses);
     let all = move |now: &Now| settled(now) && write_count(now) >= expected;
-    cues.push(Cue::once(all, Span::ms(50), command_at(A, Command::Receive(5))));
+    cues.push(Cue::after_condition(all, Span::ms(50), command_at(A, Command::Receive(5))));
     cues
 }
 

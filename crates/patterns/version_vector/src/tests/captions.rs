@@ -34,7 +34,7 @@ fn a_lost_write_is_not_blamed_on_a_rule_that_would_not_have_kept_it() {
 #[test]
 fn a_split_into_one_group_separates_no_warehouses() {
     let trace = run("skip=all&do=1s.split.A,B,C");
-    assert!(trace.parts.iter().any(|part| part.name == "split" && part.at.is_none()));
+    assert!(trace.parts.iter().any(|part| part.name == "split" && part.trigger_event.is_none()));
 }
 
 #[test]

@@ -92,10 +92,11 @@ fn permutations(commands: &[NodeCommand]) -> Vec<Vec<NodeCommand>> {
 fn proves_in_every_order(
     query: &str,
     commands: &[NodeCommand],
-    (drops, duplicates): (u8, u8),
+    (max_drops, max_duplicates): (u8, u8),
 ) -> u32 {
-    let one =
-        |order: Vec<NodeCommand>| proves(&Checker { drops, duplicates, ..checker(query, order) });
+    let one = |order: Vec<NodeCommand>| {
+        proves(&Checker { max_drops, max_duplicates, ..checker(query, order) })
+    };
     permutations(commands).into_iter().map(one).sum()
 }
 
@@ -119,7 +120,7 @@ fn three_warehouses_keep_every_guarantee() {
         "scheme=dotted&resolve=keep-siblings",
         "scheme=dotted&resolve=keep-highest",
     ]
-    .map(|query| proves(&Checker { drops: 1, ..checker(query, commands.clone()) }));
+    .map(|query| proves(&Checker { max_drops: 1, ..checker(query, commands.clone()) }));
     assert_eq!(states, [1_010; 4]);
 }
 
@@ -135,16 +136,17 @@ fn dotted_vectors_keep_their_guarantees_with_clerks_and_manual_merges() {
         sync(B),
     ];
     let query = "warehouses=2&clerks=2&scheme=dotted&resolve=keep-siblings";
-    assert_eq!(proves(&Checker { duplicates: 1, ..checker(query, clerks) }), 37_864);
+    assert_eq!(proves(&Checker { max_duplicates: 1, ..checker(query, clerks) }), 37_864);
     let decided = vec![
         receive(A, 20),
         ship(B, 40),
         sync(A),
-        (B, Command::Pick(Dot { who: A, count: 1 })),
+        (B, Command::Pick(Dot { participant: A, sequence_number: 1 })),
         sync(B),
     ];
     let query = "warehouses=2&scheme=dotted&resolve=keep-siblings";
-    let crashes = Checker { crashes: 1, restarts: 1, drops: 1, ..checker(query, decided) };
+    let crashes =
+        Checker { max_crashes: 1, max_restarts: 1, max_drops: 1, ..checker(query, decided) };
     assert_eq!(proves(&crashes), 520);
 }
 
@@ -161,7 +163,10 @@ fn clerks_with_one_context_lose_a_write_unless_vectors_are_dotted() {
     assert_eq!(path.len(), 6);
     assert_eq!(path[5], "K2-A BOOK −40, no vector");
     let query = "warehouses=2&clerks=2&scheme=dotted";
-    assert_eq!(proves(&Checker { drops: 1, duplicates: 1, ..checker(query, commands) }), 14_015);
+    assert_eq!(
+        proves(&Checker { max_drops: 1, max_duplicates: 1, ..checker(query, commands) }),
+        14_015
+    );
 }
 
 #[test]

@@ -296,7 +296,7 @@ fn claim_11_no_vector_prevents_overselling() {
             if *found == second_sale));
     let noticed = events(&trace, "finds-concurrent")[0];
     let told: Vec<_> = trace.parts.iter().filter(|part| part.name == "oversold").collect();
-    assert_eq!([told[0].at, told[1].at], [Some(second_sale), Some(noticed)]);
+    assert_eq!([told[0].trigger_event, told[1].trigger_event], [Some(second_sale), Some(noticed)]);
     let who = trace.record(noticed).node.expect("a warehouse finds it");
     assert_eq!(told[1].text, wording::oversold(who, &ShownStock::One(-1), true));
     assert_holds(&trace, STOCK);

@@ -53,7 +53,7 @@ fn dvvsets_agree_with_explicit_causal_histories() {
                 }
                 Step::Write(client) => {
                     let (context, read) = client.map(|it| clients[it].clone()).unwrap_or_default();
-                    let dot = Dot { who: id, count: sets[at].join().get(id) + 1 };
+                    let dot = Dot { participant: id, sequence_number: sets[at].join().get(id) + 1 };
                     sets[at] = DvvSet::with_context(&context, dot).update_at(&sets[at], id);
                     let (values, seen) = &mut model[at];
                     values.retain(|(old, _)| !read.contains(old));
@@ -119,7 +119,7 @@ fn the_sync_laws_hold_in_every_short_execution() {
         for step in 0..7_u8 {
             let (mut a, mut b, mut read) = (a.clone(), b.clone(), read.clone());
             let write = |set: &DvvSet<char, Dot<char>>, id: char, context: &VectorClock<char>| {
-                let dot = Dot { who: id, count: set.join().get(id) + 1 };
+                let dot = Dot { participant: id, sequence_number: set.join().get(id) + 1 };
                 DvvSet::with_context(context, dot).update_at(set, id)
             };
             match step {
@@ -138,11 +138,12 @@ fn the_sync_laws_hold_in_every_short_execution() {
     assert_eq!(states.len(), (7_usize.pow(6) - 1) / 6);
 }
 
-fn version(who: u16, count: u64, stock: i64, movements: &[(u16, u64, i64)]) -> Version {
-    let dot = |who: u16, count| Dot { who: NodeId(who), count };
-    let movements = movements.iter().map(|(who, count, delta)| (dot(*who, *count), *delta));
+fn version(who: u16, sequence_number: u64, stock: i64, movements: &[(u16, u64, i64)]) -> Version {
+    let dot = |who: u16, sequence_number| Dot { participant: NodeId(who), sequence_number };
+    let movements =
+        movements.iter().map(|(who, sequence_number, delta)| (dot(*who, *sequence_number), *delta));
     let value = Value { stock, movements: movements.collect() };
-    Version { dot: dot(who, count), by: Writer::Warehouse(NodeId(who)), value }
+    Version { dot: dot(who, sequence_number), by: Writer::Warehouse(NodeId(who)), value }
 }
 
 #[test]

@@ -5,7 +5,8 @@ use sim::{Dot, NodeId};
 
 #[test]
 fn ranges_behave_like_sets() {
-    let dot = |bit: u16| Dot { who: NodeId(bit / 4), count: u64::from(bit % 4) + 1 };
+    let dot =
+        |bit: u16| Dot { participant: NodeId(bit / 4), sequence_number: u64::from(bit % 4) + 1 };
     let dots = |mask: u32| (0..7).filter(move |bit| mask >> bit & 1 == 1).map(dot);
     let set = |mask| {
         let mut all = DotRanges::default();

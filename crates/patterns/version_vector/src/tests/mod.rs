@@ -90,7 +90,7 @@ fn events(trace: &Trace, fact: &str) -> Vec<u32> {
 /// Returns the narration of the story part with the given id.
 #[track_caller]
 fn narration<'t>(trace: &'t Trace, id: &str) -> &'t str {
-    let part = trace.parts.iter().find(|part| part.name == id && part.at.is_some());
+    let part = trace.parts.iter().find(|part| part.name == id && part.trigger_event.is_some());
     &part.unwrap_or_else(|| panic!("“{id}” is not narrated")).text
 }
 

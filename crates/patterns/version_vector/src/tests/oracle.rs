@@ -16,7 +16,7 @@ use crate::{CausalContext, Resolve, VersionVectors};
 use lesson::link::Link;
 use lesson::{Lesson, limits};
 use sim::random::{Random, StreamPurpose, uniform_below};
-use sim::simulation::{Priority, Simulation, Step};
+use sim::simulation::{SameTimePriority, Simulation, Step};
 use sim::{Dot, Event, Fault, Intervention, NodeId, OpId, Outcome, Time, World};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -57,7 +57,7 @@ impl Oracle {
         if counted == self.before[&at].0 {
             return;
         }
-        let dot = Dot { who: at, count: counted };
+        let dot = Dot { participant: at, sequence_number: counted };
         let mut past = self.union(read);
         past.insert(dot);
         self.seen.entry(at).or_default().extend(past.iter().copied());
@@ -71,7 +71,7 @@ impl Oracle {
         world: &World<VersionVectors>,
         sent: impl Fn(u32) -> (NodeId, Message),
     ) {
-        let done = step.applied.outcome == Outcome::Done;
+        let done = step.applied.outcome == Outcome::TookEffect;
         match step.event.as_ref().filter(|_| done) {
             Some(Event::Command { node, command }) => self.command(lesson, world, *node, command),
             Some(Event::Deliver { from, to, message }) => match message {
@@ -166,8 +166,11 @@ fn random_interventions(
             7 if draw(2) == 0 => Intervention::Command(at, Command::Merge),
             7 => Intervention::Command(at, Command::Count(items + 50)),
             8 => {
-                let who = NodeId(draw(u64::from(lesson.warehouses)) as u16);
-                Intervention::Command(at, Command::Pick(Dot { who, count: 1 + draw(5) }))
+                let participant = NodeId(draw(u64::from(lesson.warehouses)) as u16);
+                Intervention::Command(
+                    at,
+                    Command::Pick(Dot { participant, sequence_number: 1 + draw(5) }),
+                )
             }
             9 | 10 if has_clerks => Intervention::Command(clerk, Command::Look(at)),
             11..14 if has_clerks => Intervention::Command(clerk, Command::Book(at, items - 10)),
@@ -223,7 +226,7 @@ fn run_against_oracle(query: &str, number: u64, tally: &mut Tally) {
     network.duplication_ppm = draw(3) as u32 * 100_000;
     let mut simulation = Simulation::new(&lesson, network, number, limits(lesson.settle()));
     for (at, (time, intervention)) in (0..).zip(random_interventions(&lesson, &mut draw)) {
-        simulation.schedule_intervention((time, Priority::User), intervention, at, None);
+        simulation.schedule_intervention((time, SameTimePriority::User), intervention, at, None);
     }
     let mut oracle = Oracle::default();
     oracle.snapshot(&lesson, simulation.world());

@@ -77,7 +77,7 @@ fn a_negative_stock_from_counts_is_not_blamed_on_shipments() {
     let oversold = run_interventions("10ms.ship.A.80~10ms.ship.B.80");
     let [shipments, counts] = [&oversold, &trace].map(|it| assert_violated(it, NOT_OVERSOLD));
     assert_only_in("shipped", &shipments, &counts);
-    assert!(trace.parts.iter().all(|part| part.name != "oversold" || part.at.is_none()));
+    assert!(trace.parts.iter().all(|part| part.name != "oversold" || part.trigger_event.is_none()));
 }
 
 /// Applies random stock counts and movements to the warehouses. It also applies them to a single

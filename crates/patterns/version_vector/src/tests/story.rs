@@ -19,7 +19,7 @@ fn the_default_story_is_the_scenario() {
     let trace = run("seed=1");
     assert!(trace.records.len() <= 30, "{} events", trace.records.len());
     assert!(trace.record(trace.last()).time.0 < 250_000, "nothing is left for a later round");
-    let occurred = trace.parts.iter().filter(|part| part.at.is_some());
+    let occurred = trace.parts.iter().filter(|part| part.trigger_event.is_some());
     let ids: Vec<&str> = occurred.map(|part| part.name).collect();
     assert_eq!(
         ids,
@@ -47,7 +47,8 @@ fn the_default_story_is_the_scenario() {
     assert_eq!(stocks(&trace, 3), ["130", "60", "100"]);
     assert_no_violations(&trace);
     // All warehouses have the same stock, and a vector that dominates both siblings.
-    let agreed = trace.parts.iter().find(|part| part.name == "agree").and_then(|part| part.at);
+    let agreed =
+        trace.parts.iter().find(|part| part.name == "agree").and_then(|part| part.trigger_event);
     let agreed = agreed.expect("they agree");
     assert_eq!(badge(agreed), ["[2, 1, 0]"; 3]);
     assert_eq!(stocks(&trace, agreed), ["90"; 3]);
@@ -82,9 +83,11 @@ fn a_message_names_the_stocks_of_all_its_versions_first() {
 /// Returns the questions asked in a run, each as the id of its story part and the index of the
 /// correct option.
 fn questions_asked(trace: &Trace) -> Vec<(&'static str, Option<usize>)> {
-    let parts = trace.parts.iter().filter(|part| part.at.is_some());
+    let parts = trace.parts.iter().filter(|part| part.trigger_event.is_some());
     let questions = parts.filter_map(|part| Some((part.name, part.question.as_ref()?)));
-    questions.map(|(part, it)| (part, it.answer.map(|(option, _)| option))).collect()
+    questions
+        .map(|(part, it)| (part, it.answer_and_reveal_event.map(|(option, _)| option)))
+        .collect()
 }
 
 #[test]
@@ -226,7 +229,7 @@ fn a_crashed_node_shows_only_durable_state() {
     // occur if the first clerk has lost its read in a crash.
     let share = |interventions: &str| {
         let trace = run(&format!("{read}{interventions}~60ms.look.K2.A"));
-        trace.parts.iter().any(|it| it.name == "two-clerks" && it.at.is_some())
+        trace.parts.iter().any(|it| it.name == "two-clerks" && it.trigger_event.is_some())
     };
     assert_eq!((share(""), share("~40ms.crash.K1")), (true, false));
 }

@@ -23,16 +23,16 @@ pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
         return Some(format!("The {} from {from} to {to} {predicate}.", noun(&sent.message)));
     }
     match (now.step.event.as_ref()?, now.step.applied.outcome) {
-        (Event::Deliver { from, to, message }, Outcome::Done) => {
+        (Event::Deliver { from, to, message }, Outcome::TookEffect) => {
             Some(format!("{} receives {}.", name(*to), arrival(now, *from, *to, message)))
         }
-        (Event::Timer { node, .. }, Outcome::Done) => {
+        (Event::Timer { node, .. }, Outcome::TookEffect) => {
             Some(format!("{}'s sync timer fires{}.", name(*node), obstacle(now)))
         }
-        (Event::Command { node, command }, Outcome::Done) if is_carried_out(now, command) => {
+        (Event::Command { node, command }, Outcome::TookEffect) if is_carried_out(now, command) => {
             Some(action(now, name(*node), command))
         }
-        (Event::Command { node, command }, Outcome::Done) => {
+        (Event::Command { node, command }, Outcome::TookEffect) => {
             Some(format!("{} is asked to {command}.", name(*node)))
         }
         (Event::Command { node, command }, Outcome::Lost(why) | Outcome::NoEffect(why)) => {

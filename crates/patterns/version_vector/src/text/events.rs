@@ -8,7 +8,7 @@ use crate::engine::message::{Command, CompareBy, Comparison, Message, Note, Time
 use crate::engine::record::{Kind, Record};
 use crate::engine::vectors::CausalOrder;
 use crate::engine::version::{Version, dotted, number, signed, warehouse};
-use lesson::Symbol;
+use lesson::LegendSymbol;
 use std::fmt;
 
 // Flags: the short labels beside events in the diagram.
@@ -38,14 +38,14 @@ fn fits_flag(comparison: &Comparison) -> bool {
 
 /// Returns the symbols that the legend must explain for `note`. They always include the vector
 /// notation, which the nodes' badges use. Call this only if the scheme has vectors.
-pub(crate) fn symbols(note: &Note) -> &'static [Symbol] {
+pub(crate) fn symbols(note: &Note) -> &'static [LegendSymbol] {
     match note {
         Note::Compared(comparison) if fits_flag(comparison) => match comparison.found {
-            CausalOrder::After => &[Symbol::Vector, Symbol::Older],
-            CausalOrder::Concurrent => &[Symbol::Vector, Symbol::Concurrent],
-            _ => &[Symbol::Vector],
+            CausalOrder::After => &[LegendSymbol::Vector, LegendSymbol::Older],
+            CausalOrder::Concurrent => &[LegendSymbol::Vector, LegendSymbol::Concurrent],
+            _ => &[LegendSymbol::Vector],
         },
-        _ => &[Symbol::Vector],
+        _ => &[LegendSymbol::Vector],
     }
 }
 

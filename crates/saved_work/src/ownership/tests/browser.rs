@@ -1,7 +1,7 @@
 //! A browser with tabs and histories, which calls [`Tab`] as the page does.
 
-use crate::ownership::{Area, Change, Draft, Storage, Tab, lab_link};
-use challenges::{Challenge, challenge_of, opening_link, source_of};
+use crate::ownership::{Area, Change, Draft, Storage, Tab, item_link};
+use challenges::{Challenge, challenge_of, new_run_link, source_of};
 use course::challenge;
 use course::worksheet::{Answer, Worksheet};
 use lesson::link::Link;
@@ -27,7 +27,7 @@ pub fn challenge() -> Challenge {
 }
 
 pub fn address_with(code: &str) -> String {
-    format!("#{}", opening_link(challenge(), code))
+    format!("#{}", new_run_link(challenge(), code))
 }
 
 pub fn code_in(answer: &Answer) -> Option<String> {
@@ -135,7 +135,7 @@ impl Window {
         if let Some(address) = self.tab.redirect_address(&entry.owner, &entry.address) {
             *entry = Entry { address, ..Entry::default() };
         }
-        entry.hidden.take_if(|_| self.tab.is_orphan(&entry.owner));
+        entry.hidden.take_if(|_| self.tab.is_owner_work_cleared(&entry.owner));
         let address = entry.hidden.clone().unwrap_or_else(|| entry.address.clone());
         entry.owner = self.tab.begin_visit(&entry.owner, &address);
         let link = Link::parse(&address);
@@ -173,7 +173,7 @@ impl Window {
     /// Follows the link on the challenge's card, if the worksheet shows one.
     pub fn open_item(&mut self) {
         let Some(work) = self.tab.submission(&self.sheet) else { return };
-        let link = lab_link(&self.sheet, &work, 0).expect("a link");
+        let link = item_link(&self.sheet, &work, 0).expect("a link");
         self.tab.go_to_item(&self.sheet, Some(0));
         self.push(Entry { address: format!("#{link}"), ..Entry::default() });
     }
@@ -232,12 +232,12 @@ impl Window {
 
     fn record_draft(&self) {
         let answer = self.tab.drafted_answer(&Link::parse(CHALLENGE));
-        answer.into_iter().for_each(|answer| _ = self.tab.record(&self.sheet, 0, answer));
+        answer.into_iter().for_each(|answer| _ = self.tab.record_answer(&self.sheet, 0, answer));
     }
 
     /// Runs the code in the editor, and returns its link.
     pub fn run(&mut self) -> Option<Link> {
-        let (link, is_pasted) = (opening_link(challenge(), self.code()?), self.is_foreign());
+        let (link, is_pasted) = (new_run_link(challenge(), self.code()?), self.is_foreign());
         self.change(Change::Run);
         let address = format!("#{}", self.tab.public_link(link.clone()));
         self.push(Entry { address, hidden: Some(format!("#{link}")), is_pasted, owner: "".into() });
@@ -247,8 +247,8 @@ impl Window {
     /// Tests the code in the editor, which passes.
     pub fn pass(&mut self) {
         if let Some(answer) = self.run().and_then(|link| self.tab.passed_answer(&link)) {
-            self.tab.record(&self.sheet, 0, answer);
+            self.tab.record_answer(&self.sheet, 0, answer);
         }
-        self.change(Change::Pass);
+        self.change(Change::PassedTest);
     }
 }

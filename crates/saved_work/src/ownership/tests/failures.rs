@@ -132,7 +132,8 @@ fn the_builder_replaces_its_draft_only_with_a_backup() {
         memory.refusals.set(refusals);
         tab.save_builder_draft(&sheet(""), Some(old.to_file()));
         assert_eq!(tab.builder_draft(), sheet(""));
-        let stored = [StorageKey::Draft, StorageKey::PreviousDraft].map(|slot| tab.stored(slot));
+        let stored =
+            [StorageKey::BuilderDraft, StorageKey::BuilderDraftBackup].map(|slot| tab.stored(slot));
         assert!(stored.contains(&Some(old.to_file())));
     }
 }

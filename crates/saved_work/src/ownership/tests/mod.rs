@@ -7,7 +7,7 @@ mod replies;
 mod stray_work;
 mod versions;
 
-use super::{Area, Change, PracticeCodePolicy, Recorded, Storage, StorageKey};
+use super::{Area, Change, PracticeCodePolicy, RecordAnswerResult, Storage, StorageKey};
 use crate::progress::{Attempt, Progress};
 use browser::{CHALLENGE, EXERCISE, Memory, Window, address_with, code_in, sheet};
 use course::worksheet::{Answer, Submission, Worksheet};
@@ -45,7 +45,7 @@ fn every_way_to_practice_keeps_a_way_back_and_hands_in_nothing() {
         window.pass();
         window.reload();
         assert_eq!(window.tab.student_sheet(), None);
-        assert_eq!(window.tab.nearby_sheet(), Some(sheet.fingerprint()));
+        assert_eq!(window.tab.sheet_to_return_to(), Some(sheet.fingerprint()));
         let again = work_as(&memory, &sheet, "ada");
         assert_eq!(handed_in(&again, &sheet).as_deref(), Some("// Assessed"));
     }
@@ -113,7 +113,7 @@ fn only_the_tab_of_the_builder_leads_back_to_it() {
     let (memory, sheet) = start();
     let author = Window::new(&memory, &sheet);
     author.tab.open_builder();
-    author.tab.set(StorageKey::Draft, &sheet.to_file());
+    author.tab.set(StorageKey::BuilderDraft, &sheet.to_file());
     assert!(author.tab.is_preview(&sheet));
     assert!(!Window::new(&memory, &sheet).tab.is_preview(&sheet));
 }
@@ -139,12 +139,12 @@ fn the_run_of_an_address_is_saved_only_once_the_student_owns_it() {
     let address = format!("#/{EXERCISE}&do=40ms.read.B");
     let answer = || Answer::Solution(Box::new(Link::parse(&address)));
     window.visit(&address);
-    assert_eq!(window.tab.record(&sheet, 2, answer()), Recorded::AwaitingClaim);
+    assert_eq!(window.tab.record_answer(&sheet, 2, answer()), RecordAnswerResult::AwaitingClaim);
     assert!(window.tab.submission(&sheet).is_some_and(|work| work.answers[2].is_blank()));
     window.tab.claim_run();
-    assert_eq!(window.tab.record(&sheet, 2, answer()), Recorded::Saved);
+    assert_eq!(window.tab.record_answer(&sheet, 2, answer()), RecordAnswerResult::Saved);
     window.reload();
-    assert_eq!(window.tab.record(&sheet, 2, answer()), Recorded::Saved);
+    assert_eq!(window.tab.record_answer(&sheet, 2, answer()), RecordAnswerResult::Saved);
 }
 
 #[test]
@@ -158,7 +158,7 @@ fn code_that_is_typed_after_the_storage_was_cleared_is_kept() {
             window.reload();
         }
         window.write("// New");
-        assert_eq!(window.tab.nearby_sheet(), Some(sheet.fingerprint()));
+        assert_eq!(window.tab.sheet_to_return_to(), Some(sheet.fingerprint()));
         let other = work_as(&memory, &sheet, "ada");
         window.notice_change();
         assert_eq!(window.code(), Some("// New"));

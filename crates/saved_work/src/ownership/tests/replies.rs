@@ -2,7 +2,7 @@
 
 use super::browser::{Memory, Window, sheet};
 use super::{start, work_as};
-use crate::ownership::{Area, Import, Storage, Unsaved};
+use crate::ownership::{Area, ImportResult, Storage, UnsavedReason};
 use crate::progress::{Point, Reply};
 
 pub const KEY: &str = "patternscope-progress";
@@ -11,7 +11,7 @@ pub fn open(memory: &Memory) -> Window {
     Window::at(memory, &sheet(""), "#/interview")
 }
 
-pub fn write(window: &Window, question: &str, text: &str) -> Option<Unsaved> {
+pub fn write(window: &Window, question: &str, text: &str) -> Option<UnsavedReason> {
     let mut open = window.tab.open_reply(question);
     open.reply.text = text.to_string();
     window.tab.save_reply(&mut open);
@@ -47,16 +47,18 @@ fn two_tabs_keep_each_others_texts_and_ticks() {
 #[test]
 fn a_reply_that_cannot_be_saved_is_reported_and_survives_a_reload() {
     let longest = "🙂".repeat(Reply::CHARS_MAX);
-    for why in [Unsaved::TooLong, Unsaved::Refused, Unsaved::Unreadable] {
+    for why in [UnsavedReason::TooLong, UnsavedReason::Refused, UnsavedReason::Unreadable] {
         let memory = Memory::default();
         let mut window = open(&memory);
         write(&window, "q", "short");
         let saved = memory.get(Area::Browser, KEY).expect("progress");
         let mut text = longest.clone();
         match why {
-            Unsaved::TooLong => text.push('!'),
-            Unsaved::Refused => memory.is_full.set(true),
-            Unsaved::Unreadable => assert!(memory.set(Area::Browser, KEY, r#"{"version":2}"#)),
+            UnsavedReason::TooLong => text.push('!'),
+            UnsavedReason::Refused => memory.is_full.set(true),
+            UnsavedReason::Unreadable => {
+                assert!(memory.set(Area::Browser, KEY, r#"{"version":2}"#))
+            }
         }
         let before = memory.get(Area::Browser, KEY);
         assert_eq!(write(&window, "q", &text), Some(why));
@@ -89,19 +91,19 @@ fn an_import_reports_what_became_of_the_saved_replies() {
     let memory = Memory::default();
     let window = open(&memory);
     write(&window, "q", "here");
-    assert_eq!(window.tab.import_progress(r#"{"version":2}"#), Import::UnreadableFile);
+    assert_eq!(window.tab.import_progress(r#"{"version":2}"#), ImportResult::UnreadableFile);
     memory.is_full.set(true);
-    assert_eq!(window.tab.import_progress(file), Import::Refused);
+    assert_eq!(window.tab.import_progress(file), ImportResult::StorageRefused);
     assert_eq!(shown(&window, "q"), "here");
     memory.is_full.set(false);
-    assert_eq!(window.tab.import_progress(file), Import::Merged);
+    assert_eq!(window.tab.import_progress(file), ImportResult::Merged);
     assert_eq!(shown(&window, "q"), "file\n\nhere");
 
     let newer = r#"{"version":2,"replies":7}"#;
     memory.set(Area::Browser, KEY, newer);
-    assert_eq!(window.tab.import_progress(file), Import::NewerSaved);
+    assert_eq!(window.tab.import_progress(file), ImportResult::NewerSaved);
     assert_eq!(memory.get(Area::Browser, KEY).as_deref(), Some(newer));
     memory.set(Area::Browser, KEY, r#"{"version":1,"rep"#);
-    assert_eq!(window.tab.import_progress(file), Import::ReplacedDamaged);
+    assert_eq!(window.tab.import_progress(file), ImportResult::ReplacedDamaged);
     assert_eq!(shown(&window, "q"), "file\n\nhere", "the damage does not reach the replies");
 }

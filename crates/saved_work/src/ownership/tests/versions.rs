@@ -3,7 +3,7 @@
 use super::browser::Memory;
 use super::replies::{KEY, open, shown, write};
 use super::{start, store, stored_answers, work_as};
-use crate::ownership::{Area, Import, Storage, StorageKey, Tab};
+use crate::ownership::{Area, ImportResult, Storage, StorageKey, Tab};
 use crate::progress::Attempt;
 use serde_json::{Value, json};
 
@@ -97,7 +97,7 @@ fn an_import_keeps_the_better_of_two_results() {
     });
     for (here, imported) in [(&released(), &worse), (&worse, &released())] {
         let tab = open(&with_progress(here)).tab;
-        assert_eq!(tab.import_progress(&imported.to_string()), Import::Merged);
+        assert_eq!(tab.import_progress(&imported.to_string()), ImportResult::Merged);
         assert_eq!(file(&tab), released());
     }
 }
@@ -138,6 +138,6 @@ fn unreadable_work_is_never_overwritten() {
         window.tab.save_builder_draft(&sheet, None);
         assert!(memory.browser.borrow().values().any(|it| it.contains(text)), "{key}");
         assert_eq!(shown(&window, "other"), "new");
-        assert_eq!(window.tab.get(StorageKey::Draft), Some(sheet.to_file()));
+        assert_eq!(window.tab.get(StorageKey::BuilderDraft), Some(sheet.to_file()));
     }
 }

@@ -1,6 +1,6 @@
 //! The API that a program sees, and the cache.
 
-use script::{Action, Call, Input, steps_used};
+use script::{Action, HandlerInput, Input, steps_used};
 
 use crate::{GO, handle, handle_at, logs, program};
 
@@ -86,8 +86,8 @@ fn a_state_comes_back_as_it_went_in() {
         r#"{"é":"🙂"}"#,
         r#"{"quoted":"\"\\\u000a"}"#,
     ] {
-        let call = Call { node: 0, disk, memory: "{}", now: 0, input: GO };
-        assert_eq!(&*program.step(&call, &mut |_| 0).unwrap().disk, disk);
+        let call = HandlerInput { node: 0, disk, memory: "{}", now: 0, input: GO };
+        assert_eq!(&*program.run_handler(&call, &mut |_| 0).unwrap().disk, disk);
     }
 }
 
@@ -96,9 +96,9 @@ fn a_state_comes_back_as_it_went_in() {
 fn a_cached_call_rolls_and_counts_like_the_first() {
     let program = program("on('go', () => { try { log(random(6), random(9)); } catch {} });");
     let run = |rolls: [u32; 2]| {
-        let call = Call { node: 0, disk: "{}", memory: "{}", now: 0, input: GO };
+        let call = HandlerInput { node: 0, disk: "{}", memory: "{}", now: 0, input: GO };
         let (before, mut asked) = (steps_used(), Vec::new());
-        let step = program.step(&call, &mut |sides| {
+        let step = program.run_handler(&call, &mut |sides| {
             asked.push(sides);
             rolls[asked.len() - 1]
         });

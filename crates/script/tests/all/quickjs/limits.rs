@@ -67,7 +67,7 @@ fn every_limit_case_ends_as_expected() {
         let program = program(&fs::read_to_string(folder.join(format!("{name}.js"))).unwrap());
         let before = steps_used();
         let result = handle_at(&program, GO, 0);
-        assert!(steps_used() - before < 2 * u64::from(limits::CALL_STEPS), "{name}");
+        assert!(steps_used() - before < 2 * u64::from(limits::STEPS_PER_CALL_MAX), "{name}");
         let is_expected = match (&result, end) {
             (Err(error), Fails(line, part)) => {
                 error.line.unwrap_or(0) == line && error.message.contains(part)
@@ -111,7 +111,7 @@ fn floods_and_huge_values_are_refused() {
 #[test]
 #[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn the_top_level_has_the_same_limits() {
-    let too_long = " ".repeat(limits::SOURCE_BYTES + 1);
+    let too_long = " ".repeat(limits::SOURCE_BYTES_MAX + 1);
     for source in ["for (;;) {}", "const big = 'x'.repeat(2e6).toUpperCase();", &too_long] {
         assert_eq!(program(source).outline(1).unwrap_err().kind, ErrorKind::Limit);
     }

@@ -1,13 +1,13 @@
 //! The log lines and the warnings of a call.
 
-use script::{Call, Diagnosis, Input, Program, steps_used};
+use script::{Diagnosis, HandlerInput, Input, Program, steps_used};
 
 use crate::program;
 
 fn diagnose(program: &Program, kind: &str) -> Diagnosis {
     let outline = program.outline(0).unwrap();
     let input = Input::Message { kind, from: "c1", fields: r#"{"id":7,"entry":{"term":1}}"# };
-    let call = Call {
+    let call = HandlerInput {
         node: 0,
         disk: &outline.initial_disk,
         memory: &outline.initial_memory,

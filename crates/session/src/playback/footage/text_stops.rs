@@ -28,7 +28,7 @@ impl Session {
             return self.chapter_rests(catalog);
         }
         let is_in_chapter = self.part().is_some();
-        let parts = self.own_parts().filter_map(|part| part.at);
+        let parts = self.own_parts().filter_map(|part| part.trigger_event);
         let last_text = parts.chain(self.notes.iter().map(|note| note.event)).max();
         let last = last_text.filter(|_| is_in_chapter).unwrap_or(self.trace.last());
         let rests = self.rests_between(self.trace.opening_event.min(last), last);
@@ -99,9 +99,10 @@ impl Session {
     }
 
     fn at_own_part(&self, part: &StoryPart) -> Session {
-        let session = self.clone().with_cursor(part.at.unwrap_or(self.cursor));
-        let is_later =
-            |other: &&StoryPart| other.at == part.at && other.declared_index > part.declared_index;
+        let session = self.clone().with_cursor(part.trigger_event.unwrap_or(self.cursor));
+        let is_later = |other: &&StoryPart| {
+            other.trigger_event == part.trigger_event && other.declared_index > part.declared_index
+        };
         let later = self.trace.parts.iter().filter(is_later).count();
         if self.place.is_in_chapter() { session.with_pending_parts(later) } else { session }
     }
@@ -121,7 +122,7 @@ impl Session {
     fn rests_at(&self, event: u32) -> Vec<TextStop> {
         let mut all = Vec::new();
         if self.stops_at(event) {
-            for part in self.own_parts().filter(|part| part.at == Some(event)) {
+            for part in self.own_parts().filter(|part| part.trigger_event == Some(event)) {
                 all.push(TextStop::new(
                     self.at_own_part(part),
                     part.title,
@@ -157,7 +158,7 @@ impl Session {
     fn is_notable(&self, event: u32) -> bool {
         let record = self.trace.record(event);
         matches!(record.kind, RecordKind::Command | RecordKind::Fault)
-            || !record.breaks.is_empty()
+            || !record.violated_guarantees.is_empty()
             || !self.follows_story() && !record.notes.is_empty()
     }
 }

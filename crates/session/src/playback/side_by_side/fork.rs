@@ -16,7 +16,10 @@ impl SharedEvents {
         let mut reached = pair.map(|played| played.start);
         let mut events = vec![reached];
         let mut unseen = 0;
-        while reached[0] < pair[0].stop && reached[1] < pair[1].stop && unseen < UNSEEN_MAX {
+        while reached[0] < pair[0].first_stop_event
+            && reached[1] < pair[1].first_stop_event
+            && unseen < UNSEEN_MAX
+        {
             let next = reached.map(|event| event + 1);
             if are_same(pair, next) {
                 reached = next;
@@ -24,8 +27,8 @@ impl SharedEvents {
                 continue;
             }
             let is_unseen = |side: &usize| {
-                let PlayedRun { run, stop, .. } = pair[*side];
-                next[*side] < *stop && !run.change(next[*side]).is_significant()
+                let PlayedRun { run, first_stop_event, .. } = pair[*side];
+                next[*side] < *first_stop_event && !run.scene_change(next[*side]).is_significant()
             };
             let Some(side) = (0..2).find(is_unseen) else { break };
             reached[side] += 1;
@@ -56,16 +59,16 @@ fn are_same(pair: [&PlayedRun; 2], events: [u32; 2]) -> bool {
     let [one, other] = [0, 1].map(|side| pair[side].run.trace.record(events[side]));
     // An outcome has words of its own.
     let is_outcome = events[0] == pair[0].end || events[1] == pair[1].end;
-    if is_outcome && pair[0].outcome != pair[1].outcome {
+    if is_outcome && pair[0].outcome_sentence != pair[1].outcome_sentence {
         return false;
     }
-    let is_stop = events[0] == pair[0].stop || events[1] == pair[1].stop;
+    let is_stop = events[0] == pair[0].first_stop_event || events[1] == pair[1].first_stop_event;
     let reports = |record: &Record| -> Vec<_> {
-        record.notes.iter().map(|note| (note.fact_id, note.flag.clone())).collect()
+        record.notes.iter().map(|note| (note.fact_id, note.flag_label.clone())).collect()
     };
     let subtitle = |side: usize| {
         let run = &pair[side].run;
-        run.table().row(run.trace, events[side]).subtitle(run.trace, &[events[side]])
+        run.narration_table().row(run.trace, events[side]).subtitle(run.trace, &[events[side]])
     };
     one.time == other.time
         && one.sent.len() == other.sent.len()

@@ -30,11 +30,11 @@ pub(crate) struct PlayedRun<'r> {
     /// The event after which it begins.
     pub start: u32,
     /// The event at which playback first stops.
-    pub stop: u32,
+    pub first_stop_event: u32,
     /// The event of its outcome, which is not before `stop_ms`.
     pub end: u32,
     /// The sentence about that outcome, or `""`.
-    pub outcome: &'r str,
+    pub outcome_sentence: &'r str,
     /// Whether its picture shows what the nodes report.
     pub shows_reports: bool,
 }
@@ -43,7 +43,7 @@ pub(crate) struct PlayedRun<'r> {
 #[derive(Copy, Clone)]
 pub(crate) struct Budget {
     /// The time for which the first picture rests.
-    pub lead_ms: f64,
+    pub opening_pause_ms: f64,
     /// The [aim](Limit::aim_ms) for each range.
     pub range_aim_ms: f64,
     pub total_ms: f64,
@@ -124,24 +124,31 @@ impl Schedule {
             clip: None,
         };
         let actions = runs.iter().map(at_start).collect();
-        let lead = TimeSlot { ms: budget.lead_ms, focused_run: None, subtitle: None, actions };
-        let slots = vec![(budget.lead_ms, lead)];
+        let lead =
+            TimeSlot { ms: budget.opening_pause_ms, focused_run: None, subtitle: None, actions };
+        let slots = vec![(budget.opening_pause_ms, lead)];
         let mut schedule = Schedule { slots, stop_ms: 0.0, events: Vec::new(), shared: None };
         let limit = |max_ms: f64| Limit {
             aim_ms: budget.range_aim_ms.min(max_ms),
             max_ms,
             min_kept_priority: Priority::Last,
         };
-        let tails = runs.iter().filter(|it| it.stop < it.end).count();
+        let tails = runs.iter().filter(|it| it.first_stop_event < it.end).count();
         let until_stop_ms = budget.total_ms - TAIL_MS * tails as f64;
         if let [first, second] = runs {
             schedule.add_shared_range([first, second], limit(SHARED_SHARE * until_stop_ms));
         }
         let forks: Vec<u32> = schedule.last().actions.iter().map(|it| it.event).collect();
         for index in 0..runs.len() {
-            let waiting = (index..runs.len()).filter(|it| forks[*it] < runs[*it].stop).count();
+            let waiting =
+                (index..runs.len()).filter(|it| forks[*it] < runs[*it].first_stop_event).count();
             let max_ms = (until_stop_ms - schedule.end_ms()) / waiting.max(1) as f64;
-            schedule.add_own_range(runs, &forks, (index, runs[index].stop), limit(max_ms));
+            schedule.add_own_range(
+                runs,
+                &forks,
+                (index, runs[index].first_stop_event),
+                limit(max_ms),
+            );
         }
         schedule.stop_ms = schedule.end_ms();
         for (index, run) in runs.iter().enumerate() {
@@ -169,7 +176,7 @@ impl Schedule {
     fn range<'r>(&self, index: usize, run: &PlayedRun<'r>, end: u32) -> EventRange<'r> {
         let SideAction { event, picture, .. } = &self.last().actions[index];
         EventRange {
-            before: picture.clone(),
+            start_scene: picture.clone(),
             destination: Some(Destination::default()),
             ..EventRange::new(run.run.clone(), *event, end)
         }

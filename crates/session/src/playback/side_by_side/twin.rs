@@ -20,13 +20,13 @@ impl DisplayedRun<'_> {
         }
         if model.kind == Kind::Move {
             let events: Vec<u32> =
-                (from + 1..=to).filter(|it| self.change(*it).is_significant()).collect();
+                (from + 1..=to).filter(|it| self.scene_change(*it).is_significant()).collect();
             let own = self.move_clip((&events, to), before, None, Novelty::Repeat);
             return Some(Clip { from, is_continuation: model.is_continuation, ..own });
         }
         let end =
             if model.kind == Kind::Wait { before.cloned() } else { self.fast_forward_scene(to) };
-        let wait_display = (self.direction.clone(), Vec::new());
+        let wait_display = (self.scene_options.clone(), Vec::new());
         let pictures = before.zip(end).map(|(before, end)| {
             Rc::new(Pictures { wait_display, ..Pictures::between(before.clone(), end) })
         });

@@ -11,17 +11,17 @@ pub(super) fn last_subtitle(
     event: u32,
     other: Option<&PlayedRun>,
 ) -> Option<String> {
-    if event != played.end || played.outcome.is_empty() {
+    if event != played.end || played.outcome_sentence.is_empty() {
         return None;
     }
     let own = played.run.subtitle(event);
     let is_ambiguous = other.is_some_and(|other| other.run.subtitle(other.end) == own);
-    (own.is_none() || is_ambiguous).then(|| played.outcome.to_string())
+    (own.is_none() || is_ambiguous).then(|| played.outcome_sentence.to_string())
 }
 
 /// Returns the rows that apply to the played events after `start`.
 pub(super) fn rows_after(played: &PlayedRun, start: u32) -> Vec<&'static str> {
-    let table = played.run.table();
+    let table = played.run.narration_table();
     let mut rows = Vec::new();
     for event in start + 1..=played.end {
         let row = table.row(played.run.trace, event).source;

@@ -52,9 +52,9 @@ pub(crate) struct Before {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
     /// The settings that the learner changed.
-    pub settings: Vec<Changed>,
+    pub settings: Vec<ChangedSetting>,
     /// The names of the settings that moved with them.
-    pub moved: Vec<&'static str>,
+    pub side_effect_settings: Vec<&'static str>,
     /// A sentence that names the change, followed by `aside`.
     pub title: String,
     /// Sentences about the settings that moved and the actions that were adapted. Often empty.
@@ -65,7 +65,7 @@ pub struct Change {
 
 /// One changed setting.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Changed {
+pub struct ChangedSetting {
     /// Its name in links.
     pub name: &'static str,
     pub label: &'static str,
@@ -136,9 +136,13 @@ impl Session {
         link.with = None;
         if let Some(run) = trace.live() {
             link.cursor_event.clone_from(&self.link.cursor_event);
-            if self.intervention_time().after(run.setup.span_of_screen_ms(REACH_MS)) > run.horizon {
-                trace =
-                    trace.continued(&link).or_else(|| catalog.run(&link)).map_or(trace, Rc::new);
+            if self.intervention_time().after(run.setup.span_of_screen_ms(REACH_MS))
+                > run.simulated_until
+            {
+                trace = trace
+                    .extend_live_run(&link)
+                    .or_else(|| catalog.run(&link))
+                    .map_or(trace, Rc::new);
             }
         }
         let (mut typed, mut removed) =
@@ -150,7 +154,7 @@ impl Session {
         let gone = earlier.trace.interventions.iter().filter(|it| is_removed(it.source));
         removed.extend(gone.map(|it| it.text.clone()));
         let (after, changed_at) = (self.link.run_inputs(), self.intervention_time());
-        let adapted = applied.adapted_count;
+        let adapted = applied.adapted_interventions;
         let before = Before {
             link,
             values,
@@ -281,7 +285,7 @@ impl Session {
             None => {}
         }
         let what = if typed.is_empty() { "a setting".to_string() } else { moves(&typed) };
-        let changed = |param: &&Param| Changed {
+        let changed = |param: &&Param| ChangedSetting {
             name: param.name,
             label: self.setting_label(param),
             from: self.value_name(param, before.values.get(param.name)),
@@ -290,7 +294,7 @@ impl Session {
         };
         Some(Change {
             settings: typed.iter().map(changed).collect(),
-            moved: moved.iter().map(|param| param.name).collect(),
+            side_effect_settings: moved.iter().map(|param| param.name).collect(),
             title: format!("You changed {what}.{aside}"),
             side_effects_text: aside.trim_start().to_string(),
             undo: Link { run: None, ..before.link.clone() },
@@ -303,15 +307,16 @@ impl Session {
         let Some(before @ Before { changed_at, .. }) = self.before() else { return Vec::new() };
         let pairs = self.score_pairs(before);
         let was = |(then, now): (Score, Score)| {
-            let text = then.text(*changed_at).0;
-            (then.value != Figure::None && text != now.text(*changed_at).0).then_some(text)
+            let text = then.text_and_remark(*changed_at).0;
+            (then.value != Figure::None && text != now.text_and_remark(*changed_at).0)
+                .then_some(text)
         };
         pairs.map(was).collect()
     }
 
     /// Whether this run lacks a promise that the default settings make, or that the settings before
     /// the latest change made.
-    pub fn lacks_promise(&self) -> bool {
+    pub fn lacks_earlier_guarantee(&self) -> bool {
         let earlier = self.before().map_or(&[][..], |before| &before.trace.verdicts[..]);
         let is_lost = |now: &Verdict| {
             now.promised.is_err()
@@ -386,7 +391,7 @@ impl Session {
 
 /// Returns the label of a setting: the short one, if it is shown above the scene.
 pub fn setting_label(storyboard: Option<&Storyboard>, param: &Param) -> &'static str {
-    let all = storyboard.map_or(&[][..], |storyboard| storyboard.settings);
+    let all = storyboard.map_or(&[][..], |storyboard| storyboard.shown_settings);
     let short = all.iter().find(|(name, _)| *name == param.name);
     // A label may end in a unit, as in "Amount, $".
     short.map_or(param.label, |(_, label)| label).trim_end_matches(", $")

@@ -42,7 +42,7 @@ impl Session {
         }
         let (name, target) = earlier.part_under_way()?;
         let parts = &self.trace.parts;
-        let mut shown = (0..parts.len()).filter(|index| parts[*index].at.is_some());
+        let mut shown = (0..parts.len()).filter(|index| parts[*index].trigger_event.is_some());
         let origin = earlier.written_part_index(target);
         let is_same = |index: &usize| {
             parts[*index].name == name
@@ -61,16 +61,16 @@ impl Session {
     fn part_under_way(&self) -> Option<(&'static str, usize)> {
         let is_under_way = self.playing || self.coming_stop().is_some();
         let event = Some(self.next_stop()).filter(|it| is_under_way && *it > self.cursor)?;
-        let index = self.trace.parts.iter().position(|part| part.at == Some(event))?;
+        let index = self.trace.parts.iter().position(|part| part.trigger_event == Some(event))?;
         Some((self.trace.parts[index].name, index))
     }
 
     /// Goes on toward the part with this index, from as near to the current time as possible.
     fn heading_for(self, index: usize, earlier: &Session) -> Session {
         let parts = &self.trace.parts;
-        let previous = parts[..index].iter().filter_map(|part| part.at).max();
+        let previous = parts[..index].iter().filter_map(|part| part.trigger_event).max();
         let start = previous.unwrap_or(self.trace.opening_event);
-        let Some(event) = parts[index].at.filter(|event| *event > start) else {
+        let Some(event) = parts[index].trigger_event.filter(|event| *event > start) else {
             return self.at_part(index);
         };
         let cursor = self.cursor.clamp(start, event - 1);
@@ -87,14 +87,19 @@ impl Session {
     /// one before, and remembers to return.
     fn with_written_part_of(self, earlier: &Session) -> Session {
         if let Some(run) = self.place.further_run() {
-            if earlier.playing && earlier.is_entering_further_run() && run.start < run.event {
-                let cursor = self.cursor.clamp(run.start, run.event - 1);
+            if earlier.playing
+                && earlier.is_entering_further_run()
+                && run.start < run.first_part_event
+            {
+                let cursor = self.cursor.clamp(run.start, run.first_part_event - 1);
                 return Session { playing: true, ..self.with_cursor(cursor) };
             }
             let wanted = earlier.written_part_index(earlier.parts_shown().saturating_sub(1));
-            let mut own =
-                (run.part..self.trace.parts.len()).filter(|it| self.trace.parts[*it].at.is_some());
-            let index = own.find(|it| self.written_part_index(*it) >= wanted).unwrap_or(run.part);
+            let mut own = (run.first_part_index..self.trace.parts.len())
+                .filter(|it| self.trace.parts[*it].trigger_event.is_some());
+            let index = own
+                .find(|it| self.written_part_index(*it) >= wanted)
+                .unwrap_or(run.first_part_index);
             return self.at_part(index);
         }
         let awaited = earlier.awaited_part.filter(|(_, cursor)| *cursor == earlier.cursor);
@@ -124,14 +129,20 @@ impl Session {
         let current = earlier.trace.parts.iter().filter(|part| earlier.is_current_part(part));
         let shown = earlier.part_now().filter(|_| earlier.place.is_in_chapter());
         shown.into_iter().chain(current).find_map(|part| {
-            self.trace.parts.iter().position(|it| it.name == part.name && it.at.is_some())
+            self.trace
+                .parts
+                .iter()
+                .position(|it| it.name == part.name && it.trigger_event.is_some())
         })
     }
 
     /// Goes to the event of the part with this index.
     fn at_part(self, index: usize) -> Session {
-        let Some(event) = self.trace.parts[index].at else { return self };
-        let later = self.trace.parts[index + 1..].iter().filter(|it| it.at == Some(event)).count();
+        let Some(event) = self.trace.parts[index].trigger_event else { return self };
+        let later = self.trace.parts[index + 1..]
+            .iter()
+            .filter(|it| it.trigger_event == Some(event))
+            .count();
         let pending_parts = if self.place.is_in_chapter() { later } else { 0 };
         self.with_cursor(event).with_pending_parts(pending_parts)
     }
@@ -140,15 +151,18 @@ impl Session {
     /// near to the current time as that part lasts.
     fn within_part(self, index: usize, earlier: &Session) -> Session {
         let parts = &self.trace.parts;
-        let Some(start) = parts[index].at else { return self };
-        let is_at_part = earlier.part_now().and_then(|part| part.at) == Some(earlier.cursor);
+        let Some(start) = parts[index].trigger_event else { return self };
+        let is_at_part =
+            earlier.part_now().and_then(|part| part.trigger_event) == Some(earlier.cursor);
         if !self.place.is_in_chapter() && earlier.cursor == earlier.trace.last() {
             let last = self.trace.last();
             return self.with_cursor(last);
         }
-        let answers = parts.iter().filter_map(|part| Some(part.question.as_ref()?.answer?.1));
+        let answers = parts
+            .iter()
+            .filter_map(|part| Some(part.question.as_ref()?.answer_and_reveal_event?.1));
         let answers = answers.filter(|at| *at > start && earlier.is_asking());
-        let later = parts[index + 1..].iter().filter_map(|part| part.at);
+        let later = parts[index + 1..].iter().filter_map(|part| part.trigger_event);
         let later = later.filter(|at| *at > start || self.place.is_in_chapter());
         let end = later.chain(answers).min().unwrap_or(u32::MAX);
         if is_at_part || end == start {

@@ -33,7 +33,7 @@ impl Culprit {
     /// example, time to object delays the verdict about a member that never wakes up.
     fn delays(&self, failure: &Failure<'_>) -> bool {
         let name = failure.verdict.name;
-        self.rule.breaks == name
+        self.rule.protected_guarantee == name
             && failure.verdict.when == "always"
             && violation_time(&self.corrected, name) > violation_time(failure.trace, name)
     }
@@ -43,7 +43,7 @@ impl Culprit {
 /// those that protect its guarantee.
 pub(super) fn culprits(failure: &Failure<'_>) -> Vec<Culprit> {
     let Failure { lesson, link, verdict, .. } = *failure;
-    let protects = |rule: &Rule| rule.breaks == verdict.name;
+    let protects = |rule: &Rule| rule.protected_guarantee == verdict.name;
     let off = rules_off(lesson, link);
     // A rule that an ordinary setting switches off, such as PreVote, may change only the timing.
     let suspects = off.iter().filter(|rule| protects(rule) || is_chosen(failure, rule));
@@ -87,7 +87,7 @@ fn with_rule_on(link: Link, rule: &Rule) -> Link {
         let rest = named.join(&RULE_SEPARATOR.to_string());
         return link.with_param("off", Some(rest.as_str()).filter(|it| !it.is_empty()));
     }
-    match (rule.on, rule.off) {
+    match (rule.enabling_setting, rule.off) {
         (Some((name, value)), _) => link.with_param(name, Some(value)),
         (None, Some((name, _))) => link.with_param(name, None),
         (None, None) => link,

@@ -27,7 +27,7 @@ mod blame;
 
 use crate::evidence::{self, Evidence, Rule};
 use blame::Culprit;
-use export::narrator::{Cause, counterexample};
+use export::narrator::{Cause, counterexample_story};
 use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::run::Trace;
@@ -47,11 +47,11 @@ pub(super) fn parts(
     verdict: &Verdict,
 ) -> Vec<StoryPart> {
     let VerdictStatus::Broken(event, _) = verdict.status else {
-        return counterexample(trace, verdict, &[], None);
+        return counterexample_story(trace, verdict, &[], None);
     };
     let failure = Failure { lesson, link, trace, verdict, event };
     let culprits = blame::culprits(&failure);
-    counterexample(trace, verdict, &failure.causes(&culprits), failure.later_harm(&culprits))
+    counterexample_story(trace, verdict, &failure.causes(&culprits), failure.later_harm(&culprits))
 }
 
 /// A violation in a run.
@@ -85,8 +85,9 @@ impl<'r> Failure<'r> {
             broken_at(verdict) > Some(self.event)
                 && culprits.iter().all(|culprit| culprit.prevents(verdict.name))
         };
-        let is_protected = |it: &&Verdict| culprits.iter().any(|own| own.rule.breaks == it.name);
-        let worst = self.trace.statements().most_important(broken());
+        let is_protected =
+            |it: &&Verdict| culprits.iter().any(|own| own.rule.protected_guarantee == it.name);
+        let worst = self.trace.plain_statements().most_important(broken());
         // A check at the end of the run would only repeat what has gone wrong.
         let worst = worst.filter(|verdict| verdict.when != "finally");
         broken().filter(is_protected).chain(worst).find(follows)
@@ -101,7 +102,7 @@ impl<'r> Failure<'r> {
         }
         let text = match general {
             Some(general) => general.text.to_string(),
-            None => format!("This run lacks a rule. {}", culprit.rule.why),
+            None => format!("This run lacks a rule. {}", culprit.rule.purpose),
         };
         let first_effect = culprit.first_difference.filter(|event| (1..self.event).contains(event));
         vec![Cause { event: first_effect.unwrap_or(self.event), title, text }]
@@ -155,8 +156,9 @@ impl<'r> Failure<'r> {
         if let Some(culprit) = culprit {
             all.extend(culprit.first_difference.map(|event| at("differs", event)));
             let line = trace.algorithm.line(culprit.rule.line);
-            let reaches =
-                |event: &u32| line.is_some_and(|it| trace.record(*event).lines.intersects(it.bit));
+            let reaches = |event: &u32| {
+                line.is_some_and(|it| trace.record(*event).pseudocode_lines.intersects(it.bit))
+            };
             all.extend((1..=self.event).filter(reaches).map(|event| at("skips", event)));
         }
         all.retain(|it| it.event <= self.event);

@@ -21,11 +21,15 @@ use moment::Moment;
 
 /// Returns the stops that `text` declares for the experiment `id`, if any. `trace` is its run, with
 /// the whole adaptive story. The error names a line that does not fit the run.
-pub fn declared(text: &'static str, trace: &Trace, id: &str) -> Result<Vec<StoryPart>, String> {
+pub fn parse_declared_stops(
+    text: &'static str,
+    trace: &Trace,
+    id: &str,
+) -> Result<Vec<StoryPart>, String> {
     let mut stops: Vec<StoryPart> = Vec::new();
     for (place, line) in (0..).zip(lines_of(text, id)) {
         let stop = read(trace, line, place).map_err(|why| format!("{id}: {why}: {line}"))?;
-        if stops.last().is_some_and(|last| last.at >= stop.at) {
+        if stops.last().is_some_and(|last| last.trigger_event >= stop.trigger_event) {
             return Err(format!("{id}: not later than the stop before it: {line}"));
         }
         stops.push(stop);
@@ -50,7 +54,7 @@ fn read(trace: &Trace, line: &'static str, declared_index: u32) -> Result<StoryP
     };
     let name = intern_label(format!("stop-{}", declared_index + 1));
     let text = with_figures(trace, text).ok_or("the run has no such metric")?;
-    Ok(StoryPart { name, title, text, at: Some(event), declared_index, question: None })
+    Ok(StoryPart { name, title, text, trigger_event: Some(event), declared_index, question: None })
 }
 
 /// Replaces each `{name}` by that metric, or by the cost with that label.
@@ -70,7 +74,9 @@ fn with_figures(trace: &Trace, text: &str) -> Option<String> {
 /// Keeps a question only if the run answers it by the next stop.
 fn drop_unanswered_questions(stops: &mut [StoryPart]) {
     for index in 0..stops.len() {
-        let next = stops.get(index + 1).and_then(|next| next.at);
-        stops[index].question.take_if(|it| it.answer.is_none_or(|(_, event)| Some(event) > next));
+        let next = stops.get(index + 1).and_then(|next| next.trigger_event);
+        stops[index]
+            .question
+            .take_if(|it| it.answer_and_reveal_event.is_none_or(|(_, event)| Some(event) > next));
     }
 }

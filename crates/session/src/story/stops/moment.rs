@@ -52,7 +52,8 @@ impl<'t> Moment<'t> {
 
     /// Returns the adaptive part at `event` that this moment names.
     pub fn part<'r>(&self, trace: &'r Trace, event: u32) -> Option<&'r StoryPart> {
-        let is_named = |part: &&StoryPart| part.name == self.name && part.at == Some(event);
+        let is_named =
+            |part: &&StoryPart| part.name == self.name && part.trigger_event == Some(event);
         trace.parts.iter().find(is_named).filter(|_| self.kind == "part")
     }
 
@@ -64,11 +65,12 @@ impl<'t> Moment<'t> {
             ("", fact) => record.notes.iter().any(|note| note.fact_id == fact),
             ("part", _) => self.part(trace, event).is_some(),
             ("breaks", id) => {
-                record.breaks.iter().any(|it| trace.verdicts[*it as usize].name == id)
+                record.violated_guarantees.iter().any(|it| trace.verdicts[*it as usize].name == id)
             }
-            ("line", id) => {
-                trace.algorithm.line(id).is_some_and(|it| record.lines.intersects(it.bit))
-            }
+            ("line", id) => trace
+                .algorithm
+                .line(id)
+                .is_some_and(|it| record.pseudocode_lines.intersects(it.bit)),
             ("message", ends) => ends_message(trace, event, ends),
             ("event", kind) => is_of_kind(trace, event, kind),
             _ => false,
@@ -100,7 +102,7 @@ fn is_of_kind(trace: &Trace, event: u32, kind: &str) -> bool {
         (_, Some(FaultKind::Restart)) => "restart",
         (_, Some(FaultKind::Pause)) => "pause",
         (_, Some(FaultKind::Resume)) => "resume",
-        (_, Some(FaultKind::Split | FaultKind::Cut)) => "split",
+        (_, Some(FaultKind::Partition | FaultKind::CutConnections)) => "split",
         (_, Some(FaultKind::Repair)) => "repair",
         (_, Some(FaultKind::Clock)) => "clock",
         (_, Some(FaultKind::Disk)) => "disk",

@@ -8,12 +8,12 @@ use std::rc::Rc;
 impl Session {
     /// Whether this further run follows a run of its chapter that has a card.
     pub fn has_earlier_what_if(&self) -> bool {
-        self.left.what_if.is_some()
+        self.left.last_what_if_link.is_some()
     }
 
     /// Opens that run at its end.
     pub fn earlier_what_if_at_end(&self, catalog: &Catalog) -> Option<Session> {
-        let link = self.left.what_if.as_deref()?;
+        let link = self.left.last_what_if_link.as_deref()?;
         Some(self.open_next(catalog, link.clone())?.update(catalog, Action::End))
     }
 
@@ -29,6 +29,6 @@ impl Session {
         if is_later && self.has_what_if() {
             return Some(Rc::new(self.link.run_inputs().with_notes_of(&self.link)));
         }
-        self.left.what_if.clone().filter(|link| !link.same_run(&fresh.link))
+        self.left.last_what_if_link.clone().filter(|link| !link.same_run(&fresh.link))
     }
 }

@@ -9,9 +9,9 @@ use what_if::{AddedIntervention, Edits, FaultTexts};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ChangeHeading {
-    pub mark: ChangeIcon,
+    pub icon: ChangeIcon,
     pub text: String,
-    pub repaired: Option<FaultRepair>,
+    pub repair: Option<FaultRepair>,
 }
 
 /// The kind of a change, for its icon.
@@ -21,7 +21,7 @@ pub enum ChangeIcon {
     /// One of the pattern's commands that are faults.
     FaultCommand,
     Request,
-    Rule,
+    RuleOff,
 }
 
 /// The end of a fault.
@@ -34,19 +34,19 @@ pub struct FaultRepair {
 impl Session {
     pub(super) fn headings(&self, edits: &Edits, texts: FaultTexts) -> Vec<ChangeHeading> {
         let trace = &self.trace;
-        let ends: Vec<u32> = edits.faults.iter().filter_map(|it| it.end(trace)).collect();
+        let ends: Vec<u32> = edits.faults.iter().filter_map(|it| it.end_event(trace)).collect();
         let mut all = Vec::new();
         for fault in &edits.faults {
             // The repair of the reader's own fault is a mark on that fault's line.
             if is_remedy(fault) && ends.contains(&fault.injection_event) {
                 continue;
             }
-            let repaired = fault.end(trace).and_then(|event| repaired(trace, edits, event));
+            let repaired = fault.end_event(trace).and_then(|event| repaired(trace, edits, event));
             all.push(match trace.fault_kind(fault.injection_event) {
                 Some(kind) => ChangeHeading {
-                    mark: ChangeIcon::Fault(kind),
+                    icon: ChangeIcon::Fault(kind),
                     text: texts.title(fault),
-                    repaired,
+                    repair: repaired,
                 },
                 None => plain(ChangeIcon::FaultCommand, fault.description.clone()),
             });
@@ -56,24 +56,24 @@ impl Session {
         );
         for line in edits.rules_off.iter().filter_map(|rule| trace.algorithm.line(rule.line)) {
             if let Some(own) = texts.story.rule_off_text(line.id) {
-                all.push(plain(ChangeIcon::Rule, own.title.to_string()));
+                all.push(plain(ChangeIcon::RuleOff, own.title.to_string()));
                 continue;
             }
             let text = line.text(&self.declared.params, &self.declared.values);
             let code = text.split("//").next().unwrap_or_default();
-            all.push(plain(ChangeIcon::Rule, format!("Off: {}", code.trim_end())));
+            all.push(plain(ChangeIcon::RuleOff, format!("Off: {}", code.trim_end())));
         }
         all
     }
 }
 
-fn plain(mark: ChangeIcon, text: String) -> ChangeHeading {
-    ChangeHeading { mark, text, repaired: None }
+fn plain(icon: ChangeIcon, text: String) -> ChangeHeading {
+    ChangeHeading { icon, text, repair: None }
 }
 
 fn is_remedy(fault: &AddedIntervention) -> bool {
     fault.is_repair()
-        || matches!(fault.intervention, AnyIntervention::Message(_, MessageFault::Deliver))
+        || matches!(fault.intervention, AnyIntervention::MessageFault(_, MessageFault::Deliver))
 }
 
 /// Says who ends a fault at `event`. Returns `None` if another fault of the reader replaces it.

@@ -1,11 +1,11 @@
 //! The page's labels for the card's columns and buttons. They name the kind of the reader's change.
 
-use super::WhatIf;
+use super::WhatIfCard;
 use lesson::link::intervention::AnyIntervention;
 use sim::fault::MessageFault;
 use what_if::AddedIntervention;
 
-impl WhatIf {
+impl WhatIfCard {
     /// Returns the headings of the columns for the run without the changes, and the one with them.
     pub fn column_labels(&self) -> [String; 2] {
         let labels = |change: &str| [format!("Without {change}"), format!("With {change}")];
@@ -19,7 +19,7 @@ impl WhatIf {
         }
     }
 
-    /// Returns the label of the button that [takes back](WhatIf::undo) the latest change.
+    /// Returns the label of the button that [takes back](WhatIfCard::undo) the latest change.
     pub fn undo_label(&self) -> &'static str {
         let edits = &self.edits;
         let Some(latest) = edits.additions().max_by_key(|addition| addition.index) else {
@@ -39,9 +39,9 @@ impl WhatIf {
 
 fn kind(fault: &AddedIntervention) -> &'static str {
     match fault.intervention {
-        AnyIntervention::Message(_, MessageFault::Drop) => "loss",
-        AnyIntervention::Message(_, MessageFault::Duplicate) => "duplicate",
-        AnyIntervention::Message(_, MessageFault::Delay(_) | MessageFault::Hold) => "delay",
+        AnyIntervention::MessageFault(_, MessageFault::Drop) => "loss",
+        AnyIntervention::MessageFault(_, MessageFault::Duplicate) => "duplicate",
+        AnyIntervention::MessageFault(_, MessageFault::Delay(_) | MessageFault::Hold) => "delay",
         _ => fault.noun(),
     }
 }

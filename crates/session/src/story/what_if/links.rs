@@ -1,7 +1,7 @@
 //! The links that add a fault to a chapter, repair it, move it or take it back. Each keeps the
 //! chapter's requests, and opens at the part about its change.
 
-use super::WhatIf;
+use super::WhatIfCard;
 use crate::story::origin::Origin;
 use crate::{Action, Session};
 use course::catalog::Catalog;
@@ -10,7 +10,7 @@ use lesson::link::intervention::{AnyIntervention, split_time};
 use lesson::run::trace::RecordKind;
 use lesson::telling::FAULT_PART_PREFIX;
 use sim::time::Time;
-use what_if::{AddedIntervention, ConditionalRequests, is_request, numbered};
+use what_if::{AddedIntervention, ConditionalRequests, is_request, numbered_part_id};
 
 /// The time from a moved fault to the request that it precedes, in µs.
 const LEAD_US: u64 = 1_000;
@@ -26,7 +26,7 @@ impl Session {
         let needs_free_play = matches!(
             intervention,
             AnyIntervention::Repair
-                | AnyIntervention::Traffic(_)
+                | AnyIntervention::SetTraffic(_)
                 | AnyIntervention::ChaosOn
                 | AnyIntervention::ChaosOff
         );
@@ -39,7 +39,7 @@ impl Session {
     pub fn link_with_fault(&self, catalog: &Catalog, action: &Action) -> Option<Link> {
         let is_at_cursor = match action {
             Action::AddIntervention(_) | Action::SetClock(..) => true,
-            Action::Insert(_)
+            Action::AddTimedIntervention(_)
             | Action::DeliverAt(..)
             | Action::EditIntervention(..)
             | Action::RemoveIntervention(_)
@@ -61,7 +61,7 @@ impl Session {
 
     /// Returns `edited` with the requests that it must keep from `since` on, and without a moment.
     fn keeping_requests(&self, edited: Link, since: Time) -> Option<Link> {
-        let (lesson, place) = (self.lesson?, self.place.origin().and_then(Origin::place));
+        let (lesson, place) = (self.lesson?, self.place.origin().and_then(Origin::script_location));
         let released = ConditionalRequests::of(lesson, place, &self.link, &self.baselines)
             .unpin_requests_after(edited, since);
         let kept = ConditionalRequests::of(lesson, place, &released, &self.baselines)
@@ -88,8 +88,11 @@ impl Session {
             !self.link.interventions.contains(&next.link.interventions[it.index])
         };
         let (_, chapter) = next.chapter()?;
-        let id =
-            edits.faults.iter().rposition(is_new).map(|number| numbered(FAULT_PART_PREFIX, number));
+        let id = edits
+            .faults
+            .iter()
+            .rposition(is_new)
+            .map(|number| numbered_part_id(FAULT_PART_PREFIX, number));
         let at = match chapter.parts.iter().position(|part| Some(part.id) == id) {
             Some(index) => chapter.at_value_for_part(index),
             None => {
@@ -101,9 +104,9 @@ impl Session {
     }
 }
 
-impl WhatIf {
+impl WhatIfCard {
     /// Returns the action that takes back the latest change. The repairs of one click count as one.
-    pub fn undo(&self, session: &Session) -> Option<Action> {
+    pub fn undo_action(&self, session: &Session) -> Option<Action> {
         if let Some(rule) = self.edits.rules_off.last() {
             return Some(Action::SwitchLine(rule.line, true));
         }
@@ -164,7 +167,7 @@ impl WhatIf {
     fn repairs(&self, session: &Session) -> Vec<AnyIntervention> {
         let mut all = Vec::new();
         for fault in self.edits.faults.iter().filter(|fault| fault.effect_event <= session.cursor) {
-            let is_over = fault.end(&session.trace).is_some_and(|end| end <= session.cursor);
+            let is_over = fault.end_event(&session.trace).is_some_and(|end| end <= session.cursor);
             let Some(repair) = fault.repair(&session.trace) else { continue };
             if !is_over && !all.contains(&repair) {
                 all.push(repair);
@@ -189,7 +192,7 @@ impl WhatIf {
 
     fn earlier_time(&self, session: &Session) -> Option<Time> {
         let latest = self.edits.faults.last().filter(|_| self.is_fault_late)?;
-        if latest.is_repair() || matches!(latest.intervention, AnyIntervention::Message(..)) {
+        if latest.is_repair() || matches!(latest.intervention, AnyIntervention::MessageFault(..)) {
             return None;
         }
         let earlier = &session.trace.records[..latest.injection_event as usize];

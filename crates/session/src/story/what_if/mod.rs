@@ -16,7 +16,7 @@ mod update;
 pub use headings::{ChangeHeading, ChangeIcon, FaultRepair};
 pub use remarks::Remark;
 pub use rows::{Row, Trend};
-pub use what_if::is_result;
+pub use what_if::is_outcome_only;
 
 use crate::Session;
 use lesson::algorithm::Rule;
@@ -24,10 +24,12 @@ use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::{StoryPart, VerdictStatus};
 use std::rc::Rc;
-use what_if::{Comparison, Edits, FaultTexts, broken, first_use, newly_broken};
+use what_if::{
+    Comparison, Edits, FaultTexts, broken_verdicts, first_event_using_rule, newly_broken,
+};
 
 /// The card of one run. The session says how much of it is [revealed](Session::card_reveals).
-pub struct WhatIf {
+pub struct WhatIfCard {
     pub headings: Vec<ChangeHeading>,
     /// The name of the run without the changes in `--story`.
     pub usual_column_label: &'static str,
@@ -35,7 +37,7 @@ pub struct WhatIf {
     /// Whether the latest fault comes after the end of every request.
     pub is_fault_late: bool,
     pub broken_guarantee: Option<BrokenGuarantee>,
-    pub harmless_rule: Option<HarmlessRuleRemark>,
+    pub harmless_rule_remark: Option<HarmlessRuleRemark>,
     pub remarks: Vec<Remark>,
     edits: Rc<Edits>,
 }
@@ -56,14 +58,14 @@ pub struct HarmlessRuleRemark {
     pub counterexample: Link,
 }
 
-impl WhatIf {
-    /// The remark about a [late](WhatIf::is_fault_late) fault.
+impl WhatIfCard {
+    /// The remark about a [late](WhatIfCard::is_fault_late) fault.
     pub const LATE_FAULT_REMARK: &str =
         "Each request has its result before your last change, so only the final state can differ.";
 
     /// Returns the remark about luck, once it gives no row away.
-    pub fn revealed_harmless_rule(&self, session: &Session) -> Option<&HarmlessRuleRemark> {
-        self.harmless_rule
+    pub fn revealed_rule_remark(&self, session: &Session) -> Option<&HarmlessRuleRemark> {
+        self.harmless_rule_remark
             .as_ref()
             .filter(|_| self.rows.iter().all(|row| session.card_reveals(row.event)))
     }
@@ -78,7 +80,7 @@ impl Session {
     }
 
     /// Returns the card, which does not depend on the cursor.
-    pub fn what_if(&self) -> Option<WhatIf> {
+    pub fn what_if(&self) -> Option<WhatIfCard> {
         let edits = self.place.edits().filter(|_| self.has_what_if())?;
         let story = self.lesson?.story()?;
         let baseline = edits.baseline.as_deref()?;
@@ -88,25 +90,25 @@ impl Session {
         let rows = rows::table(comparison, edits, texts, self.chapter()?.1);
         let broken_guarantee = now_broken([&self.trace, baseline], edits, &rows);
         let spared = edits.rules_off.last().filter(|_| broken_guarantee.is_none());
-        let card = WhatIf {
+        let card = WhatIfCard {
             usual_column_label: usual_column(edits, headings.len()),
             headings,
             rows,
             is_fault_late: is_late(edits, comparison),
-            harmless_rule: spared.map(|rule| self.luck(rule, baseline)),
+            harmless_rule_remark: spared.map(|rule| self.luck(rule, baseline)),
             broken_guarantee,
             remarks: Vec::new(),
             edits: edits.clone(),
         };
-        Some(WhatIf { remarks: card.find_remarks(texts), ..card })
+        Some(WhatIfCard { remarks: card.find_remarks(texts), ..card })
     }
 
     /// Returns the text of `part` for a place without the card, such as a film. A result then
     /// keeps its cause.
     pub fn text_without_card(&self, part: &StoryPart) -> String {
         let told = self.chapter().and_then(|(_, it)| it.parts.iter().find(|it| it.id == part.name));
-        let key = told.and_then(|told| told.rows.first());
-        match key.and_then(|key| self.place.edits()?.cause_in(key)) {
+        let key = told.and_then(|told| told.outcome_row_keys.first());
+        match key.and_then(|key| self.place.edits()?.outcome_cause(key)) {
             None | Some("") => part.text.clone(),
             Some(cause) => format!("{} {cause}", part.text),
         }
@@ -116,7 +118,7 @@ impl Session {
     /// outcome has its result as the heading. Its title only names the subject, for the way there.
     pub fn heading_and_text<'p>(&self, part: &'p StoryPart) -> (&'p str, &'p str) {
         let told = self.chapter().and_then(|(_, it)| it.parts.iter().find(|it| it.id == part.name));
-        if !told.is_some_and(is_result) {
+        if !told.is_some_and(is_outcome_only) {
             return (part.title, &part.text);
         }
         part.text.split_once(". ").unwrap_or((part.text.trim_end_matches('.'), ""))
@@ -124,15 +126,20 @@ impl Session {
 
     /// Whether the card shows what `event` decides. The run's last part reveals everything.
     pub fn card_reveals(&self, event: u32) -> bool {
-        let has_later_part = self.trace.parts.iter().any(|part| part.at > Some(self.cursor));
+        let has_later_part =
+            self.trace.parts.iter().any(|part| part.trigger_event > Some(self.cursor));
         let is_told =
             !(has_later_part || self.has_another_part_here() || self.is_part_still_moving());
         self.has_shown(event) || is_told
     }
 
     fn luck(&self, rule: &Rule, baseline: &Trace) -> HarmlessRuleRemark {
-        let is_broken = broken(&self.trace).any(|verdict| verdict.name == rule.breaks);
-        let text = if first_use(&self.trace, rule).or(first_use(baseline, rule)).is_none() {
+        let is_broken =
+            broken_verdicts(&self.trace).any(|verdict| verdict.name == rule.protected_guarantee);
+        let text = if first_event_using_rule(&self.trace, rule)
+            .or(first_event_using_rule(baseline, rule))
+            .is_none()
+        {
             "The case that this rule guards against never occurs in this run."
         } else if is_broken {
             "Every guarantee that this run breaks is also broken with the rule."

@@ -1,17 +1,17 @@
 //! Prints the **What if** card as text, for `--story`.
 
-use super::{ChangeHeading, WhatIf};
+use super::{ChangeHeading, WhatIfCard};
 
-impl WhatIf {
+impl WhatIfCard {
     pub(crate) fn printed(&self) -> Vec<String> {
         let mut lines: Vec<String> = self.headings.iter().map(printed_heading).collect();
         if self.is_fault_late {
-            lines.push(format!("  {}", WhatIf::LATE_FAULT_REMARK));
+            lines.push(format!("  {}", WhatIfCard::LATE_FAULT_REMARK));
         }
-        if let Some(luck) = &self.harmless_rule {
+        if let Some(luck) = &self.harmless_rule_remark {
             lines.push(format!("  {}", luck.text));
         }
-        lines.extend(self.remarks.iter().map(|it| format!("  {} {}", it.lead, it.text)));
+        lines.extend(self.remarks.iter().map(|it| format!("  {} {}", it.prefix, it.text)));
         if let Some(broken) = &self.broken_guarantee {
             lines.push(format!("  Now broken: {}", broken.title));
             lines.extend(broken.remark.iter().map(|remark| format!("  {remark}")));
@@ -28,7 +28,7 @@ impl WhatIf {
     }
 }
 
-fn printed_heading(ChangeHeading { text, repaired, .. }: &ChangeHeading) -> String {
-    let repaired = repaired.map(|it| format!(" ({})", it.label)).unwrap_or_default();
-    format!("What if: {text}{repaired}")
+fn printed_heading(ChangeHeading { text, repair, .. }: &ChangeHeading) -> String {
+    let repair = repair.map(|it| format!(" ({})", it.label)).unwrap_or_default();
+    format!("What if: {text}{repair}")
 }

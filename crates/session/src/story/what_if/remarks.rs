@@ -1,19 +1,19 @@
 //! The remarks above the card's rows, which say what became of the reader's faults.
 
-use super::WhatIf;
+use super::WhatIfCard;
 use crate::Session;
-use what_if::{ClashFinder, FaultTexts, NoChangeExplainer, limit_notice};
+use what_if::{FaultTexts, NoChangeExplainer, ScriptConflictFinder, limit_notice};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remark {
     /// The words before the text.
-    pub lead: &'static str,
+    pub prefix: &'static str,
     pub text: String,
     /// The event that reveals it.
     pub event: u32,
 }
 
-impl WhatIf {
+impl WhatIfCard {
     /// Returns the remarks that the story has reached, except one that the current part tells.
     pub fn revealed_remarks(&self, session: &Session) -> Vec<&Remark> {
         let is_told =
@@ -23,11 +23,11 @@ impl WhatIf {
 
     pub(super) fn find_remarks(&self, texts: FaultTexts) -> Vec<Remark> {
         if let Some(text) = limit_notice(texts.trace, &self.edits) {
-            return vec![Remark { lead: "Incomplete run:", text, event: 0 }];
+            return vec![Remark { prefix: "Incomplete run:", text, event: 0 }];
         }
         let mut all = Vec::from_iter(self.why_no_change(texts));
-        for clash in ClashFinder::find(texts, &self.edits) {
-            all.push(Remark { lead: "Side effect:", text: clash.text, event: clash.event });
+        for clash in ScriptConflictFinder::find(texts, &self.edits) {
+            all.push(Remark { prefix: "Side effect:", text: clash.text, event: clash.event });
         }
         all
     }
@@ -40,6 +40,6 @@ impl WhatIf {
         let baseline = self.edits.baseline.as_deref()?;
         let text = NoChangeExplainer { texts, baseline }.explain(&self.edits, comparison)?;
         // It speaks of the whole run, so it waits for the last part.
-        Some(Remark { lead: "Why no result changes:", text, event: texts.trace.last() })
+        Some(Remark { prefix: "Why no result changes:", text, event: texts.trace.last() })
     }
 }

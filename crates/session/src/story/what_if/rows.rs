@@ -1,11 +1,13 @@
 //! Builds the rows of the **What if** card, and selects those that are shown with their causes.
 
-use super::WhatIf;
+use super::WhatIfCard;
 use crate::Session;
 use lesson::run::trace::InterventionSource;
 use lesson::telling::{Harm, Outcome, Telling};
 use std::cmp::Ordering;
-use what_if::{Comparison, Edits, FaultTexts, is_lasting, row_in, sent_just_before};
+use what_if::{
+    Comparison, Edits, FaultTexts, find_outcome_row, in_flight_from_stopped, is_about_final_state,
+};
 
 /// Number of rows up to which the card adds less important ones, in the column and on a slide.
 const USUAL_ROWS: usize = 4;
@@ -58,7 +60,7 @@ impl Trend {
         }
     }
 
-    pub fn word(self) -> &'static str {
+    pub fn label(self) -> &'static str {
         match self {
             Trend::Same => "same",
             Trend::Better => "better",
@@ -85,13 +87,14 @@ pub(super) fn table(
     for outcome in &comparison.edited_outcomes {
         let Some(row) = &outcome.row else { continue };
         let is_changed = comparison.is_changed(outcome);
-        let is_told_in_part = telling.parts.iter().any(|part| part.rows.contains(&row.key));
+        let is_told_in_part =
+            telling.parts.iter().any(|part| part.outcome_row_keys.contains(&row.key));
         if is_changed || is_told_in_part || (shows_unchanged && outcome.event >= since) {
             let trend = Trend::between(comparison.baseline_harm(&row.key), outcome.harm);
             rows.push(Row {
                 key: row.key.clone(),
                 subject: row.subject.clone(),
-                usual_result: row_in(&comparison.baseline_outcomes, &row.key)
+                usual_result: find_outcome_row(&comparison.baseline_outcomes, &row.key)
                     .map_or(NOT_MADE, |it| &it.cell_text)
                     .into(),
                 now: row.cell_text.clone(),
@@ -107,7 +110,7 @@ pub(super) fn table(
     }
     let usual = comparison.baseline_outcomes.iter().filter_map(|outcome| outcome.row.as_ref());
     for row in usual.filter(|row| {
-        !row.is_final_state && row_in(&comparison.edited_outcomes, &row.key).is_none()
+        !row.is_final_state && find_outcome_row(&comparison.edited_outcomes, &row.key).is_none()
     }) {
         rows.push(Row {
             key: row.key.clone(),
@@ -128,8 +131,9 @@ pub(super) fn table(
 
 /// Returns the cause of `outcome`, and says so if its reply has escaped the stop of its sender.
 fn cause_of(outcome: &Outcome, edits: &Edits, texts: FaultTexts) -> String {
-    let escape = edits.faults.iter().filter(|_| !is_lasting(outcome)).find_map(|fault| {
-        let it = texts.message(sent_just_before(fault, texts.trace, outcome.event)?);
+    let escape = edits.faults.iter().filter(|_| !is_about_final_state(outcome)).find_map(|fault| {
+        let it =
+            texts.message_with_sender(in_flight_from_stopped(fault, texts.trace, outcome.event)?);
         Some(format!("{it} was sent before your {}, so it still arrives.", fault.noun()))
     });
     match escape {
@@ -160,7 +164,7 @@ impl Row {
     /// Whether the current part has revealed this row.
     pub fn is_newly_revealed(&self, session: &Session) -> bool {
         let since = self.event..session.cursor;
-        let mut parts = session.trace.parts.iter().filter_map(|part| part.at);
+        let mut parts = session.trace.parts.iter().filter_map(|part| part.trigger_event);
         session.card_reveals(self.event) && !parts.any(|event| since.contains(&event))
     }
 
@@ -170,16 +174,17 @@ impl Row {
     }
 }
 
-impl WhatIf {
+impl WhatIfCard {
     /// Returns the rows that are shown until the reader asks for all. The column has every
     /// essential row, and a slide has room only for those that a part tells.
     pub fn shown_rows(&self, session: &Session) -> Vec<&Row> {
         let mut rows: Vec<&Row> = self.rows.iter().collect();
-        let room = if session.is_presented() { PRESENTED_ROWS } else { USUAL_ROWS };
+        let room = if session.is_in_presentation_mode() { PRESENTED_ROWS } else { USUAL_ROWS };
         while rows.len() > room {
             let minor = rows.iter().rposition(|row| !row.is_essential());
-            let untold =
-                rows.iter().rposition(|row| session.is_presented() && !row.is_told_in_part);
+            let untold = rows
+                .iter()
+                .rposition(|row| session.is_in_presentation_mode() && !row.is_told_in_part);
             let Some(index) = minor.or(untold) else { break };
             rows.remove(index);
         }
@@ -187,7 +192,7 @@ impl WhatIf {
     }
 
     /// Counts the changed results among the revealed ones, if there are any.
-    pub fn summary(&self, session: &Session) -> Option<String> {
+    pub fn changed_count_text(&self, session: &Session) -> Option<String> {
         let revealed = self.rows.iter().filter(|row| session.card_reveals(row.event));
         let total = revealed.clone().count();
         let end = if total < self.rows.len() { " so far" } else { "" };

@@ -82,7 +82,10 @@ impl GoalRow {
         let kinds = [GoalKind::Break, GoalKind::Least];
         let of_kind = |kind: GoalKind| {
             let mut subjects = kind.subjects(trace);
-            let rank = |name| verdict(trace, name).and_then(|it| trace.statements().rank(it.name));
+            let rank = |name| {
+                verdict(trace, name)
+                    .and_then(|it| trace.plain_statements().importance_rank(it.name))
+            };
             sim::sorted::sort_by_key(&mut subjects, |(name, _)| rank(name));
             subjects.into_iter().map(move |(name, _)| GoalRow::new(kind, name))
         };

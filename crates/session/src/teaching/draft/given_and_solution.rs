@@ -101,7 +101,7 @@ impl Draft {
             std::mem::take(&mut link.interventions).into_iter().zip(self.roles(&session.link))
         {
             match role {
-                Role::Given => link.given.push(intervention),
+                Role::Given => link.given_interventions.push(intervention),
                 Role::Solution => link.interventions.push(intervention),
             }
         }

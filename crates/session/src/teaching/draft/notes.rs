@@ -7,7 +7,7 @@
 
 use super::Draft;
 use crate::Session;
-use crate::teaching::notes::{CHARS_MAX, NO_STORY, NOTES_MAX, Note};
+use crate::teaching::notes::{NO_STORY, NOTE_CHARS_MAX, NOTES_MAX, Note};
 use lesson::run::Trace;
 use serde::{Deserialize, Serialize};
 use sim::Time;
@@ -72,8 +72,9 @@ impl DraftNote {
     /// Returns a sentence that says why a link cannot hold the note, if it cannot.
     pub fn problem(&self) -> Option<String> {
         let count = self.text.trim().chars().count();
-        (count > CHARS_MAX)
-            .then(|| format!("A note may have {CHARS_MAX} characters, and this one has {count}."))
+        (count > NOTE_CHARS_MAX).then(|| {
+            format!("A note may have {NOTE_CHARS_MAX} characters, and this one has {count}.")
+        })
     }
 }
 

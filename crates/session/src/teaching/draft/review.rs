@@ -93,7 +93,7 @@ impl Draft {
             ..self.start(session)
         };
         if let Some(exercise) = &session.exercise {
-            link = exercise.hand_in_link(&exercise.run(&Link {
+            link = exercise.hand_in_link(&exercise.attempt_link(&Link {
                 goal: session.link.goal.clone(),
                 budget: session.link.budget.clone(),
                 task: session.link.task.clone(),

@@ -42,7 +42,8 @@ impl Draft {
 fn suggested_goal(DraftTraces { start, solution }: &DraftTraces) -> Option<GoalRow> {
     let gained = |kind: GoalKind, is_met: fn(&Verdict) -> bool| {
         let is_new = |it: &&Verdict| is_met(it) && !verdict(start, it.name).is_some_and(is_met);
-        let best = solution.statements().most_important(solution.verdicts.iter().filter(is_new))?;
+        let best =
+            solution.plain_statements().most_important(solution.verdicts.iter().filter(is_new))?;
         Some(GoalRow::new(kind, best.id.unwrap_or(best.name)))
     };
     gained(GoalKind::Break, |it| matches!(it.status, VerdictStatus::Broken(..)))
@@ -60,7 +61,7 @@ fn is_kept(verdict: &Verdict) -> bool {
 /// intervention.
 fn changed_metric(start: &Trace, solution: &Trace) -> Option<GoalRow> {
     solution.metrics.iter().find_map(|metric| {
-        solution.statements().metric_statement(metric.name)?;
+        solution.plain_statements().metric_statement(metric.name)?;
         let before = start.metrics.iter().find(|it| it.name == metric.name)?.value;
         let after = metric.value?;
         let (kind, bound) = match before {

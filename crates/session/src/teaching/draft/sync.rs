@@ -7,7 +7,7 @@
 
 use super::{BudgetRow, Draft, GoalRow, run_of};
 use crate::Session;
-use course::exercise::altered::goal_without_altered;
+use course::exercise::altered::goal_without_change_record;
 use course::exercise::{BudgetEntry, Exercise};
 use course::unknown_fields::UnknownFields;
 use lesson::link::{Link, intervention};
@@ -188,7 +188,7 @@ impl Draft {
         let (declared, trace) = (&session.declared, &session.trace);
         let exact =
             |text: &String| intervention::canonicalize(&declared.commands, &trace.cast, text);
-        let given: Vec<String> = session.link.given.iter().map(exact).collect();
+        let given: Vec<String> = session.link.given_interventions.iter().map(exact).collect();
         let (values, _) = declared.params.resolve(&exercise.start.params);
         let setting = |(name, _)| {
             let param = declared.params.get(name)?;
@@ -196,7 +196,7 @@ impl Draft {
         };
         // Prefer the link's raw text to the parsed exercise, so that invalid parts appear in the
         // form.
-        let goals: Vec<String> = match &goal_without_altered(&session.link) {
+        let goals: Vec<String> = match &goal_without_change_record(&session.link) {
             Some(text) => entries(text).map(String::from).collect(),
             None => exercise.goals.iter().map(ToString::to_string).collect(),
         };
@@ -218,7 +218,12 @@ impl Draft {
                 .filter_map(setting)
                 .collect(),
             given,
-            run: Link { exercise: None, given: Vec::new(), interventions, ..run_of(session) },
+            run: Link {
+                exercise: None,
+                given_interventions: Vec::new(),
+                interventions,
+                ..run_of(session)
+            },
             ..Draft::new(session)
         }
     }

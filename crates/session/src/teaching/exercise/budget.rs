@@ -46,10 +46,12 @@ impl Session {
         let Some(exercise) = &self.exercise else { return true };
         // Adjusting a clock or a delay replaces the earlier intervention, which costs nothing.
         let is_adjusted = |_, earlier: &AnyIntervention| match (earlier, intervention) {
-            (AnyIntervention::Clock(one, ..), AnyIntervention::Clock(other, ..)) => one == other,
+            (AnyIntervention::SetClock(one, ..), AnyIntervention::SetClock(other, ..)) => {
+                one == other
+            }
             (
-                AnyIntervention::Message(one, Delay(_)),
-                AnyIntervention::Message(other, Delay(_)),
+                AnyIntervention::MessageFault(one, Delay(_)),
+                AnyIntervention::MessageFault(other, Delay(_)),
             ) => one == other,
             _ => false,
         };

@@ -11,15 +11,16 @@ use sim::{LossReason, NodeId, Span, Status, Time};
 use view::Target;
 
 /// Maximum number of listed messages on each side of the current event.
-pub const MESSAGES_MAX: usize = 30;
+pub const LISTED_MESSAGES_MAX: usize = 30;
 /// Number of steps, from the current event on, in which a crash is offered.
 const STEPS_MAX: usize = 2;
 /// The times, in ms, by which a repair or a request can be put off. A run may have no event then.
-pub const WAITS_MS: [u64; 11] = [0, 10, 20, 50, 100, 200, 500, 1_000, 1_500, 2_000, 5_000];
+pub const POSTPONE_DELAYS_MS: [u64; 11] =
+    [0, 10, 20, 50, 100, 200, 500, 1_000, 1_500, 2_000, 5_000];
 
 /// A kind of intervention.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Control {
+pub enum InterventionControl {
     Command(CommandSpec),
     Crash,
     Pause,
@@ -35,41 +36,41 @@ pub enum Control {
     Repair,
 }
 
-impl Control {
+impl InterventionControl {
     /// Returns the verb in a budget. Repairs have none, and "repair" may be a pattern's command.
     pub fn verb(self) -> Option<&'static str> {
         Some(match self {
-            Control::Command(spec) => spec.verb,
-            Control::Crash => "crash",
-            Control::Pause => "pause",
-            Control::Split => "split",
-            Control::Cut => "cut",
-            Control::Clock => "clock",
-            Control::Disk => "disk",
-            Control::Drop => "drop",
-            Control::Duplicate => "dup",
-            Control::Hold => "hold",
-            Control::Delay => "delay",
-            Control::Repair => return None,
+            InterventionControl::Command(spec) => spec.verb,
+            InterventionControl::Crash => "crash",
+            InterventionControl::Pause => "pause",
+            InterventionControl::Split => "split",
+            InterventionControl::Cut => "cut",
+            InterventionControl::Clock => "clock",
+            InterventionControl::Disk => "disk",
+            InterventionControl::Drop => "drop",
+            InterventionControl::Duplicate => "dup",
+            InterventionControl::Hold => "hold",
+            InterventionControl::Delay => "delay",
+            InterventionControl::Repair => return None,
         })
     }
 
     /// Returns the fault, if the control acts on a message. A delay's length is chosen later.
     pub fn message_fault(self) -> Option<MessageFault> {
         match self {
-            Control::Drop => Some(MessageFault::Drop),
-            Control::Duplicate => Some(MessageFault::Duplicate),
-            Control::Hold => Some(MessageFault::Hold),
-            Control::Delay => Some(MessageFault::Delay(Span(1))),
+            InterventionControl::Drop => Some(MessageFault::Drop),
+            InterventionControl::Duplicate => Some(MessageFault::Duplicate),
+            InterventionControl::Hold => Some(MessageFault::Hold),
+            InterventionControl::Delay => Some(MessageFault::Delay(Span(1))),
             _ => None,
         }
     }
 
-    /// Whether its picks can be put off by one of [`WAITS_MS`].
+    /// Whether its picks can be put off by one of [`POSTPONE_DELAYS_MS`].
     pub fn can_be_postponed(self) -> bool {
         match self {
-            Control::Command(spec) => spec.args.is_empty(),
-            other => other == Control::Repair,
+            InterventionControl::Command(spec) => spec.args.is_empty(),
+            other => other == InterventionControl::Repair,
         }
     }
 }
@@ -95,11 +96,13 @@ pub struct MessageFilter {
 }
 
 /// Returns the controls that the session's exercise allows.
-pub fn allowed_controls(session: &Session) -> Vec<Control> {
-    use Control::{Clock, Crash, Cut, Delay, Disk, Drop, Duplicate, Hold, Pause, Repair, Split};
-    let commands = session.declared.commands.iter().copied().map(Control::Command);
+pub fn allowed_controls(session: &Session) -> Vec<InterventionControl> {
+    use InterventionControl::{
+        Clock, Crash, Cut, Delay, Disk, Drop, Duplicate, Hold, Pause, Repair, Split,
+    };
+    let commands = session.declared.commands.iter().copied().map(InterventionControl::Command);
     let others = [Crash, Pause, Split, Cut, Clock, Disk, Drop, Duplicate, Hold, Delay, Repair];
-    let is_allowed = |control: &Control| match control.verb() {
+    let is_allowed = |control: &InterventionControl| match control.verb() {
         Some(verb) => session.offers_verb(verb),
         None => {
             ["restart", "resume", "heal", "deliver"].iter().any(|verb| session.offers_verb(verb))
@@ -109,7 +112,11 @@ pub fn allowed_controls(session: &Session) -> Vec<Control> {
 }
 
 /// Returns the ways to use `control` now.
-pub fn choices(session: &Session, control: Control, filter: MessageFilter) -> Vec<ControlChoice> {
+pub fn choices(
+    session: &Session,
+    control: InterventionControl,
+    filter: MessageFilter,
+) -> Vec<ControlChoice> {
     if let Some(fault) = control.message_fault() {
         return messages(session, fault, filter);
     }
@@ -118,8 +125,8 @@ pub fn choices(session: &Session, control: Control, filter: MessageFilter) -> Ve
     let mut all: Vec<ControlChoice> =
         nodes.filter_map(|(node, status)| node_pick(session, control, node, status)).collect();
     match control {
-        Control::Crash => all.extend(crashes_in_steps(session, &all)),
-        Control::Repair => all.extend(network_repairs(session)),
+        InterventionControl::Crash => all.extend(crashes_in_steps(session, &all)),
+        InterventionControl::Repair => all.extend(network_repairs(session)),
         _ => {}
     }
     all
@@ -128,7 +135,7 @@ pub fn choices(session: &Session, control: Control, filter: MessageFilter) -> Ve
 /// Returns the split that separates `nodes` from all others, if the exercise allows it.
 pub fn allowed_split(session: &Session, nodes: &[NodeId]) -> Option<AnyIntervention> {
     let has_two_sides = (1..session.trace.cast.len()).contains(&nodes.len());
-    Some(AnyIntervention::split(nodes.iter().copied()))
+    Some(AnyIntervention::partition(nodes.iter().copied()))
         .filter(|intervention| has_two_sides && session.budget_allows(intervention))
 }
 
@@ -139,7 +146,7 @@ pub fn allowed_cut(
     receivers: &[NodeId],
 ) -> Option<AnyIntervention> {
     let has_connection = senders.iter().any(|from| receivers.iter().any(|to| from != to));
-    let intervention = AnyIntervention::cut(senders.to_vec(), receivers.to_vec());
+    let intervention = AnyIntervention::cut_connections(senders.to_vec(), receivers.to_vec());
     (has_connection && session.budget_allows(&intervention)).then_some(intervention)
 }
 
@@ -169,27 +176,35 @@ pub fn delay_stops() -> Vec<i64> {
 
 fn node_pick(
     session: &Session,
-    control: Control,
+    control: InterventionControl,
     node: NodeId,
     status: Status,
 ) -> Option<ControlChoice> {
     let info = &session.trace.cast[node.index()];
     let (verb, intervention) = match (control, status) {
-        (Control::Command(spec), Status::Up | Status::Paused) if info.kind == spec.to => {
+        (InterventionControl::Command(spec), Status::Up | Status::Paused)
+            if info.kind == spec.to =>
+        {
             ("", AnyIntervention::command(node, spec.verb, []))
         }
-        (Control::Crash, Status::Up | Status::Paused) => ("", AnyIntervention::crash(node)),
-        (Control::Pause, Status::Up) => ("", AnyIntervention::pause(node)),
-        (Control::Split, _) => ("", AnyIntervention::split([node])),
-        (Control::Cut, _) => ("", AnyIntervention::cut([node], [NodeId(u16::from(node.0 == 0))])),
-        (Control::Clock, _) => ("", AnyIntervention::Clock(node.into(), 0, TRUE_RATE_PPM)),
-        (Control::Disk, _) => ("", AnyIntervention::Disk(node.into(), None)),
-        (Control::Repair, Status::Down) => ("Restart ", AnyIntervention::restart(node)),
-        (Control::Repair, Status::Paused) => ("Resume ", AnyIntervention::resume(node)),
+        (InterventionControl::Crash, Status::Up | Status::Paused) => {
+            ("", AnyIntervention::crash(node))
+        }
+        (InterventionControl::Pause, Status::Up) => ("", AnyIntervention::pause(node)),
+        (InterventionControl::Split, _) => ("", AnyIntervention::partition([node])),
+        (InterventionControl::Cut, _) => {
+            ("", AnyIntervention::cut_connections([node], [NodeId(u16::from(node.0 == 0))]))
+        }
+        (InterventionControl::Clock, _) => {
+            ("", AnyIntervention::SetClock(node.into(), 0, TRUE_RATE_PPM))
+        }
+        (InterventionControl::Disk, _) => ("", AnyIntervention::SetFsyncLatency(node.into(), None)),
+        (InterventionControl::Repair, Status::Down) => ("Restart ", AnyIntervention::restart(node)),
+        (InterventionControl::Repair, Status::Paused) => ("Resume ", AnyIntervention::resume(node)),
         _ => return None,
     };
-    let is_complete =
-        control.can_be_postponed() || matches!(control, Control::Crash | Control::Pause);
+    let is_complete = control.can_be_postponed()
+        || matches!(control, InterventionControl::Crash | InterventionControl::Pause);
     session.budget_allows(&intervention).then(|| ControlChoice {
         heading: "",
         label: format!("{verb}{}", info.name),
@@ -204,7 +219,7 @@ fn crashes_in_steps(session: &Session, crashes: &[ControlChoice]) -> Vec<Control
     let sends = |event: &u32| {
         let record = trace.record(*event);
         let may_crash = crashes.iter().any(|it| it.target == record.node.map(Target::Node));
-        may_crash && record.kind.is_a_step() && !record.sent.is_empty()
+        may_crash && record.kind.runs_protocol_code() && !record.sent.is_empty()
     };
     let parse =
         |point: CrashPoint| AnyIntervention::parse(&[], &trace.cast, &point.intervention).ok();
@@ -240,9 +255,9 @@ fn messages(session: &Session, fault: MessageFault, filter: MessageFilter) -> Ve
     let mut senders: Vec<Option<bool>> = vec![None; trace.cast.len()];
     let own = session.own_interventions();
     let mut is_allowed = |message: &Message| {
-        let accepts = || session.budget_allows(&AnyIntervention::Message(message.name, fault));
+        let accepts = || session.budget_allows(&AnyIntervention::MessageFault(message.name, fault));
         let is_about_it = |intervention: &AnyIntervention| match intervention {
-            AnyIntervention::Message(name, _) => *name == message.name,
+            AnyIntervention::MessageFault(name, _) => *name == message.name,
             _ => false,
         };
         if own.iter().any(|(_, intervention)| is_about_it(intervention)) {
@@ -265,7 +280,7 @@ fn messages(session: &Session, fault: MessageFault, filter: MessageFilter) -> Ve
         let time = session.fault_time(id, message).unwrap_or_else(|| session.intervention_time());
         let needs_length = matches!(fault, MessageFault::Delay(_));
         let intervention =
-            (!needs_length).then_some((time, AnyIntervention::Message(message.name, fault)));
+            (!needs_length).then_some((time, AnyIntervention::MessageFault(message.name, fault)));
         ControlChoice {
             heading,
             label: describe(session, message),
@@ -273,8 +288,8 @@ fn messages(session: &Session, fault: MessageFault, filter: MessageFilter) -> Ve
             intervention,
         }
     };
-    let earlier = &earlier[earlier.len().saturating_sub(MESSAGES_MAX)..];
-    let coming = coming.iter().take(MESSAGES_MAX).map(|it| pick("", it));
+    let earlier = &earlier[earlier.len().saturating_sub(LISTED_MESSAGES_MAX)..];
+    let coming = coming.iter().take(LISTED_MESSAGES_MAX).map(|it| pick("", it));
     coming.chain(earlier.iter().map(|it| pick("Earlier in the run", it))).collect()
 }
 
@@ -312,12 +327,12 @@ fn network_repairs(session: &Session) -> Vec<ControlChoice> {
             });
         }
     };
-    if !trace.state_queries().cuts(session.cursor).is_empty() {
+    if !trace.state_queries().cut_connections(session.cursor).is_empty() {
         offer("Heal the network".to_string(), None, AnyIntervention::Heal);
     }
     for (id, message) in trace.in_flight(session.cursor) {
         if message.held_at.is_some_and(|since| since <= now) {
-            let intervention = AnyIntervention::Message(message.name, MessageFault::Deliver);
+            let intervention = AnyIntervention::MessageFault(message.name, MessageFault::Deliver);
             offer(
                 format!("Deliver {}", describe(session, message)),
                 Some(Target::Message(id)),

@@ -12,7 +12,7 @@ mod solving;
 use crate::Session;
 use crate::reducer::on_demand;
 use course::catalog::Catalog;
-use course::exercise::altered::goal_without_altered;
+use course::exercise::altered::goal_without_change_record;
 use course::exercise::{Attempt, Exercise, Goal, Vocabulary};
 use lesson::link::Link;
 use lesson::run::trace::VerdictStatus;
@@ -23,7 +23,7 @@ impl Session {
     /// Evaluates the current attempt, if the run belongs to an exercise.
     pub fn attempt(&self) -> Option<Attempt> {
         let exercise = self.exercise.as_ref()?;
-        Some((on_demand::later().judge)(self, exercise))
+        Some((on_demand::later().judge_exercise)(self, exercise))
     }
 
     pub(crate) fn judge(&self, exercise: &Exercise) -> Attempt {
@@ -43,22 +43,27 @@ impl Session {
     /// Returns the initial value of a number field in a command's form. That is normally `usual`. A
     /// built-in exercise uses the minimum instead, because the usual value may give away the
     /// answer.
-    pub fn suggested_number(&self, least: i64, usual: i64) -> i64 {
+    pub fn number_field_default(&self, least: i64, usual: i64) -> i64 {
         if self.progress_key().is_some() { least } else { usual }
     }
 
-    /// Like [`suggested_number`](Self::suggested_number), but limited to the largest number that
-    /// `node` would accept for the command `verb` at the current event.
-    pub fn suggested_number_at(&self, node: NodeId, verb: &str, (least, usual): (i64, i64)) -> i64 {
+    /// Like [`number_field_default`](Self::number_field_default), but limited to the largest number
+    /// that `node` would accept for the command `verb` at the current event.
+    pub fn number_field_default_at(
+        &self,
+        node: NodeId,
+        verb: &str,
+        (least, usual): (i64, i64),
+    ) -> i64 {
         let node = Some(node).filter(|node| self.has_node(*node));
         let largest = node
             .and_then(|it| self.trace.state_queries().max_command_argument(self.cursor, it, verb));
-        self.suggested_number(least, largest.map_or(usual, |it| usual.min(it).max(least)))
+        self.number_field_default(least, largest.map_or(usual, |it| usual.min(it).max(least)))
     }
 
     /// Whether the cursor has yet to reach the result that the exercise asks for. A broken
     /// guarantee shows at its event, and any other goal at the end of the run.
-    pub fn is_before_result(&self) -> bool {
+    pub fn is_before_goal_result(&self) -> bool {
         self.exercise.is_some() && self.cursor < self.result_event()
     }
 
@@ -85,7 +90,7 @@ impl Session {
             pattern,
             exercise,
             params,
-            given,
+            given_interventions,
             interventions,
             skipped_script_lines,
             goal,
@@ -98,7 +103,7 @@ impl Session {
             pattern,
             exercise,
             params,
-            given,
+            given_interventions,
             interventions,
             skipped_script_lines,
             goal,
@@ -116,8 +121,8 @@ impl Session {
 
     pub(crate) fn link_to_start(&self, exercise: &Exercise) -> Link {
         let (params, interventions, skipped_script_lines) = (Vec::new(), Vec::new(), Vec::new());
-        let (cursor_event, goal) = (None, goal_without_altered(&self.link));
-        exercise.run(&Link {
+        let (cursor_event, goal) = (None, goal_without_change_record(&self.link));
+        exercise.attempt_link(&Link {
             params,
             interventions,
             skipped_script_lines,
@@ -138,14 +143,14 @@ impl Session {
 
     /// Returns the same run without its exercise, for free play.
     pub(crate) fn without_exercise(&self) -> Link {
-        let Link { given, interventions, .. } = self.link.clone();
-        let interventions = given.into_iter().chain(interventions).collect();
+        let Link { given_interventions, interventions, .. } = self.link.clone();
+        let interventions = given_interventions.into_iter().chain(interventions).collect();
         let (exercise, goal, budget, task) = (None, None, None, None);
         let cursor_event =
             (self.cursor != self.trace.opening_event).then(|| self.cursor.to_string());
         Link {
             interventions,
-            given: Vec::new(),
+            given_interventions: Vec::new(),
             cursor_event,
             exercise,
             goal,

@@ -4,7 +4,7 @@ use crate::Session;
 use lesson::run::Trace;
 use lesson::telling::Outcome;
 use sim::sorted::sort_by_key;
-use what_if::is_lasting;
+use what_if::is_about_final_state;
 
 /// Maximum number of outcomes that are told.
 const TOLD_MAX: usize = 3;
@@ -23,8 +23,8 @@ impl Session {
         let mut chosen: Vec<&Outcome> = Vec::new();
         let mut candidates = missing_from(&all, starting);
         candidates.reverse();
-        candidates.extend(all.iter().rev().filter(|outcome| !is_lasting(outcome)));
-        candidates.extend(all.iter().filter(|outcome| is_lasting(outcome)));
+        candidates.extend(all.iter().rev().filter(|outcome| !is_about_final_state(outcome)));
+        candidates.extend(all.iter().filter(|outcome| is_about_final_state(outcome)));
         for outcome in candidates {
             if chosen.len() < TOLD_MAX && chosen.iter().all(|it| it.result != outcome.result) {
                 chosen.insert(0, outcome);

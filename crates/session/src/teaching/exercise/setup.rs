@@ -37,7 +37,7 @@ impl Session {
 
     /// Returns the times that the task of a student's variant names, as in "at 45 s" or "from 3 s
     /// to 4.5 s", in the task's order.
-    pub fn task_times(&self) -> Vec<Time> {
+    pub fn times_named_in_task(&self) -> Vec<Time> {
         let variant = self.exercise.iter().filter(|it| student_of(&it.id).is_some());
         let words: Vec<&str> = variant.flat_map(|it| it.task.split_whitespace()).collect();
         let time = |at: usize| {
@@ -64,7 +64,7 @@ impl Session {
     }
 
     fn before_task_times(&self) -> Option<u32> {
-        let first = self.task_times().into_iter().min()?;
+        let first = self.times_named_in_task().into_iter().min()?;
         Some(self.trace.event_at(Time(first.0.checked_sub(1)?)))
     }
 
@@ -76,7 +76,7 @@ impl Session {
             &trace.cast,
             text,
         ) {
-            Ok((_, AnyIntervention::Message(name, _))) => {
+            Ok((_, AnyIntervention::MessageFault(name, _))) => {
                 trace.messages.iter().find(|it| it.name == name).map(|it| it.sent_at)
             }
             other => other.ok().map(|(time, _)| time),
@@ -119,10 +119,11 @@ impl Session {
             matches!(trace.interventions[index as usize].source, InterventionSource::Given(_))
         };
         let delayed = |text: &String| match AnyIntervention::parse(&[], &trace.cast, text) {
-            Ok((_, AnyIntervention::Message(name, Delay(_)))) => Some(name),
+            Ok((_, AnyIntervention::MessageFault(name, Delay(_)))) => Some(name),
             _ => None,
         };
-        let delayed: Vec<_> = exercise.start.given.iter().filter_map(delayed).collect();
+        let delayed: Vec<_> =
+            exercise.start.given_interventions.iter().filter_map(delayed).collect();
         let is_delayed = |message: u32| delayed.contains(&trace.messages[message as usize].name);
         let mut setup: Vec<u32> = Vec::new();
         for (event, record) in (0..).zip(&trace.records) {

@@ -13,7 +13,7 @@ use sim::fault::{MessageFault, MessageName};
 impl Session {
     pub(crate) fn update_solving(&self, catalog: &Catalog, action: Action) -> Session {
         match action {
-            Action::AddIntervention(_) | Action::Insert(_) => {
+            Action::AddIntervention(_) | Action::AddTimedIntervention(_) => {
                 let next = self.update(catalog, action.clone()).with_messages_of(self, catalog);
                 next.with_playback_after(self, &action).added_to(self)
             }
@@ -22,7 +22,7 @@ impl Session {
                 next.with_playback_after(self, &action)
             }
             Action::SetClock(node, offset_us, rate_ppm) if !self.budget_allows_verb("clock") => {
-                let adjustment = self.clock_adjustment(&AnyIntervention::Clock(
+                let adjustment = self.clock_adjustment(&AnyIntervention::SetClock(
                     node.into(),
                     offset_us,
                     rate_ppm,
@@ -79,11 +79,12 @@ impl Session {
     fn with_messages_of(self, before: &Session, catalog: &Catalog) -> Session {
         let mut link = self.link.clone();
         for (index, text) in link.interventions.iter_mut().enumerate() {
-            if let Some((time, AnyIntervention::Message(name, fault))) =
+            if let Some((time, AnyIntervention::MessageFault(name, fault))) =
                 self.own_intervention(index)
                 && let Some(renamed) = self.new_name(before, name)
             {
-                *text = AnyIntervention::Message(renamed, fault).text_at(time, &self.trace.cast);
+                *text =
+                    AnyIntervention::MessageFault(renamed, fault).text_at(time, &self.trace.cast);
             }
         }
         if link == self.link { self } else { self.rerun(catalog, link) }
@@ -119,14 +120,15 @@ impl Session {
         let source = InterventionSource::Link(before.link.interventions.len() as u32);
         let planned = self.trace.interventions.iter().find(|it| it.source == source)?;
         planned.no_effect.or_else(|| match intervention {
-            AnyIntervention::Message(name, fault) => {
+            AnyIntervention::MessageFault(name, fault) => {
                 let message = before.trace.messages.iter().find(|it| it.name == *name)?;
                 (!can_affect(message, *fault)).then_some("the message is already held or lost")
             }
-            AnyIntervention::Split(_) | AnyIntervention::Cut(..) => {
+            AnyIntervention::Partition(_) | AnyIntervention::CutConnections(..) => {
                 let event = planned.event?;
                 let stage = self.trace.state_queries();
-                let is_same = stage.cuts(event) == stage.cuts(event.saturating_sub(1));
+                let is_same =
+                    stage.cut_connections(event) == stage.cut_connections(event.saturating_sub(1));
                 is_same.then_some("those connections are already cut")
             }
             _ => None,
@@ -167,9 +169,10 @@ impl Session {
     /// clock. It keeps the earlier time, because the run has usually been played past the moment
     /// that counts.
     fn clock_adjustment(&self, intervention: &AnyIntervention) -> Option<Action> {
-        let AnyIntervention::Clock(node, ..) = intervention else { return None };
-        let index = self
-            .position_of(&|_, it| matches!(it, AnyIntervention::Clock(other, ..) if other == node));
+        let AnyIntervention::SetClock(node, ..) = intervention else { return None };
+        let index = self.position_of(
+            &|_, it| matches!(it, AnyIntervention::SetClock(other, ..) if other == node),
+        );
         let time = self.own_intervention(index)?.0.min(self.intervention_time());
         Some(Action::EditIntervention(index as u32, intervention.text_at(time, &self.trace.cast)))
     }
@@ -177,9 +180,9 @@ impl Session {
 
 fn repair_of(intervention: &AnyIntervention) -> Option<AnyIntervention> {
     match intervention {
-        AnyIntervention::Message(name, MessageFault::Hold) => {
-            Some(AnyIntervention::Message(*name, MessageFault::Deliver))
+        AnyIntervention::MessageFault(name, MessageFault::Hold) => {
+            Some(AnyIntervention::MessageFault(*name, MessageFault::Deliver))
         }
-        _ => Some(intervention.undo()).filter(|repair| *repair != AnyIntervention::Repair),
+        _ => Some(intervention.inverse()).filter(|repair| *repair != AnyIntervention::Repair),
     }
 }

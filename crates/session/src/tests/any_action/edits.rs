@@ -12,14 +12,14 @@ const KINDS: usize = 7;
 
 fn is_edit(action: &Action) -> bool {
     use Action::{
-        AddIntervention, DeliverAt, EditIntervention, Insert, RemoveIntervention, SetClock,
-        SwitchLine,
+        AddIntervention, AddTimedIntervention, DeliverAt, EditIntervention, RemoveIntervention,
+        SetClock, SwitchLine,
     };
     matches!(
         action,
         AddIntervention(_)
             | SetClock(..)
-            | Insert(_)
+            | AddTimedIntervention(_)
             | DeliverAt(..)
             | EditIntervention(..)
             | RemoveIntervention(_)
@@ -36,7 +36,7 @@ impl Walk {
         for action in self.input().actions().into_iter().filter(is_edit) {
             let event = self.input().event();
             self.apply(Action::Open(start.clone().into()));
-            self.apply(Action::Go(event));
+            self.apply(Action::GoToEvent(event));
             let kind = discriminant(&action);
             if !reached.contains(&kind) {
                 reached.extend(self.session.link_with_fault(&self.catalog, &action).map(|_| kind));
@@ -58,7 +58,7 @@ impl Walk {
             card.link_with_earlier_fault(catalog, session),
         ];
         all.extend(links.into_iter().flatten().map(|link| Action::Open(link.into())));
-        all.extend(card.undo(session));
+        all.extend(card.undo_action(session));
         all
     }
 }

@@ -34,7 +34,7 @@ impl Input<'_> {
     pub fn actions(&mut self) -> Vec<Action> {
         let (setting, value) = self.setting_and_value();
         each_variant![Action:
-            Go(self.event()),
+            GoToEvent(self.event()),
             Step(self.offset()),
             Part(self.offset()),
             Home, End, TogglePlay, NextPart, Tick,
@@ -44,7 +44,7 @@ impl Input<'_> {
             CompareEvents(self.maybe(Self::event)),
             CompareNodes(self.node(), self.maybe(Self::node)),
             SelectCellOrigin(self.node(), "log".to_string(), "1".to_string()),
-            ToggleClocks, SelectHere, CompareHere, Escape,
+            ToggleClocks, SelectCurrentEvent, CompareWithCurrentEvent, ClearSelectionOrCut,
             SelectNext(self.any(&each_variant![SelectionKind: Message, Node])),
             Cut(self.maybe(Self::cut)),
             ToggleCut,
@@ -55,7 +55,7 @@ impl Input<'_> {
             SwitchLine(self.line(), self.dice.one_in(2)),
             AddIntervention(self.act()),
             SetClock(self.node(), self.any(&[i64::MIN, 5_000, i64::MAX]), self.rate()),
-            Insert(self.timed_intervention()),
+            AddTimedIntervention(self.timed_intervention()),
             DeliverAt(self.message(), self.time()),
             EditIntervention(
                 self.below(self.source.link.interventions.len()),
@@ -65,17 +65,17 @@ impl Input<'_> {
             SkipScriptLine(self.below(self.source.trace.interventions.len())),
             UnskipScriptLine(self.below(self.source.trace.interventions.len())),
             SkipScript,
-            Notes(vec![Note { event: self.event(), text: "Why?".into(), stops_playback: true }]),
+            SetNotes(vec![Note { event: self.event(), text: "Why?".into(), stops_playback: true }]),
             Reset, DiscardPreviousRun,
             Open(self.link().into()),
-            Advance(self.time()),
+            AdvanceLiveClock(self.time()),
             Seek(self.time()),
             Cue(self.part()),
-            ShowRows(self.node(), self.any(&[0, 3, usize::MAX])),
+            ShowOperatorRows(self.node(), self.any(&[0, 3, usize::MAX])),
             SetParams(vec![self.setting_and_value(), self.setting_and_value()]),
             ShowDemonstration(self.maybe(Self::showing)),
-            ShowValues(self.maybe(|_| setting)),
-            Present(!self.dice.one_in(4)),
+            ShowAllValues(self.maybe(|_| setting)),
+            SetPresentationMode(!self.dice.one_in(4)),
         ]
     }
 
@@ -83,19 +83,21 @@ impl Input<'_> {
     pub fn click(&mut self) -> Option<Action> {
         let Session { trace, cursor, .. } = self.source;
         let scene = self.source.scene(Room::Wide)?;
-        let items = trace.live_clicks(*cursor, &scene).into_iter().map(|(_, click)| click);
+        let items = trace.live_click_effects(*cursor, &scene).into_iter().map(|(_, click)| click);
         let buttons = trace.live_buttons(*cursor).into_iter().filter_map(|button| button.action);
         let all: Vec<ClickEffect> =
             items.chain(buttons.map(|it| ClickEffect::Intervention(String::new(), it))).collect();
         Some(match self.dice.pick(&all)? {
-            ClickEffect::Intervention(_, intervention) => self.session.add(intervention),
+            ClickEffect::Intervention(_, intervention) => self.session.action_to_add(intervention),
             ClickEffect::ChangeSetting(_, name, value) => {
                 Action::SetParam(name, Some(value.to_string()))
             }
             ClickEffect::Menu(node) => Action::Select(Some(Target::Node(*node))),
             ClickEffect::Rewind(_, event) => Action::Seek(trace.record(*event).time),
-            ClickEffect::Cue(_, cue) => Action::Cue(cue),
-            ClickEffect::ShowOperatorRows(_, node, operator) => Action::ShowRows(*node, *operator),
+            ClickEffect::SetSceneCue(_, cue) => Action::Cue(cue),
+            ClickEffect::ShowOperatorRows(_, node, operator) => {
+                Action::ShowOperatorRows(*node, *operator)
+            }
             ClickEffect::DragSetting(_, name) => {
                 let to = lesson::draw::Point::new(self.coordinate(), self.coordinate());
                 Action::SetParam(name, self.session.trace.live_dragged_value(name, Room::Wide, to))
@@ -164,7 +166,7 @@ impl Input<'_> {
     }
 
     fn cut(&mut self) -> Cut {
-        Cut::at(&self.source.trace, self.event()).with(self.node(), self.event())
+        Cut::at(&self.source.trace, self.event()).with_frontier(self.node(), self.event())
     }
 
     fn part(&mut self) -> &'static str {
@@ -187,7 +189,7 @@ impl Input<'_> {
     /// Returns one of the settings above the scene, which tend to change the nodes, with a value.
     fn setting_and_value(&mut self) -> (&'static str, String) {
         let Session { declared, storyboard, .. } = self.source;
-        let shown = storyboard.iter().flat_map(|storyboard| storyboard.settings);
+        let shown = storyboard.iter().flat_map(|storyboard| storyboard.shown_settings);
         let shown: Vec<_> = shown.filter_map(|(name, _)| declared.params.get(name)).collect();
         let Some(param) = self.dice.pick(&shown) else { return ("none", "1".to_string()) };
         let (least, most) = param.range_for(&declared.values);
@@ -214,14 +216,14 @@ impl Input<'_> {
             AnyIntervention::Restart(self.node().into()),
             AnyIntervention::Pause(self.node().into()),
             AnyIntervention::Resume(self.node().into()),
-            AnyIntervention::Split(vec![vec![self.node().into()]]),
-            AnyIntervention::Cut(vec![self.node().into()], vec![self.node().into()]),
+            AnyIntervention::Partition(vec![vec![self.node().into()]]),
+            AnyIntervention::CutConnections(vec![self.node().into()], vec![self.node().into()]),
             AnyIntervention::Heal,
-            AnyIntervention::Clock(self.node().into(), self.offset().into(), self.rate()),
-            AnyIntervention::Disk(self.node().into(), Some(span)),
-            AnyIntervention::Message(message.name, fault),
+            AnyIntervention::SetClock(self.node().into(), self.offset().into(), self.rate()),
+            AnyIntervention::SetFsyncLatency(self.node().into(), Some(span)),
+            AnyIntervention::MessageFault(message.name, fault),
             AnyIntervention::Repair,
-            AnyIntervention::Traffic(self.any(&[None, Some(1), Some(u8::MAX)])),
+            AnyIntervention::SetTraffic(self.any(&[None, Some(1), Some(u8::MAX)])),
             AnyIntervention::ChaosOn,
             AnyIntervention::ChaosOff,
         ];
@@ -252,6 +254,6 @@ impl Input<'_> {
     fn showing(&mut self) -> DemonstrationSpec {
         let (name, value) = self.setting_and_value();
         let settings = vec![(name.to_string(), value)];
-        DemonstrationSpec { subject: self.subject(), settings, further: Vec::new() }
+        DemonstrationSpec { subject: self.subject(), settings, secondary_settings: Vec::new() }
     }
 }

@@ -187,8 +187,8 @@ fn in_free_play() {
 fn in_a_challenge_in_quickjs() {
     script::native::install_from_checkout().expect("an engine");
     let open = |challenge: &Challenge| {
-        let starter = challenges::texts::task(challenge.name()).expect("a task").starter_code;
-        let link = challenges::opening_link(*challenge, starter);
+        let starter = challenges::texts::task_texts(challenge.name()).expect("a task").starter_code;
+        let link = challenges::new_run_link(*challenge, starter);
         Session::open(&catalog(), link).expect("a session")
     };
     check(&Challenge::ALL.iter().map(open).collect::<Vec<_>>());

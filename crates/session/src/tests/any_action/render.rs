@@ -3,7 +3,7 @@
 use super::input::Input;
 use crate::opening::target_text;
 use crate::reducer::stale_ids::exists;
-use crate::trade_offs::{Playback, Staging};
+use crate::trade_offs::{DrawingOptions, Playback};
 use crate::{Guess, Session};
 use lesson::draw::Room;
 use view::{Point, PreviousRun, SpacetimeOptions, Target, TopologyOptions};
@@ -37,7 +37,7 @@ fn assert_own_ids(session: &Session) {
         assert!(exists(&session.trace, target), "{target:?}");
     }
     let predictions = session.predictions();
-    for question in predictions.graded.iter().chain(&predictions.now) {
+    for question in predictions.graded.iter().chain(&predictions.current_question) {
         if let Some(Guess::Chose(option)) = question.guess {
             assert!(option < question.question.options.len(), "{question:?}");
         }
@@ -48,17 +48,22 @@ fn story(session: &Session) {
     let _ = (
         session.panel_content(),
         session.spoiler_free_parts(),
-        session.notes_now(),
+        session.current_notes(),
         session.next_stop(),
     );
-    let _ = (session.part(), session.place_in_story(), session.chapter_answers());
+    let _ = (session.part(), session.place_in_story(), session.answer_correctness());
     let _ = (
         session.previous_chapter_link(),
         session.own_settings_note(),
         session.has_next_part_elsewhere(),
     );
     let _ = (session.settings_change(), session.learner_settings());
-    let _ = (session.experiment_result(), session.attempt(), session.hint(), session.clip_ms());
+    let _ = (
+        session.experiment_result(),
+        session.attempt(),
+        session.next_action_hint(),
+        session.clip_ms(),
+    );
     let _ = (session.shown_handler(), session.handler_heading(), session.share());
     let _ = (session.feed(30), session.pause_summary(), session.previous_stop());
     for verdict in &session.trace.verdicts {
@@ -73,7 +78,7 @@ fn stage(input: &mut Input<'_>) {
         for capsule in scene.visible_capsules() {
             assert!(exists(trace, Target::Message(capsule.message.id)));
         }
-        for (_, click) in trace.live_clicks(*cursor, &scene) {
+        for (_, click) in trace.live_click_effects(*cursor, &scene) {
             click.label(trace);
         }
     }
@@ -85,12 +90,12 @@ fn stage(input: &mut Input<'_>) {
     view::topology(
         trace,
         *cursor,
-        &TopologyOptions { selected, hovered, compared, ..Default::default() },
+        &TopologyOptions { selected, hovered, compared_node: compared, ..Default::default() },
     );
 }
 
 fn diagram(input: &mut Input<'_>) {
-    let session @ Session { trace, previous, .. } = input.session;
+    let session @ Session { trace, previous_run: previous, .. } = input.session;
     let previous_run = previous
         .clone()
         .and_then(|(trace, from)| Some(PreviousRun { trace, divergence_event: from? }));
@@ -99,18 +104,24 @@ fn diagram(input: &mut Input<'_>) {
         hovered: session.hovered,
         last_revealed: session.last_revealed_event(),
         shows_logical_clocks: session.shows_clocks(),
-        compared: session.compared_event,
+        compared_event: session.compared_event,
         cut: session.cut.clone(),
         divergence_event: previous_run.as_ref().map(|previous_run| previous_run.divergence_event),
         previous_run: previous_run.filter(|_| session.shows_previous_run),
         dragged_arrival: Some((input.message(), input.time())),
         ..SpacetimeOptions::default()
     };
-    view::diagram::with_labels(trace, session.cursor, &options, session.part_range(), None);
+    view::diagram::spacetime_with_labels(
+        trace,
+        session.cursor,
+        &options,
+        session.part_range(),
+        None,
+    );
     let pointer = Point::new(input.coordinate(), input.coordinate());
     view::event_near(trace, &options, pointer);
     view::time_at(trace, &options, pointer.x);
-    view::frontier_at(trace, &options, input.node(), pointer.x);
+    view::last_node_event_at(trace, &options, input.node(), pointer.x);
     session.event_relation();
     if let Some(cut) = &session.cut {
         cut.check_consistency(trace).sentence(trace);
@@ -121,19 +132,24 @@ fn diagram(input: &mut Input<'_>) {
 fn inspector(input: &mut Input<'_>) {
     let (session, node, target) = (input.session, input.node(), input.target());
     let _ = (target_text::text(&session.trace, target), session.emphasis(target));
-    let _ =
-        (session.describe_changes(node), session.comparable(node), session.compare_counters(node));
+    let _ = (
+        session.describe_changes(node),
+        session.comparable_nodes(node),
+        session.compare_counters(node),
+    );
     let _ = (session.last_cell_change(node, "log", "1"), session.crash_points(input.event()));
-    let _ = (session.live_link_until(input.event()), session.direction_at(input.event(), "none"));
+    let _ =
+        (session.live_link_until(input.event()), session.scene_options_at(input.event(), "none"));
     for command in &session.declared.commands {
-        session.suggested_number_at(node, command.verb, (0, 1));
+        session.number_field_default_at(node, command.verb, (0, 1));
     }
 }
 
 fn show_me(input: &mut Input<'_>) {
     let declared = crate::patterns::trade_offs(&input.session.link.pattern);
     let Some(shown) = input.session.demonstration(declared) else { return };
-    let staging = Staging { rooms: vec![Room::Narrow], ..Staging::default() };
+    let staging =
+        DrawingOptions { preferred_rooms: vec![Room::Narrow], ..DrawingOptions::default() };
     let playback = Playback::new(shown).with_staging(&staging);
     let position = input.coordinate().clamp(0.0, playback.end_position);
     let _ = (
@@ -141,9 +157,9 @@ fn show_me(input: &mut Input<'_>) {
         playback.next_step_end(position),
         playback.previous_step_end(position),
     );
-    for (index, side) in playback.demonstration.sides.iter().enumerate() {
+    for (index, side) in playback.demonstration.runs.iter().enumerate() {
         let (event, _) = playback.event_and_time(index, position);
-        playback.picture(index, position);
+        playback.scene_at(index, position);
         assert!(exists(&side.trace, Target::Event(event)));
     }
 }

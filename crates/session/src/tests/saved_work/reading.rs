@@ -48,11 +48,16 @@ impl Reader {
     fn act(&mut self, action: Action) {
         self.session = send(&self.session, action);
         let Reader { tab, sheet, session, at } = &*self;
-        let opened = tab.position().and_then(|(_, item)| item);
-        assert_eq!(session.worksheet_item(sheet, STUDENT, opened), Some(*at), "{}", session.link);
+        let opened = tab.worksheet_position().and_then(|(_, item)| item);
+        assert_eq!(
+            session.worksheet_item_index(sheet, STUDENT, opened),
+            Some(*at),
+            "{}",
+            session.link
+        );
         assert_eq!(tab.is_last_item(), Some(at + 1 == sheet.items.len()));
         if let Some(answer) = session.worksheet_answer(&catalog(), &sheet.items[*at], STUDENT) {
-            tab.record(sheet, *at, answer);
+            tab.record_answer(sheet, *at, answer);
         }
     }
 
@@ -97,7 +102,7 @@ fn every_chapter_stays_assigned_until_its_last_part_completes_it() {
             // The page then shows "Next item".
             assert!(reader.session.ends_chapter() && reader.session.question().is_none());
             let reloaded = open(reader.session.address());
-            assert_eq!(reloaded.worksheet_item(&reader.sheet, STUDENT, None), Some(at));
+            assert_eq!(reloaded.worksheet_item_index(&reader.sheet, STUDENT, None), Some(at));
             count += 1;
         }
     }
@@ -128,7 +133,7 @@ fn other_runs_are_practice_and_the_closing_page_completes_no_chapter() {
     let closing = open(Link::parse("quorum?at=end"));
     assert_eq!(closing.worksheet_answer(&catalog(), &sheet.items[0], STUDENT), None);
     for other in ["quorum?r=4&note=chapter.1", "quorum?note=3.Why", "quorum?n=4", "lease"] {
-        assert_eq!(open(Link::parse(other)).worksheet_item(&sheet, STUDENT, Some(0)), None);
+        assert_eq!(open(Link::parse(other)).worksheet_item_index(&sheet, STUDENT, Some(0)), None);
     }
 }
 
@@ -140,7 +145,7 @@ fn free_play_stays_assigned_when_the_student_acts_or_changes_a_setting() {
         reader.act(Action::AddIntervention(format!("crash.{}", reader.session.trace.cast[0].code)));
         assert!(reader.is_done(), "{}", reader.session.link);
         // The browser's Back may return here from another item.
-        assert_eq!(reader.session.worksheet_item(&reader.sheet, STUDENT, Some(0)), Some(1));
+        assert_eq!(reader.session.worksheet_item_index(&reader.sheet, STUDENT, Some(0)), Some(1));
         reader.act(Action::SetParam("seed", Some("77".into())));
     }
 }

@@ -23,6 +23,6 @@ pub fn assert_symmetric<P: Protocol>(checker: Checker<P>) {
         let behavior = (successors, is_quiescent);
         assert_eq!(*classes.entry(canonical(key)).or_insert(behavior.clone()), behavior);
     }
-    let states = search.explored.states as usize;
+    let states = search.outcome_so_far.states as usize;
     assert!(classes.len() < states / 3 * 2, "{} classes of {states} states", classes.len());
 }

@@ -4,15 +4,15 @@
 use super::*;
 use crate::shapes::Shape;
 
-fn measured(mean: f64, margin: f64) -> Option<Summary> {
+fn measured(mean: f64, margin: f64) -> Option<SampleSummary> {
     let confidence_interval = (mean - margin, mean + margin);
-    Some(Summary { count: 10, mean, confidence_interval, p999: confidence_interval.1 })
+    Some(SampleSummary { count: 10, mean, confidence_interval, p999: confidence_interval.1 })
 }
 
 fn example() -> Graph {
     Graph {
         title: "Bytes".to_string(),
-        over: "Warehouses".to_string(),
+        varied_param_name: "Warehouses".to_string(),
         x_values: [2.0, 4.0, 8.0].map(|at| (at.to_string(), Some(at))).to_vec(),
         lines: vec![
             GraphLine {

@@ -420,7 +420,7 @@ fn cylinder(at: Point, r: f64) -> Vec<Shape> {
         .line_to(at.x + half_width, low)
         .curve(foot.0, foot.1, point_at(-1.0, low))
         .line_to(at.x - half_width, top);
-    vec![Shape::path(lid.and(side), "drum")]
+    vec![Shape::path(lid.append(side), "drum")]
 }
 
 /// A triangle with an exclamation mark.

@@ -5,7 +5,7 @@ use super::super::history::History;
 use super::super::value::Value;
 use super::super::{SCENE, network};
 use super::{CLINICS, chart, doctor, lost};
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{
     CapsuleContent, Color, DeliveryProgress, Item, Point, Rect, Room, Scene, SceneMessage, Shape,
     Sign, Track,
@@ -65,7 +65,7 @@ fn clinic(shot: &Shot<'_, Quorum>, history: &History, id: NodeId) -> Item {
     Item::new(format!("clinic-{}", id.0), frame)
         .shape(Shape::rect(frame.sub_rect(3.0, 25.0, 102.0, 101.0), 0.0).fill(Color::WALL))
         .shape(Shape::path(frame.at(0.0, 25.0), "M0 0l3-18 51-7 51 7 3 18z").fill(Color::ROOF))
-        .shape(Shape::label(frame.at(54.0, 15.0), shot.trace.name(id), MIN_SIZE))
+        .shape(Shape::centered_label(frame.at(54.0, 15.0), shot.trace.name(id), MIN_FONT_SIZE))
         .shapes(doctor.figure(frame.at(54.0, 80.0), mood, 0.92))
 }
 
@@ -155,7 +155,11 @@ fn add_message(
         }
     };
     if is_slow(shot.trace, flight) {
-        content = CapsuleContent { sign: Some(Sign::Wait), color: content.color, ..plain("slow") };
+        content = CapsuleContent {
+            leading_sign: Some(Sign::Wait),
+            color: content.color,
+            ..plain("slow")
+        };
     }
     let track =
         track(sent.from, sent.to, crack_x(shot).filter(|_| shot.is_cut(sent.from, sent.to)));

@@ -9,7 +9,7 @@ use crate::guide::text_lessons::Part;
 use leader_follower::LeaderFollower;
 use leader_follower::guide::{self, Address, Message, Note};
 use lesson::Shot;
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{
     Anchor, CapsuleContent, Color, DeliveryProgress, Item, Point, Rect, Room, Scene, SceneMessage,
     Shape, Sign, Track, things,
@@ -92,15 +92,17 @@ impl View<'_> {
         scene.items.extend(person.bubble(history, shot.event, at(id, 62.0, 0.0).x));
         let (address, position) = guide::state(shot.world, id);
         let frame = Rect::around(at(id, 92.0, PHONE_BOTTOM - 29.0), 42.0, 58.0);
-        let phone = Item::new(key("phone"), frame)
-            .shape(Shape::rect(frame, 7.0).fill(Color::METAL))
-            .shape(Shape::rect(frame.sub_rect(4.0, 7.0, 34.0, 46.0), 3.0).solid(Color::Panel));
+        let phone =
+            Item::new(key("phone"), frame).shape(Shape::rect(frame, 7.0).fill(Color::METAL)).shape(
+                Shape::rect(frame.sub_rect(4.0, 7.0, 34.0, 46.0), 3.0)
+                    .fill_without_stroke(Color::Panel),
+            );
         scene.add(phone.shapes(self.screen(id, address, frame.center())));
         if self.shows_positions {
             let center = at(id, 144.0, 74.0);
-            let label = Shape::text(center.offset(0.0, -6.0), "session", MIN_SIZE);
+            let label = Shape::text(center.offset(0.0, -6.0), "session", MIN_FONT_SIZE);
             let session = Item::new(key("session"), Rect::around(center, 54.0, 48.0))
-                .shape(label.anchor(Anchor::Middle).fill(Color::Soft))
+                .shape(label.anchor(Anchor::Middle).fill(Color::SecondaryText))
                 .shapes(guide::coin(center.offset(-11.0, 11.0), position));
             scene.add(session);
         }
@@ -124,7 +126,7 @@ impl View<'_> {
         let coin = self.shows_positions.then(|| guide::coin(frame.at(86.0, 14.0), position));
         Item::new(format!("replica-{}", id.0), frame)
             .shape(Shape::rect(frame, 10.0).fill(Color::METAL))
-            .shape(Shape::label(title, name, MIN_SIZE))
+            .shape(Shape::centered_label(title, name, MIN_FONT_SIZE))
             .shape(Shape::rect(record, 6.0).tinted(value.color()))
             .shapes(value.shapes(record.center()))
             .shapes(coin.into_iter().flatten())

@@ -29,7 +29,7 @@ impl Gradebook {
 
 /// The names are never abridged, because a list does not show every extension or excuse.
 fn missing_work_warning<'s>(students: impl Iterator<Item = &'s Student>) -> Option<String> {
-    let missing = students.filter(|it| !it.has_work() && it.ungraded() == 0);
+    let missing = students.filter(|it| !it.has_work() && it.ungraded_count() == 0);
     let labels: Vec<String> = missing.map(Student::label).collect();
     (!labels.is_empty())
         .then(|| format!("These students get 0, because no work was found: {}.", quoted(&labels)))

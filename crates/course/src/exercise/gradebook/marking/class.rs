@@ -60,9 +60,10 @@ impl<'b> Class<'b> {
         }
         // Rows that are equal in every respect are numbered.
         let mut equals: SortedMap<String, usize> = SortedMap::new();
-        for (at, Student { id, name, cells, .. }) in students.iter().enumerate() {
-            let cells = [id, name].into_iter().chain(cells).filter(|it| !it.is_empty()).cloned();
-            let work = hash(cells.chain(class.answers[at].iter().cloned()));
+        for (at, Student { id, name, class_list_cells, .. }) in students.iter().enumerate() {
+            let class_list_cells =
+                [id, name].into_iter().chain(class_list_cells).filter(|it| !it.is_empty()).cloned();
+            let work = hash(class_list_cells.chain(class.answers[at].iter().cloned()));
             let count = equals.entry(work.clone()).or_default();
             *count += 1;
             let is_named = !id.is_empty() || !name.is_empty();
@@ -146,10 +147,10 @@ impl<'b> Class<'b> {
         }
         // The name may be spelled differently now, or the ID may come from another column.
         let has_id = |at: usize| {
-            let Student { id, cells, .. } = &self.students[at];
+            let Student { id, class_list_cells, .. } = &self.students[at];
             owner.id.is_empty()
                 || id.is_empty()
-                || cells.iter().any(|cell| cell.trim().eq_ignore_ascii_case(&owner.id))
+                || class_list_cells.iter().any(|cell| cell.trim().eq_ignore_ascii_case(&owner.id))
         };
         match (with_id, with_name) {
             ([at], _) if !owner.id.is_empty() => Some(*at),

@@ -7,8 +7,8 @@ const PAIRS_MAX: usize = 5;
 
 /// A student's answer, and a classmate's that it may be copied from or to.
 pub struct SuspectedCopy<'g> {
-    pub own: &'g Grade,
-    pub other: &'g Grade,
+    pub student_grade: &'g Grade,
+    pub classmate_grade: &'g Grade,
     /// The classmate, as the flag names them.
     pub classmate: String,
 }
@@ -21,8 +21,8 @@ impl Grader {
             let attempt = self.entries[at].attempts.iter().find(|it| it.task == item)?;
             Some(&attempt.grade).filter(|it| !it.link.is_empty() || !it.answer.is_empty())
         };
-        let own = entry_in(student.line).map(|at| self.entries[at].student);
-        let is_own = |at: usize| Some(self.entries[at].student) == own;
+        let student_grade = entry_in(student.line).map(|at| self.entries[at].student);
+        let is_own = |at: usize| Some(self.entries[at].student) == student_grade;
         let mut pairs = Vec::new();
         for (at, entry) in self.entries.iter().enumerate() {
             let similar = entry.similar.iter().filter(|it| it.0 == item).map(|it| it.1);
@@ -30,13 +30,13 @@ impl Grader {
             let whole = entry.copy_of.filter(|_| is_own(at) && entry.similar.is_empty());
             for source in similar.chain(whole.and_then(entry_in)) {
                 let (one, other) = if is_own(at) { (at, source) } else { (source, at) };
-                if let Some((own, theirs)) = grade(one).zip(grade(other))
+                if let Some((student_grade, theirs)) = grade(one).zip(grade(other))
                     && is_own(one)
                     && pairs.len() < PAIRS_MAX
                 {
                     pairs.push(SuspectedCopy {
-                        own,
-                        other: theirs,
+                        student_grade,
+                        classmate_grade: theirs,
                         classmate: self.student_label(other),
                     });
                 }

@@ -5,7 +5,7 @@
 //! this version cannot read. A failed write keeps what was stored before.
 
 use super::file::read;
-use super::{Inputs, Marking, Marks};
+use super::{Marking, MarkingInputs, Marks};
 use crate::challenge::Tested;
 use crate::exercise::gradebook::Grader;
 use lesson::link::Link;
@@ -36,11 +36,11 @@ pub trait Store {
 /// How much of this tab's marking the device has.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum SaveStatus {
-    All,
+    AllSaved,
     /// The storage is full or blocked, or the hand-ins are too large.
     NoRoom,
     /// Another tab has stored other inputs.
-    Replaced,
+    ReplacedByOtherTab,
     /// Another tab has cleared the marking.
     Cleared,
     /// The stored marking is damaged, or from a newer version.
@@ -71,14 +71,14 @@ impl MarkingSession {
             desk.marking.marks.merge(marks);
             desk.store_marks(device);
         }
-        if let Some(inputs) = old(OLD_INPUTS).as_ref().and_then(Inputs::from_json) {
+        if let Some(inputs) = old(OLD_INPUTS).as_ref().and_then(MarkingInputs::from_json) {
             if inputs != desk.marking.inputs {
                 desk.own_inputs = None;
             }
             desk.marking.inputs = inputs;
             desk.store_inputs(device);
         }
-        if desk.save_status() == SaveStatus::All {
+        if desk.save_status() == SaveStatus::AllSaved {
             MarkingSession::remove_legacy_marking(tab);
         }
         desk
@@ -104,7 +104,7 @@ impl MarkingSession {
 
     pub fn save_status(&self) -> SaveStatus {
         let is_unsaved = self.has_unsaved_inputs || self.has_unsaved_marks;
-        self.conflict.unwrap_or(if is_unsaved { SaveStatus::NoRoom } else { SaveStatus::All })
+        self.conflict.unwrap_or(if is_unsaved { SaveStatus::NoRoom } else { SaveStatus::AllSaved })
     }
 
     /// Takes in what other tabs have stored. Returns whether the marks or the inputs have changed.
@@ -113,7 +113,7 @@ impl MarkingSession {
         let mut has_changed = false;
         self.conflict = None;
         if inputs != self.own_inputs {
-            let parse = |text: &str| Inputs::from_document(&read(text).ok()?);
+            let parse = |text: &str| MarkingInputs::from_document(&read(text).ok()?);
             match inputs.as_deref().map(parse) {
                 Some(None) => self.conflict = Some(SaveStatus::Unreadable),
                 Some(Some(other)) if other == self.marking.inputs => {
@@ -125,7 +125,7 @@ impl MarkingSession {
                 {
                     (self.marking.inputs, self.own_inputs, has_changed) = (other, inputs, true);
                 }
-                Some(_) => self.conflict = Some(SaveStatus::Replaced),
+                Some(_) => self.conflict = Some(SaveStatus::ReplacedByOtherTab),
                 None => self.conflict = Some(SaveStatus::Cleared),
             }
         }
@@ -137,7 +137,7 @@ impl MarkingSession {
                     self.marking.marks.merge(other.clone());
                     // The other tab may have opened a file, or written at the same moment.
                     if self.marking.marks.all != other.all {
-                        self.conflict.get_or_insert(SaveStatus::Replaced);
+                        self.conflict.get_or_insert(SaveStatus::ReplacedByOtherTab);
                     } else {
                         self.merged_marks = marks;
                     }
@@ -198,7 +198,7 @@ impl MarkingSession {
     }
 
     /// Gives `grader` the known results for `links`, and returns the links that have none.
-    pub fn reuse_tests(&mut self, grader: &mut Grader, mut links: Vec<Link>) -> Vec<Link> {
+    pub fn apply_cached_tests(&mut self, grader: &mut Grader, mut links: Vec<Link>) -> Vec<Link> {
         let mut known = std::mem::take(&mut self.tests);
         links.retain(|link| {
             let Some(tested) = known.remove(&link.to_string()) else { return true };
@@ -222,7 +222,7 @@ impl MarkingSession {
                 text.extend([&line, "\n"]);
             }
         }
-        if self.save_status() == SaveStatus::All {
+        if self.save_status() == SaveStatus::AllSaved {
             device.set(TESTS, Some(&text));
         }
     }

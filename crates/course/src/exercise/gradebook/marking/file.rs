@@ -3,7 +3,7 @@
 
 use super::class::Owner;
 use super::marks::{Key, Mark};
-use super::{Attachment, Inputs, Marking, Marks};
+use super::{Attachment, Marking, MarkingInputs, Marks};
 use crate::exercise::gradebook::{BYTES_MAX, Ids};
 use crate::unknown_fields::UnknownFields;
 use serde_json::{Value, json};
@@ -25,7 +25,7 @@ impl Marking {
     }
 
     pub fn to_file(&self) -> String {
-        let mut unknown = self.inputs.unknown.clone();
+        let mut unknown = self.inputs.unknown_fields.clone();
         unknown.merge(&self.marks.unknown);
         write(json!({ "inputs": self.inputs.to_json(), "marks": self.marks.to_json() }), &unknown)
     }
@@ -42,7 +42,7 @@ impl Marking {
     pub fn from_file(text: &str) -> Result<Marking, String> {
         Marking::check_size(text.len())?;
         let json = read(text)?;
-        let parts = Inputs::from_document(&json).zip(Marks::from_document(&json));
+        let parts = MarkingInputs::from_document(&json).zip(Marks::from_document(&json));
         let (inputs, marks) = parts.ok_or(DAMAGED)?;
         Ok(Marking { inputs, marks })
     }
@@ -82,14 +82,17 @@ fn text(json: &Value) -> Option<String> {
     json.as_str().map(str::to_string)
 }
 
-impl Inputs {
+impl MarkingInputs {
     pub(super) fn to_document(&self) -> String {
-        write(json!({ "inputs": self.to_json() }), &self.unknown)
+        write(json!({ "inputs": self.to_json() }), &self.unknown_fields)
     }
 
-    pub(super) fn from_document(document: &Value) -> Option<Inputs> {
-        let inputs = Inputs::from_json(&document["inputs"])?;
-        Some(Inputs { unknown: unknown_fields(document, "inputs", inputs.to_json()), ..inputs })
+    pub(super) fn from_document(document: &Value) -> Option<MarkingInputs> {
+        let inputs = MarkingInputs::from_json(&document["inputs"])?;
+        Some(MarkingInputs {
+            unknown_fields: unknown_fields(document, "inputs", inputs.to_json()),
+            ..inputs
+        })
     }
 
     fn to_json(&self) -> Value {
@@ -100,7 +103,7 @@ impl Inputs {
         let files: Vec<Value> = self.files.iter().map(file).collect();
         let column = if let Ids::Column(heading) = &self.id_source { Some(heading) } else { None };
         json!({
-            "tasks": self.tasks,
+            "tasks": self.worksheet_or_links,
             "pasted": &*self.pasted_hand_ins,
             "files": files,
             "column": column,
@@ -109,18 +112,18 @@ impl Inputs {
     }
 
     /// Also reads the inputs that versions 0.3 and 0.4 kept in the tab.
-    pub(super) fn from_json(json: &Value) -> Option<Inputs> {
+    pub(super) fn from_json(json: &Value) -> Option<MarkingInputs> {
         let file = |it: &Value| {
             let content = it[1].as_str().map(|it| Ok(it.into())).or(text(&it[2]).map(Err))?;
             Some(Attachment { path: text(&it[0])?, text: content })
         };
-        Some(Inputs {
-            tasks: text(&json["tasks"])?,
+        Some(MarkingInputs {
+            worksheet_or_links: text(&json["tasks"])?,
             pasted_hand_ins: json["pasted"].as_str()?.into(),
             files: json["files"].as_array()?.iter().map(file).collect::<Option<_>>()?,
             id_source: text(&json["column"]).map_or(Ids::Detect, Ids::Column),
             repeats: json["repeats"].as_str()?.parse().ok()?,
-            unknown: UnknownFields::default(),
+            unknown_fields: UnknownFields::default(),
         })
     }
 }

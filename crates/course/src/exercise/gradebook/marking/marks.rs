@@ -148,7 +148,7 @@ impl MarkedGradebook {
     }
 
     /// Returns a mark that this student got for a different answer to the item.
-    pub fn outdated(&self, student: usize, item: usize) -> Option<&Mark> {
+    pub fn outdated_mark(&self, student: usize, item: usize) -> Option<&Mark> {
         self.outdated.get(&(student, item))
     }
 

@@ -21,20 +21,20 @@ pub use marks::{COMMENT_MAX, Mark, MarkedGradebook, Marks, parse_points};
 /// The content of a marking's file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Marking {
-    pub inputs: Inputs,
+    pub inputs: MarkingInputs,
     pub marks: Marks,
 }
 
 /// Everything that is needed to grade the class again.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Inputs {
+pub struct MarkingInputs {
     /// The worksheet, or the links of the exercises.
-    pub tasks: String,
+    pub worksheet_or_links: String,
     pub pasted_hand_ins: Rc<str>,
     pub files: Vec<Attachment>,
     pub id_source: Ids,
     pub repeats: Repeats,
-    pub unknown: UnknownFields,
+    pub unknown_fields: UnknownFields,
 }
 
 /// A file of hand-ins.
@@ -52,17 +52,17 @@ impl Marking {
     }
 }
 
-impl Inputs {
+impl MarkingInputs {
     /// Returns the size of the texts and files, in bytes.
     pub fn size(&self) -> usize {
         let size = |it: &Attachment| it.path.len() + it.text.as_deref().map_or(0, str::len);
         let files: usize = self.files.iter().map(size).sum();
-        self.tasks.len() + self.pasted_hand_ins.len() + files
+        self.worksheet_or_links.len() + self.pasted_hand_ins.len() + files
     }
 
     /// Whether there are both tasks and hand-ins.
     pub fn is_complete(&self) -> bool {
-        !self.tasks.trim().is_empty() && self.size() > self.tasks.len()
+        !self.worksheet_or_links.trim().is_empty() && self.size() > self.worksheet_or_links.len()
     }
 
     /// Adds `file`, unless it is attached already.

@@ -50,8 +50,9 @@ impl Lifetime {
         if !run.settings.is_on(Line::Expire) {
             return is_kept.then_some(Lifetime::Unenforced);
         }
-        let (at, ()) = run.first(event, |note| (*note == Note::Expired(price)).then_some(()))?;
-        Some(Lifetime::Expires { at, ttl, age: run.span(latest_store(run, at)?, at) })
+        let (at, ()) =
+            run.find_note_from(event, |note| (*note == Note::Expired(price)).then_some(()))?;
+        Some(Lifetime::Expires { at, ttl, age: run.time_between(latest_store(run, at)?, at) })
     }
 
     /// Returns the event at which the copy expires.

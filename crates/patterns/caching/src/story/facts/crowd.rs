@@ -101,5 +101,5 @@ fn pages(reads: &[Read]) -> impl Iterator<Item = Page> {
 
 fn fill_time(run: &Run, miss: u32) -> Option<Span> {
     let stored = first_event(run.end, miss, &|note| matches!(note, Note::Stored(..)))?;
-    Some(run.span(miss, stored))
+    Some(run.time_between(miss, stored))
 }

@@ -4,7 +4,7 @@ use crate::engine::message::Message;
 use crate::story::Run;
 use crate::story::facts::order::Order;
 use lesson::run::trace::{self, FaultIntervalKind};
-use lesson::telling::Obstacle;
+use lesson::telling::DeliveryObstacle;
 use pieces::causes::{self, message_obstacle, messages};
 use sim::{NodeId, Span, Time};
 
@@ -12,28 +12,32 @@ use sim::{NodeId, Span, Time};
 pub(super) const NOTICEABLE: Span = Span::ms(100);
 
 /// Words `obstacle`, in the past tense if it is repaired by `event`.
-fn clause(run: &Run, obstacle: Obstacle, message: &trace::Message, event: u32) -> String {
+fn clause(run: &Run, obstacle: DeliveryObstacle, message: &trace::Message, event: u32) -> String {
     let label = &message.label;
     match obstacle {
-        Obstacle::Lost(..) => format!("the network loses “{label}”"),
-        Obstacle::Late(..) if message.held_at.is_some() => {
+        DeliveryObstacle::Lost(..) => format!("the network loses “{label}”"),
+        DeliveryObstacle::Late(..) if message.held_at.is_some() => {
             format!("the network holds back “{label}”")
         }
-        Obstacle::Late(..) => format!("the network delays “{label}”"),
-        _ => causes::clause(run, obstacle, event),
+        DeliveryObstacle::Late(..) => format!("the network delays “{label}”"),
+        _ => causes::obstacle_clause(run, obstacle, event),
     }
 }
 
 /// Says why `server` cannot get an answer from `store` after `event`.
 pub(super) fn outage(run: &Run, server: NodeId, store: NodeId, event: u32) -> Option<String> {
-    Some(causes::clause(run, causes::connection_obstacle(run, server, store, event)?, event))
+    Some(causes::obstacle_clause(
+        run,
+        causes::connection_obstacle(run, server, store, event)?,
+        event,
+    ))
 }
 
 /// Says why the server of `order` has not taken it by `event`, or has not gone on with it.
 pub(super) fn stopped_server(run: &Run, order: &Order, event: u32) -> String {
     let stoppage = run.crash_or_pause(order.server, order.event.min(event));
     let stoppage = stoppage.or(run.crash_or_pause(order.server, event));
-    causes::clause(run, stoppage.unwrap_or(Obstacle::Down(order.server)), event)
+    causes::obstacle_clause(run, stoppage.unwrap_or(DeliveryObstacle::Down(order.server)), event)
 }
 
 /// Says why a wanted message that is sent by `event` has not arrived by then.
@@ -63,11 +67,11 @@ pub(super) fn delay(
         };
         let is_needed = messages.iter().any(|(it, _)| it.name.from == *node || it.name.to == *node);
         if is_needed && end <= event && run.trace.record(end).time > due {
-            return Some(causes::clause(run, Obstacle::Paused(*node), end));
+            return Some(causes::obstacle_clause(run, DeliveryObstacle::Paused(*node), end));
         }
     }
     let (slow, _) = messages.into_iter().find(|(it, _)| run.is_slowed(it, event))?;
-    Some(clause(run, Obstacle::Late(slow.name.from, slow.name.to), slow, event))
+    Some(clause(run, DeliveryObstacle::Late(slow.name.from, slow.name.to), slow, event))
 }
 
 /// Returns ", because" with the fault that has slowed a fill by `event`, or nothing.

@@ -14,7 +14,7 @@ use crate::story::facts::order::Order;
 use crate::story::facts::requests::{Page, Read, first_crash, first_event};
 use lesson::kit::words::capitalize;
 use lesson::run::trace::FaultIntervalKind;
-use lesson::telling::Obstacle;
+use lesson::telling::DeliveryObstacle;
 
 /// Whether `message` is a Get of `read`, or the reply to one.
 fn is_lookup(read: &Read, message: Message) -> bool {
@@ -117,7 +117,9 @@ fn why_uninformed(run: &Run, orders: &[Order], read: &Read, page: &Page) -> Opti
     }
     let saved = write.saved?;
     let stored = first_event(run.end, saved, &is_store).filter(|event| *event < read.ended);
-    if !run.settings.leases && stored.is_some_and(|event| run.span(saved, event) >= NOTICEABLE) {
+    if !run.settings.leases
+        && stored.is_some_and(|event| run.time_between(saved, event) >= NOTICEABLE)
+    {
         return Some(format!(
             "A late message stores ${price} well after the sale, so telling the cache on time \
              would not have helped."
@@ -217,7 +219,7 @@ fn route(run: &Run, orders: &[Order], order: &Order, read: &Read) -> String {
 fn has_stale_copy(run: &Run, event: u32) -> bool {
     let copy = run
         .at(event, |shot| cache(shot.world)?.entry.filter(|it| *it != database(shot.world).price));
-    copy.is_some() && run.crash_or_pause(CACHE, event) != Some(Obstacle::Down(CACHE))
+    copy.is_some() && run.crash_or_pause(CACHE, event) != Some(DeliveryObstacle::Down(CACHE))
 }
 
 /// Explains why a read of `order` finds no copy at the event `miss`.

@@ -11,7 +11,7 @@ use crate::story::facts::requests::{Page, Read, ReadFailure, first_crash};
 use lesson::kit::words::capitalize;
 use lesson::live::duration;
 use lesson::telling::Outcome;
-use pieces::causes::holdups;
+use pieces::causes::fault_delays;
 use sim::Span;
 
 pub(super) fn outcome(run: &Run, orders: &[Order], order: &Order) -> Outcome {
@@ -99,7 +99,7 @@ fn served(run: &Run, orders: &[Order], order: &Order, pages: &[(&Read, Page)]) -
     let event = pages.iter().map(|(read, _)| read.ended).max()?;
     let mut outcome = Outcome::new(event, result).because(cause);
     if slowest.is_stale {
-        outcome.fault_delays = holdups(run, order.due, event);
+        outcome.fault_delays = fault_delays(run, order.due, event);
     }
     let within = if pages.len() > 1 && !slowest.is_stale { "within" } else { "in" };
     let outcome =

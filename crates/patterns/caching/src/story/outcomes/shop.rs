@@ -66,7 +66,7 @@ pub(super) fn outcome(run: &Run) -> Outcome {
 /// Returns the event and the price of an expiry with which the run ends.
 fn final_expiry(run: &Run) -> Option<(u32, Price)> {
     let &(event, _, Note::Expired(price)) = run.notes(0).last()? else { return None };
-    (run.span(event, run.trace.last()).0 == 0).then_some((event, price))
+    (run.time_between(event, run.trace.last()).0 == 0).then_some((event, price))
 }
 
 /// Explains a stale copy that outlasts all requests within a server's reach, and then expires.

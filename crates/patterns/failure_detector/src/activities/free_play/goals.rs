@@ -2,7 +2,7 @@
 
 use crate::engine::swim::Order;
 use crate::{Action, Detector, FailureDetector};
-use lesson::live::{ScoreSpec, Task};
+use lesson::live::{ScoreSpec, TryThisTask};
 
 pub(super) const ANSWERED: ScoreSpec = ScoreSpec { id: "answered", label: "Requests answered" };
 pub(super) const DETECTION: ScoreSpec = ScoreSpec { id: "detection", label: "Time to detect" };
@@ -12,18 +12,18 @@ pub(super) const NEEDLESS: ScoreSpec = ScoreSpec { id: "needless", label: "Needl
 pub(super) const LOAD: ScoreSpec = ScoreSpec { id: "load", label: "Messages per period" };
 pub(super) const SUSPICIONS: ScoreSpec = ScoreSpec { id: "suspicions", label: "Suspicions" };
 
-pub(super) const DETECT: Task = Task {
+pub(super) const DETECT: TryThisTask = TryThisTask {
     id: "detect",
     title: "Get a crash detected",
     hint: "Press “Crash a service”, and wait until the monitor suspects it.",
 };
-pub(super) const RESTART: Task = Task {
+pub(super) const RESTART: TryThisTask = TryThisTask {
     id: "needless",
     title: "Cause a needless restart",
     hint: "Press “Pause a service”. If the monitor waits out the pause, lower its threshold, \
         timeout or margin.",
 };
-pub(super) const RIDE_OUT: Task = Task {
+pub(super) const RIDE_OUT: TryThisTask = TryThisTask {
     id: "ride-out",
     title: "Ride out a pause without a false alarm",
     hint: "Press “Pause a service”. Then raise both thresholds, the timeout or the margin, until \
@@ -32,17 +32,18 @@ pub(super) const RIDE_OUT: Task = Task {
 
 pub(super) const MONITOR_SCORES: &[ScoreSpec] =
     &[ANSWERED, DETECTION, ALERTS, FALSE_ALARMS, NEEDLESS];
-pub(super) const MONITOR_TASKS: &[Task] = &[DETECT, RIDE_OUT, RESTART];
-const SWIM_TASKS: &[Task] = &[
-    Task {
-        hint: "Press “Crash a member”, and wait until another one declares it dead.", ..DETECT
+pub(super) const MONITOR_TASKS: &[TryThisTask] = &[DETECT, RIDE_OUT, RESTART];
+const SWIM_TASKS: &[TryThisTask] = &[
+    TryThisTask {
+        hint: "Press “Crash a member”, and wait until another one declares it dead.",
+        ..DETECT
     },
-    Task {
+    TryThisTask {
         hint: "Press “Pause a member”, and soon afterward “Repair everything”. Then wait until no \
             member suspects it.",
         ..RIDE_OUT
     },
-    Task {
+    TryThisTask {
         hint: "Press “Pause a member”, and wait until it is declared dead. Then press “Repair \
             everything”.",
         ..RESTART
@@ -50,7 +51,7 @@ const SWIM_TASKS: &[Task] = &[
 ];
 
 /// Returns the figures that can fill and the tasks that can be done with these settings.
-pub(super) fn select(detector: &FailureDetector) -> (&'static [ScoreSpec], &'static [Task]) {
+pub(super) fn select(detector: &FailureDetector) -> (&'static [ScoreSpec], &'static [TryThisTask]) {
     let (scores, tasks, restarts): (&[_], _, _) = match detector.detector {
         Detector::Phi => {
             let timeout_scores = &[ANSWERED, DETECTION, FALSE_ALARMS, NEEDLESS];

@@ -10,7 +10,7 @@ use crate::engine::swim::member_status::State;
 use crate::engine::swim::{Member, Note, Source};
 use crate::text::swim::member;
 use lesson::Tone;
-use lesson::live::{EntryId, Figure, Journal, Task, duration};
+use lesson::live::{EntryId, Figure, Journal, TryThisTask, duration};
 use sim::{Event, Fault, NodeId, Outcome, Time};
 
 #[derive(Copy, Clone, PartialEq, Eq)]
@@ -43,12 +43,12 @@ pub(super) struct Members {
     /// Number of messages so far, and number of those that the network has duplicated.
     messages: (usize, usize),
     /// The tasks that the current step completes.
-    done: Vec<Task>,
+    done: Vec<TryThisTask>,
 }
 
 impl Members {
     /// Observes a step, and returns the tasks that it completes.
-    pub(super) fn observe(&mut self, now: &Now<'_>, journal: &mut Journal) -> Vec<Task> {
+    pub(super) fn observe(&mut self, now: &Now<'_>, journal: &mut Journal) -> Vec<TryThisTask> {
         if now.step.index == 0 {
             let (members, period) = (now.protocol.swim.members, duration(now.protocol.swim.period));
             let text =
@@ -61,7 +61,7 @@ impl Members {
                 journal.add_sentence(Journal::GREETING, &text);
             }
         }
-        if let (Some(Event::Fault(fault)), Outcome::Done) =
+        if let (Some(Event::Fault(fault)), Outcome::TookEffect) =
             (&now.step.event, now.step.applied.outcome)
         {
             self.on_fault(now, fault, journal);
@@ -75,7 +75,7 @@ impl Members {
             }
         }
         if let Some((id, message::Command::Join)) = now.command()
-            && now.step.applied.outcome == Outcome::Done
+            && now.step.applied.outcome == Outcome::TookEffect
             && now.notes().all(|(_, note)| *note != message::Note::Swim(Note::Idle))
         {
             self.begin_join(now, id, journal);

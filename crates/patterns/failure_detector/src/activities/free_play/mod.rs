@@ -17,7 +17,7 @@ use crate::{Action, Detector, FailureDetector};
 use lesson::draw::{Point, Room};
 use lesson::live::{
     ActionStyle, AnyIntervention, Button, ClickEffect, Dice, Journal, Play, ScoredRequest, Setup,
-    Target, Task, duration, fault_and_repair,
+    Target, TryThisTask, duration, fault_and_repair,
 };
 use lesson::{Arg, Lesson, Moment, Shot, Tone, Value};
 use sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
@@ -42,7 +42,7 @@ impl Play<FailureDetector> for FreePlay {
         opens_at: Time(10_500_000),
         slowdown_tenths: 25,
         greeting: "The failure detector is running.",
-        traffic: None,
+        traffic_interval_and_text: None,
         tasks: goals::MONITOR_TASKS,
         scores: goals::MONITOR_SCORES,
         request_bars_label: "Time to detect each crash",
@@ -69,7 +69,8 @@ impl Play<FailureDetector> for FreePlay {
                 let service = shot.world.node(*node).service().filter(|_| shot.world.is_up(*node));
                 service.is_some_and(|it| {
                     it.process == Process::Running
-                        && (style != ActionStyle::Split || it.weather != LinkQuality::Jittery)
+                        && (style != ActionStyle::NetworkFault
+                            || it.weather != LinkQuality::Jittery)
                 })
             };
             let target = healthy.first().copied();
@@ -84,15 +85,15 @@ impl Play<FailureDetector> for FreePlay {
             Detector::Phi => vec![
                 button("crash", "Crash a service", ActionStyle::Crash, |it| command(it, "stop")),
                 button("pause", "Pause a service", ActionStyle::Pause, |it| collect(it, 2_000)),
-                button("jitter", "Add network jitter", ActionStyle::Split, |it| {
+                button("jitter", "Add network jitter", ActionStyle::NetworkFault, |it| {
                     command(it, "jitter")
                 }),
             ],
             Detector::Swim => vec![
                 button("crash", "Crash a member", ActionStyle::Crash, AnyIntervention::crash),
                 button("pause", "Pause a member", ActionStyle::Pause, AnyIntervention::pause),
-                button("split", "Cut off a member", ActionStyle::Split, |it| {
-                    AnyIntervention::split([it])
+                button("split", "Cut off a member", ActionStyle::NetworkFault, |it| {
+                    AnyIntervention::partition([it])
                 }),
                 cut_button(detector, shot.world),
             ],
@@ -174,13 +175,13 @@ impl Play<FailureDetector> for FreePlay {
         match command {
             Command::Stop => ActionStyle::Crash,
             Command::Collect(_) => ActionStyle::Pause,
-            Command::Link(LinkQuality::Slow | LinkQuality::Jittery) => ActionStyle::Split,
+            Command::Link(LinkQuality::Slow | LinkQuality::Jittery) => ActionStyle::NetworkFault,
             Command::Restore | Command::Link(LinkQuality::Calm) => ActionStyle::Repair,
             Command::Leave | Command::Join => ActionStyle::Request,
         }
     }
 
-    fn repairs(_: &FailureDetector, world: &Cluster) -> Vec<AnyIntervention> {
+    fn repair_commands(_: &FailureDetector, world: &Cluster) -> Vec<AnyIntervention> {
         let mut repairs = Vec::new();
         for (id, node) in world.nodes() {
             // A machine that restarts also starts its process.
@@ -257,7 +258,7 @@ impl Play<FailureDetector> for FreePlay {
             let fault = [
                 AnyIntervention::crash(id),
                 AnyIntervention::pause(id),
-                AnyIntervention::split([id]),
+                AnyIntervention::partition([id]),
             ][kind]
                 .clone();
             return fault_and_repair(&Self::SETUP, fault, dice);
@@ -293,10 +294,11 @@ impl Play<FailureDetector> for FreePlay {
 /// Returns the button that cuts the connection of the next ping. Its roles find such a connection
 /// again when the run is replayed with other settings.
 fn cut_button(detector: &FailureDetector, world: &Cluster) -> Button {
-    let button = Button::new("cut", "Cut one connection", ActionStyle::Split);
+    let button = Button::new("cut", "Cut one connection", ActionStyle::NetworkFault);
     let [from, to] = connections::ROLES.map(Target::role);
     match connections::next_ping(detector, world) {
-        Some(_) => button.with_action(AnyIntervention::cut([from], [to]), "between two members"),
+        Some(_) => button
+            .with_action(AnyIntervention::cut_connections([from], [to]), "between two members"),
         None => button.unavailable("none is left"),
     }
 }
@@ -330,11 +332,11 @@ fn monitor_click(detector: &FailureDetector, part: &str) -> Option<ClickEffect> 
 /// Returns the effect that puts the service `id` into the inset.
 fn show_gaps(id: NodeId) -> Option<ClickEffect> {
     let cue = cue::service(id)?;
-    Some(ClickEffect::Cue(format!("Show the gaps of {}", name(id)), cue))
+    Some(ClickEffect::SetSceneCue(format!("Show the gaps of {}", name(id)), cue))
 }
 
 /// Records that a crash was detected after `wait`, and returns the task that this completes.
-fn record_detection(wait: Span, journal: &mut Journal) -> Task {
+fn record_detection(wait: Span, journal: &mut Journal) -> TryThisTask {
     journal.record_request(ScoredRequest { wait, is_bad: false });
     journal.set_score(goals::DETECTION, journal.median_wait(), Tone::Plain);
     goals::DETECT

@@ -8,7 +8,7 @@ use crate::engine::message::{
     FIRST, GATEWAY, Level, LinkQuality, MONITOR, Note, ORCHESTRATOR, Site, name,
 };
 use lesson::Tone;
-use lesson::live::{EntryId, Figure, Journal, Task, duration};
+use lesson::live::{EntryId, Figure, Journal, TryThisTask, duration};
 use sim::{Event, Fault, NodeId, Outcome, Span, Time};
 
 /// An action whose outcome is still open.
@@ -42,18 +42,18 @@ pub(super) struct Services {
     false_alarms: u32,
     needless: u32,
     /// The tasks that the current step completes.
-    done: Vec<Task>,
+    done: Vec<TryThisTask>,
 }
 
 impl Services {
     /// Observes a step, and returns the tasks that it completes.
-    pub(super) fn observe(&mut self, now: &Now<'_>, journal: &mut Journal) -> Vec<Task> {
+    pub(super) fn observe(&mut self, now: &Now<'_>, journal: &mut Journal) -> Vec<TryThisTask> {
         if now.step.index == 0 {
             let interval = duration(now.protocol.heartbeat);
             let text = format!("Each service sends the monitor a heartbeat every {interval}.");
             journal.add_sentence(Journal::GREETING, &text);
         }
-        if let (Some(Event::Fault(fault)), Outcome::Done) =
+        if let (Some(Event::Fault(fault)), Outcome::TookEffect) =
             (&now.step.event, now.step.applied.outcome)
         {
             self.on_fault(now, fault, journal);

@@ -13,8 +13,8 @@ use crate::engine::phi;
 use crate::{FailureDetector, Model, scene};
 use lesson::algorithm::off;
 use lesson::kit::trade_offs::{
-    BadEvent, Change, Effect, Effects, Figure, Outcome, Played, SceneAfterChange, Setting,
-    TradeOffs, Unit, has_fact,
+    BadEvent, Change, Effect, Effects, Figure, FigureUnit, Outcome, Played, SceneAfterChange,
+    Setting, TradeOffs, has_fact,
 };
 use lesson::run::Trace;
 use lesson::run::trace::FaultIntervalKind;
@@ -30,7 +30,7 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
         Setting::new("detector", swim::detector, pictures::detector),
         Setting::new("model", model, pictures::model),
         Setting::new("alert", alert, pictures::alert),
-        Setting::new("members", swim::members, pictures::members).as_condition(),
+        Setting::new("members", swim::members, pictures::members).as_environmental(),
     ],
     happenings: &[
         BadEvent {
@@ -171,7 +171,7 @@ fn precise(ms: f64) -> String {
 fn late_heartbeat(played: &Played<'_>) -> u32 {
     let (trace, fault) = (played.trace, last_fault(played.trace));
     let is_heard = |at: &u32| {
-        let sender = trace.record(*at).message.map(|it| trace.messages[it as usize].sent_by);
+        let sender = trace.record(*at).message.map(|it| trace.messages[it as usize].send_event);
         sender.is_some_and(|it| it > fault && trace.record(it).node == trace.node_by_code("S1"))
     };
     let mut heard = (fault..=played.end()).filter(is_heard);
@@ -216,9 +216,9 @@ fn with_limits(
 
 fn crash(silence: &Silence) -> Effect {
     let title = format!("{} crashes between two heartbeats.", silence.name);
-    let figure = Figure::metric("detection_ms", Unit::Number);
+    let figure = Figure::metric("detection_ms", FigureUnit::Number);
     Effect::new("crash", title, &silence.crash, figure, |it| {
-        let Some((at, ms)) = found(it.trace, &[]).zip(it.value()) else { return missed(it) };
+        let Some((at, ms)) = found(it.trace, &[]).zip(it.figure_value()) else { return missed(it) };
         Outcome::new(at, "detected", format!("Detecting the crash takes {}.", precise(ms)))
     })
     .better(format!("{SOONER} {AFTER_STEADY}."))
@@ -236,15 +236,19 @@ fn false_alarm(change: &Change<'_>, silence: &Silence) -> Effect {
     // Two models can rank uneven gaps the other way round.
     let is_same_model = change.before.get("model") == change.now.get("model");
     let kind = if is_same_model { "healthy" } else { "steady" };
-    Effect::new("false-alarm", title, query, Figure::metric(metric, Unit::Number), |it| {
-        match (it.first("starts"), it.first("suspects")) {
+    Effect::new(
+        "false-alarm",
+        title,
+        query,
+        Figure::metric(metric, FigureUnit::Number),
+        |it| match (it.first_event_with_fact("starts"), it.first_event_with_fact("suspects")) {
             (Some(at), _) => {
                 Outcome::new(at, "replaced", "Service 1 is alive, yet it is replaced.")
             }
             (_, Some(at)) => Outcome::new(at, "suspected", "Service 1 is alive, yet suspected."),
             _ => Outcome::new(late_heartbeat(it), "in time", "The heartbeat arrives in time."),
-        }
-    })
+        },
+    )
     .better(format!(
         "**Fewer false alarms**: a {kind} service can be silent for longer before it is {fate}."
     ))
@@ -298,11 +302,13 @@ fn alert(change: &Change<'_>) -> Effects {
     let silence = Silence::new(change, "alert");
     let (title, query) = silence.between();
     let needless =
-        Effect::new("alerts", title, query, Figure::metric("alerts", Unit::Number), |it| match it
-            .first("alerts")
-        {
-            Some(at) => Outcome::new(at, "alert", "The on-call team is alerted needlessly."),
-            None => Outcome::new(late_heartbeat(it), "in time", "The heartbeat arrives in time."),
+        Effect::new("alerts", title, query, Figure::metric("alerts", FigureUnit::Number), |it| {
+            match it.first_event_with_fact("alerts") {
+                Some(at) => Outcome::new(at, "alert", "The on-call team is alerted needlessly."),
+                None => {
+                    Outcome::new(late_heartbeat(it), "in time", "The heartbeat arrives in time.")
+                }
+            }
         })
         .better(
             "**Fewer needless alerts**: a healthy service can be silent for longer without one.",
@@ -310,11 +316,13 @@ fn alert(change: &Change<'_>) -> Effects {
         .worse("**More needless alerts**: a healthy service causes one after a shorter silence.")
         .spoiling_parts(LATE);
     let title = format!("{} crashes between two heartbeats.", silence.name);
-    let figure = Figure { unit: Unit::Number, ..Figure::wait_for("alerts") };
+    let figure = Figure { unit: FigureUnit::Number, ..Figure::wait_for("alerts") };
     let warning = Effect::new("warning", title, &silence.crash, figure, |it| {
-        let text =
-            format!("Alerting the on-call team takes {}.", precise(it.value().unwrap_or(0.0)));
-        Outcome::new(it.first("alerts").unwrap_or(it.end()), "alert", text)
+        let text = format!(
+            "Alerting the on-call team takes {}.",
+            precise(it.figure_value().unwrap_or(0.0))
+        );
+        Outcome::new(it.first_event_with_fact("alerts").unwrap_or(it.end()), "alert", text)
     })
     .better(format!("{ALERTS_SOONER} {AFTER_STEADY}."))
     .worse(format!("{ALERTS_LATER} {AFTER_STEADY}."))
@@ -324,7 +332,8 @@ fn alert(change: &Change<'_>) -> Effects {
 
 /// Returns the node that the note `fact` at `event` is about.
 fn subject_of(trace: &Trace, event: u32, fact: &str) -> Option<NodeId> {
-    let flag = trace.record(event).notes.iter().find(|it| it.fact_id == fact)?.flag.as_ref()?;
+    let flag =
+        trace.record(event).notes.iter().find(|it| it.fact_id == fact)?.flag_label.as_ref()?;
     // "Service 12" contains "Service 1", so the last match counts.
     trace.cast.iter().rposition(|it| flag.contains(&it.name)).map(|index| NodeId(index as u16))
 }

@@ -7,14 +7,14 @@ use super::swim::{
 use super::{STEADY, Silence, WARM_UP, is, is_off, limit, subject_of, time};
 use crate::engine::algorithm::Line;
 use lesson::Values;
-use lesson::kit::trade_offs::{Column, Figure, Outcome, Picture, Played, Statistic, Unit};
+use lesson::kit::trade_offs::{Column, Figure, FigureUnit, Outcome, Picture, Played, Statistic};
 use sim::Span;
 
 /// Number of runs for each value, and of heartbeats in a run with jitter.
 const RUNS: u32 = 60;
 const BEATS: u64 = 60;
 /// Tenths of a second are as much as these runs can tell.
-const SECONDS: Unit = Unit::Count("s", "s");
+const SECONDS: FigureUnit = FigureUnit::Count("s", "s");
 /// Services are watched independently, so one is enough.
 const ALONE: &str = "services=1&action=alert";
 const JITTERY: &str = "The service is healthy, but its connection has jitter.";
@@ -34,13 +34,13 @@ fn under_jitter(metric: &'static str, label: &'static str, values: &Values) -> C
     let length = values.span("heartbeat").0 * BEATS;
     // The crash of the monitor ends the count.
     let query = format!("{ALONE}&workload=empty&do=0.jitter.S1~{}.crash.M", time(length));
-    let figure = Figure::metric(metric, Unit::Number).scaled_by(60e6 / length as f64);
+    let figure = Figure::metric(metric, FigureUnit::Number).scaled_by(60e6 / length as f64);
     Column::new(metric, label, query, runs(values), figure)
 }
 
 /// Tells of the first note `fact`, which is about a live node.
 fn tell_first(played: &Played<'_>, fact: &str, mark: &str, fate: &str) -> Outcome {
-    let at = played.first(fact).unwrap_or(played.end());
+    let at = played.first_event_with_fact(fact).unwrap_or(played.end());
     let name = subject_of(played.trace, at, fact).map_or("A node", |it| played.trace.name(it));
     Outcome::new(at, mark, format!("{name} is alive, yet {fate}."))
 }
@@ -68,8 +68,8 @@ fn with_jitter(columns: fn(&Values) -> Vec<Column>, values: &Values) -> Picture 
         values.span("heartbeat")
     );
     Picture::new(columns, assumes)
-        .assuming("delay", "Delay", DELAYS)
-        .assuming("jitter", "Jitter", JITTERS)
+        .with_assumption("delay", "Delay", DELAYS)
+        .with_assumption("jitter", "Jitter", JITTERS)
 }
 
 pub(super) fn model(values: &Values) -> Picture {
@@ -138,12 +138,12 @@ pub(super) fn detector(values: &Values) -> Picture {
         let is_swim = is(values, "detector", "swim");
         let (fact, runs) = if is_swim { ("declares-dead", 20) } else { ("suspects", 1) };
         let (figure, is_missed): (_, fn(f64) -> bool) = if is_swim {
-            (Figure::broken("learn"), |it| it > 0.0)
+            (Figure::guarantee_broken("learn"), |it| it > 0.0)
         } else {
-            (Figure::metric("detected", Unit::Share), |it| it == 0.0)
+            (Figure::metric("detected", FigureUnit::Share), |it| it == 0.0)
         };
         let wait = Figure { unit: SECONDS, ..Figure::wait_for(fact).scaled_by(0.001) };
-        let load = Figure::metric("messages", Unit::Number);
+        let load = Figure::metric("messages", FigureUnit::Number);
         vec![
             Column::new("detection", "Time to detect a crash", one_crash(values).0, runs, wait),
             Column::new("missed", "Missed if a watcher is down", two_crashes(values), runs, figure)
@@ -167,9 +167,9 @@ pub(super) fn members(values: &Values) -> Picture {
     let columns = |values: &Values| {
         let query = format!("workload=probe&periods={}", periods(values));
         let runs = (200 / values.count("members")).clamp(1, 20);
-        let known = Figure::metric("known", Unit::Count("period", "periods"));
+        let known = Figure::metric("known", FigureUnit::Count("period", "periods"));
         let (short, load) =
-            (format!("{STEADY}&periods=1"), Figure::metric("messages", Unit::Number));
+            (format!("{STEADY}&periods=1"), Figure::metric("messages", FigureUnit::Number));
         vec![
             Column::new("load", "Messages per member in a quiet period", short, 1, load),
             Column::new("known", "Time until all know of a crash", query, runs, known),
@@ -183,7 +183,8 @@ pub(super) fn members(values: &Values) -> Picture {
 pub(super) fn indirect_pings(values: &Values) -> Picture {
     let columns = |values: &Values| {
         let (query, [metric, ..]) = (group(values, 20), accusation(values));
-        let [wrong, load] = [metric, "messages"].map(|name| Figure::metric(name, Unit::Number));
+        let [wrong, load] =
+            [metric, "messages"].map(|name| Figure::metric(name, FigureUnit::Number));
         let title = "No member crashes, but messages are lost.";
         vec![
             Column::new("false_alarms", "False alarms in 20 periods", &query, 20, wrong)
@@ -203,7 +204,7 @@ pub(super) fn indirect_pings(values: &Values) -> Picture {
     let picture = Picture::new(columns, assumes)
         .base_query("workload=empty&loss=10%")
         .setting_values("0 1 2 3 4 6 8 10")
-        .assuming("loss", "Loss", LOSSES);
+        .with_assumption("loss", "Loss", LOSSES);
     let can_help = size >= 5
         && values.span("delay").times(7) <= values.span("period")
         && accusation(values)[1] == "suspects"

@@ -2,7 +2,9 @@
 
 use super::{STEADY, Silence, found, is, is_off, last_fault, missed, time};
 use crate::engine::algorithm::Line;
-use lesson::kit::trade_offs::{Change, Effect, Effects, Figure, Outcome, Played, Unit, has_fact};
+use lesson::kit::trade_offs::{
+    Change, Effect, Effects, Figure, FigureUnit, Outcome, Played, has_fact,
+};
 use lesson::run::Trace;
 use lesson::{Value, Values};
 
@@ -55,18 +57,19 @@ pub(super) fn tell_found(played: &Played<'_>, facts: &[&str]) -> Outcome {
 
 pub(super) fn detector(change: &Change<'_>) -> Effects {
     let sides = |query: fn(&Values) -> String| [change.before, change.now].map(query);
-    let is_found = Figure::of(|it| found(it, NOTICED).map(|_| 1.0), Unit::Number);
+    let is_found = Figure::from_trace_fn(|it| found(it, NOTICED).map(|_| 1.0), FigureUnit::Number);
     let watcher = Effect::new("watcher", TWO_CRASHES, "", is_found, |it| tell_found(it, NOTICED))
         .queries_per_side(sides(two_crashes))
         .better("Members watch each other, so finding a crash **depends on no single node**.")
         .worse("While **the one monitor** is down, no crash is detected.");
-    let (title, wait) = ("Service 1 or Member 2 crashes.", Figure::of(time_to_find, Unit::Millis));
+    let (title, wait) =
+        ("Service 1 or Member 2 crashes.", Figure::from_trace_fn(time_to_find, FigureUnit::Millis));
     let speed = Effect::new("speed", title, "", wait, |it| tell_found(it, DECLARED))
         .queries_per_side(sides(|it| one_crash(it).0))
         .better("A crashed node **counts as dead sooner**.")
         .worse("It **takes longer** until a crashed node counts as dead.")
         .spoiling_parts(&["crash"]);
-    let figure = Figure::metric("messages", Unit::Number);
+    let figure = Figure::metric("messages", FigureUnit::Number);
     let load = Effect::new("load", "No node crashes.", "", figure, |it| {
         Outcome::new(last_message(it), "", format!("Messages per node and round: {}.", it.text()))
     })
@@ -89,14 +92,14 @@ fn last_message(played: &Played<'_>) -> u32 {
 }
 
 pub(super) fn members(change: &Change<'_>) -> Effects {
-    let ([before, now], values) = (change.amounts("members"), change.now);
+    let ([before, now], values) = (change.numeric_values("members"), change.now);
     let (counts, share) = match values.get("probe") {
         Value::Choice("everybody") => {
             ([before, now].map(|it| it * (it - 1)), (now - 1).to_string())
         }
         _ => ([before, now].map(|it| it * 2), "still 2".to_string()),
     };
-    let [all_before, all_now] = counts.map(|it| Unit::Number.text(Some(it as f64)));
+    let [all_before, all_now] = counts.map(|it| FigureUnit::Number.text(Some(it as f64)));
     let text = format!(
         "A quiet period takes **{all_now} messages**, not {all_before}: {share} for each member."
     );
@@ -121,10 +124,10 @@ pub(super) fn accusation(values: &Values) -> [&'static str; 3] {
 
 fn tell_accusations(played: &Played<'_>) -> Outcome {
     let [_, fact, fate] = accusation(played.values);
-    let Some(at) = played.last(fact) else {
+    let Some(at) = played.last_event_with_fact(fact) else {
         return Outcome::new(last_message(played), "trusted", format!("No member is {fate}."));
     };
-    let text = match played.value() {
+    let text = match played.figure_value() {
         Some(1.0) => format!("A live member is {fate}."),
         _ => format!("Live members are {fate} {} times.", played.text()),
     };
@@ -158,14 +161,14 @@ pub(super) fn indirect_pings(change: &Change<'_>) -> Effects {
         return Effects::default().or_gain(gain).or_price(price);
     }
     let title = format!("In a group of {size}, Member 1 is cut off for one period.");
-    let figure = Figure { unit: Unit::Number, ..Figure::messages() };
+    let figure = Figure { unit: FigureUnit::Number, ..Figure::messages() };
     let load = Effect::new("load", title, format!("{query}&do=0.split.M1"), figure, |it| {
-        let at = it.first("asks-others");
+        let at = it.first_event_with_fact("asks-others");
         let asked = at.map_or(0, |at| it.trace.record(at).sent.len());
-        let helpers = Unit::Count("helper", "helpers").text(Some(asked as f64));
+        let helpers = FigureUnit::Count("helper", "helpers").text(Some(asked as f64));
         let text =
             format!("With {helpers} for each unanswered ping, {} messages are sent.", it.text());
-        Outcome::new(at.or(it.first("pings")).unwrap_or(0), helpers, text)
+        Outcome::new(at.or(it.first_event_with_fact("pings")).unwrap_or(0), helpers, text)
     });
     let text = "With one member cut off, a period takes **{now} messages**, not {before}.";
     let load = if is_raised { load.worse(text) } else { load.better(text) };
@@ -175,7 +178,7 @@ pub(super) fn indirect_pings(change: &Change<'_>) -> Effects {
         let query = format!("{query}&do=0.cut.M1-{}", rest.collect::<Vec<_>>().join(","));
         let reach = if low == 0 { "cannot reach" } else { "can reach only" };
         let title = format!("In a group of {size}, Member 1 {reach} Member {other}.");
-        let figure = Figure::metric(metric, Unit::Number);
+        let figure = Figure::metric(metric, FigureUnit::Number);
         let effect = Effect::new("detour", title, query, figure, tell_accusations);
         if is_raised { effect.better(&trust) } else { effect.worse(&trust) }
     });

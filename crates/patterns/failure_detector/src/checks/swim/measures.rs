@@ -51,7 +51,7 @@ pub(crate) fn metrics(protocol: &FailureDetector, run: &Run<'_, FailureDetector>
 /// - The percentage of probes that fail due to message loss.
 pub(crate) fn expected(protocol: &FailureDetector) -> Vec<TheoreticalMean> {
     let members = u32::from(protocol.swim.members);
-    let (mean, source) = match protocol.swim.probe {
+    let (mean, derivation) = match protocol.swim.probe {
         Order::Random => (first_probe_random(members), text::RANDOM_FORMULA),
         Order::RoundRobin => {
             (first_probe_round_robin(members, CRASH_AFTER as u32), text::ROUND_ROBIN_FORMULA)
@@ -60,7 +60,7 @@ pub(crate) fn expected(protocol: &FailureDetector) -> Vec<TheoreticalMean> {
     };
     let mut all = Vec::new();
     if protocol.workload != Workload::Empty {
-        all.push(TheoreticalMean { metric: "first_probe", mean, source });
+        all.push(TheoreticalMean { metric: "first_probe", mean, derivation });
     }
     all.extend(expected_probe_failures(protocol));
     all
@@ -84,5 +84,5 @@ fn expected_probe_failures(protocol: &FailureDetector) -> Option<TheoreticalMean
     let delivered = 1.0 - f64::from(config.loss) / 1_000.0;
     let relays = config.k.min(u32::from(config.members) - 2);
     let mean = 100.0 * unanswered(delivered, 1.0, relays);
-    Some(TheoreticalMean { metric: "unanswered", mean, source: text::LOSS_FORMULA })
+    Some(TheoreticalMean { metric: "unanswered", mean, derivation: text::LOSS_FORMULA })
 }

@@ -7,7 +7,7 @@ use crate::scene::cue;
 use crate::scene::fleet::Fleet;
 use crate::scene::layout::Framing;
 use crate::scene::row::{Row, monitor_status};
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, Sign, things};
 use sim::Status;
 
@@ -33,12 +33,12 @@ impl Canvas {
     pub(super) fn label(self, center: Point, content: &str, color: Color) -> Shape {
         let half = text::width(content, self.size) / 2.0;
         let x = center.x.min(self.area.right() - half).max(self.area.x + half);
-        Shape::label(Point::new(x, center.y), content, self.size).fill(color)
+        Shape::centered_label(Point::new(x, center.y), content, self.size).fill(color)
     }
 
     /// Returns a bold label that starts or ends at `at`.
     pub(super) fn anchored(self, at: Point, content: &str, color: Color, anchor: Anchor) -> Shape {
-        Shape::label(at, content, self.size).fill(color).anchor(anchor)
+        Shape::centered_label(at, content, self.size).fill(color).anchor(anchor)
     }
 
     /// Returns the height of a line of text.
@@ -61,9 +61,9 @@ impl Canvas {
         };
         // The plate keeps an axis from running through a label that follows the bar.
         let plate = text.as_text().map_or(frame, |it| it.bounds().grown(2.0));
-        let plate = Shape::rect(plate, 0.0).solid(Color::Panel);
+        let plate = Shape::rect(plate, 0.0).fill_without_stroke(Color::Panel);
         let bar = (frame.width > 0.7 * frame.height).then(|| Shape::rect(frame, 5.0).tinted(color));
-        Item::new(key, self.area).shape(plate).shapes(bar).shape(text).backdrop()
+        Item::new(key, self.area).shape(plate).shapes(bar).shape(text).into_backdrop()
     }
 }
 
@@ -73,7 +73,7 @@ pub(super) fn arrow(from: Point, to: Point, color: Color) -> [Shape; 2] {
     let neck = to.toward(from, 6.0 / from.distance(to).max(6.0));
     [
         Shape::line(&[from, neck]).stroke(color, 2.0),
-        Shape::path(to, "M0 0l-9-5v10z").rotated(degrees).solid(color),
+        Shape::path(to, "M0 0l-9-5v10z").rotated(degrees).fill_without_stroke(color),
     ]
 }
 
@@ -83,8 +83,8 @@ fn sizes(fleet: &Fleet<'_>) -> (f64, f64, f64) {
         (Room::Wide, Framing::Board) => (24.0, 22.0, 17.0),
         (Room::Wide, _) => (18.0, 19.0, 15.0),
         (Room::Presenting, Framing::Board) => (16.0, 19.0, 15.0),
-        (Room::Presenting, _) => (12.0, 16.0, MIN_SIZE),
-        (Room::Narrow, _) => (8.0, 14.0, MIN_SIZE),
+        (Room::Presenting, _) => (12.0, 16.0, MIN_FONT_SIZE),
+        (Room::Narrow, _) => (8.0, 14.0, MIN_FONT_SIZE),
     }
 }
 
@@ -127,12 +127,12 @@ pub(super) fn monitor(fleet: &Fleet<'_>, subject: &Row<'_>, followed: &[&Row<'_>
     };
     let lines = (0_u8..).zip(text::wrap(&headline, headline_size, width)).map(|(index, line)| {
         let at = frame.at(margin, headline_y(fleet, f64::from(index) + 0.5));
-        Shape::label(at, line, headline_size).anchor(Anchor::Start).fill(color)
+        Shape::centered_label(at, line, headline_size).anchor(Anchor::Start).fill(color)
     });
     let titles = [format!("Monitor: {topic}"), "Monitor".to_string()];
     server(text::first_fitting(&titles, 15.0, frame.width - 40.0))
-        .child(Item::new("headline", frame).shapes(lines).backdrop())
-        .child(picture.backdrop())
+        .child(Item::new("headline", frame).shapes(lines).into_backdrop())
+        .child(picture.into_backdrop())
         .node(MONITOR)
 }
 
@@ -144,7 +144,7 @@ fn roles(fleet: &Fleet<'_>, canvas: Canvas) -> Board {
         let text = format!("{} is alive", name(row.id));
         picture = picture.shapes([
             Sign::Check.shape(at, Color::Answer, 1.0),
-            canvas.anchored(at.offset(16.0, 0.0), &text, Color::Soft, Anchor::Start),
+            canvas.anchored(at.offset(16.0, 0.0), &text, Color::SecondaryText, Anchor::Start),
         ]);
     }
     let steps = [

@@ -18,7 +18,7 @@ use super::{DetectorShot, cue, machines, messages, traffic};
 use crate::engine::message::{
     FIRST, GATEWAY, LinkQuality, MONITOR, Message, ORCHESTRATOR, STANDBY, Site, name,
 };
-use lesson::draw::text::MIN_SIZE;
+use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Anchor, CapsuleContent, Color, Item, Point, Rect, Scene, Shape, things};
 use sim::{NodeId, Span, Status};
 
@@ -71,14 +71,14 @@ fn is_teaching(fleet: &Fleet<'_>, subject: &Row<'_>) -> bool {
 fn outline(fleet: &Fleet<'_>, key: &str, frame: Rect, id: NodeId) -> Item {
     let frame = Rect::around(frame.center(), frame.width, frame.height.min(OUTLINE_HEIGHT));
     let name = Shape::text(
-        frame.center().offset(0.0, 0.36 * MIN_SIZE),
+        frame.center().offset(0.0, 0.36 * MIN_FONT_SIZE),
         fleet.shot.trace.name(id),
-        MIN_SIZE,
+        MIN_FONT_SIZE,
     );
     let plate = Shape::rect(frame, 8.0);
     let (plate, ink) = match things::outage_label(fleet.shot.status(id)) {
         Some((_, color, _)) => (plate.tinted(color), color),
-        None => (plate.stroke(Color::Edge, 1.0), Color::Soft),
+        None => (plate.stroke(Color::ThinLine, 1.0), Color::SecondaryText),
     };
     Item::new(key, frame).shape(plate).shape(name.anchor(Anchor::Middle).fill(ink)).node(id)
 }
@@ -105,7 +105,11 @@ fn add_traffic(fleet: &Fleet<'_>, followed: &[&Row<'_>], scene: &mut Scene) {
     }
     if let Some(last) = followed.last() {
         let feet = traffic::client(&fleet.layout, last).bounds;
-        let name = label(Point::new(feet.center().x, feet.bottom() + 11.0), "Clients", Color::Soft);
+        let name = label(
+            Point::new(feet.center().x, feet.bottom() + 11.0),
+            "Clients",
+            Color::SecondaryText,
+        );
         scene.add(Item::of_text("clients", name));
     }
     scene.add(machines::gateway(fleet));
@@ -117,7 +121,7 @@ fn client_note(fleet: &Fleet<'_>, row: &Row<'_>, client: Rect) -> Option<Item> {
         Some(Span(0)) => (["get no".to_string(), "answers".to_string()], Color::Bad),
         Some(span) => (["no answer".to_string(), format!("for {}", seconds(span))], Color::Bad),
         None if row.site == Site::Standby && row.past_downtime >= traffic::MIN_SHOWN_DOWNTIME => {
-            (["waited".to_string(), seconds(row.past_downtime)], Color::Soft)
+            (["waited".to_string(), seconds(row.past_downtime)], Color::SecondaryText)
         }
         None if row.alarm().is_some() && row.outage.is_none() => {
             let verb = if row.past_downtime < traffic::MIN_SHOWN_DOWNTIME {
@@ -152,7 +156,7 @@ fn add_helpers(fleet: &Fleet<'_>, scene: &mut Scene) {
     let role = if is_serving {
         Some(("has taken over", Color::Answer))
     } else {
-        shot.has_cue(cue::ROLES).then_some(("a spare machine", Color::Soft))
+        shot.has_cue(cue::ROLES).then_some(("a spare machine", Color::SecondaryText))
     };
     for (id, key, frame, is_active) in [
         (STANDBY, "standby", layout.standby, role.is_some()),
@@ -182,7 +186,7 @@ fn add_heartbeat_track(fleet: &Fleet<'_>, row: &Row<'_>, scene: &mut Scene) {
     }
     let key = format!("track-{}-{}", row.id.0, MONITOR.0);
     if fleet.shot.is_cut(row.id, MONITOR) {
-        scene.add_cut(&key, &track);
+        scene.add_cut_link(&key, &track);
         return;
     }
     scene.add(track.dotted_item(key));

@@ -39,7 +39,7 @@ pub(super) fn board(fleet: &Fleet<'_>, followed: &[&Row<'_>], canvas: Canvas) ->
         for line in text::wrap(note, canvas.size, area.width).iter().rev() {
             area.height -= canvas.line();
             let at = area.at(0.0, area.height + 0.7 * canvas.line());
-            picture = picture.shape(Shape::text(at, line, canvas.size).fill(Color::Soft));
+            picture = picture.shape(Shape::text(at, line, canvas.size).fill(Color::SecondaryText));
         }
     }
     let share = area.height / followed.len() as f64;
@@ -75,7 +75,7 @@ fn can_replace(fleet: &Fleet<'_>, row: &Row<'_>) -> bool {
 }
 
 fn headline(fleet: &Fleet<'_>, row: &Row<'_>) -> (String, Color) {
-    let Some(view) = &row.view else { return (String::new(), Color::Soft) };
+    let Some(view) = &row.view else { return (String::new(), Color::SecondaryText) };
     if spared(fleet, row).is_some() {
         return ("The heartbeat arrives in time".to_string(), Color::Answer);
     }
@@ -157,7 +157,7 @@ fn timeline(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>, canvas: Ca
     let (start, deadline) = (at(0.0), at(limit.0 as f64).x);
     let heart = |key: &str, at: Point| {
         let shape = Sign::Heart.shape(at, Color::Request, thickness / 20.0);
-        Item::new(key, area).shape(shape).backdrop()
+        Item::new(key, area).shape(shape).into_backdrop()
     };
     // A late heartbeat is drawn at the end of the silence that it broke.
     let late = view.gap.filter(|_| view.was_late).or(spared.map(|(gap, _)| gap));
@@ -201,7 +201,7 @@ fn timeline(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>, canvas: Ca
             heart("earlier", from).shape(canvas.label(
                 under(from.toward(start, 0.5)),
                 &text,
-                Color::Soft,
+                Color::SecondaryText,
             ))
         });
     let kind = if fleet.detector.model.is_graded() { "failover after" } else { "timeout" };
@@ -211,8 +211,8 @@ fn timeline(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>, canvas: Ca
     let has_heard = view.watch.is_heard();
     let late = late.filter(|_| width > thickness);
     Item::new(row.key("timeline"), area)
-        .shape(Shape::rect(zone, 0.0).solid(Color::Bad.tint()))
-        .shapes(arrow(body.at(0.0, axis), body.at(body.width, axis), Color::Edge))
+        .shape(Shape::rect(zone, 0.0).fill_without_stroke(Color::Bad.tint()))
+        .shapes(arrow(body.at(0.0, axis), body.at(body.width, axis), Color::ThinLine))
         .shapes([
             Shape::line(&edge).stroke(Color::Bad, 2.5),
             canvas.label(top, &format!("{kind} {}", seconds(limit)), Color::Bad),
@@ -223,7 +223,7 @@ fn timeline(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>, canvas: Ca
         .children(has_heard.then(|| canvas.bar("silence", bar, &wordings, color)))
         .children(has_heard.then(|| heart("last", start)))
         .children(late.map(|gap| heart("late", at(gap.0 as f64).offset(thickness / 3.0, 0.0))))
-        .backdrop()
+        .into_backdrop()
 }
 
 /// Returns `outcome`, or one word if it does not fit into the `zone` beyond the deadline. Its first

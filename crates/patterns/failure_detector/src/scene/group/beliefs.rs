@@ -59,9 +59,10 @@ pub(super) fn inset(group: &Group<'_>, subject: NodeId) -> Item {
         (frame, frame.sub_rect(8.0, 29.0, frame.width - 16.0, height), (0.0, height + 3.0), 26.0)
     };
     let title = format!("Who thinks {} is", member_name(subject));
-    let mut inset = things::titled_panel(INSET, frame, &title, Color::Edge);
+    let mut inset = things::titled_panel(INSET, frame, &title, Color::ThinLine);
     if is_narrow {
-        inset.shapes[1] = label(frame.at(8.0, 11.0), title, Color::Soft).anchor(Anchor::Start);
+        inset.shapes[1] =
+            label(frame.at(8.0, 11.0), title, Color::SecondaryText).anchor(Anchor::Start);
     }
     let has_left = group.active_members().any(|(_, member)| {
         member.roster.get(&subject).is_some_and(|status| status.state == State::Left)
@@ -77,11 +78,11 @@ pub(super) fn inset(group: &Group<'_>, subject: NodeId) -> Item {
         let at = lane.at(14.0, header / 2.0 + 1.0);
         let nobody = caption(lane.at(8.0, header + pitch / 2.0), "nobody");
         let lane_item = Item::new(word, lane)
-            .shape(Shape::rect(lane, 9.0).solid(color.tint()))
+            .shape(Shape::rect(lane, 9.0).fill_without_stroke(color.tint()))
             .shape(icon.shape(at, color, 0.75))
             .shape(label(at.offset(13.0, 0.0), word, color).anchor(Anchor::Start))
             .children(ids.is_empty().then(|| Item::of_text("nobody", nobody)));
-        inset = inset.child(lane_item.backdrop());
+        inset = inset.child(lane_item.into_backdrop());
         for (position, id) in (0..).zip(ids) {
             let (column, row) = (f64::from(position % per_row), f64::from(position / per_row));
             let center = lane.at(4.0 + pitch * (column + 0.5), header + pitch * (row + 0.5));

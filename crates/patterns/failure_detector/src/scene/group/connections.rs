@@ -19,7 +19,7 @@ fn lines(group: &Group<'_>, key: &str, pairs: &[(NodeId, NodeId)], style: (Color
         }
     }
     let shape = Shape::path(Point::default(), path).stroke(style.0, 1.0).dash(style.1);
-    Item { opacity: 0.4, ..Item::new(key, group.ring.room.area()).shape(shape).backdrop() }
+    Item { opacity: 0.4, ..Item::new(key, group.ring.room.area()).shape(shape).into_backdrop() }
 }
 
 /// Returns faint lines for the routine traffic of the last period: one line for each member's ping,
@@ -35,7 +35,7 @@ pub(super) fn recent_traffic(group: &Group<'_>) -> Item {
             _ => {}
         }
     }
-    lines(group, "recent", &pairs, (Color::Edge, Dash::Solid))
+    lines(group, "recent", &pairs, (Color::ThinLine, Dash::Solid))
 }
 
 pub(super) fn add_cuts(group: &Group<'_>, scene: &mut Scene) {
@@ -44,7 +44,7 @@ pub(super) fn add_cuts(group: &Group<'_>, scene: &mut Scene) {
     let cuts: Vec<_> = pairs.filter(|(a, b)| group.shot.is_cut(*a, *b)).collect();
     if cuts.len() <= CUTS_MAX {
         for (a, b) in cuts {
-            scene.add_cut(&format!("{}-{}", a.0, b.0), &group.ring.track(a, b));
+            scene.add_cut_link(&format!("{}-{}", a.0, b.0), &group.ring.track(a, b));
         }
         return;
     }

@@ -56,7 +56,7 @@ pub(super) fn draw(
         let is_prober = probe.as_ref().is_some_and(|probe| probe.prober == id);
         scene.add(group.member(id, member, if is_prober { Color::Request } else { Color::Ink }));
     }
-    scene.add(beliefs::inset(&group, subject).part_of(subject));
+    scene.add(beliefs::inset(&group, subject).with_click_node(subject));
     let is_introduction = shot.has_cue(cue::OBJECTION);
     // In the narrow layout, some groups have a member where the heading would be.
     let is_free = |heading: &Item| {
@@ -102,7 +102,7 @@ pub(super) fn draw(
         probe.add_trail(&group, &busy, &mut scene);
     }
     scene.summary = group.summary(subject);
-    scene.verdict = Some(group.verdict());
+    scene.verdict_line = Some(group.verdict());
     Some(scene)
 }
 
@@ -130,7 +130,7 @@ fn add_chip(scene: &mut Scene, key: &str, candidates: &[Point], (text, color, ic
 
 impl<'s> Group<'s> {
     fn is_live(&self) -> bool {
-        self.shot.has_cue(lesson::live::CUE)
+        self.shot.has_cue(lesson::live::LIVE_SCENE_CUE)
     }
 
     /// Returns the protocol's name and idea, for the top right corner.
@@ -142,7 +142,7 @@ impl<'s> Group<'s> {
         };
         let line = |index: f64, text: &str| {
             let at = Point::new(x, y + 1.3 * size * index);
-            Item::of_text(text, Shape::label(at, text, size).fill(Color::Ink))
+            Item::of_text(text, Shape::centered_label(at, text, size).fill(Color::Ink))
         };
         let lines = [line(0.0, "SWIM: members"), line(1.0, "ping each other")];
         let frame = Rect::around(Point::new(x, y + 0.65 * size), 9.5 * size, 2.8 * size);
@@ -190,7 +190,7 @@ impl<'s> Group<'s> {
         things::outage_label(self.shot.status(id)).or(match member.phase {
             Phase::In => None,
             Phase::Starting | Phase::Joining(_) => Some(("joining", Color::Request, Sign::Wait)),
-            Phase::Out => Some(("left", Color::Soft, Sign::Cross)),
+            Phase::Out => Some(("left", Color::SecondaryText, Sign::Cross)),
         })
     }
 
@@ -203,7 +203,10 @@ impl<'s> Group<'s> {
             let disc = Shape::circle(center, radius).tinted(color);
             let disc = if color == Color::Ink { disc.fill(Color::METAL) } else { disc };
             return Item::new(key, Rect::around(center, 2.0 * radius, 2.0 * radius))
-                .shapes([disc, Shape::label(center, number, radius / 2.0 + 7.0).fill(color)])
+                .shapes([
+                    disc,
+                    Shape::centered_label(center, number, radius / 2.0 + 7.0).fill(color),
+                ])
                 .node(id);
         };
         let frame = Rect::around(center, 58.0, 2.0 * radius);

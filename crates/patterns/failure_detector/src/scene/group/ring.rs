@@ -33,7 +33,8 @@ impl Ring {
         }
         let center = Point::new(center.0, center.1);
         let at = |step: u32| {
-            let unit = Point::default().polar(1.0, 360.0 * f64::from(step) / f64::from(STEPS));
+            let unit =
+                Point::default().polar_offset(1.0, 360.0 * f64::from(step) / f64::from(STEPS));
             center.offset(unit.x * radii.0, unit.y * radii.1)
         };
         // Space the members by arc length. Equal angles would crowd the ends of a flat ellipse.

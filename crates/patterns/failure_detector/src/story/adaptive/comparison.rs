@@ -77,7 +77,7 @@ pub(crate) fn comparison(now: &Now) -> Option<Question<FailureDetector>> {
             || !now.world.is_up(MONITOR)
             || questions::corrects_silence(now)
     };
-    Some(question.until(is_over))
+    Some(question.closing_when(is_over))
 }
 
 /// Returns the index in `text::OUTCOMES` and its reason, if this step detects a crash of Service 1.

@@ -18,7 +18,7 @@ use crate::engine::message::{GapHandling, Level, LinkQuality, MONITOR, Message, 
 use crate::engine::monitor::Recovered;
 use crate::engine::service::Process;
 use crate::engine::watch::Watch;
-use lesson::kit::faults::crashed;
+use lesson::kit::faults::node_crashed_in_step;
 use lesson::kit::story::{find_note, part};
 use lesson::narration::Narration;
 use lesson::{Beat, Moment};
@@ -80,7 +80,7 @@ pub(crate) fn service_history<'m>(now: &Now<'m>, service: NodeId) -> Option<&'m 
 pub(crate) fn stopped(now: &Now) -> Option<NodeId> {
     let stopped = now.notes().find(|(_, note)| matches!(note, Note::Stopped)).map(|note| note.0);
     let is_service = |node: &NodeId| service_history(now, *node).is_some();
-    let service = stopped.or(crashed(now)).filter(is_service);
+    let service = stopped.or(node_crashed_in_step(now)).filter(is_service);
     service.filter(|node| now.world.history().is_dead(*node))
 }
 
@@ -108,7 +108,7 @@ pub(crate) fn moved_to_standby(now: &Now) -> Option<NodeId> {
 
 /// Returns the service that the orchestrator begins to replace in this step.
 fn replaced(now: &Now) -> Option<NodeId> {
-    let Some((_, _, Message::Start { .. })) = now.arrived() else { return None };
+    let Some((_, _, Message::Start { .. })) = now.delivered_message() else { return None };
     find_note(now, |node, note| matches!(note, Note::Starting { .. }).then_some(node))
 }
 
@@ -247,7 +247,7 @@ pub(crate) fn failover(now: &Now) -> Option<String> {
 fn start(now: &Now) -> Option<String> {
     let service = replaced(now)?;
     let failure = service_history(now, service)?.failures.last();
-    let reason = match now.arrived()? {
+    let reason = match now.delivered_message()? {
         (_, _, Message::Start { after: 0 }) => StartReason::NeverHeard,
         _ if failure.is_some_and(|it| it.ended.is_none()) => StartReason::Crash,
         _ => StartReason::FalseAlarm,

@@ -8,7 +8,7 @@ use crate::checks::history::ServiceHistory;
 use crate::engine::message::{Level, LinkQuality, MONITOR, Note, SilenceStart};
 use crate::story::adaptive;
 use lesson::AlternateAnswer;
-use lesson::kit::faults::{crashed, fault};
+use lesson::kit::faults::{fault_in_step, node_crashed_in_step};
 use lesson::kit::story::find_note;
 use lesson::kit::tables::alternate_answer;
 use lesson::narration::Question;
@@ -73,7 +73,11 @@ pub(crate) fn first_event(now: &Now) -> Option<Question<FailureDetector>> {
         .answer(both, move |now| {
             (is_suspected(now) && has_one_threshold).then(|| text::both_at_once(now.protocol))
         });
-    Some(question.asks_what_is_first().until(|now| crashed(now) == Some(MONITOR)))
+    Some(
+        question
+            .asks_what_is_first()
+            .closing_when(|now| node_crashed_in_step(now) == Some(MONITOR)),
+    )
 }
 
 /// Asks how long the silence of a crashed service will last before the monitor suspects it.
@@ -106,7 +110,7 @@ pub(crate) fn detection_time(now: &Now) -> Option<Question<FailureDetector>> {
         .answer(first, during(0..=1))
         .answer(second, during(2..=2))
         .answer(later, during(3..=u64::MAX));
-    Some(question.until(is_over))
+    Some(question.closing_when(is_over))
 }
 
 /// Asks what will end the downtime of a suspected service.
@@ -130,8 +134,8 @@ pub(crate) fn recovery(now: &Now) -> Option<Question<FailureDetector>> {
         })
         .answer(by_itself, move |now| {
             let has_resumed = reports(now, |note| matches!(note, Note::Awake))
-                || fault(now) == Some(&Fault::Resume(service));
+                || fault_in_step(now) == Some(&Fault::Resume(service));
             (has_resumed && is_served(now)).then(|| text::served_after_pause(service))
         });
-    Some(question.until(is_served))
+    Some(question.closing_when(is_served))
 }

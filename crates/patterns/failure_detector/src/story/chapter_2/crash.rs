@@ -9,14 +9,14 @@ use crate::story::chapters::{MONITOR, THIRD};
 use crate::story::facts::{Alarm, Delay, Facts, Reaction, S3, Takeover};
 use crate::story::phrases::{alert_settings, failover_settings, level};
 use lesson::draw::Color;
-use lesson::telling::{Obstacle, Telling};
+use lesson::telling::{DeliveryObstacle, Telling};
 
 pub(super) fn tell(facts: &Facts, story: &mut Telling, delay: Option<&Delay>) -> Option<()> {
     let crash = facts.process_crash().filter(|crash| !facts.is_on_standby(S3, *crash))?;
     let part = story.part("real-crash", crash, "A real crash");
     part.focus(THIRD).cues(&[CURVE, TRAFFIC]).keep_cues();
     let is_down =
-        |service| facts.run.crash_or_pause(service, crash) == Some(Obstacle::Down(service));
+        |service| facts.run.crash_or_pause(service, crash) == Some(DeliveryObstacle::Down(service));
     if facts.settings.watched().any(is_down) {
         part.title = "Another crash";
         part.say(
@@ -58,7 +58,7 @@ fn sure_enough(facts: &Facts, story: &mut Telling, alarm: &Alarm) {
         part.say(format!(
             "After {silence} of silence, φ reaches [[{threshold}]], the failover threshold."
         ));
-        part.word(threshold, Color::Bad);
+        part.color_word(threshold, Color::Bad);
     } else {
         part.title = "Time to act";
         part.say(format!("After {silence} of silence, the timeout is up."));

@@ -93,7 +93,7 @@ fn alerts(facts: &Facts, part: &mut ToldPart, silence: Span) {
          but does not fail over.",
         rarity(facts, silence, facts.settings.alert),
     ));
-    part.word(equation, Color::Warn);
+    part.color_word(equation, Color::Warn);
 }
 
 fn fails_over(facts: &Facts, part: &mut ToldPart, delay: &Delay) {
@@ -104,7 +104,7 @@ fn fails_over(facts: &Facts, part: &mut ToldPart, delay: &Delay) {
             "{}, so φ reaches [[{threshold}]], the failover threshold.",
             rarity(facts, delay.limit, settings.phi),
         ));
-        part.word(threshold, Color::Bad).detail(
+        part.color_word(threshold, Color::Bad).detail(
             "The monitor cannot see that the heartbeat is on its way. It only compares the \
              silence with the curve. The lower the failover threshold, the further left its line \
              is, and the shorter the silence that counts as a crash.",

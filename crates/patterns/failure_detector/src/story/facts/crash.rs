@@ -24,7 +24,7 @@ impl Facts<'_> {
         let back =
             self.first(crash, &|by, note| by == service && matches!(note, Note::Started { .. }));
         let is_needed = at < back.unwrap_or(NEVER) && !self.is_on_standby(service, crash);
-        let takeover = Takeover { at, wait: self.run.span(crash, at) };
+        let takeover = Takeover { at, wait: self.run.time_between(crash, at) };
         (is_needed && self.can_answer(STANDBY, at)).then_some(takeover)
     }
 }

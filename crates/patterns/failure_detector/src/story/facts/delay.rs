@@ -37,14 +37,14 @@ impl<'r> Facts<'r> {
 
     /// Returns the event at which Service 2 first sends a heartbeat on the slow network.
     pub(crate) fn slow_heartbeat(&self, slowdown: u32) -> u32 {
-        self.sent_heartbeat(S2, slowdown).map_or(NEVER, |it| it.sent_by)
+        self.sent_heartbeat(S2, slowdown).map_or(NEVER, |it| it.send_event)
     }
 
     /// Returns `None` unless the slow network alone explains the silence of Service 2.
     pub(crate) fn delay(&self, slowdown: u32) -> Option<Delay<'r>> {
         let settings = self.settings;
         let heartbeat = self.sent_heartbeat(S2, slowdown)?;
-        let sent = heartbeat.sent_by;
+        let sent = heartbeat.send_event;
         let MessageOutcome::Arrived(first_copy) = heartbeat.outcome else { return None };
         let (arrived, &Note::Heard { gap, learning, was, .. }) =
             self.next_heartbeat_of(S2, sent)?
@@ -79,7 +79,7 @@ impl<'r> Facts<'r> {
 
     /// Returns the next alert about Service 2, if it comes after the silence `due`.
     fn alert(&self, from: u32, due: Span) -> Option<Reaction<'r>> {
-        let (at, silence) = self.run.first(from, |note| match note {
+        let (at, silence) = self.run.find_note_from(from, |note| match note {
             Note::Alerted { service: S2, silence, .. } => Some(*silence),
             _ => None,
         })?;

@@ -153,7 +153,7 @@ impl<'r> Facts<'r> {
 
     /// Returns the first heartbeat of a service that arrives from event `from` on, with its note.
     pub(super) fn next_heartbeat_of(&self, of: NodeId, from: u32) -> Option<(u32, &'r Note)> {
-        self.run.first(from, |note| {
+        self.run.find_note_from(from, |note| {
             matches!(note, Note::Heard { service, .. } if *service == of).then_some(note)
         })
     }
@@ -161,7 +161,7 @@ impl<'r> Facts<'r> {
     /// Returns the first heartbeat that `service` sends after the event `after`.
     pub(super) fn sent_heartbeat(&self, service: NodeId, after: u32) -> Option<&'r Message> {
         let mut all = self.run.trace.messages.iter();
-        all.find(|it| it.sent_by > after && it.name.from == service && it.name.to == MONITOR)
+        all.find(|it| it.send_event > after && it.name.from == service && it.name.to == MONITOR)
     }
 
     /// Returns the event at which the gateway next sends the clients of `service` to a site.
@@ -190,7 +190,11 @@ impl<'r> Facts<'r> {
     /// Returns the outage of `node` that the script begins `time` into the run.
     pub(super) fn outage_at(&self, node: NodeId, kind: Trouble, time: Span) -> Option<Outage> {
         let is_it = |it: &&Outage| (it.node, it.kind) == (node, kind);
-        self.outages.iter().filter(is_it).find(|it| self.run.span(0, it.from) == time).copied()
+        self.outages
+            .iter()
+            .filter(is_it)
+            .find(|it| self.run.time_between(0, it.from) == time)
+            .copied()
     }
 
     /// Returns whether clients reach `node` at event `at`, and it can answer them.
@@ -212,14 +216,14 @@ impl<'r> Facts<'r> {
         let trace = self.run.trace;
         let heard =
             trace.record(alarm.since).message.and_then(|it| trace.messages.get(it as usize));
-        let Some(next) = self.sent_heartbeat(alarm.service, heard.map_or(0, |it| it.sent_by))
+        let Some(next) = self.sent_heartbeat(alarm.service, heard.map_or(0, |it| it.send_event))
         else {
             return Cause::Unknown;
         };
         let usual = self.settings.delay.0 + self.wobble().0;
         match next.outcome {
             MessageOutcome::Lost(at, _) if at < alarm.at => Cause::LostHeartbeat,
-            _ if self.run.span(next.sent_by, alarm.at).0 > usual => Cause::LateHeartbeat,
+            _ if self.run.time_between(next.send_event, alarm.at).0 > usual => Cause::LateHeartbeat,
             _ => Cause::Unknown,
         }
     }
@@ -248,7 +252,7 @@ impl<'r> Facts<'r> {
     /// Returns whether an order that follows `alarm` takes effect at `event` without a holdup.
     pub(super) fn is_prompt(&self, alarm: &Alarm, event: u32) -> bool {
         let hop = self.settings.delay.0 + self.wobble().0;
-        self.run.span(alarm.at, event).0 <= 3 * hop + Span::ms(500).0
+        self.run.time_between(alarm.at, event).0 <= 3 * hop + Span::ms(500).0
     }
 
     /// Returns the silence after which a service with these gaps counts as dead.

@@ -63,7 +63,7 @@ impl<'r> Facts<'r> {
         let longest = length.0 + self.settings.delay.0 + self.wobble().0;
         let is_explained = self.trouble(S3, pause.from, end.at()) == Some(Trouble::Pause)
             && pause.from < end.at()
-            && self.run.span(pause.from, end.at()).0 <= longest;
+            && self.run.time_between(pause.from, end.at()).0 <= longest;
         is_explained.then_some(end)
     }
 }

@@ -8,7 +8,7 @@ use crate::scene::seconds;
 use crate::story::facts::{Alarm, Cause, Facts, NEVER, Trouble};
 use lesson::kit::words::{capitalize, count_in_words};
 use lesson::telling::Outcome;
-use pieces::causes::{because_clause, clause, outage};
+use pieces::causes::{because_clause, obstacle_clause, outage};
 use sim::NodeId;
 
 pub(super) fn outcome(facts: &Facts) -> Outcome {
@@ -106,7 +106,7 @@ pub(super) fn harmless_fault(facts: &Facts, service: NodeId) -> Option<String> {
     let alarm = facts.alarm_about(service, 0).map_or(NEVER, |alarm| alarm.at);
     let heard = facts.last_heartbeat_of(service, alarm)?;
     let fault = heartbeat_fault(facts, service, 0, heard)?;
-    let fault = capitalize(&clause(facts.run, fault, heard));
+    let fault = capitalize(&obstacle_clause(facts.run, fault, heard));
     let is_watched = facts.trouble(MONITOR, 0, heard).is_none();
     is_watched.then(|| format!("{fault}, but a heartbeat still arrives in time."))
 }

@@ -9,7 +9,7 @@ use crate::engine::message::{GATEWAY, MONITOR, Note, STANDBY, Site, code, name};
 use crate::scene::{MIN_SHOWN_DOWNTIME, seconds};
 use crate::story::facts::{Alarm, Facts, NEVER, Trouble};
 use lesson::telling::Outcome;
-use pieces::causes::clause;
+use pieces::causes::obstacle_clause;
 use sim::{NodeId, Span};
 
 /// A time without answers for the clients of `service`.
@@ -63,9 +63,9 @@ pub(super) fn harmed(facts: &Facts, service: NodeId) -> Option<Outcome> {
         let outcome = Outcome::new(run.trace.last(), result).because(cause(facts, open));
         return Some(row(outcome, service, "No answers").failed());
     }
-    waits.retain(|wait| run.span(wait.from, wait.to) >= MIN_SHOWN_DOWNTIME);
+    waits.retain(|wait| run.time_between(wait.from, wait.to) >= MIN_SHOWN_DOWNTIME);
     let latest = *waits.last()?;
-    let total = Span(waits.iter().map(|wait| run.span(wait.from, wait.to).0).sum());
+    let total = Span(waits.iter().map(|wait| run.time_between(wait.from, wait.to).0).sum());
     let time = seconds(total);
     let result = if waits.len() > 1 {
         format!("The clients of {name} wait {time} in all, in {} outages.", waits.len())
@@ -195,9 +195,12 @@ fn silence_start(facts: &Facts, alarm: &Alarm, outage: u32) -> String {
     if alarm.since == 0 || facts.trouble(MONITOR, alarm.since, alarm.at) == Some(Trouble::Crash) {
         format!("when a first heartbeat was due, not from {stop}")
     } else if alarm.since < outage {
-        format!("a heartbeat {} before {stop}", seconds(facts.run.span(alarm.since, outage)))
+        format!(
+            "a heartbeat {} before {stop}",
+            seconds(facts.run.time_between(alarm.since, outage))
+        )
     } else {
-        format!("a heartbeat {} after {stop}", seconds(facts.run.span(outage, alarm.since)))
+        format!("a heartbeat {} after {stop}", seconds(facts.run.time_between(outage, alarm.since)))
     }
 }
 
@@ -230,7 +233,7 @@ fn slow_failover(facts: &Facts, Wait { service, from, to }: Wait) -> String {
         (Some(alarm), None) => {
             let silence = seconds(alarm.silence);
             if let Some(fault) = heartbeat_fault(facts, service, alarm.since, from) {
-                let fault = clause(facts.run, fault, alarm.at);
+                let fault = obstacle_clause(facts.run, fault, alarm.at);
                 return format!(
                     "The silence begins while the service still runs, because {fault}. The monitor \
                      acts after {silence} of it."

@@ -11,8 +11,8 @@ use crate::scene::seconds;
 use crate::story::facts::{Alarm, Facts, NEVER, gaps_in};
 use crate::{Action, Model};
 use lesson::kit::words::capitalize;
-use lesson::telling::{FaultDelay, Obstacle, Outcome};
-use pieces::causes::{clause, one_way_obstacle, outage};
+use lesson::telling::{DeliveryObstacle, FaultDelay, Outcome};
+use pieces::causes::{obstacle_clause, one_way_obstacle, outage};
 use sim::NodeId;
 use sim::sorted::sort_by_key;
 
@@ -30,10 +30,10 @@ pub(super) fn in_use(facts: &Facts) -> Outcome {
     let recoveries = facts.alarms.iter().rev().take(total).filter_map(|alarm| {
         let back = facts.moved(alarm.service, Site::Own, alarm.at)?;
         // A quicker failback has needed no new instance, so it cannot be compared.
-        let is_full = facts.run.span(alarm.at, back) >= facts.settings.start;
+        let is_full = facts.run.time_between(alarm.at, back) >= facts.settings.start;
         (is_full && !unused.contains(&alarm.service)).then_some((alarm, back))
     });
-    let slowest = recoveries.max_by_key(|(alarm, back)| facts.run.span(alarm.at, *back));
+    let slowest = recoveries.max_by_key(|(alarm, back)| facts.run.time_between(alarm.at, *back));
     let outcome = if unused.is_empty() {
         Outcome::new(last, "In the end, every service answers its own clients.")
             .because("All services are running, and no clients are left on the standby.")
@@ -49,7 +49,7 @@ pub(super) fn in_use(facts: &Facts) -> Outcome {
     outcome.harm.cost = unused.len() as u64;
     let Some((alarm, back)) = slowest else { return outcome };
     outcome.fault_delays.extend(slow_recovery(facts, alarm, back));
-    outcome.waited(facts.run.span(alarm.at, back), NOTICED)
+    outcome.with_wait(facts.run.time_between(alarm.at, back), NOTICED)
 }
 
 /// Returns a sentence and a space if the monitor hears `service`, but its restart is held up.
@@ -73,10 +73,10 @@ fn slow_recovery(facts: &Facts, alarm: &Alarm, back: u32) -> Option<FaultDelay> 
         .or(obstacle(facts, Order::Restart, alarm, restart))
         .or(heartbeat_fault(facts, alarm.service, restart, back))
         .or([alarm.service, MONITOR].into_iter().find_map(stopped))?;
-    let fault = clause(run, obstacle, run.trace.last());
+    let fault = obstacle_clause(run, obstacle, run.trace.last());
     let name = name(alarm.service);
     let sentence = format!("The clients move back to {name} later, because {fault}.");
-    Some(FaultDelay { obstacle, wait: run.span(alarm.at, back), sentence })
+    Some(FaultDelay { obstacle, wait: run.time_between(alarm.at, back), sentence })
 }
 
 fn why_unused(facts: &Facts, service: NodeId) -> String {
@@ -86,7 +86,7 @@ fn why_unused(facts: &Facts, service: NodeId) -> String {
         return format!("No request reaches a service while the gateway is {}.", trouble.state());
     }
     if let Some(stoppage) = facts.run.crash_or_pause(service, last) {
-        let state = if stoppage == Obstacle::Down(service) { "crashed" } else { "paused" };
+        let state = if stoppage == DeliveryObstacle::Down(service) { "crashed" } else { "paused" };
         return format!("Nothing can replace {name} on its {state} machine.");
     }
     let alarm = facts.alarms.iter().rfind(|alarm| alarm.service == service);
@@ -117,11 +117,14 @@ pub(super) fn next_crash(facts: &Facts) -> Outcome {
         || facts.settings.watched().filter(|id| facts.run.crash_or_pause(*id, last).is_none());
     let each_service = |check: &dyn Fn(NodeId) -> Option<String>| running().find_map(check);
     let describe = |obstacle| {
-        let spare =
-            if matches!(obstacle, Obstacle::Cut(..)) { "route" } else { "node for its job" };
+        let spare = if matches!(obstacle, DeliveryObstacle::Cut(..)) {
+            "route"
+        } else {
+            "node for its job"
+        };
         format!(
             "{}, and there is no other {spare}.",
-            capitalize(&clause(facts.run, obstacle, last))
+            capitalize(&obstacle_clause(facts.run, obstacle, last))
         )
     };
     let hop = |from, to| one_way_obstacle(facts.run, from, to, last).map(describe);

@@ -58,7 +58,8 @@ fn why_dead(facts: &Facts, id: NodeId, death: &Report) -> String {
         && settings.is_enabled(Line::TimeToRefute)
         && settings.is_enabled(Line::Refute);
     let waited = death.time_to_object().unwrap_or(settings.swim.period);
-    let mut recent = (0..=death.at).rev().take_while(|at| facts.run.span(*at, death.at) <= waited);
+    let mut recent =
+        (0..=death.at).rev().take_while(|at| facts.run.time_between(*at, death.at) <= waited);
     if recent.any(|at| facts.run.is_cut_off(id, death.by, at)) {
         "Pings or their answers are lost in the cut, which looks like a crash.".to_string()
     } else if !may_object {
@@ -96,7 +97,7 @@ fn crashes(facts: &Facts) -> Outcome {
 fn fate_of(facts: &Facts, crash: &Outage) -> String {
     let name = member(crash.node);
     if let Some(death) = detection(facts, crash) {
-        let wait = seconds(facts.run.span(crash.from, death.at));
+        let wait = seconds(facts.run.time_between(crash.from, death.at));
         format!("{} declares the silent {name} dead after {wait}.", member(death.by))
     } else if crash.to != NEVER {
         format!("{name} restarts before its crash is confirmed.")

@@ -5,8 +5,8 @@ use crate::engine::message::{MONITOR, Message, Note, Site};
 use crate::scene::seconds;
 use crate::story::facts::{Alarm, Facts, NEVER};
 use lesson::kit::words::capitalize;
-use lesson::telling::Obstacle;
-use pieces::causes::{clause, message_obstacle, message_obstacles, messages};
+use lesson::telling::DeliveryObstacle;
+use pieces::causes::{message_obstacle, message_obstacles, messages, obstacle_clause};
 use sim::NodeId;
 
 #[derive(Copy, Clone, PartialEq, Eq)]
@@ -44,20 +44,25 @@ pub(super) fn heartbeat_fault(
     service: NodeId,
     from: u32,
     to: u32,
-) -> Option<Obstacle> {
+) -> Option<DeliveryObstacle> {
     let mut all = message_obstacles(facts.run, to, &|it, _| {
-        it.sent_by >= from && (it.name.from, it.name.to) == (service, MONITOR)
+        it.send_event >= from && (it.name.from, it.name.to) == (service, MONITOR)
     });
     all.pop()
 }
 
 /// Returns the last fault that hits the `order` that follows `alarm`, before event `until`. If
 /// that is [`NEVER`], a fault that has been overcome does not count.
-pub(super) fn obstacle(facts: &Facts, order: Order, alarm: &Alarm, until: u32) -> Option<Obstacle> {
+pub(super) fn obstacle(
+    facts: &Facts,
+    order: Order,
+    alarm: &Alarm,
+    until: u32,
+) -> Option<DeliveryObstacle> {
     let run = facts.run;
     let event = until.min(run.trace.last());
     let sent = messages(run, event, &|it, payload| {
-        it.sent_by >= alarm.at && order_of(payload, it.name.to) == Some((order, alarm.service))
+        it.send_event >= alarm.at && order_of(payload, it.name.to) == Some((order, alarm.service))
     });
     let mut open = Vec::new();
     sent.iter().rev().find_map(|(message, _)| {
@@ -77,14 +82,15 @@ pub(super) fn holdup(facts: &Facts, order: Order, alarm: &Alarm, until: u32) -> 
         Order::Restart => "replacement",
         Order::Failback => "failback",
     };
-    let fault = capitalize(&clause(facts.run, obstacle, until.min(facts.run.trace.last())));
+    let fault =
+        capitalize(&obstacle_clause(facts.run, obstacle, until.min(facts.run.trace.last())));
     let retries = facts.settings.is_enabled(Line::RepeatOrders);
     let interval = seconds(facts.settings.retry());
     let retry = format!("{fault}, and the {what} is retried only after {interval}.");
     Some(match obstacle {
-        Obstacle::Lost(..) if retries => retry,
-        Obstacle::Late(..) if retries && until > facts.run.trace.last() => retry,
-        Obstacle::Lost(..) => format!("{fault}, and the monitor never retries the {what}."),
+        DeliveryObstacle::Lost(..) if retries => retry,
+        DeliveryObstacle::Late(..) if retries && until > facts.run.trace.last() => retry,
+        DeliveryObstacle::Lost(..) => format!("{fault}, and the monitor never retries the {what}."),
         _ => format!("{fault}, which stalls the {what}."),
     })
 }

@@ -10,7 +10,8 @@ use testing::wording::common_prefix;
 
 /// Returns the text of the story part about a second suspicion, if it occurred.
 fn second_suspicion_text(trace: &Trace) -> Option<&str> {
-    let part = trace.parts.iter().find(|part| part.name == "second" && part.at.is_some());
+    let part =
+        trace.parts.iter().find(|part| part.name == "second" && part.trigger_event.is_some());
     part.map(|part| &*part.text)
 }
 

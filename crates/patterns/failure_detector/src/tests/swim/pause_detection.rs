@@ -72,6 +72,6 @@ fn a_difference_long_after_the_corrected_step_is_a_mismatch() {
     for query in [CRASH, "detector=swim&skip=all&members=4&do=2s.clock.M1.5s,100%"] {
         let other = digest(&run(&format!("{query}~35s.crash.M2")));
         let verdict = compare(&other, &run(&format!("{query}~35s.crash.M4")));
-        assert!(matches!(verdict, DigestMatch::Differs(..)), "{query}: {verdict:?}");
+        assert!(matches!(verdict, DigestMatch::DiffersBetween(..)), "{query}: {verdict:?}");
     }
 }

@@ -55,7 +55,7 @@ fn delivery(now: &Now, from: NodeId, to: NodeId, message: &Message) -> String {
     let rest = match message {
         _ if now.notes().next().is_some() => "",
         _ if !is_in => ", but ignores it while outside the group",
-        Message::Ack { .. } if now.step.applied.lines.intersects(Line::SendAck.into()) => {
+        Message::Ack { .. } if now.step.applied.reached_lines.intersects(Line::SendAck.into()) => {
             ", so its ping has succeeded"
         }
         Message::Ack { .. } if !now.crashed_mid_step() => ", but is not waiting for it",

@@ -42,7 +42,10 @@ impl Play<Federation> for FreePlay {
         opens_at: Time(0),
         slowdown_tenths: 100,
         greeting: "The market is open.",
-        traffic: Some((1, "The manager now repeats the query within 400\u{a0}ms of each result.")),
+        traffic_interval_and_text: Some((
+            1,
+            "The manager now repeats the query within 400\u{a0}ms of each result.",
+        )),
         tasks: goals::TASKS,
         scores: goals::SCORES,
         request_bars_label: "Wait for each result",
@@ -123,7 +126,7 @@ impl Play<Federation> for FreePlay {
         running_nodes(lesson, world).next().filter(|_| role == "feed")
     }
 
-    fn repairs(lesson: &Federation, world: &Cluster) -> Vec<AnyIntervention> {
+    fn repair_commands(lesson: &Federation, world: &Cluster) -> Vec<AnyIntervention> {
         let slow = world.nodes().filter(|(node, _)| is_slow(world, *node));
         slow.map(|(node, _)| set_speed(lesson, node, 100)).collect()
     }
@@ -217,14 +220,13 @@ impl Play<Federation> for FreePlay {
 /// Returns the button that cuts a replica off from its primary, so that its data ages.
 fn stall(lesson: &Federation, world: &Cluster) -> Button {
     let (button, feed) =
-        (Button::new("stall", "Stall a replica", ActionStyle::Split), target_feed(lesson));
+        (Button::new("stall", "Stall a replica", ActionStyle::NetworkFault), target_feed(lesson));
     let primary = lesson.replica(feed, 0);
     match running_nodes(lesson, world)
         .find(|it| *it != primary && world.is_link_intact(primary, *it))
     {
-        Some(node) => {
-            button.with_action(AnyIntervention::cut([primary], [node]), label(lesson, node))
-        }
+        Some(node) => button
+            .with_action(AnyIntervention::cut_connections([primary], [node]), label(lesson, node)),
         None => button.unavailable("none left to stall"),
     }
 }

@@ -80,10 +80,10 @@ impl Requests {
         journal.set_count(goals::ROWS, self.rows, Tone::Plain);
         if moment.step.index == 0 || arrival.is_some() {
             let results = moment.world.history().stats.latencies.len();
-            let (partial, recent) = journal.bad_requests();
+            let (partial, recent) = journal.recent_bad_and_total();
             journal.set_count(goals::RESULTS, results as u64, Tone::Plain);
             let tone = if partial > 0 { Tone::Warn } else { Tone::Plain };
-            journal.set_score(goals::PARTIAL, Figure::Rate(partial, recent), tone);
+            journal.set_score(goals::PARTIAL, Figure::Ratio(partial, recent), tone);
             journal.set_score(goals::WAIT, journal.median_wait(), Tone::Plain);
         }
         arrival
@@ -180,7 +180,7 @@ impl Requests {
     }
 
     fn follow_sale(&mut self, moment: &Now<'_>, note: &Note, journal: &mut Journal) {
-        match (note, moment.arrived()) {
+        match (note, moment.delivered_message()) {
             (Note::Sells { shares, symbol, expected }, _) => {
                 let (entry, shares) =
                     (journal.current_action_entry(), pluralize(shares.unsigned_abs(), "share"));

@@ -42,7 +42,7 @@ impl Sources {
         journal: &mut Journal,
     ) {
         let (lesson, world) = (moment.protocol, moment.world);
-        if let (Some(entry), Outcome::Done) =
+        if let (Some(entry), Outcome::TookEffect) =
             (journal.current_action_entry(), moment.step.applied.outcome)
         {
             self.begin(entry, moment, journal);

@@ -15,9 +15,9 @@ pub(super) fn headline(area: Rect, content: &str, color: Color) -> Item {
     let size = if area.width > 300.0 { 17.0 } else { 14.5 };
     let lines = (0_u8..).zip(text::wrap(content, size, area.width)).map(|(index, line)| {
         let at = area.at(0.0, size * (1.25 * f64::from(index) + 0.65));
-        Shape::label(at, line, size).anchor(Anchor::Start).fill(color)
+        Shape::centered_label(at, line, size).anchor(Anchor::Start).fill(color)
     });
-    Item::new("headline", area).shapes(lines).backdrop()
+    Item::new("headline", area).shapes(lines).into_backdrop()
 }
 
 fn shell(view: &CloseUp<'_, '_>, content: &str, color: Color) -> Item {
@@ -40,7 +40,7 @@ pub(super) fn engine(view: &CloseUp<'_, '_>) -> Item {
         None
     };
     let (content, picture) = special.unwrap_or_else(|| plan::steps(view));
-    shell(view, &content, Color::Ink).child(picture.backdrop())
+    shell(view, &content, Color::Ink).child(picture.into_backdrop())
 }
 
 /// Returns the engine with one line that says where its prices come from.

@@ -33,7 +33,7 @@ pub(super) fn panel<'s>(
         return None;
     };
     let title = headline(frame.grown(-12.0), &content, Color::Ink);
-    let plate = Shape::rect(frame, 12.0).stroke(Color::Edge, 1.0);
+    let plate = Shape::rect(frame, 12.0).stroke(Color::ThinLine, 1.0);
     Some(Item::new(INSET, frame).shape(plate).child(title).child(picture))
 }
 
@@ -66,15 +66,16 @@ fn age(ctx: &SceneContext<'_>, frame: Rect) -> Option<(String, Item)> {
     let width = (limit * age.0 as f64 / bound.0.max(1) as f64).clamp(2.0, area.width);
     let bar = area.sub_rect(0.0, 0.36 * area.height, width, 0.24 * area.height);
     let color = if age > bound { Color::Bad } else { Color::Answer };
-    let label =
-        |at: Point, content: &str, color: Color| Shape::label(at, content, 15.0).fill(color);
+    let label = |at: Point, content: &str, color: Color| {
+        Shape::centered_label(at, content, 15.0).fill(color)
+    };
     let verdict =
         |x: f64, content, color| label(area.at(x * limit, area.height - 16.0), content, color);
     let edge = [zone.at(0.0, -4.0), zone.at(0.0, zone.height)];
-    let picture = Item::new("age", frame).backdrop().shapes([
-        Shape::rect(Rect { width: limit, ..area }, 0.0).solid(Color::Answer.tint()),
-        Shape::rect(zone, 0.0).solid(Color::Bad.tint()),
-        Shape::rect(bar, 4.0).solid(color),
+    let picture = Item::new("age", frame).into_backdrop().shapes([
+        Shape::rect(Rect { width: limit, ..area }, 0.0).fill_without_stroke(Color::Answer.tint()),
+        Shape::rect(zone, 0.0).fill_without_stroke(Color::Bad.tint()),
+        Shape::rect(bar, 4.0).fill_without_stroke(color),
         Shape::line(&edge).stroke(Color::Warn, 2.5).dash(Dash::Dashed),
         label(zone.at(0.0, -16.0), &format!("bound: {}", short_duration(bound)), Color::Warn),
         label(bar.at(limit / 2.0, -34.0), "The replica is", color),

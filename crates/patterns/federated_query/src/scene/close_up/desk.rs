@@ -34,9 +34,11 @@ fn laptop(view: &CloseUp<'_, '_>) -> Item {
     let frame = view.seats.screen;
     let foot = frame.sub_rect(10.0, frame.height - 36.0, frame.width - 20.0, 35.0);
     let middle = frame.sub_rect(8.0, 34.0, frame.width - 16.0, frame.height - 76.0);
-    let rule = Shape::line(&[foot.at(0.0, 0.0), foot.at(foot.width, 0.0)]).stroke(Color::Edge, 1.0);
+    let rule =
+        Shape::line(&[foot.at(0.0, 0.0), foot.at(foot.width, 0.0)]).stroke(Color::ThinLine, 1.0);
     let title = plain(frame.at(10.0, 18.0), "Value of the holdings", Anchor::Start, Color::Ink);
-    let laptop = shapes::laptop("screen", frame).shapes([title.bold(), rule]).part_of(MANAGER);
+    let laptop =
+        shapes::laptop("screen", frame).shapes([title.bold(), rule]).with_click_node(MANAGER);
     let Some(shown) = view.shown else { return laptop.child(screen::waiting(view.ctx, foot)) };
     let banner =
         screen::warning(view.ctx, shown, Rect::around(middle.center(), middle.width, 28.0));
@@ -50,11 +52,15 @@ fn followed_row<'s>(view: &CloseUp<'_, 's>, shown: &ShownResult<'s>, frame: Rect
     let row =
         shown.rows(view.ctx, 1).0.pop().filter(|_| shows_result(view) && view.has(cue::FEED))?;
     let (center, ink) = (frame.center(), row.highlight.unwrap_or(Color::Ink));
-    let price = Shape::label(center.offset(0.0, -9.0), format!("{} {}", row.name, row.value), 20.0);
+    let price = Shape::centered_label(
+        center.offset(0.0, -9.0),
+        format!("{} {}", row.name, row.value),
+        20.0,
+    );
     let age = row.age.map(|age| {
-        plain(center.offset(0.0, 13.0), &format::age(age)[0], Anchor::Middle, Color::Soft)
+        plain(center.offset(0.0, 13.0), &format::age(age)[0], Anchor::Middle, Color::SecondaryText)
     });
-    Some(Item::new("row", frame).shape(price.fit(frame.width).fill(ink)).shapes(age))
+    Some(Item::new("row", frame).shape(price.shrink_text_to_fit(frame.width).fill(ink)).shapes(age))
 }
 
 /// Returns the live price if the screen shows a stale one. It is drawn outside the screen, because

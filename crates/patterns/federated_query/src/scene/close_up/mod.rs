@@ -80,7 +80,7 @@ impl CloseUp<'_, '_> {
     /// Adds the track between the engine and `node`, with a cross if it is cut.
     fn add_link(&self, scene: &mut Scene, key: &str, track: &Track, node: NodeId) {
         if self.ctx.shot.is_cut(ENGINE, node) {
-            scene.add_cut(key, track);
+            scene.add_cut_link(key, track);
         } else {
             scene.add(track.dotted_item(key));
         }

@@ -12,7 +12,7 @@ use crate::scene::shapes::{self, CylinderStyle, Line, plain};
 use crate::scene::timeline::{Attempt, Outcome, Timeline};
 use crate::scene::{cue, format};
 use crate::text::{rounded_rest, short_duration};
-use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape, Track};
 use sim::Span;
 
@@ -41,13 +41,13 @@ pub(super) fn copies(view: &CloseUp<'_, '_>) -> Board {
         let (style, label) = if has_copy {
             (CylinderStyle::new(ctx.color(source), Color::Ink), format!("copy of the {data}"))
         } else {
-            (CylinderStyle::dashed(Color::Edge), "no copy yet".to_string())
+            (CylinderStyle::dashed(Color::ThinLine), "no copy yet".to_string())
         };
         let entry = view.seats.entry(source, ctx.lesson.replicas - 1);
         let tip = Point::new(view.seats.engine.right() + 2.0, entry);
         let line = [Line::plain(vec![label], Color::Ink)];
         picture = picture
-            .shape(Shape::path(tip, "M0 0l10-6v12z").solid(Color::Soft))
+            .shape(Shape::path(tip, "M0 0l10-6v12z").fill_without_stroke(Color::SecondaryText))
             .child(shapes::cylinder(&key, frame, 0.0, style, &line));
     }
     (
@@ -127,15 +127,16 @@ pub(super) fn latencies(view: &CloseUp<'_, '_>) -> Option<Board> {
             sends_at_once(view) && timeline.answer.is_some() && attempt.end == timeline.elapsed;
         let key =
             format!("bar-{}-{}-{}", attempt.id.query, attempt.id.sub_query, attempt.id.attempt);
-        let item = Item::new(key, frame).backdrop();
+        let item = Item::new(key, frame).into_backdrop();
         if !is_followed {
             let (name, label) = (ctx.lesson.source_name(source), attempt_label(view, attempt).0);
             let label = format!("{name}: {label}");
-            let label = plain(Point::new(left, bar.y - 9.0), &label, Anchor::Start, Color::Soft);
+            let label =
+                plain(Point::new(left, bar.y - 9.0), &label, Anchor::Start, Color::SecondaryText);
             // A thin row has room for one label.
             let last = timeline.attempts.iter().rfind(|it| ctx.lesson.source_of(it.to) == source);
             let label = last.is_some_and(|it| it.id == attempt.id).then_some(label);
-            let item = item.shape(Shape::rect(bar, 2.0).solid(ctx.color(source)));
+            let item = item.shape(Shape::rect(bar, 2.0).fill_without_stroke(ctx.color(source)));
             picture = picture.child(item.shapes(label));
             continue;
         }
@@ -145,7 +146,7 @@ pub(super) fn latencies(view: &CloseUp<'_, '_>) -> Option<Board> {
             }
             _ => attempt_label(view, attempt),
         };
-        let needed = text::width(&label, MIN_SIZE) + 14.0;
+        let needed = text::width(&label, MIN_FONT_SIZE) + 14.0;
         let at = if needed <= width {
             bar.at(7.0, height / 2.0)
         } else if bar.right() + needed <= frame.right() - 6.0 {
@@ -227,7 +228,7 @@ pub(super) fn join(view: &CloseUp<'_, '_>) -> Option<Board> {
         let price = format!("{} {}", row.name, row.value);
         picture = picture
             .shapes(cell(Rect { width, ..line }, &holding, ctx.color(0)))
-            .shape(Shape::label(line.center(), "×", 18.0))
+            .shape(Shape::centered_label(line.center(), "×", 18.0))
             .shapes(cell(
                 line.sub_rect(line.width - width, 0.0, width, line.height),
                 &price,
@@ -242,9 +243,14 @@ pub(super) fn join(view: &CloseUp<'_, '_>) -> Option<Board> {
     let split = bar.width * (sources.0 as f64 / waited.0.max(1) as f64).clamp(0.45, 0.68);
     let wait = format!("The manager waited {}:", short_duration(waited));
     let picture = picture
-        .shape(plain(line(2.9).center(), &format!("and {more} more"), Anchor::Middle, Color::Soft))
-        .shape(Shape::label(line(3.9).center(), total, 20.0))
-        .shape(plain(line(5.8).at(0.0, 0.5 * pitch), &wait, Anchor::Start, Color::Soft))
+        .shape(plain(
+            line(2.9).center(),
+            &format!("and {more} more"),
+            Anchor::Middle,
+            Color::SecondaryText,
+        ))
+        .shape(Shape::centered_label(line(3.9).center(), total, 20.0))
+        .shape(plain(line(5.8).at(0.0, 0.5 * pitch), &wait, Anchor::Start, Color::SecondaryText))
         .shapes(cell(
             Rect { width: split, ..bar },
             &format!("sources {}", short_duration(sources)),

@@ -65,21 +65,23 @@ fn card(view: &CloseUp<'_, '_>, source: u8) -> Item {
     if !view.follows(source) {
         let ink = fault(view, source, 0).or(fault(view, source, 1)).map(|(_, ink, _)| ink);
         let start = Point::new(primary.right() + 8.0, y);
-        let title = plain(start, &title, Anchor::Start, ink.unwrap_or(Color::Soft));
-        let outline = Shape::rect(frame, 8.0).hollow().stroke(ink.unwrap_or(Color::Edge), 1.0);
-        return Item::new(key, frame).shapes([outline, title]).backdrop();
+        let title = plain(start, &title, Anchor::Start, ink.unwrap_or(Color::SecondaryText));
+        let outline = Shape::rect(frame, 8.0).hollow().stroke(ink.unwrap_or(Color::ThinLine), 1.0);
+        return Item::new(key, frame).shapes([outline, title]).into_backdrop();
     }
     let (from, to) = (Point::new(primary.x, y), Point::new(replica.right() + 2.0, y));
     let card = Item::new(key, frame)
         .shape(Shape::rect(frame, 10.0).hollow().stroke(color, 1.5))
         .shape(plain(frame.at(9.0, 12.0), &title, Anchor::Start, color).bold())
         .children(table(view, source))
-        .backdrop();
-    let link = Item::new("updates", frame).backdrop();
+        .into_backdrop();
+    let link = Item::new("updates", frame).into_backdrop();
     let nodes = [0, 1].map(|number| ctx.lesson.replica(source, number));
     if !ctx.shot.is_cut(nodes[0], nodes[1]) {
-        let head = Shape::path(to, "M7-5l-7 5 7 5").stroke(Color::Soft, 1.5);
-        return card.child(link.shapes([Shape::line(&[from, to]).stroke(Color::Soft, 1.5), head]));
+        let head = Shape::path(to, "M7-5l-7 5 7 5").stroke(Color::SecondaryText, 1.5);
+        return card.child(
+            link.shapes([Shape::line(&[from, to]).stroke(Color::SecondaryText, 1.5), head]),
+        );
     }
     let middle = from.toward(to, 0.5);
     let label = plain(middle.offset(0.0, -19.0), "cut", Anchor::Middle, Color::Bad).bold();
@@ -116,9 +118,9 @@ fn table(view: &CloseUp<'_, '_>, source: u8) -> Option<Item> {
         count += usize::from(is_match);
     }
     let caption = format!("client {client}: {count} of {}", format::rows(positions.rows().len()));
-    Some(Item::new("table", card).backdrop().shapes([
-        Shape::path(area.at(0.0, 0.0), others).solid(Color::Edge),
-        Shape::path(area.at(0.0, 0.0), matching).solid(color),
+    Some(Item::new("table", card).into_backdrop().shapes([
+        Shape::path(area.at(0.0, 0.0), others).fill_without_stroke(Color::ThinLine),
+        Shape::path(area.at(0.0, 0.0), matching).fill_without_stroke(color),
         plain(area.at(0.0, area.height + 9.0), &caption, Anchor::Start, color).bold(),
     ]))
 }
@@ -135,7 +137,7 @@ fn machine(view: &CloseUp<'_, '_>, source: u8, number: u16) -> Item {
             let cylinder = shapes::cylinder(&key, frame, 0.0, CylinderStyle::dashed(ink), &[]);
             return cylinder.shape(sign.shape(frame.center(), ink, 0.9)).node(node);
         }
-        let style = CylinderStyle::new(ctx.color(source), Color::Soft);
+        let style = CylinderStyle::new(ctx.color(source), Color::SecondaryText);
         return shapes::cylinder(&key, frame, 0.0, style, &[]).node(node);
     }
     if !view.follows(source) {
@@ -147,9 +149,9 @@ fn machine(view: &CloseUp<'_, '_>, source: u8, number: u16) -> Item {
             let outline = Shape::rect(frame, 8.0).tinted(ink);
             return Item::new(key, frame).shapes([outline, label]).node(node);
         }
-        let name = text::first_fitting(&names, text::MIN_SIZE, frame.width - 4.0);
-        let outline = Shape::rect(frame, 8.0).stroke(Color::Edge, 1.0);
-        let name = plain(frame.center(), name, Anchor::Middle, Color::Soft);
+        let name = text::first_fitting(&names, text::MIN_FONT_SIZE, frame.width - 4.0);
+        let outline = Shape::rect(frame, 8.0).stroke(Color::ThinLine, 1.0);
+        let name = plain(frame.center(), name, Anchor::Middle, Color::SecondaryText);
         return Item::new(key, frame).shapes([outline, name]).node(node);
     }
     let color = ctx.color(source);

@@ -53,7 +53,7 @@ pub(crate) fn tree(protocol: &Federation, world: &World<Federation>, now: Time) 
     };
     Tree {
         title: words::title(number, &text::question_text(&protocol.question)),
-        result: view.answer.map(result),
+        result_summary: view.answer.map(result),
         remarks: remarks(protocol),
         statistic_names: words::COLUMNS.to_vec(),
         operators: layout.operators.iter().map(|op| view.operator(op)).collect(),
@@ -100,7 +100,7 @@ fn adapter_remark(protocol: &Federation) -> Option<String> {
 
 /// Returns the plans that the user can compare, each with its estimated time and bytes.
 fn alternatives(protocol: &Federation) -> Vec<Alternative> {
-    let alternative = |(label, options, params)| {
+    let alternative = |(label, options, settings_query)| {
         let plan = protocol.federated(&options)?;
         // Add the round trip between the manager and the engine, so that the estimate is comparable
         // to the measured latency.
@@ -109,7 +109,7 @@ fn alternatives(protocol: &Federation) -> Vec<Alternative> {
         let bytes = format_number(Some(plan.estimate.bytes as f64));
         let chosen = plan == *protocol.split.plan;
         let estimates = vec![OperatorStatistic::new(time), OperatorStatistic::new(bytes)];
-        Some(Alternative { label, estimates, chosen, params })
+        Some(Alternative { label, estimates, chosen, settings_query })
     };
     let mut all: Vec<Alternative> =
         protocol.alternative_plans().into_iter().filter_map(alternative).collect();

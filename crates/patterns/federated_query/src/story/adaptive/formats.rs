@@ -18,7 +18,7 @@ fn is_for_file(it: &Federation, id: SubId) -> bool {
 
 /// Returns the sub-query that reaches a CSV file in this step, and the name of that source.
 fn arrival_at_file(now: &Now) -> Option<(SubId, String)> {
-    let (_, _, Message::Query { id, query, .. }) = now.arrived()? else { return None };
+    let (_, _, Message::Query { id, query, .. }) = now.delivered_message()? else { return None };
     is_for_file(now.protocol, *id).then(|| (*id, now.protocol.source_name(query.source)))
 }
 
@@ -58,7 +58,7 @@ pub(super) fn what_is_sent(now: &Now) -> Option<Question<Federation>> {
         .answer(text::EVERY_ROW, move |now| {
             count(now).filter(|rows| *rows == u64::from(now.protocol.rows)).map(text::every_row)
         })
-        .until(move |now| count(now).is_some());
+        .closing_when(move |now| count(now).is_some());
     (is_limited && it.pushdown == Switch::On).then_some(question)
 }
 
@@ -81,7 +81,7 @@ pub(super) fn cents(now: &Now) -> Option<String> {
 /// Returns a price from the reply in cents that the engine accepts in this step.
 fn adapted(now: &Now) -> Option<(SubId, Conversion)> {
     let (it, (id, source, _)) = (now.protocol, accepted(now)?);
-    let (.., Message::Rows { rows, .. }) = now.arrived()? else { return None };
+    let (.., Message::Rows { rows, .. }) = now.delivered_message()? else { return None };
     let feed = it.queried_json_feed().filter(|feed| *feed == source)?;
     Some((id, it.conversion(feed, &it.adapt(feed, rows.clone()))?))
 }
@@ -104,7 +104,7 @@ pub(super) fn what_is_used(now: &Now) -> Option<Question<Federation>> {
         // The engine checks only types, and those of cents and dollars are the same.
         .answer(text::REPORTS, |_| None)
         .answer(text::MISREADS, outcome(100));
-    Some(question.until(move |now| accepted(now).is_some_and(|it| it.0 == id)))
+    Some(question.closing_when(move |now| accepted(now).is_some_and(|it| it.0 == id)))
 }
 
 pub(super) fn misread(now: &Now) -> Option<String> {

@@ -13,7 +13,7 @@ use sim::{DeliveryStatus, Lines, Span, Status};
 
 /// Narrates a lost price update.
 pub(super) fn update_lost(now: &Now) -> Option<String> {
-    let (_, to, message) = now.lost()?;
+    let (_, to, message) = now.lost_message()?;
     let Message::Replicate { ticks, .. } = message else { return None };
     let feed = now.protocol.feed_of(to)?;
     let version = now.world.node(to).source()?.ticks.len();
@@ -100,7 +100,7 @@ pub(super) fn sells(now: &Now) -> Option<String> {
 }
 
 pub(super) fn pays(now: &Now) -> Option<String> {
-    let (it, exchange) = (now.protocol, now.arrived()?.0);
+    let (it, exchange) = (now.protocol, now.delivered_message()?.0);
     note(now, |_, note| match note {
         Note::Sold { expected, paid, .. } if it.misread_feed() == Some(it.source_of(exchange)) => {
             Some(text::formats::sale(*expected, *paid))
@@ -118,7 +118,7 @@ pub(super) fn pays(now: &Now) -> Option<String> {
 /// ones. The returned value is the age of those prices when the query arrived, rounded down to a
 /// tenth of a second.
 fn preventing_bound(now: &Now, result: &Answer) -> Option<Span> {
-    let (exchange, history) = (now.arrived()?.0, now.world.history());
+    let (exchange, history) = (now.delivered_message()?.0, now.world.history());
     let source = now.protocol.source_of(exchange);
     let read = result.reads.iter().find(|read| read.source == source)?;
     let next = *history.version(source, u32::MAX).get(read.version as usize)?;
@@ -139,7 +139,7 @@ fn preventing_bound(now: &Now, result: &Answer) -> Option<Span> {
 
 /// Narrates a replica receiving the updates that it had missed.
 pub(super) fn catches_up(now: &Now) -> Option<String> {
-    let (_, to, message) = now.arrived()?;
+    let (_, to, message) = now.delivered_message()?;
     let Message::Replicate { ticks, .. } = message else { return None };
     let feed = now.protocol.feed_of(to)?;
     let lost =

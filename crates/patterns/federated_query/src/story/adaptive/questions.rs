@@ -49,7 +49,7 @@ pub(super) fn is_faster(now: &Now) -> Option<Question<Federation>> {
             let (sum, waited) = times(now)?;
             (!is_parallel || waited >= sum).then(|| text::no_overlap(now.protocol.execution))
         });
-    Some(question.until(move |now| planned(now) == Some(number)))
+    Some(question.closing_when(move |now| planned(now) == Some(number)))
 }
 
 /// Asks whose rows count when a sub-query goes to a second node. With `count-once` off, that
@@ -77,7 +77,7 @@ pub(super) fn whose_rows(now: &Now) -> Option<Question<Federation>> {
         })
         .answer(text::OF_BOTH, move |now| (counted(now)?.len() == 2).then(|| text::BOTH.into()))
         .answer(text::OF_NEITHER, move |now| counted(now)?.is_empty().then(|| text::NONE.into()))
-        .until(move |now| counted(now).is_some() || planned(now) == Some(id.query));
+        .closing_when(move |now| counted(now).is_some() || planned(now) == Some(id.query));
     now.protocol.is_enabled(Line::CountOnce).then_some(question)
 }
 
@@ -88,7 +88,7 @@ pub(super) fn next_result(now: &Now) -> Option<Question<Federation>> {
     if it.centralised == Switch::On || it.cache.is_some() || !it.is_enabled(Line::SayMissing) {
         return None;
     }
-    let (_, replica, Message::Replicate { ticks, .. }) = now.lost()? else { return None };
+    let (_, replica, Message::Replicate { ticks, .. }) = now.lost_message()? else { return None };
     let (feed, missed) = (it.source_of(replica), ticks.len() as u32);
     // An answer for a complete result, all of whose reads of the feed are as `holds` says.
     let complete = move |holds: fn(&Read, NodeId, u32) -> bool, reason: fn(&str) -> String| {
@@ -119,7 +119,7 @@ pub(super) fn next_result(now: &Now) -> Option<Question<Federation>> {
                 text::later,
             ),
         );
-    Some(question.until(|now| computed_result(now).is_some()))
+    Some(question.closing_when(|now| computed_result(now).is_some()))
 }
 
 /// Asks at which price this step's order is executed.
@@ -129,7 +129,7 @@ pub(super) fn proceeds(now: &Now) -> Option<Question<Federation>> {
         _ => None,
     })?;
     let paid = move |ordering: Ordering, reason: &'static str| {
-        move |now: &Now| match now.arrived()?.2 {
+        move |now: &Now| match now.delivered_message()?.2 {
             Message::Sold { number, paid }
                 if (*number, paid.cmp(&expected)) == (order, ordering) =>
             {

@@ -136,7 +136,7 @@ impl<'r> Query<'r> {
 
     /// Returns the manager's wait.
     pub(crate) fn wait(&self, run: &Run) -> Span {
-        run.span(self.asked, self.received)
+        run.time_between(self.asked, self.received)
     }
 
     /// Whether it needs no retry, and neither the manager nor the engine stops during it.
@@ -175,5 +175,5 @@ impl<'r> Query<'r> {
 
 /// Returns the event that sent the message which arrives at `event`.
 pub(in crate::story) fn sent_by(run: &Run, event: u32) -> Option<u32> {
-    Some(run.trace.messages[run.trace.record(event).message? as usize].sent_by)
+    Some(run.trace.messages[run.trace.record(event).message? as usize].send_event)
 }

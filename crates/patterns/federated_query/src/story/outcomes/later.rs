@@ -7,8 +7,8 @@ use crate::engine::cast::{ENGINE, MANAGER};
 use crate::story::Run;
 use crate::story::facts::is_central;
 use lesson::kit::words::{capitalize, english_list};
-use lesson::telling::{Harm, Obstacle};
-use pieces::causes::{clause, connection_obstacle, one_way_obstacle};
+use lesson::telling::{DeliveryObstacle, Harm};
+use pieces::causes::{connection_obstacle, obstacle_clause, one_way_obstacle};
 use sim::sorted::sort_by_key;
 
 const ALL_WELL: &str = "At the end, an up-to-date machine of every source can be reached.";
@@ -25,7 +25,7 @@ enum Flaw {
 struct Trouble {
     source: u8,
     flaw: Flaw,
-    obstacle: Obstacle,
+    obstacle: DeliveryObstacle,
     /// A clause about what follows from the obstacle.
     effect: &'static str,
 }
@@ -33,8 +33,10 @@ struct Trouble {
 pub(super) fn tell(run: &Run) -> Told {
     let end = run.trace.last();
     if let Some(obstacle) = connection_obstacle(run, MANAGER, ENGINE, end) {
-        let cause =
-            format!("{}, and there is no other way to a result.", clause(run, obstacle, end));
+        let cause = format!(
+            "{}, and there is no other way to a result.",
+            obstacle_clause(run, obstacle, end)
+        );
         let harm = Harm { failed_results: usize::MAX, cost: 0 };
         return Told { harm, ..Told::new(end, "would get no result", "No result", &cause) };
     }
@@ -88,10 +90,11 @@ fn effect_of_several(all: &[Trouble]) -> (String, String) {
 fn cause(run: &Run, all: &[Trouble]) -> String {
     let end = run.trace.last();
     if all.len() > 2 {
-        let obstacles: Vec<Obstacle> = all.iter().map(|it| it.obstacle).collect();
+        let obstacles: Vec<DeliveryObstacle> = all.iter().map(|it| it.obstacle).collect();
         return super::obstacles::joint_clause(run, &obstacles, end) + ".";
     }
-    let sentence = |it: &Trouble| format!("{}, {}.", clause(run, it.obstacle, end), it.effect);
+    let sentence =
+        |it: &Trouble| format!("{}, {}.", obstacle_clause(run, it.obstacle, end), it.effect);
     Vec::from_iter(all.iter().map(|it| capitalize(&sentence(it)))).join(" ")
 }
 

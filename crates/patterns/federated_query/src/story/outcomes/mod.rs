@@ -59,7 +59,7 @@ impl Told {
         outcome.harm = self.harm;
         let outcome = outcome.because(self.cause).row(key, subject, &self.cell);
         let Some(wait) = self.wait else { return outcome };
-        outcome.waited(wait, NOTICED)
+        outcome.with_wait(wait, NOTICED)
     }
 }
 

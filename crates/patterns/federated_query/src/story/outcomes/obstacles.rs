@@ -6,34 +6,35 @@ use crate::story::Run;
 use crate::story::facts::query::{Query, SubQuery};
 use lesson::kit::words::{english_list, number_in_words};
 use lesson::run::trace::MessageOutcome;
-use lesson::telling::Obstacle;
+use lesson::telling::DeliveryObstacle;
 use pieces::causes::{
-    clause, clauses, message_obstacle, messages, noun_for_node, one_way_obstacle, outage,
+    message_obstacle, messages, noun_for_node, obstacle_clause, obstacle_clauses, one_way_obstacle,
+    outage,
 };
 use sim::NodeId;
 
 /// The reason why an attempt brings no rows in time.
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub(super) enum Failure {
-    Fault(Obstacle),
+    Fault(DeliveryObstacle),
     TooOld(NodeId),
     TooSlow(NodeId),
 }
 
 /// Returns one clause about all `obstacles`. Several cuts are told together.
-pub(super) fn joint_clause(run: &Run, obstacles: &[Obstacle], event: u32) -> String {
-    let is_cut = |it: &&Obstacle| matches!(it, Obstacle::Cut(..));
+pub(super) fn joint_clause(run: &Run, obstacles: &[DeliveryObstacle], event: u32) -> String {
+    let is_cut = |it: &&DeliveryObstacle| matches!(it, DeliveryObstacle::Cut(..));
     let mut others = Vec::new();
     let mut beyond = Vec::new();
     for obstacle in obstacles {
         match *obstacle {
-            Obstacle::Cut(from, to) if obstacles.iter().filter(is_cut).count() > 1 => {
+            DeliveryObstacle::Cut(from, to) if obstacles.iter().filter(is_cut).count() > 1 => {
                 beyond.push(noun_for_node(run, from.max(to)));
             }
             _ => others.push(*obstacle),
         }
     }
-    let mut clauses = clauses(run, &others, event);
+    let mut clauses = obstacle_clauses(run, &others, event);
     match beyond.len() {
         0 => {}
         2 => clauses.push(format!("the cut blocks contact with {}", english_list(&beyond))),
@@ -71,7 +72,7 @@ pub(super) fn hindered(
     run: &Run,
     until: u32,
     is_wanted: &dyn Fn(&Message) -> bool,
-) -> Vec<(u32, Obstacle)> {
+) -> Vec<(u32, DeliveryObstacle)> {
     let mut all = Vec::new();
     for (message, _) in messages(run, until, &|_, content| is_wanted(content)) {
         let event = match message.outcome {
@@ -92,7 +93,8 @@ pub(super) fn failed_attempts(run: &Run, query: &Query, sources: &[u8]) -> Vec<F
         let read = query.answer.reads.iter().find(|read| read.sub_query == id.sub_query);
         let has_rows = read.is_some_and(|read| read.from == to);
         // The rows of an earlier attempt may arrive before this one has had its time.
-        let is_cut_short = |it: &SubQuery| run.span(*event, it.ended) < run.settings.timeout;
+        let is_cut_short =
+            |it: &SubQuery| run.time_between(*event, it.ended) < run.settings.timeout;
         let is_overtaken = read.is_some() && query.sub_query(source).is_some_and(is_cut_short);
         if id.query == query.answer.number
             && sources.contains(&source)
@@ -120,7 +122,7 @@ pub(super) fn attempt_of(message: &Message) -> Option<SubId> {
 fn why_no_rows(run: &Run, attempt: SubId, node: NodeId, sent: u32) -> Failure {
     let deadline = run.trace.event_at(run.trace.record(sent).time.after(run.settings.timeout));
     let own = messages(run, deadline, &|it, content| {
-        it.sent_by >= sent && attempt_of(content) == Some(attempt)
+        it.send_event >= sent && attempt_of(content) == Some(attempt)
     });
     if let Some((reply, Message::TooOld { .. })) = own.last()
         && run.obstacle_of(reply, deadline).is_none()
@@ -135,15 +137,15 @@ fn why_no_rows(run: &Run, attempt: SubId, node: NodeId, sent: u32) -> Failure {
 /// Returns why `replica` lacks its primary's latest data at `event`.
 pub(super) fn why_behind(run: &Run, replica: NodeId, event: u32) -> String {
     let primary = run.settings.replica(run.settings.source_of(replica), 0);
-    let mut updates = run.trace.messages.iter().filter(|it| it.sent_by <= event);
+    let mut updates = run.trace.messages.iter().filter(|it| it.send_event <= event);
     let latest = updates.rfind(|it| (it.name.from, it.name.to) == (primary, replica));
     let is_cut = run.is_cut_off(primary, replica, event);
     let barrier = one_way_obstacle(run, primary, replica, event);
     match barrier.or_else(|| message_obstacle(run, latest?, event)) {
-        Some(it) if is_cut || matches!(it, Obstacle::Cut(..)) => {
+        Some(it) if is_cut || matches!(it, DeliveryObstacle::Cut(..)) => {
             "a cut has blocked its updates".into()
         }
-        Some(obstacle) => clause(run, obstacle, event),
+        Some(obstacle) => obstacle_clause(run, obstacle, event),
         None => "its next update has not arrived".into(),
     }
 }

@@ -14,8 +14,8 @@ use crate::story::facts::{interruption, is_central};
 use crate::story::script::FALL;
 use lesson::kit::words::{capitalize, english_list};
 use lesson::run::trace::{FaultInterval, FaultIntervalKind};
-use lesson::telling::Obstacle;
-use pieces::causes::{self, clause, outage};
+use lesson::telling::DeliveryObstacle;
+use pieces::causes::{self, obstacle_clause, outage};
 use sim::{Span, Time};
 
 pub(super) fn no_result(event: u32, cause: &str) -> Told {
@@ -39,9 +39,9 @@ pub(super) fn tell(run: &Run, number: u32, asked: u32, due: Time) -> Told {
     Told { wait: Some(wait), ..told }
 }
 
-fn unanswered(run: &Run, asked: u32, obstacles: &[(u32, Obstacle)]) -> Told {
+fn unanswered(run: &Run, asked: u32, obstacles: &[(u32, DeliveryObstacle)]) -> Told {
     let last = obstacles.last().map_or(run.trace.last(), |(event, _)| *event);
-    if let Some((event, Obstacle::Down(_))) = interruption(run, MANAGER, asked, last) {
+    if let Some((event, DeliveryObstacle::Down(_))) = interruption(run, MANAGER, asked, last) {
         return no_result(event, "Her laptop crashes and forgets the open query.");
     }
     let Some(&(_, obstacle)) = obstacles.last() else {
@@ -52,17 +52,27 @@ fn unanswered(run: &Run, asked: u32, obstacles: &[(u32, Obstacle)]) -> Told {
         }
         return no_result(last, "She stops waiting.");
     };
-    no_result(last, &format!("No attempt gets a reply, because {}.", clause(run, obstacle, last)))
+    no_result(
+        last,
+        &format!("No attempt gets a reply, because {}.", obstacle_clause(run, obstacle, last)),
+    )
 }
 
 /// Explains a `wait` that is due to the manager's laptop, the engine or the way between them.
-fn hold_up(run: &Run, query: &Query, wait: Span, obstacles: &[(u32, Obstacle)]) -> Option<String> {
-    let pause = (wait > query.wait(run)).then_some(Obstacle::Paused(MANAGER));
+fn hold_up(
+    run: &Run,
+    query: &Query,
+    wait: Span,
+    obstacles: &[(u32, DeliveryObstacle)],
+) -> Option<String> {
+    let pause = (wait > query.wait(run)).then_some(DeliveryObstacle::Paused(MANAGER));
     let first = obstacles.first().map(|(_, obstacle)| *obstacle);
     let obstacle = pause.or(first).or(outage(run.trace, ENGINE, query.asked, query.answered))?;
-    let why = clause(run, obstacle, query.received);
+    let why = obstacle_clause(run, obstacle, query.received);
     Some(match obstacle {
-        Obstacle::Paused(_) | Obstacle::Late(..) => format!("{why}, so she has to wait."),
+        DeliveryObstacle::Paused(_) | DeliveryObstacle::Late(..) => {
+            format!("{why}, so she has to wait.")
+        }
         _ => format!("{why}, but a retry gets through."),
     })
 }
@@ -77,13 +87,16 @@ fn slow_source(run: &Run, query: &Query) -> Option<String> {
         let why = describe(run, &failures, query.received);
         return Some(format!("{why}, so the engine times out and asks {next}."));
     }
-    let slowest = query.sub_queries.iter().max_by_key(|it| run.span(it.sent, it.ended))?;
+    let slowest = query.sub_queries.iter().max_by_key(|it| run.time_between(it.sent, it.ended))?;
     let read = query.read(slowest.source)?;
     let own = (query.answer.number, read.sub_query);
     let is_own = |it: &Message| attempt_of(it).is_some_and(|id| (id.query, id.sub_query) == own);
     let pause = outage(run.trace, read.from, slowest.sent, sent_by(run, slowest.ended)?);
     if let Some(obstacle) = hindered(run, slowest.ended, &is_own).pop().map(|it| it.1).or(pause) {
-        return Some(format!("{}, so the join waits.", clause(run, obstacle, query.received)));
+        return Some(format!(
+            "{}, so the join waits.",
+            obstacle_clause(run, obstacle, query.received)
+        ));
     }
     let mut earlier = run.notes(0).iter().take_while(|it| it.0 < slowest.ended);
     earlier.find(|(_, node, note)| *node == read.from && matches!(note, Note::Speed(_)))?;
@@ -230,7 +243,10 @@ pub(super) fn no_fall(run: &Run, event: u32) -> Option<String> {
     let stoppage = run
         .crash_or_pause(fall.node, fall.due_event)
         .filter(|_| !has_fallen && fall.due_event < event)?;
-    Some(format!("{}, so the fall in prices is not published.", clause(run, stoppage, event)))
+    Some(format!(
+        "{}, so the fall in prices is not published.",
+        obstacle_clause(run, stoppage, event)
+    ))
 }
 
 /// Explains a result with the prices of a feed that has been stopped since before their fall.
@@ -254,7 +270,8 @@ fn luck(run: &Run, query: &Query) -> String {
     let is_cut = run.is_cut_off(read.from, it.replica(read.source, 1), query.planned);
     match query.origin(run, read) {
         Origin::Copy
-            if outage(run.trace, ENGINE, 0, query.planned) == Some(Obstacle::Down(ENGINE)) =>
+            if outage(run.trace, ENGINE, 0, query.planned)
+                == Some(DeliveryObstacle::Down(ENGINE)) =>
         {
             "After the crash, a new copy has brought the fallen prices.".into()
         }

@@ -12,9 +12,9 @@ use crate::story::facts::first_note;
 use crate::story::facts::query::{Origin, Query, asked};
 use lesson::kit::words::{capitalize, dollars};
 use lesson::run::trace::{self, FaultIntervalKind, MessageOutcome};
-use lesson::telling::Obstacle;
+use lesson::telling::DeliveryObstacle;
 use pieces::causes::{
-    self, because_clause, clause, connection_obstacle, messages, noun_for_node, outage,
+    self, because_clause, connection_obstacle, messages, noun_for_node, obstacle_clause, outage,
 };
 use sim::{NodeId, Time};
 
@@ -40,22 +40,23 @@ pub(super) fn tell(run: &Run, note: &Note, start: u32, due: Time) -> Told {
     let hindrance = hindered(run, run.trace.last(), &|it| is_order(it) || is_reply(it)).pop();
     let messages = run.trace.messages.iter().zip(run.end.payloads);
     let replies: Vec<_> = messages.filter(|(_, it)| is_reply(it)).map(|(it, _)| it).collect();
-    let repeats = run.events(|note| matches!(note, Note::SoldAgain { .. }));
-    if let Some(again) = replies.iter().find(|reply| repeats.contains(&reply.sent_by)) {
+    let repeats = run.events_with_note(|note| matches!(note, Note::SoldAgain { .. }));
+    if let Some(again) = replies.iter().find(|reply| repeats.contains(&reply.send_event)) {
         let cause = "The order arrives twice, and the feed does not check its number.";
-        return Told::new(again.sent_by, "is carried out twice", "Sold twice", cause);
+        return Told::new(again.send_event, "is carried out twice", "Sold twice", cause);
     }
-    let pause = (run.trace.record(start).time > due).then_some(Obstacle::Paused(MANAGER));
+    let pause = (run.trace.record(start).time > due).then_some(DeliveryObstacle::Paused(MANAGER));
     let holdup = hindrance.map(|(_, obstacle)| obstacle).or(pause);
     if let Some(told) = replies.iter().find_map(|it| proceeds(run, start, it.outcome, holdup)) {
         return Told { wait: Some(run.trace.record(told.event).time.since(due)), ..told };
     }
     // If every message arrives, only a crash can have made the laptop forget the order.
-    let (event, obstacle) = hindrance.unwrap_or((run.trace.last(), Obstacle::Down(MANAGER)));
-    let why = clause(run, obstacle, event);
+    let (event, obstacle) =
+        hindrance.unwrap_or((run.trace.last(), DeliveryObstacle::Down(MANAGER)));
+    let why = obstacle_clause(run, obstacle, event);
     let is_slowed =
-        run.trace.messages.iter().any(|it| it.sent_by == start && run.is_slowed(it, event));
-    if replies.is_empty() && is_slowed && matches!(obstacle, Obstacle::Down(_)) {
+        run.trace.messages.iter().any(|it| it.send_event == start && run.is_slowed(it, event));
+    if replies.is_empty() && is_slowed && matches!(obstacle, DeliveryObstacle::Down(_)) {
         return no_sale(event, &format!("Her order is delayed on its way, and by then {why}."));
     }
     if replies.is_empty() {
@@ -69,7 +70,7 @@ pub(super) fn tell(run: &Run, note: &Note, start: u32, due: Time) -> Told {
 }
 
 /// Returns the fault that has kept a result from the manager until `event`.
-fn why_no_result(run: &Run, event: u32) -> Option<Obstacle> {
+fn why_no_result(run: &Run, event: u32) -> Option<DeliveryObstacle> {
     let attempts =
         hindered(run, event, &|it| matches!(it, Message::Ask { .. } | Message::Answer(_)));
     let obstacle =
@@ -82,7 +83,7 @@ fn proceeds(
     run: &Run,
     start: u32,
     ending: MessageOutcome,
-    holdup: Option<Obstacle>,
+    holdup: Option<DeliveryObstacle>,
 ) -> Option<Told> {
     let MessageOutcome::Arrived(event) = ending else { return None };
     let (_, note) = first_note(run, event, &|_| true).filter(|(at, _)| *at == event)?;
@@ -91,9 +92,10 @@ fn proceeds(
     let source = run.settings.source_of(feed);
     let (origin, lag) = price_origin(run, answer, source, start)?;
     let effect = if paid == expected { "she waits" } else { "the price has time to move" };
-    let wait = holdup.map(|it| format!("{effect}, because {}.", clause(run, it, event)));
+    let wait = holdup.map(|it| format!("{effect}, because {}.", obstacle_clause(run, it, event)));
     let lag = lag.filter(|_| paid != expected);
-    let lag = lag.map(|it| format!("her price is behind because {}.", clause(run, it, event)));
+    let lag =
+        lag.map(|it| format!("her price is behind because {}.", obstacle_clause(run, it, event)));
     let standstill = standstill(run, feed, event).filter(|_| paid != expected);
     let fault = wait.or(no_fall(run, event)).or(lag).or(standstill);
     let fault = fault.map(|it| format!(" {}", capitalize(&it))).unwrap_or_default();
@@ -118,7 +120,7 @@ fn price_origin(
     answer: &Answer,
     source: u8,
     event: u32,
-) -> Option<(String, Option<Obstacle>)> {
+) -> Option<(String, Option<DeliveryObstacle>)> {
     if asked(run, answer.number + 1).is_some_and(|next| next < event) {
         // Without a bound, the missing result might have had the same old price.
         let lag = run.settings.freshness.and(why_no_result(run, event));
@@ -142,8 +144,8 @@ fn price_origin(
 fn standstill(run: &Run, feed: NodeId, event: u32) -> Option<String> {
     let stops = [FaultIntervalKind::Down(feed), FaultIntervalKind::Paused(feed)];
     let mut own = run.trace.fault_intervals.iter().filter(|it| stops.contains(&it.kind));
-    let is_long = |from, to| to < event && run.span(from, to) >= run.settings.tick;
+    let is_long = |from, to| to < event && run.time_between(from, to) >= run.settings.tick;
     let stop = own.find(|it| it.end_event.is_some_and(|to| is_long(it.start_event, to)))?;
     let obstacle = outage(run.trace, feed, stop.start_event, stop.start_event)?;
-    Some(format!("the live price stood still while {}.", clause(run, obstacle, event)))
+    Some(format!("the live price stood still while {}.", obstacle_clause(run, obstacle, event)))
 }

@@ -39,7 +39,10 @@ impl Play<Idempotency> for FreePlay {
         opens_at: Time(0),
         slowdown_tenths: 150,
         greeting: "The shop is open.",
-        traffic: Some((1, "Ana now pays again about 200\u{a0}ms after each purchase ends.")),
+        traffic_interval_and_text: Some((
+            1,
+            "Ana now pays again about 200\u{a0}ms after each purchase ends.",
+        )),
         tasks: &[RETRY, PAY_THROUGH_CRASH, CHARGE_TWICE],
         scores: &[PAID, REQUESTS, CHARGES, PARCELS, WAIT],
         request_bars_label: "Wait for each purchase",
@@ -53,7 +56,7 @@ impl Play<Idempotency> for FreePlay {
             format!("{RUSH} purchases at once"),
         );
         let (reply, which_reply) = reply_to_lose(shot);
-        let lose = Button::new("lose", "Lose the reply", ActionStyle::Split)
+        let lose = Button::new("lose", "Lose the reply", ActionStyle::NetworkFault)
             .with_action(disturb(SERVICE, ANA, reply, MessageFault::Drop), which_reply);
         let crash = Button::new("crash", "Crash the service", ActionStyle::Crash)
             .with_action(AnyIntervention::crash(SERVICE), "payment service");
@@ -157,7 +160,7 @@ impl Play<Idempotency> for FreePlay {
         let fault = match dice.between(0, 4) {
             0 => return vec![(Span(0), disturb(ANA, SERVICE, sent + 1, MessageFault::Drop))],
             1 => return vec![(Span(0), disturb(ANA, SERVICE, sent + 1, MessageFault::Duplicate))],
-            2 => AnyIntervention::cut([SERVICE], [ANA]),
+            2 => AnyIntervention::cut_connections([SERVICE], [ANA]),
             3 => AnyIntervention::crash(SERVICE),
             _ => AnyIntervention::crash(WAREHOUSE),
         };
@@ -174,7 +177,7 @@ fn pay() -> AnyIntervention {
 }
 
 fn disturb(from: NodeId, to: NodeId, ordinal: u32, fault: MessageFault) -> AnyIntervention {
-    AnyIntervention::Message(MessageName { from, to, ordinal }, fault)
+    AnyIntervention::MessageFault(MessageName { from, to, ordinal }, fault)
 }
 
 /// Returns the current reply or, if earlier presses already wait for replies, the one after those.
@@ -192,7 +195,7 @@ fn reply_to_lose(shot: &Shot<'_, Idempotency>) -> (u32, &'static str) {
 /// of the next one. Also returns the words for which of the two it is.
 fn current_message(shot: &Shot<'_, Idempotency>, from: NodeId, to: NodeId) -> (u32, &'static str) {
     let all = &shot.trace.messages;
-    let mut sent = all[..all.partition_point(|it| it.sent_by <= shot.event)].iter();
+    let mut sent = all[..all.partition_point(|it| it.send_event <= shot.event)].iter();
     let latest = sent.rfind(|it| (it.name.from, it.name.to, it.copy_of) == (from, to, None));
     match latest.map(|it| (it.name.ordinal, it.outcome)) {
         None => (1, NEXT),

@@ -11,22 +11,22 @@ use crate::engine::message::{Message, Note, PRICE};
 use crate::engine::phone::{Phase, Purchase};
 use crate::engine::protocol::{ANA, SERVICE, WAREHOUSE, phone, phones, service, warehouse};
 use lesson::kit::words::{dollars, pluralize};
-use lesson::live::{self, EntryId, Figure, Journal, ScoreSpec, Task, duration};
+use lesson::live::{self, EntryId, Figure, Journal, ScoreSpec, TryThisTask, duration};
 use lesson::{Moment, Tone};
 use pieces::free_play::{OpenOutages, PendingMessageFaults};
 use sim::{MessageName, NodeId, OpId, SortedMap, Status, Time};
 
-pub(super) const RETRY: Task = Task {
+pub(super) const RETRY: TryThisTask = TryThisTask {
     id: "retry",
     title: "Make the phone retry",
     hint: "With at least 2 attempts, press Lose the reply, then pay, and wait for the timeout.",
 };
-pub(super) const PAY_THROUGH_CRASH: Task = Task {
+pub(super) const PAY_THROUGH_CRASH: TryThisTask = TryThisTask {
     id: "pay-through-crash",
     title: "Pay through a crash",
     hint: "With at least 2 attempts, pay, crash the service, and repair it before the last one.",
 };
-pub(super) const CHARGE_TWICE: Task = Task {
+pub(super) const CHARGE_TWICE: TryThisTask = TryThisTask {
     id: "charge-twice",
     title: "Charge Ana twice",
     hint: "Turn idempotency keys off. With at least 2 attempts, press Lose the reply and then pay.",

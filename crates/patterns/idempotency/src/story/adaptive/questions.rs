@@ -25,6 +25,6 @@ pub(crate) fn repeated_request(now: &Now<'_>) -> Option<Question<Idempotency>> {
         .answer(again, move |now| charges_again(now).then(|| text::NOT_RECOGNIZED.to_string()))
         .answer(stored, move |now| replays(now).then(|| text::RECOGNIZED.to_string()))
         .answer(error, |_| None)
-        .until(move |now| charges_again(now) || replays(now));
+        .closing_when(move |now| charges_again(now) || replays(now));
     (charges(now.world, purchase) == 1).then_some(question)
 }

@@ -11,7 +11,7 @@ use crate::engine::phone::Phase;
 use crate::engine::protocol::{self, ANA, CROWD, SERVICE, WAREHOUSE};
 use lesson::kit::words::{capitalize, english_list, pluralize};
 use lesson::telling::{Outcome, PlannedCommand};
-use pieces::causes::{clause, one_way_obstacle};
+use pieces::causes::{obstacle_clause, one_way_obstacle};
 use purchase::PurchaseRows;
 use setbacks::stopped;
 use sim::{NodeId, OpId};
@@ -134,7 +134,8 @@ fn next_purchase(run: &Run) -> Outcome {
         [None, None, None] => ("would get through, unless a new fault hits it", "Gets through"),
     };
     let deciding = if obstacles[0].is_some() { &obstacles[..1] } else { &obstacles[1..] };
-    let clauses: Vec<_> = deciding.iter().flatten().map(|it| clause(run, *it, end)).collect();
+    let clauses: Vec<_> =
+        deciding.iter().flatten().map(|it| obstacle_clause(run, *it, end)).collect();
     let outcome = Outcome::new(end, format!("A later purchase by Ana {fate}."));
     let outcome = outcome.row("later", "A later purchase", cell).lasting();
     if clauses.is_empty() {

@@ -9,8 +9,8 @@ use crate::story::{Run, second_charge};
 use lesson::kit::words::{count_in_words, pluralize};
 use lesson::live::duration;
 use lesson::run::trace::MessageOutcome;
-use lesson::telling::{Obstacle, Outcome};
-use pieces::causes::holdups;
+use lesson::telling::{DeliveryObstacle, Outcome};
+use pieces::causes::fault_delays;
 use sim::{Span, Time};
 
 /// The largest change in a wait that Ana does not notice.
@@ -73,8 +73,8 @@ impl PurchaseRows {
             .because(why_deal(run, payment))
             .failed_results(usize::from(is_wrong));
         let Some(&shipped) = payment.parcels.last() else { return outcome };
-        outcome.fault_delays = holdups(run, self.due, shipped);
-        outcome.waited(run.trace.record(shipped).time.since(self.due), TOLERANCE)
+        outcome.fault_delays = fault_delays(run, self.due, shipped);
+        outcome.with_wait(run.trace.record(shipped).time.since(self.due), TOLERANCE)
     }
 
     fn screen(&self, run: &Run, payment: &Payment) -> Outcome {
@@ -143,7 +143,7 @@ fn has_missed_crash(run: &Run) -> bool {
         run.trace.interventions.iter().filter(|intervention| intervention.no_effect.is_some());
     no_effect.filter_map(|intervention| intervention.event).any(|event| {
         run.trace.record(event).node == Some(SERVICE)
-            && run.crash_or_pause(SERVICE, event) == Some(Obstacle::Down(SERVICE))
+            && run.crash_or_pause(SERVICE, event) == Some(DeliveryObstacle::Down(SERVICE))
     })
 }
 

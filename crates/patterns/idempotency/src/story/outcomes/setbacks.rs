@@ -6,8 +6,8 @@ use crate::story::Run;
 use crate::story::facts::{Charge, Payment, messages};
 use lesson::kit::words::{capitalize, english_list};
 use lesson::run::trace::{self, FaultIntervalKind, MessageOutcome};
-use lesson::telling::Obstacle;
-use pieces::causes::{clause, is_cut_one_way, message_obstacle, noun_for_node};
+use lesson::telling::DeliveryObstacle;
+use pieces::causes::{is_cut_one_way, message_obstacle, noun_for_node, obstacle_clause};
 use sim::NodeId;
 
 /// The most setbacks that a sentence lists.
@@ -15,7 +15,7 @@ const LISTED_MAX: usize = 3;
 
 /// Says that `node` is down or paused after `event`, if it is.
 pub(super) fn stopped(run: &Run, node: NodeId, event: u32) -> Option<String> {
-    Some(capitalize(&format!("{}.", clause(run, run.crash_or_pause(node, event)?, event))))
+    Some(capitalize(&format!("{}.", obstacle_clause(run, run.crash_or_pause(node, event)?, event))))
 }
 
 /// Lists the setbacks of the requests and replies that are sent from the event `from` to `until`,
@@ -24,7 +24,7 @@ pub(super) fn of_requests(run: &Run, payment: &Payment, from: u32, until: u32) -
     let mut found = Setbacks { run, until, all: Vec::new() };
     for (message, payload) in run.trace.messages.iter().zip(run.end.payloads) {
         let (Message::Charge(request) | Message::Reply(request, _)) = *payload else { continue };
-        if request.key.purchase != payment.id || !(from..=until).contains(&message.sent_by) {
+        if request.key.purchase != payment.id || !(from..=until).contains(&message.send_event) {
             continue;
         }
         match (payload, message.outcome) {
@@ -37,7 +37,7 @@ pub(super) fn of_requests(run: &Run, payment: &Payment, from: u32, until: u32) -
                 found.follow(message, "request");
                 let replies =
                     messages(run, &|it| matches!(it, Message::Reply(to, _) if to == request));
-                found.stops(SERVICE, arrival, replies.first().map_or(until, |it| it.sent_by));
+                found.stops(SERVICE, arrival, replies.first().map_or(until, |it| it.send_event));
             }
             _ => found.follow(message, "request"),
         }
@@ -53,9 +53,9 @@ pub(super) fn of_order(run: &Run, charge: Charge, until: u32) -> Option<String> 
     let mut found = Setbacks { run, until, all: Vec::new() };
     let mut last_sent = until;
     for order in messages(run, &|it| it == Message::OrderPaid(charge.id)) {
-        if order.sent_by <= until {
+        if order.send_event <= until {
             found.follow(order, "message");
-            last_sent = order.sent_by;
+            last_sent = order.send_event;
         }
     }
     found.stops(SERVICE, charge.at, if charge.parcels(run).is_empty() { until } else { last_sent });
@@ -76,23 +76,25 @@ impl Setbacks<'_, '_> {
         }
     }
 
-    fn add_obstacle(&mut self, obstacle: Obstacle, message: &str) {
+    fn add_obstacle(&mut self, obstacle: DeliveryObstacle, message: &str) {
         let noun = |node| noun_for_node(self.run, node);
         let setback = match obstacle {
-            Obstacle::Down(node) => format!("the crash of {}", noun(node)),
-            Obstacle::Paused(node) => format!("the pause of {}", noun(node)),
-            Obstacle::SlowDisk(node) => format!("{}'s slow disk", noun(node)),
-            Obstacle::Cut(from, to) if is_cut_one_way(self.run.trace, from, to, self.until) => {
+            DeliveryObstacle::Down(node) => format!("the crash of {}", noun(node)),
+            DeliveryObstacle::Paused(node) => format!("the pause of {}", noun(node)),
+            DeliveryObstacle::SlowDisk(node) => format!("{}'s slow disk", noun(node)),
+            DeliveryObstacle::Cut(from, to)
+                if is_cut_one_way(self.run.trace, from, to, self.until) =>
+            {
                 format!("the cut from {} to {}", noun(from), noun(to))
             }
-            Obstacle::Cut(a, b) => {
+            DeliveryObstacle::Cut(a, b) => {
                 format!("the cut between {} and {}", noun(a.min(b)), noun(a.max(b)))
             }
-            Obstacle::Lost(..) if self.all.contains(&format!("a lost {message}")) => {
+            DeliveryObstacle::Lost(..) if self.all.contains(&format!("a lost {message}")) => {
                 format!("another lost {message}")
             }
-            Obstacle::Lost(..) => format!("a lost {message}"),
-            Obstacle::Late(..) => format!("a delayed {message}"),
+            DeliveryObstacle::Lost(..) => format!("a lost {message}"),
+            DeliveryObstacle::Late(..) => format!("a delayed {message}"),
         };
         self.add(setback);
     }
@@ -100,7 +102,7 @@ impl Setbacks<'_, '_> {
     /// Adds what loses or delays `message`, which the sentence calls `name`.
     fn follow(&mut self, message: &trace::Message, name: &str) {
         match message_obstacle(self.run, message, self.until) {
-            Some(Obstacle::Late(..)) if message.held_at.is_some() => {
+            Some(DeliveryObstacle::Late(..)) if message.held_at.is_some() => {
                 self.add(format!("a {name} that was held back"));
             }
             Some(obstacle) => self.add_obstacle(obstacle, name),
@@ -115,11 +117,11 @@ impl Setbacks<'_, '_> {
                 continue;
             }
             if interval.kind == FaultIntervalKind::Paused(node) {
-                self.add_obstacle(Obstacle::Paused(node), "");
+                self.add_obstacle(DeliveryObstacle::Paused(node), "");
             } else if interval.kind == FaultIntervalKind::Down(node)
                 && interval.end_event != Some(from)
             {
-                self.add_obstacle(Obstacle::Down(node), "");
+                self.add_obstacle(DeliveryObstacle::Down(node), "");
             }
         }
     }

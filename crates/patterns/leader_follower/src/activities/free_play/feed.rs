@@ -75,7 +75,7 @@ impl Feed {
                 self.score_saves(now.world, journal);
                 score_reloads(journal);
             }
-            (Some(Event::Fault(fault)), Outcome::Done) => {
+            (Some(Event::Fault(fault)), Outcome::TookEffect) => {
                 self.latest_fault = journal.current_action_entry();
                 journal.add_sentence(
                     journal.current_action_entry(),
@@ -157,7 +157,7 @@ impl Feed {
     /// Returns the entry of the request that has just reached a replica.
     fn entry_of_arrival(&self, now: &Now<'_>) -> Option<EntryId> {
         let (node, _, Message::Read { request, .. } | Message::Write { request, .. }) =
-            now.arrived()?
+            now.delivered_message()?
         else {
             return None;
         };
@@ -334,9 +334,9 @@ impl Feed {
 }
 
 fn score_reloads(journal: &mut Journal) {
-    let (stale, all) = journal.bad_requests();
+    let (stale, all) = journal.recent_bad_and_total();
     let tone = if stale > 0 { Tone::Bad } else { Tone::Plain };
-    journal.set_score(OUTDATED, Figure::Rate(stale, all), tone);
+    journal.set_score(OUTDATED, Figure::Ratio(stale, all), tone);
 }
 
 /// Tells a bad outcome under its entry, or as an incident if the request came from Traffic.

@@ -33,7 +33,7 @@ impl Play<LeaderFollower> for FreePlay {
         opens_at: Time(0),
         slowdown_tenths: 600,
         greeting: "The shop is open.",
-        traffic: Some((
+        traffic_interval_and_text: Some((
             10,
             "Ana changes the address every {}. After each save, both users reload.",
         )),
@@ -57,7 +57,7 @@ impl Play<LeaderFollower> for FreePlay {
         };
         let (address, asked) = (next_address(world, ANA), node_to_ask(config, world, BEN));
         let (leader, state) = newest_leader(world);
-        let split = Button::new("split", "Cut off the leader", ActionStyle::Split);
+        let split = Button::new("split", "Cut off the leader", ActionStyle::NetworkFault);
         let failover = Button::new("failover", "Start a failover", ActionStyle::Request);
         let is_leading = state.is_leader && world.is_up(leader);
         let is_cut_off = config.peers(leader).all(|peer| shot.is_cut(leader, peer));
@@ -86,7 +86,7 @@ impl Play<LeaderFollower> for FreePlay {
                 split.unavailable("already cut off")
             } else {
                 split.with_action(
-                    AnyIntervention::split([LEADER, ANA.into()]),
+                    AnyIntervention::partition([LEADER, ANA.into()]),
                     format!("{} with Ana", name(leader)),
                 )
             },
@@ -138,7 +138,7 @@ impl Play<LeaderFollower> for FreePlay {
 
     /// An app that was cut off during a failover learns of the new leader only after a timeout. The
     /// repair includes another failover, so that the next save works at once.
-    fn repairs(config: &LeaderFollower, world: &Cluster) -> Vec<AnyIntervention> {
+    fn repair_commands(config: &LeaderFollower, world: &Cluster) -> Vec<AnyIntervention> {
         let Node::Manager(manager) = world.node(config.manager()) else { return Vec::new() };
         let (leader, state) = newest_leader(world);
         let reached = config.replicas().filter(|id| can_communicate(world, config.manager(), *id));
@@ -202,7 +202,8 @@ impl Play<LeaderFollower> for FreePlay {
         if let Some(follower) = dice.pick(&followers).filter(|_| dice.one_in(2)) {
             return fault_and_repair(&Self::SETUP, AnyIntervention::crash(*follower), dice);
         }
-        let mut episode = fault_and_repair(&Self::SETUP, AnyIntervention::split([LEADER]), dice);
+        let mut episode =
+            fault_and_repair(&Self::SETUP, AnyIntervention::partition([LEADER]), dice);
         episode.push((Self::SETUP.span_of_screen_ms(5_000), fail_over(config)));
         episode
     }

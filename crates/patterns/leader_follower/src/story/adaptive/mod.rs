@@ -49,7 +49,7 @@ pub(crate) fn narration() -> Narration<LeaderFollower> {
         .question("promotion", questions::old_leader)
         .once_per_outcome("saved", |now| Some(if is_saved_in_vain(now)? { "lost" } else { "kept" }))
         .once_per_outcome("read-waits", |now| {
-            Some(if now.arrived()?.0 == ANA { "Ana" } else { "Ben" })
+            Some(if now.delivered_message()?.0 == ANA { "Ana" } else { "Ben" })
         })
         .once_per_outcome("stale", |now| {
             Some(if lacks_lost_save(loaded(now)?.1) { "lost" } else { "late" })
@@ -222,7 +222,7 @@ fn no_page(now: &Now<'_>) -> Option<String> {
 
 fn ignored(now: &Now<'_>) -> Option<String> {
     now.notes().find(|(_, note)| matches!(note, Note::IgnoredWrite | Note::IgnoredRead))?;
-    let (user, node, request) = now.arrived()?;
+    let (user, node, request) = now.delivered_message()?;
     Some(wording::ignored(user, node, request))
 }
 

@@ -37,7 +37,7 @@ pub(crate) fn own_reload(now: &Now<'_>) -> Option<Question<LeaderFollower>> {
         });
     let starts_failover =
         |now: &Now<'_>| now.notes().any(|(_, note)| matches!(note, Note::StartedEpoch { .. }));
-    Some(question.until(move |now| is_shown(now).is_some() || starts_failover(now)))
+    Some(question.closing_when(move |now| is_shown(now).is_some() || starts_failover(now)))
 }
 
 /// Asks what becomes of the log of a leader that has not heard of its successor.
@@ -47,7 +47,8 @@ pub(crate) fn old_leader(now: &Now<'_>) -> Option<Question<LeaderFollower>> {
         _ => None,
     })?;
     let (old, _) = replicas(now.world).find(|(_, it)| it.is_leader && it.epoch < epoch)?;
-    let is_from_old = move |now: &Now<'_>| now.arrived().is_some_and(|(from, ..)| from == old);
+    let is_from_old =
+        move |now: &Now<'_>| now.delivered_message().is_some_and(|(from, ..)| from == old);
     let loses = move |now: &Now<'_>| {
         now.notes().any(|(node, note)| match note {
             Note::Fenced { .. } => is_from_old(now),
@@ -63,5 +64,5 @@ pub(crate) fn old_leader(now: &Now<'_>) -> Option<Question<LeaderFollower>> {
         .answer(newer, move |now| loses(now).then(|| text::EPOCH_DECIDES.to_string()))
         .answer(older, |_| None)
         .answer(both, |_| None);
-    Some(question.until(move |now| loses(now) || is_obeyed(now)))
+    Some(question.closing_when(move |now| loses(now) || is_obeyed(now)))
 }

@@ -35,7 +35,7 @@ pub(crate) enum Fate {
 impl Failover {
     /// Returns the first failover, if it replaces the first leader.
     pub fn find(run: &Run) -> Option<Failover> {
-        let (promoted, inherited) = run.first(0, |note| match note {
+        let (promoted, inherited) = run.find_note_from(0, |note| match note {
             Note::Promoted { epoch: 2, inherited } => Some(*inherited),
             _ => None,
         })?;

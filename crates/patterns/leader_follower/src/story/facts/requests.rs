@@ -93,8 +93,8 @@ impl<'r> Request<'r> {
                 && matches!(payload, Message::Saved { request, .. } | Message::Value { request, .. }
                     if *request == op.number);
             if is_reply {
-                self.answered.get_or_insert(message.sent_by);
-            } else if message.sent_by != self.began {
+                self.answered.get_or_insert(message.send_event);
+            } else if message.send_event != self.began {
                 continue;
             }
             if let MessageOutcome::Arrived(event) = message.outcome
@@ -147,7 +147,7 @@ impl<'r> Request<'r> {
     pub(crate) fn prompt_confirmation(&self, run: &Run) -> Option<u32> {
         let is_prompt = matches!(self.end, End::Confirmed)
             && !leader_waits(run)
-            && run.span(self.answered?, self.ended) <= HOP;
+            && run.time_between(self.answered?, self.ended) <= HOP;
         is_prompt.then_some(self.ended)
     }
 
@@ -156,7 +156,7 @@ impl<'r> Request<'r> {
     }
 
     pub(crate) fn wait(&self, run: &Run) -> Span {
-        run.span(self.began, self.ended)
+        run.time_between(self.began, self.ended)
     }
 
     /// Whether the wait is long enough to annoy the user.
@@ -170,6 +170,6 @@ fn holds_read(run: &Run, event: u32) -> bool {
 }
 
 fn page_at<'r>(run: &Run<'r>, event: u32) -> Option<&'r PageLoad> {
-    let shown = run.events(|note| matches!(note, Note::Shown { .. }));
+    let shown = run.events_with_note(|note| matches!(note, Note::Shown { .. }));
     run.end.world.history().pages.get(shown.iter().position(|at| *at == event)?)
 }

@@ -10,14 +10,14 @@ use crate::engine::protocol::{newest_leader, replicas, user};
 use crate::story::Run;
 use crate::story::facts::{is_on, leader_waits};
 use lesson::kit::words::capitalize;
-use lesson::telling::{Obstacle, Outcome};
+use lesson::telling::{DeliveryObstacle, Outcome};
 use pieces::causes::{
-    because_clause, clause, connection_obstacle, one_way_obstacle, with_wait_and_holdups,
+    because_clause, connection_obstacle, obstacle_clause, one_way_obstacle, with_wait_and_holdups,
 };
 
 pub(super) fn failover(run: &Run, order: &Order) -> Outcome {
     let row = |outcome: Outcome, cell: &str| outcome.row(&order.key, "The failover", cell);
-    let started = run.first(order.due_event, |note| match note {
+    let started = run.find_note_from(order.due_event, |note| match note {
         Note::StartedEpoch { epoch } => Some(*epoch),
         _ => None,
     });
@@ -52,7 +52,7 @@ pub(super) fn failover(run: &Run, order: &Order) -> Outcome {
 
 /// Returns the faults that have hit a failover by `event`, which is meant to do without the first
 /// leader.
-pub(super) fn failover_setbacks(run: &Run, event: u32) -> Vec<Obstacle> {
+pub(super) fn failover_setbacks(run: &Run, event: u32) -> Vec<DeliveryObstacle> {
     let mut all = message_obstacles(run, event, &|message, payload| match payload {
         Message::NewEpoch { .. } => message.name.to != FIRST_LEADER,
         _ => matches!(payload, Message::Report { .. } | Message::Promote { .. }),
@@ -69,11 +69,11 @@ pub(super) fn failover_setbacks(run: &Run, event: u32) -> Vec<Obstacle> {
 
 fn why_unfinished(run: &Run, start: u32) -> String {
     let last = run.trace.last();
-    if run.events(|note| matches!(note, Note::Chose { .. })).pop() > Some(start) {
+    if run.events_with_note(|note| matches!(note, Note::Chose { .. })).pop() > Some(start) {
         let why = because_clause(run, failover_setbacks(run, last).pop(), last);
         return format!("The chosen node does not learn of its promotion{why}.");
     }
-    let mut faults = message_obstacles(run, last, &|it, _| it.sent_by == start);
+    let mut faults = message_obstacles(run, last, &|it, _| it.send_event == start);
     faults.extend(failover_setbacks(run, last));
     let why = reasons(run, "because", &faults, last);
     format!("The manager needs reports from all nodes but one, and gets too few{why}.")
@@ -118,7 +118,8 @@ pub(super) fn further_saves(run: &Run) -> Outcome {
         _ => ("a save can reach the leader’s log, but gets no “Saved”", "Not confirmed"),
     };
     let waits = if acks.is_empty() { "" } else { " and waits for acknowledgments" };
-    let faults: Vec<Obstacle> = acks.into_iter().chain(trips.into_iter().flatten()).collect();
+    let faults: Vec<DeliveryObstacle> =
+        acks.into_iter().chain(trips.into_iter().flatten()).collect();
     let cause = if faults.is_empty() {
         format!("{node} leads, and both users can reach it.")
     } else {
@@ -128,7 +129,7 @@ pub(super) fn further_saves(run: &Run) -> Outcome {
 }
 
 /// Returns the faults that leave the leader too few followers to confirm a save, if they do.
-fn missing_acks(run: &Run) -> Vec<Obstacle> {
+fn missing_acks(run: &Run) -> Vec<DeliveryObstacle> {
     let leader = newest_leader(run.end.world).0;
     let peers = run.settings.peers(leader);
     let all: Vec<_> =
@@ -148,7 +149,7 @@ fn why_leaderless(run: &Run) -> Option<String> {
     };
     let is_tried = lacks_new_leader(run);
     let why = if is_tried { &why } else { ". Here, a failover never starts by itself" };
-    Some(format!("{}, and no follower replaces it{why}.", clause(run, obstacle, last)))
+    Some(format!("{}, and no follower replaces it{why}.", obstacle_clause(run, obstacle, last)))
 }
 
 pub(super) fn followers(run: &Run) -> Outcome {
@@ -173,7 +174,7 @@ pub(super) fn followers(run: &Run) -> Outcome {
     for (id, follower) in replicas(run.end.world).filter(|(id, _)| *id != leader) {
         let node = name(id);
         if let Some(obstacle) = one_way_obstacle(run, leader, id, last) {
-            let fault = capitalize(&clause(run, obstacle, last));
+            let fault = capitalize(&obstacle_clause(run, obstacle, last));
             causes.push(format!("{fault}, so that follower gets no further changes."));
         } else if follower.epoch > newest.epoch && is_on(run, Line::Fence) {
             causes.push(format!("{node} has heard of a failover, so it rejects the old leader."));

@@ -9,8 +9,8 @@ use crate::engine::message::{Command, Message};
 use crate::engine::note::Note;
 use crate::engine::protocol::newest_leader;
 use lesson::kit::words::english_list;
-use lesson::telling::{Obstacle, Outcome};
-use pieces::causes::{clauses, message_obstacles};
+use lesson::telling::{DeliveryObstacle, Outcome};
+use pieces::causes::{message_obstacles, obstacle_clauses};
 use sim::sorted::sort_by_key;
 use sim::{NodeId, Span};
 
@@ -49,7 +49,7 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
 fn lacks_new_leader(run: &Run) -> bool {
     let is_failover = |order: &Order| order.time.is_some() && order.node == run.settings.manager();
     run.orders().iter().any(is_failover)
-        && run.events(|note| matches!(note, Note::Promoted { .. })).is_empty()
+        && run.events_with_note(|note| matches!(note, Note::Promoted { .. })).is_empty()
 }
 
 fn is_save(order: &Order) -> bool {
@@ -57,7 +57,7 @@ fn is_save(order: &Order) -> bool {
 }
 
 fn many_saves(run: &Run, total: usize) -> Outcome {
-    let confirmed = run.events(|note| matches!(note, Note::Saved { .. })).len();
+    let confirmed = run.events_with_note(|note| matches!(note, Note::Saved { .. })).len();
     let lost = run.end.world.history().lost_by(newest_leader(run.end.world).1).count();
     Outcome::new(run.trace.last(), format!("The leader confirms {confirmed} of {total} saves."))
         .because(format!("The last leader’s log lacks {lost} of the confirmed changes."))
@@ -66,7 +66,7 @@ fn many_saves(run: &Run, total: usize) -> Outcome {
 }
 
 /// Returns the faults that have hit a save, a promotion or a copy for `follower` by `event`.
-fn copy_setbacks(run: &Run, follower: NodeId, event: u32) -> Vec<Obstacle> {
+fn copy_setbacks(run: &Run, follower: NodeId, event: u32) -> Vec<DeliveryObstacle> {
     message_obstacles(run, event, &|message, payload| match payload {
         Message::Replicate { .. } => message.name.to == follower,
         _ => matches!(payload, Message::Write { .. } | Message::Promote { .. }),
@@ -74,9 +74,9 @@ fn copy_setbacks(run: &Run, follower: NodeId, event: u32) -> Vec<Obstacle> {
 }
 
 /// Returns ", because" or another `conjunction` with up to two clauses on the last `obstacles`.
-fn reasons(run: &Run, conjunction: &str, obstacles: &[Obstacle], event: u32) -> String {
-    let latest_first: Vec<Obstacle> = obstacles.iter().rev().copied().collect();
-    let mut all = clauses(run, &latest_first, event);
+fn reasons(run: &Run, conjunction: &str, obstacles: &[DeliveryObstacle], event: u32) -> String {
+    let latest_first: Vec<DeliveryObstacle> = obstacles.iter().rev().copied().collect();
+    let mut all = obstacle_clauses(run, &latest_first, event);
     all.truncate(2);
     if all.is_empty() { String::new() } else { format!(", {conjunction} {}", english_list(&all)) }
 }

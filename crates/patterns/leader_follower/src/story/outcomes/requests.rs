@@ -16,8 +16,8 @@ use crate::story::facts::leader_waits;
 use crate::story::facts::requests::{End, Request, requests};
 use crate::story::phrases::{confirmation_rule, session_gap};
 use lesson::run::trace::FaultIntervalKind;
-use lesson::telling::{Obstacle, Outcome};
-use pieces::causes::{because_clause, clause, outage, with_wait_and_holdups};
+use lesson::telling::{DeliveryObstacle, Outcome};
+use pieces::causes::{because_clause, obstacle_clause, outage, with_wait_and_holdups};
 
 /// Returns the outcome of `order`, which is one of `orders`.
 pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order]) -> Outcome {
@@ -94,7 +94,7 @@ fn after_failover(run: &Run, save: &Request, orders: &[Order]) -> Option<(Outcom
     let address = save.saves?;
     let (leader, newest) = newest_leader(run.end.world);
     let node = name(leader);
-    let promoted = run.events(|note| matches!(note, Note::Promoted { .. })).pop();
+    let promoted = run.events_with_note(|note| matches!(note, Note::Promoted { .. })).pop();
     let event = promoted
         .or_else(|| leaders_return(run, orders))
         .unwrap_or(run.trace.last())
@@ -150,7 +150,7 @@ fn why_unsaved(run: &Run, read: &Request) -> String {
 fn why_shown(run: &Run, read: &Request, page: &PageLoad) -> String {
     let node = name(read.node);
     let answered = read.answered.unwrap_or(read.ended);
-    let appends = run.events(|note| matches!(note, Note::Appended { .. }));
+    let appends = run.events_with_note(|note| matches!(note, Note::Appended { .. }));
     if appends.iter().all(|at| *at > answered) {
         let why = why_unsaved(run, read);
         return format!("That is still current. The leader has taken no change{why}.");
@@ -178,7 +178,7 @@ fn why_shown(run: &Run, read: &Request, page: &PageLoad) -> String {
                  and its page does not count as stale."
             );
         }
-        let mut delays = message_obstacles(run, answered, &|it, _| it.sent_by == read.began);
+        let mut delays = message_obstacles(run, answered, &|it, _| it.send_event == read.began);
         delays.extend(pause_before(run, read));
         let conjunction = if delays.is_empty() { "although" } else { "while" };
         let why = reasons(run, conjunction, &[copies, delays].concat(), answered);
@@ -204,16 +204,17 @@ fn why_shown(run: &Run, read: &Request, page: &PageLoad) -> String {
 }
 
 /// Returns the first fault that hits the request or its reply.
-fn own_setback(run: &Run, request: &Request) -> Option<Obstacle> {
+fn own_setback(run: &Run, request: &Request) -> Option<DeliveryObstacle> {
     let all = message_obstacles(run, request.ended, &|message, _| {
-        let is_reply = Some(message.sent_by) == request.answered && message.name.to == request.user;
-        is_reply || message.sent_by == request.began
+        let is_reply =
+            Some(message.send_event) == request.answered && message.name.to == request.user;
+        is_reply || message.send_event == request.began
     });
     all.first().copied()
 }
 
 /// Returns the faults that hit a save, its reply, or more copies and ACKs than it can spare.
-fn save_setbacks(run: &Run, save: &Request) -> Vec<Obstacle> {
+fn save_setbacks(run: &Run, save: &Request) -> Vec<DeliveryObstacle> {
     let mut all = message_obstacles(run, save.ended, &|message, payload| {
         let is_own = leader_waits(run) && [message.name.from, message.name.to].contains(&save.node);
         is_own && matches!(payload, Message::Replicate { .. } | Message::Ack { .. })
@@ -232,8 +233,8 @@ fn why_unanswered(run: &Run, request: &Request) -> String {
     // A request that a node is still working on has overcome its own delay.
     let is_at_node = !is_answered && request.held.is_some();
     if let Some(obstacle) = own_setback(run, request).filter(|_| !is_at_node) {
-        let why = clause(run, obstacle, ended);
-        let is_lost = !matches!(obstacle, Obstacle::Late(..) | Obstacle::Paused(_));
+        let why = obstacle_clause(run, obstacle, ended);
+        let is_lost = !matches!(obstacle, DeliveryObstacle::Late(..) | DeliveryObstacle::Paused(_));
         let is_unseen = request.answered.is_none() && request.held.is_none();
         return match request.saves {
             _ if is_lost && is_unseen => format!("The request never arrives, because {why}."),
@@ -243,7 +244,10 @@ fn why_unanswered(run: &Run, request: &Request) -> String {
         };
     }
     if let Some(obstacle) = outage(run.trace, user, began, ended) {
-        return format!("The app takes no reply, because {}.", clause(run, obstacle, ended));
+        return format!(
+            "The app takes no reply, because {}.",
+            obstacle_clause(run, obstacle, ended)
+        );
     }
     let stopped = outage(run.trace, request.node, began, ended).filter(|_| !is_answered);
     if request.held.is_some() && !is_answered {
@@ -259,7 +263,8 @@ fn why_unanswered(run: &Run, request: &Request) -> String {
         return format!("The read waits for a change that {node} lacks. {lack}{why}.");
     }
     let is_ignored = |it: &Note| matches!(it, Note::IgnoredRead | Note::IgnoredWrite);
-    if run.events(is_ignored).iter().any(|at| run.trace.record(*at).cause == Some(began)) {
+    if run.events_with_note(is_ignored).iter().any(|at| run.trace.record(*at).cause == Some(began))
+    {
         return format!("{node} ignores the request, because it does not lead at that moment.");
     }
     if !is_answered && request.saves.is_some() && leader_waits(run) {
@@ -277,7 +282,7 @@ fn why_unanswered(run: &Run, request: &Request) -> String {
 }
 
 /// Returns the pause of its app that has kept `request` from being sent when it was due.
-fn pause_before(run: &Run, request: &Request) -> Option<Obstacle> {
+fn pause_before(run: &Run, request: &Request) -> Option<DeliveryObstacle> {
     let order = run.orders().into_iter().find(|it| it.event == Some(request.began))?;
     run.crash_or_pause(order.node, order.due_event)
 }

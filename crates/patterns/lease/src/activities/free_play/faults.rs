@@ -44,8 +44,9 @@ impl Faults {
             journal.add_sentence(Journal::GREETING, rule);
         }
         let holder = running_holder(moment);
-        if let Some(entry) =
-            journal.current_action_entry().filter(|_| moment.step.applied.outcome == Outcome::Done)
+        if let Some(entry) = journal
+            .current_action_entry()
+            .filter(|_| moment.step.applied.outcome == Outcome::TookEffect)
         {
             self.on_action(moment, entry, holder.map(|(id, _)| id), journal);
         }

@@ -11,7 +11,7 @@ use crate::engine::roles::FIRST_PRICE;
 use crate::text::{node, price, role};
 use lesson::live::{
     ActionStyle, AnyIntervention, Button, ClickEffect, Dice, Figure, Journal, Play, ScoreSpec,
-    Setup, Target, Task, fault_and_repair,
+    Setup, Target, TryThisTask, fault_and_repair,
 };
 use lesson::{Arg, Moment, Shot, Tone};
 use sim::{Event, Fault, Intervention, NodeId, Span, Status, Time, World};
@@ -26,19 +26,19 @@ const OVERLAPS: ScoreSpec = ScoreSpec { id: "overlaps", label: "Lease overlaps" 
 const RENEWALS: ScoreSpec = ScoreSpec { id: "renewals", label: "Renewals" };
 const WITHOUT_HOLDER: ScoreSpec = ScoreSpec { id: "vacant", label: "Without a holder" };
 
-const MOVE: Task = Task {
+const MOVE: TryThisTask = TryThisTask {
     id: "move",
     title: "Move the lease to another node",
     hint: "Pause the holder, cut it off, or click it and crash it. Then wait until its lease \
            expires at the coordinator.",
 };
-const LATE_WRITE: Task = Task {
+const LATE_WRITE: TryThisTask = TryThisTask {
     id: "late-write",
     title: "Delay a write until the lease has moved",
     hint: "Right after a renewal, set a new price and pause the holder. When another node holds \
            the lease, repair everything.",
 };
-const OVERWRITE: Task = Task {
+const OVERWRITE: TryThisTask = TryThisTask {
     id: "overwrite",
     title: "Let an old price overwrite a new one",
     hint: "Turn fencing off. Set a price and pause the holder at once. Let the next holder set a \
@@ -65,7 +65,7 @@ impl Play<Lease> for FreePlay {
         opens_at: Time(800_000),
         slowdown_tenths: 15,
         greeting: "The market is open.",
-        traffic: Some((
+        traffic_interval_and_text: Some((
             1,
             "A trader buys every 2\u{a0}s, and the price rises about every 5\u{a0}s.",
         )),
@@ -92,8 +92,11 @@ impl Play<Lease> for FreePlay {
         let update = Button::new("update", "Set a new price", ActionStyle::Request);
         let pause = Button::new("pause", labels[0], ActionStyle::Pause);
         let cut = cut_off_holder(lease);
-        let (id, style) =
-            if cut.is_some() { ("cut", ActionStyle::Split) } else { ("crash", ActionStyle::Crash) };
+        let (id, style) = if cut.is_some() {
+            ("cut", ActionStyle::NetworkFault)
+        } else {
+            ("crash", ActionStyle::Crash)
+        };
         let fault = Button::new(id, labels[1], style);
         let [update, pause, fault] = match holder(lease, world) {
             Some(id) => {
@@ -237,7 +240,7 @@ impl Play<Lease> for FreePlay {
             faults.extend([
                 AnyIntervention::pause(id),
                 AnyIntervention::crash(id),
-                AnyIntervention::split([id]),
+                AnyIntervention::partition([id]),
             ]);
         }
         let coordinators: Vec<_> = lease.coordinator_ids().filter(|id| world.is_up(*id)).collect();
@@ -292,7 +295,7 @@ impl Play<Lease> for FreePlay {
 
 /// Returns the cut that stops the holder's renewals. The holder still serves traders and writes.
 pub(crate) fn cut_off_holder(lease: &Lease) -> Option<AnyIntervention> {
-    lease.is_leased().then(|| AnyIntervention::cut([HOLDER], lease.coordinator_ids()))
+    lease.is_leased().then(|| AnyIntervention::cut_connections([HOLDER], lease.coordinator_ids()))
 }
 
 /// Returns the node that the buttons act on: the holder with the newest token, even if it is

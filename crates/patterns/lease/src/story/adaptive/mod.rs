@@ -15,7 +15,7 @@ use crate::engine::coordinator::LeaseRecord;
 use crate::engine::message::{Loss, Message, Note, Tenure};
 use crate::text::cards::harmful_write;
 use crate::{Lease, Line};
-use lesson::kit::faults::{crashed, fault};
+use lesson::kit::faults::{fault_in_step, node_crashed_in_step};
 use lesson::kit::story::{find_note, part};
 use lesson::narration::Narration;
 use lesson::{Beat, Moment};
@@ -133,14 +133,15 @@ fn rates(now: &Now, holder: NodeId) -> ClockRates {
 }
 
 fn too_late(now: &Now) -> Option<String> {
-    let (_, who, Message::Grant { request, .. }) = now.arrived()? else { return None };
+    let (_, who, Message::Grant { request, .. }) = now.delivered_message()? else { return None };
     let (rule, clock) = (deadline_rule(now.protocol), &now.world.slot(who).clock);
     // A node forgets a request whose time is over, and then ignores its grant without a note.
     let is_forgotten = || {
         let acquire = Message::Acquire { request: *request };
         let sent = now.envelopes.iter().rfind(|it| it.name.from == who && it.message == acquire);
         let age = |sent| clock.monotonic(now.step.time).since(clock.monotonic(sent));
-        rule == DeadlineRule::Request && sent.is_some_and(|it| age(it.sent) >= now.protocol.term())
+        rule == DeadlineRule::Request
+            && sent.is_some_and(|it| age(it.sent_at) >= now.protocol.term())
     };
     let is_late = match now.notes().next() {
         Some((_, note)) => matches!(note, Note::TooLate { .. }),
@@ -185,11 +186,11 @@ fn renewal(now: &Now) -> Option<String> {
 }
 
 fn crash(now: &Now) -> Option<String> {
-    crashed(now).filter(|who| has_valid_lease(now, *who)).map(wording::crash)
+    node_crashed_in_step(now).filter(|who| has_valid_lease(now, *who)).map(wording::crash)
 }
 
 fn crash_between_leases(now: &Now) -> Option<String> {
-    let who = crashed(now).filter(|who| !has_valid_lease(now, *who))?;
+    let who = node_crashed_in_step(now).filter(|who| !has_valid_lease(now, *who))?;
     let is_reserved = |id: &NodeId| {
         let table = now.world.node(*id).coordinator().map(|it| &it.table);
         now.world.is_up(*id) && matches!(table, Some(LeaseRecord::Kept(it)) if it.holder == who)
@@ -200,7 +201,7 @@ fn crash_between_leases(now: &Now) -> Option<String> {
 }
 
 fn pause(now: &Now) -> Option<String> {
-    let Some(Fault::Pause(who)) = fault(now) else { return None };
+    let Some(Fault::Pause(who)) = fault_in_step(now) else { return None };
     let client = now.world.node(*who).client().filter(|_| has_valid_lease(now, *who))?;
     Some(wording::pause(*who, client.is_writing()))
 }
@@ -251,14 +252,14 @@ fn restart(now: &Now) -> Option<String> {
 /// that earlier lease began.
 fn has_asked_twice(now: &Now) -> Option<bool> {
     let (who, _) = new_holder(now)?;
-    let (.., Message::Grant { request, .. }) = now.arrived()? else { return None };
+    let (.., Message::Grant { request, .. }) = now.delivered_message()? else { return None };
     let first_of_step =
         now.step.sent_envelopes.first().map_or(now.envelopes.len(), |id| *id as usize);
     let earlier = || now.envelopes[..first_of_step].iter().filter(|it| it.name.from == who);
     // Every new holder sends `Load` to the store.
     let load = earlier().rfind(|it| matches!(it.message, Message::Load { .. }))?;
     let acquire = Message::Acquire { request: *request };
-    Some(earlier().any(|it| it.message == acquire && it.sent < load.sent))
+    Some(earlier().any(|it| it.message == acquire && it.sent_at < load.sent_at))
 }
 
 fn new_lease(now: &Now) -> Option<String> {
@@ -347,7 +348,7 @@ pub(crate) fn late_write(now: &Now) -> Option<String> {
         _ => None,
     });
     decided.or_else(|| {
-        let Some((from, _, Message::Write { token, price, .. })) = now.arrived() else {
+        let Some((from, _, Message::Write { token, price, .. })) = now.delivered_message() else {
             return None;
         };
         newer_holder(*token).filter(|_| *token > 0)?;

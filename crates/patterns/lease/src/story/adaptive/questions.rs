@@ -12,7 +12,7 @@ use crate::engine::message::{Message, Note, Timer, Why};
 use crate::engine::roles::B;
 use crate::{Lease, Line};
 use lesson::AlternateAnswer;
-use lesson::kit::faults::crashed;
+use lesson::kit::faults::node_crashed_in_step;
 use lesson::kit::story::find_note;
 use lesson::kit::tables::alternate_answer;
 use lesson::narration::Question;
@@ -78,7 +78,7 @@ pub(crate) fn second_request(now: &Now) -> Option<Question<Lease>> {
             two_holders(now)?;
             acquires(now).then(|| text::NOT_RESERVED.to_string())
         })
-        .until(move |now| is_denied(now) || acquires(now) || !still_holds(now));
+        .closing_when(move |now| is_denied(now) || acquires(now) || !still_holds(now));
     Some(question)
 }
 
@@ -125,7 +125,7 @@ pub(crate) fn price_at_b(now: &Now) -> Option<Question<Lease>> {
         .answer(text::NEW_PRICE, move |now| trade(now).filter(|it| it.0 == new).map(shows))
         .answer(text::OLDER_PRICE, move |now| trade(now).filter(|it| it.0 != new).map(shows))
         .answer(text::NOTHING, move |now| is_unanswered(now).then(|| text::NO_ANSWER.to_string()))
-        .until(move |now| {
+        .closing_when(move |now| {
             now.world.history().price() != new || trade(now).is_some() || is_unanswered(now)
         });
     Some(question)
@@ -158,7 +158,8 @@ fn expires(now: &Now, holder: NodeId) -> bool {
 
 /// Asks when another node can get the lease of the holder that has just crashed.
 pub(crate) fn takeover(now: &Now) -> Option<Question<Lease>> {
-    let holder = crashed(now).filter(|_| holders(now.protocol, now.world).is_empty())?;
+    let holder =
+        node_crashed_in_step(now).filter(|_| holders(now.protocol, now.world).is_empty())?;
     let (end, since) = (reservations(now, holder).into_iter().max()??, now.envelopes.len());
     let at_once = move |now: &Now| {
         let (who, _) = new_holder(now).filter(|it| it.0 != holder && now.step.time < end)?;
@@ -174,7 +175,7 @@ pub(crate) fn takeover(now: &Now) -> Option<Question<Lease>> {
         .answer(text::AT_ONCE, at_once)
         .answer(text::AFTER_EXPIRY, move |now| has_waited(now).then(|| text::had_to_wait(holder)))
         .answer(text::HOLDER_RETURNS, move |now| is_back(now).then(|| text::is_back(holder)))
-        .until(move |now| new_holder(now).is_some() || expires(now, holder));
+        .closing_when(move |now| new_holder(now).is_some() || expires(now, holder));
     Some(question)
 }
 
@@ -193,6 +194,8 @@ pub(crate) fn old_token(now: &Now) -> Option<Question<Lease>> {
             let accepts = |note: &Note| matches!(note, Note::Accepted { op, .. } if *op == own);
             now.notes().any(|(_, note)| accepts(note)).then(|| text::STORE_CANNOT_TELL.to_string())
         })
-        .until(move |now| now.arrived().is_some_and(|it| it.0 == sender && *it.2 == write));
+        .closing_when(move |now| {
+            now.delivered_message().is_some_and(|it| it.0 == sender && *it.2 == write)
+        });
     Some(question)
 }

@@ -66,7 +66,7 @@ fn last_price(now: &Now) -> Option<Question<Lease>> {
     let question = Question::new(text::last_price(prices))
         .answer(text::NEWER, move |now| is_last(now, newer, older).then(|| text::in_order(prices)))
         .answer(text::OLDER, move |now| is_last(now, older, newer).then(|| text::overtaken(prices)))
-        .until(move |now| stored(now).is_some_and(|op| op != older && op != newer));
+        .closing_when(move |now| stored(now).is_some_and(|op| op != older && op != newer));
     Some(question)
 }
 
@@ -96,7 +96,7 @@ fn writer_count(_: &Now) -> Option<Question<Lease>> {
             (Note::Unchecked { op, .. }, _) => Some(text::does_not_check(op.node)),
             _ => None,
         })
-        .until(|now| second_request(now).is_some());
+        .closing_when(|now| second_request(now).is_some());
     Some(question)
 }
 
@@ -140,11 +140,11 @@ fn write_without_news(now: &Now) -> Option<Question<Lease>> {
     let writes = move |now: &Now| has(now, |it| matches!(it, Note::Unchecked { .. }));
     let hears = move |now: &Now| {
         let is_coordinator = |from| now.protocol.coordinator_ids().any(|id| id == from);
-        now.arrived().is_some_and(|(from, to, _)| to == who && is_coordinator(from))
+        now.delivered_message().is_some_and(|(from, to, _)| to == who && is_coordinator(from))
     };
     let question = Question::new(text::write_without_news(who))
         .answer(text::WRITES, move |now| writes(now).then(|| text::does_not_check(who)))
         .answer(text::REJECTS, move |now| rejects(now).then(|| text::needs_own_grant(who)))
-        .until(move |now| rejects(now) || writes(now) || hears(now));
+        .closing_when(move |now| rejects(now) || writes(now) || hears(now));
     Some(question)
 }

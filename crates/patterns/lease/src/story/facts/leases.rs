@@ -108,7 +108,7 @@ pub(crate) fn overlap(run: &Run, event: u32) -> Option<Span> {
     let all = run.trace.overlaps();
     let first = all.first().filter(|it| it.from <= run.trace.record(event).time)?;
     // A new token starts a new bar.
-    let last = all.iter().rfind(|it| it.intervals.0 == first.intervals.0)?;
+    let last = all.iter().rfind(|it| it.interval_indexes.0 == first.interval_indexes.0)?;
     Some(last.to.since(first.from))
 }
 

@@ -39,7 +39,7 @@ impl Update {
                 Note::Changed { op, price } | Note::NotHolder { op, price } => (op, price, 0),
                 _ => return None,
             };
-            let end = run.first(*began, |note| fate_of(op, note));
+            let end = run.find_note_from(*began, |note| fate_of(op, note));
             let (ended, fate) = end.unwrap_or((run.trace.last(), Fate::Missing));
             Some(Update { op, price, token, began: *began, ended, fate })
         });
@@ -83,7 +83,7 @@ impl Trade {
     pub(crate) fn all(run: &Run) -> Vec<Trade> {
         let begun = run.notes(0).iter().filter_map(|(began, _, note)| {
             let Note::Asked { op: asked, at: node } = *note else { return None };
-            let end = run.first(*began, |note| match *note {
+            let end = run.find_note_from(*began, |note| match *note {
                 Note::Traded { op, price, .. } if op == asked => Some(Some(price)),
                 Note::Unanswered { op } if op == asked => Some(None),
                 _ => None,

@@ -13,7 +13,9 @@ use crate::text::{node, price};
 use lesson::kit::words::english_list;
 use lesson::run::trace::MessageOutcome;
 use lesson::telling::Outcome;
-use pieces::causes::{because_clause, clauses, one_way_obstacle, outage, with_wait_and_holdups};
+use pieces::causes::{
+    because_clause, obstacle_clauses, one_way_obstacle, outage, with_wait_and_holdups,
+};
 
 /// Returns the outcome of `order`, if it sets the price.
 pub(super) fn outcome(run: &Run, order: &Order, updates: &[Update]) -> Option<Outcome> {
@@ -105,7 +107,7 @@ fn why_accepted(run: &Run, update: &Update) -> String {
     }
     if time_left(run, update.op.node, update.ended).is_some() {
         // Only a successor that writes before the first lease could expire needs explaining.
-        if update.op.node == A || run.span(0, update.began) > run.settings.lease {
+        if update.op.node == A || run.time_between(0, update.began) > run.settings.lease {
             return format!("{writer} holds a valid lease, so it may set the price.");
         }
         return how_obtained(run, update.op.node, update.ended);
@@ -136,7 +138,7 @@ pub(super) fn further_changes(run: &Run) -> Outcome {
     } else {
         format!(
             "A write must reach the store, but {}.",
-            english_list(&clauses(run, &obstacles, last))
+            english_list(&obstacle_clauses(run, &obstacles, last))
         )
     };
     Outcome::new(last, format!("In the end, {nodes} can save a new price."))

@@ -11,14 +11,14 @@ use crate::story::wording::drift;
 use crate::text::node;
 use lesson::kit::words::capitalize;
 use lesson::run::trace::FaultIntervalKind;
-use lesson::telling::{Obstacle, Outcome};
+use lesson::telling::{DeliveryObstacle, Outcome};
 use pieces::causes::{
-    because_clause, clause, connection_obstacle, holdups, one_way_obstacle, outage,
+    because_clause, connection_obstacle, fault_delays, obstacle_clause, one_way_obstacle, outage,
 };
 use sim::NodeId;
 
 /// Returns a fault that keeps the node from a majority of the coordinators at `event`.
-fn lease_barrier(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
+fn lease_barrier(run: &Run, id: NodeId, event: u32) -> Option<DeliveryObstacle> {
     let lease = run.settings;
     let spare = usize::from(lease.coordinators()) - lease.majority();
     let obstacle = |it| connection_obstacle(run, id, it, event).or(run.slow_disk(it, event));
@@ -26,12 +26,12 @@ fn lease_barrier(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
 }
 
 /// Returns a fault that keeps the node from getting a lease, or from using it at the store.
-pub(super) fn writing_barrier(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
+pub(super) fn writing_barrier(run: &Run, id: NodeId, event: u32) -> Option<DeliveryObstacle> {
     lease_barrier(run, id, event).or(one_way_obstacle(run, id, run.settings.store(), event))
 }
 
 /// Returns a fault that has hit the node's requests for the lease by `event`.
-fn lease_setback(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
+fn lease_setback(run: &Run, id: NodeId, event: u32) -> Option<DeliveryObstacle> {
     let path: Vec<NodeId> = run.settings.coordinator_ids().chain([id]).collect();
     run.crash_or_pause(id, event)
         .or(outage(run.trace, id, 0, event))
@@ -40,7 +40,7 @@ fn lease_setback(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
 
 /// Returns the fault that has cost the node its lease by `event`. A crash or pause is not to blame
 /// if an earlier fault has already left the node without one, or if it has missed a renewal.
-fn loss_of_lease(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
+fn loss_of_lease(run: &Run, id: NodeId, event: u32) -> Option<DeliveryObstacle> {
     let stops = [FaultIntervalKind::Down(id), FaultIntervalKind::Paused(id)];
     let stop = run
         .trace
@@ -65,7 +65,7 @@ fn holder_at(run: &Run, event: u32) -> Option<NodeId> {
 
 /// Returns the fault that leaves the node without a lease at `event`. While Node A holds the
 /// lease, the others would lack it anyway.
-pub(super) fn lease_obstacle(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
+pub(super) fn lease_obstacle(run: &Run, id: NodeId, event: u32) -> Option<DeliveryObstacle> {
     if id == A {
         return lease_barrier(run, id, event).or(lease_setback(run, id, event));
     }
@@ -88,10 +88,13 @@ pub(super) fn how_obtained(run: &Run, holder: NodeId, event: u32) -> String {
         Some((rival, obstacle)) if has_expired(rival) => format!(
             "The lease of {} has expired without a renewal, because {}. So {name} got a new one.",
             node(rival),
-            clause(run, obstacle, event)
+            obstacle_clause(run, obstacle, event)
         ),
         Some((_, obstacle)) => {
-            format!("The lease has gone to {name}, because {}.", clause(run, obstacle, event))
+            format!(
+                "The lease has gone to {name}, because {}.",
+                obstacle_clause(run, obstacle, event)
+            )
         }
         None => format!("{name} holds a valid lease, so it may set the price."),
     }
@@ -140,7 +143,8 @@ pub(super) fn last_holder(run: &Run) -> Outcome {
     };
     let Some(holder) = holder_at(run, last) else {
         let barriers = lease.clients().filter_map(|id| lease_barrier(run, id, last)).take(3);
-        let mut all: Vec<_> = barriers.map(|it| capitalize(&clause(run, it, last)) + ".").collect();
+        let mut all: Vec<_> =
+            barriers.map(|it| capitalize(&obstacle_clause(run, it, last)) + ".").collect();
         all.dedup();
         let unhindered = lease.clients().find(|id| lease_barrier(run, *id, last).is_none());
         all.extend(unhindered.map(|id| why_no_lease(run, id, last)));
@@ -152,7 +156,8 @@ pub(super) fn last_holder(run: &Run) -> Outcome {
     let Some(obstacle) = one_way_obstacle(run, holder, lease.store(), last) else {
         return timed_takeover(run, holder, row(&result, &name, how_obtained(run, holder, last)));
     };
-    let cause = format!("The holder cannot write, because {}.", clause(run, obstacle, last));
+    let cause =
+        format!("The holder cannot write, because {}.", obstacle_clause(run, obstacle, last));
     row(&result, &format!("{name}, cannot write"), cause).failed()
 }
 
@@ -163,18 +168,18 @@ fn timed_takeover(run: &Run, holder: NodeId, mut outcome: Outcome) -> Outcome {
     let mut earlier = run.notes(0).iter().filter(|(at, ..)| *at < held);
     let expiry = earlier.rfind(|(.., it)| matches!(it, Note::RanOut { of } if *of != holder));
     let Some(&(expiry, ..)) = expiry else { return outcome };
-    outcome.fault_delays = holdups(run, run.trace.record(expiry).time, held);
+    outcome.fault_delays = fault_delays(run, run.trace.record(expiry).time, held);
     for holdup in &mut outcome.fault_delays {
         let why = because_clause(run, Some(holdup.obstacle), held);
         holdup.sentence = format!("After the old lease expires, the takeover takes longer{why}.");
     }
-    outcome.waited(run.span(expiry, held), TOLERANCE)
+    outcome.with_wait(run.time_between(expiry, held), TOLERANCE)
 }
 
 pub(super) fn overlap(run: &Run) -> Outcome {
     let lease = run.settings;
     let row = |outcome: Outcome, cell| outcome.row("overlap", "Holders at once", cell).lasting();
-    let Some((old, new)) = run.trace.overlaps().first().map(|it| it.intervals) else {
+    let Some((old, new)) = run.trace.overlaps().first().map(|it| it.interval_indexes) else {
         let outcome = Outcome::new(run.trace.last(), "Two nodes never hold the lease at once.");
         return row(
             outcome.because("In this run, no lease begins while another is in use."),

@@ -11,7 +11,7 @@ use crate::Lease;
 use crate::engine::message::Command;
 use crate::engine::roles::B;
 use crate::text::price;
-use lesson::telling::{self, Obstacle, Outcome};
+use lesson::telling::{self, DeliveryObstacle, Outcome};
 use pieces::causes::{because_clause, message_obstacles};
 use sim::{NodeId, Span};
 
@@ -70,9 +70,9 @@ fn why_not_begun(run: &Run, order: &Order) -> String {
 }
 
 /// Returns the latest fault that hits a message among the nodes of `path` between two events.
-fn setback(run: &Run, path: &[NodeId], from: u32, to: u32) -> Option<Obstacle> {
+fn setback(run: &Run, path: &[NodeId], from: u32, to: u32) -> Option<DeliveryObstacle> {
     let mut all = message_obstacles(run, to, &|it, _| {
-        (from..to).contains(&it.sent_by)
+        (from..to).contains(&it.send_event)
             && path.contains(&it.name.from)
             && path.contains(&it.name.to)
     });

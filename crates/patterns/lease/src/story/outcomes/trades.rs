@@ -8,7 +8,9 @@ use crate::story::facts::requests::{Fate, Trade, Update};
 use crate::text::{node, price};
 use lesson::kit::words::capitalize;
 use lesson::telling::Outcome;
-use pieces::causes::{because_clause, clause, connection_obstacle, outage, with_wait_and_holdups};
+use pieces::causes::{
+    because_clause, connection_obstacle, obstacle_clause, outage, with_wait_and_holdups,
+};
 use sim::NodeId;
 
 /// Returns the outcome of `order`, which is one of `orders`.
@@ -95,7 +97,7 @@ fn why_unanswered(run: &Run, trade: &Trade) -> String {
     match setback(run, &[trade.node, run.settings.store()], began, ended) {
         Some(obstacle) if direct.is_none() => format!(
             "{asked} has no copy that it may use, so it asks the store. But {}.",
-            clause(run, obstacle, ended)
+            obstacle_clause(run, obstacle, ended)
         ),
         _ => format!("No answer arrives in time{}.", because_clause(run, direct, ended)),
     }
@@ -168,7 +170,7 @@ pub(super) fn further_trades(run: &Run) -> Outcome {
     }
     let cause = if clauses.is_empty() {
         let past = lease.clients().find_map(|id| outage(run.trace, id, 0, last));
-        let past = past.map(|it| format!(", although {}", clause(run, it, last)));
+        let past = past.map(|it| format!(", although {}", obstacle_clause(run, it, last)));
         format!("Every node now runs and can answer both traders{}.", past.unwrap_or_default())
     } else {
         format!("{}.", capitalize(&clauses.join(", and ")))
@@ -198,10 +200,10 @@ fn sales_obstacle(run: &Run, id: NodeId, trader: NodeId) -> Option<String> {
     if let Some(obstacle) =
         run.crash_or_pause(trader, last).or(connection_obstacle(run, id, trader, last))
     {
-        return Some(clause(run, obstacle, last));
+        return Some(obstacle_clause(run, obstacle, last));
     }
     let slot = run.end.world.slot(id);
     let copy = lease.servable_price(slot.node.client()?, slot.clock.monotonic(run.end.now()));
     let obstacle = connection_obstacle(run, id, lease.store(), last).filter(|_| copy.is_none())?;
-    Some(clause(run, obstacle, last))
+    Some(obstacle_clause(run, obstacle, last))
 }

@@ -66,7 +66,7 @@ fn effect(now: &Now<'_>, to: NodeId, message: &Message) -> String {
 
 /// Whether the lease for this request of the message's sender still waits for the disk.
 fn is_saving(now: &Now<'_>, coordinator: &Coordinator, request: u32) -> bool {
-    let awaited = now.arrived().map(|(from, ..)| (from, request));
+    let awaited = now.delivered_message().map(|(from, ..)| (from, request));
     coordinator.forcing.values().any(|lease| Some(*lease) == awaited)
 }
 

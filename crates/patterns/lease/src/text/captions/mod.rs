@@ -27,7 +27,7 @@ pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
 fn action(now: &Now<'_>) -> Option<(NodeId, String)> {
     match now.step.event.as_ref()? {
         Event::Command { node, command } => Some((*node, request(now, command))),
-        _ if now.step.applied.outcome != Outcome::Done => None,
+        _ if now.step.applied.outcome != Outcome::TookEffect => None,
         Event::Deliver { from, to, message } => {
             Some((*to, deliveries::predicate(now, *from, *to, message)))
         }
@@ -44,8 +44,8 @@ fn action(now: &Now<'_>) -> Option<(NodeId, String)> {
 
 fn request(now: &Now<'_>, command: &Command) -> String {
     match (now.step.applied.outcome, command) {
-        (Outcome::Done, Command::Read(_)) => format!(" wants to buy {SHARES} shares"),
-        (Outcome::Done, _) => format!(" is asked to {command}"),
+        (Outcome::TookEffect, Command::Read(_)) => format!(" wants to buy {SHARES} shares"),
+        (Outcome::TookEffect, _) => format!(" is asked to {command}"),
         (Outcome::Lost(why) | Outcome::NoEffect(why), _) => {
             format!(" is asked to {command}. It has no effect: {why}")
         }

@@ -13,7 +13,7 @@ use crate::engine::record::{Copy, INITIAL_VALUE, Version, clinic, letter};
 use crate::text::{ENTRIES, chart_is_full};
 use lesson::live::{
     ActionStyle, AnyIntervention, Button, ClickEffect, Dice, EntryId, Figure, Journal, Play,
-    ScoreSpec, ScoredRequest, Setup, Target, Task, fault_and_repair, with_partition,
+    ScoreSpec, ScoredRequest, Setup, Target, TryThisTask, fault_and_repair, with_partition,
 };
 use lesson::{Arg, Moment, Shot, Tone};
 use sim::{
@@ -31,18 +31,18 @@ const ADD_LABELS: [&str; 4] =
 const DOCTOR: &str = "doctor";
 const READ: AnyIntervention = AnyIntervention::Command(Target::role("reader"), "read", Vec::new());
 
-const TASK_TWO_DOWN: Task = Task {
+const TASK_TWO_DOWN: TryThisTask = TryThisTask {
     id: "two-down",
     title: "Read the chart with two clinics down",
     hint: "Crash two clinics, then read the chart. At least R clinics must still be running.",
 };
-const TASK_OUTDATED: Task = Task {
+const TASK_OUTDATED: TryThisTask = TryThisTask {
     id: "outdated",
     title: "Show a doctor an outdated chart",
     hint: "With N = 5, R = 1 and W = 3, split the network. Record an allergy, wait until it is \
            saved, then read.",
 };
-const TASK_FAILED_WRITE: Task = Task {
+const TASK_FAILED_WRITE: TryThisTask = TryThisTask {
     id: "failed-write",
     title: "Make a write fail",
     hint: "Crash clinics until fewer than W are running. Then record an allergy, and wait for the \
@@ -82,7 +82,7 @@ impl Play<Quorum> for FreePlay {
         opens_at: Time(0),
         slowdown_tenths: 500,
         greeting: "The clinics are open.",
-        traffic: Some((
+        traffic_interval_and_text: Some((
             7,
             "Doctor 1 writes every {}, and Doctor 2 reads after her. She replaces the chart until \
              you add an entry, and then adds entries too.",
@@ -107,7 +107,7 @@ impl Play<Quorum> for FreePlay {
         let add = Button::new("add", ADD_LABELS[kind], ActionStyle::Request);
         let read = Button::new("read", "Read the chart", ActionStyle::Read);
         let crash = Button::new("crash", "Crash a clinic", ActionStyle::Crash);
-        let split = Button::new("split", "Split the network", ActionStyle::Split);
+        let split = Button::new("split", "Split the network", ActionStyle::NetworkFault);
         vec![
             request(write, OpKind::Write, next_allergy(world)),
             request(add, OpKind::Read, other),
@@ -209,7 +209,7 @@ impl Play<Quorum> for FreePlay {
             chosen.push(running.swap_remove(index));
         }
         if is_split {
-            return fault_and_repair(&Self::SETUP, AnyIntervention::split(chosen), dice);
+            return fault_and_repair(&Self::SETUP, AnyIntervention::partition(chosen), dice);
         }
         let crash = |node| fault_and_repair(&Self::SETUP, AnyIntervention::crash(node), dice);
         chosen.into_iter().flat_map(crash).collect()
@@ -222,18 +222,18 @@ impl Play<Quorum> for FreePlay {
                 journal.add_sentence(Journal::GREETING, &wording::greeting(quorum));
                 journal.set_count(LOST, 0, Tone::Bad);
             }
-            (Some(Event::Fault(fault)), Outcome::Done) => {
+            (Some(Event::Fault(fault)), Outcome::TookEffect) => {
                 journal.add_sentence(journal.current_action_entry(), &fault_outcome(moment, fault));
             }
             (Some(Event::Command { node, .. }), Outcome::Lost(_)) => {
                 self.fail(journal.current_action_entry(), &wording::not_running(*node), journal);
             }
-            (_, Outcome::Done | Outcome::Lost(_)) if step.message_fault.is_some() => {
+            (_, Outcome::TookEffect | Outcome::Lost(_)) if step.message_fault.is_some() => {
                 journal.add_sentence(journal.current_action_entry(), &wording::sizes(quorum));
             }
             _ => {}
         }
-        if let Some((sender, _, Message::Ack { op, owner, .. })) = moment.arrived()
+        if let Some((sender, _, Message::Ack { op, owner, .. })) = moment.delivered_message()
             && let Some(request) = self.open.get_mut(op)
         {
             request.senders.entry(*owner).or_insert(sender);
@@ -373,13 +373,13 @@ fn report_outdated_add(moment: &Moment<'_, Quorum>, op: OpId, journal: &mut Jour
 
 /// Sets the two figures that cover the latest reads.
 fn score_reads(journal: &mut Journal) {
-    let (stale, all) = journal.bad_requests();
+    let (stale, all) = journal.recent_bad_and_total();
     let tone = match (stale, all) {
         (_, 0) => Tone::Plain,
         (0, _) => Tone::Good,
         _ => Tone::Bad,
     };
-    journal.set_score(OUTDATED, Figure::Rate(stale, all), tone);
+    journal.set_score(OUTDATED, Figure::Ratio(stale, all), tone);
     journal.set_score(READ_WAIT, journal.median_wait(), Tone::Plain);
 }
 
@@ -404,10 +404,10 @@ pub(crate) fn adapt_intervention(
     same: Option<AnyIntervention>,
     [before, now]: [Quorum; 2],
 ) -> Option<AnyIntervention> {
-    if before.n == now.n || *old != AnyIntervention::split(minority(&before)) {
+    if before.n == now.n || *old != AnyIntervention::partition(minority(&before)) {
         return same;
     }
-    (now.n > 1).then(|| AnyIntervention::split(minority(&now)))
+    (now.n > 1).then(|| AnyIntervention::partition(minority(&now)))
 }
 
 fn fault_outcome(moment: &Moment<'_, Quorum>, fault: &Fault) -> String {

@@ -6,7 +6,8 @@ mod pictures;
 use crate::engine::algorithm::OFF_VALUES;
 use crate::engine::record::letter;
 use lesson::kit::trade_offs::{
-    BadEvent, Change, Effect, Effects, Figure, Outcome, Played, Setting, TradeOffs, Unit, has_fact,
+    BadEvent, Change, Effect, Effects, Figure, FigureUnit, Outcome, Played, Setting, TradeOffs,
+    has_fact,
 };
 use lesson::run::trace::{MessageOutcome, Record, RecordKind, Trace};
 use lesson::{Value, Values};
@@ -31,8 +32,8 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     ],
 };
 
-const CLINICS: Unit = Unit::Count("clinic", "clinics");
-const CRASHES: Unit = Unit::Count("crash", "crashes");
+const CLINICS: FigureUnit = FigureUnit::Count("clinic", "clinics");
+const CRASHES: FigureUnit = FigureUnit::Count("crash", "crashes");
 const CALM: &str = "skip=all&latency=constant&do=";
 /// The time of a write whose messages are delayed, in microseconds. No anti-entropy message comes
 /// earlier, which would take the number of the write's.
@@ -162,7 +163,7 @@ impl Design {
     }
 }
 
-fn count(unit: Unit, number: u16) -> String {
+fn count(unit: FigureUnit, number: u16) -> String {
     unit.text(Some(number.into()))
 }
 
@@ -268,7 +269,7 @@ fn outdated(sides @ [before, now]: [Design; 2]) -> Option<Effect> {
         format!("{CALM}{slow}{START}us.write.{writer}.penicillin~{read}us.read.A")
     });
     let title = "A write is slow to reach some clinics. A doctor reads as soon as it is confirmed.";
-    let figure = Figure::metric("stale_reads", Unit::Number);
+    let figure = Figure::metric("stale_reads", FigureUnit::Number);
     let effect = Effect::new("outdated", title, "", figure, tell_chart)
         .queries_per_side(queries)
         .spoiling_parts(&["read", "another-clinic", "asks-every-clinic"]);
@@ -305,10 +306,14 @@ fn copies(sides @ [before, now]: [Design; 2]) -> Option<Effect> {
     } else {
         "A doctor records an allergy."
     };
-    let figure = Figure::of(copies_when_confirmed, CLINICS).more_is_better();
-    let effect = Effect::new("copies", title, "", figure, |run| match run.first("confirmed") {
-        Some(event) => Outcome::new(event, "saved", format!("Saved when it is on {}.", run.text())),
-        None => tell_request(run),
+    let figure = Figure::from_trace_fn(copies_when_confirmed, CLINICS).more_is_better();
+    let effect = Effect::new("copies", title, "", figure, |run| {
+        match run.first_event_with_fact("confirmed") {
+            Some(event) => {
+                Outcome::new(event, "saved", format!("Saved when it is on {}.", run.text()))
+            }
+            None => tell_request(run),
+        }
     });
     let (effect, clinics, other) =
         (effect.queries_per_side(queries), count(CLINICS, now.w), before.w);
@@ -332,7 +337,7 @@ fn crashes(sides @ [before, now]: [Design; 2], request: &Request) -> Option<Effe
     let down = shared - had.min(has) - 1..shared;
     let who = named(down.clone(), ["crashes", "crash"]);
     let title = format!("{who}, then a doctor {}.", request.action);
-    let figure = Figure::metric(request.metrics[0], Unit::Number).more_is_better();
+    let figure = Figure::metric(request.metrics[0], FigureUnit::Number).more_is_better();
     let effect = Effect::new(request.ids[0], title, "", figure, tell_request)
         .queries_per_side(sides.map(|it| it.crash_query(down.clone(), request)))
         .spoiling_parts(request.parts);
@@ -346,7 +351,8 @@ fn crashes(sides @ [before, now]: [Design; 2], request: &Request) -> Option<Effe
         let fails = format!("fails with {} down instead of {}", has + 1, had + 1);
         effect.worse(format!("A {noun} **waits for {clinics}**, not {other}, and {fails}."))
     } else {
-        let fatal = count(Unit::Count("crashed clinic** fails", "crashed clinics** fail"), has + 1);
+        let fatal =
+            count(FigureUnit::Count("crashed clinic** fails", "crashed clinics** fail"), has + 1);
         effect.worse(format!("**{fatal} every {noun}; it took {} before.", had + 1))
     })
 }
@@ -363,7 +369,7 @@ fn wait(sides @ [before, now]: [Design; 2], request: &Request) -> Option<Effect>
     let slow =
         if noun == WRITE.noun { now.slow_write(0, slow, 3) } else { now.slow(0, slow, 1, 3) };
     let query = format!("{CALM}{slow}{START}us.{}", request.command);
-    let figure = Figure::metric(request.metrics[1], Unit::Millis);
+    let figure = Figure::metric(request.metrics[1], FigureUnit::Millis);
     let effect = Effect::new(request.ids[1], title, query, figure, tell_request);
     let clinics = count(CLINICS, has);
     Some(if has < had {
@@ -375,10 +381,15 @@ fn wait(sides @ [before, now]: [Design; 2], request: &Request) -> Option<Effect>
 
 fn messages() -> Effect {
     let query = format!("{CALM}{START}us.{}", WRITE.command);
-    let figure = Figure::of(|trace| Some(sending(trace)?.sent.len() as f64), Unit::Number);
+    let figure =
+        Figure::from_trace_fn(|trace| Some(sending(trace)?.sent.len() as f64), FigureUnit::Number);
     let tell = |run: &Played<'_>| {
-        let event = run.first("confirmed").unwrap_or(run.end());
-        Outcome::new(event, "sent", format!("The allergy went to {}.", CLINICS.text(run.value())))
+        let event = run.first_event_with_fact("confirmed").unwrap_or(run.end());
+        Outcome::new(
+            event,
+            "sent",
+            format!("The allergy went to {}.", CLINICS.text(run.figure_value())),
+        )
     };
     Effect::new("messages", "A doctor records an allergy.", query, figure, tell)
         .better(
@@ -405,14 +416,15 @@ fn tell_request(run: &Played<'_>) -> Outcome {
     let up = design.n.saturating_sub(run.trace.fault_intervals.len() as u16);
     let request = run.trace.records.iter().find(|record| record.kind == RecordKind::Command);
     let wait = |event| {
-        Unit::Millis.text(request.map(|it| run.trace.record(event).time.since(it.time).as_ms()))
+        FigureUnit::Millis
+            .text(request.map(|it| run.trace.record(event).time.since(it.time).as_ms()))
     };
     let success = |fact, mark, verb, replies| {
-        let event = run.first(fact)?;
+        let event = run.first_event_with_fact(fact)?;
         Some(Outcome::new(event, mark, format!("{verb} after {}: {replies} enough.", wait(event))))
     };
     let failure = |fact, request: &Request| {
-        let (event, needs) = (run.first(fact)?, (request.needs)(&design));
+        let (event, needs) = (run.first_event_with_fact(fact)?, (request.needs)(&design));
         let reason = if up < needs && up < design.n {
             format!("it needs {needs} clinics and has only {up}")
         } else {
@@ -421,7 +433,7 @@ fn tell_request(run: &Played<'_>) -> Outcome {
         Some(Outcome::new(event, "fails", format!("Fails after {}: {reason}.", wait(event))))
     };
     let (acks, replies) =
-        (Unit::Count("ACK is", "ACKs are"), Unit::Count("reply is", "replies are"));
+        (FigureUnit::Count("ACK is", "ACKs are"), FigureUnit::Count("reply is", "replies are"));
     success("confirmed", "saved", "Saved", count(acks, design.w))
         .or_else(|| success("answered", "answered", "Answered", count(replies, design.r)))
         .or_else(|| failure("write-fails", &WRITE))
@@ -434,9 +446,10 @@ fn tell_request(run: &Played<'_>) -> Outcome {
 
 /// Says what the read after a write returns.
 fn tell_chart(run: &Played<'_>) -> Outcome {
-    let began = run.first("reads");
-    let is_confirmed = run.first("confirmed").is_some_and(|event| Some(event) < began);
-    match run.first("answered") {
+    let began = run.first_event_with_fact("reads");
+    let is_confirmed =
+        run.first_event_with_fact("confirmed").is_some_and(|event| Some(event) < began);
+    match run.first_event_with_fact("answered") {
         Some(event) if run.metric("stale_reads") > Some(0.0) => Outcome::new(
             event,
             "outdated",

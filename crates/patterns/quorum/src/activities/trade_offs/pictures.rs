@@ -2,7 +2,7 @@
 
 use super::{CALM, CRASHES, Design, READ, Request, START, WRITE, count, tell_chart, tell_request};
 use lesson::Values;
-use lesson::kit::trade_offs::{Column, Figure, Picture, Statistic, Unit};
+use lesson::kit::trade_offs::{Column, Figure, FigureUnit, Picture, Statistic};
 
 const PROBE: &str = "workload=probe&writes=1&after=0&latency=exponential";
 const DELAYS: &[(&str, &str)] =
@@ -22,8 +22,8 @@ pub(super) fn grid(values: &Values) -> Picture {
     let start = if design.is_strict() { "None above the line, where" } else { "Above the line," };
     let picture = with_network(Picture::new(grid_columns, assumes).base_query(PROBE))
         .setting_values("1 2 3 4 5 6 7 8 9")
-        .grid("r", "w")
-        .boundary(
+        .with_grid_axes("r", "w")
+        .with_grid_boundary(
             |it| it.number("r") + it.number("w") > it.number("n"),
             format!("{start} R\u{a0}+\u{a0}W\u{a0}>\u{a0}{n}"),
         );
@@ -31,7 +31,9 @@ pub(super) fn grid(values: &Values) -> Picture {
 }
 
 fn with_network(picture: Picture) -> Picture {
-    picture.assuming("delay", "Mean delay", DELAYS).assuming("latency", "Jitter", JITTERS)
+    picture
+        .with_assumption("delay", "Mean delay", DELAYS)
+        .with_assumption("latency", "Jitter", JITTERS)
 }
 
 fn with_needs(mut picture: Picture, design @ Design { n, .. }: Design) -> Picture {
@@ -61,17 +63,17 @@ fn with_needs(mut picture: Picture, design @ Design { n, .. }: Design) -> Pictur
 fn grid_columns(values: &Values) -> Vec<Column> {
     let (design, outdated) = (Design::of(values), outdated(values));
     let wait = |id, label, request: &Request, percent| {
-        let figure = Figure::metric(request.metrics[1], Unit::Millis);
+        let figure = Figure::metric(request.metrics[1], FigureUnit::Millis);
         Column::new(id, label, timeout(&design), outdated.runs, figure)
             .statistic(Statistic::Percentile(percent))
     };
     let along = [
-        wait("write_wait", "A write waits", &WRITE, 50).sole_setting("w"),
-        wait("write_tail", "99th percentile", &WRITE, 99).sole_setting("w"),
-        survived("write_crashes", "A write survives", &design, &WRITE).sole_setting("w"),
-        wait("read_wait", "A read waits", &READ, 50).sole_setting("r"),
-        wait("read_tail", "99th percentile", &READ, 99).sole_setting("r"),
-        survived("read_crashes", "A read survives", &design, &READ).sole_setting("r"),
+        wait("write_wait", "A write waits", &WRITE, 50).depending_only_on("w"),
+        wait("write_tail", "99th percentile", &WRITE, 99).depending_only_on("w"),
+        survived("write_crashes", "A write survives", &design, &WRITE).depending_only_on("w"),
+        wait("read_wait", "A read waits", &READ, 50).depending_only_on("r"),
+        wait("read_tail", "99th percentile", &READ, 99).depending_only_on("r"),
+        survived("read_crashes", "A read survives", &design, &READ).depending_only_on("r"),
     ];
     [outdated].into_iter().chain(along).collect()
 }
@@ -90,7 +92,7 @@ fn outdated(values: &Values) -> Column {
         None if values.is_on("write_back") => most / 2,
         None => most,
     };
-    let figure = Figure::metric("stale_reads", Unit::Share);
+    let figure = Figure::metric("stale_reads", FigureUnit::Share);
     let title = "A doctor reads the chart as soon as an allergy is confirmed.";
     Column::new("outdated", "Outdated reads", timeout(&design), runs, figure).with_failure_demo(
         |stale| stale > 0.0,
@@ -108,7 +110,7 @@ fn survived(id: &'static str, label: &'static str, design: &Design, request: &Re
     let runs = if design.asks_all { 1 } else { 50 };
     let title = format!("One clinic too many is down when a doctor {}.", request.action);
     Column::new(id, label, "", runs, Figure::metric(request.metrics[0], CRASHES).more_is_better())
-        .leading_passes((1..design.n).map(query).collect(), |done| done > 0.0)
+        .passing_streak((1..design.n).map(query).collect(), |done| done > 0.0)
         .with_failure_demo(|done| done == 0.0, title, tell_request)
 }
 

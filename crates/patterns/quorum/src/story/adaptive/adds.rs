@@ -87,7 +87,7 @@ fn question(now: &Now) -> Option<Question<Quorum>> {
             now.world.history().missing(copy, read.began, now.protocol.conflict).first()?;
             Some(text::ONE_LOST.to_string())
         });
-    Some(question.until(move |now| result(now, ops).is_some()))
+    Some(question.closing_when(move |now| result(now, ops).is_some()))
 }
 
 /// If a read ends in this step that began after both `ops` were confirmed, returns these adds and
@@ -137,7 +137,8 @@ fn unread_entry<'m>(now: &Now<'m>, op: OpId) -> Option<ChartEntry<'m>> {
 
 /// Narrates the loss of an entry to an add that has read an outdated chart.
 fn overwritten(now: &Now) -> Option<String> {
-    let (.., Message::Write { copy, .. } | Message::Replay { copy }) = now.arrived()? else {
+    let (.., Message::Write { copy, .. } | Message::Replay { copy }) = now.delivered_message()?
+    else {
         return None;
     };
     let lost = chart::has_chart(copy).then(|| completeness::lost(now.protocol, now.world))?;

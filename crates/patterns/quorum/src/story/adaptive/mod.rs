@@ -17,7 +17,7 @@ use crate::engine::message::{Message, Note, OpKind};
 use crate::engine::record::{Copy, INITIAL_VERSION, Version};
 use crate::text::names::value_text;
 use crate::{Conflict, Line, Quorum};
-use lesson::kit::faults::{crashed, restarted};
+use lesson::kit::faults::{node_crashed_in_step, node_restarted_in_step};
 use lesson::kit::story::{find_note, part};
 use lesson::narration::Narration;
 use lesson::{Beat, Moment};
@@ -66,7 +66,7 @@ pub(crate) fn narration() -> Narration<Quorum> {
         .question("restart", questions::restart)
         .question("read", questions::read)
         .once_per_outcome("converged", |now| {
-            let (.., Message::Write { copy, .. }) = now.arrived()? else { return None };
+            let (.., Message::Write { copy, .. }) = now.delivered_message()? else { return None };
             let common = has_chart(copy).then(|| common_copy(now.protocol, now.world))??;
             adds::kept_chart(now, &common).map(|_| "rivals")
         })
@@ -79,7 +79,7 @@ fn record(now: &Now) -> Option<String> {
 }
 
 fn crash(now: &Now) -> Option<String> {
-    let node = crashed(now)?;
+    let node = node_crashed_in_step(now)?;
     let loses = match (now.protocol.is_replica(node), now.protocol.is_enabled(Line::SaveFirst)) {
         (false, _) => CrashLoss::Hints,
         (true, false) => CrashLoss::Copy,
@@ -89,7 +89,7 @@ fn crash(now: &Now) -> Option<String> {
 }
 
 pub(crate) fn restarted_replica(now: &Now) -> Option<NodeId> {
-    restarted(now).filter(|node| now.protocol.is_replica(*node))
+    node_restarted_in_step(now).filter(|node| now.protocol.is_replica(*node))
 }
 
 fn restart(now: &Now) -> Option<String> {
@@ -213,7 +213,7 @@ fn read_result<'m>(now: &Now<'m>) -> Option<ReadResult<'m>> {
     // A wrong clock can give a confirmed write a higher version than the write that replaced it.
     let was_unconfirmed =
         |seen: &&Copy| history.saved_before(read.began).all(|saved| saved != seen.newest());
-    let follows_write_back = matches!(now.arrived(), Some((.., Message::Ack { .. })));
+    let follows_write_back = matches!(now.delivered_message(), Some((.., Message::Ack { .. })));
     let is_returned = |version| copy.items().iter().any(|item| item.version == version);
     Some(if let Some(version) = missed(now) {
         ReadResult::Stale(version)
@@ -312,7 +312,7 @@ fn awaits_write(now: &Now, (from, to): (NodeId, NodeId), version: Version) -> bo
     now.world.is_up(to)
         && now.world.is_link_intact(from, to)
         && sent.any(|it| match (&it.message, &it.status) {
-            (Message::Write { copy, .. }, DeliveryStatus::Due(_)) => copy.newest() == version,
+            (Message::Write { copy, .. }, DeliveryStatus::DueAt(_)) => copy.newest() == version,
             _ => false,
         })
 }
@@ -347,7 +347,7 @@ fn versioned_value(write: &Entry) -> Option<wording::VersionedValue<'_>> {
 /// quorum includes a clinic that holds a concurrent write instead.
 fn lost_update(now: &Now) -> Option<String> {
     // Copies change and writes are confirmed only when a message arrives.
-    now.arrived()?;
+    now.delivered_message()?;
     let (history, quorum) = (now.world.history(), now.protocol);
     let versions = || quorum.replicas().map(|id| now.world.node(id).copy.newest());
     let winner = history.write_of(versions().max()?)?;
@@ -393,7 +393,7 @@ fn read_before<'e>(now: &Now, write: &'e Entry, later: &Entry) -> Option<(NodeId
 /// Narrates a write that is lost through clock skew: it began after another write was confirmed,
 /// but got a lower timestamp.
 fn lost_to_clock_skew(now: &Now) -> Option<String> {
-    now.arrived()?;
+    now.delivered_message()?;
     let history = now.world.history();
     history.skewed()?;
     let last = history.confirmed().last()?;
@@ -403,7 +403,7 @@ fn lost_to_clock_skew(now: &Now) -> Option<String> {
 }
 
 fn converged(now: &Now) -> Option<String> {
-    now.arrived()?;
+    now.delivered_message()?;
     let copy = common_copy(now.protocol, now.world).filter(|it| it.newest() != INITIAL_VERSION)?;
     adds::kept_chart(now, &copy).or_else(|| Some(wording::converged(now.protocol.n, &copy)))
 }

@@ -69,7 +69,7 @@ pub(crate) fn write(now: &Now) -> Option<Question<Quorum>> {
             ends(now, op)?;
             adaptive::write_fails(now).map(|_| by_too_few.to_string())
         });
-    Some(question.until(move |now| ends(now, op).is_some()))
+    Some(question.closing_when(move |now| ends(now, op).is_some()))
 }
 
 /// Returns `Some` if the request `wanted` succeeds or fails in this step.
@@ -103,19 +103,24 @@ pub(crate) fn restart(now: &Now) -> Option<Question<Quorum>> {
     let question = Question::<Quorum>::new(text::restart(clinic))
         .answer(still_old, move |now| is_read(now).then(|| text::still_old(clinic)))
         .answer(unprompted, move |now| {
-            match now.arrived().filter(|(from, ..)| *from != clinic && has_caught_up(now))? {
+            match now
+                .delivered_message()
+                .filter(|(from, ..)| *from != clinic && has_caught_up(now))?
+            {
                 (from, _, Message::Replay { .. }) => Some(text::by_hint(from, clinic)),
                 (from, _, Message::Sync { .. }) => Some(text::by_anti_entropy(from, clinic)),
                 _ => None,
             }
         })
         .answer(late, move |now| {
-            let (from, _, Message::Write { op, .. }) = now.arrived()? else { return None };
+            let (from, _, Message::Write { op, .. }) = now.delivered_message()? else {
+                return None;
+            };
             let write = now.world.history().entries.get(op)?;
             (has_caught_up(now) && write.version == Some(version))
                 .then(|| text::by_late_write(from, clinic))
         });
-    Some(question.until(move |now| has_caught_up(now) || is_read(now)))
+    Some(question.closing_when(move |now| has_caught_up(now) || is_read(now)))
 }
 
 fn newest_version(now: &Now) -> Option<Version> {
@@ -169,7 +174,7 @@ pub(crate) fn read(now: &Now) -> Option<Question<Quorum>> {
             let is_true = is_sure && returns_write(now, &Outcome::Refused);
             is_true.then(|| text::TOO_FEW_LACK.to_string())
         });
-    Some(question.until(move |now| ends(now, op).is_some()))
+    Some(question.closing_when(move |now| ends(now, op).is_some()))
 }
 
 /// Whether this step's read returns a write that has ended with `outcome`.

@@ -43,7 +43,7 @@ pub(super) const LIMIT: Plot<Quorum> = Plot::new("Where it breaks", QUERY, limit
             further_runs::write_back,
         )
         .opening_with("This is a new run, with write-back.")
-        .scripts(&[chapter_scripts::write_back]),
+        .with_script_overrides(&[chapter_scripts::write_back]),
         Further::new(
             TWO_WRITES,
             41,
@@ -52,7 +52,7 @@ pub(super) const LIMIT: Plot<Quorum> = Plot::new("Where it breaks", QUERY, limit
             further_runs::two_writes,
         )
         .opening_with("This is a new run, in which both doctors write at once.")
-        .scripts(&[chapter_scripts::two_writes]),
+        .with_script_overrides(&[chapter_scripts::two_writes]),
     ]);
 
 fn limit(run: &Run, story: &mut Telling) -> Option<()> {

@@ -4,7 +4,7 @@ use super::Clinics;
 use crate::engine::message::Message;
 use crate::story::Run;
 use lesson::run::trace::{self, MessageOutcome};
-use lesson::telling::Obstacle;
+use lesson::telling::DeliveryObstacle;
 use pieces::causes::{connection_obstacle, message_obstacle, messages};
 use sim::NodeId;
 
@@ -46,7 +46,7 @@ impl Obstacles {
                 continue;
             };
             // A reply also suffers from whatever has hindered its request.
-            let request = run.trace.record(latest.sent_by).message;
+            let request = run.trace.record(latest.send_event).message;
             let request = request.map(|id| &run.trace.messages[id as usize]);
             let is_reply = matches!(content, Message::Ack { .. } | Message::Has { .. });
             let mut both = [latest].into_iter().chain(request.filter(|_| is_reply));
@@ -64,15 +64,22 @@ impl Obstacles {
         all
     }
 
-    fn insert(&mut self, run: &Run, clinic: NodeId, message: &trace::Message, obstacle: Obstacle) {
+    fn insert(
+        &mut self,
+        run: &Run,
+        clinic: NodeId,
+        message: &trace::Message,
+        obstacle: DeliveryObstacle,
+    ) {
         // A loss makes no difference to a clinic that is down anyway.
-        let is_down = |at| run.crash_or_pause(message.name.to, at) == Some(Obstacle::Down(clinic));
+        let is_down =
+            |at| run.crash_or_pause(message.name.to, at) == Some(DeliveryObstacle::Down(clinic));
         match (obstacle, message.outcome) {
-            (Obstacle::Down(id), _) => self.down.insert(id),
-            (Obstacle::Paused(id), _) => self.paused.insert(id),
+            (DeliveryObstacle::Down(id), _) => self.down.insert(id),
+            (DeliveryObstacle::Paused(id), _) => self.paused.insert(id),
             (_, MessageOutcome::Lost(at, _)) if is_down(at) => self.down.insert(clinic),
-            (Obstacle::Cut(..), _) => self.cut.insert(clinic),
-            (Obstacle::Lost(..), _) => self.lost.insert(clinic),
+            (DeliveryObstacle::Cut(..), _) => self.cut.insert(clinic),
+            (DeliveryObstacle::Lost(..), _) => self.lost.insert(clinic),
             _ if message.held_at.is_some() => self.held.insert(clinic),
             _ => self.delayed.insert(clinic),
         }

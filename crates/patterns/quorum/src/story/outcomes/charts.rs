@@ -10,7 +10,7 @@ use crate::story::phrases::{
 };
 use lesson::kit::words::capitalize;
 use lesson::run::trace::{FaultIntervalKind, InterventionSource, MessageOutcome};
-use lesson::telling::{Obstacle, Outcome};
+use lesson::telling::{DeliveryObstacle, Outcome};
 use pieces::causes::{because_clause, messages};
 use sim::NodeId;
 
@@ -73,9 +73,9 @@ fn up_to_date(run: &Run) -> Clinics {
 /// Tells of a write that is sent to a crashed clinic, and arrives after its restart.
 fn lucky_arrival(run: &Run, requests: &[Request]) -> Option<String> {
     let (sent, _) = requests.iter().rev().find_map(|request| request.sent)?;
-    let mut writes = run.trace.messages.iter().filter(|it| it.sent_by == sent);
+    let mut writes = run.trace.messages.iter().filter(|it| it.send_event == sent);
     let lucky = writes.find(|it| {
-        run.crash_or_pause(it.name.to, sent) == Some(Obstacle::Down(it.name.to))
+        run.crash_or_pause(it.name.to, sent) == Some(DeliveryObstacle::Down(it.name.to))
             && run.obstacle_of(it, run.trace.last()).is_none()
     })?;
     let write = if run.is_slowed(lucky, run.trace.last()) { "delayed write" } else { "write" };

@@ -15,7 +15,7 @@ use crate::story::phrases::{
 };
 use crate::text::names::change_text;
 use lesson::run::trace::FaultIntervalKind;
-use lesson::telling::{Obstacle, Outcome};
+use lesson::telling::{DeliveryObstacle, Outcome};
 use pieces::causes::{outage, with_wait_and_holdups};
 
 /// The change in a wait that a doctor notices, in mean message delays.
@@ -38,7 +38,7 @@ pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order], all: &[Request
     };
     let ended = order.taken.filter(|it| it.status != Status::Open);
     let stoppage = ended.and_then(|it| outage(run.trace, order.clinic, order.due, it.end));
-    if stoppage == Some(Obstacle::Paused(order.clinic)) {
+    if stoppage == Some(DeliveryObstacle::Paused(order.clinic)) {
         let clinic = run.trace.name(order.clinic);
         outcome.cause = format!("The request waits until {clinic} resumes. {}", outcome.cause);
     }

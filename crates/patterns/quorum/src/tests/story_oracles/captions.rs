@@ -95,7 +95,8 @@ fn captions_state_what_happened() {
 /// Checks the caption about two concurrent writes. It must mention a read exactly if one write's
 /// clinic had already returned the other write's value.
 fn had_read(trace: &Trace) -> Option<bool> {
-    let text = &trace.parts.iter().find(|it| it.name == "at-once" && it.at.is_some())?.text;
+    let text =
+        &trace.parts.iter().find(|it| it.name == "at-once" && it.trigger_event.is_some())?.text;
     // The story names a write as “latex” (v2 from Clinic A). Event lines omit the clinic: “latex”
     // (v2).
     let write = |rest: &str| {
@@ -127,7 +128,7 @@ fn had_read(trace: &Trace) -> Option<bool> {
 
 fn clinic_is_down(trace: &Trace) -> Option<bool> {
     let part = trace.parts.iter().find(|it| it.name == "write" && it.question.is_some())?;
-    Some(trace.state_queries().statuses(part.at?).contains(&Status::Down))
+    Some(trace.state_queries().statuses(part.trigger_event?).contains(&Status::Down))
 }
 
 fn rules_are_on(trace: &Trace) -> Option<bool> {

@@ -10,7 +10,7 @@ use crate::engine::record::{Copy, Version, letter};
 use crate::engine::replica::Clinic;
 use crate::text::names;
 use crate::{Line, Quorum};
-use lesson::{Card, Durability, MessageRole, Outline, Row, Tone};
+use lesson::{Card, Durability, MessageRole, NodeGroupOutline, Row, Tone};
 use sim::{NodeId, Status, World};
 
 /// Whether this node's copy lacks a confirmed write.
@@ -112,7 +112,7 @@ pub(crate) fn card(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> Card
 
 /// Returns the two groups whose overlap makes a read fresh: the clinics that have the last write,
 /// and those that replied to the last read.
-pub(crate) fn outlines(quorum: &Quorum, world: &World<Quorum>) -> Vec<Outline> {
+pub(crate) fn outlines(quorum: &Quorum, world: &World<Quorum>) -> Vec<NodeGroupOutline> {
     let history = world.history();
     let has = |version: Version| {
         let holds = move |id: &NodeId| {
@@ -127,12 +127,16 @@ pub(crate) fn outlines(quorum: &Quorum, world: &World<Quorum>) -> Vec<Outline> {
     let replies = Some(history.last_replies()).filter(|all| all.iter().all(is_unchanged));
     let read: Vec<NodeId> = replies.into_iter().flatten().map(|(id, _)| *id).collect();
     let both = [
-        Outline {
+        NodeGroupOutline {
             label: wording::have_the_write(wrote.len()),
             nodes: wrote,
             role: MessageRole::Request,
         },
-        Outline { label: wording::answered(read.len()), nodes: read, role: MessageRole::Answer },
+        NodeGroupOutline {
+            label: wording::answered(read.len()),
+            nodes: read,
+            role: MessageRole::Answer,
+        },
     ];
     both.into_iter().filter(|outline| !outline.nodes.is_empty()).collect()
 }

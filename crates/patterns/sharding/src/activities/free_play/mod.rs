@@ -31,7 +31,10 @@ impl Play<Sharding> for FreePlay {
         opens_at: Time(0),
         slowdown_tenths: 600,
         greeting: "The store is open.",
-        traffic: Some((4, "Other shoppers now view a cart or add an item every {}.")),
+        traffic_interval_and_text: Some((
+            4,
+            "Other shoppers now view a cart or add an item every {}.",
+        )),
         tasks: observer::TASKS,
         scores: observer::SCORES,
         request_bars_label: "Wait for each request",

@@ -11,28 +11,28 @@ use crate::engine::protocol::{coordinator, shards};
 use crate::engine::shard::Shard;
 use crate::settings::{Hashes, Placement};
 use lesson::kit::words::{capitalize, english_list, pluralize};
-use lesson::live::{self, EntryId, Figure, Journal, ScoreSpec, Task, duration};
+use lesson::live::{self, EntryId, Figure, Journal, ScoreSpec, TryThisTask, duration};
 use lesson::{Moment, Tone};
 use sim::{Event, Fault, MessageFault, NodeId, Outcome, SortedMap, Status, Time};
 use std::collections::VecDeque;
 
-const ADD_NODE: Task = Task {
+const ADD_NODE: TryThisTask = TryThisTask {
     id: "add-node",
     title: "Add a node",
     hint: "Press Add a node, and wait until its carts have arrived.",
 };
-const VIEW_MOVING_CART: Task = Task {
+const VIEW_MOVING_CART: TryThisTask = TryThisTask {
     id: "view-moving-cart",
     title: "View a cart while it moves",
     hint: "Add or remove a node. While carts are on their way, click one of them to view it. \
            Pausing gives you time.",
 };
-const MOVE_MOST_CARTS: Task = Task {
+const MOVE_MOST_CARTS: TryThisTask = TryThisTask {
     id: "move-most-carts",
     title: "Make a new node move most carts",
     hint: "Set Placement to Mod N, then add a node.",
 };
-pub(super) const TASKS: &[Task] = &[ADD_NODE, VIEW_MOVING_CART, MOVE_MOST_CARTS];
+pub(super) const TASKS: &[TryThisTask] = &[ADD_NODE, VIEW_MOVING_CART, MOVE_MOST_CARTS];
 
 const ANSWERED: ScoreSpec = ScoreSpec { id: "answered", label: "Answered" };
 const UNANSWERED: ScoreSpec = ScoreSpec { id: "unanswered", label: "Unanswered" };
@@ -98,7 +98,7 @@ impl Observer {
             let open = OpenRequest::new(now, journal);
             self.fail(now, &open, "The app server is down, so the request is lost.", journal);
         }
-        if now.step.applied.outcome == Outcome::Done {
+        if now.step.applied.outcome == Outcome::TookEffect {
             if let Some(Event::Fault(fault)) = &now.step.event {
                 self.on_fault(now, fault, journal);
             }
@@ -106,7 +106,7 @@ impl Observer {
                 journal.add_sentence(journal.current_action_entry(), &describe_fate(now, fate));
             }
         }
-        if let Some((_, to, Message::Ask { request, .. })) = now.lost()
+        if let Some((_, to, Message::Ask { request, .. })) = now.lost_message()
             && now.world.slot(to).status == Status::Down
             && let Some(open) = self.requests.get_mut(&request.id)
         {

@@ -160,7 +160,7 @@ fn hot_cart(store: &Sharding) -> Option<Key> {
 /// Returns the node whose queue has just grown long, that length, and the hot cart if the node owns
 /// it.
 fn long_queue(now: &Now<'_>) -> Option<(NodeId, usize, Option<Key>)> {
-    let (_, to, Message::Ask { .. }) = now.arrived()? else { return None };
+    let (_, to, Message::Ask { .. }) = now.delivered_message()? else { return None };
     let (_, shard) = shards(now.world).find(|(id, it)| *id == to && it.queue.len() == 5)?;
     let is_owned = |key: &Key| now.protocol.hashing.owner(shard.map.nodes, *key) == to;
     Some((to, shard.queue.len(), hot_cart(now.protocol).filter(is_owned)))

@@ -59,7 +59,7 @@ impl Move {
             matches!(payload, Message::Handoff { carts, .. } if carts.contains_key(&self.cart))
                 && !has_ended
         });
-        handoff.is_some_and(|handoff| handoff.sent_by <= event)
+        handoff.is_some_and(|handoff| handoff.send_event <= event)
     }
 }
 
@@ -97,5 +97,5 @@ pub(crate) fn last_map_arrival(run: &Run, limit: u32) -> Option<u32> {
 }
 
 fn first_event(run: &Run, is_wanted: &dyn Fn(&Note) -> bool) -> Option<u32> {
-    run.events(is_wanted).first().copied()
+    run.events_with_note(is_wanted).first().copied()
 }

@@ -66,7 +66,7 @@ pub(crate) fn queue_timeouts(run: &Run) -> Vec<u32> {
     let queued = |visit: &Visit| {
         let (served, node) = visit.served(run)?;
         let is_late =
-            run.span(visit.arrival(run, node)?, served) > long && visit.loss(run).is_none();
+            run.time_between(visit.arrival(run, node)?, served) > long && visit.loss(run).is_none();
         (is_late && run.trace.fault_intervals.is_empty()).then_some(visit.ended)
     };
     let visits = visits(run, Origin::Traffic);

@@ -30,14 +30,14 @@ impl Visit<'_> {
     /// Returns the event in which a node first serves the request, and that node.
     pub(crate) fn served(&self, run: &Run) -> Option<(u32, NodeId)> {
         let reply = first_message(run, &|_, it| matches!(it, Message::Cart { .. }) && self.has(it));
-        reply.map(|reply| (reply.sent_by, reply.name.from))
+        reply.map(|reply| (reply.send_event, reply.name.from))
     }
 
     /// Returns the event in which a node first replies Moved.
     pub(crate) fn redirected(&self, run: &Run) -> Option<u32> {
         let reply =
             first_message(run, &|_, it| matches!(it, Message::Moved { .. }) && self.has(it));
-        reply.map(|reply| reply.sent_by)
+        reply.map(|reply| reply.send_event)
     }
 
     /// Returns the event in which the request first reaches `node`.
@@ -76,7 +76,7 @@ pub(crate) fn visits<'r>(run: &Run<'r>, origin: Origin) -> Vec<Visit<'r>> {
 }
 
 fn follow<'r>(run: &Run<'r>, request: &'r Request, began: u32, asked: NodeId) -> Visit<'r> {
-    let end = run.first(began, |note| match note {
+    let end = run.find_note_from(began, |note| match note {
         Note::Answered { request: it, by, items } if it.id == request.id => {
             Some(Some(Answer { by: *by, items, missing: missing(run, request, began, items) }))
         }

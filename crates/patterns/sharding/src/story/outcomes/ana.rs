@@ -127,7 +127,7 @@ fn why_answered(run: &Run, order: &Order, visit: &Visit, answer: Answer) -> Stri
         causes.extend(why_slow(run, visit));
     }
     if answer.missing.is_some() {
-        let changes = run.events(|note| matches!(note, Note::Published(_)));
+        let changes = run.events_with_note(|note| matches!(note, Note::Published(_)));
         let arrival = visit.arrival(run, visit.asked).unwrap_or(visit.began);
         if visit.asked != answer.by && changes.iter().any(|at| (visit.began..arrival).contains(at))
         {

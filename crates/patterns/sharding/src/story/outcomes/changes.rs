@@ -9,7 +9,7 @@ use crate::story::Run;
 use crate::story::facts::join::Progress;
 use crate::story::facts::order::Order;
 use crate::story::obstacles::{named, reasons};
-use lesson::telling::{Obstacle, Outcome};
+use lesson::telling::{DeliveryObstacle, Outcome};
 use pieces::causes::{connection_obstacle, message_obstacles};
 
 pub(super) fn outcome(run: &Run, order: &Order, change: Change) -> Outcome {
@@ -38,7 +38,7 @@ pub(super) fn outcome(run: &Run, order: &Order, change: Change) -> Outcome {
             return unstarted(run.trace.last(), "An earlier change has to finish first.".into());
         }
     };
-    let finished = run.events(|note| matches!(note, Note::Finished(it) if *it == map));
+    let finished = run.events_with_note(|note| matches!(note, Note::Finished(it) if *it == map));
     let Some(&event) = finished.first() else {
         let outcome = Outcome::new(run.trace.last(), format!("{node} never finishes {verb}."));
         let cause = why_unfinished(run, began);
@@ -51,7 +51,7 @@ pub(super) fn outcome(run: &Run, order: &Order, change: Change) -> Outcome {
     let outcome = Outcome::new(event, format!("{node} finishes {verb}."));
     let mut hits = obstacles(run, began, event);
     if order.wait_until(run, order.event).0 > 0 {
-        hits.insert(0, Obstacle::Paused(COORDINATOR));
+        hits.insert(0, DeliveryObstacle::Paused(COORDINATOR));
     }
     with_row(run, outcome.because(why_finished(run, &hits, event)), order, &subject, "Finishes")
 }
@@ -72,7 +72,7 @@ fn risk(run: &Run, event: u32) -> Option<&'static str> {
 
 /// Returns the event at which the coordinator publishes the map for `order`, or rejects it.
 fn start(run: &Run, order: &Order) -> Option<(u32, Result<Map, &'static str>)> {
-    run.first(order.event, |note| {
+    run.find_note_from(order.event, |note| {
         let (change, result) = match *note {
             Note::Published(map) => {
                 (map.joined().map(Change::Join).or(map.left().map(Change::Leave))?, Ok(map))
@@ -85,37 +85,39 @@ fn start(run: &Run, order: &Order) -> Option<(u32, Result<Map, &'static str>)> {
 }
 
 /// Returns the obstacles of the maps, handoffs and replies that are sent between two events.
-fn obstacles(run: &Run, from: u32, to: u32) -> Vec<Obstacle> {
+fn obstacles(run: &Run, from: u32, to: u32) -> Vec<DeliveryObstacle> {
     message_obstacles(run, to, &|it, _| {
-        it.sent_by >= from && it.name.from != APP && it.name.to != APP
+        it.send_event >= from && it.name.from != APP && it.name.to != APP
     })
 }
 
 /// Returns the obstacles from the event `began` on that leave a change unfinished.
-pub(super) fn blockages(run: &Run, began: u32) -> Vec<Obstacle> {
+pub(super) fn blockages(run: &Run, began: u32) -> Vec<DeliveryObstacle> {
     let end = run.trace.last();
     let mut all = obstacles(run, began, end);
     all.extend(run.crash_or_pause(COORDINATOR, end));
     all.retain(|obstacle| match *obstacle {
-        Obstacle::Down(id) | Obstacle::Paused(id)
+        DeliveryObstacle::Down(id) | DeliveryObstacle::Paused(id)
             if run.crash_or_pause(id, end) == Some(*obstacle) =>
         {
             true
         }
-        Obstacle::Cut(from, to) if run.is_cut_off(from, to, end) => true,
-        Obstacle::Late(..) => false,
+        DeliveryObstacle::Cut(from, to) if run.is_cut_off(from, to, end) => true,
+        DeliveryObstacle::Late(..) => false,
         _ => !run.settings.is_on(Line::Resend),
     });
     all
 }
 
-fn why_finished(run: &Run, hits: &[Obstacle], event: u32) -> String {
+fn why_finished(run: &Run, hits: &[DeliveryObstacle], event: u32) -> String {
     let why = reasons(run, "but", hits, event);
     let cause = format!("The change has to wait for every node’s report{why}.");
     let nodes = coordinator(run.end.world).map.involved().iter();
     let out: Vec<_> =
         nodes.filter(|it| connection_obstacle(run, COORDINATOR, *it, event).is_some()).collect();
-    let has_loss = hits.iter().any(|it| !matches!(it, Obstacle::Paused(_) | Obstacle::Late(..)));
+    let has_loss = hits
+        .iter()
+        .any(|it| !matches!(it, DeliveryObstacle::Paused(_) | DeliveryObstacle::Late(..)));
     if has_loss && out.is_empty() && run.settings.is_on(Line::Resend) {
         format!("{cause} The servers resend what is missing.")
     } else if connection_obstacle(run, COORDINATOR, APP, event).is_some() {

@@ -18,7 +18,7 @@ const SAMPLE: usize = 8;
 
 pub(super) fn outcome(run: &Run) -> Outcome {
     let visits = visits(run, Origin::Traffic);
-    let hits = run.events(|note| matches!(note, Note::Cached { .. })).len();
+    let hits = run.events_with_note(|note| matches!(note, Note::Cached { .. })).len();
     let unsent = (run.settings.traffic_total() as usize).saturating_sub(visits.len() + hits);
     let is_flawed = |visit: &&Visit| visit.answer.is_none_or(|it| it.missing.is_some());
     let flawed: Vec<&Visit> = visits.iter().filter(is_flawed).collect();
@@ -62,7 +62,7 @@ fn fans_node(run: &Run, flawed: &[&Visit]) -> Option<String> {
 }
 
 fn all_answered(run: &Run, visits: &[Visit], cell: &str) -> Outcome {
-    let wait_of = |visit: &Visit| run.span(visit.began, visit.ended);
+    let wait_of = |visit: &Visit| run.time_between(visit.began, visit.ended);
     let slowest = visits.iter().max_by_key(|visit| wait_of(visit));
     let event = visits.iter().map(|visit| visit.ended).max().unwrap_or(run.trace.last());
     let hits = message_obstacles(run, event, &|_, it| it.request().is_some());
@@ -82,5 +82,5 @@ fn all_answered(run: &Run, visits: &[Visit], cell: &str) -> Outcome {
     Outcome::new(event, "Even the shopper who waits longest gets an answer.")
         .because(cause)
         .row("crowd", "The crowd", cell)
-        .waited(slowest.map_or(Span(0), wait_of), NOTICED.times(3))
+        .with_wait(slowest.map_or(Span(0), wait_of), NOTICED.times(3))
 }

@@ -12,7 +12,7 @@ use super::obstacles::clause;
 use crate::engine::message::Command;
 use crate::engine::placement::COORDINATOR;
 use lesson::kit::words::capitalize;
-use lesson::telling::{Obstacle, Outcome};
+use lesson::telling::{DeliveryObstacle, Outcome};
 use sim::{NodeId, Span};
 
 /// The change in a wait that a shopper notices.
@@ -35,12 +35,12 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
 /// Gives `outcome` the row of `order`, with its wait.
 fn with_row(run: &Run, outcome: Outcome, order: &Order, subject: &str, cell: &str) -> Outcome {
     let wait = order.wait_until(run, outcome.event);
-    outcome.row(&order.key, subject, cell).waited(wait, NOTICED)
+    outcome.row(&order.key, subject, cell).with_wait(wait, NOTICED)
 }
 
 /// Says that `node` is stopped at `event`, and what its `role` is.
 fn stopped(run: &Run, node: NodeId, event: u32, role: &str) -> String {
-    let obstacle = run.crash_or_pause(node, event).unwrap_or(Obstacle::Paused(node));
+    let obstacle = run.crash_or_pause(node, event).unwrap_or(DeliveryObstacle::Paused(node));
     capitalize(&format!("{}, and {role}.", clause(run, obstacle, event)))
 }
 

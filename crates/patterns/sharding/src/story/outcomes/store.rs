@@ -12,13 +12,13 @@ use crate::story::causes::why_old_map;
 use crate::story::obstacles::{clause, cut_off_from, reasons};
 use crate::story::phrases::of_the_carts;
 use lesson::kit::words::capitalize;
-use lesson::telling::{Obstacle, Outcome};
+use lesson::telling::{DeliveryObstacle, Outcome};
 use pieces::causes::connection_obstacle;
 use sim::sorted::sort_by_key;
 
 /// The reason why a view of a cart would fail.
 enum Flaw {
-    Unreachable(Obstacle),
+    Unreachable(DeliveryObstacle),
     /// The owner lacks the new map or the handoff.
     Held,
     Incomplete,
@@ -113,7 +113,7 @@ pub(super) fn coordination(run: &Run) -> Outcome {
     let nodes = run.settings.all_nodes();
     let cut_off = cut_off_from(run, COORDINATOR, end).len();
     let (cell, state) = match run.crash_or_pause(COORDINATOR, end) {
-        Some(Obstacle::Down(_)) => ("Down", "down"),
+        Some(DeliveryObstacle::Down(_)) => ("Down", "down"),
         Some(_) => ("Paused", "paused"),
         None if cut_off == nodes.len() as usize => ("Cut off", "cut off from every node"),
         None if cut_off * 2 > nodes.len() as usize => ("Cut off", "cut off from most nodes"),

@@ -67,7 +67,7 @@ fn crash_button(raft: &Raft, world: &World<Raft>) -> Button {
 /// Returns the button that cuts off the leader, with a neighbor if they are still a minority.
 fn split_button(raft: &Raft, shot: &Shot<'_, Raft>) -> Button {
     let (world, button) =
-        (shot.world, Button::new("split", "Split the network", ActionStyle::Split));
+        (shot.world, Button::new("split", "Split the network", ActionStyle::NetworkFault));
     if !world.cut_links().is_empty() {
         return button.unavailable("already split");
     }
@@ -80,7 +80,8 @@ fn split_button(raft: &Raft, shot: &Shot<'_, Raft>) -> Button {
     }
     nodes.extend(spare_sensor(raft));
     let others = [second.map(|_| NEIGHBOR), spare_sensor(raft).map(Target::Node)];
-    let by_role = AnyIntervention::split([LEADER].into_iter().chain(others.into_iter().flatten()));
+    let by_role =
+        AnyIntervention::partition([LEADER].into_iter().chain(others.into_iter().flatten()));
     Button { action: Some(by_role), ..with_partition(button, shot.trace, &nodes) }
 }
 
@@ -91,7 +92,7 @@ pub(crate) fn adapt(raft: &Raft, intervention: AnyIntervention) -> Option<AnyInt
     let mut intervention = intervention.map_targets(&|target| match target {
         _ if *target == NEIGHBOR
             && raft.nodes < 5
-            && matches!(intervention, AnyIntervention::Split(_)) =>
+            && matches!(intervention, AnyIntervention::Partition(_)) =>
         {
             None
         }

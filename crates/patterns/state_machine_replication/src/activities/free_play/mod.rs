@@ -18,7 +18,7 @@ use crate::text::{self, names};
 use crate::{Raft, Replication};
 use lesson::live::{
     ActionStyle, AnyIntervention, Button, ClickEffect, Dice, Figure, Journal, Play, ScoreSpec,
-    Setup, Target, Task, fault_and_repair,
+    Setup, Target, TryThisTask, fault_and_repair,
 };
 use lesson::{Arg, Moment, Shot, Tone};
 use requests::Requests;
@@ -40,24 +40,24 @@ const LEADERLESS: ScoreSpec = ScoreSpec { id: "leaderless", label: "Without a le
 const AGREEING: ScoreSpec = ScoreSpec { id: "agreeing", label: "Nodes that agree" };
 const MESSAGES: ScoreSpec = ScoreSpec { id: "messages", label: "Messages" };
 
-const NEW_LEADER: Task = Task {
+const NEW_LEADER: TryThisTask = TryThisTask {
     id: "new-leader",
     title: "Make the nodes elect a new leader",
     hint: "Crash the leader, and wait until an election timer runs out. With fewer than 3 nodes, \
            repair everything after the crash.",
 };
-const TWO_LEADERS: Task = Task {
+const TWO_LEADERS: TryThisTask = TryThisTask {
     id: "two-leaders",
     title: "Get two leaders at the same time",
     hint: "Split the network, and wait for an election. If the old leader steps down first, repair \
            everything and split again.",
 };
-const NO_COMMIT: Task = Task {
+const NO_COMMIT: TryThisTask = TryThisTask {
     id: "no-commit",
     title: "Make a request wait without a majority",
     hint: "Crash each new leader until no majority of the nodes runs. Then send a reading.",
 };
-const DISAGREEMENT: Task = Task {
+const DISAGREEMENT: TryThisTask = TryThisTask {
     id: "disagreement",
     title: "Make the nodes disagree about a shutdown",
     hint: "Click the machine to overheat it. Only the nodes that listen to this sensor get the \
@@ -91,7 +91,10 @@ impl Play<Raft> for FreePlay {
         opens_at: Time(356_000),
         slowdown_tenths: 300,
         greeting: "The cluster is running.",
-        traffic: Some((4, "The sensors now take turns to send a reading every {}.")),
+        traffic_interval_and_text: Some((
+            4,
+            "The sensors now take turns to send a reading every {}.",
+        )),
         tasks: &[NEW_LEADER, TWO_LEADERS, NO_COMMIT],
         scores: &[ANSWERED, WAITING, TYPICAL_WAIT, LEADERLESS, MESSAGES],
         request_bars_label: "Wait for each request",
@@ -163,7 +166,7 @@ impl Play<Raft> for FreePlay {
         }
     }
 
-    fn repairs(raft: &Raft, world: &World<Raft>) -> Vec<AnyIntervention> {
+    fn repair_commands(raft: &Raft, world: &World<Raft>) -> Vec<AnyIntervention> {
         let noticed = damaged(raft, world).filter(|id| can_get_disk(world, *id));
         noticed.map(|id| AnyIntervention::command(id, "repair", [])).collect()
     }
@@ -225,9 +228,9 @@ impl Play<Raft> for FreePlay {
             0 => AnyIntervention::pause(target),
             1 if world.cut_links().is_empty() => match neighbor(raft, world, target) {
                 Some(other) if has_room_for_two(raft, world) => {
-                    AnyIntervention::split([target, other])
+                    AnyIntervention::partition([target, other])
                 }
-                _ => AnyIntervention::split([target]),
+                _ => AnyIntervention::partition([target]),
             },
             _ => AnyIntervention::crash(target),
         };

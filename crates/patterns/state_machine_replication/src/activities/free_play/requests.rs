@@ -108,7 +108,7 @@ impl Requests {
     fn tell_blocked_client(&self, moment: &Moment<'_, Raft>, journal: &mut Journal) {
         let (raft, world) = (moment.protocol, moment.world);
         let is_unreplicated = raft.replication == Replication::None;
-        let Some((from, to, _)) = moment.lost().filter(|_| is_unreplicated) else { return };
+        let Some((from, to, _)) = moment.lost_message().filter(|_| is_unreplicated) else { return };
         let client = from.max(to);
         let mut own = moment.envelopes.iter().filter(|it| it.name.from.max(it.name.to) == client);
         let is_hopeful = own.any(|it| it.status.is_in_flight())

@@ -57,8 +57,9 @@ impl Watches {
         if moment.step.index == 0 {
             self.greet(moment, journal);
         }
-        if let Some(entry) =
-            journal.current_action_entry().filter(|_| moment.step.applied.outcome == Outcome::Done)
+        if let Some(entry) = journal
+            .current_action_entry()
+            .filter(|_| moment.step.applied.outcome == Outcome::TookEffect)
         {
             self.begin(moment, entry, journal);
         }

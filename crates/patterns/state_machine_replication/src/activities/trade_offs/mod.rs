@@ -4,7 +4,8 @@
 mod pictures;
 
 use lesson::kit::trade_offs::{
-    BadEvent, Change, Effect, Effects, Figure, Outcome, Played, Setting, TradeOffs, Unit, has_fact,
+    BadEvent, Change, Effect, Effects, Figure, FigureUnit, Outcome, Played, Setting, TradeOffs,
+    has_fact,
 };
 use lesson::run::trace::{FaultIntervalKind, Record, Trace};
 use lesson::text::pluralize;
@@ -43,7 +44,7 @@ const QUIET: &str = "skip=all&latency=constant";
 /// leader that pauses then.
 const SEED: u32 = 575_874_702;
 const WORST_HEARTBEAT: u64 = 20;
-const NODES: Unit = Unit::Count("node", "nodes");
+const NODES: FigureUnit = FigureUnit::Count("node", "nodes");
 /// The parts whose questions ask how many nodes must have an entry.
 const MAJORITY_PARTS: &[&str] = &["appends", "replicates"];
 
@@ -85,7 +86,7 @@ fn code(index: u32) -> char {
 }
 
 fn duration(us: u64) -> String {
-    Unit::Millis.text(Some(Span(us).as_ms()))
+    FigureUnit::Millis.text(Some(Span(us).as_ms()))
 }
 
 fn force_us(values: &Values) -> u64 {
@@ -130,7 +131,7 @@ fn fault_us([low, high]: [&Values; 2], campaign_us: fn(&Values) -> u64) -> u64 {
 fn crash(values: &Values, title: &str, query: &str, at_us: u64) -> Effect {
     let query = format!("{QUIET}{query}&seed={SEED}&do={at_us}us.crash.A");
     let effect = |title: String, query: String| {
-        let wait = Figure::metric("election_ms", Unit::Millis);
+        let wait = Figure::metric("election_ms", FigureUnit::Millis);
         Effect::new("crash", title, query, wait, tell_takeover)
     };
     if voters(values) < 3 {
@@ -177,7 +178,7 @@ fn timeout_effects(change: &Change<'_>) -> Effects {
             "{QUIET}&seed={SEED}&do={at}us.pause.A~{}us.resume.A",
             at + safe_pause_us(sides[1])
         ),
-        Figure::metric("leaders", Unit::Number),
+        Figure::metric("leaders", FigureUnit::Number),
         tell_pause,
     );
     // On a slow network, one split vote can outweigh the timeout.
@@ -284,7 +285,7 @@ fn size_effects(change: &Change<'_>) -> Effects {
         "crashes",
         format!("{crashed}, then Sensor 1 sends an alert."),
         format!("{start}&{}", crashes(size, count, at)),
-        Figure::metric("answered", Unit::Number).more_is_better(),
+        Figure::metric("answered", FigureUnit::Number).more_is_better(),
         tell_alert,
     )
     .better(format!(
@@ -299,7 +300,7 @@ fn size_effects(change: &Change<'_>) -> Effects {
     .spoiling_parts(MAJORITY_PARTS);
     let [had, has] = sides.map(voters);
     let nodes = pluralize(has, "node");
-    let messages = Figure::metric("messages", Unit::Number);
+    let messages = Figure::metric("messages", FigureUnit::Number);
     let query = format!("{start}&do={at}us.alert.S1");
     let copies = Effect::new("copies", "Sensor 1 sends an alert.", query, messages, tell_copies);
     let copies = if has > had {
@@ -332,7 +333,7 @@ fn unreplicated_size_effects(before: u32, now: u32) -> Effects {
     let title = "The operator asks for the machine's state.";
     let tell = |run: &Played<'_>| {
         let text = format!("The operator has to ask {}.", run.text());
-        Outcome::new(run.first("sends-read").unwrap_or(0), "asks", text)
+        Outcome::new(run.first_event_with_fact("sends-read").unwrap_or(0), "asks", text)
     };
     let asked = Figure::metric("messages", NODES).scaled_by(0.5);
     let effects = Effects::of([Effect::new("asked", title, query, asked, tell)
@@ -346,14 +347,18 @@ fn unreplicated_size_effects(before: u32, now: u32) -> Effects {
 fn tell_alert(run: &Played<'_>) -> Outcome {
     let size = voters(run.values);
     let running = size - run.trace.fault_intervals.len() as u32;
-    match run.first("alert-answered") {
+    match run.first_event_with_fact("alert-answered") {
         Some(event) => {
             let text = format!("{running} of {size} nodes are a majority, so the machine stops.");
             Outcome::new(event, "stops", text)
         }
         None => {
             let text = format!("With {running} of {size} left, the alert is never committed.");
-            Outcome::new(run.first("asks-again").unwrap_or(run.end()), "no answer", text)
+            Outcome::new(
+                run.first_event_with_fact("asks-again").unwrap_or(run.end()),
+                "no answer",
+                text,
+            )
         }
     }
 }
@@ -363,7 +368,7 @@ fn tell_copies(run: &Played<'_>) -> Outcome {
         0 => "The only node stores the alert by itself.".to_string(),
         others => format!("The leader copies the alert to {}.", pluralize(others, "follower")),
     };
-    Outcome::new(run.first("alert-answered").unwrap_or(run.end()), "stored", text)
+    Outcome::new(run.first_event_with_fact("alert-answered").unwrap_or(run.end()), "stored", text)
 }
 
 /// Returns a run in which Sensor 1 sends an alert that does not reach every node directly.
@@ -388,7 +393,7 @@ fn replication_effects(change: &Change<'_>) -> Effects {
     let stopped = Figure::facts("machine-stops", NODES).more_is_better();
     let agreement = Effect::new("agreement", title, &query, stopped, tell_agreement)
         .spoiling_parts(&["overheats", "alert"]);
-    let wait = Figure::metric("answer_ms", Unit::Millis);
+    let wait = Figure::metric("answer_ms", FigureUnit::Millis);
     let wait = Effect::new("wait", title, query, wait, tell_answer);
     let effects = Effects::of(if is_on {
         [
@@ -410,8 +415,8 @@ fn replication_effects(change: &Change<'_>) -> Effects {
 }
 
 fn tell_agreement(run: &Played<'_>) -> Outcome {
-    let (stopped, all) = (run.value().unwrap_or(0.0) as u32, run.values.count("nodes"));
-    let event = run.last("machine-stops").unwrap_or(run.end());
+    let (stopped, all) = (run.figure_value().unwrap_or(0.0) as u32, run.values.count("nodes"));
+    let event = run.last_event_with_fact("machine-stops").unwrap_or(run.end());
     if stopped == all {
         return Outcome::new(event, "all agree", "Every node shuts the machine down.");
     }
@@ -420,7 +425,7 @@ fn tell_agreement(run: &Played<'_>) -> Outcome {
 }
 
 fn tell_answer(run: &Played<'_>) -> Outcome {
-    let Some(event) = run.first("alert-answered") else {
+    let Some(event) = run.first_event_with_fact("alert-answered") else {
         return Outcome::new(run.end(), "no answer", "Sensor 1 gets no answer.");
     };
     let why = if is_replicated(run.values) { "once it is committed" } else { "by a node alone" };

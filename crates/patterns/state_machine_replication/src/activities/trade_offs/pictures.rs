@@ -4,7 +4,7 @@ use super::{
     NODES, QUIET, alert_query, code, crashes, settled_us, tell_alert, tell_pause, tolerated, voters,
 };
 use lesson::Values;
-use lesson::kit::trade_offs::{Column, Figure, Picture, Statistic, Unit};
+use lesson::kit::trade_offs::{Column, Figure, FigureUnit, Picture, Statistic};
 use lesson::text::pluralize;
 
 /// The pause that the picture of the timeout tries, in milliseconds.
@@ -28,7 +28,7 @@ pub(super) fn timeout_picture(values: &Values) -> Picture {
     Picture::new(timeout_columns, assumes)
         .setting_values("50ms 150ms 250ms 350ms 450ms 550ms 1050ms 2s")
         .base_query(if voters(values) > 2 { "" } else { "nodes=3&standby=0" })
-        .assuming(
+        .with_assumption(
             "latency",
             "Jitter",
             &[("constant", "none"), ("uniform", "some"), ("exponential", "heavy")],
@@ -46,8 +46,10 @@ fn timeout_columns(values: &Values) -> Vec<Column> {
     };
     let pauses: Vec<String> = (0..voters(values)).map(pause).collect();
     let pauses = format!("skip=all&do={}", pauses.join("~"));
-    let (wait, elections) =
-        (Figure::metric("election_ms", Unit::Millis), Figure::metric("leaders", Unit::Number));
+    let (wait, elections) = (
+        Figure::metric("election_ms", FigureUnit::Millis),
+        Figure::metric("leaders", FigureUnit::Number),
+    );
     let label = "Chance of a needless election from a 500\u{a0}ms pause";
     vec![
         Column::new(
@@ -75,7 +77,7 @@ pub(super) fn size_picture(_: &Values) -> Picture {
         let title = "Half of the nodes or more crash, then Sensor 1 sends an alert.";
         vec![
             Column::new("crashes", "Crashed nodes that an alert survives", "", 1, answered)
-                .leading_passes((1..=tolerated(values) + 1).map(query).collect(), |it| it > 0.0)
+                .passing_streak((1..=tolerated(values) + 1).map(query).collect(), |it| it > 0.0)
                 .with_failure_demo(|it| it == 0.0, title, tell_alert),
             messages_column(),
         ]
@@ -87,7 +89,7 @@ pub(super) fn size_picture(_: &Values) -> Picture {
 
 /// The steady workload sends 100 readings.
 fn messages_column() -> Column {
-    let each = Figure::metric("messages", Unit::Number).scaled_by(0.01);
+    let each = Figure::metric("messages", FigureUnit::Number).scaled_by(0.01);
     let query = "workload=steady&sensors=1&latency=constant";
     Column::new("messages", "Messages for each sensor reading", query, 1, each)
 }
@@ -95,7 +97,7 @@ fn messages_column() -> Column {
 pub(super) fn replication_picture(values: &Values) -> Picture {
     let columns = |values: &Values| {
         let stopped = Figure::facts("machine-stops", NODES).more_is_better();
-        let wait = Figure::metric("answer_ms", Unit::Millis);
+        let wait = Figure::metric("answer_ms", FigureUnit::Millis);
         vec![
             Column::new(
                 "stopped",

@@ -49,7 +49,7 @@ pub(super) fn judgment(now: &Now<'_>) -> Option<Question<Raft>> {
                 .filter(|it| *it == Status::ShutDown)
                 .map(|_| text::obeys(leader, cold.degrees))
         });
-    Some(question.until(move |now| status(now).is_some()))
+    Some(question.closing_when(move |now| status(now).is_some()))
 }
 
 /// Matches when a sensor that reaches no node sends its alert again.
@@ -64,7 +64,9 @@ pub(super) fn unheard(now: &Now<'_>) -> Option<String> {
 pub(super) fn next_read(_: &Now<'_>) -> Option<Question<Raft>> {
     let answer = |now: &Now<'_>| {
         find_note(now, |_, note| match note {
-            Note::Answered { ask: Action::Read, view, .. } => Some((now.arrived()?.0, *view)),
+            Note::Answered { ask: Action::Read, view, .. } => {
+                Some((now.delivered_message()?.0, *view))
+            }
             _ => None,
         })
     };
@@ -79,7 +81,7 @@ pub(super) fn next_read(_: &Now<'_>) -> Option<Question<Raft>> {
             (view.status == Status::Running && view.alerts == 0)
                 .then(|| text::reads_without_alert(by))
         });
-    Some(question.until(move |now| answer(now).is_some()))
+    Some(question.closing_when(move |now| answer(now).is_some()))
 }
 
 /// Returns the ending's sentence about an alert that no node has, or about a contradicted alert

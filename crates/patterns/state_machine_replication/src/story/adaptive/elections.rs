@@ -100,7 +100,7 @@ fn no_winner(now: &Now<'_>) -> Option<String> {
 }
 
 fn rejected(now: &Now<'_>) -> Option<String> {
-    let round = match now.arrived() {
+    let round = match now.delivered_message() {
         Some((_, _, Message::Vote { round, .. })) => *round,
         _ => Round::Real,
     };

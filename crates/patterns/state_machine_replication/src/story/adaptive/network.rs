@@ -7,7 +7,7 @@ use super::{Now, cluster, name};
 use crate::Replication;
 use crate::engine::message::Note;
 use crate::engine::run_end::{connected, working_server};
-use lesson::kit::faults::fault;
+use lesson::kit::faults::fault_in_step;
 use lesson::kit::story::find_note;
 use sim::{Fault, NodeId};
 
@@ -26,7 +26,7 @@ pub(super) fn latest_leader(now: &Now<'_>) -> Option<NodeId> {
 }
 
 pub(super) fn partition(now: &Now<'_>) -> Option<String> {
-    let Fault::Cut(_) = fault(now)? else { return None };
+    let Fault::Cut(_) = fault_in_step(now)? else { return None };
     let raft = now.protocol;
     let effect = match (raft.replication, latest_leader(now)) {
         (Replication::None, _) => {
@@ -56,14 +56,14 @@ fn cut_off_sensor(now: &Now<'_>) -> Option<NodeId> {
 
 /// Whether the leader keeps its majority in this step's partition.
 pub(super) fn partition_outcome(now: &Now<'_>) -> Option<&'static str> {
-    fault(now)?;
+    fault_in_step(now)?;
     let leader = latest_leader(now)?;
     let has_majority = reached(now, leader).len() >= voters_of(now, leader)?.majority();
     Some(if has_majority { "majority" } else { "minority" })
 }
 
 pub(super) fn heals(now: &Now<'_>) -> Option<String> {
-    (*fault(now)? == Fault::Heal).then(|| text::heals(now.protocol.replication))
+    (*fault_in_step(now)? == Fault::Heal).then(|| text::heals(now.protocol.replication))
 }
 
 /// Matches when a leader appends a request while it reaches too few voters to commit it.

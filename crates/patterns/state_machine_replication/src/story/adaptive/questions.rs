@@ -33,7 +33,7 @@ pub(super) fn election(now: &Now<'_>) -> Option<Question<Raft>> {
             let why = || now.protocol.obstacle(now.world);
             is_lost(now, term).then(|| text::term_without_winner(now.protocol, term, why()))
         });
-    Some(question.until(move |now| now.world.history().leaders.contains_key(&term)))
+    Some(question.closing_when(move |now| now.world.history().leaders.contains_key(&term)))
 }
 
 /// Whether `term` has no leader and no candidate, and too few votes are left for a new candidate.
@@ -81,7 +81,7 @@ pub(super) fn apply_time(now: &Now<'_>) -> Option<Question<Raft>> {
         .answer(with_majority, with_copies(majority..=all - 1))
         .answer(with_all, with_copies(all..=all))
         .answer_at_end(never, move |_| Some(text::never_acts(who)))
-        .until(move |now| {
+        .closing_when(move |now| {
             let installs = |by, note: &Note| by == who && matches!(note, Note::Installed { .. });
             now.notes().any(|(by, note)| applies(by, note) || installs(by, note))
         });
@@ -101,7 +101,7 @@ pub(super) fn applied_count(now: &Now<'_>) -> Option<Question<Raft>> {
     let when = move |holds: fn(usize, usize) -> bool| {
         move |now: &Now<'_>| {
             now.notes().find(|(_, note)| is_answer(note, alert))?;
-            let ((have, running), (by, ..)) = (applied_by(now)?, now.arrived()?);
+            let ((have, running), (by, ..)) = (applied_by(now)?, now.delivered_message()?);
             let replication = now.protocol.replication;
             (running > 0 && holds(have.len(), running))
                 .then(|| text::applied_when_answered(by, (have.len(), running), replication))
@@ -147,7 +147,7 @@ pub(super) fn catch_up(now: &Now<'_>) -> Option<Question<Raft>> {
             };
             Some(text::stays_behind(who, goal, why))
         });
-    Some(question.until(move |now| has_caught_up(now) || has_snapshot(now)))
+    Some(question.closing_when(move |now| has_caught_up(now) || has_snapshot(now)))
 }
 
 /// Asks how many of the entries that are committed now the next leader has.
@@ -176,5 +176,5 @@ pub(super) fn survival(now: &Now<'_>) -> Option<Question<Raft>> {
         .answer_at_end(no_leader, |run| {
             Some(text::no_successor(run.protocol, run.protocol.obstacle(run.world)))
         });
-    Some(question.until(|now| elected(now).is_some()))
+    Some(question.closing_when(|now| elected(now).is_some()))
 }

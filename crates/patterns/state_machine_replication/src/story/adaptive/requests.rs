@@ -155,7 +155,7 @@ pub(super) fn read(now: &Now<'_>) -> Option<String> {
     };
     now.notes().find_map(|(_, note)| match note {
         Note::Answered { ask: Action::Read, view, op } => {
-            let by = now.arrived()?.0;
+            let by = now.delivered_message()?.0;
             if now.world.history().calls.is_stale(*op) {
                 return Some(text::stale_read(view.status, by, how(*op, by)));
             }
@@ -181,12 +181,12 @@ pub(super) fn read_outcome(now: &Now<'_>) -> Option<&'static str> {
 /// Narrates the acknowledgment that gives the leader a usable lease. With slow messages there is
 /// none, because each lease expires before the responses arrive.
 pub(super) fn lease(now: &Now<'_>) -> Option<String> {
-    let (from, who, _) = now.arrived()?;
+    let (from, who, _) = now.delivered_message()?;
     let server = now.world.node(who).server().filter(|_| now.world.is_up(who))?;
     let (lease, clock) = (&server.lead()?.lease.0, &now.world.slot(who).clock);
     lease.left(clock.monotonic(now.step.time))?;
     server.read_index()?;
-    let is_new = now.step.applied.lines.intersects(Line::HoldLease.into());
+    let is_new = now.step.applied.reached_lines.intersects(Line::HoldLease.into());
     let until = wall_time(clock, lease.until?);
     (is_new && now.protocol.voters(server).has(from)).then(|| text::lease(who, until))
 }
@@ -209,7 +209,7 @@ pub(super) fn two_answers(now: &Now<'_>) -> Option<String> {
         Note::Contradicted { first, view, .. } => {
             let (earlier, later) =
                 (first.describe_difference(view), view.describe_difference(first));
-            Some(text::two_answers(&name(now, who), &earlier, now.arrived()?.0, &later))
+            Some(text::two_answers(&name(now, who), &earlier, now.delivered_message()?.0, &later))
         }
         _ => None,
     })

@@ -107,7 +107,7 @@ impl Request {
     /// Returns the event at which the client sent the try that is first applied.
     pub(crate) fn decisive_try(&self, run: &Run) -> Option<u32> {
         let message = run.trace.record(self.applied_append(run)?.at).message?;
-        Some(run.trace.messages[message as usize].sent_by)
+        Some(run.trace.messages[message as usize].send_event)
     }
 
     pub(crate) fn copies(&self, run: &Run) -> Vec<Step> {
@@ -138,7 +138,7 @@ impl Request {
 
     /// Returns the index of the entry from which the request is first applied.
     pub(crate) fn index(&self, run: &Run) -> Option<u32> {
-        let (_, index) = run.first(self.sent, |note| match note {
+        let (_, index) = run.find_note_from(self.sent, |note| match note {
             Note::Applied { request, index, .. } if self.is(request) => Some(*index),
             _ => None,
         })?;
@@ -146,7 +146,7 @@ impl Request {
     }
 
     pub(crate) fn answer(&self, run: &Run) -> Option<(u32, View)> {
-        run.first(self.sent, |note| match note {
+        run.find_note_from(self.sent, |note| match note {
             Note::Answered { op, view, .. } if *op == self.op => Some(*view),
             _ => None,
         })

@@ -10,7 +10,7 @@ use crate::story::facts::cluster::{candidacies, wins};
 use crate::story::facts::requests::{Order, Request, requests};
 use crate::text;
 use lesson::kit::words::capitalize;
-use lesson::telling::{FaultDelay, Obstacle, Outcome};
+use lesson::telling::{DeliveryObstacle, FaultDelay, Outcome};
 use pieces::causes::{
     because_clause, connection_obstacle, noun_for_node, outage, with_wait_and_holdups,
 };
@@ -50,7 +50,7 @@ pub(super) fn why_failed(run: &Run, (order, request): &Task) -> String {
         return format!("The chapter never gets as far as this request{why}.");
     }
     let stoppage = outage(run.trace, order.node, order.due_event, last);
-    if stoppage == Some(Obstacle::Down(order.node))
+    if stoppage == Some(DeliveryObstacle::Down(order.node))
         || run.crash_or_pause(order.node, last).is_some()
     {
         let stage = if request.is_some() { "completed" } else { "sent" };
@@ -118,11 +118,15 @@ pub(super) fn with_course(
         (None, tries) => format!("takes {tries} tries"),
     };
     let waits = outcome.fault_delays.drain(..).map(|it| it.obstacle);
-    let is_stall = |it: &Obstacle| matches!(it, Obstacle::SlowDisk(_) | Obstacle::Paused(_));
+    let is_stall = |it: &DeliveryObstacle| {
+        matches!(it, DeliveryObstacle::SlowDisk(_) | DeliveryObstacle::Paused(_))
+    };
     own.extend(waits.filter(is_stall));
     // A partition that separates the client from some nodes is told only once.
-    let is_split = |it: &Obstacle| matches!(it, Obstacle::Cut(_, to) if *to == order.node);
-    let is_same_split = |it: &Obstacle| matches!(it, Obstacle::Cut(_, to) if *to == leader);
+    let is_split =
+        |it: &DeliveryObstacle| matches!(it, DeliveryObstacle::Cut(_, to) if *to == order.node);
+    let is_same_split =
+        |it: &DeliveryObstacle| matches!(it, DeliveryObstacle::Cut(_, to) if *to == leader);
     others.retain(|it| !(own.contains(it) || own.iter().any(is_split) && is_same_split(it)));
     let why = told(run, ", because ", &own, event);
     let aside = outnumbered(run, &own, request.sent).unwrap_or_default();
@@ -134,11 +138,12 @@ pub(super) fn with_course(
         let stop = if faults.is_empty() { "" } else { "." };
         return outcome.because(format!("The {kind} {opening}.{election}{faults}{stop}"));
     }
-    let cause = |lead_in: &str, faults: &[Obstacle]| {
+    let cause = |lead_in: &str, faults: &[DeliveryObstacle]| {
         format!("The {kind} {opening}{why}{}.{aside}{election}", told(run, lead_in, faults, event))
     };
     // An earlier fault may have made the node lead that the script then crashes.
-    let fallen = wins(run, 0, order.due_event).pop().filter(|it| own == [Obstacle::Down(it.node)]);
+    let fallen =
+        wins(run, 0, order.due_event).pop().filter(|it| own == [DeliveryObstacle::Down(it.node)]);
     let earlier = fallen.map(|old| obstacles::among_nodes(run, old.node, 0, old.at));
     if let Some(faults) = earlier.filter(|it| !it.is_empty() && request.ask == Action::Alert) {
         return outcome.because(cause(". That node led, elected during a fault: ", &faults));
@@ -158,10 +163,12 @@ fn has_outlived_term(run: &Run, request: &Request, event: u32) -> bool {
 
 /// Returns a sentence about a stopped node among `faults` that is cut off from a majority at
 /// `event`, after a space.
-fn outnumbered(run: &Run, faults: &[Obstacle], event: u32) -> Option<String> {
+fn outnumbered(run: &Run, faults: &[DeliveryObstacle], event: u32) -> Option<String> {
     let voters = run.settings.latest_voters(run.end.world);
     let node = faults.iter().find_map(|fault| match *fault {
-        Obstacle::Down(id) | Obstacle::Paused(id) => voters.iter().find(|voter| *voter == id),
+        DeliveryObstacle::Down(id) | DeliveryObstacle::Paused(id) => {
+            voters.iter().find(|voter| *voter == id)
+        }
         _ => None,
     })?;
     let side = voters.iter().filter(|other| !run.is_cut_off(node, *other, event));

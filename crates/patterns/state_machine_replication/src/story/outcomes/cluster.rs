@@ -14,7 +14,7 @@ use crate::story::facts::cluster::{nodes_where, running_where, steps};
 use crate::text::{self, names};
 use lesson::kit::words::{capitalize, count_in_words};
 use lesson::run::trace::{Verdict, VerdictStatus};
-use lesson::telling::{Obstacle, Outcome};
+use lesson::telling::{DeliveryObstacle, Outcome};
 use pieces::causes::{connection_obstacle, one_way_obstacle};
 use sim::NodeId;
 
@@ -67,7 +67,7 @@ pub(super) fn further_alerts(run: &Run) -> Outcome {
 }
 
 /// Returns the fault for which the open request of `sensor` never gets its reply.
-fn endless_wait(run: &Run, sensor: NodeId) -> Option<Obstacle> {
+fn endless_wait(run: &Run, sensor: NodeId) -> Option<DeliveryObstacle> {
     let last = run.trace.last();
     let open = open_request(run, sensor, last)?;
     if is_replicated(run) {
@@ -77,11 +77,11 @@ fn endless_wait(run: &Run, sensor: NodeId) -> Option<Obstacle> {
     }
 }
 
-fn way_in(run: &Run, client: NodeId) -> Option<Obstacle> {
+fn way_in(run: &Run, client: NodeId) -> Option<DeliveryObstacle> {
     client_obstacle(run, client, &|node| one_way_obstacle(run, client, node, run.trace.last()))
 }
 
-fn round_trip(run: &Run, client: NodeId) -> Option<Obstacle> {
+fn round_trip(run: &Run, client: NodeId) -> Option<DeliveryObstacle> {
     client_obstacle(run, client, &|node| connection_obstacle(run, client, node, run.trace.last()))
 }
 
@@ -89,8 +89,8 @@ fn round_trip(run: &Run, client: NodeId) -> Option<Obstacle> {
 fn client_obstacle(
     run: &Run,
     client: NodeId,
-    to: &dyn Fn(NodeId) -> Option<Obstacle>,
-) -> Option<Obstacle> {
+    to: &dyn Fn(NodeId) -> Option<DeliveryObstacle>,
+) -> Option<DeliveryObstacle> {
     match final_leader(run) {
         Some(leader) => to(leader),
         None => run.settings.listeners(client).map(to).reduce(Option::and)?,

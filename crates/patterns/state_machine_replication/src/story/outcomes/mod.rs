@@ -10,7 +10,7 @@ use super::Run;
 use super::facts::requests::{Order, Request, action_of, requests};
 use crate::Replication;
 use crate::engine::machine::Action;
-use lesson::telling::{Obstacle, Outcome};
+use lesson::telling::{DeliveryObstacle, Outcome};
 use pieces::causes::outage;
 
 /// An order, and its request if the client has sent one.
@@ -57,7 +57,7 @@ fn tasks<'r>(run: &Run<'r>) -> Vec<Task<'r>> {
         let follows = |it: &Request| {
             it.follows(&order)
                 && outage(run.trace, order.node, order.due_event, it.sent)
-                    != Some(Obstacle::Down(order.node))
+                    != Some(DeliveryObstacle::Down(order.node))
         };
         let request = sent.iter().position(follows).map(|index| sent.remove(index));
         all.push((order, request));

@@ -6,8 +6,10 @@ use crate::story::facts::cluster::running;
 use crate::story::facts::requests::Request;
 use lesson::kit::words::english_list;
 use lesson::run::trace;
-use lesson::telling::Obstacle;
-use pieces::causes::{clauses, connection_obstacle, is_cut_one_way, message_obstacle, messages};
+use lesson::telling::DeliveryObstacle;
+use pieces::causes::{
+    connection_obstacle, is_cut_one_way, message_obstacle, messages, obstacle_clauses,
+};
 use sim::NodeId;
 
 /// The most clauses in one sentence.
@@ -20,10 +22,12 @@ pub(super) fn around(
     hub: NodeId,
     event: u32,
     is_wanted: &dyn Fn(&trace::Message, &Message) -> bool,
-) -> Vec<Obstacle> {
+) -> Vec<DeliveryObstacle> {
     let obstacle = |message| match message_obstacle(run, message, event)? {
-        Obstacle::Cut(from, to) if to != hub && !is_cut_one_way(run.trace, from, to, event) => {
-            (from == hub).then_some(Obstacle::Cut(to, hub))
+        DeliveryObstacle::Cut(from, to)
+            if to != hub && !is_cut_one_way(run.trace, from, to, event) =>
+        {
+            (from == hub).then_some(DeliveryObstacle::Cut(to, hub))
         }
         other => Some(other),
     };
@@ -31,7 +35,7 @@ pub(super) fn around(
 }
 
 /// Returns the faults that hit the tries of `request` and their replies by `event`.
-pub(super) fn of_request(run: &Run, request: &Request, event: u32) -> Vec<Obstacle> {
+pub(super) fn of_request(run: &Run, request: &Request, event: u32) -> Vec<DeliveryObstacle> {
     around(run, request.op.node, event, &|message, payload| {
         let (Message::Request { sequence, .. }
         | Message::Reply { sequence, .. }
@@ -42,30 +46,30 @@ pub(super) fn of_request(run: &Run, request: &Request, event: u32) -> Vec<Obstac
         let is_own = [message.name.from, message.name.to].contains(&request.op.node);
         is_own
             && *sequence == request.op.number
-            && (message.sent_by < event || event == run.trace.last())
+            && (message.send_event < event || event == run.trace.last())
     })
 }
 
 /// Returns the faults that hit votes and copies between two events.
-pub(super) fn among_nodes(run: &Run, leader: NodeId, from: u32, to: u32) -> Vec<Obstacle> {
+pub(super) fn among_nodes(run: &Run, leader: NodeId, from: u32, to: u32) -> Vec<DeliveryObstacle> {
     let mut all = around(run, leader, to, &|message, _| {
         let is_internal = message.name.from.max(message.name.to).0 < run.settings.nodes;
-        is_internal && (from..to).contains(&message.sent_by)
+        is_internal && (from..to).contains(&message.send_event)
     });
     all.extend(slow_disks(run, Some(leader), to));
     all
 }
 
-fn slow_disks(run: &Run, hub: Option<NodeId>, event: u32) -> Vec<Obstacle> {
+fn slow_disks(run: &Run, hub: Option<NodeId>, event: u32) -> Vec<DeliveryObstacle> {
     let disks = run.trace.state_queries().fsync_latencies(event);
     let slow = running(run, event).iter().filter(|id| disks[id.index()].is_some());
     slow.filter(|id| hub.is_none_or(|from| !run.is_cut_off(from, *id, event)))
-        .map(Obstacle::SlowDisk)
+        .map(DeliveryObstacle::SlowDisk)
         .collect()
 }
 
 /// Returns the nodes' faults at the end, as seen from `leader` or else the best-connected node.
-pub(super) fn at_end(run: &Run, leader: Option<NodeId>) -> Vec<Obstacle> {
+pub(super) fn at_end(run: &Run, leader: Option<NodeId>) -> Vec<DeliveryObstacle> {
     let last = run.trace.last();
     let cuts = |id| run.settings.servers().filter(|to| run.is_cut_off(id, *to, last)).count();
     let hub = leader.or(running(run, last).iter().min_by_key(|id| cuts(*id)));
@@ -77,8 +81,8 @@ pub(super) fn at_end(run: &Run, leader: Option<NodeId>) -> Vec<Obstacle> {
 }
 
 /// Returns `opening` and a list of clauses about `obstacles`, or nothing if there are none.
-pub(super) fn told(run: &Run, opening: &str, obstacles: &[Obstacle], event: u32) -> String {
-    let mut all = clauses(run, obstacles, event);
+pub(super) fn told(run: &Run, opening: &str, obstacles: &[DeliveryObstacle], event: u32) -> String {
+    let mut all = obstacle_clauses(run, obstacles, event);
     all.truncate(CLAUSES_MAX);
     if all.is_empty() { String::new() } else { format!("{opening}{}", english_list(&all)) }
 }

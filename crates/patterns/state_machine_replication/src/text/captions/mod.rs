@@ -15,9 +15,9 @@ use super::{Forgotten, crashes_and_forgets, forgets_in_step};
 use crate::Raft;
 use crate::engine::message::Note;
 use lesson::Moment;
-use lesson::kit::faults::crashed;
+use lesson::kit::faults::node_crashed_in_step;
 use lesson::kit::words::capitalize;
-use sim::machines::fault_subject;
+use sim::machines::fault_subject_phrase;
 use sim::{Event, NodeId, Outcome, Protocol};
 
 pub(crate) use notes::{is_unheard, note};
@@ -34,7 +34,8 @@ type Clauses = Vec<String>;
 /// Returns the caption of this step, or `None` to use the generic caption.
 pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
     let caption = network::caption(now).or_else(|| Some(join(now, clauses(now)?)));
-    let Some((who, forgotten)) = crashed(now).and_then(|who| Some((who, forgotten(now, who)?)))
+    let Some((who, forgotten)) =
+        node_crashed_in_step(now).and_then(|who| Some((who, forgotten(now, who)?)))
     else {
         return caption;
     };
@@ -43,7 +44,7 @@ pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
     }
     let role = &now.protocol.cast()[who.index()];
     Some(crashes_and_forgets(
-        &fault_subject(&role.name, role.kind, Raft::devices_by_node_kind()),
+        &fault_subject_phrase(&role.name, role.kind, Raft::devices_by_node_kind()),
         &forgotten,
     ))
 }
@@ -51,7 +52,7 @@ pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
 fn clauses(now: &Now<'_>) -> Option<Clauses> {
     match now.step.event.as_ref()? {
         Event::Command { node, command } => Some(vec![local::command(now, *node, command)?]),
-        _ if now.step.applied.outcome != Outcome::Done => None,
+        _ if now.step.applied.outcome != Outcome::TookEffect => None,
         Event::Deliver { from, to, message } => Some(deliveries::clauses(now, *from, *to, message)),
         Event::Timer { node, timer } => Some(local::timer(now, *node, *timer)),
         Event::Fsynced { node, .. } => Some(local::fsync(now, *node)),

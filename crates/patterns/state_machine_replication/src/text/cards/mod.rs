@@ -14,7 +14,7 @@ use crate::engine::state::{
 };
 use crate::engine::voters::Voters;
 use crate::{Raft, Replication};
-use lesson::{Card, Cell, Durability, Mark, NodeState, Picture, Row, Tone};
+use lesson::{Card, Cell, CellMarker, Durability, NodeState, Picture, Row, Tone};
 use sim::{Clock, LocalTime, NodeId, Protocol, World};
 
 /// Returns a node's short label for the scene and the diagram.
@@ -404,7 +404,7 @@ fn log_cells(log: &Log, is_durable: impl Fn(u32) -> bool, labels: Labels) -> Vec
 
 /// Returns markers for commitIndex and lastApplied, and on a leader for each follower's matchIndex
 /// and nextIndex.
-fn marks(raft: &Raft, server: &Server) -> Vec<Mark> {
+fn marks(raft: &Raft, server: &Server) -> Vec<CellMarker> {
     let base = server.log.base().index;
     let cell = |index: u32| match index.checked_sub(base) {
         Some(at) => at + u32::from(base > 0),
@@ -412,16 +412,16 @@ fn marks(raft: &Raft, server: &Server) -> Vec<Mark> {
         None => u32::from(index > 0),
     };
     if raft.replication == Replication::None {
-        return vec![Mark::new(wording::APPLIED, server.applied, cell(server.applied))];
+        return vec![CellMarker::new(wording::APPLIED, server.applied, cell(server.applied))];
     }
     let mut marks = vec![
-        Mark::new(wording::COMMIT, server.commit, cell(server.commit)),
-        Mark::new(wording::APPLIED, server.applied, cell(server.applied)),
+        CellMarker::new(wording::COMMIT, server.commit, cell(server.commit)),
+        CellMarker::new(wording::APPLIED, server.applied, cell(server.applied)),
     ];
     for (id, peer) in server.lead().into_iter().flat_map(|lead| lead.peers.iter()) {
         let matched = peer.matched.unwrap_or(0);
-        marks.push(Mark::new(wording::MATCH, matched, cell(matched)).of(letter(*id)));
-        marks.push(Mark::new(wording::NEXT, peer.next, cell(peer.next)).of(letter(*id)));
+        marks.push(CellMarker::new(wording::MATCH, matched, cell(matched)).of(letter(*id)));
+        marks.push(CellMarker::new(wording::NEXT, peer.next, cell(peer.next)).of(letter(*id)));
     }
     marks
 }

@@ -48,7 +48,10 @@ impl Play<TwoPhaseCommit> for FreePlay {
         opens_at: Time(0),
         slowdown_tenths: 250,
         greeting: "The banks are open.",
-        traffic: Some((8, "Every {}, a random account now pays the chosen amount to the others.")),
+        traffic_interval_and_text: Some((
+            8,
+            "Every {}, a random account now pays the chosen amount to the others.",
+        )),
         tasks: tasks::tasks(Variant::Basic),
         scores: tasks::scores(Variant::Basic),
         request_bars_label: "Wait for each transfer",
@@ -186,7 +189,7 @@ impl Play<TwoPhaseCommit> for FreePlay {
         let fault = match dice.between(1, kinds) {
             1 => AnyIntervention::crash(COORDINATOR),
             2 => AnyIntervention::crash(bank),
-            _ => AnyIntervention::split([bank]),
+            _ => AnyIntervention::partition([bank]),
         };
         fault_and_repair(&Self::SETUP, fault, dice)
     }

@@ -62,7 +62,7 @@ impl Orders {
     ) -> bool {
         self.begin(moment, journal);
         let crashed = match (&moment.step.event, moment.step.applied.outcome) {
-            (Some(Event::Fault(Fault::Crash(id))), Outcome::Done) => Some(*id),
+            (Some(Event::Fault(Fault::Crash(id))), Outcome::TookEffect) => Some(*id),
             _ => moment.step.applied.crashed,
         };
         let locks = lock_waits(banks, moment.world.history());

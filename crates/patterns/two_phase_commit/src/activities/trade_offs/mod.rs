@@ -9,7 +9,7 @@ use super::free_play::payments::PAYER;
 use crate::TwoPhaseCommit;
 use crate::checks::balances::bank_state;
 use lesson::kit::trade_offs::{
-    BadEvent, Change, Effect, Effects, Figure, OutcomeFn, Setting, TradeOffs, Unit, has_fact,
+    BadEvent, Change, Effect, Effects, Figure, FigureUnit, OutcomeFn, Setting, TradeOffs, has_fact,
 };
 use lesson::kit::words::dollars;
 use lesson::run::Trace;
@@ -20,13 +20,13 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[
         Setting::new("protocol", protocol, pictures::protocol),
         Setting::new("participants", participants, pictures::participants),
-        Setting::new("amount", amount, pictures::amount).as_condition().starting_from(balance),
+        Setting::new("amount", amount, pictures::amount).as_environmental().starting_from(balance),
     ],
     happenings: &[
         // A guarantee reports this too, but only after the entries below.
         BadEvent {
             occurs_at: |trace, at| {
-                let mut broken = trace.record(at).breaks.iter();
+                let mut broken = trace.record(at).violated_guarantees.iter();
                 broken.any(|index| trace.verdicts[*index as usize].name == "money")
             },
             occurred_text: "money is lost or created",
@@ -55,7 +55,7 @@ fn is_first(trace: &Trace, at: u32, facts: &[&str]) -> bool {
 const ABORTS: &[&str] = &["decides-abort", "debit-rejected", "aborts", "aborts-alone"];
 /// The time of the first transfer.
 const START: Time = Time(5_000);
-const ACCOUNTS: Unit = Unit::Count("account", "accounts");
+const ACCOUNTS: FigureUnit = FigureUnit::Count("account", "accounts");
 /// The story parts that ask what a node in doubt does.
 const IN_DOUBT: &[&str] = &["crash-after-votes", "crash", "doubt"];
 
@@ -127,7 +127,7 @@ fn slowed(values: &Values) -> (String, String) {
     if values.span("retry") >= least {
         return Default::default();
     }
-    let interval = Unit::Millis.text(Some(least.as_ms()));
+    let interval = FigureUnit::Millis.text(Some(least.as_ms()));
     (format!("&retry={}us", least.0), format!(" Retries come only every {interval}."))
 }
 
@@ -150,7 +150,7 @@ fn toward<T: PartialEq>(effect: Effect, (now, best): (T, T), [better, worse]: [&
 }
 
 fn protocol(change: &Change<'_>) -> Effects {
-    let (transfer, now) = (Transfer::payable(change.now), change.keywords("protocol")[1]);
+    let (transfer, now) = (Transfer::payable(change.now), change.choice_keywords("protocol")[1]);
     let involves = |word| change.either_side_is("protocol", word);
     let mut all = Vec::new();
     all.extend(involves("none").then(|| lost_money(transfer, now)));
@@ -159,11 +159,11 @@ fn protocol(change: &Change<'_>) -> Effects {
         [false, false] => {}
         _ => all.extend(isolation(transfer)),
     }
-    let figure = Figure::metric("messages", Unit::Number);
+    let figure = Figure::metric("messages", FigureUnit::Number);
     let messages = ("messages", "A customer orders {}, and nothing fails.");
     let messages = transfer.effect(messages, &[], figure, outcomes::messages);
     all.push(messages.either("A transfer takes **{now} messages**, not {before}."));
-    let (effects, words) = (Effects::of(all), change.keywords("protocol"));
+    let (effects, words) = (Effects::of(all), change.choice_keywords("protocol"));
     match words {
         ["basic", "presumed-abort"] => effects
             .or_price("Only certainty: the coordinator never learns whether its ABORT arrived.")
@@ -184,7 +184,7 @@ fn protocol(change: &Change<'_>) -> Effects {
 fn lost_money(transfer: Transfer<'_>, now: &str) -> Effect {
     let interventions = [(transfer.after(3, 1), "crash.C"), (transfer.after(11, 5), "restart.C")];
     let names = ("lost", "The coordinator crashes during {}, and restarts.");
-    let figure = Figure::metric("money", Unit::Dollars).more_is_better();
+    let figure = Figure::metric("money", FigureUnit::Dollars).more_is_better();
     let amount = dollars(transfer.amount);
     let better = format!("A crash during a transfer **no longer loses {amount}**.");
     let worse = format!("A crash between the debit and the credit **loses {amount}**.");
@@ -197,7 +197,8 @@ fn lost_money(transfer: Transfer<'_>, now: &str) -> Effect {
 /// Returns the effect of a crash of the coordinator after the votes, on the locks that `count`
 /// reads.
 fn crash(transfer: Transfer<'_>, id: &'static str, count: outcomes::Count) -> Effect {
-    let (names, figure) = ((id, "The coordinator crashes during {}."), Figure::of(count, ACCOUNTS));
+    let (names, figure) =
+        ((id, "The coordinator crashes during {}."), Figure::from_trace_fn(count, ACCOUNTS));
     transfer.effect(names, &[(transfer.after(3, 1), "crash.C")], figure, outcomes::locks)
 }
 
@@ -206,9 +207,10 @@ const STAY_LOCKED: &str = "**Accounts can stay locked** for as long as the coord
 /// Returns the effects of a change between a protocol with locks and one without.
 fn isolation(transfer: Transfer<'_>) -> Vec<Effect> {
     let names = ("audit", "An audit adds up the accounts during {}.");
-    let figure = Figure::of(outcomes::missed_by_audit, Unit::Dollars);
+    let figure = Figure::from_trace_fn(outcomes::missed_by_audit, FigureUnit::Dollars);
     let interventions = [(transfer.after(1, 1), "audit.C")];
-    let audit = transfer.effect(names, &interventions, figure, outcomes::audit).stopping_early();
+    let audit =
+        transfer.effect(names, &interventions, figure, outcomes::audit).stop_at_first_outcome();
     let locks = crash(transfer, "locks", outcomes::locked_at_crash);
     let total = initial_total(transfer.values);
     let [all, part] = [total, total - transfer.amount].map(dollars);
@@ -230,14 +232,14 @@ fn isolation(transfer: Transfer<'_>) -> Vec<Effect> {
 }
 
 fn among_voting_protocols(change: &Change<'_>) -> Vec<Effect> {
-    let (transfer, now) = (Transfer::payable(change.now), change.keywords("protocol")[1]);
+    let (transfer, now) = (Transfer::payable(change.now), change.choice_keywords("protocol")[1]);
     let mut all = Vec::new();
     if change.either_side_is("protocol", "three-phase") {
         let blocked = crash(transfer, "blocked", outcomes::locked_at_end).spoiling_parts(IN_DOUBT);
         let unlocks = "If the coordinator crashes, the nodes **unlock the accounts without it**.";
         let names = ("split", "The network cuts off Node\u{a0}2 during {}.");
         let (interventions, figure) =
-            ([(transfer.after(5, 2), "split.N2")], Figure::broken("agreement"));
+            ([(transfer.after(5, 2), "split.N2")], Figure::guarantee_broken("agreement"));
         let split = transfer
             .effect(names, &interventions, figure, outcomes::split)
             .spoiling_parts(IN_DOUBT);
@@ -252,7 +254,7 @@ fn among_voting_protocols(change: &Change<'_>) -> Vec<Effect> {
     }
     if change.either_side_is("protocol", "presumed-abort") {
         let transfer = Transfer::unpayable(transfer.values);
-        let figure = Figure::metric("forced_writes", Unit::Number);
+        let figure = Figure::metric("forced_writes", FigureUnit::Number);
         let names = ("aborts", "Account A cannot pay {}.");
         let texts = [
             "An aborted transfer needs **fewer disk writes**: {now} instead of {before}.",
@@ -264,7 +266,7 @@ fn among_voting_protocols(change: &Change<'_>) -> Vec<Effect> {
     if change.either_side_is("protocol", "cooperative") {
         let names = ("peer", "The coordinator crashes after its first COMMIT for {}.");
         let interventions = [(transfer.after(3, 1), "crash.C.1")];
-        let figure = Figure::of(outcomes::locked_at_end, ACCOUNTS);
+        let figure = Figure::from_trace_fn(outcomes::locked_at_end, ACCOUNTS);
         let peer = transfer
             .effect(names, &interventions, figure, outcomes::locks)
             .spoiling_parts(IN_DOUBT);
@@ -280,7 +282,7 @@ fn among_voting_protocols(change: &Change<'_>) -> Vec<Effect> {
             let unlocks = "If the coordinator crashes, **a backup takes over** and ends the wait.";
             all.insert(0, toward(blocked, (now == "cooperative", false), [unlocks, STAY_LOCKED]));
         }
-        let (figure, tell) = (Figure::metric("messages", Unit::Number), outcomes::asking);
+        let (figure, tell) = (Figure::metric("messages", FigureUnit::Number), outcomes::asking);
         let asking = Effect { figure, tell, ..crash(transfer, "asking", outcomes::locked_at_end) };
         let texts = [
             "Nodes in doubt send **fewer messages**, because they do not ask each other.",
@@ -300,9 +302,9 @@ fn sharing(values: &Values) -> (i64, String) {
 fn participants(change: &Change<'_>) -> Effects {
     let (amount, query) = sharing(change.now);
     let title = format!("A customer sends {} from A to all other accounts.", dollars(amount));
-    let paid = Figure::of(outcomes::accounts_paid, Unit::Number).more_is_better();
+    let paid = Figure::from_trace_fn(outcomes::accounts_paid, FigureUnit::Number).more_is_better();
     let noun = if change.now.number("participants") == 2 { "account" } else { "accounts" };
-    let messages = Figure::metric("messages", Unit::Number);
+    let messages = Figure::metric("messages", FigureUnit::Number);
     let messages = Effect::new("messages", &title, &query, messages, outcomes::messages);
     let texts = [
         "A transfer to all other accounts takes **{now} messages**, not {before}.",
@@ -340,12 +342,12 @@ fn amount(change: &Change<'_>) -> Effects {
         return Effects::default().or_gain(text);
     }
     Effects::of([if high > balance {
-        effect("rejected", Figure::metric("committed", Unit::Number))
+        effect("rejected", Figure::metric("committed", FigureUnit::Number))
             .better(format!("With {held} in account A, **a transfer goes through**."))
             .worse(format!("With only {held} in account A, **the whole transfer is aborted**."))
             .spoiling_parts(&["order", "yes"])
     } else {
-        effect("balance", Figure::metric("lowest", Unit::Dollars)).either(format!(
+        effect("balance", Figure::metric("lowest", FigureUnit::Dollars)).either(format!(
             "A transfer takes account A from {held} down to **{{now}}**, not {{before}}."
         ))
     }])

@@ -2,7 +2,7 @@
 
 use super::{ABORTS, ACCOUNTS, Transfer, has_locks, initial_total};
 use lesson::Picture;
-use lesson::kit::trade_offs::{Figure, Outcome, Played, Unit, has_fact};
+use lesson::kit::trade_offs::{Figure, FigureUnit, Outcome, Played, has_fact};
 use lesson::kit::words::dollars;
 use lesson::run::Trace;
 
@@ -43,7 +43,7 @@ pub(super) fn accounts_paid(trace: &Trace) -> Option<f64> {
 
 /// Returns the money that the audit overlooks, which is none if it times out.
 pub(super) fn missed_by_audit(trace: &Trace) -> Option<f64> {
-    let read = |name| Figure::metric(name, Unit::Dollars).read(trace);
+    let read = |name| Figure::metric(name, FigureUnit::Dollars).read(trace);
     let found =
         read("audit").filter(|_| (0..=trace.last()).any(|at| has_fact(trace, at, "adds-up")));
     Some(found.zip(read("money")).map_or(0.0, |(found, all)| all - found))
@@ -51,12 +51,12 @@ pub(super) fn missed_by_audit(trace: &Trace) -> Option<f64> {
 
 /// Returns the last event with one of `facts`, or the end of the run.
 fn last_of(run: &Played<'_>, facts: &[&str]) -> u32 {
-    facts.iter().filter_map(|fact| run.last(fact)).max().unwrap_or(run.end())
+    facts.iter().filter_map(|fact| run.last_event_with_fact(fact)).max().unwrap_or(run.end())
 }
 
 /// Returns the event at which the last node first asks for the decision.
 fn all_have_asked(run: &Played<'_>) -> u32 {
-    let Some(first) = run.first("asks-for-decision") else { return run.end() };
+    let Some(first) = run.first_event_with_fact("asks-for-decision") else { return run.end() };
     let asks = |event: &u32| has_fact(run.trace, *event, "asks-for-decision");
     (first..=run.end()).take_while(asks).last().unwrap_or(first)
 }
@@ -72,7 +72,9 @@ pub(super) fn locks(run: &Played<'_>) -> Outcome {
         let count = ACCOUNTS.text(Some(count));
         let text = format!("{count} {verb} locked until the coordinator is back.");
         Outcome::new(all_have_asked(run), "locked", text)
-    } else if let Some(event) = run.last("aborts").max(run.last("commits")) {
+    } else if let Some(event) =
+        run.last_event_with_fact("aborts").max(run.last_event_with_fact("commits"))
+    {
         Outcome::new(event, "unlocked", "The coordinator is still down, but the locks are gone.")
     } else {
         Outcome::new(run.end(), "no lock", "The coordinator is down, but no account is locked.")
@@ -80,7 +82,7 @@ pub(super) fn locks(run: &Played<'_>) -> Outcome {
 }
 
 pub(super) fn asking(run: &Played<'_>) -> Outcome {
-    match run.first("blocked") {
+    match run.first_event_with_fact("blocked") {
         Some(event) => {
             Outcome::new(event, "in doubt", "The nodes also ask each other, but all are in doubt.")
         }
@@ -92,17 +94,17 @@ pub(super) fn asking(run: &Played<'_>) -> Outcome {
 }
 
 pub(super) fn audit(run: &Played<'_>) -> Outcome {
-    let Some(event) = run.first("adds-up") else {
+    let Some(event) = run.first_event_with_fact("adds-up") else {
         return Outcome::new(run.end(), "no result", "The audit ends without a result.");
     };
     let (sum, total) = (metric(run, "audit"), initial_total(run.values));
     let found = dollars(sum);
-    if has_locks(run.values) && run.first("waits-for-lock").is_some() {
+    if has_locks(run.values) && run.first_event_with_fact("waits-for-lock").is_some() {
         // Until the nodes have its decision, the audit's own locks look like the transfer's.
         let text = format!("The audit has to wait for the transfer, and then finds {found}.");
         return Outcome::new(last_of(run, &["adds-up", "commits"]), found, text);
     }
-    let event = run.last("reads").unwrap_or(event).min(event);
+    let event = run.last_event_with_fact("reads").unwrap_or(event).min(event);
     let seen: Vec<String> = accounts(run.trace, event).into_iter().map(|it| it.0).collect();
     let (balance, amount) = (run.values.number("balance"), Transfer::payable(run.values).amount);
     let text = if sum == total - amount && seen == [balance - amount, balance].map(dollars) {
@@ -121,7 +123,10 @@ pub(super) fn money(run: &Played<'_>) -> Outcome {
         lost @ 1.. => format!("{} is gone", dollars(lost)),
         extra => format!("{} has appeared", dollars(-extra)),
     };
-    let event = run.violation_event("money").max(run.last("restarts")).filter(|_| sum != total);
+    let event = run
+        .violation_event("money")
+        .max(run.last_event_with_fact("restarts"))
+        .filter(|_| sum != total);
     let event = event.unwrap_or_else(|| last_of(run, &["aborts", "commits", "credits"]));
     Outcome::new(event, dollars(sum), format!("{text}, so the bank has {}.", dollars(sum)))
 }
@@ -137,18 +142,18 @@ pub(super) fn split(run: &Played<'_>) -> Outcome {
 }
 
 pub(super) fn messages(run: &Played<'_>) -> Outcome {
-    let count = Unit::Count("message", "messages").text(run.value());
+    let count = FigureUnit::Count("message", "messages").text(run.figure_value());
     Outcome::new(run.end(), &count, format!("The transfer has taken {count}."))
 }
 
 pub(super) fn abort_cost(run: &Played<'_>) -> Outcome {
-    let count = Unit::Count("disk write", "disk writes").text(run.value());
+    let count = FigureUnit::Count("disk write", "disk writes").text(run.figure_value());
     let text = format!("The abort has taken {count} and {} messages.", metric(run, "messages"));
     Outcome::new(run.end(), count, text)
 }
 
 pub(super) fn paid(run: &Played<'_>) -> Outcome {
-    let (event, count) = (last_of(run, &["commits", "credits"]), ACCOUNTS.text(run.value()));
+    let (event, count) = (last_of(run, &["commits", "credits"]), ACCOUNTS.text(run.figure_value()));
     Outcome::new(event, &count, format!("One transfer has paid {count}."))
 }
 
@@ -162,7 +167,7 @@ pub(super) fn transfer(run: &Played<'_>) -> Outcome {
 }
 
 pub(super) fn rejection(run: &Played<'_>) -> Outcome {
-    let event = ABORTS.iter().find_map(|fact| run.first(fact)).unwrap_or(run.end());
+    let event = ABORTS.iter().find_map(|fact| run.first_event_with_fact(fact)).unwrap_or(run.end());
     let left = accounts(run.trace, event).swap_remove(0).0;
     Outcome::new(event, "aborted", format!("A transfer is aborted while A has {left}."))
 }

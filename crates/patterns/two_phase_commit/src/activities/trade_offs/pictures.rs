@@ -2,7 +2,7 @@
 
 use super::{ACCOUNTS, Transfer, has_locks, initial_total, outcomes, sharing, slowed};
 use lesson::Values;
-use lesson::kit::trade_offs::{Column, Figure, Picture, Statistic, Unit};
+use lesson::kit::trade_offs::{Column, Figure, FigureUnit, Picture, Statistic};
 use lesson::kit::words::dollars;
 use sim::Span;
 
@@ -19,7 +19,7 @@ fn outage(values: &Values) -> Span {
 
 pub(super) fn protocol(values: &Values) -> Picture {
     let (amount, outage) = (dollars(Transfer::payable(values).amount), outage(values).as_ms());
-    let outage = Unit::Millis.text(Some(outage));
+    let outage = FigureUnit::Millis.text(Some(outage));
     let (retry, remark) = slowed(values);
     let assumes = format!(
         "one transfer of {amount} and no broken rule. Halfway through comes an audit, or the \
@@ -27,7 +27,7 @@ pub(super) fn protocol(values: &Values) -> Picture {
     );
     Picture::new(protocol_columns, assumes)
         .base_query(format!("mistake=none&off=none{retry}"))
-        .assuming("latency", "Jitter", JITTERS)
+        .with_assumption("latency", "Jitter", JITTERS)
         .need(
             "Audits must always add up",
             "protocol=basic",
@@ -59,17 +59,23 @@ fn protocol_columns(values: &Values) -> Vec<Column> {
     let late_crash =
         format!("latency=constant&{}", fault(transfer.after(3, 1), "crash.C.1", "restart.C"));
     let abort = format!("latency=constant&{}", Transfer::unpayable(values).with(&[]));
-    let writes = Figure::metric("forced_writes", Unit::Number);
-    let locked = Figure::metric("longest_doubt_ms", Unit::Millis);
-    let found =
-        Figure::metric("audit", Unit::Share).scaled_by(1.0 / initial_total(values).max(1) as f64);
+    let writes = Figure::metric("forced_writes", FigureUnit::Number);
+    let locked = Figure::metric("longest_doubt_ms", FigureUnit::Millis);
+    let found = Figure::metric("audit", FigureUnit::Share)
+        .scaled_by(1.0 / initial_total(values).max(1) as f64);
     let is_wrong = |share: f64| share > 0.0 && (share - 1.0).abs() > 1e-9;
     let loses = |id, label, query: &str, title| {
-        let column = Column::new(id, label, query, runs, Figure::broken("money"));
+        let column = Column::new(id, label, query, runs, Figure::guarantee_broken("money"));
         column.with_failure_demo(|broken| broken > 0.0, title, outcomes::money)
     };
     vec![
-        Column::new("messages", "Messages", calm, 1, Figure::metric("messages", Unit::Number)),
+        Column::new(
+            "messages",
+            "Messages",
+            calm,
+            1,
+            Figure::metric("messages", FigureUnit::Number),
+        ),
         Column::new("locked", "Locked after a crash", &crash, runs, locked.clone()),
         Column::new("peer", "Locked if one node is told", late_crash, 1, locked),
         Column::new("aborts", "Disk writes per abort", abort, 1, writes),
@@ -108,7 +114,7 @@ pub(super) fn amount(values: &Values) -> Picture {
         let command = transfer.command();
         let later = [1, 2, 3].map(|index| (transfer.after(60 * index, 30 * index), &*command));
         let query = format!("latency=constant&{}", transfer.with(&later));
-        let count = |name| Figure::metric(name, Unit::Count("transfer", "transfers"));
+        let count = |name| Figure::metric(name, FigureUnit::Count("transfer", "transfers"));
         let title = "A customer orders the same transfer 4 times.";
         vec![
             Column::new("paid", "Paid", &query, 1, count("committed").more_is_better()),

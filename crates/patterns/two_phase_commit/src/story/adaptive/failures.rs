@@ -11,12 +11,12 @@ use crate::checks::decisions::is_committed;
 use crate::engine::algorithm::first_skipped_line;
 use crate::engine::message::{Note, Why};
 use crate::engine::nodes::COORDINATOR;
-use lesson::kit::faults::crashed;
+use lesson::kit::faults::node_crashed_in_step;
 use sim::{Event, Fault};
 
 /// Narrates a step in which a node skips a line of the algorithm because that line is disabled.
 pub(super) fn broken_rule(now: &Now) -> Option<String> {
-    let line = first_skipped_line(now.protocol, now.step.applied.lines)?;
+    let line = first_skipped_line(now.protocol, now.step.applied.reached_lines)?;
     let who = match &now.step.event {
         Some(Event::Deliver { to, .. }) => *to,
         Some(Event::Timer { node, .. } | Event::Fsynced { node, .. }) => *node,
@@ -27,7 +27,7 @@ pub(super) fn broken_rule(now: &Now) -> Option<String> {
 }
 
 pub(super) fn crash(now: &Now) -> Option<String> {
-    let who = crashed(now)?;
+    let who = node_crashed_in_step(now)?;
     if who != COORDINATOR {
         return Some(wording::crash(who, &[]));
     }

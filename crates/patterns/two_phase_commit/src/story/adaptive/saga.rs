@@ -41,7 +41,7 @@ fn credits_in_flight(now: &Now, tx: Tx) -> i64 {
 /// Narrates the coordinator closing `tx`.
 pub(crate) fn end(now: &Now, tx: Tx) -> String {
     let is_off = |line: Line| {
-        !now.protocol.is_enabled(line) && now.step.applied.lines.intersects(line.into())
+        !now.protocol.is_enabled(line) && now.step.applied.reached_lines.intersects(line.into())
     };
     let outcome = if is_off(Line::TurnBack) {
         SagaEnding::GivingUp

@@ -19,7 +19,7 @@ use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Task, Tx};
 use crate::engine::replicas::is_chosen;
 use crate::{Variant, text};
-use lesson::kit::faults::crashed;
+use lesson::kit::faults::node_crashed_in_step;
 use sim::{NodeId, Outcome, Status, Time};
 
 pub(super) fn accounts(now: &Now) -> Option<String> {
@@ -111,7 +111,7 @@ pub(super) fn yes(now: &Now) -> Option<String> {
 
 /// Returns the transaction whose last yes vote has just reached the coordinator.
 pub(crate) fn last_yes(now: &Now) -> Option<Tx> {
-    let (_, to, message) = now.arrived()?;
+    let (_, to, message) = now.delivered_message()?;
     let Message::Yes { tx, .. } = message else { return None };
     now.world.node(to).coordinator()?.transactions.get(tx)?.all_yes().then_some(*tx)
 }
@@ -155,7 +155,7 @@ pub(super) fn commit_point(now: &Now) -> Option<String> {
 /// If the coordinator crashed in this step and its disk still finished writing COMMIT, returns the
 /// transaction that is thereby committed.
 pub(crate) fn committed_during_crash(now: &Now) -> Option<Tx> {
-    crashed(now).filter(|who| *who == COORDINATOR)?;
+    node_crashed_in_step(now).filter(|who| *who == COORDINATOR)?;
     let mut all = now.world.history().transactions();
     let is_unannounced = |(tx, tx_history): &(Tx, &TxHistory)| {
         tx_history.verdict.is_none()

@@ -41,7 +41,7 @@ fn cheap_abort(now: &Now) -> Option<String> {
 }
 
 fn precommit(now: &Now) -> Option<String> {
-    let (_, _, Message::Precommit { .. }) = now.arrived()? else { return None };
+    let (_, _, Message::Precommit { .. }) = now.delivered_message()? else { return None };
     find_note(now, |who, note| match note {
         Note::Precommitted { tx } if tx_history(now, *tx)?.task == Task::Transfer => {
             let can_commit = three_phase::can_commit_alone(now, *tx).contains(&who);

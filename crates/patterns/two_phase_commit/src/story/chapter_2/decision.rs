@@ -146,7 +146,7 @@ fn changes_made(story: &mut Telling, transfer: &Transfer, at: u32) {
         part.say(format!("The {} is split among {}.", money(lesson.amount), payees(transfer)));
     }
     let credited = transfer.noted(|note| matches!(note, Note::Applied { .. })).of(PAYEE);
-    let lead = credited.map(|credited| transfer.run.span(credited, at));
+    let lead = credited.map(|credited| transfer.run.time_between(credited, at));
     let is_brief = lead.is_some_and(|lead| lead > Span(0) && lead <= MOMENT);
     if lesson.participants == 2 && is_brief && lesson.is_enabled(Line::Lock) {
         part.detail(format!(

@@ -75,7 +75,7 @@ pub(crate) struct Transfer<'r> {
 impl<'r> Transfer<'r> {
     pub(crate) fn find(run: &'r Run<'r>) -> Option<Transfer<'r>> {
         let settings = run.settings;
-        let (begun, changes): (u32, &Changes) = run.first(0, |note| match note {
+        let (begun, changes): (u32, &Changes) = run.find_note_from(0, |note| match note {
             Note::Begun { changes, .. } => Some(changes),
             _ => None,
         })?;
@@ -173,7 +173,7 @@ pub(crate) struct Audit {
 
 impl Audit {
     pub(crate) fn find(run: &Run) -> Option<Audit> {
-        let (at, sum) = run.first(0, |note| match note {
+        let (at, sum) = run.find_note_from(0, |note| match note {
             Note::Audited { sum, .. } => Some(*sum),
             _ => None,
         })?;

@@ -25,7 +25,7 @@ pub(crate) struct Debit {
 
 impl Debit {
     pub(crate) fn find(transfer: &Transfer) -> Option<Debit> {
-        let sent = transfer.sent(is_debit).first()?.sent_by;
+        let sent = transfer.sent(is_debit).first()?.send_event;
         let at = transfer.arrived(is_debit).first()?;
         let is_rejected = !can_pay(transfer.settings);
         let expected = if is_rejected {
@@ -51,7 +51,7 @@ impl HalfDone {
         let outage = Outage::find(transfer.run, transfer.begun)?;
         let at = outage.crash.max(debit.at);
         let credits = transfer.sent(|it| matches!(it, Message::Move { tx: TX, change: 1.. }));
-        let is_untold = credits.iter().all(|credit| credit.sent_by > at);
+        let is_untold = credits.iter().all(|credit| credit.send_event > at);
         let is_half_done = is_untold && transfer.missing(at) == transfer.settings.amount;
         (is_half_done && at < outage.end()).then_some(HalfDone { at, outage })
     }
@@ -81,7 +81,7 @@ impl Credits {
         let is_whole = [last, transfer.run.trace.last()].map(|at| transfer.missing(at)) == [0, 0];
         let earlier = transfer.run.end.deliveries().filter(|(at, _)| *at < first);
         let (repeat, _) = earlier.rev().find(|(_, sent)| is_debit(sent.message))?;
-        let gap = transfer.run.span(debit.at, last);
+        let gap = transfer.run.time_between(debit.at, last);
         (is_whole && undone.first().is_none()).then_some(Credits { repeat, first, last, gap })
     }
 }

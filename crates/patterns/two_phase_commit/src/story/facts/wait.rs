@@ -28,7 +28,7 @@ impl Progress {
             use Message::{Abort, Commit, Precommit};
             matches!(it, Commit { tx: TX } | Abort { tx: TX } | Precommit { tx: TX })
         });
-        told.retain(|message| message.sent_by <= outage.crash);
+        told.retain(|message| message.send_event <= outage.crash);
         let yes = yes_arrivals(transfer).before(outage.crash + 1);
         let has_no = no_arrivals(transfer).before(outage.crash + 1).first().is_some();
         Some(match (&told[..], saved_decision(transfer, outage)) {

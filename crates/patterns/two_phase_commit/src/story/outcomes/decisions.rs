@@ -9,7 +9,7 @@ use crate::engine::record::{Decision, Record, account, node};
 use crate::story::facts::Outage;
 use lesson::kit::words::capitalize;
 use lesson::run::trace::FaultIntervalKind;
-use pieces::causes::clause;
+use pieces::causes::obstacle_clause;
 use sim::NodeId;
 
 impl Transaction<'_> {
@@ -109,7 +109,7 @@ impl Transaction<'_> {
             Some(silence) => silence,
             None if is_queued => "Another transaction holds a lock that it needs.".to_string(),
             None => match self.run.crash_or_pause(COORDINATOR, event) {
-                Some(stop) => capitalize(&format!("{}.", clause(self.run, stop, event))),
+                Some(stop) => capitalize(&format!("{}.", obstacle_clause(self.run, stop, event))),
                 None => self.setbacks(event).unwrap_or_default(),
             },
         };

@@ -87,7 +87,7 @@ impl<'r> Transaction<'r> {
     /// Gives the row of `outcome` the wait since the order.
     fn timed(&self, outcome: Outcome) -> Outcome {
         let wait = self.run.trace.record(outcome.event).time.since(self.ordered);
-        outcome.waited(wait, TOLERANCE)
+        outcome.with_wait(wait, TOLERANCE)
     }
 
     fn participants(&self) -> Vec<NodeId> {

@@ -11,9 +11,9 @@ use crate::text::rules_off::RULES_OFF;
 use lesson::algorithm::LineEnum;
 use lesson::kit::words::{capitalize, english_list};
 use lesson::run::trace;
-use lesson::telling::Obstacle;
+use lesson::telling::DeliveryObstacle;
 use pieces::causes::{
-    self, because_clause, clause, holdups, is_cut_one_way, message_obstacle, outage,
+    self, because_clause, fault_delays, is_cut_one_way, message_obstacle, obstacle_clause, outage,
 };
 use sim::{NodeId, Time};
 
@@ -66,10 +66,10 @@ impl<'r> Transaction<'r> {
         let title = self.title(sent);
         let to = node(message.name.to);
         Some(match message_obstacle(self.run, message, event)? {
-            Obstacle::Down(_) => format!("{title} is lost, because {to} is down."),
-            Obstacle::Paused(_) => format!("{title} goes unread, because {to} is paused."),
-            Obstacle::Cut(..) => format!("The cut blocks {title} on its way to {to}."),
-            Obstacle::Lost(..) => format!("The network loses {title} on its way to {to}."),
+            DeliveryObstacle::Down(_) => format!("{title} is lost, because {to} is down."),
+            DeliveryObstacle::Paused(_) => format!("{title} goes unread, because {to} is paused."),
+            DeliveryObstacle::Cut(..) => format!("The cut blocks {title} on its way to {to}."),
+            DeliveryObstacle::Lost(..) => format!("The network loses {title} on its way to {to}."),
             _ if message.held_at.is_some() => format!("{title} is held back on its way to {to}."),
             _ => format!("{title} is delayed on its way to {to}."),
         })
@@ -98,15 +98,19 @@ impl<'r> Transaction<'r> {
         if mishap.is_some() || is_decision || latest.name.from == id {
             return mishap;
         }
-        let obstacle = outage(run.trace, id, latest.sent_by, event).or(run.slow_disk(id, event))?;
-        Some(format!("{}, so its reply is missing.", capitalize(&clause(run, obstacle, event))))
+        let obstacle =
+            outage(run.trace, id, latest.send_event, event).or(run.slow_disk(id, event))?;
+        Some(format!(
+            "{}, so its reply is missing.",
+            capitalize(&obstacle_clause(run, obstacle, event))
+        ))
     }
 
     /// Returns the faults that `event` has waited for, earliest first. If its chain of causes has
     /// none, returns the first that has hit one of the transaction's messages or nodes.
-    fn obstacles(&self, event: u32) -> Vec<Obstacle> {
+    fn obstacles(&self, event: u32) -> Vec<DeliveryObstacle> {
         let run = self.run;
-        let waits = holdups(run, self.ordered, event);
+        let waits = fault_delays(run, self.ordered, event);
         if !waits.is_empty() {
             return waits.iter().take(3).rev().map(|it| it.obstacle).collect();
         }
@@ -118,7 +122,7 @@ impl<'r> Transaction<'r> {
     /// Lists those faults in a sentence.
     pub(super) fn setbacks(&self, event: u32) -> Option<String> {
         let all = self.obstacles(event);
-        let clauses: Vec<_> = all.iter().map(|it| clause(self.run, *it, event)).collect();
+        let clauses: Vec<_> = all.iter().map(|it| obstacle_clause(self.run, *it, event)).collect();
         (!all.is_empty()).then(|| format!("{}.", capitalize(&english_list(&clauses))))
     }
 
@@ -127,16 +131,20 @@ impl<'r> Transaction<'r> {
         let setbacks = self.setbacks(event)?;
         let recovery = match *self.obstacles(event).last()? {
             _ if self.silence(event).is_some() => "",
-            Obstacle::Down(id) | Obstacle::Paused(id)
+            DeliveryObstacle::Down(id) | DeliveryObstacle::Paused(id)
                 if self.run.crash_or_pause(id, event).is_some() =>
             {
                 ""
             }
-            Obstacle::Down(_) => "It restarts from its log, and missed messages are sent again.",
-            Obstacle::Paused(_) => "It resumes and goes on where it stopped.",
-            Obstacle::Cut(..) | Obstacle::Lost(..) => "A later try gets through.",
-            Obstacle::Late(..) => "That costs only time.",
-            Obstacle::SlowDisk(_) => "The next step waits until the record is on that disk.",
+            DeliveryObstacle::Down(_) => {
+                "It restarts from its log, and missed messages are sent again."
+            }
+            DeliveryObstacle::Paused(_) => "It resumes and goes on where it stopped.",
+            DeliveryObstacle::Cut(..) | DeliveryObstacle::Lost(..) => "A later try gets through.",
+            DeliveryObstacle::Late(..) => "That costs only time.",
+            DeliveryObstacle::SlowDisk(_) => {
+                "The next step waits until the record is on that disk."
+            }
         };
         Some(sentences(&setbacks, recovery))
     }
@@ -185,7 +193,7 @@ impl<'r> Transaction<'r> {
         }
         let messages = self.messages(last);
         let mut obstacles = messages.iter().filter_map(|(it, _)| run.obstacle_of(it, last));
-        let is_crash_first = obstacles.next() == Some(Obstacle::Down(COORDINATOR));
+        let is_crash_first = obstacles.next() == Some(DeliveryObstacle::Down(COORDINATOR));
         let earlier = self.erasure().or(self.silence(last).filter(|_| !is_crash_first));
         let cause = sentences(
             &earlier.unwrap_or_default(),
@@ -261,14 +269,14 @@ pub(super) fn standstill(run: &Run, others: &[NodeId]) -> Option<String> {
     let mut cut_off = Vec::new();
     for id in [COORDINATOR].iter().chain(others).copied() {
         match run.crash_or_pause(id, last).or(cut(run, id)) {
-            Some(Obstacle::Down(COORDINATOR)) if missed_restart(run, last).is_some() => {
+            Some(DeliveryObstacle::Down(COORDINATOR)) if missed_restart(run, last).is_some() => {
                 all.push("the coordinator stays down (its restart came too early)".to_string());
             }
-            Some(Obstacle::Down(_)) => all.push(format!("{} stays down", node(id))),
-            Some(Obstacle::Cut(from, to)) if !is_cut_one_way(run.trace, from, to, last) => {
+            Some(DeliveryObstacle::Down(_)) => all.push(format!("{} stays down", node(id))),
+            Some(DeliveryObstacle::Cut(from, to)) if !is_cut_one_way(run.trace, from, to, last) => {
                 cut_off.push(id)
             }
-            obstacle => all.extend(obstacle.map(|it| clause(run, it, last))),
+            obstacle => all.extend(obstacle.map(|it| obstacle_clause(run, it, last))),
         }
     }
     if !cut_off.is_empty() {
@@ -278,10 +286,10 @@ pub(super) fn standstill(run: &Run, others: &[NodeId]) -> Option<String> {
 }
 
 /// Returns a cut between the coordinator and the node `id` that lasts to the end of the run.
-pub(super) fn cut(run: &Run, id: NodeId) -> Option<Obstacle> {
+pub(super) fn cut(run: &Run, id: NodeId) -> Option<DeliveryObstacle> {
     let mut ways = [(COORDINATOR, id), (id, COORDINATOR)].into_iter();
     let (from, to) = ways.find(|(from, to)| run.is_cut_off(*from, *to, run.trace.last()))?;
-    Some(Obstacle::Cut(from, to))
+    Some(DeliveryObstacle::Cut(from, to))
 }
 
 /// Explains a coordinator that is down at `event`, because its restart came before its crash.
@@ -293,13 +301,16 @@ pub(super) fn missed_restart(run: &Run, event: u32) -> Option<String> {
         .iter()
         .filter_map(|intervention| intervention.no_effect.and(intervention.event));
     no_effect.find(|at| *at < crash && run.trace.record(*at).node == Some(COORDINATOR))?;
-    let obstacle = holdups(run, Time(0), crash - 1).first().map(|it| it.obstacle);
+    let obstacle = fault_delays(run, Time(0), crash - 1).first().map(|it| it.obstacle);
     let why = because_clause(run, obstacle, event);
     Some(format!("Its planned restart came too early: the crash was postponed{why}."))
 }
 
 pub(super) fn skipped_line(run: &Run) -> Option<Line> {
-    run.trace.records.iter().find_map(|record| first_skipped_line(run.settings, record.lines))
+    run.trace
+        .records
+        .iter()
+        .find_map(|record| first_skipped_line(run.settings, record.pseudocode_lines))
 }
 
 /// Names a rule that is off although the run reaches its line, or returns an empty text.

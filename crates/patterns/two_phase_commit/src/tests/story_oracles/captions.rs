@@ -133,7 +133,7 @@ fn captions_state_what_happened() {
 /// Returns the event and text of the story part `id`, if it occurred.
 fn part<'t>(trace: &'t Trace, id: &str) -> Option<(u32, &'t str)> {
     let found = trace.parts.iter().find(|found| found.name == id)?;
-    Some((found.at?, &found.text))
+    Some((found.trigger_event?, &found.text))
 }
 
 /// Parses the first dollar amount in `text`, with its sign.
@@ -152,9 +152,9 @@ fn balance(trace: &Trace, at: u32, node: NodeId) -> i64 {
 fn in_flight(trace: &Trace, at: u32) -> impl Iterator<Item = &Message> {
     trace.messages.iter().filter(move |message| match message.outcome {
         MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => {
-            message.sent_by <= at && at < event
+            message.send_event <= at && at < event
         }
-        MessageOutcome::InFlight(_) => message.sent_by <= at,
+        MessageOutcome::InFlight(_) => message.send_event <= at,
     })
 }
 

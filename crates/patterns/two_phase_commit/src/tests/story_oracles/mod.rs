@@ -279,12 +279,15 @@ fn committed(trace: &Trace) -> Option<u32> {
 fn skipped_rule(trace: &Trace) -> Option<u32> {
     let early = |message: &Message, record: &str| {
         let entry = format!("{record} {}", transaction(&message.label));
-        !on_disk(trace, message.sent_by, message.name.from, &entry)
+        !on_disk(trace, message.send_event, message.name.from, &entry)
     };
     let vote = first_sent(trace, |it| name_of(it) == "YES" && early(it, "PREPARED"));
     let decision =
         first_sent(trace, |it| name_of(it) == "COMMIT" && it.name.from == C && early(it, "COMMIT"));
-    let off = trace.records.iter().position(|record| record.lines.intersects(trace.algorithm.off));
+    let off = trace
+        .records
+        .iter()
+        .position(|record| record.pseudocode_lines.intersects(trace.algorithm.off));
     vote.or(decision).or(off.map(|at| at as u32))
 }
 

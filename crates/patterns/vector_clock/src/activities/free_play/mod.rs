@@ -101,8 +101,8 @@ pub(crate) fn adapt_intervention(
     values: [&Values; 2],
 ) -> Option<AnyIntervention> {
     let [had, servers] = values.map(|it| it.count("servers") as u16);
-    if servers < had && *old == AnyIntervention::split(far_side(had)) {
-        return Some(AnyIntervention::split(far_side(servers)));
+    if servers < had && *old == AnyIntervention::partition(far_side(had)) {
+        return Some(AnyIntervention::partition(far_side(servers)));
     }
     let AnyIntervention::Command(Target::Node(id), verb, args) = old else { return same };
     let [Arg::Word(user), rest @ ..] = &args[..] else { return same };
@@ -123,7 +123,10 @@ impl Play<VectorClocks> for FreePlay {
         opens_at: Time(0),
         slowdown_tenths: 40,
         greeting: "User A's post is online.",
-        traffic: Some((3, "About every {}, a user likes the post or takes the like back.")),
+        traffic_interval_and_text: Some((
+            3,
+            "About every {}, a user likes the post or takes the like back.",
+        )),
         tasks: &[say::MAKE_CONCURRENT, say::AGREE_AFTER_SPLIT, say::LOSE_LIKE],
         scores: &[say::GIVEN, say::LIKERS, say::SHOWN, say::ERROR, say::TIME_TO_AGREE],
         request_bars_label: "Time to reach every server",
@@ -153,7 +156,7 @@ impl Play<VectorClocks> for FreePlay {
             }
             None => comment.unavailable("no server is up"),
         };
-        let split = Button::new("split", "Split the network", ActionStyle::Split);
+        let split = Button::new("split", "Split the network", ActionStyle::NetworkFault);
         let split = if shot.world.cut_links().is_empty() {
             with_partition(split, shot.trace, &far_side(lesson.servers))
         } else {

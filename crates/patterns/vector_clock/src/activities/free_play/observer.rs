@@ -60,7 +60,7 @@ impl Observer {
     pub(super) fn observe(&mut self, now: &Now<'_>, journal: &mut Journal) {
         self.follow_message(now, journal);
         match &now.step.event {
-            Some(Event::Fault(fault)) if now.step.applied.outcome == Outcome::Done => {
+            Some(Event::Fault(fault)) if now.step.applied.outcome == Outcome::TookEffect => {
                 self.explain_fault(now, fault, journal);
             }
             Some(Event::Command { node, .. }) => self.follow_command(now, *node, journal),
@@ -107,7 +107,10 @@ impl Observer {
         // A double click has two notes, and the second includes the first.
         match now.notes().last().map(|(_, note)| note) {
             Some(Note::Liked(click) | Note::Unliked(click)) => {
-                let dot = Dot { who: click.slot, count: click.clock.counts().get(click.slot) };
+                let dot = Dot {
+                    participant: click.slot,
+                    sequence_number: click.clock.counts().get(click.slot),
+                };
                 self.disagrees_since = Some(now.step.time);
                 self.begin(now, Change::Click(dot), journal);
             }

@@ -47,7 +47,7 @@ impl Change {
 }
 
 pub(super) fn includes(clock: &PostClock, dot: Dot<Slot>) -> bool {
-    clock.counts().get(dot.who) >= dot.count
+    clock.counts().get(dot.participant) >= dot.sequence_number
 }
 
 /// Returns the copies of the post that still exist, including those of crashed servers.

@@ -6,7 +6,7 @@ use crate::scene::fit_number;
 use crate::settings::USERS;
 use crate::{Disk, Merge, VectorClocks};
 use lesson::kit::words::capitalize;
-use lesson::live::{ScoreSpec, Task, duration};
+use lesson::live::{ScoreSpec, TryThisTask, duration};
 use sim::fault::{Fault, MessageFault};
 use sim::{NodeId, Protocol, Span, Status};
 
@@ -16,19 +16,19 @@ pub(crate) const SHOWN: ScoreSpec = ScoreSpec { id: "shown", label: "Likes shown
 pub(crate) const ERROR: ScoreSpec = ScoreSpec { id: "error", label: "Lost or extra" };
 pub(crate) const TIME_TO_AGREE: ScoreSpec = ScoreSpec { id: "agree", label: "Time to agree" };
 
-pub(crate) const MAKE_CONCURRENT: Task = Task {
+pub(crate) const MAKE_CONCURRENT: TryThisTask = TryThisTask {
     id: "concurrent",
     title: "Make two copies concurrent",
     hint: "Press both Like buttons in quick succession, before the servers exchange their \
         copies.",
 };
-pub(crate) const AGREE_AFTER_SPLIT: Task = Task {
+pub(crate) const AGREE_AFTER_SPLIT: TryThisTask = TryThisTask {
     id: "split",
     title: "Let the servers disagree in a split, then agree",
     hint: "Split the network and like on one server. Then repair everything, and wait until the \
         like has spread.",
 };
-pub(crate) const LOSE_LIKE: Task = Task {
+pub(crate) const LOSE_LIKE: TryThisTask = TryThisTask {
     id: "lose",
     title: "Lose a like with another merge rule",
     hint: "Set Merge to Last write wins. Then press both Like buttons in quick succession, and \

@@ -17,7 +17,7 @@ use crate::engine::slot::PostClock;
 use crate::settings::USERS;
 use crate::text::cards::has_lost_disk;
 use crate::{Disk, VectorClocks};
-use lesson::kit::faults::fault;
+use lesson::kit::faults::fault_in_step;
 use lesson::kit::story::part;
 use lesson::kit::tables::alternate_answer;
 use lesson::narration::Narration;
@@ -183,7 +183,7 @@ pub(crate) fn count_error(now: &Now) -> Option<Ordering> {
 }
 
 fn clock(now: &Now) -> Option<String> {
-    let (_, to, message) = now.arrived()?;
+    let (_, to, message) = now.delivered_message()?;
     let entries =
         |clock: &VectorClock| -> Vec<u64> { now.protocol.ids().map(|id| clock.get(id)).collect() };
     let own = &now.world.node(to).events;
@@ -232,7 +232,7 @@ fn newer(now: &Now) -> Option<String> {
 fn all_converged(now: &Now) -> Option<String> {
     let is_trigger = match now.protocol.gossip_period() {
         None => compared(now).is_some(),
-        Some(_) => now.arrived().is_some_and(|(_, _, message)| message.is_answer()),
+        Some(_) => now.delivered_message().is_some_and(|(_, _, message)| message.is_answer()),
     };
     let given = now.world.history().given();
     let knows_all = |id: NodeId| {
@@ -271,8 +271,8 @@ fn nothing_new(now: &Now) -> Option<String> {
 // Parts about faults and wrong like counts.
 
 fn split(now: &Now) -> Option<String> {
-    matches!(fault(now), Some(Fault::Cut(pairs)) if pairs.iter().any(|(from, to)| from != to))
-        .then(|| text::SPLIT.to_string())
+    let Some(Fault::Cut(pairs)) = fault_in_step(now) else { return false };
+    pairs.iter().any(|(from, to)| from != to).then(|| text::SPLIT.to_string())
 }
 
 fn restart(now: &Now) -> Option<String> {

@@ -32,7 +32,8 @@ impl SentCopy {
 
     /// Whether the copy arrives or may be lost in this step. A later copy must not stand in for it.
     fn is_over(&self, now: &Now) -> bool {
-        let is_lost = now.lost().is_some_and(|(from, to, _)| (from, to) == (self.from, self.to));
+        let is_lost =
+            now.lost_message().is_some_and(|(from, to, _)| (from, to) == (self.from, self.to));
         is_lost || self.arrival(now).is_some()
     }
 }
@@ -54,7 +55,7 @@ pub(crate) fn which_is_newer(now: &Now) -> Asked {
         .answer(text::THE_SENDERS, finds(VersionOrder::Newer))
         .answer(text::NEITHER, finds(VersionOrder::Concurrent))
         .answer(text::THE_SAME, finds(VersionOrder::Same));
-    Some(question.until(move |now| copy.is_over(now)))
+    Some(question.closing_when(move |now| copy.is_over(now)))
 }
 
 /// Asks for the count at the sender of a concurrent copy, when it next receives a newer one.
@@ -70,7 +71,7 @@ pub(crate) fn how_many_likes(now: &Now) -> Asked {
         .answer(text::TOO_FEW, shows(Ordering::Less))
         .answer(text::EACH_ONCE, shows(Ordering::Equal))
         .answer(text::TOO_MANY, shows(Ordering::Greater));
-    Some(question.until(move |now| newer_at(now, server).is_some()))
+    Some(question.closing_when(move |now| newer_at(now, server).is_some()))
 }
 
 fn newer_at<'m>(now: &Now<'m>, server: NodeId) -> Option<&'m Comparison> {
@@ -96,7 +97,7 @@ pub(crate) fn what_changes(now: &Now) -> Asked {
         .answer(text::NOTHING, changes(Ordering::Equal))
         .answer(text::SOME_ADDED, changes(Ordering::Greater))
         .answer(text::SOME_LOST, changes(Ordering::Less));
-    Some(question.until(move |now| copy.is_over(now)))
+    Some(question.closing_when(move |now| copy.is_over(now)))
 }
 
 /// Asks what a server that lacks a comment does with the reply that has just been written.
@@ -131,5 +132,5 @@ pub(crate) fn early_reply(now: &Now) -> Asked {
         .answer(text::SHOWS_AT_ONCE, is_shown(Early::Yes))
         .answer(text::HOLDS_BACK, move |now| is_held(now).filter(|_| !shows(now, parent)))
         .answer(text::COMMENT_FIRST, is_shown(Early::No));
-    Some(question.until(move |now| shows(now, dot) || is_held(now).is_some()))
+    Some(question.closing_when(move |now| shows(now, dot) || is_held(now).is_some()))
 }

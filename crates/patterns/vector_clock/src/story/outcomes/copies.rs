@@ -8,8 +8,8 @@ use crate::engine::slot::{PostClock, server};
 use crate::story::facts::Run;
 use lesson::kit::words::{capitalize, english_list};
 use lesson::run::trace::{Message, MessageOutcome};
-use lesson::telling::Obstacle;
-use pieces::causes::{clause, message_obstacle, messages, outage};
+use lesson::telling::DeliveryObstacle;
+use pieces::causes::{message_obstacle, messages, obstacle_clause, outage};
 use sim::NodeId;
 
 /// A like or an unlike that the server `origin` has counted at `event`.
@@ -128,17 +128,23 @@ fn fault_behind(run: &Run, change: &Change, id: NodeId) -> Option<String> {
     });
     let Some((copy, obstacle)) = failure else {
         let mut holders = run.settings.ids().filter(|other| ends_with(run, *other, change.click));
-        return Some(clause(run, holders.find_map(|it| silence(run, it, change.event))?, last));
+        return Some(obstacle_clause(
+            run,
+            holders.find_map(|it| silence(run, it, change.event))?,
+            last,
+        ));
     };
-    let mut clauses = vec![clause(run, obstacle, last)];
+    let mut clauses = vec![obstacle_clause(run, obstacle, last)];
     if !run.is_cut_off(copy.name.from, copy.name.to, last) {
-        clauses.extend(silence(run, copy.name.from, copy.sent_by).map(|it| clause(run, it, last)));
+        clauses.extend(
+            silence(run, copy.name.from, copy.send_event).map(|it| obstacle_clause(run, it, last)),
+        );
     }
     Some(english_list(&clauses))
 }
 
 /// Returns the crash or pause that keeps `holder` from sending its copy after the event `since`.
-fn silence(run: &Run, holder: NodeId, since: u32) -> Option<Obstacle> {
+fn silence(run: &Run, holder: NodeId, since: u32) -> Option<DeliveryObstacle> {
     if run.settings.gossip_period().is_some() {
         return run.crash_or_pause(holder, run.trace.last());
     }
@@ -155,10 +161,10 @@ fn silence(run: &Run, holder: NodeId, since: u32) -> Option<Obstacle> {
 /// Names the fault that has hit a copy with the news that server `id` gets at `event`.
 pub(super) fn detour(run: &Run, id: NodeId, event: u32, news: &Comparison) -> Option<String> {
     let new = changes(run, &|it| includes(&news.theirs, it) && !includes(&news.mine, it));
-    let mut copies = carriers(run, new.first()?, id).into_iter().filter(|it| it.sent_by < event);
+    let mut copies = carriers(run, new.first()?, id).into_iter().filter(|it| it.send_event < event);
     let (copy, obstacle) =
         copies.find_map(|copy| Some((copy, message_obstacle(run, copy, event)?)))?;
-    let fault = capitalize(&clause(run, obstacle, event));
+    let fault = capitalize(&obstacle_clause(run, obstacle, event));
     Some(match run.obstacle_of(copy, event) {
         Some(_) => format!("{fault}, but another copy from {} gets through.", server(news.from)),
         None => format!("{fault}, but the copy is handled in the end."),

@@ -11,7 +11,7 @@ use crate::checks::history::expected_likes;
 use crate::engine::message::Note;
 use crate::engine::slot::likes;
 use lesson::kit::words::capitalize;
-use lesson::telling::{Obstacle, Outcome};
+use lesson::telling::{DeliveryObstacle, Outcome};
 use pieces::causes;
 use sim::sorted::sort_by_key;
 use sim::{NodeId, Span, Status};
@@ -47,7 +47,7 @@ fn network(run: &Run) -> Outcome {
     } else {
         ("Cut one way", "the other direction is open")
     };
-    let cut = capitalize(&causes::clause(run, Obstacle::Cut(from, to), last));
+    let cut = capitalize(&causes::obstacle_clause(run, DeliveryObstacle::Cut(from, to), last));
     row(cell, "The network stays cut.").because(format!("{cut}, but {comfort}.")).failed().lasting()
 }
 
@@ -97,13 +97,14 @@ fn servers(run: &Run, taps: &[taps::Tap]) -> Outcome {
 }
 
 fn comments(run: &Run) -> Option<Outcome> {
-    let written = *run.events(|note| matches!(note, Note::Commented { .. })).last()?;
-    if let Some(event) = run.events(|note| note.fact() == "shows-early").first() {
+    let written = *run.events_with_note(|note| matches!(note, Note::Commented { .. })).last()?;
+    if let Some(event) = run.events_with_note(|note| note.fact() == "shows-early").first() {
         let outcome = Outcome::new(*event, "A reply appears before the comment that it answers.")
             .because("Causal delivery is off, so the reply does not wait.");
         return Some(outcome.row("comments", "The comments", "Out of order").failed());
     }
-    let shown = run.events(|note| matches!(note, Note::Shown { .. })).pop().unwrap_or(written);
+    let shown =
+        run.events_with_note(|note| matches!(note, Note::Shown { .. })).pop().unwrap_or(written);
     let outcome = Outcome::new(shown.max(written), "The comments appear in order.")
         .because("No server shows a reply before the comment that it answers.");
     Some(outcome.row("comments", "The comments", "In order"))

@@ -11,7 +11,7 @@ use crate::story::facts::Run;
 use crate::{Disk, Merge};
 use lesson::run::trace::FaultIntervalKind;
 use lesson::telling::Outcome;
-use pieces::causes::holdups;
+use pieces::causes::fault_delays;
 use sim::{NodeId, Status};
 
 /// The largest count that fits into a cell. Adding totals can go far beyond it.
@@ -87,8 +87,8 @@ fn connected(run: &Run, taps: &[Tap], id: NodeId) -> Outcome {
     let mut outcome = row(outcome.failed_results(usize::from(is_wrong)), id, &cell);
     let Some((arrival, _)) = news.filter(|_| !is_open) else { return outcome };
     let tapped = taps.iter().map(|tap| tap.time).max().unwrap_or_default();
-    outcome.fault_delays = holdups(run, tapped, arrival);
-    outcome.waited(run.trace.record(arrival).time.since(tapped), NOTICED)
+    outcome.fault_delays = fault_delays(run, tapped, arrival);
+    outcome.with_wait(run.trace.record(arrival).time.since(tapped), NOTICED)
 }
 
 /// Explains the wrong count at server `id`, if a rule that is switched off has done any harm.

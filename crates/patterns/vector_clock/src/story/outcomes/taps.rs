@@ -7,8 +7,8 @@ use crate::engine::slot::server;
 use crate::settings::USERS;
 use crate::story::facts::Run;
 use lesson::kit::words::capitalize;
-use lesson::telling::{Obstacle, Outcome, PlannedCommand};
-use pieces::causes::{holdups, outage};
+use lesson::telling::{DeliveryObstacle, Outcome, PlannedCommand};
+use pieces::causes::{fault_delays, outage};
 use sim::{NodeId, Time};
 
 /// A user's attempt to like the post.
@@ -50,7 +50,9 @@ fn read(
         match (counted.filter(|_| intervention.no_effect.is_none()), intervention.event) {
             (Some((event, ..)), _) => (*event, Fate::Counted),
             (None, Some(event)) => (event, Fate::Lost),
-            _ if run.crash_or_pause(id, last) == Some(Obstacle::Paused(id)) => (last, Fate::Stuck),
+            _ if run.crash_or_pause(id, last) == Some(DeliveryObstacle::Paused(id)) => {
+                (last, Fate::Stuck)
+            }
             _ => {
                 outage(run.trace, id, run.trace.event_at(time), last).map(|_| (last, Fate::Lost))?
             }
@@ -130,6 +132,6 @@ pub(super) fn outcome(run: &Run, taps: &[Tap]) -> Option<Outcome> {
     let wait = |tap: &&Tap| run.trace.record(tap.event).time.since(tap.time);
     let slowest = taps.iter().max_by_key(wait)?;
     let mut outcome = row(latest, "Every like is accepted.").because(cause);
-    outcome.fault_delays = holdups(run, slowest.time, slowest.event);
-    Some(outcome.waited(wait(&slowest), NOTICED))
+    outcome.fault_delays = fault_delays(run, slowest.time, slowest.event);
+    Some(outcome.with_wait(wait(&slowest), NOTICED))
 }

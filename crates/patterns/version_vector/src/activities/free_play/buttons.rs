@@ -63,9 +63,9 @@ fn merge(lesson: &VersionVectors, world: &World<VersionVectors>) -> Button {
 fn split(lesson: &VersionVectors, shot: &Shot<'_, VersionVectors>) -> Button {
     let writer = latest_at(lesson, shot, |note| matches!(note, Note::Booked(_)));
     let is_connected = |id: &NodeId| lesson.others(*id).any(|other| !shot.is_cut(*id, other));
-    let button = Button::new("split", "Cut off a warehouse", ActionStyle::Split);
+    let button = Button::new("split", "Cut off a warehouse", ActionStyle::NetworkFault);
     match in_turn(lesson, writer.map_or(0, |id| id.0)).find(is_connected) {
-        Some(id) => button.with_action(AnyIntervention::split([id]), warehouse(id)),
+        Some(id) => button.with_action(AnyIntervention::partition([id]), warehouse(id)),
         None => button.unavailable("all are cut off"),
     }
 }

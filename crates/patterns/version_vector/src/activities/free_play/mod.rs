@@ -34,7 +34,7 @@ impl Play<VersionVectors> for FreePlay {
         opens_at: Time(0),
         slowdown_tenths: 40,
         greeting: "The warehouses are open.",
-        traffic: Some((5, say::TRAFFIC)),
+        traffic_interval_and_text: Some((5, say::TRAFFIC)),
         tasks: &[say::CAUSE_CONFLICT, say::OVERSELL, say::LOSE_WRITE],
         scores: &[say::TRUE_STOCK, say::SHOWN, say::LOST, say::METADATA, say::CONFLICTS],
         request_bars_label: "Time to reach every warehouse",
@@ -49,7 +49,13 @@ impl Play<VersionVectors> for FreePlay {
             Scheme::VersionVector | Scheme::Dotted => Self::SETUP.scores,
         };
         let about = if lesson.clerks > 0 { say::TRAFFIC_WITH_CLERKS } else { say::TRAFFIC };
-        Setup { scores, traffic: Self::SETUP.traffic.map(|(gap, _)| (gap, about)), ..Self::SETUP }
+        Setup {
+            scores,
+            traffic_interval_and_text: Self::SETUP
+                .traffic_interval_and_text
+                .map(|(gap, _)| (gap, about)),
+            ..Self::SETUP
+        }
     }
 
     fn buttons(lesson: &VersionVectors, shot: &Shot<'_, VersionVectors>) -> Vec<Button> {
@@ -129,7 +135,7 @@ impl Play<VersionVectors> for FreePlay {
         let is_crash = dice.one_in(2);
         let id = NodeId(dice.between(0, u64::from(lesson.warehouses) - 1) as u16);
         let fault =
-            if is_crash { AnyIntervention::crash(id) } else { AnyIntervention::split([id]) };
+            if is_crash { AnyIntervention::crash(id) } else { AnyIntervention::partition([id]) };
         fault_and_repair(&Self::SETUP, fault, dice)
     }
 

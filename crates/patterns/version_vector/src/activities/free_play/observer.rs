@@ -98,10 +98,12 @@ impl Observer {
             Some(Event::Start) => {
                 journal.add_sentence(Journal::GREETING, &say::greeting(now.protocol))
             }
-            Some(Event::Fault(fault)) if now.step.applied.outcome == Outcome::Done => {
+            Some(Event::Fault(fault)) if now.step.applied.outcome == Outcome::TookEffect => {
                 self.explain_fault(now, fault, journal);
             }
-            Some(Event::Command { node, .. }) if now.step.applied.outcome != Outcome::Done => {
+            Some(Event::Command { node, .. })
+                if now.step.applied.outcome != Outcome::TookEffect =>
+            {
                 journal.add_sentence(entry, &say::unreachable(now.protocol.writer(*node)));
             }
             Some(Event::Command { .. }) if !now.step.sent_envelopes.is_empty() => {
@@ -137,7 +139,7 @@ impl Observer {
         let has_ended = now.step.event.is_some() || fate == Some(MessageFault::Drop);
         let index = self.messages.iter().position(|(id, _)| has_ended && *id == flight)?;
         let (_, entry) = self.messages.remove(index);
-        match now.arrived() {
+        match now.delivered_message() {
             None => journal.add_sentence(entry, &say::message_lost(to)),
             Some(_) if now.notes().next().is_some() => return Some(entry),
             Some((.., Message::Look { .. })) if !now.step.sent_envelopes.is_empty() => {
@@ -185,7 +187,9 @@ impl Observer {
                 journal.add_sentence(entry, &say::too_few(who, *asked, *known))
             }
             _ if entry.is_none() => {}
-            _ if now.arrived().is_some() => journal.add_sentence(entry, &say::arrived(who, note)),
+            _ if now.delivered_message().is_some() => {
+                journal.add_sentence(entry, &say::arrived(who, note))
+            }
             _ => journal.add_sentence(entry, &note.to_string()),
         }
         if let Note::Compared(found) = note {

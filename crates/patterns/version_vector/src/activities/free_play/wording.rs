@@ -6,7 +6,7 @@ use crate::engine::message::{Command, Note, Read, RecordSummary, ShownStock, Sto
 use crate::engine::version::{Writer, dotted, letter, number, warehouse};
 use crate::text::names::items;
 use crate::{Resolve, Scheme, VersionVectors};
-use lesson::live::{ScoreSpec, Task, duration};
+use lesson::live::{ScoreSpec, TryThisTask, duration};
 use sim::fault::{Fault, MessageFault};
 use sim::{Dot, NodeId, Span};
 
@@ -17,19 +17,19 @@ pub(crate) const LOST: ScoreSpec = ScoreSpec { id: "lost", label: "Writes lost" 
 /// The size of the vectors or the timestamp in the largest record.
 pub(crate) const METADATA: ScoreSpec = ScoreSpec { id: "metadata", label: "Metadata bytes" };
 
-pub(crate) const CAUSE_CONFLICT: Task = Task {
+pub(crate) const CAUSE_CONFLICT: TryThisTask = TryThisTask {
     id: "conflict",
     title: "Cause a conflict",
     hint: "With Clerks at 0, receive items at one warehouse, and ship from another before they \
         sync. Then wait for the sync.",
 };
-pub(crate) const OVERSELL: Task = Task {
+pub(crate) const OVERSELL: TryThisTask = TryThisTask {
     id: "oversell",
     title: "Ship more items than there are",
     hint: "With Clerks at 0 and an Opening stock of 100, ship three times in quick succession. \
         Each warehouse checks only its own copy.",
 };
-pub(crate) const LOSE_WRITE: Task = Task {
+pub(crate) const LOSE_WRITE: TryThisTask = TryThisTask {
     id: "lose",
     title: "Lose a write by switching to timestamps",
     hint: "Cause a conflict, then set Versions by to Timestamp. Your actions are replayed.",
@@ -157,7 +157,7 @@ pub(crate) fn blind(lesson: &VersionVectors, by: Writer) -> String {
 
 /// Reports that a write has become a sibling at the warehouse that stored it.
 pub(crate) fn beside_sibling(write: &StoredWrite) -> String {
-    let (at, held) = (warehouse(write.dot.who), &write.held);
+    let (at, held) = (warehouse(write.dot.participant), &write.held);
     format!("{at} keeps it as one of {} siblings, and shows {}.", held.dots.len(), held.shows)
 }
 
@@ -177,7 +177,7 @@ pub(crate) fn conflict(
         ShownStock::One(_) if merges => "counts both and shows",
         ShownStock::One(_) => "keeps both as siblings and shows",
     };
-    let (other, at) = (letter(other.who), warehouse(id));
+    let (other, at) = (letter(other.participant), warehouse(id));
     format!("It conflicts with another write, made at {other}. {at} {result} {}.", held.shows)
 }
 

@@ -23,7 +23,7 @@ use crate::engine::resolve::merge_movements;
 use crate::engine::vectors::CausalOrder;
 use crate::engine::warehouse::{Node, Warehouse};
 use crate::{Resolve, Scheme, VersionVectors};
-use lesson::kit::faults::fault;
+use lesson::kit::faults::fault_in_step;
 use lesson::kit::story::part;
 use lesson::kit::tables::alternate_answer;
 use lesson::narration::Narration;
@@ -200,7 +200,7 @@ fn builds_on(now: &Now) -> Option<String> {
         }
         // The text must not cite the vector here either: the warehouse lost its write counter in a
         // crash and restarted its entry at 1.
-        Some(Tag::Vector(vector)) if vector.counts.0.get(old.who) < old.count => {
+        Some(Tag::Vector(vector)) if vector.counts.0.get(old.participant) < old.sequence_number => {
             ReplaceReason::Context
         }
         Some(Tag::Vector(vector)) => ReplaceReason::Vector(vector),
@@ -312,7 +312,7 @@ fn stock(now: &Now) -> Option<String> {
     let how = if !lesson.is_enabled(Line::MovementsOnce) {
         Resolution::AddsStocks
     } else if !lesson.is_enabled(Line::SameForAll) {
-        let has_own = versions.iter().any(|version| version.dot.who == node);
+        let has_own = versions.iter().any(|version| version.dot.participant == node);
         if has_own { Resolution::PrefersItsOwn } else { Resolution::ByPriority }
     } else {
         match lesson.resolve {
@@ -347,8 +347,10 @@ fn write_lost(now: &Now) -> Option<String> {
     // entry, so it seems to include the lost write. That happens even with all rules on. Check for
     // this cause first, before blaming a rule that is off.
     let is_hidden = lesson.scheme == Scheme::VersionVector
-        && left.iter().any(|later| later.who == dot.who && later.count > dot.count);
-    let is_covered = record.context().counts.0.get(dot.who) >= dot.count;
+        && left.iter().any(|later| {
+            later.participant == dot.participant && later.sequence_number > dot.sequence_number
+        });
+    let is_covered = record.context().counts.0.get(dot.participant) >= dot.sequence_number;
     let why = if lesson.scheme == Scheme::LastWriterWins {
         LossCause::LaterTime
     } else if is_hidden {
@@ -417,8 +419,8 @@ fn two_clerks(now: &Now) -> Option<String> {
 // Faults and anomalies.
 
 fn split(now: &Now) -> Option<String> {
-    matches!(fault(now), Some(Fault::Cut(pairs)) if pairs.iter().any(|(from, to)| from != to))
-        .then(|| text::SPLIT.to_string())
+    let Some(Fault::Cut(pairs)) = fault_in_step(now) else { return false };
+    pairs.iter().any(|(from, to)| from != to).then(|| text::SPLIT.to_string())
 }
 
 fn restart(now: &Now) -> Option<String> {

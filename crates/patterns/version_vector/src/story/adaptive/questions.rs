@@ -43,7 +43,7 @@ pub(crate) fn comparison(now: &Now) -> Asked {
         .answer(text::A_CONFLICT, finds(|_, found| found == CausalOrder::Concurrent))
         .answer(text::THE_LATER_TIME, finds(|by, _| by == CompareBy::Time))
         .answer(text::LOOK_EQUAL, finds(is_equal));
-    Some(question.until(move |now| meeting(now, writes).is_some()))
+    Some(question.closing_when(move |now| meeting(now, writes).is_some()))
 }
 
 /// Asks for the stock at a warehouse that is being sent a record which conflicts with its own.
@@ -68,8 +68,8 @@ pub(crate) fn movements(now: &Now) -> Asked {
         .answer(text::ALL_ONCE, shows(|shown, right| *shown == ShownStock::One(right)))
         .answer(text::NOT_ALL_OR_TWICE, shows(is_wrong))
         .answer(text::NONE_YET, shows(|shown, _| matches!(shown, ShownStock::Open(_))));
-    Some(question.until(move |now| {
-        now.lost().is_some_and(|(sender, receiver, _)| (sender, receiver) == (from, to))
+    Some(question.closing_when(move |now| {
+        now.lost_message().is_some_and(|(sender, receiver, _)| (sender, receiver) == (from, to))
             || compared(now).is_some_and(|(id, it)| (id, it.from) == (to, from))
     }))
 }
@@ -87,7 +87,7 @@ pub(crate) fn next_write(now: &Now) -> Asked {
         .answer(text::REPLACES_ALL, replaces(|gone, all| gone == all))
         .answer(text::ONE_MORE, replaces(|gone, _| gone == 0))
         .answer(text::REPLACES_SOME, replaces(|gone, all| (1..all).contains(&gone)));
-    (siblings > 1).then(|| question.until(|now| stored_write(now).is_some()))
+    (siblings > 1).then(|| question.closing_when(|now| stored_write(now).is_some()))
 }
 
 /// If this step stores the second of two clerks' next writes at the same warehouse, returns the
@@ -125,5 +125,5 @@ pub(crate) fn which_write(now: &Now) -> Asked {
         .answer(text::BOTH, keeps([true, true]))
         .answer(text::THE_LATER, keeps([false, true]))
         .answer(text::THE_EARLIER, keeps([true, false]));
-    Some(question.until(move |now| second_write(now, clerks, since).is_some()))
+    Some(question.closing_when(move |now| second_write(now, clerks, since).is_some()))
 }

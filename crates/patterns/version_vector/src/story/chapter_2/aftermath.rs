@@ -76,7 +76,7 @@ pub(super) fn next_write(run: &Run, story: &mut Telling, from: u32, met: Arrival
 
 /// Tells a shipment that builds on the stock in the record.
 fn informed_write(run: &Run, order: &Movement, met: Arrival) -> Option<String> {
-    let id = order.write?.dot.who;
+    let id = order.write?.dot.participant;
     let writer = letter(id);
     let stock = number(order.stock);
     let truth = true_stock(run, order.at);
@@ -107,7 +107,7 @@ fn blind_write(order: &Movement) -> Option<String> {
     let write = order.write?;
     let effect = match write.gone[..] {
         [] => "That becomes a third sibling, so the [[conflict]] grows.",
-        [own] if own.who == write.dot.who => {
+        [own] if own.participant == write.dot.participant => {
             "Entry B grows, so this looks newer than B's own sibling, whose shipment is \
              [[overwritten]]."
         }
@@ -116,7 +116,7 @@ fn blind_write(order: &Movement) -> Option<String> {
     Some(format!(
         "{} ships 25 items. No person has decided yet, so it starts from the original {} and \
          writes {}. {effect}",
-        named(&[write.dot.who]),
+        named(&[write.dot.participant]),
         order.base,
         order.stock
     ))

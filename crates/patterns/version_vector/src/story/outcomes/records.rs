@@ -12,7 +12,7 @@ use crate::text::names::letters;
 use lesson::kit::words::english_list;
 use lesson::run::trace::FaultIntervalKind;
 use lesson::telling::Outcome;
-use pieces::causes::clause;
+use pieces::causes::obstacle_clause;
 use sim::NodeId;
 
 pub(super) fn stock(run: &Run, requests: &[Request]) -> Outcome {
@@ -66,7 +66,7 @@ fn disturbed_requests(run: &Run, requests: &[Request]) -> Option<String> {
     let disturbed = || requests.iter().filter(|it| it.delta != 0 && it.stoppage(run).is_some());
     let mut faults = Vec::new();
     for stoppage in disturbed().filter_map(|request| request.stoppage(run)) {
-        let fault = clause(run, stoppage, run.trace.last());
+        let fault = obstacle_clause(run, stoppage, run.trace.last());
         if !faults.contains(&fault) {
             faults.push(fault);
         }
@@ -81,7 +81,7 @@ fn conflict(run: &Run) -> Option<String> {
     let history = run.end.world.history();
     if !has_vectors(run) {
         let first = history.acknowledged().next()?;
-        let has_rival = history.acknowledged().any(|write| write.who != first.who);
+        let has_rival = history.acknowledged().any(|write| write.participant != first.participant);
         return (has_rival && history.losses() == 0)
             .then(|| "Even a sync would keep only the write with the latest timestamp.".into());
     }

@@ -10,8 +10,10 @@ use crate::story::Run;
 use crate::story::facts::{news, true_stock};
 use crate::text::names::{describe_movement, items};
 use lesson::kit::words::capitalize;
-use lesson::telling::{Harm, Obstacle, Outcome, PlannedCommand};
-use pieces::causes::{because_clause, clause, message_obstacle, messages, with_wait_and_holdups};
+use lesson::telling::{DeliveryObstacle, Harm, Outcome, PlannedCommand};
+use pieces::causes::{
+    because_clause, message_obstacle, messages, obstacle_clause, with_wait_and_holdups,
+};
 use sim::Time;
 
 pub(super) const BLIND_WRITES: &str =
@@ -48,7 +50,7 @@ impl<'r> Request<'r> {
     }
 
     /// Returns the crash or pause of its node at the time when it is due.
-    pub(crate) fn stoppage(&self, run: &Run) -> Option<Obstacle> {
+    pub(crate) fn stoppage(&self, run: &Run) -> Option<DeliveryObstacle> {
         run.crash_or_pause(self.order.node, self.order.due_event)
     }
 
@@ -84,7 +86,7 @@ impl<'r> Request<'r> {
         };
         let failed = |(outcome, cell): (Outcome, String)| (outcome.failed(), cell);
         let stoppage = run.crash_or_pause(self.order.node, start);
-        if self.is_missed() && matches!(stoppage, Some(Obstacle::Paused(_))) {
+        if self.is_missed() && matches!(stoppage, Some(DeliveryObstacle::Paused(_))) {
             let cause = format!("{who} stays paused, and no other warehouse takes over.");
             let predicate = format!("has still not handled the {}", self.noun());
             return failed(told(start, &predicate, &cause, "Still waiting"));
@@ -97,7 +99,7 @@ impl<'r> Request<'r> {
         let Some((event, note)) = self.reply(run, start) else {
             let last = run.trace.last();
             let own = messages(run, last, &|it, _| {
-                it.sent_by >= start && [it.name.from, it.name.to].contains(&self.order.node)
+                it.send_event >= start && [it.name.from, it.name.to].contains(&self.order.node)
             });
             let why = because_clause(
                 run,
@@ -193,7 +195,7 @@ fn why_shipped(run: &Run, all: &[Request], due: Time, event: u32) -> String {
     match rival.and_then(|rival| rival.stoppage(run)) {
         Some(stoppage) => format!(
             "The stock is enough only because {} and has not shipped an earlier order.",
-            clause(run, stoppage, event)
+            obstacle_clause(run, stoppage, event)
         ),
         None if !run.settings.is_enabled(Line::CheckStock) => UNCHECKED.to_string(),
         None if !run.settings.is_enabled(Line::SayWhatYouRead) => BLIND_WRITES.to_string(),
@@ -209,15 +211,19 @@ fn why_oversold(run: &Run, event: u32) -> String {
     });
     let Some((at, StoredWrite { held, dot, read, .. })) = latest else { return String::new() };
     let is_known = held.shows.agreed().is_some_and(|stock| stock < 0);
-    let is_behind = !run.with_world_before(at, |world| world.history().has_seen_all(dot.who));
+    let is_behind =
+        !run.with_world_before(at, |world| world.history().has_seen_all(dot.participant));
     if is_known && !run.settings.is_enabled(Line::CheckStock) {
         UNCHECKED.to_string()
     } else if !run.settings.is_enabled(Line::CheckStock) {
         format!("{UNCHECKED} A check would not help, because its record is too high.")
     } else if is_behind && *read == Read::Nothing {
-        format!("{} has not heard of an earlier change.", warehouse(dot.who))
+        format!("{} has not heard of an earlier change.", warehouse(dot.participant))
     } else if is_behind {
-        format!("{} checks only its own record, which lacks an earlier change.", warehouse(dot.who))
+        format!(
+            "{} checks only its own record, which lacks an earlier change.",
+            warehouse(dot.participant)
+        )
     } else if *read == Read::Nothing {
         BLIND_WRITES.to_string()
     } else {

@@ -11,8 +11,8 @@ use crate::story::facts::news;
 use crate::text::names::letters;
 use lesson::kit::words::{capitalize, english_list};
 use lesson::run::trace;
-use lesson::telling::{Obstacle, Outcome};
-use pieces::causes::{clause, holdups, is_cut_one_way, message_obstacle, messages};
+use lesson::telling::{DeliveryObstacle, Outcome};
+use pieces::causes::{fault_delays, is_cut_one_way, message_obstacle, messages, obstacle_clause};
 use sim::sorted::sort_by_key;
 use sim::{Dot, NodeId, Status};
 
@@ -51,12 +51,14 @@ pub(super) fn connections(run: &Run) -> Outcome {
     let cut = cuts.min_by_key(|(from, to)| !run.is_cut_off(*to, *from, last));
     let mut faults: Vec<String> = stopped
         .iter()
-        .filter_map(|id| Some(clause(run, run.crash_or_pause(*id, last)?, last)))
+        .filter_map(|id| Some(obstacle_clause(run, run.crash_or_pause(*id, last)?, last)))
         .collect();
     let mut cell = format!("{} running", usize::from(run.settings.warehouses) - stopped.len());
     if let Some((from, to)) = cut.filter(|(from, to)| !run.is_cut_off(*to, *from, last)) {
         cell += ", 1-way cut";
-        faults.push(clause(run, Obstacle::Cut(from, to), last) + ", but not the reverse");
+        faults.push(
+            obstacle_clause(run, DeliveryObstacle::Cut(from, to), last) + ", but not the reverse",
+        );
     } else if let Some((from, _)) = cut {
         let far = Vec::from_iter(run.settings.ids().filter(|to| run.end.is_cut(from, *to)));
         let near = run.settings.ids().filter(|id| far.iter().all(|to| run.end.is_cut(*id, *to)));
@@ -76,12 +78,16 @@ pub(super) fn connections(run: &Run) -> Outcome {
 }
 
 /// Returns the syncs with `write` that a fault has hit by `event`, each with that fault.
-fn hindered<'r>(run: &Run<'r>, write: Dot, event: u32) -> Vec<(&'r trace::Message, Obstacle)> {
+fn hindered<'r>(
+    run: &Run<'r>,
+    write: Dot,
+    event: u32,
+) -> Vec<(&'r trace::Message, DeliveryObstacle)> {
     let all = messages(run, event, &|message, content| {
         let (Message::Sync { record, .. } | Message::Back { record, .. }) = content else {
             return false;
         };
-        message.sent_by < event && run.end.world.history().includes(&record.dots(), write)
+        message.send_event < event && run.end.world.history().includes(&record.dots(), write)
     });
     all.into_iter()
         .filter_map(|(sync, _)| Some((sync, message_obstacle(run, sync, event)?)))
@@ -89,11 +95,11 @@ fn hindered<'r>(run: &Run<'r>, write: Dot, event: u32) -> Vec<(&'r trace::Messag
 }
 
 /// Returns the fault that has spoiled the last chance for `write` to reach warehouse `id`.
-fn last_obstacle(run: &Run, write: Dot, id: NodeId) -> Option<Obstacle> {
+fn last_obstacle(run: &Run, write: Dot, id: NodeId) -> Option<DeliveryObstacle> {
     let last = run.trace.last();
     let failure = hindered(run, write, last).into_iter().rfind(|(sync, _)| sync.name.to == id);
-    let sender = failure.map_or(write.who, |(sync, _)| sync.name.from);
-    let since = failure.map_or(0, |(sync, _)| sync.sent_by);
+    let sender = failure.map_or(write.participant, |(sync, _)| sync.name.from);
+    let since = failure.map_or(0, |(sync, _)| sync.send_event);
     let missed = run.orders().into_iter().rfind(|order| {
         let is_missed = order.intervention.no_effect.is_some() || order.event.is_none();
         is_missed
@@ -112,17 +118,17 @@ fn gaps(run: &Run) -> Vec<Gap> {
     let history = run.end.world.history();
     let last = run.trace.last();
     let describe = |obstacle| match obstacle {
-        Obstacle::Cut(from, to) if !is_cut_one_way(run.trace, from, to, last) => {
+        DeliveryObstacle::Cut(from, to) if !is_cut_one_way(run.trace, from, to, last) => {
             "syncs across the cut are lost".to_string()
         }
-        _ => clause(run, obstacle, last),
+        _ => obstacle_clause(run, obstacle, last),
     };
     let mut all: Vec<Gap> = Vec::new();
     for id in behind(run) {
         for write in history.acknowledged().filter(|write| !history.has_seen(id, *write)) {
-            if all.iter().all(|gap| (gap.id, gap.writer) != (id, write.who)) {
+            if all.iter().all(|gap| (gap.id, gap.writer) != (id, write.participant)) {
                 let fault = last_obstacle(run, write, id).map(describe);
-                all.push(Gap { id, writer: write.who, fault });
+                all.push(Gap { id, writer: write.participant, fault });
             }
         }
     }
@@ -170,21 +176,25 @@ pub(super) fn with_slowest_write(run: &Run, mut outcome: Outcome) -> Outcome {
             news(run).filter(|it| has_write(&it.comparison.came) && !has_write(&it.comparison.had));
         journeys.extend(arrivals.last().map(|arrival| (*written, write.dot, arrival)));
     }
-    let slowest = journeys.into_iter().max_by_key(|(written, _, it)| run.span(*written, it.at));
+    let slowest =
+        journeys.into_iter().max_by_key(|(written, _, it)| run.time_between(*written, it.at));
     let Some((written, write, arrival)) = slowest else { return outcome };
-    let [writer, sender, receiver] = [write.who, arrival.comparison.from, arrival.node].map(letter);
+    let [writer, sender, receiver] =
+        [write.participant, arrival.comparison.from, arrival.node].map(letter);
     // The write may have failed to reach a warehouse that would have passed it on.
     let syncs = hindered(run, write, arrival.at).into_iter();
     let own = syncs.max_by_key(|(sync, _)| sync.name.to == arrival.node).map(|(_, it)| it);
     let calls = messages(run, arrival.at, &|it, content| {
-        it.sent_by > written && it.name.to == write.who && matches!(content, Message::Sync { .. })
+        it.send_event > written
+            && it.name.to == write.participant
+            && matches!(content, Message::Sync { .. })
     });
     let call = calls
         .iter()
         .find_map(|it| message_obstacle(run, it.0, arrival.at))
         .filter(|_| own.is_none());
     let describe = |obstacle| {
-        let fault = capitalize(&clause(run, obstacle, run.trace.last()));
+        let fault = capitalize(&obstacle_clause(run, obstacle, run.trace.last()));
         if call == Some(obstacle) {
             return format!(
                 "{fault}, so {writer} gets no sync to answer at first. Its change \
@@ -196,9 +206,9 @@ pub(super) fn with_slowest_write(run: &Run, mut outcome: Outcome) -> Outcome {
     if let Some(obstacle) = own.or(call) {
         outcome.cause = format!("{} {}", describe(obstacle), outcome.cause);
     }
-    outcome.fault_delays = holdups(run, run.trace.record(written).time, arrival.at);
+    outcome.fault_delays = fault_delays(run, run.trace.record(written).time, arrival.at);
     for holdup in &mut outcome.fault_delays {
         holdup.sentence = describe(holdup.obstacle);
     }
-    outcome.waited(run.span(written, arrival.at), NOTICED)
+    outcome.with_wait(run.time_between(written, arrival.at), NOTICED)
 }

@@ -144,7 +144,7 @@ fn version_row(record: &Record, version: &Version, version_count: usize) -> Row 
         Row::durable(&words::version_name(version.dot), words::version(version, tag.as_ref()));
     match tag {
         Some(Tag::Vector(vector)) if version_count > 1 => {
-            let mut cells = cells(&vector, version.dot.who, Durability::Durable);
+            let mut cells = cells(&vector, version.dot.participant, Durability::Durable);
             let stock = Cell::new(words::STOCK, number(version.value.stock));
             cells.push(Cell { keep: Durability::Durable, ..stock });
             row.cells(cells)

@@ -12,7 +12,7 @@ use crate::engine::swim::{Member, Order};
 use crate::story::adaptive::swim;
 use crate::story::swim_script::was_marked_not_alive;
 use lesson::AlternateAnswer;
-use lesson::kit::faults::{crashed, fault, restarted};
+use lesson::kit::faults::{fault_in_step, node_crashed_in_step, node_restarted_in_step};
 use lesson::kit::tables::alternate_answer;
 use lesson::narration::Question;
 use sim::{Event, Fault, NodeId, Status};
@@ -57,7 +57,8 @@ fn is_declared_dead(now: &Now, about: NodeId) -> bool {
 
 /// Asks whether a crashed member is sure to be pinged soon. How soon it is in this run is luck.
 pub(crate) fn first_ping(now: &Now) -> Option<Question<FailureDetector>> {
-    let target = crashed(now).filter(|_| now.protocol.swim.probe != Order::Everybody)?;
+    let target =
+        node_crashed_in_step(now).filter(|_| now.protocol.swim.probe != Order::Everybody)?;
     let (crashed_at, period) = (now.step.time, now.protocol.swim.period);
     // A member with no other target is sure to pick this one.
     members(now.world).nth(1)?;
@@ -69,14 +70,16 @@ pub(crate) fn first_ping(now: &Now) -> Option<Question<FailureDetector>> {
             let (who, after) = (pinger(now, target)?, now.step.time.since(crashed_at));
             Some(text::first_ping(who, target, after, period))
         });
-    Some(question.until(move |now| pinger(now, target).is_some() || restarted(now) == Some(target)))
+    Some(question.closing_when(move |now| {
+        pinger(now, target).is_some() || node_restarted_in_step(now) == Some(target)
+    }))
 }
 
 /// Asks whether the indirect pings of one probe succeed.
 pub(crate) fn indirect_ack(now: &Now) -> Option<Question<FailureDetector>> {
     let who = find(now, |who, note| matches!(note, Note::AsksOthers { .. }).then_some(who))?;
     let probe = running(now, who)?.probe?;
-    let relay = move |now: &Now| match now.arrived()? {
+    let relay = move |now: &Now| match now.delivered_message()? {
         (from, to, message::Message::Swim(Message::Ack { number, by, .. }))
             if (to, *by, *number) == (who, probe.target, probe.number) && from != *by =>
         {
@@ -97,7 +100,7 @@ pub(crate) fn indirect_ack(now: &Now) -> Option<Question<FailureDetector>> {
         });
     let is_over =
         move |now: &Now| relay(now).is_some() || period_ends(now) || running(now, who).is_none();
-    Some(question.until(is_over))
+    Some(question.closing_when(is_over))
 }
 
 /// Asks how one suspicion ends. A refutation that does not prevent the death makes both answers
@@ -114,12 +117,12 @@ pub(crate) fn suspicion_outcome(now: &Now) -> Option<Question<FailureDetector>> 
         .answer(alive, move |now| {
             (swim::refutation(now)?.0 == about).then(|| text::REFUTED.to_string())
         });
-    (!is_over(now)).then(|| question.until(is_over))
+    (!is_over(now)).then(|| question.closing_when(is_over))
 }
 
 /// Asks how the group reacts to the pause of a member that no running member doubts.
 pub(crate) fn reaction_to_pause(now: &Now) -> Option<Question<FailureDetector>> {
-    let Some(&Fault::Pause(paused)) = fault(now) else { return None };
+    let Some(&Fault::Pause(paused)) = fault_in_step(now) else { return None };
     let is_doubted = now.world.nodes().any(|(id, node)| match node {
         Node::Member(member) if now.world.is_up(id) => {
             member.roster.get(&paused).is_some_and(|entry| entry.state != State::Alive)
@@ -135,10 +138,11 @@ pub(crate) fn reaction_to_pause(now: &Now) -> Option<Question<FailureDetector>> 
             is_declared_dead(now, paused).then(|| text::LOOKS_CRASHED.to_string())
         })
         .answer(nothing, move |now| {
-            (fault(now) == Some(&Fault::Resume(paused))).then(|| text::resumes_unnoticed(paused))
+            (fault_in_step(now) == Some(&Fault::Resume(paused)))
+                .then(|| text::resumes_unnoticed(paused))
         });
     let is_over = move |now: &Now| {
         now.world.slot(paused).status != Status::Paused || was_marked_not_alive(now, paused)
     };
-    (!is_doubted).then(|| question.until(is_over))
+    (!is_doubted).then(|| question.closing_when(is_over))
 }

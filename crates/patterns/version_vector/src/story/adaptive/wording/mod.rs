@@ -318,7 +318,7 @@ pub(crate) fn namesake_lost(who: NodeId, dot: Dot) -> String {
     format!(
         "{} has used the number {} again after a restart. The vectors cannot tell those writes \
          apart, so {} drops one although it was confirmed.",
-        warehouse(dot.who),
+        warehouse(dot.participant),
         dotted(dot),
         warehouse(who)
     )

@@ -4,7 +4,7 @@
 (() => {
   'use strict';
 
-  // These match `Room::fitting` (crates/lesson/src/draw/scene.rs), and `rooms` and `Fitted::new`
+  // These match `Room::legible_in` (crates/lesson/src/draw/scene.rs), and `rooms` and `Fitted::new`
   // (page/src/stage/scene.rs).
   const TEXT_PX = 13;
   const LEGIBLE_PX = 9;

@@ -97,7 +97,7 @@ pub fn csv(execution: &Execution) -> Result<String, String> {
 fn text(execution: &Execution, at: u32) -> String {
     let record = execution.trace.record(at);
     // Leave out the marks that the importer added, such as the one for an error. They are derived
-    // again when the export is read. Only these notes have a `fact`.
+    // again when the export is read. Only these notes have a `fact_id`.
     let notes =
         record.notes.iter().filter(|note| note.fact_id.is_empty()).map(|it| it.text.as_str());
     let texts: Vec<&str> = std::iter::once(record.text.as_str()).chain(notes).collect();

@@ -20,7 +20,7 @@
 /// | `tables` | [`Tables`](crate::Tables) | `phrases`, `statements`, `experiments`, `checks` |
 ///
 /// Inside `impl Protocol`, the key `guarantees` takes the [`Guarantees`](crate::Guarantees), and
-/// writes `guarantee_checks` and `excuse`.
+/// writes `guarantee_checks` and `broken_assumption`.
 #[macro_export]
 macro_rules! forward {
     ($($key:ident: $value:expr),+ $(,)?) => {

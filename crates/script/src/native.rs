@@ -13,7 +13,7 @@ use std::process::{Command, Stdio};
 use std::sync::OnceLock;
 
 #[cfg(feature = "wasmtime")]
-pub use tiered::Tiered;
+pub use tiered::TieredEngine;
 
 /// The engine's name. A built page adds a hash before the extension.
 pub const ENGINE_FILE_NAME: &str = "code-engine.wasm";
@@ -91,7 +91,7 @@ fn build(root: &Path) -> Result<(), String> {
 
 pub(crate) fn install_on_this_thread() {
     #[cfg(feature = "wasmtime")]
-    let engine = Tiered::new(tiered::default_steps());
+    let engine = TieredEngine::new(tiered::default_steps());
     #[cfg(not(feature = "wasmtime"))]
     let engine = interpreted::Interpreted::new();
     if let Some(engine) = engine {

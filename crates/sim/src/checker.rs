@@ -163,7 +163,7 @@ impl<P: Protocol> Checker<P> {
     }
 
     /// Runs the search. Checks the guarantees named in `only`. If `only` is empty, checks all
-    /// guarantees that the protocol guarantees under its settings.
+    /// guarantees that the protocol promises under its settings.
     pub fn explore(&self, only: &[&str]) -> SearchOutcome<P> {
         Search::new(Memoized::new(self.clone()), only).finish()
     }

@@ -112,13 +112,13 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
         None
     }
 
-    /// Explains why `property` is no longer guaranteed, if a fault in this run went beyond what the
-    /// settings assume.
+    /// Explains why `guarantee` is no longer guaranteed, if a fault in this run went beyond what
+    /// the settings assume.
     fn broken_assumption(&self, _world: &World<Self>, _guarantee: &'static str) -> Option<String> {
         None
     }
 
-    /// Whether delivering `message` to `to` could restore `property`, which does not hold in
+    /// Whether delivering `message` to `to` could restore `guarantee`, which does not hold in
     /// `world`. A violation is reported only when no such message is left in flight. For example,
     /// money in an undelivered message is not missing yet. Applies to guarantees with
     /// `When::Always` and `GuaranteeScope::World`.
@@ -156,7 +156,7 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
         self.settle_time(world)
     }
 
-    /// Whether background activity may repair a violation of `property` after the time that
+    /// Whether background activity may repair a violation of `guarantee` after the time that
     /// [`settle_time`](Self::settle_time) allows. If not, the simulator does not look ahead for
     /// such a repair.
     fn may_recover_late(&self, _guarantee: &'static str) -> bool {

@@ -178,7 +178,7 @@ struct Visited {
 
 impl<S: Space> Search<S> {
     /// Starts a search of `space`. Checks the guarantees named in `only`. If `only` is empty,
-    /// checks all guarantees that the protocol guarantees under its settings.
+    /// checks all guarantees that the protocol promises under its settings.
     pub fn new(space: S, only: &[&str]) -> Self {
         Search::reduced(space, only, None)
     }

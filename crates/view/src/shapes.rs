@@ -109,7 +109,7 @@
 //! | `arrow` | path | its line; the part after the cursor is another, `arrow future` |
 //! | `arrow wait` | path | the segment in which it was held or waited (dashed) |
 //! | `head` | path | filled triangle, open angle or hollow triangle by `look-…` |
-//! | `drag_handle` | group | a head that can be dragged, with circle `catch` around it |
+//! | `grip` | group | a head that can be dragged, with circle `catch` around it |
 //! | `dragged-time` | text | the dragged message's new arrival time |
 //! | `copy-label` `held-label` | text | "×2", "held" |
 //! | `event` | group | an event; with a `kind-…`, and `look-…` when it is about a message |
@@ -124,8 +124,8 @@
 //! | `break` | group | a guarantee first found broken: line `break-line`, path `cross` |
 //! | `ticks` | path | many events of a lane at once; `ticks lost` for losses |
 //! | `density` | path | a histogram of where many messages end; `look-…` or `lost` |
-//! | `playhead` | group | line `playhead-line`, at its foot a `playhead-drag_handle`; moves |
-//! | `playhead-drag_handle` | group | the handle: path `playhead-handle` |
+//! | `playhead` | group | line `playhead-line`, at its foot a `playhead-grip`; moves |
+//! | `playhead-grip` | group | the handle: path `playhead-handle` |
 //! | `differs` | group | where this run diverges from another: line `differs-line`, |
 //! | | | path `differs-flag`, text `differs-text` |
 //! | `ghost` | group | that other run: paths `ghost-arrows` `ghost-marks` `ghost-crosses` |
@@ -141,7 +141,7 @@
 //! | `curve-line` `curve-ticks` | path | its line, dashed by `dash-…`; its ticks below the axis |
 //! | `curve end` | group | its name at its right end: text `curve-name` |
 //! | `bar shade` | group | an interval: path `shade-area`, and in its row rect `bar-box` |
-//! | `veil` | rect | over the future; opaque when `hides_future` |
+//! | `veil` | rect | over the future; opaque when `discreet` |
 //! | `level` | group | a threshold: line `level-line`, text `level-text`; with `tone-…` |
 //! | `bins` `fit` `tail` | path | the observed samples, the fitted curve and its tail |
 //! | `chart` | group | in an exported picture: a chart under the diagram |

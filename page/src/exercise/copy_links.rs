@@ -68,8 +68,8 @@ pub struct HandInProps {
 pub fn HandIn(HandInProps { panel, solved }: &HandInProps) -> Html {
     let link = panel.session.hand_in_link();
     let copy_state = use_copy(&link);
-    // Check the link's interventions too, because `spent` omits those that the exercise allows
-    // without a limit.
+    // Check the link's interventions too, because `budget_used` omits those that the exercise
+    // allows without a limit.
     let is_begun = !link.interventions.is_empty()
         || panel.session.attempt().is_some_and(|attempt| attempt.budget_used.count > 0);
     let (label, confirmation) = if is_begun {

@@ -28,7 +28,7 @@ pub fn start_untimed_check<L: Lesson>(check: &Check) -> Box<dyn AnyRunningCheck>
         timers,
     } = check.bounds;
     let is_timed = matches!(timers, TimerModel::DiscreteTime(_));
-    assert!(!is_timed, "{}: a timed check needs `begin_timed`", check.title);
+    assert!(!is_timed, "{}: a timed check needs `start_maybe_timed_check`", check.title);
     let checker = Checker {
         opening_moves,
         max_crashes,

@@ -281,7 +281,7 @@ pub trait Lesson: Protocol {
         same
     }
 
-    /// Returns the time after which the fault `act` ends by itself, if it does. Its
+    /// Returns the time after which the fault `intervention` ends by itself, if it does. Its
     /// [counterpart](Self::adapt_intervention) is ended after that time too.
     fn duration_of(_intervention: &AnyIntervention) -> Option<sim::time::Span> {
         None
@@ -579,7 +579,7 @@ pub trait Lesson: Protocol {
 
     /// Starts one of the [`checks`](Self::checks) with the untimed checker, which explores orders
     /// of events and ignores durations. A pattern with timed checks overrides this with
-    /// [`begin_timed`](crate::check::begin_timed).
+    /// [`start_maybe_timed_check`](crate::check::start_maybe_timed_check).
     fn begin_check(check: &Check) -> Box<dyn AnyRunningCheck> {
         crate::check::start_untimed_check::<Self>(check)
     }
@@ -662,8 +662,8 @@ pub trait Lesson: Protocol {
         Release::V0_7
     }
 
-    /// Explains why the invariant `property` is broken if the run ends in `world`, although it held
-    /// for as long as unfinished work could still finish.
+    /// Explains why the invariant `guarantee` is broken if the run ends in `world`, although it
+    /// held for as long as unfinished work could still finish.
     fn violation_at_end(&self, _world: &World<Self>, _guarantee: &'static str) -> Option<String> {
         None
     }

@@ -23,7 +23,7 @@ pub struct Storyboard {
     /// Display names for the values of settings, as (value in a link, display name) pairs. A value
     /// that is written as `setting=value` gets the name only in that setting.
     pub value_names: &'static [(&'static str, &'static str)],
-    /// The colored words. The text of a part refers to one as `[[colored_word]]`.
+    /// The colored words. The text of a part refers to one as `[[word]]`.
     pub colored_words: &'static [ColoredWord],
     /// The ids of the three experiments to try first.
     pub suggested_experiments: &'static [&'static str],
@@ -82,7 +82,7 @@ pub struct Part {
     pub event: u32,
     /// The title.
     pub title: &'static str,
-    /// The text, with `[[colored_words]]` marked.
+    /// The text, with `[[words]]` marked.
     pub text: &'static str,
     /// The keys of the scene's items to highlight, for as long as the text is shown.
     pub focus: &'static [&'static str],
@@ -133,7 +133,7 @@ impl Part {
     }
 }
 
-/// Returns the link and the event of the first of `run_buttons`, if it is a [further
+/// Returns the link and the event of the first of `runs`, if it is a [further
 /// run](Part::run_buttons).
 pub(super) fn further_run(runs: &[(&str, &str)], pattern: &str) -> Option<(Link, u32)> {
     let link = Link::parse(&format!("{pattern}?{}", runs.first()?.1));

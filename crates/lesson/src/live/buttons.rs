@@ -88,7 +88,7 @@ pub enum ClickEffect {
     /// Gives the scene a cue until the next action. The fields are the tooltip and the cue.
     SetSceneCue(String, &'static str),
     /// Shows the rows of an operator. The fields are the tooltip, the node beside which they
-    /// appear, and the operator's index in the [`Tree`](crate::lesson::tree::VisitedTree).
+    /// appear, and the operator's index in the [`Tree`](crate::lesson::tree::Tree).
     ShowOperatorRows(String, NodeId, usize),
     /// Leads to a setting's slider, and a drag [sets it](super::Play::dragged_value). The fields
     /// are the tooltip and the setting's name.

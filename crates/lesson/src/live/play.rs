@@ -79,13 +79,13 @@ pub trait Play<L: Lesson>: Clone + Default + 'static {
         Vec::new()
     }
 
-    /// Returns the value of `setting` when its [mark](ClickEffect::Slide) is dragged to the point
-    /// `to`.
+    /// Returns the value of `setting` when its [mark](ClickEffect::DragSetting) is dragged to the
+    /// point `to`.
     fn dragged_value(_lesson: &L, _setting: &str, _room: Room, _to: Point) -> Option<String> {
         None
     }
 
-    /// Returns the node that has `node_with_role`, such as "leader".
+    /// Returns the node that has `role`, such as "leader".
     fn node_with_role(_lesson: &L, _world: &World<L>, _role: &str) -> Option<NodeId> {
         None
     }
@@ -137,7 +137,7 @@ pub trait Play<L: Lesson>: Clone + Default + 'static {
     }
 
     /// Returns the requests of version 1 of Traffic, which stored links start with `traffic.on`.
-    /// If [`traffic_interval_and_text`](Play::traffic) has changed since, the switch writes
+    /// If [`traffic`](Play::traffic) has changed since, the switch writes
     /// `traffic.on.2`.
     fn first_traffic(
         &mut self,

@@ -54,7 +54,7 @@ pub(crate) struct ImportedData {
 }
 
 impl ImportedRun {
-    /// Extracts the parts of `into_trace` that a log could also provide.
+    /// Extracts the parts of `trace` that a log could also provide.
     pub fn from_trace(trace: &Trace) -> ImportedRun {
         let imported = trace.imported.as_ref();
         let titled =

@@ -45,8 +45,8 @@ impl StateInterval {
 /// An overlap of two intervals that should be mutually exclusive.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Overlap {
-    /// The two intervals, as indexes into [`Trace::intervals`]. The one that started first comes
-    /// first.
+    /// The two intervals, as indexes into [`Trace::state_intervals`]. The one that started first
+    /// comes first.
     pub interval_indexes: (u32, u32),
     /// The start of the overlap.
     pub from: Time,

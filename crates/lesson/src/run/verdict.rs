@@ -1,4 +1,4 @@
-//! A verdict: the outcome of a guarantee (guarantee) in one run, such as held or broken.
+//! A verdict: the outcome of a guarantee in one run, such as held or broken.
 //! `recorder/guarantees.rs` decides it, and `crates/session/src/inspection/verdict.rs` words it.
 
 /// The status of a guarantee at the end of a run.

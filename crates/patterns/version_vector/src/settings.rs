@@ -50,8 +50,9 @@ settings! {
         off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);
         /// The legacy way to switch off a rule. The setting `off` supersedes it.
         mistake: Mistake = Param::mistake::<Mistake>()
-            .options_available_when(|values,
-                word| Mistake::of(word).is_some_and(|it| it.matters(values))),
+            .options_available_when(|values, word| {
+                Mistake::of(word).is_some_and(|it| it.matters(values))
+            }),
             |it: &Values| it.choice("mistake");
     }
     so {

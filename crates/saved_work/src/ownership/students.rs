@@ -387,7 +387,7 @@ impl Tab {
     }
 
     /// Version 0.4.0 kept a worksheet's code as practice drafts. Copies those from which the
-    /// answers came, and lists them for [`TabPosition::withdraw_drafts`].
+    /// answers came, and lists them for [`Tab::withdraw_drafts`].
     fn inherit_drafts(&self, student: &Student) {
         let (practice, mut copied) = (self.progress_of(""), Progress::default());
         let draft_of = |(name, code): (&str, String)| {

@@ -8,7 +8,7 @@ use wasmtime::error::Context;
 use wasmtime::{Config, Global, Instance, Memory, MemoryType, Module, Result, Store, TypedFunc};
 
 use super::LOADED;
-use crate::{Exit, Operation};
+use crate::{Operation, OperationResult};
 
 /// More than the deepest nesting that the engine allows, and half of a thread's stack.
 const STACK_BYTES: usize = 1 << 20;
@@ -68,9 +68,18 @@ impl Compiled {
     }
 
     /// Like [`Engine::run`](crate::Engine::run).
-    pub(super) fn run(&mut self, operation: Operation, node: u32, input: &str, fuel: u32) -> Exit {
+    pub(super) fn run(
+        &mut self,
+        operation: Operation,
+        node: u32,
+        input: &str,
+        fuel: u32,
+    ) -> OperationResult {
         let output = self.output(operation, node, input, fuel);
-        Exit { output, fuel: self.fuel.get(&mut self.store).i32().unwrap_or_default() }
+        OperationResult {
+            output,
+            remaining_fuel: self.fuel.get(&mut self.store).i32().unwrap_or_default(),
+        }
     }
 
     fn output(

@@ -6,7 +6,7 @@ use std::sync::Once;
 
 use super::compiled::{self, Compiled};
 use super::interpreted::Interpreted;
-use crate::{Engine, Exit, Operation};
+use crate::{Engine, Operation, OperationResult};
 
 /// Number of steps that a thread interprets first. They take about as long as compiling does.
 const INTERPRETED_STEPS: u64 = 3_000_000;
@@ -27,7 +27,7 @@ enum Tier {
     Compiled(Compiled),
 }
 
-impl Tiered {
+impl TieredEngine {
     /// Creates an engine that switches before the first operation after `steps` steps. Returns
     /// `None` if no engine is loaded.
     pub fn new(steps: u64) -> Option<Self> {
@@ -56,7 +56,7 @@ impl Tiered {
     }
 }
 
-impl Engine for Tiered {
+impl Engine for TieredEngine {
     fn reset(&mut self) {
         match &mut self.tier {
             Tier::Interpreted(interpreted) => interpreted.reset(),
@@ -64,7 +64,7 @@ impl Engine for Tiered {
         }
     }
 
-    fn run(&mut self, operation: Operation, node: u32, input: &str, fuel: u32) -> Exit {
+    fn run(&mut self, operation: Operation, node: u32, input: &str, fuel: u32) -> OperationResult {
         if self.steps_left == 0 {
             self.switch();
         }
@@ -72,7 +72,7 @@ impl Engine for Tiered {
             Tier::Interpreted(interpreted) => interpreted.run(operation, node, input, fuel),
             Tier::Compiled(compiled) => compiled.run(operation, node, input, fuel),
         };
-        let steps = i64::from(fuel).abs_diff(exit.fuel.into());
+        let steps = i64::from(fuel).abs_diff(exit.remaining_fuel.into());
         self.steps_left = self.steps_left.saturating_sub(steps);
         exit
     }

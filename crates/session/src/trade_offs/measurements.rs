@@ -97,7 +97,7 @@ impl Measurements {
         }
     }
 
-    /// Adds the results of a [request](MeasurementPlan::request).
+    /// Adds the results of a [request](MeasurementPlan::survey_request).
     pub fn merge(&mut self, probe: &MeasurementPlan, tally: SeedBatchResults) {
         let index = self.0.iter().position(|(known, _)| known == probe).unwrap_or_else(|| {
             self.0.push((probe.clone(), SurveyRow::of(probe.link.clone())));

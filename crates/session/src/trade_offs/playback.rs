@@ -57,7 +57,7 @@ struct Step {
 }
 
 impl Playback {
-    /// Lays out `demonstration` without pictures. It gets them by being
+    /// Lays out `shown` without pictures. It gets them by being
     /// [staged](Self::with_staging).
     pub fn new(shown: Demonstration) -> Playback {
         Playback::of(Rc::new(shown), PlaybackKind::SettingChange, &DrawingOptions::default())

@@ -220,8 +220,8 @@ impl<S: Space> Worker<S> {
             }
         };
         let (states, depth) = (tree.state_count(), origins(tree.state_count() - 1).count() as u32);
-        // `reached` stays empty: no worker sees all states, and checks do not report `Sometimes`
-        // guarantees anyway.
+        // `reached_sometimes_guarantees` stays empty: no worker sees all states, and checks do not
+        // report `Sometimes` guarantees anyway.
         SearchOutcome {
             states,
             depth,

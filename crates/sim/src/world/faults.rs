@@ -92,8 +92,9 @@ impl<P: Protocol> World<P> {
 }
 
 impl<P: Protocol> NodeSlot<P> {
-    /// Counts down to a `Fault::CrashAfter`. `fuse` is the number of messages that the node may
-    /// still send. If the sends in `effects` use it up, drops the other sends and returns true.
+    /// Counts down to a `Fault::CrashAfter`. `sends_until_crash` is the number of messages that the
+    /// node may still send. If the sends in `effects` use it up, drops the other sends and returns
+    /// true.
     ///
     /// A handler changes its node's state as a whole, so all its notes stay too. Otherwise the
     /// history would disagree with the state. The crash comes while the messages are being sent.

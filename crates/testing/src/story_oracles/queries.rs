@@ -90,7 +90,7 @@ pub fn violation(trace: &Trace, name: &str, predicate: impl Fn(&str) -> bool) ->
     }
 }
 
-/// Returns the first violation of a guaranteed guarantee whose kind satisfies `predicate`.
+/// Returns the first violation of a promised guarantee whose kind satisfies `predicate`.
 pub fn first_violation(trace: &Trace, predicate: impl Fn(&str) -> bool) -> Option<u32> {
     let promised = trace.verdicts.iter().filter(|it| it.promised.is_ok() && predicate(it.when));
     let broken = promised.filter_map(|verdict| match verdict.status {

@@ -16,7 +16,7 @@ use lesson::run::trace::Message;
 use sim::sorted::sort_by_key;
 
 /// Maximum number of elements in a diagram; see
-/// [`Scene::elements`](crate::Scene::elements).
+/// [`Drawing::element_count`](crate::Drawing::element_count).
 pub const ELEMENTS_MAX: usize = 4_500;
 /// Number of SVG elements at full detail: (per event, per message, per event with a chip or flag).
 /// A chip is a label with a node's new state. A flag is a label with what a node announces.

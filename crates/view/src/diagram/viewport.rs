@@ -20,7 +20,7 @@ const TIME_MIN_US: u64 = 40;
 /// place on screen, unless the window hits an end of the axis.
 ///
 /// This function allows windows that are too narrow to be useful. To prevent that, pass
-/// `factor.max(least_width(…) / (to − from))` as the factor.
+/// `factor.max(min_window_width(…) / (to − from))` as the factor.
 pub fn zoomed((from, to): (f64, f64), factor: f64, around: f64) -> (f64, f64) {
     let old = (to - from).clamp(WINDOW_WIDTH_MIN, 1.0);
     let factor = if factor.is_finite() { factor.max(0.0) } else { 1.0 };

@@ -2,7 +2,7 @@
 //!
 //! The halo moves while the message arrives. Then the receiver's own values change, then what
 //! follows from them, and then the people react. Replies leave last. The order is derived from the
-//! two scenes, and a pattern can refine it with a [`AnimationOrder`].
+//! two scenes, and a pattern can refine it with an [`AnimationOrder`].
 
 use super::change::looks_like;
 use super::flights::{self, Flights, Phases, faded};

@@ -1,5 +1,5 @@
-//! Tests the drawing of compared events, drag handles, previous runs and cuts. A previous run is
-//! the previous run, drawn behind the current one. A cut divides the events into past and future.
+//! Tests the drawing of compared events, drag handles, previous runs and cuts. The previous run is
+//! drawn behind the current one. A cut divides the events into past and future.
 
 use super::invariants::{check, class_of, groups, texts};
 use super::{runs, short_runs};

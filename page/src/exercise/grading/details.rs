@@ -35,7 +35,8 @@ impl Grading {
                 <li>
                     <h4>{ format!("{number}. {}", item.title) }
                         if !is_one_hand_in && grade.hand_in_line > 0 {
-                            { origin(grade.hand_in_line) } }
+                            { origin(grade.hand_in_line) }
+                        }
                     </h4>
                     <div class="handed-in">
                         if !item.text.is_empty() { <p class="hint instructions">{ &item.text }</p> }

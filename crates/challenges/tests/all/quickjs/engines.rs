@@ -3,10 +3,10 @@
 
 use crate::{install_engine, solution};
 use challenges::Challenge;
-use challenges::check::{RUNS, Test, Verdict};
-use script::limits::CALL_STEPS;
-use script::native::Tiered;
-use script::{Call, Engine, Exit, Input, Operation, Program};
+use challenges::check::{ChallengeTest, RUNS_WITH_FAULTS, Verdict};
+use script::limits::STEPS_PER_CALL_MAX;
+use script::native::TieredEngine;
+use script::{Engine, HandlerInput, Input, Operation, OperationResult, Program};
 use std::path::{Path, PathBuf};
 use std::{fs, thread};
 
@@ -25,16 +25,21 @@ const DEEP_HANDLERS: [&str; 9] = [
 
 /// The interpreter, and an engine that switches to machine code in each program.
 struct Lockstep {
-    interpreted: Tiered,
-    switching: Tiered,
+    interpreted: TieredEngine,
+    switching: TieredEngine,
     switch_at: u64,
     steps: u64,
 }
 
 impl Lockstep {
     fn new(switch_at: u64) -> Lockstep {
-        let interpreted = Tiered::new(u64::MAX).unwrap();
-        Lockstep { interpreted, switching: Tiered::new(switch_at).unwrap(), switch_at, steps: 0 }
+        let interpreted = TieredEngine::new(u64::MAX).unwrap();
+        Lockstep {
+            interpreted,
+            switching: TieredEngine::new(switch_at).unwrap(),
+            switch_at,
+            steps: 0,
+        }
     }
 
     fn install(switch_at: u64) {
@@ -53,12 +58,12 @@ impl Engine for Lockstep {
         }
     }
 
-    fn run(&mut self, operation: Operation, node: u32, input: &str, fuel: u32) -> Exit {
+    fn run(&mut self, operation: Operation, node: u32, input: &str, fuel: u32) -> OperationResult {
         let exit = self.interpreted.run(operation, node, input, fuel);
         assert_eq!(self.switching.run(operation, node, input, fuel), exit, "{operation:?} {input}");
         assert!(!self.interpreted.is_compiled());
         assert_eq!(self.switching.is_compiled(), self.steps >= self.switch_at);
-        self.steps += i64::from(fuel).abs_diff(exit.fuel.into());
+        self.steps += i64::from(fuel).abs_diff(exit.remaining_fuel.into());
         exit
     }
 }
@@ -76,9 +81,9 @@ fn compare_solutions(challenge: Challenge) {
     let files = files(&format!("tests/solutions/{}", challenge.name()));
     let names = files.iter().map(|file| file.file_stem().unwrap().to_str().unwrap());
     for name in names.chain(["starter"]) {
-        let test = Test::new(challenge, &solution(challenge, name));
+        let test = ChallengeTest::new(challenge, &solution(challenge, name));
         if let Verdict::Failed(failed) =
-            test.with_seeds(1..=effort::by_level(20, RUNS, RUNS)).finish()
+            test.with_seeds(1..=effort::by_level(20, RUNS_WITH_FAULTS, RUNS_WITH_FAULTS)).finish()
         {
             assert_ne!(name, "reference", "{failed}");
             challenges::protocol::warnings_of(&failed.link);
@@ -103,10 +108,16 @@ fn call_handler(source: &str) {
     let Ok(outline) = program.outline(0) else { return };
     let call = |fields| {
         let input = Input::Message { kind: "go", from: "c1", fields };
-        Call { node: 0, disk: &outline.disk, memory: &outline.memory, now: 0, input }
+        HandlerInput {
+            node: 0,
+            disk: &outline.initial_disk,
+            memory: &outline.initial_memory,
+            now: 0,
+            input,
+        }
     };
     for fields in [r#"{"id":7}"#, "{}"] {
-        let _ = program.step(&call(fields), &mut |sides| sides - 1);
+        let _ = program.run_handler(&call(fields), &mut |sides| sides - 1);
     }
     program.diagnose(&call("{}"), &[]);
 }
@@ -123,7 +134,7 @@ fn both_engines_agree_at_every_limit_wherever_they_switch() {
         sources.push(format!("const x = {}1{};", open.repeat(1500), close.repeat(1500)));
     }
     // The last switch comes between running out of steps and the explanation of that trap.
-    for switch_at in [0, 1, CALL_STEPS] {
+    for switch_at in [0, 1, STEPS_PER_CALL_MAX] {
         Lockstep::install(switch_at.into());
         for source in &sources {
             println!("{switch_at}: {source:.200}");

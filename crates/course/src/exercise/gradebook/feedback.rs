@@ -116,7 +116,8 @@ fn points_line(grade: &Grade, item: &Item) -> String {
 }
 
 fn labeled(label: &str, text: &str) -> String {
-    // A list starts on a line of its own, so that `prose` treats all of its bullets alike.
+    // A list starts on a line of its own, so that `normalize_bullets` treats all of its bullets
+    // alike.
     let is_list = ["- ", "+ ", "* ", "• "].iter().any(|it| text.trim_start().starts_with(it));
     let gap = if is_list { '\n' } else { ' ' };
     if text.is_empty() { String::new() } else { format!("{label}:{gap}{text}") }

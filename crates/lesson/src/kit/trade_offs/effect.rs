@@ -180,7 +180,7 @@ impl Effect {
         Effect { queries, ..self }
     }
 
-    /// Sets [`Effect::spoiled_parts`](#structfield.answers).
+    /// Sets [`Effect::spoiled_parts`](#structfield.spoiled_parts).
     pub fn spoiling_parts(self, spoiled_parts: &'static [&'static str]) -> Effect {
         Effect { spoiled_parts, ..self }
     }

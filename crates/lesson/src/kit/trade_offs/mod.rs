@@ -68,7 +68,7 @@ impl Setting {
         Setting { is_environmental: true, ..self }
     }
 
-    /// Sets [`Setting::start_query`](#structfield.state).
+    /// Sets [`Setting::start_query`](#structfield.start_query).
     pub const fn starting_from(self, state: fn(&Trace, u32) -> Option<String>) -> Setting {
         Setting { start_query: Some(state), ..self }
     }

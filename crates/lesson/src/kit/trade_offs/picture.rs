@@ -181,7 +181,7 @@ impl Column {
         Column { queries, statistic: Statistic::PassingStreak(passes), ..self }
     }
 
-    /// Sets [`Column::depending_only_on`](#structfield.along).
+    /// Sets [`Column::depending_only_on`](#structfield.only_relevant_setting).
     pub fn depending_only_on(self, setting: &'static str) -> Column {
         Column { only_relevant_setting: Some(setting), ..self }
     }

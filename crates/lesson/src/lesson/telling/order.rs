@@ -68,7 +68,7 @@ fn due_event(trace: &Trace, intervention: &PlannedIntervention) -> u32 {
 }
 
 impl<'r, L: Lesson> Run<'r, L> {
-    /// Returns [the orders](PlannedCommand::all) by their times.
+    /// Returns [the orders](PlannedCommand::all_by_time) by their times.
     pub fn orders(&self) -> Vec<PlannedCommand<'r, L>> {
         PlannedCommand::all_by_time(self.trace)
     }

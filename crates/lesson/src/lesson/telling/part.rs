@@ -74,7 +74,7 @@ impl ToldPart {
         ToldPart { id, event, title, ..ToldPart::default() }
     }
 
-    /// Appends sentences to the text. `[[color_word]]` marks a colored word. The name of a node
+    /// Appends sentences to the text. `[[word]]` marks a colored word. The name of a node
     /// needs no declaration.
     #[inline(never)]
     pub fn say(&mut self, sentences: impl AsRef<str>) -> &mut Self {
@@ -176,7 +176,7 @@ fn append(text: &mut Cow<'static, str>, sentences: &str) {
     text.to_mut().push_str(sentences);
 }
 
-/// Splits `text` at its `[[color_word]]` marks. Each piece comes with whether it is a marked word.
+/// Splits `text` at its `[[word]]` marks. Each piece comes with whether it is a marked word.
 pub(in crate::lesson) fn pieces(text: &str) -> impl Iterator<Item = (&str, bool)> {
     let pieces = text.split("[[").flat_map(|piece| match piece.split_once("]]") {
         Some((word, rest)) => [(word, true), (rest, false)],

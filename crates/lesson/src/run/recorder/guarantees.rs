@@ -1,4 +1,4 @@
-//! Judges a run's guarantees (guarantees) after each event and at the end: held, broken, impossible
+//! Judges a run's guarantees after each event and at the end: held, broken, impossible
 //! to judge, or not promised for this run. A violation is not reported while a message in flight
 //! may still repair it.
 

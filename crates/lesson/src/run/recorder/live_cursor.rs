@@ -42,7 +42,7 @@ pub(super) struct Cursor<'l, L: Lesson, P> {
     /// Number of turns that Traffic and Chaos have taken.
     turns: [u64; 2],
     traffic_version: u8,
-    /// For each posted intervention, its index in `Trace::acts` and its entry in the feed.
+    /// For each posted intervention, its index in `Trace::interventions` and its entry in the feed.
     posted: Vec<(Option<u32>, Option<EntryId>)>,
 }
 

@@ -53,7 +53,7 @@ pub(crate) struct Replay<L: Lesson> {
     length: usize,
     /// Every message fault with its event.
     pub(crate) disturbances: Vec<(u32, AppliedMessageFault)>,
-    /// Every planned command, with its index in `Trace::acts` and its node.
+    /// Every planned command, with its index in `Trace::interventions` and its node.
     pub(crate) commands: Vec<(u32, NodeId, L::Command)>,
     /// Every note with its event and node. Recorded only if the pattern draws scenes.
     notes: Vec<(u32, NodeId, L::Note)>,
@@ -80,7 +80,7 @@ impl<L: Lesson> Replay<L> {
         }
     }
 
-    /// Keeps the intervention with this index in `Trace::acts`, if it is a command.
+    /// Keeps the intervention with this index in `Trace::interventions`, if it is a command.
     pub(super) fn plan(&mut self, index: u32, intervention: &Intervention<L>) {
         if let Intervention::Command(node, command) = intervention {
             self.commands.push((index, *node, command.clone()));

@@ -19,8 +19,8 @@ const LEASES: &str = "leases=on";
 const UPDATES: &str = "leases=on&on_write=update";
 const STATES: u32 = 126_657;
 
-/// Each check ends in its expected result: the number of states that `holds` visits, or the length
-/// of the shortest counterexample that `breaks` finds.
+/// Each check ends in its expected result: the number of states that `expect_holds` visits, or the
+/// length of the shortest counterexample that `expect_violation` finds.
 pub(crate) const CHECKS: ModelChecks = model_checks![
     (
         "stampede",

@@ -18,8 +18,8 @@ use pieces::{ModelChecks, model_checks};
 pub(crate) const TIMERS: Bounds =
     Bounds { timers: TimerModel::FireAnytime, ..Bounds::NO_FAULTS_OR_TIMERS };
 
-/// The checks with their expected results. The last argument of `holds` is the number of states
-/// explored. That of `breaks` is the length of the shortest counterexample.
+/// The checks with their expected results. The last argument of `expect_holds` is the number of
+/// states explored. That of `expect_violation` is the length of the shortest counterexample.
 pub(crate) const CHECKS: ModelChecks = model_checks![
     (
         "skip-outage",

@@ -38,9 +38,9 @@ pub(crate) const PAUSE: Bounds = Bounds {
 const SMALL: &str = "rows=10&sources=2&work=100ms&timeout=200ms&tick=10s&join=bind";
 const ASK: &[&str] = &["ask.M"];
 
-/// The model checks. Each entry ends in a number. With `holds`, an exhaustive search must visit
-/// that many states and find no violation. With `breaks`, a rule is switched off, and the shortest
-/// counterexample must have that many moves.
+/// The model checks. Each entry ends in a number. With `expect_holds`, an exhaustive search must
+/// visit that many states and find no violation. With `expect_violation`, a rule is switched off,
+/// and the shortest counterexample must have that many moves.
 pub(crate) const CHECKS: ModelChecks = model_checks![
     (
         "equal-crashes",

@@ -37,8 +37,8 @@ const LATE_COPY: Bounds = Bounds {
 };
 const THREE_ATTEMPTS: &str = "attempts=3&backoff=none&key_ttl=off";
 
-/// The model checks. Each ends in an expected number: the states that `holds` visits, or the length
-/// of the shortest counterexample that `breaks` finds.
+/// The model checks. Each ends in an expected number: the states that `expect_holds` visits, or the
+/// length of the shortest counterexample that `expect_violation` finds.
 pub(crate) const CHECKS: ModelChecks = model_checks![
     (
         "once",

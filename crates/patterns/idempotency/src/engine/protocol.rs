@@ -140,7 +140,7 @@ impl Protocol for Idempotency {
         (!can_progress).then_some(Span::seconds(3))
     }
 
-    /// `rests` already waits for everything that the outbox can still do.
+    /// `settle_time` already waits for everything that the outbox can still do.
     fn may_recover_late(&self, _: &'static str) -> bool {
         false
     }

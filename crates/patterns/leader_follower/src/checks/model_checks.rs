@@ -8,8 +8,8 @@ use lesson::kit::tables::{
 };
 use pieces::{ModelChecks, model_checks};
 
-/// The model checks. In `holds`, the last argument is the expected number of states. In `breaks`,
-/// it is the length of the shortest counterexample.
+/// The model checks. In `expect_holds`, the last argument is the expected number of states. In
+/// `expect_violation`, it is the length of the shortest counterexample.
 pub(crate) const CHECKS: ModelChecks = model_checks![
     (
         "own-writes",

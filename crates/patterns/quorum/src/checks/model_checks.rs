@@ -1,5 +1,6 @@
 //! The model checks that **Proofs** offers. The last argument of each is its expected
-//! result: the number of states for `holds`, or the length of the counterexample for `breaks`.
+//! result: the number of states for `expect_holds`, or the length of the counterexample for
+//! `expect_violation`.
 
 use super::guarantees::{DURABLE, FRESH, LINEARIZABLE};
 use lesson::Bounds;

@@ -31,8 +31,8 @@ pub(crate) const ADD: Commands = &["join.K.C", "add.R.63.tea"];
 const ADD_VIEW: Commands = &["join.K.C", "add.R.63.tea", "view.R.63"];
 pub(crate) const LEAVE_VIEW: Commands = &["join.K.C", "leave.K.C", "view.R.63"];
 
-/// The last argument of `holds` is the expected number of states. That of `breaks` is the number of
-/// moves in the shortest counterexample.
+/// The last argument of `expect_holds` is the expected number of states. That of `expect_violation`
+/// is the number of moves in the shortest counterexample.
 pub(crate) const CHECKS: ModelChecks = model_checks![
     (
         "fresh",

@@ -50,7 +50,7 @@ lines! {
 pub(crate) const RULE_OPTIONS: &[(&str, &str)] = &rule_options(&RULES);
 
 /// The rules. Each `check` is a model check with the rule switched off. The last argument of
-/// `shortest` is the length of the shortest counterexample.
+/// `shortest_violation` is the length of the shortest counterexample.
 pub(crate) static RULES: [Rule; 7] = [
     Rule {
         check: shortest_violation(small!("one-at-a-time"), LEAVE_VIEW, JOINING, FRESH, 11),

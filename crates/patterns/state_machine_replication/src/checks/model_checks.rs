@@ -176,8 +176,8 @@ pub(crate) const EMPTY_VOTER: Check = expect_violation(
     2,
 );
 
-/// The model checks. The last argument of `holds` is the expected number of states. That of
-/// `breaks` is the length of the shortest counterexample.
+/// The model checks. The last argument of `expect_holds` is the expected number of states. That of
+/// `expect_violation` is the length of the shortest counterexample.
 pub(crate) const CHECKS: ModelChecks = model_checks![
     (
         "one-vote",

@@ -40,8 +40,8 @@ const CRASH_AFTER_PROPOSAL: &[&str] = &[
     "timer.N1",
 ];
 
-/// The checks with their expected results. The last argument of `holds` is the number of states
-/// explored. That of `breaks` is the length of the shortest counterexample.
+/// The checks with their expected results. The last argument of `expect_holds` is the number of
+/// states explored. That of `expect_violation` is the length of the shortest counterexample.
 pub(crate) const CHECKS: ModelChecks = model_checks![
     (
         "basic-agrees",

@@ -19,9 +19,9 @@ const SYNC_BETWEEN_LIKES: &[&str] =
 const UNLIKE: &[&str] = &["like.S1.B", "sync.S1", "unlike.S2.B", "sync.S2", "like.S1.B", "sync.S1"];
 const REPLY: &[&str] = &["comment.S1.B.Where to", "comment.S2.C.To the lake", "sync.S2"];
 
-/// The model checks. `holds` proves a guarantee by exhaustive search, and `breaks` finds a shortest
-/// counterexample. The last argument is the expected number of states (`holds`) or steps
-/// (`breaks`).
+/// The model checks. `expect_holds` proves a guarantee by exhaustive search, and `expect_violation`
+/// finds a shortest counterexample. The last argument is the expected number of states
+/// (`expect_holds`) or steps (`expect_violation`).
 ///
 /// Gossip is off so that runs terminate. Commands keep their order, but each may happen at any
 /// moment. The messages of a sync may arrive in any order, before or after later commands.

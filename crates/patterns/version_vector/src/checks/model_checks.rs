@@ -20,9 +20,9 @@ const BLIND: &[&str] = &["in.K1.A.10", "in.K1.A.20", "look.K1.A", "out.K1.A.5", 
 const CHAIN: &[&str] = &["receive.A.20", "sync.A", "receive.B.10", "sync.B", "ship.C.30", "sync.C"];
 const LAST_ITEM: &[&str] = &["ship.A.1", "ship.B.1", "sync.A"];
 
-/// The model checks. `holds` proves a guarantee by exhaustive search, and `breaks` finds a shortest
-/// counterexample. The last argument is the expected number of states (`holds`) or steps
-/// (`breaks`).
+/// The model checks. `expect_holds` proves a guarantee by exhaustive search, and `expect_violation`
+/// finds a shortest counterexample. The last argument is the expected number of states
+/// (`expect_holds`) or steps (`expect_violation`).
 ///
 /// Periodic syncs are off so that runs terminate. Commands keep their order, but each may happen at
 /// any time. Messages may arrive in any order, before or after later commands.

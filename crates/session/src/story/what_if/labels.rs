@@ -19,7 +19,8 @@ impl WhatIfCard {
         }
     }
 
-    /// Returns the label of the button that [takes back](WhatIfCard::undo) the latest change.
+    /// Returns the label of the button that [takes back](WhatIfCard::undo_action) the latest
+    /// change.
     pub fn undo_label(&self) -> &'static str {
         let edits = &self.edits;
         let Some(latest) = edits.additions().max_by_key(|addition| addition.index) else {

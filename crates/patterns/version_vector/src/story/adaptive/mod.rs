@@ -419,7 +419,7 @@ fn two_clerks(now: &Now) -> Option<String> {
 // Faults and anomalies.
 
 fn split(now: &Now) -> Option<String> {
-    let Some(Fault::Cut(pairs)) = fault_in_step(now) else { return false };
+    let Some(Fault::Cut(pairs)) = fault_in_step(now) else { return None };
     pairs.iter().any(|(from, to)| from != to).then(|| text::SPLIT.to_string())
 }
 

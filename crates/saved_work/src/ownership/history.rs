@@ -82,7 +82,7 @@ fn read_deletion(line: &str) -> Option<(u32, u32, &str)> {
 
 impl Tab {
     /// Starts the visit to an entry with this address, and returns its owner. `known` is empty for
-    /// a new entry. The entry must have no [way out](TabPosition::redirect_address).
+    /// a new entry. The entry must have no [way out](Tab::redirect_address).
     pub fn begin_visit(&self, known: &str, address: &str) -> String {
         let link = Link::parse(address);
         // These lists show the progress of practice, so their links must lead there.
@@ -164,7 +164,7 @@ impl Tab {
         self.way_out_of(&Visit::read(owner, task_of(&Link::parse(address))))
     }
 
-    /// Like [`TabPosition::redirect_address`], for the entry on the screen.
+    /// Like [`Tab::redirect_address`], for the entry on the screen.
     pub fn shown_redirect_address(&self) -> Option<String> {
         self.way_out_of(&self.shown.borrow())
     }
@@ -211,7 +211,7 @@ impl Tab {
         self.shown.borrow().suffix()
     }
 
-    /// Like [`TabPosition::storage_key_suffix`], for the entry that is being opened.
+    /// Like [`Tab::storage_key_suffix`], for the entry that is being opened.
     pub fn next_storage_key_suffix(&self) -> String {
         self.next.borrow().suffix()
     }

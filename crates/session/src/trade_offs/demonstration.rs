@@ -98,8 +98,8 @@ pub(super) fn has_same_script([before, now]: &[Rc<Trace>; 2]) -> bool {
 }
 
 impl Session {
-    /// Records what the link [shows](Self::showing). Returns `None` if there is nothing to show
-    /// with the present settings.
+    /// Records what the link [shows](Self::demonstration_spec). Returns `None` if there is nothing
+    /// to show with the present settings.
     pub fn demonstration(&self, declared: TradeOffs) -> Option<Demonstration> {
         let showing = self.demonstration_spec()?;
         let role = match &showing.subject {

@@ -271,7 +271,7 @@ fn nothing_new(now: &Now) -> Option<String> {
 // Parts about faults and wrong like counts.
 
 fn split(now: &Now) -> Option<String> {
-    let Some(Fault::Cut(pairs)) = fault_in_step(now) else { return false };
+    let Some(Fault::Cut(pairs)) = fault_in_step(now) else { return None };
     pairs.iter().any(|(from, to)| from != to).then(|| text::SPLIT.to_string())
 }
 

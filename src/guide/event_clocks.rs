@@ -73,6 +73,6 @@ fn row_item(rows: &[Row], index: usize) -> Item {
         Shape::centered_label(Point::new(COLUMNS[row.column].1, y(index)), &row.label, 14.0);
     Item::new(format!("event-{}", row.event), Rect::around(dot(index), 10.0, 10.0))
         .shapes(message)
-        .shape(Shape::circle(dot(index), 5.0).fill_without_stroke(color(row.column)))
+        .shape(Shape::circle(dot(index), 5.0).flat_fill(color(row.column)))
         .shape(label)
 }

@@ -36,8 +36,7 @@ fn no_part_comes_between_a_question_and_its_answer() {
     for link in LINKS {
         let trace = &open(link).trace;
         for part in &trace.parts {
-            let answer =
-                part.question.as_ref().and_then(|question| question.answer_and_reveal_event);
+            let answer = part.question.as_ref().and_then(|question| question.revealed_answer);
             if let (Some(asked), Some((_, answered))) = (part.trigger_event, answer) {
                 assert_eq!(stops_between(trace, asked, answered), 0, "{link}: {}", part.name);
             }
@@ -52,9 +51,7 @@ fn the_right_answers_of_a_usual_run_are_shown_in_different_places() {
         let questions = session.trace.parts.iter().filter_map(|part| part.question.as_ref());
         let position = |question| {
             let order = session.option_order(question);
-            order
-                .iter()
-                .position(|option| Some(*option) == question.answer_and_reveal_event.map(|it| it.0))
+            order.iter().position(|option| Some(*option) == question.revealed_answer.map(|it| it.0))
         };
         let positions: Vec<usize> = questions.filter_map(position).collect();
         let first = positions.iter().filter(|position| **position == 0).count();

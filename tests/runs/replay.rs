@@ -124,9 +124,8 @@ fn plan<L: Lesson>(lesson: &L, link: &Link, simulation: &mut Simulation<'_, L>) 
         simulation.schedule_intervention((time, SameTimePriority::User), intervention, 0, None);
     }
     let mut waiting = Vec::new();
-    let skipped = |line: usize| {
-        link.skipped_script_lines.iter().any(|s| s == "all" || *s == line.to_string())
-    };
+    let skipped =
+        |line: usize| link.skipped_lines.iter().any(|s| s == "all" || *s == line.to_string());
     for (_, cue) in (1..).zip(lesson.script()).filter(|(line, _)| !skipped(*line)) {
         match cue {
             Cue::At(time, intervention) => simulation.schedule_intervention(

@@ -83,7 +83,7 @@ fn no_question_grades_luck() {
         let answer = |seed: u32| {
             let part =
                 run(&format!("{link}&seed={seed}")).parts.into_iter().find(|it| it.name == id);
-            Some(part?.question?.answer_and_reveal_event?.0)
+            Some(part?.question?.revealed_answer?.0)
         };
         let answers: Vec<usize> = (1..=10).filter_map(answer).collect();
         assert!(answers.len() >= 8 && answers.iter().all(|it| *it == answers[0]), "{answers:?}");

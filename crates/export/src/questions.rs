@@ -29,7 +29,7 @@ pub struct QuestionLine<'t> {
 pub(super) fn questions<'t>(trace: &'t Trace) -> Vec<QuestionLine<'t>> {
     let line = |part: &'t StoryPart| {
         let question = part.question.as_ref()?;
-        let (answer, answered_by) = question.answer_and_reveal_event?;
+        let (answer, answered_by) = question.revealed_answer?;
         Some(QuestionLine {
             part: part.name,
             event: part.trigger_event?,

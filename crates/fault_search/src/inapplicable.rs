@@ -9,7 +9,7 @@ use lesson::run::trace::{Verdict, VerdictStatus};
 /// Returns the name of each such guarantee, with the reason. A reason counts if it leaves an
 /// invariant unjudged before the first event, and still applies after the whole story.
 pub(super) fn inapplicable(lesson: &dyn AnyLesson, link: &Link) -> Vec<(&'static str, String)> {
-    let story = Link { skipped_script_lines: Vec::new(), ..crate::settings_of(link) };
+    let story = Link { skipped_lines: Vec::new(), ..crate::settings_of(link) };
     let at_start = lesson.run_within(&story, 1).verdicts;
     let invariants = at_start.into_iter().filter(|verdict| verdict.when == "always");
     let reasons: Vec<String> = invariants.filter_map(unjudged).map(|(_, why)| why).collect();

@@ -187,14 +187,10 @@ impl<'l> Search<'l> {
     /// It tries fewer runs if they are costly, and a few more if it expects a failure.
     pub fn new(lesson: &'l dyn AnyLesson, link: &Link, guarantees: &[String], runs: u32) -> Self {
         let base = settings_of(link);
-        let story = Link { skipped_script_lines: Vec::new(), ..base.clone() };
+        let story = Link { skipped_lines: Vec::new(), ..base.clone() };
         let interventions =
             link.given_interventions.iter().chain(&link.interventions).cloned().collect();
-        let own = Link {
-            interventions,
-            skipped_script_lines: link.skipped_script_lines.clone(),
-            ..base.clone()
-        };
+        let own = Link { interventions, skipped_lines: link.skipped_lines.clone(), ..base.clone() };
         let own = Some(own).filter(|own| !is_live(link) && *own != story);
         let is_wanted = |option: &SearchSubstitute| guarantees == [option.guarantee];
         let option = used_option(lesson, link).or(lesson.optional_command().filter(is_wanted));
@@ -286,7 +282,7 @@ impl<'l> Search<'l> {
         if has_work_left && shrinker.step(trial, &self.judge) {
             return;
         }
-        let finding = if shrinker.run.base.skipped_script_lines == self.base.skipped_script_lines {
+        let finding = if shrinker.run.base.skipped_lines == self.base.skipped_lines {
             Finding::new(self.lesson, &shrinker.run, &shrinker.failure.breach)
         } else {
             Finding::recorded(self.lesson, &shrinker.run, &shrinker.failure.breach)
@@ -367,7 +363,6 @@ impl<'l> Search<'l> {
 
 /// Returns the settings and rules of `link`, without its script and its interventions.
 fn settings_of(link: &Link) -> Link {
-    let (params, skipped_script_lines) = (link.params.clone(), vec!["all".to_string()]);
-    Link { params, skipped_script_lines, ..Link::of(&link.pattern) }
-        .with_param(LIVE_MODE_PARAM.0, None)
+    let (params, skipped_lines) = (link.params.clone(), vec!["all".to_string()]);
+    Link { params, skipped_lines, ..Link::of(&link.pattern) }.with_param(LIVE_MODE_PARAM.0, None)
 }

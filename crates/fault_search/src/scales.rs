@@ -27,7 +27,7 @@ pub(super) struct Scales {
 impl Scales {
     /// Measures the story of `link`.
     pub(super) fn measure(trial: &mut dyn TrialRunner, link: &Link) -> Scales {
-        trial.restart(&Link { skipped_script_lines: Vec::new(), ..link.clone() });
+        trial.restart(&Link { skipped_lines: Vec::new(), ..link.clone() });
         let (mut seen, mut uses_disks) = (StepObservation::default(), false);
         let (mut latencies, mut all) = (Vec::new(), Vec::new());
         for _ in 0..STEPS {

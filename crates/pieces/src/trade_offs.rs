@@ -47,7 +47,7 @@ impl<L: Lesson> Scenario<L> {
 
 /// States the figure of `run` at its last note with this fact, or else at its end.
 pub fn outcome_at_last_note<L: Lesson>(run: &Played<'_>, fact: &str) -> Outcome {
-    outcome::<L>(run, run.last_event_with_fact(fact).unwrap_or(run.end()))
+    outcome::<L>(run, run.last_with_fact(fact).unwrap_or(run.end()))
 }
 
 fn metric<L: Lesson>(name: &'static str) -> Figure {

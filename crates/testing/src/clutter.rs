@@ -118,7 +118,7 @@ pub fn crossed_labels(scene: &Scene) -> Vec<String> {
 
 /// Whether `message` is a gray request, which stays on its track while newer ones pass.
 fn is_slow(message: &Capsule) -> bool {
-    !message.message.is_reply && message.content.color == Some(Color::SecondaryText)
+    !message.message.is_reply && message.content.color == Some(Color::MutedText)
 }
 
 /// Whether two messages use one track, or one passes a slow request on its last stretch.

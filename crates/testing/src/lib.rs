@@ -256,9 +256,8 @@ pub fn check_alternative_answers<L: Tested>() {
         let trace = run::<L>(other.run_query);
         let part = trace.parts.iter().find(|part| part.name == other.part);
         let question = part.and_then(|part| part.question.as_ref());
-        let answer = question
-            .and_then(|question| question.answer_and_reveal_event)
-            .map(|(answer, _)| answer);
+        let answer =
+            question.and_then(|question| question.revealed_answer).map(|(answer, _)| answer);
         let at = link::<L>(other.run_query).cursor_event.and_then(|at| at.parse().ok());
         if answer != Some(other.correct_answer_index)
             || part.and_then(|part| part.trigger_event) != at

@@ -99,8 +99,7 @@ fn a_stalled_request_is_kept_as_the_chapters_own_and_can_be_released() {
     let requests = ConditionalRequests::of(lesson(), Some(CHAPTER), &faulty, &Baselines::default());
     let kept = requests.pin_requests_after(lesson(), faulty.clone(), Time(0));
     assert!(
-        kept.interventions.len() > 1
-            && kept.skipped_script_lines.len() == kept.interventions.len() - 1,
+        kept.interventions.len() > 1 && kept.skipped_lines.len() == kept.interventions.len() - 1,
         "{kept}"
     );
     let trace = lesson().run(&kept);

@@ -37,7 +37,7 @@ pub(super) fn line(board: &Whiteboard, arrow: &Arrow, grid: &Grid) -> Vec<Shape>
     let [tail, tip] = span(board, arrow, grid);
     let width = if arrow.is_marked { 2.4 } else { 1.6 };
     let stroke =
-        |points: &[Point]| Shape::line(points).stroke(color(arrow, Color::SecondaryText), width);
+        |points: &[Point]| Shape::line(points).stroke(color(arrow, Color::MutedText), width);
     let shaft = stroke(&[tail, tip]);
     match arrow.flow {
         Flow::OneWay => vec![shaft, stroke(&head(tail, tip))],

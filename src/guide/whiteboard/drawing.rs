@@ -35,7 +35,7 @@ fn outline(frame: Rect, color: Color, width: f64) -> Shape {
 /// Puts a background behind a text, so that no line runs through it.
 fn on_plate(text: Shape) -> [Shape; 2] {
     let bounds = text.as_text().map(|it| it.bounds().grown(1.4)).unwrap_or_default();
-    [Shape::rect(bounds, 4.0).fill_without_stroke(Color::Panel), text]
+    [Shape::rect(bounds, 4.0).flat_fill(Color::Panel), text]
 }
 
 fn zone(zone: &Zone, grid: &Grid) -> [Shape; 3] {
@@ -69,7 +69,7 @@ fn node(node: &Node, grid: &Grid) -> Vec<Shape> {
     let frame = grid.frame(node.cell);
     let mut all = Vec::new();
     if node.played_by.is_some() || node.problem.is_some() {
-        all.push(Shape::rect(frame.grown(7.0), 13.0).fill_without_stroke(ink(node).tint()));
+        all.push(Shape::rect(frame.grown(7.0), 13.0).flat_fill(ink(node).tint()));
     }
     let width = if node.is_marked { 2.2 } else { 1.5 };
     let paint = |shape: Shape| shape.fill(fill(node)).stroke(ink(node), width);
@@ -83,7 +83,7 @@ fn node(node: &Node, grid: &Grid) -> Vec<Shape> {
     all.extend(texts(node, grid));
     if node.problem.is_some() {
         let corner = frame.at(frame.width - 2.0, 0.0);
-        all.push(Shape::circle(corner, 9.5).fill_without_stroke(Color::Bad));
+        all.push(Shape::circle(corner, 9.5).flat_fill(Color::Bad));
         all.push(Sign::Cross.shape(corner, Color::TextOnFill, 0.7));
     }
     all
@@ -135,6 +135,6 @@ pub(super) fn texts(node: &Node, grid: &Grid) -> Vec<Shape> {
     match node.problem {
         Some(problem) => vec![name(-7.5), below(problem).bold().fill(Color::Bad)],
         None if node.note.is_empty() => vec![name(0.0)],
-        None => vec![name(-7.5), below(node.note).fill(Color::SecondaryText)],
+        None => vec![name(-7.5), below(node.note).fill(Color::MutedText)],
     }
 }

@@ -82,7 +82,7 @@ fn each_guarantee_is_tested_or_named_with_a_true_reason() {
 /// they never judge.
 fn never_exercised(lesson: &dyn AnyLesson, link: &Link) -> BTreeSet<String> {
     let base = Link { params: link.params.clone(), ..Link::of(&link.pattern) };
-    let base = Link { skipped_script_lines: vec!["all".to_string()], ..base };
+    let base = Link { skipped_lines: vec!["all".to_string()], ..base };
     let mut unjudged = after_one_run(lesson, &base, &[]).checked;
     let mut unused = lesson.commands(&lesson.params().resolve(&base.params).0);
     let optional = lesson.optional_command().map(|it| it.verb);

@@ -92,7 +92,7 @@ fn the_story_is_tried_if_no_random_run_fails() {
     let (lesson, link) = parse("idempotency?keys=off");
     let found = search(&link, 0).unwrap();
     assert!(
-        found.link.skipped_script_lines.is_empty() && found.link.interventions.is_empty(),
+        found.link.skipped_lines.is_empty() && found.link.interventions.is_empty(),
         "{}",
         found.link
     );

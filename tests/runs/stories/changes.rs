@@ -195,8 +195,7 @@ fn every_setting_adapts_the_script_as_it_does_without_a_fault() {
                 let mut link = faulty.rerun_link(&action).unwrap();
                 link.interventions.retain(|intervention| !intervention.starts_with("777ms."));
                 // The fault may stall requests, which the link then makes last.
-                let added =
-                    link.skipped_script_lines.split_off(expected.skipped_script_lines.len());
+                let added = link.skipped_lines.split_off(expected.skipped_lines.len());
                 // A kept fault is only a skip with a time.
                 let kept = added.iter().filter(|skip| !skip.ends_with('s')).count();
                 link.interventions.truncate(link.interventions.len() - kept);

@@ -204,7 +204,7 @@ fn told<'t>(trace: &'t Trace, id: &str) -> Vec<&'t StoryPart> {
 
 fn answer(part: &StoryPart) -> &'static str {
     let question = part.question.as_ref().expect("a question");
-    question.options[question.answer_and_reveal_event.expect("an answer").0]
+    question.options[question.revealed_answer.expect("an answer").0]
 }
 
 #[test]

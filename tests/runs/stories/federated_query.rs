@@ -119,7 +119,7 @@ fn answer(query: &str, part: &str) -> &'static str {
     let trace = run(query);
     let question =
         trace.parts.iter().find(|it| it.name == part).unwrap().question.as_ref().unwrap();
-    question.options[question.answer_and_reveal_event.unwrap().0]
+    question.options[question.revealed_answer.unwrap().0]
 }
 
 #[test]

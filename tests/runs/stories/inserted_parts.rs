@@ -161,7 +161,7 @@ fn a_chapter_with_a_teachers_note_still_ends_in_its_own_run() {
 fn a_change_keeps_the_part_of_a_further_run_and_corrects_its_answer() {
     let answer = |session: &Session| {
         let (_, question) = session.question().unwrap();
-        question.options[question.answer_and_reveal_event.unwrap().0]
+        question.options[question.revealed_answer.unwrap().0]
     };
     let asking = open(chapters("isolation")[1].part_link("isolation", 5));
     let weaker = set(&asking, "level", "read-committed");

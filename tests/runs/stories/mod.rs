@@ -127,7 +127,7 @@ fn setting_an_option_back_leads_back_to_the_chapter() {
                     let changed = set(&start, option.to_string());
                     let back = set(&changed, param.text(values.get(param.name)));
                     let script = |it: &Session| {
-                        (it.link.interventions.clone(), it.link.skipped_script_lines.clone())
+                        (it.link.interventions.clone(), it.link.skipped_lines.clone())
                     };
                     assert_eq!(script(&back), script(&start), "{}", changed.link);
                 }

@@ -145,7 +145,7 @@ fn answered(session: &Session) -> Session {
     let (part, question) = session.question().unwrap();
     next_part(&after(
         session,
-        Action::Guess(part.name, Guess::Chose(question.answer_and_reveal_event.unwrap().0)),
+        Action::Guess(part.name, Guess::Chose(question.revealed_answer.unwrap().0)),
     ))
 }
 
@@ -153,9 +153,9 @@ fn answered(session: &Session) -> Session {
 fn an_answer_is_graded_by_the_run_in_which_it_was_given() {
     let limits = at("caching").storyboard().unwrap().chapters[2];
     let asking = open(limits.part_link("caching", 2));
-    let usual = asking.question().unwrap().1.answer_and_reveal_event.unwrap().0;
+    let usual = asking.question().unwrap().1.revealed_answer.unwrap().0;
     let leased = set(&asking, "leases", "on");
-    assert_ne!(leased.question().unwrap().1.answer_and_reveal_event.unwrap().0, usual);
+    assert_ne!(leased.question().unwrap().1.revealed_answer.unwrap().0, usual);
     let graded = answered(&leased);
     assert_eq!(graded.panel_content().recent_answers[0].question.is_correct(), Some(true));
     let elsewhere = after(&graded, Action::Open(Box::new(Link::of("caching"))));

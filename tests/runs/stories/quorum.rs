@@ -167,7 +167,7 @@ fn the_stories_of_adds_are_true_with_any_quorums() {
 fn read_answer(link: &str) -> Option<&'static str> {
     let session = open(link);
     let question = told(&session, "read")[0].question.as_ref()?;
-    Some(question.options[question.answer_and_reveal_event?.0])
+    Some(question.options[question.revealed_answer?.0])
 }
 
 #[test]

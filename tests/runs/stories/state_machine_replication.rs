@@ -199,7 +199,7 @@ fn told<'t>(trace: &'t Trace, id: &str) -> Vec<&'t str> {
 
 fn answer(trace: &Trace, id: &str) -> Option<&'static str> {
     let question = trace.parts.iter().find(|part| part.name == id)?.question.as_ref()?;
-    Some(question.options[question.answer_and_reveal_event?.0])
+    Some(question.options[question.revealed_answer?.0])
 }
 
 #[test]

@@ -175,7 +175,7 @@ fn the_first_record_is_that_of_the_named_node() {
     let trace = &open("amount=3000").trace;
     let question = told(trace, "order").question.as_ref().unwrap();
     assert!(question.question.starts_with("Node 1 "));
-    assert_eq!(question.options[question.answer_and_reveal_event.unwrap().0], "A refusal");
+    assert_eq!(question.options[question.revealed_answer.unwrap().0], "A refusal");
 }
 
 #[test]

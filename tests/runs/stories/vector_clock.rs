@@ -122,7 +122,7 @@ fn the_ending_compares_the_counts_with_the_right_one() {
 fn a_question_about_a_lost_copy_is_not_settled_by_a_later_one() {
     let trace = run("disk=lost&do=15ms.crash.S2~100ms.restart.S2");
     let part = trace.parts.iter().find(|part| part.name == "sends").unwrap();
-    assert!(part.question.as_ref().is_none_or(|it| it.answer_and_reveal_event.is_none()));
+    assert!(part.question.as_ref().is_none_or(|it| it.revealed_answer.is_none()));
 }
 
 #[test]

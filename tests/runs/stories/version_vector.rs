@@ -155,5 +155,5 @@ fn a_rejection_is_blamed_on_unheard_deliveries_only_if_they_would_suffice() {
 fn a_question_about_a_lost_record_is_not_settled_by_a_later_one() {
     let trace = run("loss=40%&seed=5");
     let part = trace.parts.iter().find(|part| part.name == "sends").unwrap();
-    assert!(part.question.as_ref().is_none_or(|it| it.answer_and_reveal_event.is_none()));
+    assert!(part.question.as_ref().is_none_or(|it| it.revealed_answer.is_none()));
 }

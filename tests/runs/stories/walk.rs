@@ -80,7 +80,7 @@ pub fn faults(oracle: &Oracle, trace: &Trace) -> Vec<String> {
 
 pub fn question_faults(oracle: &Oracle, trace: &Trace, part: &StoryPart) -> Option<String> {
     let (question, event) = (part.question.as_ref()?, part.trigger_event?);
-    let marked = question.options[question.answer_and_reveal_event?.0];
+    let marked = question.options[question.revealed_answer?.0];
     let asked = Asked { trace, part: part.name, event, question: &question.question };
     let options = question.options.iter().copied();
     let right: Vec<&str> = options.filter(|option| (oracle.is_true)(&asked, option)).collect();
@@ -133,8 +133,7 @@ pub fn page_faults(oracle: &Oracle, link: &Link) -> Vec<String> {
     let session = Session::open(&catalog, link.clone()).unwrap();
     let (trace, mut all) = (&session.trace, Vec::new());
     for part in trace.parts.iter().filter(|part| !is_chapter_question(&session, part)) {
-        let Some((_, event)) = part.question.as_ref().and_then(|it| it.answer_and_reveal_event)
-        else {
+        let Some((_, event)) = part.question.as_ref().and_then(|it| it.revealed_answer) else {
             continue;
         };
         let answered = session

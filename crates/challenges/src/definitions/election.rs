@@ -90,7 +90,7 @@ fn finding(server: &Server, code: &str) -> Option<(String, Color)> {
     Some(match unquoted(member(&server.memory, "leader")?) {
         "null" => (format!("has no leader in term {term}"), Color::Warn),
         leader if leader == code => (format!("leads term {term}"), Color::Answer),
-        leader => (format!("follows {} in term {term}", cut(leader, 6)), Color::SecondaryText),
+        leader => (format!("follows {} in term {term}", cut(leader, 6)), Color::MutedText),
     })
 }
 

@@ -90,7 +90,7 @@ fn finding(server: &Server, _: &str) -> Option<(String, Color)> {
     let suspects = members(member(&server.memory, "suspects")?);
     let names: Vec<_> = suspects.iter().take(3).map(|it| cut(unquoted(it.json), 6)).collect();
     Some(match names[..] {
-        [] => ("suspects nobody".to_string(), Color::SecondaryText),
+        [] => ("suspects nobody".to_string(), Color::MutedText),
         _ => (format!("suspects {}", english_list(&names)), Color::Warn),
     })
 }

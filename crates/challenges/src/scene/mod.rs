@@ -78,7 +78,7 @@ pub(crate) fn draw(
 fn advice(details: Rect) -> Item {
     let below = details.at(details.width / 2.0, details.height + 24.0);
     let text = Shape::text(below, "Click a server to see its data.", MIN_FONT_SIZE);
-    Item::of_text("advice", text.anchor(Anchor::Middle).fill(Color::SecondaryText))
+    Item::of_text("advice", text.anchor(Anchor::Middle).fill(Color::MutedText))
 }
 
 /// Makes `node` the server that shows its tables, if `scene` has room for only one. `scene` shows

@@ -44,14 +44,14 @@ pub(super) fn with_tables(
     let upper = frame.sub_rect(GAP, TITLE_HEIGHT + GAP, width, height(on_disk));
     let lower = upper.sub_rect(0.0, upper.height + GAP, width, height(rows - on_disk));
     let disk = heading("disk", upper)
-        .shape(Sign::Disk.shape(upper.at(13.0, 12.0), Color::SecondaryText, 0.75))
+        .shape(Sign::Disk.shape(upper.at(13.0, 12.0), Color::MutedText, 0.75))
         .children(table(upper, on_disk, &disk));
     let memory_rows = match status {
         Status::Down => vec![remark(row_frame(lower, 0), "lost in the crash", Color::Bad)],
         Status::Up | Status::Paused => table(lower, rows - on_disk, &memory),
     };
     let mut memory = heading("memory", lower)
-        .shape(Shape::path(lower.at(13.0, 12.0), CHIP).stroke(Color::SecondaryText, 1.2))
+        .shape(Shape::path(lower.at(13.0, 12.0), CHIP).stroke(Color::MutedText, 1.2))
         .children(memory_rows);
     memory.shapes[0] = Shape::rect(lower, 7.0).stroke(Color::ThinLine, 1.0).dash(Dash::Dashed);
     things::server(key, frame, name, Color::Ink, status).children([disk, memory])
@@ -64,11 +64,9 @@ pub(super) fn compact(key: &str, frame: Rect, letter: &str, status: Status) -> I
         Shape::centered_label(frame.at(frame.width * 0.32, frame.height / 2.0), letter, 15.0);
     let outline = Shape::rect(frame, 9.0);
     Item::new(key, frame).shapes(match things::outage_label(status) {
-        None => [
-            outline.fill(Color::METAL),
-            label,
-            Shape::circle(light, 4.0).fill_without_stroke(Color::Answer),
-        ],
+        None => {
+            [outline.fill(Color::METAL), label, Shape::circle(light, 4.0).flat_fill(Color::Answer)]
+        }
         Some((_, color, sign)) => [
             outline.tinted(color).dash(Dash::Dashed),
             label.fill(color),
@@ -105,8 +103,8 @@ fn disk_rows(disk: &str, memory: &str, total: usize, columns: usize) -> usize {
 
 fn heading(name: &str, frame: Rect) -> Item {
     Item::new(name, frame).shapes([
-        Shape::rect(frame, 7.0).fill_without_stroke(Color::WALL),
-        Shape::text(frame.at(25.0, 16.5), name, MIN_FONT_SIZE).bold().fill(Color::SecondaryText),
+        Shape::rect(frame, 7.0).flat_fill(Color::WALL),
+        Shape::text(frame.at(25.0, 16.5), name, MIN_FONT_SIZE).bold().fill(Color::MutedText),
     ])
 }
 
@@ -124,7 +122,7 @@ fn remark(frame: Rect, text: &str, color: Color) -> Item {
 fn table(frame: Rect, capacity: usize, state: &Versions<'_>) -> Vec<Item> {
     let mut all = rows(state.now, capacity, columns(frame.width));
     if all.is_empty() {
-        return vec![remark(row_frame(frame, 0), "empty", Color::SecondaryText)];
+        return vec![remark(row_frame(frame, 0), "empty", Color::MutedText)];
     }
     let old = |row: &Row<'_>| match row.path.as_str() {
         "" => Some(state.before),
@@ -145,7 +143,7 @@ fn table(frame: Rect, capacity: usize, state: &Versions<'_>) -> Vec<Item> {
     if hidden > 0 {
         let more = format!("+{}", hidden.min(999));
         let more = Shape::text(frame.at(frame.width - 7.0, 16.5), more, MIN_FONT_SIZE);
-        items.push(Item::of_text("more", more.anchor(Anchor::End).fill(Color::SecondaryText)));
+        items.push(Item::of_text("more", more.anchor(Anchor::End).fill(Color::MutedText)));
     }
     items
 }
@@ -162,7 +160,7 @@ pub(super) fn line(index: usize, frame: Rect, row: &Row<'_>, old: Option<&str>) 
     let mut wordings = widths.map(|columns| row_texts(&path, &new, old.as_ref(), columns));
     let [path, from, value] = wordings.find(fits).unwrap_or_default();
     let (ink, soft) =
-        if is_changed { (Color::Request, Color::Ink) } else { (Color::Ink, Color::SecondaryText) };
+        if is_changed { (Color::Request, Color::Ink) } else { (Color::Ink, Color::MutedText) };
     let mark = Shape::rect(frame, 4.0).tinted(Color::Request).stroke(Color::Request, 1.0);
     let mark = if is_changed { mark } else { Shape { fill: None, stroke: None, ..mark } };
     let end = frame.at(frame.width - 5.0, 13.5);
@@ -172,7 +170,7 @@ pub(super) fn line(index: usize, frame: Rect, row: &Row<'_>, old: Option<&str>) 
         mark,
         Shape::text(frame.at(5.0, 13.5), path, MIN_FONT_SIZE).fill(soft),
         Shape::text(end, value, MIN_FONT_SIZE).bold().anchor(Anchor::End).fill(ink),
-        from.anchor(Anchor::End).fill(Color::SecondaryText),
+        from.anchor(Anchor::End).fill(Color::MutedText),
     ])
 }
 

@@ -16,8 +16,8 @@ impl Exercise {
         {
             run = run.with_param(name, Some(value));
         }
-        if !link.skipped_script_lines.is_empty() {
-            run.skipped_script_lines.clone_from(&link.skipped_script_lines);
+        if !link.skipped_lines.is_empty() {
+            run.skipped_lines.clone_from(&link.skipped_lines);
         }
         run.interventions.clone_from(&link.interventions);
         // Do not apply the exercise's own interventions twice. A link made outside the exercise has
@@ -64,8 +64,8 @@ impl Exercise {
         let mut brief = link.clone();
         brief.params.retain(|pair| !self.start.params.contains(pair));
         brief.given_interventions.clear();
-        if brief.skipped_script_lines == self.start.skipped_script_lines {
-            brief.skipped_script_lines.clear();
+        if brief.skipped_lines == self.start.skipped_lines {
+            brief.skipped_lines.clear();
         }
         brief
     }

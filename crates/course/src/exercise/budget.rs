@@ -221,7 +221,7 @@ impl Exercise {
                 None => spent.violations.push(format!("{name} is locked")),
             }
         }
-        if link.skipped_script_lines != self.start.skipped_script_lines {
+        if link.skipped_lines != self.start.skipped_lines {
             spent.violations.push("the script is locked".to_string());
         }
         spent

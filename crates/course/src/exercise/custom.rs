@@ -31,7 +31,7 @@ impl Exercise {
             pattern: link.pattern.clone(),
             params: link.params.clone(),
             given_interventions: link.given_interventions.clone(),
-            skipped_script_lines: link.skipped_script_lines.clone(),
+            skipped_lines: link.skipped_lines.clone(),
             ..Link::default()
         };
         // The learner may have changed these settings in the link, so restore the starting values

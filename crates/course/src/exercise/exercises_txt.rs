@@ -95,8 +95,8 @@ impl<'t> Section<'t> {
             if !like.given_interventions.is_empty() {
                 link.given_interventions = like.given_interventions;
             }
-            if !like.skipped_script_lines.is_empty() {
-                link.skipped_script_lines = like.skipped_script_lines;
+            if !like.skipped_lines.is_empty() {
+                link.skipped_lines = like.skipped_lines;
             }
             link.goal = like.goal.or(link.goal);
             link.budget = like.budget.or(link.budget);

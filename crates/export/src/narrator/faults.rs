@@ -105,7 +105,7 @@ fn tell(trace: &Trace, shown: &[StoryPart], burst: &[Fault]) -> StoryPart {
 fn after_open_question(shown: &[StoryPart], event: u32) -> u32 {
     let asked = shown.iter().filter(|part| part.trigger_event.is_some_and(|at| at < event));
     let decided =
-        asked.filter_map(|part| part.question.as_ref()?.answer_and_reveal_event).map(|(_, at)| at);
+        asked.filter_map(|part| part.question.as_ref()?.revealed_answer).map(|(_, at)| at);
     decided.filter(|at| *at > event).min().unwrap_or(event)
 }
 

@@ -185,7 +185,7 @@ pub(crate) fn build_link(
     };
     let postponed = attempts(EarlyPolicy::Postpone).filter(|_| !is_timed);
     postponed.chain(attempts(EarlyPolicy::Allow)).find_map(|(early, seed, step_us)| {
-        let mut base = Link { skipped_script_lines: vec!["all".to_string()], ..base.clone() };
+        let mut base = Link { skipped_lines: vec!["all".to_string()], ..base.clone() };
         if seed != *SEEDS.start() {
             base.params.push(("seed".to_string(), seed.to_string()));
         }

@@ -372,11 +372,11 @@ impl Capsule {
             DeliveryProgress::QueuedAtPausedNode => Sign::Wait.shape(tip, color, 0.8),
             DeliveryProgress::Arrived => {
                 let corners = [corner(5.0, 0.0), corner(-6.0, 7.0), corner(-6.0, -7.0)];
-                Shape::polygon(&corners).fill_without_stroke(color)
+                Shape::polygon(&corners).flat_fill(color)
             }
             DeliveryProgress::Moving(_) => {
                 let corners = [corner(5.0, 0.0), corner(-4.0, 6.0), corner(-4.0, -6.0)];
-                Shape::polygon(&corners).fill_without_stroke(color)
+                Shape::polygon(&corners).flat_fill(color)
             }
         }
     }

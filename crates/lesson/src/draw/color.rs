@@ -8,7 +8,7 @@ pub enum Color {
     /// Text and outlines.
     Ink,
     /// Secondary text.
-    SecondaryText,
+    MutedText,
     /// Thin lines and idle tracks. Too pale for text.
     ThinLine,
     /// The background of a box or other object.
@@ -61,7 +61,7 @@ impl Color {
     pub fn css_variable(self) -> &'static str {
         match self {
             Color::Ink => "--ink",
-            Color::SecondaryText => "--soft",
+            Color::MutedText => "--soft",
             Color::ThinLine => "--edge",
             Color::Panel => "--panel",
             Color::TextOnFill => "--on",

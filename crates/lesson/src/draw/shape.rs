@@ -150,7 +150,7 @@ impl Shape {
     }
 
     /// Fills the shape with `color` and removes the stroke.
-    pub fn fill_without_stroke(self, color: Color) -> Shape {
+    pub fn flat_fill(self, color: Color) -> Shape {
         Shape { fill: Some(color), stroke: None, ..self }
     }
 
@@ -196,7 +196,7 @@ impl Shape {
     }
 
     /// Shrinks a text until it is at most `max_width` wide, but not below [`text::MIN_FONT_SIZE`].
-    pub fn shrink_text_to_fit(self, max_width: f64) -> Shape {
+    pub fn fit_text(self, max_width: f64) -> Shape {
         self.with_text(|text| {
             let fitting = (text.size * max_width / text.bounds().width.max(1.0)).floor();
             text.size = text.size.min(fitting).max(text::MIN_FONT_SIZE);

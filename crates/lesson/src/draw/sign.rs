@@ -37,7 +37,7 @@ impl Sign {
     /// Returns the sign centered on `at`.
     pub fn shape(self, at: Point, color: Color, scale: f64) -> Shape {
         let line = |d: &'static str, width: f64| Shape::path(at, d).stroke(color, width * scale);
-        let filled = |d: &'static str| Shape::path(at, d).fill_without_stroke(color);
+        let filled = |d: &'static str| Shape::path(at, d).flat_fill(color);
         let shape = match self {
             Sign::Check => line("M-6 0l4 5 8-10", 2.6),
             Sign::Cross => line("M-5-5L5 5M5-5L-5 5", 2.6),

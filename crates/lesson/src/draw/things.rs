@@ -24,7 +24,7 @@ pub use server::{TITLE_HEIGHT, outage_label, server};
 pub fn titled_panel(key: &str, frame: Rect, title: &str, border: Color) -> Item {
     let width = if border == Color::ThinLine { 1.0 } else { 2.0 };
     Item::new(key, frame).shape(Shape::rect(frame, 12.0).stroke(border, width)).shape(
-        Shape::text(frame.at(12.0, 22.0), title, MIN_FONT_SIZE).bold().fill(Color::SecondaryText),
+        Shape::text(frame.at(12.0, 22.0), title, MIN_FONT_SIZE).bold().fill(Color::MutedText),
     )
 }
 

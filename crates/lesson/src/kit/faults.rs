@@ -14,7 +14,7 @@ pub fn fault_in_step<'m, P: Protocol>(now: &Moment<'m, P>) -> Option<&'m Fault> 
 
 /// Returns the node that crashed in this step. Either the step is a crash fault, or the node
 /// crashed partway through handling an input.
-pub fn node_crashed_in_step<P: Protocol>(now: &Moment<'_, P>) -> Option<NodeId> {
+pub fn crashed_node<P: Protocol>(now: &Moment<'_, P>) -> Option<NodeId> {
     match fault_in_step(now) {
         Some(Fault::Crash(node)) => Some(*node),
         _ => now.step.applied.crashed,
@@ -22,7 +22,7 @@ pub fn node_crashed_in_step<P: Protocol>(now: &Moment<'_, P>) -> Option<NodeId> 
 }
 
 /// Returns the node that restarted in this step.
-pub fn node_restarted_in_step<P: Protocol>(now: &Moment<'_, P>) -> Option<NodeId> {
+pub fn restarted_node<P: Protocol>(now: &Moment<'_, P>) -> Option<NodeId> {
     match fault_in_step(now)? {
         Fault::Restart(node) => Some(*node),
         _ => None,

@@ -38,7 +38,7 @@ impl LinkScope {
             AnyIntervention::parse(&self.commands, &self.cast, text)
                 .is_ok_and(|(_, intervention)| (self.accepts)(&intervention))
         });
-        link.skipped_script_lines
+        link.skipped_lines
             .retain(|text| skipped_line(text).is_none_or(|line| line <= self.script_lines));
     }
 
@@ -108,9 +108,9 @@ pub fn apply(
         removed_indexes: Vec::new(),
         adapted_interventions: 0,
     };
-    let Link { interventions, skipped_script_lines, .. } = &applied.link;
+    let Link { interventions, skipped_lines, .. } = &applied.link;
     let names_anything =
-        !interventions.is_empty() || skipped_script_lines.iter().any(|text| text != "all");
+        !interventions.is_empty() || skipped_lines.iter().any(|text| text != "all");
     if names_anything && let Some((old, new)) = lesson.scope(&before).zip(lesson.scope(&now)) {
         applied.adapt_interventions(lesson, [&old, &new], [&before, &now]);
         applied.adapt_skips(old.script_lines, new.script_lines);
@@ -168,13 +168,13 @@ impl AppliedChange {
     /// Removes the skips of lines that the script has lost. A live run that has left the story
     /// before its last line also skips the lines that the script has gained.
     fn adapt_skips(&mut self, old_lines: usize, new_lines: usize) {
-        let has_left = live::is_live(&self.link)
-            && self.link.skipped_script_lines.contains(&old_lines.to_string());
+        let has_left =
+            live::is_live(&self.link) && self.link.skipped_lines.contains(&old_lines.to_string());
         let is_lost = |line: usize| (new_lines + 1..=old_lines).contains(&line);
-        self.link.skipped_script_lines.retain(|text| !skipped_line(text).is_some_and(is_lost));
+        self.link.skipped_lines.retain(|text| !skipped_line(text).is_some_and(is_lost));
         if has_left {
             self.link
-                .skipped_script_lines
+                .skipped_lines
                 .extend((old_lines + 1..=new_lines).map(|line| line.to_string()));
         }
     }

@@ -117,7 +117,7 @@ impl Sweep {
             link = link.with_param(name, Some(value));
         }
         link.interventions.extend(more.interventions);
-        link.skipped_script_lines.extend(more.skipped_script_lines);
+        link.skipped_lines.extend(more.skipped_lines);
         link
     }
 

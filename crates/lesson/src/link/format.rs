@@ -68,9 +68,9 @@ impl Link {
             }
             parts.push(format!("{name}={all}"));
         }
-        if !self.skipped_script_lines.is_empty() {
+        if !self.skipped_lines.is_empty() {
             let all: Vec<String> =
-                self.skipped_script_lines.iter().map(|skip| encode(skip, unescaped)).collect();
+                self.skipped_lines.iter().map(|skip| encode(skip, unescaped)).collect();
             parts.push(format!("skip={}", all.join("~")));
         }
         for (name, value) in [("goal", &self.goal), ("may", &self.budget)] {

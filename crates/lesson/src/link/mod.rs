@@ -82,7 +82,7 @@ pub struct Link {
     /// The user's own interventions (`do=`), in order and as typed.
     pub interventions: Vec<String>,
     /// The lines of the story's script to skip, as typed.
-    pub skipped_script_lines: Vec<String>,
+    pub skipped_lines: Vec<String>,
     /// The exercise's goals, as typed.
     pub goal: Option<String>,
     /// The exercise's budget, which limits the interventions that a solution may use, as typed.
@@ -142,7 +142,7 @@ impl Link {
             params: self.params.clone(),
             given_interventions: self.given_interventions.clone(),
             interventions: self.interventions.clone(),
-            skipped_script_lines: self.skipped_script_lines.clone(),
+            skipped_lines: self.skipped_lines.clone(),
             ..Link::default()
         }
     }
@@ -153,7 +153,7 @@ impl Link {
             && self.params == other.params
             && self.given_interventions == other.given_interventions
             && self.interventions == other.interventions
-            && self.skipped_script_lines == other.skipped_script_lines
+            && self.skipped_lines == other.skipped_lines
     }
 
     /// Whether both links describe the same run, whatever the order of their parameters.

@@ -28,7 +28,7 @@ impl Link {
                 Some("exercise") => link.exercise = decoded(),
                 Some("given") => link.given_interventions.extend(split::split_interventions(value)),
                 Some("do") => link.interventions.extend(split::split_interventions(value)),
-                Some("skip") => link.skipped_script_lines.extend(split::split_skips(value)),
+                Some("skip") => link.skipped_lines.extend(split::split_skips(value)),
                 Some("goal") => link.goal = decoded(),
                 Some("may") => link.budget = decoded(),
                 Some("task") => link.task = Some(decode_text(value)),

@@ -171,7 +171,7 @@ impl Journal {
 
     /// Returns the entry of the action that this step carries out. It is `None` for Traffic, and
     /// for steps of the protocol.
-    pub fn current_action_entry(&self) -> Option<EntryId> {
+    pub fn action_entry(&self) -> Option<EntryId> {
         self.action
     }
 

@@ -207,7 +207,7 @@ pub struct Question {
     pub options: Vec<&'static str>,
     /// The index of the correct option, and the event that reveals it. `None` while the run has not
     /// revealed it. The recorder drops a question that is still unanswered at the end.
-    pub answer_and_reveal_event: Option<(usize, u32)>,
+    pub revealed_answer: Option<(usize, u32)>,
     /// Runs in which this question has a different answer. Each is (correct option, link query).
     pub alternate_answers: Vec<(usize, &'static str)>,
     /// The reason for the answer. A chapter's question has it in its `Telling` instead.

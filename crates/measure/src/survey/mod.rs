@@ -171,7 +171,7 @@ impl Survey {
         let bare = workload.iter().fold(link.run_inputs(), set);
         (bare.params != link.params).then(|| Link {
             interventions: Vec::new(),
-            skipped_script_lines: Vec::new(),
+            skipped_lines: Vec::new(),
             ..bare
         })
     }

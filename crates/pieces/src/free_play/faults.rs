@@ -48,7 +48,7 @@ impl OpenOutages {
                 journal.add_sentence(outage.entry, &format!("The outage lasted {lasted}."));
             }
         }
-        let entry = journal.current_action_entry();
+        let entry = journal.action_entry();
         journal.add_sentence(entry, &text);
         if let Some(state) = state {
             journal.set_pending(entry, state);
@@ -71,8 +71,7 @@ impl PendingMessageFaults {
         waiting: fn(MessageName) -> &'static str,
     ) -> Vec<(EntryId, &'m P::Message, MessageFault)> {
         let mut hits = Vec::new();
-        if let (Some((name, fault)), Some(entry)) =
-            (now.step.message_fault, journal.current_action_entry())
+        if let (Some((name, fault)), Some(entry)) = (now.step.message_fault, journal.action_entry())
             && now.step.applied.outcome == Outcome::TookEffect
         {
             match now.step.envelope_index {

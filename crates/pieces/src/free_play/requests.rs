@@ -76,7 +76,7 @@ impl Requests {
     ) -> Vec<FinishedRequest> {
         let time = now.step.time;
         if now.command().is_some() {
-            self.command = journal.current_action_entry().map(|entry| (time, entry));
+            self.command = journal.action_entry().map(|entry| (time, entry));
         }
         let mut finished = Vec::new();
         for (_, note) in now.notes() {

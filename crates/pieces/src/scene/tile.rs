@@ -31,7 +31,7 @@ pub struct Tile {
 
 impl Tile {
     /// Creates a tile that shows the first of `wordings` that fits. Each may have two lines. A tile
-    /// in [`Color::SecondaryText`] is hollow.
+    /// in [`Color::MutedText`] is hollow.
     pub fn new(icon: Icon, wordings: &[&str], color: Color) -> Tile {
         let wordings = wordings.iter().map(ToString::to_string).collect();
         Tile { icon, wordings, color, dash: Dash::Solid }
@@ -44,7 +44,7 @@ impl Tile {
 
     /// Creates the placeholder of a row that holds nothing.
     pub fn empty(wordings: &[&str]) -> Tile {
-        Tile::text(wordings, Color::SecondaryText)
+        Tile::text(wordings, Color::MutedText)
     }
 
     /// Dashes the outline, to show that the content is missing or not on disk.
@@ -82,7 +82,7 @@ impl Tile {
             .fill(self.color)
         };
         let outline = match self.color {
-            Color::SecondaryText => Shape::rect(frame, 7.0).hollow().stroke(Color::ThinLine, 1.3),
+            Color::MutedText => Shape::rect(frame, 7.0).hollow().stroke(Color::ThinLine, 1.3),
             color => Shape::rect(frame, 7.0).tinted(color).stroke(color, 1.4),
         };
         Item::new(format!("{name}: {}", label.replace('\n', " ")), frame)

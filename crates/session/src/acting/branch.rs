@@ -47,12 +47,10 @@ impl Session {
                     is_script_used = true;
                     let is_own =
                         |skip: &&String| parse_timed_skip(skip).is_some_and(|it| it.0 == line);
-                    link.skipped_script_lines
-                        .extend(self.link.skipped_script_lines.iter().filter(is_own).cloned());
+                    link.skipped_lines
+                        .extend(self.link.skipped_lines.iter().filter(is_own).cloned());
                 }
-                InterventionSource::Script(line) => {
-                    link.skipped_script_lines.push(line.to_string())
-                }
+                InterventionSource::Script(line) => link.skipped_lines.push(line.to_string()),
                 _ if !is_past => {}
                 InterventionSource::Given(index) => {
                     link.interventions.push(self.link.given_interventions[index as usize].clone())
@@ -63,7 +61,7 @@ impl Session {
             }
         }
         if !is_script_used {
-            link.skipped_script_lines = vec!["all".to_string()];
+            link.skipped_lines = vec!["all".to_string()];
         }
         link.with_param(LIVE_MODE_PARAM.0, Some(LIVE_MODE_PARAM.1))
     }
@@ -121,7 +119,7 @@ impl Session {
 
     /// Whether this is a branch in which the story has made a request or a fault.
     fn has_story_past(&self) -> bool {
-        let plays_script = self.link.skipped_script_lines.iter().all(|skip| skip != "all");
+        let plays_script = self.link.skipped_lines.iter().all(|skip| skip != "all");
         self.inherited.is_some_and(|count| count > 0 || plays_script)
     }
 
@@ -159,7 +157,7 @@ impl Session {
     fn has_setup_of_free_play(&self) -> bool {
         let Some(run) = self.trace.live() else { return false };
         let opening = live::opening_link(&self.link.pattern, run.setup.opening_query);
-        self.link.skipped_script_lines == opening.skipped_script_lines
+        self.link.skipped_lines == opening.skipped_lines
             && opening.params.iter().all(|param| self.link.params.contains(param))
     }
 
@@ -207,8 +205,7 @@ impl Session {
                 }
             }
             (Some(_), Some(_)) if before.is_branch() && !self.is_branch() => {
-                if has_actions && self.link.skipped_script_lines == before.link.skipped_script_lines
-                {
+                if has_actions && self.link.skipped_lines == before.link.skipped_lines {
                     self.inherited = before.inherited;
                 } else {
                     self.speed = 100;

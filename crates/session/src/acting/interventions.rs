@@ -31,7 +31,7 @@ impl Session {
 
     pub(crate) fn with_skip(&self, line: u32) -> Link {
         let mut link = self.without_skip(line);
-        link.skipped_script_lines.push(line.to_string());
+        link.skipped_lines.push(line.to_string());
         link
     }
 
@@ -40,16 +40,16 @@ impl Session {
     pub(crate) fn without_skip(&self, line: u32) -> Link {
         let mut link = self.link.clone();
         let text = line.to_string();
-        if link.skipped_script_lines.iter().any(|typed| typed == "all") {
+        if link.skipped_lines.iter().any(|typed| typed == "all") {
             let script = self.trace.interventions.iter().filter_map(|intervention| {
                 match intervention.source {
                     InterventionSource::Script(line) => Some(line.to_string()),
                     InterventionSource::Link(_) | InterventionSource::Given(_) => None,
                 }
             });
-            link.skipped_script_lines = script.collect();
+            link.skipped_lines = script.collect();
         }
-        link.skipped_script_lines.retain(|typed| *typed != text);
+        link.skipped_lines.retain(|typed| *typed != text);
         link
     }
 

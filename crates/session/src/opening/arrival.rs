@@ -130,11 +130,11 @@ impl Session {
         if names.is_empty() {
             return self;
         }
-        let Link { params, interventions, skipped_script_lines, .. } = own;
+        let Link { params, interventions, skipped_lines, .. } = own;
         let before = self.with_own_origin(Link {
             params,
             interventions,
-            skipped_script_lines,
+            skipped_lines,
             ..self.link.clone()
         });
         self.with_before(before, names).with_change_as_typed()

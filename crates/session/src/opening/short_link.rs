@@ -59,14 +59,14 @@ pub(crate) fn expanded(lesson: &dyn AnyLesson, short: &Link) -> Option<Link> {
     let mut typed = short.params.clone();
     typed.retain(|pair| !names_chapter(pair) && !names_part(pair));
     let mut run = with_settings(lesson, index, &typed)?;
-    if !short.interventions.is_empty() || !short.skipped_script_lines.is_empty() {
+    if !short.interventions.is_empty() || !short.skipped_lines.is_empty() {
         run = with_interventions(run, short);
         run =
             ConditionalRequests::of(lesson, origin.script_location(), &run, &Baselines::default())
                 .pin_requests_after(lesson, run, Time(0));
     }
-    let Link { params, interventions, skipped_script_lines, .. } = run;
-    let mut link = Link { params, interventions, skipped_script_lines, ..short.clone() };
+    let Link { params, interventions, skipped_lines, .. } = run;
+    let mut link = Link { params, interventions, skipped_lines, ..short.clone() };
     // Without a chapter, this word opens the closing page of the whole story.
     if link.cursor_event.as_deref() == Some(END) {
         link.cursor_event = Some(lesson.run(&link).last().to_string());
@@ -81,8 +81,7 @@ pub(crate) fn expanded(lesson: &dyn AnyLesson, short: &Link) -> Option<Link> {
 /// Adds the interventions and skips of `typed` that `run` does not have yet.
 pub(super) fn with_interventions(mut run: Link, typed: &Link) -> Link {
     run.interventions.extend(without(&typed.interventions, &run.interventions));
-    run.skipped_script_lines
-        .extend(without(&typed.skipped_script_lines, &run.skipped_script_lines));
+    run.skipped_lines.extend(without(&typed.skipped_lines, &run.skipped_lines));
     run
 }
 

@@ -167,7 +167,7 @@ impl Session {
         let is_answered_here = |part: &StoryPart| {
             part.question
                 .as_ref()
-                .and_then(|it| it.answer_and_reveal_event)
+                .and_then(|it| it.revealed_answer)
                 .is_some_and(|(_, at)| at == self.cursor)
         };
         self.has_another_part_here()

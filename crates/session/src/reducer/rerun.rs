@@ -58,7 +58,7 @@ impl Session {
             Action::RemoveIntervention(index) => self.with_edited_intervention(*index, None),
             Action::SkipScriptLine(line) => self.with_skip(*line),
             Action::SkipScript => {
-                Link { skipped_script_lines: vec!["all".to_string()], ..self.link.clone() }
+                Link { skipped_lines: vec!["all".to_string()], ..self.link.clone() }
             }
             Action::UnskipScriptLine(line) => self.without_skip(*line),
             Action::Reset if self.exercise.is_some() => self.starting_link()?,

@@ -58,7 +58,7 @@ impl Session {
         let mut verdicts = self.answered.verdicts.clone();
         for (part, guess) in self.guesses.iter().filter(|_| self.place.is_in_chapter()) {
             let answer =
-                asked(&self.trace, part).and_then(|(question, _)| question.answer_and_reveal_event);
+                asked(&self.trace, part).and_then(|(question, _)| question.revealed_answer);
             if let (Guess::Chose(chosen), Some((right, decided))) = (*guess, answer)
                 && decided <= event
             {
@@ -96,7 +96,7 @@ impl Session {
             };
             if answer.asked_in(fresh).is_some_and(|event| event < until) {
                 // An answer is not graded again if the reader has seen an outcome that has changed.
-                let decided = question.answer_and_reveal_event.map(|(_, event)| event);
+                let decided = question.revealed_answer.map(|(_, event)| event);
                 let is_stale = decided.is_some_and(|it| it >= until && it <= self.furthest_seen);
                 guesses.insert(part, if is_stale { Guess::Skipped } else { guess });
             }

@@ -32,8 +32,7 @@ impl Session {
         }
         let event = self.next_stop();
         let is_decided_on_the_way = |part: &StoryPart| {
-            let answer =
-                part.question.as_ref().and_then(|question| question.answer_and_reveal_event);
+            let answer = part.question.as_ref().and_then(|question| question.revealed_answer);
             matches!(self.guesses.get(part.name), Some(Guess::Chose(_)))
                 && answer.is_some_and(|(_, decided)| self.cursor < decided && decided <= event)
         };

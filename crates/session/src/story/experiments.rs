@@ -68,7 +68,7 @@ fn first_violation(trace: &Trace) -> Option<u32> {
 pub(crate) fn drop_repeats(trace: &mut Trace, story: &Trace) {
     let first = first_own_event(trace).unwrap_or(0);
     trace.parts.retain(|part| part.trigger_event.is_none_or(|at| at >= first));
-    let answer = |part: &StoryPart| part.question.as_ref()?.answer_and_reveal_event;
+    let answer = |part: &StoryPart| part.question.as_ref()?.revealed_answer;
     let is_repeat = |part: &StoryPart| {
         story.parts.iter().filter(|it| it.trigger_event.is_some() && it.name != ENDING_PART_ID).any(
             |original| {
@@ -184,7 +184,7 @@ mod tests {
     /// number of omitted parts.
     fn assert_keeps_only_new_parts(experiment: &Session, whole: &Trace, story: &Trace) -> usize {
         let (kept, link) = (&experiment.trace.parts, &experiment.link);
-        let answer = |part: &StoryPart| part.question.as_ref()?.answer_and_reveal_event;
+        let answer = |part: &StoryPart| part.question.as_ref()?.revealed_answer;
         let option = |part: &StoryPart| answer(part).map(|(option, _)| option);
         let mut dropped = 0;
         for (part, at) in whole.parts.iter().filter_map(|part| Some((part, part.trigger_event?))) {

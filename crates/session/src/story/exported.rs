@@ -100,7 +100,7 @@ fn stop_part(part: &StoryPart) -> ExportedPart<'_> {
     let question = part.question.as_ref().map(|question| ExportedQuestion {
         text: &question.question,
         options: &question.options,
-        answer: question.answer_and_reveal_event.map(|(option, _)| option),
+        answer: question.revealed_answer.map(|(option, _)| option),
         explanation: None,
     });
     ExportedPart {

@@ -152,7 +152,7 @@ impl Session {
                 .and_then(|(_, it)| it.answer_part_index(part.declared_index as usize));
             let is_shown = self.question_reason(part).is_none() || answering < Some(shown);
             let correct_option_and_event =
-                question.answer_and_reveal_event.filter(|(_, event)| seen(*event) && is_shown);
+                question.revealed_answer.filter(|(_, event)| seen(*event) && is_shown);
             Some(Question { part, question, guess, correct_option_and_event })
         })
     }
@@ -231,8 +231,7 @@ mod tests {
                     let graded = shown.graded.iter().chain(&shown.current_question);
                     let graded = graded.filter(|question| question.is_correct().is_some()).count();
                     let due = session.trace.parts.iter().filter(|part| {
-                        let answer =
-                            part.question.as_ref().and_then(|asked| asked.answer_and_reveal_event);
+                        let answer = part.question.as_ref().and_then(|asked| asked.revealed_answer);
                         session.guesses.contains_key(part.name)
                             && answer.is_some_and(|(_, event)| event <= session.cursor)
                     });
@@ -269,7 +268,7 @@ mod tests {
             let mut session = answered(&catalog, session);
             let part_name = *session.guesses.iter().next().expect("an answer").0;
             let part = session.trace.parts.iter().find(|part| part.name == part_name);
-            let answer = part.and_then(|part| part.question.as_ref()?.answer_and_reveal_event);
+            let answer = part.and_then(|part| part.question.as_ref()?.revealed_answer);
             let (_, event) = answer.expect("the run answers");
             let verdict = |session: &Session| {
                 let shown = session.predictions();

@@ -40,7 +40,7 @@ impl Session {
         // An adapted intervention no longer shows whose it was, so adapt the reader's separately.
         let own = Link {
             interventions: without(&old.interventions, &before.interventions),
-            skipped_script_lines: Vec::new(),
+            skipped_lines: Vec::new(),
             ..old.clone()
         };
         let Ok(own) = setting_change::apply(lesson, (&own, &applied.requested_settings), changes)
@@ -60,8 +60,8 @@ impl Session {
         applied
             .removed_indexes
             .retain(|index| !before.interventions.contains(&old.interventions[*index]));
-        (applied.link.interventions, applied.link.skipped_script_lines) =
-            (script.interventions, script.skipped_script_lines);
+        (applied.link.interventions, applied.link.skipped_lines) =
+            (script.interventions, script.skipped_lines);
     }
 
     /// Returns the chapter whose script `old` has, and that script.
@@ -73,9 +73,7 @@ impl Session {
         match Origin::of(lesson, old) {
             Some(Origin::Chapter(index, part)) => {
                 let script = longest_matching_script(lesson, (index, part), old);
-                if let Some(script) =
-                    script.filter(|it| it.skipped_script_lines == old.skipped_script_lines)
-                {
+                if let Some(script) = script.filter(|it| it.skipped_lines == old.skipped_lines) {
                     return Some(((index, part), script));
                 }
             }

@@ -77,10 +77,8 @@ impl Session {
         self.has_stopping_note(at)
             || !self.hides_story()
                 && self.trace.parts.iter().any(|part| {
-                    let answer = part
-                        .question
-                        .as_ref()
-                        .and_then(|question| question.answer_and_reveal_event);
+                    let answer =
+                        part.question.as_ref().and_then(|question| question.revealed_answer);
                     let guessed = matches!(self.guesses.get(part.name), Some(Guess::Chose(_)));
                     part.trigger_event == Some(at)
                         || guessed && answer.is_some_and(|(_, event)| event == at)
@@ -91,8 +89,7 @@ impl Session {
     pub fn next_stop(&self) -> u32 {
         let last = self.trace.last();
         let parts = self.trace.parts.iter().flat_map(|part| {
-            let answer =
-                part.question.as_ref().and_then(|question| question.answer_and_reveal_event);
+            let answer = part.question.as_ref().and_then(|question| question.revealed_answer);
             [part.trigger_event, answer.map(|(_, event)| event)]
         });
         let candidates = parts.flatten().chain(self.notes.iter().map(|note| note.event));
@@ -244,7 +241,7 @@ mod tests {
             let session = open(&format!("{}?seed=1", lesson.about().name));
             for question in session.trace.parts.iter().filter_map(|part| part.question.as_ref()) {
                 let (order, Some((right, _))) =
-                    (session.option_order(question), question.answer_and_reveal_event)
+                    (session.option_order(question), question.revealed_answer)
                 else {
                     continue;
                 };

@@ -148,7 +148,7 @@ fn with_query(link: &Link, query: &str) -> Link {
     let set = |link: Link, (name, value): &(String, String)| link.with_param(name, Some(value));
     let mut link = more.params.iter().fold(link.clone(), set);
     link.interventions.extend(more.interventions);
-    link.skipped_script_lines.extend(more.skipped_script_lines);
+    link.skipped_lines.extend(more.skipped_lines);
     link
 }
 

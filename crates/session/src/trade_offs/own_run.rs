@@ -200,13 +200,13 @@ impl Session {
     pub(super) fn own_demonstration(&self, declared: TradeOffs) -> Option<Demonstration> {
         let (before, pair, time) =
             (self.before()?, self.latest_settings_change(declared)?, self.compared_time());
-        let (interventions, skipped_script_lines) =
-            (self.link.interventions.clone(), self.link.skipped_script_lines.clone());
-        let mut link = Link { interventions, skipped_script_lines, ..before.link.run_inputs() };
+        let (interventions, skipped_lines) =
+            (self.link.interventions.clone(), self.link.skipped_lines.clone());
+        let mut link = Link { interventions, skipped_lines, ..before.link.run_inputs() };
         let mut run = self.compare_own_run(declared)?;
         if self.live.is_none() && !has_same_script(&run.traces) {
             let mut timed = link.clone();
-            timed.skipped_script_lines.extend(script_times(&run.traces[0], &self.trace));
+            timed.skipped_lines.extend(script_times(&run.traces[0], &self.trace));
             let traces = [Rc::new(self.lesson?.run(&timed)), self.trace.clone()];
             let other = OwnRunComparison::new(declared, traces, None);
             let subject =

@@ -127,7 +127,7 @@ impl Subject {
             let (Some(question), Some(event)) = (&part.question, part.trigger_event) else {
                 continue;
             };
-            let (answer, decided) = question.answer_and_reveal_event.expect("a part that answers");
+            let (answer, decided) = question.revealed_answer.expect("a part that answers");
             let asked =
                 Asked { trace, part: part.name, event, decided, question: &question.question };
             let options = question.options.iter().copied();

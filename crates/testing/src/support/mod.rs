@@ -85,7 +85,7 @@ pub fn with_random_interventions(
         link.interventions.push(format!("{time}{}", random_intervention(&commands, trace, rng)));
     }
     if uniform_below(rng, 4) == 0 {
-        link.skipped_script_lines.push("all".to_string());
+        link.skipped_lines.push("all".to_string());
     }
     link
 }

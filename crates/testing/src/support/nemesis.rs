@@ -48,7 +48,7 @@ pub fn with_rules_off(lesson: &dyn AnyLesson, link: Link, rng: &mut Pcg32) -> Li
 pub fn with_faults(lesson: &dyn AnyLesson, base: &Link, events: u32, rng: &mut Pcg32) -> Link {
     let mut link = base.clone();
     if uniform_below(rng, 2) == 0 {
-        link.skipped_script_lines.push("all".to_string());
+        link.skipped_lines.push("all".to_string());
     }
     let number = uniform_below(rng, 1_000_000);
     lesson.with_trial(base, events, &mut |trial| {

@@ -102,8 +102,7 @@ fn ring(message: &Capsule) -> Item {
 fn mark(text: Rect) -> Item {
     let line = Rect::new(text.x, text.bottom() + MARK_GAP, text.width, MARK_THICKNESS);
     let key = format!("{MARK}{}-{}", text.center().x as i32, text.y as i32);
-    Item::new(key, line)
-        .shape(Shape::rect(line, MARK_THICKNESS / 2.0).fill_without_stroke(Color::Request))
+    Item::new(key, line).shape(Shape::rect(line, MARK_THICKNESS / 2.0).flat_fill(Color::Request))
 }
 
 /// Widens the halos among `items` at this `share` of a move, most at its middle.

@@ -95,7 +95,7 @@ fn add_arrival(scene: &mut Scene, id: u32) {
     );
     if let Some(place) = FreeSpace::of(scene).first(places) {
         let label =
-            Shape::centered_label(place.center(), LABEL, MIN_FONT_SIZE).fill(Color::SecondaryText);
+            Shape::centered_label(place.center(), LABEL, MIN_FONT_SIZE).fill(Color::MutedText);
         scene.add(Item::of_text(format!("{ARRIVED}{id}"), label));
     }
 }

@@ -66,9 +66,7 @@ impl ConditionalRequests {
         baselines: &Baselines,
     ) -> ConditionalRequests {
         let Some(place) = place else { return ConditionalRequests::default() };
-        if link.interventions.is_empty()
-            || link.skipped_script_lines.iter().any(|skip| skip == "all")
-        {
+        if link.interventions.is_empty() || link.skipped_lines.iter().any(|skip| skip == "all") {
             return ConditionalRequests::default();
         }
         match longest_matching_script(lesson, place, link) {
@@ -89,10 +87,10 @@ impl ConditionalRequests {
         for request in self.all.iter().rev() {
             if let Some(kept) = request.kept_in(&link).filter(|kept| kept.time > since) {
                 link.interventions.remove(kept.intervention_index);
-                link.skipped_script_lines.retain(|skip| *skip != kept.script_line.to_string());
+                link.skipped_lines.retain(|skip| *skip != kept.script_line.to_string());
             }
         }
-        link.skipped_script_lines
+        link.skipped_lines
             .retain(|skip| self.time_of_kept_fault(skip).is_none_or(|time| time <= since));
         link
     }
@@ -109,8 +107,7 @@ impl ConditionalRequests {
 
     /// Returns `link` with the first line that its run displaces, if there is one.
     fn keep_next(&self, lesson: &dyn AnyLesson, link: &Link, since: Time) -> Option<Link> {
-        let is_open =
-            |request: &&Request| !link.skipped_script_lines.contains(&request.line.to_string());
+        let is_open = |request: &&Request| !link.skipped_lines.contains(&request.line.to_string());
         let mut open = self.all.iter().filter(is_open).peekable();
         if open.peek().is_none() && self.later_fault.is_none() {
             return None;
@@ -121,14 +118,14 @@ impl ConditionalRequests {
         if self.later_fault.is_some_and(|usual| displaced.is_none_or(|it| usual < it.usual))
             && let Some(skip) = self.stalled_fault(lesson, link, &trace, since)
         {
-            next.skipped_script_lines.push(skip);
+            next.skipped_lines.push(skip);
             return Some(next);
         }
         let request = displaced?;
         let is_overdue = request.usual < since;
         let time = if is_overdue { since.after(OVERDUE_WAIT) } else { request.usual };
         next.interventions.push(format!("{}.{}", time.exact(), request.text));
-        next.skipped_script_lines.push(request.line.to_string());
+        next.skipped_lines.push(request.line.to_string());
         Some(next)
     }
 
@@ -146,8 +143,7 @@ impl ConditionalRequests {
             .iter()
             .find(|intervention| intervention.source == InterventionSource::Script(line))?;
         let is_stalled = planned.time.is_none() && !planned.skipped;
-        let is_kept =
-            link.skipped_script_lines.iter().any(|skip| self.time_of_kept_fault(skip).is_some());
+        let is_kept = link.skipped_lines.iter().any(|skip| self.time_of_kept_fault(skip).is_some());
         (is_stalled && !is_kept && time > since).then(|| format!("{line}.{}", time.exact()))
     }
 
@@ -164,7 +160,7 @@ impl Request {
     }
 
     fn kept_in(&self, link: &Link) -> Option<Kept> {
-        if !link.skipped_script_lines.contains(&self.line.to_string()) {
+        if !link.skipped_lines.contains(&self.line.to_string()) {
             return None;
         }
         let follows_a_fault = |time: Time| {

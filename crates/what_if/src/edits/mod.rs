@@ -56,8 +56,8 @@ impl Edits {
         let script = longest_matching_script(lesson, place, link);
         let script = script.or_else(|| script_links(lesson, place, &values).into_iter().next())?;
         let mut edits = Edits::default();
-        if (&script.interventions, &script.skipped_script_lines)
-            != (&link.interventions, &link.skipped_script_lines)
+        if (&script.interventions, &script.skipped_lines)
+            != (&link.interventions, &link.skipped_lines)
         {
             let unedited = Link { params: link.params.clone(), ..script.clone() };
             let unedited = baselines.get_or_run(lesson, &unedited);
@@ -243,8 +243,7 @@ fn without_drawer_settings(
     if hidden.iter().any(|name| link.param(name) != plain.param(name))
         || own.interventions != first_script(link)?.interventions
     {
-        (plain.interventions, plain.skipped_script_lines) =
-            (own.interventions, own.skipped_script_lines);
+        (plain.interventions, plain.skipped_lines) = (own.interventions, own.skipped_lines);
     }
     Some(plain)
 }

@@ -43,9 +43,9 @@ pub fn unfiltered_script_links(
     let scripts = [story.scripts_for_settings((index, further), values), vec![None]].concat();
     let with_script = |script: Option<String>| {
         let Some(script) = script else { return own.clone() };
-        let Link { interventions, skipped_script_lines, .. } =
+        let Link { interventions, skipped_lines, .. } =
             Link::parse(&format!("{}?{script}", own.pattern));
-        Link { interventions, skipped_script_lines, ..own.clone() }
+        Link { interventions, skipped_lines, ..own.clone() }
     };
     scripts.into_iter().map(with_script).collect()
 }
@@ -62,7 +62,7 @@ pub fn longest_matching_script(
         script.interventions.iter().all(|intervention| link.interventions.contains(intervention))
     });
     contained.max_by_key(|script| {
-        (script.skipped_script_lines == link.skipped_script_lines, script.interventions.len())
+        (script.skipped_lines == link.skipped_lines, script.interventions.len())
     })
 }
 

@@ -26,7 +26,7 @@ impl<'h> Bar<'h> {
         let value = operation.value.as_ref().filter(|_| kind == Kind::Write || !is_running);
         let (label, color) = match value {
             Some(value) => (value.label(), value.color()),
-            None if is_running => ("?".to_string(), Color::SecondaryText),
+            None if is_running => ("?".to_string(), Color::MutedText),
             None => ("error".to_string(), Color::Warn),
         };
         let note = match operation.end {
@@ -67,8 +67,7 @@ impl<'h> Bar<'h> {
         ]);
         item.children(self.icons.map(|value| {
             let plate = Rect::new(left.x, left.y - 9.0, value.icons_width(), 18.0);
-            let behind =
-                is_filled.then(|| Shape::rect(plate, 6.0).fill_without_stroke(Color::Panel));
+            let behind = is_filled.then(|| Shape::rect(plate, 6.0).flat_fill(Color::Panel));
             Item::new("icons", plate).shapes(behind).shapes(value.icons(left))
         }))
     }
@@ -82,7 +81,7 @@ impl<'h> Bar<'h> {
                 .fill(self.color)
         };
         let texts = [line(&self.title, -rise), line(&self.label, rise).bold()];
-        let plate = Shape::rect(beside, 0.0).fill_without_stroke(Color::Panel);
+        let plate = Shape::rect(beside, 0.0).flat_fill(Color::Panel);
         [
             Item::new(format!("note-{key}"), beside).shape(plate).shapes(texts),
             Item::new(key, frame).shape(self.outline(frame).tinted(self.color).fill(fill)),

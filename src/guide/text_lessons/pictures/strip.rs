@@ -51,7 +51,7 @@ fn lane(layout: &Layout, index: usize, person: &Person) -> Item {
     Item::new(format!("lane-{index}"), Rect::around(feet, frame.x, layout.pitch))
         .shape(line.stroke(Color::Material("--line"), 1.5))
         .shapes(person.figure(feet, Mood::Plain, layout.pitch / 92.0))
-        .shape(name.anchor(Anchor::Middle).fill(Color::SecondaryText))
+        .shape(name.anchor(Anchor::Middle).fill(Color::MutedText))
         .into_backdrop()
 }
 
@@ -61,8 +61,8 @@ fn time_arrow(layout: &Layout, history: &History) -> Item {
     let end = Point::new(lane.right(), layout.axis_y());
     let label = Shape::text(end.offset(0.0, 18.0), text, MIN_FONT_SIZE);
     let arrow = [Shape::line(&[end.offset(-lane.width, 0.0), end]), Shape::path(end, ARROWHEAD)];
-    Item::of_text("time", label.anchor(Anchor::End).fill(Color::SecondaryText))
-        .shapes(arrow.map(|shape| shape.stroke(Color::SecondaryText, 1.2)))
+    Item::of_text("time", label.anchor(Anchor::End).fill(Color::MutedText))
+        .shapes(arrow.map(|shape| shape.stroke(Color::MutedText, 1.2)))
 }
 
 impl Strip<'_> {
@@ -103,7 +103,7 @@ impl Strip<'_> {
         let center = Point::new(band.center().x, both.bottom() + 12.0);
         let label =
             Shape::centered_label(center, "the two adds overlap", MIN_FONT_SIZE).fill(Color::Warn);
-        let shapes = [Shape::rect(band, 6.0).fill_without_stroke(Color::Warn.tint()), label];
+        let shapes = [Shape::rect(band, 6.0).flat_fill(Color::Warn.tint()), label];
         Some(Item::new("overlap", band).shapes(shapes).into_backdrop())
     }
 
@@ -138,7 +138,7 @@ impl Strip<'_> {
         Item::new("pair", Rect::around(corner, 22.0, 22.0))
             .shapes(lines.into_iter().map(|line| line.stroke(color, 2.6)))
             .shapes([
-                Shape::circle(corner, 11.0).fill_without_stroke(color),
+                Shape::circle(corner, 11.0).flat_fill(color),
                 sign.shape(corner, Color::TextOnFill, 0.85),
             ])
     }

@@ -51,7 +51,7 @@ impl Value {
     pub(super) fn color(&self) -> Color {
         match (self, self.entries()) {
             (Value::Address(address, _), _) => color(address),
-            (_, []) => Color::SecondaryText,
+            (_, []) => Color::MutedText,
             (_, [entry]) => allergy(entry, Point::default()).0,
             _ => Color::Ink,
         }
@@ -71,7 +71,7 @@ impl Value {
                 building(address, center(0).offset(0.0, 7.5), 0.35).map(thinned).into()
             }
             Value::Chart(entries) if entries.is_empty() => {
-                vec![Shape::circle(center(0), 6.4).tinted(Color::SecondaryText).dash(Dash::Dashed)]
+                vec![Shape::circle(center(0), 6.4).tinted(Color::MutedText).dash(Dash::Dashed)]
             }
             Value::Chart(entries) => {
                 entries.iter().enumerate().flat_map(|(at, it)| allergy(it, center(at)).1).collect()

@@ -47,7 +47,7 @@ pub fn person(key: &str, feet: Point, name: &str, appearance: (Color, Outfit), m
             Shape::path(feet, "M-14-39c-2-19 30-19 28 0-6-2-10-5-12-8-3 4-9 7-16 8z").fill(color),
             Shape::path(feet, "M-5-37v.5M5-37v.5").stroke(Color::FACE_FEATURES, 2.4),
             Shape::path(feet, mouth).stroke(Color::FACE_FEATURES, 1.5),
-            name.fill(Color::SecondaryText),
+            name.fill(Color::MutedText),
         ])
         .shapes((outfit == Outfit::Doctor).then_some(badge))
 }

@@ -33,17 +33,16 @@ pub fn server(key: &str, frame: Rect, name: &str, color: Color, status: Status) 
         _ => color.tint(),
     };
     let body = if status == Status::Down { edge.tint() } else { Color::Panel };
-    let title =
-        Shape::text(frame.at(12.0, 21.5), name, 15.0).bold().shrink_text_to_fit(frame.width - 40.0);
+    let title = Shape::text(frame.at(12.0, 21.5), name, 15.0).bold().fit_text(frame.width - 40.0);
     let free = frame.width - 12.0 - title.as_text().map_or(0.0, |text| text.bounds().width);
     let divider = [frame.at(0.0, TITLE_HEIGHT), frame.at(frame.width, TITLE_HEIGHT)];
     Item::new(key, frame)
         .shapes([
-            Shape::rect(frame, 12.0).fill_without_stroke(body),
+            Shape::rect(frame, 12.0).flat_fill(body),
             Shape::rect(frame.sub_rect(0.0, 0.0, frame.width, TITLE_HEIGHT), 12.0)
-                .fill_without_stroke(title_fill),
+                .flat_fill(title_fill),
             Shape::rect(frame.sub_rect(0.0, 16.0, frame.width, TITLE_HEIGHT - 16.0), 0.0)
-                .fill_without_stroke(title_fill),
+                .flat_fill(title_fill),
             Shape::line(&divider).stroke(edge, 1.0),
             Shape::rect(frame, 12.0).hollow().stroke(edge, 1.5).dash(dash),
             title.fill(if outage.is_some() { edge } else { color }),
@@ -56,7 +55,7 @@ pub fn server(key: &str, frame: Rect, name: &str, color: Color, status: Status) 
 fn status_light(end: Point, max_width: f64, status: Status) -> Item {
     let frame = |width: f64| Rect::new(end.x - width, end.y - 11.0, width, 22.0);
     let Some((word, color, sign)) = outage_label(status) else {
-        let light = Shape::circle(end.offset(-17.0, 0.0), 4.5).fill_without_stroke(Color::Answer);
+        let light = Shape::circle(end.offset(-17.0, 0.0), 4.5).flat_fill(Color::Answer);
         let vents = Shape::path(end, "M-54-4h22M-54 4h22").stroke(Color::ThinLine, 2.0);
         return Item::new("running", frame(26.0))
             .shape(light)

@@ -231,12 +231,12 @@ impl Played<'_> {
     }
 
     /// Returns the first event at which a node reports this fact.
-    pub fn first_event_with_fact(&self, fact: &str) -> Option<u32> {
+    pub fn first_with_fact(&self, fact: &str) -> Option<u32> {
         (0..=self.end()).find(|event| has_fact(self.trace, *event, fact))
     }
 
     /// Returns the last event at which a node reports this fact.
-    pub fn last_event_with_fact(&self, fact: &str) -> Option<u32> {
+    pub fn last_with_fact(&self, fact: &str) -> Option<u32> {
         (0..=self.end()).rfind(|event| has_fact(self.trace, *event, fact))
     }
 

@@ -1,14 +1,14 @@
 //! Keeps the texts about the reader's changes out of a story's first download.
 
 use super::story::Meaning;
-use super::{Outcome, RuleOffDescription, Run};
+use super::{Outcome, RuleOffText, Run};
 use crate::lesson::Lesson;
 
 /// The parts of a story that only a run which leaves its chapter's course needs.
 pub struct DeferredStory<L: Lesson> {
     pub outcomes: fn(&Run<'_, L>) -> Vec<Outcome>,
     pub meaning: Meaning<L>,
-    pub rules_off: &'static [RuleOffDescription],
+    pub rules_off: &'static [RuleOffText],
 }
 
 /// Creates a `Story` whose outcomes, meanings and texts about rules load with the adaptive story.

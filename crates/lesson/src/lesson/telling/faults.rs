@@ -25,7 +25,7 @@ pub enum FaultOrRepair {
 
 /// The behavior of a pattern without one of its rules, in plain words.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct RuleOffDescription {
+pub struct RuleOffText {
     /// The id of the rule's line.
     pub line: &'static str,
     /// The heading of its card and its part, such as "A read repairs no old chart".

@@ -28,7 +28,7 @@ mod story;
 
 pub use deferred::DeferredStory;
 pub use faults::DeliveryObstacle;
-pub use faults::{FaultOrRepair, RuleOffDescription};
+pub use faults::{FaultOrRepair, RuleOffText};
 pub use further::Further;
 pub use key_moment::{AnimationOrder, KeyMoment};
 pub use label::{intern_all, intern_label};
@@ -175,7 +175,7 @@ impl Telling {
                 |question| trace::Question {
                     question: question.question.to_string(),
                     options: question.options.to_vec(),
-                    answer_and_reveal_event: self
+                    revealed_answer: self
                         .answer_part_index(index)
                         .map(|next| (question.answer, self.parts[next].event)),
                     alternate_answers: Vec::new(),

@@ -1,8 +1,7 @@
 //! Declares a pattern's chapters, and derives its [`Storyboard`] from their unchanged runs.
 
 use super::{
-    AnimationOrder, FaultOrRepair, Further, KeyMoment, Outcome, RuleOffDescription, Run, Telling,
-    ToldPart,
+    AnimationOrder, FaultOrRepair, Further, KeyMoment, Outcome, RuleOffText, Run, Telling, ToldPart,
 };
 use crate::lesson::storyboard::{Chapter, ColoredWord, Part, Storyboard};
 use crate::lesson::{Lesson, Params, Values};
@@ -117,7 +116,7 @@ pub struct Story<L: Lesson> {
     plots: &'static [Plot<L>],
     outcomes: fn(&Run<'_, L>) -> Vec<Outcome>,
     meaning: Meaning<L>,
-    rules_off: fn() -> &'static [RuleOffDescription],
+    rules_off: fn() -> &'static [RuleOffText],
     requests: Requests<L>,
     nouns: Pairs,
     /// The storyboard without its chapters.
@@ -174,7 +173,7 @@ impl<L: Lesson> Story<L> {
 
     /// Sets the function that lists the texts about switched-off rules. For a rule without one, the
     /// session quotes its pseudocode and its purpose.
-    pub const fn rules_off(mut self, rules_off: fn() -> &'static [RuleOffDescription]) -> Self {
+    pub const fn rules_off(mut self, rules_off: fn() -> &'static [RuleOffText]) -> Self {
         self.rules_off = rules_off;
         self
     }
@@ -279,7 +278,7 @@ pub trait AnyStory: Sync {
     /// Returns the [meaning](Story::meaning) of a fault at `event`.
     fn fault_meaning(&self, trace: &Trace, fault: &FaultOrRepair, event: u32) -> Option<String>;
     /// Returns the [text](Story::rules_off) about the rule of this line.
-    fn rule_off_text(&self, line: &str) -> Option<&'static RuleOffDescription>;
+    fn rule_off_text(&self, line: &str) -> Option<&'static RuleOffText>;
     /// Returns the [conditional requests](Story::requests) of `trace`.
     fn conditional_requests(&self, trace: &Trace) -> Vec<(u32, String)>;
     /// Returns the [noun](Story::nouns) for the node with this name, if it needs one.
@@ -317,7 +316,7 @@ impl<L: Lesson> AnyStory for Story<L> {
         Run::read(trace, |run| (self.meaning)(run, fault, event))?
     }
 
-    fn rule_off_text(&self, line: &str) -> Option<&'static RuleOffDescription> {
+    fn rule_off_text(&self, line: &str) -> Option<&'static RuleOffText> {
         (self.rules_off)().iter().find(|rule| rule.line == line)
     }
 

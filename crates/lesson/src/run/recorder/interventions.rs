@@ -66,7 +66,7 @@ fn fixed_time(text: &str) -> Option<(u32, Time)> {
 /// Returns the script of `lesson`, with the fixed times that `link` gives to its lines.
 pub(super) fn timed_script<L: Lesson>(lesson: &L, link: &Link) -> Vec<Cue<L>> {
     let mut script = lesson.script();
-    for (line, time) in link.skipped_script_lines.iter().filter_map(|text| fixed_time(text)) {
+    for (line, time) in link.skipped_lines.iter().filter_map(|text| fixed_time(text)) {
         if let Some(cue) = script.get_mut((line as usize).wrapping_sub(1))
             && let Cue::At(_, intervention) | Cue::AfterCondition(_, _, intervention) = cue
         {
@@ -114,7 +114,7 @@ impl<L: Lesson> Recorder<'_, L> {
 
     pub(super) fn plan_script(&mut self, link: &Link, simulation: &mut Simulation<'_, L>) {
         let script = timed_script(self.lesson, link);
-        let skipped = self.builder.skipped(&link.skipped_script_lines, script.len() as u32);
+        let skipped = self.builder.skipped(&link.skipped_lines, script.len() as u32);
         for (line, cue) in (1..).zip(script) {
             let source = InterventionSource::Script(line);
             let number = match &cue {

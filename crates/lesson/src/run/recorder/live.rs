@@ -92,8 +92,7 @@ async fn serve<L: Lesson, P: Play<L>>(first: Link, events: u32, mailbox: Rc<Mail
     let mut present = Cursor::<L, P>::new(recorder, simulation, values.number(SEED).unsigned_abs());
     loop {
         if let Some((link, past)) = mailbox.request.take() {
-            let is_same = link.params == first.params
-                && link.skipped_script_lines == first.skipped_script_lines;
+            let is_same = link.params == first.params && link.skipped_lines == first.skipped_lines;
             let trace = if is_same && present.adopt(&link) {
                 Some(run_ahead(&mut present, &link, past, &mailbox.progress).await)
             } else {

@@ -255,8 +255,7 @@ impl<L: Lesson> Plan<L> {
         let script = timed_script(lesson, link);
         let count = script.len() as u32;
         let is_skipped = |line| {
-            let mut skips =
-                link.skipped_script_lines.iter().filter_map(|text| skipped_lines(text, count));
+            let mut skips = link.skipped_lines.iter().filter_map(|text| skipped_lines(text, count));
             skips.any(|lines| lines.contains(&line))
         };
         for ((line, cue), number) in (1..).zip(script).zip(numbers) {

@@ -96,7 +96,7 @@ impl Tally {
         Some(trace::Question {
             question: self.text,
             options: self.options,
-            answer_and_reveal_event: Some((answer.option, answer.event)),
+            revealed_answer: Some((answer.option, answer.event)),
             alternate_answers: Vec::new(),
             explanation: Some(answer.reason),
         })

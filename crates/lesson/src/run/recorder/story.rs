@@ -189,7 +189,7 @@ impl Story {
         let part = &mut self.parts[tally.part];
         let Some(mut question) = tally.into_question() else { return };
         // An answer at the end of a run may fall on the question's own event.
-        if part.trigger_event < question.answer_and_reveal_event.map(|(_, event)| event) {
+        if part.trigger_event < question.revealed_answer.map(|(_, event)| event) {
             let runs = self.phrases.alternate_answers.iter().filter(|run| run.part == part.name);
             question.alternate_answers =
                 runs.map(|run| (run.correct_answer_index, run.run_query)).collect();

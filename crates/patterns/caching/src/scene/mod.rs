@@ -75,7 +75,7 @@ fn color(tally: Tally) -> Color {
     } else if tally.hits > tally.queries {
         Color::Answer
     } else {
-        Color::SecondaryText
+        Color::MutedText
     }
 }
 

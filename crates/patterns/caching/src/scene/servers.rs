@@ -116,7 +116,7 @@ fn body(view: &View<'_>, server: NodeId, reads: &Reads) -> Vec<Item> {
         _ => "Reads",
     };
     let heading =
-        Shape::text(frame.at(12.0, baseline), heading, MIN_FONT_SIZE).fill(Color::SecondaryText);
+        Shape::text(frame.at(12.0, baseline), heading, MIN_FONT_SIZE).fill(Color::MutedText);
     let mut items = vec![Item::of_text("heading", heading)];
 
     let top = baseline + margin + 2.0;
@@ -140,7 +140,7 @@ fn narrow_body(frame: Rect, reads: &Reads, shopper: &str, speech: Option<Speech>
     };
     let mut items = vec![line.item("speech", row(53.0, 36.0))];
     for (cell, (read, state)) in Grid::new(row(37.0, 12.0), READS_SHOWN, 1, 4.0).latest(reads) {
-        let square = Shape::rect(cell, 3.0).fill_without_stroke(look(*state).1);
+        let square = Shape::rect(cell, 3.0).flat_fill(look(*state).1);
         items.push(Item::new(format!("read-{}", read.number), cell).shape(square));
     }
     items
@@ -151,7 +151,7 @@ fn look(state: State) -> ([String; 2], Color) {
     let word = |word: &str| [word.to_string(), word.to_string()];
     match state {
         State::Open(phase @ Phase::Querying(_)) => (word(activity(phase)), Color::Warn),
-        State::Open(phase) => (word(activity(phase)), Color::SecondaryText),
+        State::Open(phase) => (word(activity(phase)), Color::MutedText),
         State::Lost => (word("lost"), Color::Bad),
         State::Ended(Outcome::Failed) => (word("failed"), Color::Bad),
         State::Ended(Outcome::Shown { price, is_stale: true, .. }) => {

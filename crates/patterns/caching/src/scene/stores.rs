@@ -65,19 +65,19 @@ pub(super) fn database(view: &View<'_>) -> Item {
 pub(super) fn database_in(frame: Rect, status: Status, price: Price, waiting: usize) -> Item {
     let rows = Rows::new(frame);
     let (caption, color) = match waiting {
-        0 if status == Status::Down => ("down".to_string(), Color::SecondaryText),
-        0 => ("idle".to_string(), Color::SecondaryText),
+        0 if status == Status::Down => ("down".to_string(), Color::MutedText),
+        0 => ("idle".to_string(), Color::MutedText),
         1 => (queries(1), Color::Request),
         _ => (format!("{} in line", queries(waiting)), Color::Bad),
     };
     let slots = Grid::new(rows.gauge, QUEUE_SLOTS, 1, 4.0);
     let slot = |index| {
         let outline = Shape::rect(slots.cell(index), 4.0).stroke(Color::ThinLine, 1.0);
-        if index < waiting { outline.fill_without_stroke(color) } else { outline }
+        if index < waiting { outline.flat_fill(color) } else { outline }
     };
     let disk = rows.price.center().offset(-0.7 * rows.price.height.min(40.0) - 22.0, 0.0);
     things::server("database", frame, "Database", Color::Ink, status)
-        .shape(Sign::Disk.shape(disk, Color::SecondaryText, 1.2))
+        .shape(Sign::Disk.shape(disk, Color::MutedText, 1.2))
         .shapes((0..QUEUE_SLOTS).map(slot))
         .children(rows.price(price, Color::Ink, None))
         .children(rows.caption(&caption, color))
@@ -103,19 +103,19 @@ fn copy(view: &View<'_>, price: Price) -> Vec<Item> {
     };
     let countdown = view.shot.trace.countdown(CACHE, view.shot.event);
     let Some(countdown) = countdown.filter(|_| view.settings.is_on(Line::Expire)) else {
-        items.extend(rows.caption("never expires", Color::SecondaryText));
+        items.extend(rows.caption("never expires", Color::MutedText));
         return items;
     };
     let now = view.shot.now();
     let bar = Rect::around(rows.gauge.center(), rows.gauge.width, 8.0);
     let left = Rect { width: bar.width * countdown.fraction_left(now), ..bar };
     items.push(Item::new("lifetime", bar).shapes([
-        Shape::rect(bar, 4.0).fill_without_stroke(Color::METAL),
-        Shape::rect(left, 4.0).fill_without_stroke(Color::SecondaryText),
+        Shape::rect(bar, 4.0).flat_fill(Color::METAL),
+        Shape::rect(left, 4.0).flat_fill(Color::MutedText),
     ]));
     let tenths = (countdown.due.since(now).0 + 50_000) / 100_000;
     let caption = format!("expires in {}.{}\u{a0}s", tenths / 10, tenths % 10);
-    items.extend(rows.caption(&caption, Color::SecondaryText));
+    items.extend(rows.caption(&caption, Color::MutedText));
     items
 }
 

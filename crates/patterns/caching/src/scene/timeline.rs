@@ -69,7 +69,7 @@ pub(super) fn item(view: &View<'_>) -> Item {
         .shapes([
             label(upper, -8.0, name, Anchor::End),
             label(lower, -8.0, "Cache", Anchor::End),
-            label(upper, upper.width + 7.0, "now", Anchor::Start).fill(Color::SecondaryText),
+            label(upper, upper.width + 7.0, "now", Anchor::Start).fill(Color::MutedText),
             Shape::line(&baseline).stroke(Color::ThinLine, 2.0).dash(Dash::Dotted),
         ])
         .children(bars("price", &Axis { frame: upper, start, now }, &steps, price_bar))
@@ -177,8 +177,7 @@ fn marks(axis: &Axis, panel: Rect, steps: &[Step]) -> Vec<Item> {
         free_from = left + width;
         needed -= width;
         let bottom = axis.frame.bottom();
-        let tick = Shape::rect(Rect::new(x - 1.25, bottom - 6.0, 2.5, 9.0), 0.0)
-            .fill_without_stroke(color);
+        let tick = Shape::rect(Rect::new(x - 1.25, bottom - 6.0, 2.5, 9.0), 0.0).flat_fill(color);
         let text = Shape::centered_label(
             Point::new(left + width / 2.0, bottom + 11.0),
             label,

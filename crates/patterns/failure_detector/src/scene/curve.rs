@@ -137,7 +137,7 @@ pub(super) fn bare_plot(fleet: &Fleet<'_>, view: &MonitorView<'_>, frame: Rect) 
         let dot = if index < bootstrapped {
             bootstrap_dot(at, 1.2 * radius)
         } else {
-            Shape::circle(at, radius).fill_without_stroke(Color::Request)
+            Shape::circle(at, radius).flat_fill(Color::Request)
         };
         Item::new(format!("gap-{index}"), Rect::around(at, 6.0, 6.0)).shape(dot).into_backdrop()
     });
@@ -146,8 +146,8 @@ pub(super) fn bare_plot(fleet: &Fleet<'_>, view: &MonitorView<'_>, frame: Rect) 
         .shapes([
             Shape::line(&[plot.on_axis(0.0), plot.on_axis(plot.end)]).stroke(Color::ThinLine, 1.5),
             plot.area(0.0).tinted(Color::Request),
-            plot.area(tail).fill_without_stroke(color),
-            Shape::rect(underline, 0.0).fill_without_stroke(color),
+            plot.area(tail).flat_fill(color),
+            Shape::rect(underline, 0.0).flat_fill(color),
             limit.stroke(Color::Bad, 1.5).dash(Dash::Dashed),
             plot.vertical_line(view.silence, frame.height).stroke(color, 2.2),
         ])
@@ -199,10 +199,9 @@ fn lens(frame: Rect, silence_point: Point, color: Color) -> Item {
     let part = |d: &'static str| Shape::path(center, d);
     Item::new("lens", Rect::around(center, 2.0 * LENS_RADIUS, 2.0 * LENS_RADIUS))
         .shapes([
-            Shape::line(&[silence_point.offset(4.0, -2.0), center])
-                .stroke(Color::SecondaryText, 1.2),
-            Shape::circle(center, LENS_RADIUS).stroke(Color::SecondaryText, 1.5),
-            part("M-11-3Q-2 10 20 11v2h-31z").fill_without_stroke(color),
+            Shape::line(&[silence_point.offset(4.0, -2.0), center]).stroke(Color::MutedText, 1.2),
+            Shape::circle(center, LENS_RADIUS).stroke(Color::MutedText, 1.5),
+            part("M-11-3Q-2 10 20 11v2h-31z").flat_fill(color),
             part("M-18-16Q-15-9-11-3-2 10 20 11M-21 13h42").stroke(Color::Request, 1.5),
             part("M-11 13v-30").stroke(color, 2.2),
             label(center.offset(7.0, -7.0), "rare", color),

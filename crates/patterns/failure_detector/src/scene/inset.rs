@@ -54,7 +54,7 @@ pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
     let text = first_fitting(&wordings, MIN_FONT_SIZE, plot.width);
     let result = Shape::text(frame.at(12.0, frame.height - 11.0), text, 16.0).bold();
     things::titled_panel(INSET, frame, &title, Color::ThinLine)
-        .shape(result.shrink_text_to_fit(plot.width).fill(color))
+        .shape(result.fit_text(plot.width).fill(color))
         .children(picture.filter(|_| frame.height > BRIEF_HEIGHT))
 }
 

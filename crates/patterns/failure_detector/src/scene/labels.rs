@@ -12,8 +12,7 @@ pub(super) fn label(center: Point, text: impl Into<String>, color: Color) -> Sha
 
 /// Returns small, muted, left-aligned text that is vertically centered on `at`.
 pub(super) fn caption(at: Point, text: impl Into<String>) -> Shape {
-    Shape::text(at.offset(0.0, 0.36 * MIN_FONT_SIZE), text, MIN_FONT_SIZE)
-        .fill(Color::SecondaryText)
+    Shape::text(at.offset(0.0, 0.36 * MIN_FONT_SIZE), text, MIN_FONT_SIZE).fill(Color::MutedText)
 }
 
 /// Formats a duration with at most three digits, so that the width of the text is bounded. Long

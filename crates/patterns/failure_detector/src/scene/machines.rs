@@ -33,7 +33,7 @@ pub(super) fn add(fleet: &Fleet<'_>, scene: &mut Scene) {
         (STANDBY, "standby", layout.standby, is_serving),
         (ORCHESTRATOR, "orchestrator", layout.orchestrator, is_replacing),
     ] {
-        let color = if is_busy { Color::Ink } else { Color::SecondaryText };
+        let color = if is_busy { Color::Ink } else { Color::MutedText };
         let outage = things::outage_label(shot.status(id));
         scene.add(blade(key, frame, shot.trace.name(id), color, outage).node(id));
     }
@@ -47,7 +47,7 @@ pub(super) fn add(fleet: &Fleet<'_>, scene: &mut Scene) {
     }
 }
 
-/// Returns a machine, drawn as a blade server. Passing [`Color::SecondaryText`] as `color` draws it
+/// Returns a machine, drawn as a blade server. Passing [`Color::MutedText`] as `color` draws it
 /// as idle.
 pub(super) fn blade(
     key: &str,
@@ -60,9 +60,7 @@ pub(super) fn blade(
     let (hull, light) = match outage {
         Some((_, Color::Bad, _)) => (hull.tinted(Color::Bad).dash(Dash::Dashed), Color::Bad),
         Some((_, tone, _)) => (hull.tinted(tone), tone),
-        None if color == Color::SecondaryText => {
-            (hull.stroke(Color::ThinLine, 1.5), Color::ThinLine)
-        }
+        None if color == Color::MutedText => (hull.stroke(Color::ThinLine, 1.5), Color::ThinLine),
         None => (hull.fill(Color::METAL), Color::Answer),
     };
     let ink = outage.map_or(color, |it| it.1);
@@ -72,7 +70,7 @@ pub(super) fn blade(
         let below = frame.center().offset(0.0, 8.0);
         let mark = match outage {
             Some((word, ..)) => label(below, word, ink),
-            None => Shape::circle(below, 4.0).fill_without_stroke(light),
+            None => Shape::circle(below, 4.0).flat_fill(light),
         };
         (label(frame.center().offset(0.0, -8.0), name, ink), state.shape(mark))
     } else {
@@ -84,11 +82,11 @@ pub(super) fn blade(
             ],
             None => [
                 Shape::path(end, "M-54-3h22M-54 3h22").stroke(Color::ThinLine, 2.0),
-                Shape::circle(end.offset(-16.0, 0.0), 4.5).fill_without_stroke(light),
+                Shape::circle(end.offset(-16.0, 0.0), 4.5).flat_fill(light),
             ],
         };
         let title = Shape::centered_label(frame.at(10.0, middle), name, 15.0).anchor(Anchor::Start);
-        (title.shrink_text_to_fit(frame.width - 90.0).fill(ink), state.shapes(marks))
+        (title.fit_text(frame.width - 90.0).fill(ink), state.shapes(marks))
     };
     Item::new(key, frame).shapes([hull, title]).child(state)
 }
@@ -101,12 +99,12 @@ pub(super) fn gateway_background(fleet: &Fleet<'_>) -> Item {
     let head = outage.map_or(Color::METAL, |it| it.1.tint());
     let floor = Item::new("gateway-floor", frame).into_backdrop();
     if fleet.layout.is_narrow() {
-        return floor.shape(Shape::rect(frame, 12.0).fill_without_stroke(head));
+        return floor.shape(Shape::rect(frame, 12.0).flat_fill(head));
     }
     floor.shapes([
-        Shape::rect(frame, 12.0).fill_without_stroke(outage.map_or(Color::Panel, |_| head)),
-        Shape::rect(frame.sub_rect(0.0, 0.0, frame.width, 26.0), 12.0).fill_without_stroke(head),
-        Shape::rect(frame.sub_rect(0.0, 13.0, frame.width, 13.0), 0.0).fill_without_stroke(head),
+        Shape::rect(frame, 12.0).flat_fill(outage.map_or(Color::Panel, |_| head)),
+        Shape::rect(frame.sub_rect(0.0, 0.0, frame.width, 26.0), 12.0).flat_fill(head),
+        Shape::rect(frame.sub_rect(0.0, 13.0, frame.width, 13.0), 0.0).flat_fill(head),
         Shape::line(&[frame.at(0.0, 26.0), frame.at(frame.width, 26.0)]).stroke(Color::Ink, 1.0),
     ])
 }

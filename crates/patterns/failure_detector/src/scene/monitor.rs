@@ -108,8 +108,7 @@ pub(super) fn highlight(fleet: &Fleet<'_>, row: &Row<'_>) -> Option<Item> {
         let (y, width) = (service.center().y, layout.monitor.x + 24.0 - service.x);
         Rect::new(service.x - 6.0, y - layout.pitch / 2.0, width, layout.pitch)
     };
-    let item =
-        Item::new(row.key("spot"), band).shape(Shape::rect(band, 12.0).fill_without_stroke(color));
+    let item = Item::new(row.key("spot"), band).shape(Shape::rect(band, 12.0).flat_fill(color));
     Some(Item { opacity: 0.15, ..item.into_backdrop() })
 }
 
@@ -146,15 +145,15 @@ fn hearts(
 
 /// Returns the tinted background of a row or column with an alarm.
 fn band(frame: Rect, color: Color) -> Item {
-    let band = Item::new("band", frame).shape(Shape::rect(frame, 8.0).fill_without_stroke(color));
+    let band = Item::new("band", frame).shape(Shape::rect(frame, 8.0).flat_fill(color));
     Item { opacity: 0.15, ..band.into_backdrop() }
 }
 
 fn gauge(frame: Rect, filled: Rect, view: &MonitorView<'_>) -> Item {
-    let bar = Shape::rect(filled, GAUGE_THICKNESS / 2.0)
-        .fill_without_stroke(view.alarm().unwrap_or(Color::Answer));
+    let bar =
+        Shape::rect(filled, GAUGE_THICKNESS / 2.0).flat_fill(view.alarm().unwrap_or(Color::Answer));
     Item::new("gauge", frame)
-        .shapes([Shape::rect(frame, GAUGE_THICKNESS / 2.0).fill_without_stroke(Color::WALL), bar])
+        .shapes([Shape::rect(frame, GAUGE_THICKNESS / 2.0).flat_fill(Color::WALL), bar])
 }
 
 fn reading_at(fleet: &Fleet<'_>, view: &MonitorView<'_>, at: Point, anchor: Anchor) -> Item {
@@ -262,7 +261,7 @@ fn row_monitor(fleet: &Fleet<'_>) -> Item {
         let title =
             label(Point::new(right, axis_y - 16.0), text_label, mark.color).anchor(Anchor::End);
         right -= width + 8.0;
-        let pointer = Shape::path(top, "M-6-6h12L0 3z").fill_without_stroke(mark.color);
+        let pointer = Shape::path(top, "M-6-6h12L0 3z").flat_fill(mark.color);
         let grip = Rect::new(x - 8.0, axis_y - 6.0, 16.0, height + 6.0);
         let line = Some((grip, [line.dash(Dash::Dashed), pointer]));
         item = item.children(mark_items(fleet, mark.name, line, vec![title]));
@@ -342,7 +341,7 @@ fn column_monitor(fleet: &Fleet<'_>) -> Item {
             let x = fleet.layout.service(row.id).center().x + 22.0;
             let tip = Point::new(x, frame.y + COLUMN_TOP + COLUMN_LENGTH - along(mark.share));
             let tick = Shape::path(tip, "M0 0h-20").stroke(mark.color, 2.0);
-            let pointer = Shape::path(tip, "M-1 0l9-6v12z").fill_without_stroke(mark.color);
+            let pointer = Shape::path(tip, "M-1 0l9-6v12z").flat_fill(mark.color);
             (Rect::new(x - 20.0, tip.y - 9.0, 30.0, 18.0), [tick, pointer])
         });
         item = item.children(mark_items(fleet, mark.name, handle, lines.into()));

@@ -22,7 +22,7 @@ impl Fleet<'_> {
         let level = self.detector.acting_threshold();
         let limit = seconds(self.detector.crossing(&view.watch.gaps, level));
         let text = format!("{}: {} after {limit}", name(subject.id), self.action());
-        (text, view.alarm().unwrap_or(Color::SecondaryText))
+        (text, view.alarm().unwrap_or(Color::MutedText))
     }
 
     pub(super) fn summary(&self, subject: &Row<'_>) -> String {

@@ -141,7 +141,7 @@ fn downtime_label(layout: &Layout, row: &Row<'_>) -> Option<Item> {
         Some(span) if layout.is_narrow() => ("waits", span, Color::Bad),
         Some(span) => ("no answer", span, Color::Bad),
         None if row.site == Site::Standby && row.past_downtime >= MIN_SHOWN_DOWNTIME => {
-            ("waited", row.past_downtime, Color::SecondaryText)
+            ("waited", row.past_downtime, Color::MutedText)
         }
         None => return None,
     };

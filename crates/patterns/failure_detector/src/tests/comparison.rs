@@ -7,7 +7,7 @@ use testing::{experiment, metric};
 
 fn answer(trace: &Trace) -> Option<&'static str> {
     let question = trace.parts.iter().find(|part| part.name == "unlike")?.question.as_ref()?;
-    Some(question.options[question.answer_and_reveal_event?.0])
+    Some(question.options[question.revealed_answer?.0])
 }
 
 #[test]

@@ -52,7 +52,7 @@ fn the_default_story_is_the_scenario() {
         .parts
         .iter()
         .filter_map(|told| told.question.as_ref())
-        .map(|question| question.answer_and_reveal_event.map(|(option, _)| option))
+        .map(|question| question.revealed_answer.map(|(option, _)| option))
         .collect();
     assert_eq!(answers, [Some(1), Some(1), Some(0)]);
     assert_eq!(trace.end_reason, RunEndReason::Settled);
@@ -93,7 +93,7 @@ fn members_have_a_story_of_their_own() {
     );
     let asked = trace.parts.iter().filter_map(|part| part.question.as_ref());
     let answers: Vec<Option<usize>> =
-        asked.map(|question| question.answer_and_reveal_event.map(|(option, _)| option)).collect();
+        asked.map(|question| question.revealed_answer.map(|(option, _)| option)).collect();
     assert_eq!(answers, [Some(2), Some(1), Some(0), Some(0)]);
     assert_eq!(trace.end_reason, RunEndReason::Settled);
     assert_no_violations(&trace);
@@ -151,7 +151,7 @@ fn a_crash_that_no_monitor_sees_goes_unnoticed() {
 fn the_alert_itself_answers_the_question() {
     let trace = run("");
     let part = trace.parts.iter().find(|part| part.name == "slows").expect("a part");
-    let answer = part.question.as_ref().and_then(|question| question.answer_and_reveal_event);
+    let answer = part.question.as_ref().and_then(|question| question.revealed_answer);
     assert_eq!(answer, Some((1, events(&trace, "alerts")[0])));
 }
 

@@ -72,7 +72,7 @@ fn partial() -> Figure {
 
 /// Returns the outcome at which the manager receives her first result.
 fn received(run: &Played<'_>, mark: &str, text: impl Into<String>) -> Outcome {
-    match run.first_event_with_fact("receives-result") {
+    match run.first_with_fact("receives-result") {
         Some(event) => Outcome::new(event, mark, text),
         None => Outcome::new(run.end(), "no result", "The manager gets no result."),
     }
@@ -90,9 +90,7 @@ fn tell_partial(run: &Played<'_>) -> Outcome {
     if run.figure_value() == Some(0.0) {
         return received(run, "complete", "The result is complete.");
     }
-    if run
-        .first_event_with_fact("has-result")
-        .is_some_and(|at| !has_result(run.trace, at, PARTIAL_FLAG))
+    if run.first_with_fact("has-result").is_some_and(|at| !has_result(run.trace, at, PARTIAL_FLAG))
     {
         return received(run, "partial", "The result is partial, but does not say so.");
     }

@@ -115,7 +115,7 @@ fn line(index: u8, passage: &Passage, frame: Rect) -> Item {
             Some(_) => outline.tinted(color),
             None => outline.stroke(Color::ThinLine, 1.5).dash(Dash::Dashed),
         });
-        let title = Line::plain(vec![title.to_string()], Color::SecondaryText);
+        let title = Line::plain(vec![title.to_string()], Color::MutedText);
         let value = value.map(|it| Line::bold(vec![it.to_string(), "…".to_string()], color));
         let lines: Vec<Line> = [title].into_iter().chain(value).collect();
         item = item.shapes(shapes::lines(cell.grown(-2.0), &lines));

@@ -160,12 +160,8 @@ pub(super) fn step(key: &str, frame: Rect, title: Vec<String>, state: StepState)
     let is_flat = frame.height < 30.0;
     let (outline, value) = match state {
         StepState::Idle => (dashed, None),
-        StepState::Waiting => {
-            (dashed, Some(Line::state("waiting", Color::SecondaryText, Sign::Wait)))
-        }
-        StepState::Unused(why) => {
-            (dashed, Some(Line::plain(vec![why.into()], Color::SecondaryText)))
-        }
+        StepState::Waiting => (dashed, Some(Line::state("waiting", Color::MutedText, Sign::Wait))),
+        StepState::Unused(why) => (dashed, Some(Line::plain(vec![why.into()], Color::MutedText))),
         StepState::Missing => {
             let value = Line::state("missing", Color::Bad, Sign::Cross);
             (outline.tinted(Color::Bad).dash(Dash::Dashed), Some(value))
@@ -183,7 +179,7 @@ pub(super) fn step(key: &str, frame: Rect, title: Vec<String>, state: StepState)
             (outline, Some(Line::bold(output, color)))
         }
     };
-    let title = Line::plain(title, Color::SecondaryText);
+    let title = Line::plain(title, Color::MutedText);
     let content: Vec<Line> = [title].into_iter().chain(value.filter(|_| !is_flat)).collect();
     Item::new(key, frame).shape(outline).shapes(shapes::lines(face, &content))
 }
@@ -197,7 +193,7 @@ fn copy_cylinder(ctx: &SceneContext<'_>, source: u8) -> Item {
         .map(|(_, it)| it)
         .min_by_key(|it| it.as_of);
     let Some(copy) = oldest else {
-        let empty = Line::plain(vec!["no copy yet".into(), "no copy".into()], Color::SecondaryText);
+        let empty = Line::plain(vec!["no copy yet".into(), "no copy".into()], Color::MutedText);
         return shapes::cylinder(
             &key,
             frame,
@@ -217,7 +213,7 @@ fn copy_cylinder(ctx: &SceneContext<'_>, source: u8) -> Item {
         (CylinderStyle::stale(), [Line::bold(content, Color::Bad), Line::bold(age, Color::Bad)])
     } else {
         let style = CylinderStyle::new(ctx.color(source), Color::Ink);
-        (style, [Line::plain(content, Color::Ink), Line::bold(age, Color::SecondaryText)])
+        (style, [Line::plain(content, Color::Ink), Line::bold(age, Color::MutedText)])
     };
     shapes::cylinder(&key, frame, 0.0, style, &lines)
         .children(is_stale.then(|| shapes::warning(frame)))

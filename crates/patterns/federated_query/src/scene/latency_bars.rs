@@ -60,7 +60,7 @@ fn time_label(ctx: &SceneContext<'_>, timeline: &Timeline<'_>) -> (String, Color
 
 /// Returns a one-line summary of the inset.
 pub(super) fn summary(ctx: &SceneContext<'_>) -> (String, Color) {
-    let Some(timeline) = &ctx.timeline else { return (String::new(), Color::SecondaryText) };
+    let Some(timeline) = &ctx.timeline else { return (String::new(), Color::MutedText) };
     let (label_text, color) = time_label(ctx, timeline);
     match sequential_total(timeline) {
         _ if timeline.attempts.is_empty() => ("No source was asked".to_string(), color),
@@ -107,7 +107,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
         let name = lesson.source_name(source);
         let name = if lesson.portfolios().contains(&source) { PORTFOLIO } else { &name };
         let at = Point::new(area.x - 7.0, y + pitch * 0.25 + 3.0);
-        let ink = if parts.is_empty() { Color::SecondaryText } else { row_color };
+        let ink = if parts.is_empty() { Color::MutedText } else { row_color };
         inset = inset.shape(plain(at, name, Anchor::End, ink).bold());
     }
     let Some(timeline) = &ctx.timeline else { return inset };
@@ -116,10 +116,8 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     for attempt in timeline.attempts.iter().filter(|_| sequential_total(timeline).is_some()) {
         let after = Span(before.0 + attempt.latency().0);
         let sequential = plot.bar(lane(attempt), before, after);
-        let outline = Shape::rect(sequential, 3.0)
-            .hollow()
-            .stroke(Color::SecondaryText, 1.0)
-            .dash(Dash::Dashed);
+        let outline =
+            Shape::rect(sequential, 3.0).hollow().stroke(Color::MutedText, 1.0).dash(Dash::Dashed);
         let key = format!("ghost-{}", attempt.id.sub_query);
         inset = inset.child(Item::new(key, sequential).shape(outline).into_backdrop());
         before = after;
@@ -181,16 +179,16 @@ fn time_markers(ctx: &SceneContext<'_>, timeline: &Timeline<'_>, plot: Plot) -> 
         (start, end) = (frame.x + 8.0, center.x - width / 2.0 - 8.0);
         let line = Rect::new(x - 0.75, area.y - 3.0, 1.5, area.height + 5.0);
         let label = plain(center, &label_text, Anchor::Middle, color);
-        let label = if color == Color::SecondaryText { label } else { label.bold() };
+        let label = if color == Color::MutedText { label } else { label.bold() };
         Item::new(key, frame)
-            .shapes([Shape::rect(line, 0.0).fill_without_stroke(color), label])
+            .shapes([Shape::rect(line, 0.0).flat_fill(color), label])
             .into_backdrop()
     };
     let sequential = sequential_total(timeline).map(|total| {
         item(
             "one-by-one",
             total,
-            (format!("one by one: {}", short_duration(total)), Color::SecondaryText),
+            (format!("one by one: {}", short_duration(total)), Color::MutedText),
         )
     });
     sequential.into_iter().chain([item("now", timeline.elapsed, now_label)]).collect()

@@ -114,7 +114,7 @@ fn next_copy(ctx: &SceneContext<'_>) -> Option<Item> {
     let label = format!("next copy in {}", format::seconds(Span(remaining_us)));
     let lane = ctx.layout.label_position(ctx.lesson.last_feed(), ctx.lesson.replicas.min(2) - 1);
     let center = lane.offset(0.0, ctx.layout.pick([-16.0, -14.0, 8.0]));
-    Some(Item::of_text("next-copy", plain(center, &label, Anchor::Middle, Color::SecondaryText)))
+    Some(Item::of_text("next-copy", plain(center, &label, Anchor::Middle, Color::MutedText)))
 }
 
 pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
@@ -143,7 +143,7 @@ pub(super) fn add_message(
     match message {
         Message::Sold { .. } => scene.send(flight, track, content),
         Message::Replicate { .. } => {
-            scene.add_absorbed_message(flight, track, content.colored(Color::SecondaryText))
+            scene.add_absorbed_message(flight, track, content.colored(Color::MutedText))
         }
         Message::TooOld { .. } => {
             scene.add_absorbed_message(flight, track, content.colored(Color::Bad))

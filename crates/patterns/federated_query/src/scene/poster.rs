@@ -21,8 +21,8 @@ pub(in super::super) fn poster(shot: &Shot<'_, Federation>) -> Vec<Item> {
             .fill(Color::Bad),
     ]);
     let real = Item::new("real", Rect::new(180.0, 36.0, 124.0, 60.0)).shapes([
-        Shape::text(Point::new(184.0, 64.0), price(paid), 26.0).bold().shrink_text_to_fit(118.0),
-        Shape::text(Point::new(184.0, 85.0), "is the real price", 14.0).fill(Color::SecondaryText),
+        Shape::text(Point::new(184.0, 64.0), price(paid), 26.0).bold().fit_text(118.0),
+        Shape::text(Point::new(184.0, 85.0), "is the real price", 14.0).fill(Color::MutedText),
     ]);
     vec![screen, real]
 }

@@ -68,7 +68,7 @@ impl<'s> PriceChart<'s> {
     }
 
     fn ink(&self) -> Color {
-        if self.has_missed_jump { Color::Bad } else { Color::SecondaryText }
+        if self.has_missed_jump { Color::Bad } else { Color::MutedText }
     }
 
     fn gap(&self) -> String {
@@ -125,14 +125,13 @@ impl<'s> PriceChart<'s> {
         let foot = frame.at(14.0, frame.height - 13.0);
         let age = format!("The {} is {} old", self.holder, seconds(self.age));
         Item::new("chart", frame).into_backdrop().shapes([
-            Shape::polygon(&[&line[..], &flat[1..]].concat())
-                .fill_without_stroke(self.ink().tint()),
+            Shape::polygon(&[&line[..], &flat[1..]].concat()).flat_fill(self.ink().tint()),
             Shape::line(&axis).stroke(Color::ThinLine, 1.0),
             Shape::line(&line).stroke(self.color, 2.5),
             Shape::line(&flat).stroke(self.ink(), 2.0).dash(Dash::Dashed),
             label(&labels[0], flat[0].y - shift, self.ink()),
             label(&labels[1], y(self.live()) + shift, self.color),
-            plain(foot, &age, Anchor::Start, Color::SecondaryText),
+            plain(foot, &age, Anchor::Start, Color::MutedText),
             plain(frame.at(frame.width - 12.0, 16.0), &self.gap(), Anchor::End, self.ink()).bold(),
         ])
     }
@@ -149,7 +148,7 @@ pub(super) fn before_copy(ctx: &SceneContext<'_>) -> Option<Item> {
     let center = frame.center().offset(0.0, 4.0);
     let prices = Item::new("live", frame).into_backdrop().shapes([
         Shape::centered_label(center, format!("live {}", price(live)), 20.0).fill(ctx.color(feed)),
-        plain(center.offset(0.0, 26.0), "no copy yet", Anchor::Middle, Color::SecondaryText),
+        plain(center.offset(0.0, 26.0), "no copy yet", Anchor::Middle, Color::MutedText),
     ]);
     Some(
         things::titled_panel(INSET, frame, &format!("Price of {symbol}"), Color::ThinLine)

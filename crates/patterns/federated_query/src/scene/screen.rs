@@ -44,8 +44,7 @@ fn screen<'s>(ctx: &SceneContext<'s>, shown: Option<&ShownResult<'s>>) -> Item {
     let Some(shown) = shown else {
         let blank = |row: u8| {
             let line = line(f64::from(row));
-            Shape::rect(Rect::around(line.center(), foot.width, 12.0), 6.0)
-                .fill_without_stroke(Color::METAL)
+            Shape::rect(Rect::around(line.center(), foot.width, 12.0), 6.0).flat_fill(Color::METAL)
         };
         let blanks = Item::new("blank", line(0.0).union(line(f64::from(count - 1))));
         let blanks = if layout.is_narrow() {
@@ -62,8 +61,7 @@ fn screen<'s>(ctx: &SceneContext<'s>, shown: Option<&ShownResult<'s>>) -> Item {
         0 => rows.is_empty().then(|| "no rows".to_string()),
         _ => Some(format!("{more} more")),
     };
-    let rest =
-        rest.map(|it| plain(line(3.0).at(17.0, 8.0), &it, Anchor::Start, Color::SecondaryText));
+    let rest = rest.map(|it| plain(line(3.0).at(17.0, 8.0), &it, Anchor::Start, Color::MutedText));
     screen
         .children(warning(ctx, shown, line(0.0)))
         .children((first..).zip(&rows).map(|(at, it)| row(at, it, line(f64::from(at)))))
@@ -97,7 +95,7 @@ pub(super) fn warning(
     };
     let wordings = [format!("Warning: {label}"), label];
     Some(Item::new("warning", frame).shapes([
-        Shape::rect(frame, 5.0).fill_without_stroke(Color::Bad),
+        Shape::rect(frame, 5.0).flat_fill(Color::Bad),
         shapes::fitted(frame.center(), &wordings, frame.width - 8.0, Color::TextOnFill),
     ]))
 }
@@ -124,8 +122,8 @@ pub(super) fn add_stale_tags<'s>(
             scene.add(
                 Item::new(format!("stale-{index}"), frame).shapes([
                     Shape::path(frame.at(1.0, frame.height / 2.0), "M0-6l-9 6 9 6z")
-                        .fill_without_stroke(Color::Bad),
-                    Shape::rect(frame, 4.0).fill_without_stroke(Color::Bad),
+                        .flat_fill(Color::Bad),
+                    Shape::rect(frame, 4.0).flat_fill(Color::Bad),
                     Shape::centered_label(frame.center(), "stale", MIN_FONT_SIZE)
                         .fill(Color::TextOnFill),
                 ]),
@@ -175,19 +173,17 @@ fn row(index: u8, row: &Row, frame: Rect) -> Item {
     let age = age.map(|age| {
         let wordings = format::age(age);
         let label = text::first_fitting(&wordings, MIN_FONT_SIZE, AGE_WIDTH - 4.0);
-        emphasized(plain(at(right), label, Anchor::End, Color::SecondaryText))
+        emphasized(plain(at(right), label, Anchor::End, Color::MutedText))
     });
     let has_detail = !row.detail.is_empty() && left + width(&row.detail) <= detail_end;
     Item::new(format!("row-{index}"), frame)
         .shapes([
-            Shape::rect(frame, 5.0)
-                .fill_without_stroke(row.highlight.map_or(Color::Panel, Color::tint)),
-            Shape::rect(Rect::around(at(8.5), 5.0, 13.0), 2.0).fill_without_stroke(row.color),
+            Shape::rect(frame, 5.0).flat_fill(row.highlight.map_or(Color::Panel, Color::tint)),
+            Shape::rect(Rect::around(at(8.5), 5.0, 13.0), 2.0).flat_fill(row.color),
             emphasized(plain(at(17.0), &row.name, Anchor::Start, Color::Ink).bold()),
         ])
         .shapes(
-            has_detail
-                .then(|| plain(at(detail_end), &row.detail, Anchor::End, Color::SecondaryText)),
+            has_detail.then(|| plain(at(detail_end), &row.detail, Anchor::End, Color::MutedText)),
         )
         .shape(emphasized(plain(at(value_end), &row.value, Anchor::End, Color::Ink)))
         .shapes(age)
@@ -199,11 +195,9 @@ pub(super) fn waiting(ctx: &SceneContext<'_>, frame: Rect) -> Item {
     let is_waiting = ctx.manager().is_some_and(|it| !it.open.is_empty());
     let label = if is_waiting { "waiting" } else { "no result yet" };
     Item::new(label, frame)
-        .shape(plain(start, "Result", Anchor::Start, Color::SecondaryText))
-        .shape(plain(end, label, Anchor::End, Color::SecondaryText))
-        .shapes(
-            is_waiting.then(|| Sign::Wait.shape(end.offset(-62.0, 0.0), Color::SecondaryText, 0.9)),
-        )
+        .shape(plain(start, "Result", Anchor::Start, Color::MutedText))
+        .shape(plain(end, label, Anchor::End, Color::MutedText))
+        .shapes(is_waiting.then(|| Sign::Wait.shape(end.offset(-62.0, 0.0), Color::MutedText, 0.9)))
 }
 
 pub(super) fn total(shown: &ShownResult<'_>, frame: Rect, size: f64) -> Item {
@@ -229,8 +223,8 @@ pub(super) fn total(shown: &ShownResult<'_>, frame: Rect, size: f64) -> Item {
     let value =
         Shape::centered_label(start.offset(frame.width, 0.0), value, size).anchor(Anchor::End);
     let label = match ink {
-        Color::Ink => plain(start, label, Anchor::Start, Color::SecondaryText),
+        Color::Ink => plain(start, label, Anchor::Start, Color::MutedText),
         _ => plain(start, label, Anchor::Start, ink).bold(),
     };
-    Item::new("total", frame).shapes([label, value.shrink_text_to_fit(max_width).fill(ink)])
+    Item::new("total", frame).shapes([label, value.fit_text(max_width).fill(ink)])
 }

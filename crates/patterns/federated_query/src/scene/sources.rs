@@ -24,7 +24,7 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
         let first_replica = layout.replica(0, 1);
         let heading = |x: f64, label: &str| {
             let at = Point::new(x, first_replica.y - 11.0);
-            Item::of_text(label, plain(at, label, Anchor::Middle, Color::SecondaryText))
+            Item::of_text(label, plain(at, label, Anchor::Middle, Color::MutedText))
         };
         let replicas = if lesson.replicas > 2 { "Replicas" } else { "Replica" };
         items.push(heading(first_replica.center().x + 4.0, replicas));
@@ -127,11 +127,11 @@ fn replica(ctx: &SceneContext<'_>, source: u8, number: u16) -> Item {
     } else {
         let is_too_old = ctx.lesson.freshness.is_some_and(|bound| age > bound);
         let first =
-            load_status(ctx, node).unwrap_or_else(|| Line::plain(content, Color::SecondaryText));
+            load_status(ctx, node).unwrap_or_else(|| Line::plain(content, Color::MutedText));
         let age = Line::bold(format::age(age), if is_too_old { Color::Warn } else { Color::Ink });
-        let symbol = symbol.map(|it| Line::plain(vec![it], Color::SecondaryText));
+        let symbol = symbol.map(|it| Line::plain(vec![it], Color::MutedText));
         let lines = symbol.into_iter().chain([first, age]).collect();
-        (CylinderStyle::new(ctx.color(source), Color::SecondaryText), lines)
+        (CylinderStyle::new(ctx.color(source), Color::MutedText), lines)
     };
     lines.drain(..lines.len().saturating_sub(shapes::capacity(frame)));
     let tuck = if ctx.layout.is_stacked() { 12.0 } else { 0.0 };

@@ -16,7 +16,7 @@ pub(super) fn verdict<'s>(
     let Some(shown) = shown else {
         let is_waiting = ctx.manager().is_some_and(|it| !it.open.is_empty());
         let label = if is_waiting { "Waiting for the result" } else { "No result yet" };
-        return (label.to_string(), Color::SecondaryText);
+        return (label.to_string(), Color::MutedText);
     };
     let (answer, age) = (shown.answer, short_duration(shown.answer.age()));
     match answer.names_of(&answer.missing)[..] {

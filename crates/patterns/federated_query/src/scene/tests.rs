@@ -179,7 +179,7 @@ fn the_screen_never_shows_a_total_that_the_engine_has_replaced() {
 #[test]
 fn the_verdict_describes_the_last_result() {
     for (id, verdict, color) in [
-        ("rows-return", "Waiting for the result", Color::SecondaryText),
+        ("rows-return", "Waiting for the result", Color::MutedText),
         ("join-and-sum", "Complete, data up to 1.6\u{a0}s old", Color::Answer),
         ("stale-result", "Complete, data up to 5.2\u{a0}s old", Color::Warn),
         ("from-the-copy", "Complete, data up to 6.4\u{a0}s old", Color::Warn),

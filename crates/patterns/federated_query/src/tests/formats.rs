@@ -73,10 +73,7 @@ fn each_experiment_tells_its_own_point_and_asks_one_question() {
         assert_eq!(told.join(" "), format!("query split {parts} result ending"));
         let questions: Vec<_> = trace.parts.iter().filter_map(|it| it.question.as_ref()).collect();
         let [question] = questions[..] else { panic!("{id}: {questions:?}") };
-        assert!(
-            question.options[question.answer_and_reveal_event.unwrap().0].starts_with(answer),
-            "{id}"
-        );
+        assert!(question.options[question.revealed_answer.unwrap().0].starts_with(answer), "{id}");
         assert!(narration(&trace, "ending").contains(ending), "{id}");
     }
 }

@@ -47,7 +47,7 @@ fn questions_are_answered_by_the_run() {
         let asked =
             trace.parts.iter().filter_map(|part| Some((part.name, part.question.as_ref()?)));
         asked
-            .map(|(id, question)| (id, question.answer_and_reveal_event.map(|(answer, _)| answer)))
+            .map(|(id, question)| (id, question.revealed_answer.map(|(answer, _)| answer)))
             .collect()
     };
     let all = |split, lost, sells| {
@@ -67,7 +67,7 @@ fn the_hedge_question_ignores_other_missing_sources() {
     assert_eq!(results(query)[0].1.absent.len(), 1);
     let trace = run(query);
     let hedge = trace.parts.iter().find(|part| part.name == "hedge").expect("the part occurs");
-    let answer = hedge.question.as_ref().and_then(|question| question.answer_and_reveal_event);
+    let answer = hedge.question.as_ref().and_then(|question| question.revealed_answer);
     assert_eq!(answer.map(|(option, _)| option), Some(0));
 }
 
@@ -92,7 +92,7 @@ fn the_result_caption_states_the_sequential_latency() {
     let sequential = run("latency=constant&execution=sequential");
     for trace in [&parallel, &sequential] {
         let split = trace.parts.iter().find(|part| part.name == "split").expect("the part occurs");
-        let answer = split.question.as_ref().and_then(|question| question.answer_and_reveal_event);
+        let answer = split.question.as_ref().and_then(|question| question.revealed_answer);
         assert_eq!(answer.map(|(_, event)| event), part_event(trace, "result"));
     }
     let time =

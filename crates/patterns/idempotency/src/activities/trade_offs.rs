@@ -189,18 +189,16 @@ fn count(run: &Played<'_>, metric: &'static str) -> i64 {
 
 /// Returns the event at which the last phone sees “Paid” or gives up.
 fn last_answer(run: &Played<'_>) -> u32 {
-    run.last_event_with_fact("confirmed")
-        .max(run.last_event_with_fact("gives-up"))
-        .unwrap_or(run.end())
+    run.last_with_fact("confirmed").max(run.last_with_fact("gives-up")).unwrap_or(run.end())
 }
 
 fn tell_charges(run: &Played<'_>) -> Outcome {
     let (last, charges) =
-        (run.last_event_with_fact("charged").unwrap_or(run.end()), count(run, "charges"));
+        (run.last_with_fact("charged").unwrap_or(run.end()), count(run, "charges"));
     let total = FigureUnit::Dollars.text(Some(charges as f64 * PRICE));
     let text = match charges {
         ..=1 => return Outcome::new(last_answer(run), total, "Ana is charged once."),
-        _ if run.first_event_with_fact("expires").is_some_and(|expiry| expiry < last) => {
+        _ if run.first_with_fact("expires").is_some_and(|expiry| expiry < last) => {
             format!("A retry comes after its key has expired: {charges} charges.")
         }
         2 => "Ana is charged twice for one purchase.".to_string(),
@@ -211,7 +209,7 @@ fn tell_charges(run: &Played<'_>) -> Outcome {
 
 fn tell_paid(run: &Played<'_>) -> Outcome {
     let sent = pluralize(count(run, "requests").unsigned_abs(), "request");
-    let Some(event) = run.first_event_with_fact("confirmed") else {
+    let Some(event) = run.first_with_fact("confirmed") else {
         return Outcome::new(
             last_answer(run),
             "gives up",

@@ -91,9 +91,7 @@ fn phone(view: &View<'_>) -> Item {
         .shapes([
             casing(Shape::rect(frame, 18.0 * scale).fill(Color::METAL), view.shot.status(ANA)),
             Shape::rect(screen, 10.0 * scale).stroke(Color::ThinLine, 1.0),
-            Shape::path(at(8.0), "M-12 0h24")
-                .scaled(scale)
-                .stroke(Color::SecondaryText, 2.5 * scale),
+            Shape::path(at(8.0), "M-12 0h24").scaled(scale).stroke(Color::MutedText, 2.5 * scale),
             Shape::path(at(60.0), "M-22 0v-8a22 22 0 0 1 44 0v8")
                 .scaled(scale)
                 .stroke(Color::Ink, 4.0 * scale),
@@ -160,20 +158,19 @@ fn card(view: &View<'_>, frame: Rect) -> Item {
     };
     let (chip, name, amount) = if frame.height < 40.0 {
         let name = Shape::text(frame.at(38.0, 19.0), "Ana’s card", MIN_FONT_SIZE);
-        let amount =
-            Shape::text(frame.at(frame.width - 8.0, 20.5), amount, 18.0).shrink_text_to_fit(80.0);
+        let amount = Shape::text(frame.at(frame.width - 8.0, 20.5), amount, 18.0).fit_text(80.0);
         (frame.sub_rect(8.0, 6.0, 22.0, 16.0), name, amount)
     } else {
         let right = |y: f64| frame.at(frame.width - 10.0, y);
         let name = Shape::text(right(25.0), "Ana’s card", MIN_FONT_SIZE).anchor(Anchor::End);
-        let amount = Shape::text(right(frame.height - 13.0), amount, size)
-            .shrink_text_to_fit(frame.width - 24.0);
+        let amount =
+            Shape::text(right(frame.height - 13.0), amount, size).fit_text(frame.width - 24.0);
         (frame.sub_rect(11.0, 11.0, 24.0, 18.0), name, amount)
     };
     Item::new("card", frame).with_click_node(ANA).shapes([
         Shape::rect(frame, 10.0).fill(fill.tint()).stroke(ink, 1.5),
         Shape::rect(chip, 4.0).fill(Color::GOLD).stroke(Color::Ink, 1.2),
-        name.fill(Color::SecondaryText),
+        name.fill(Color::MutedText),
         amount.bold().anchor(Anchor::End).fill(ink),
     ])
 }
@@ -215,6 +212,6 @@ fn crowd(view: &View<'_>) -> Item {
         };
         let center = area.at(across * (column + 0.5), down * (row + 0.5));
         let figure = Shape::path(center, "M-4 5c0-6 8-6 8 0zM0-5a2.4 2.4 0 1 0 .01 0z");
-        figure.scaled((across / 9.0).min(down / 11.0).min(3.0)).fill_without_stroke(color)
+        figure.scaled((across / 9.0).min(down / 11.0).min(3.0)).flat_fill(color)
     }))
 }

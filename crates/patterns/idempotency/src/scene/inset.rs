@@ -53,10 +53,7 @@ fn counts(view: &View<'_>) -> [Count; 3] {
             value: view.exchanges.len() as u32,
             is_correct: None,
             draw: |at, _| {
-                vec![
-                    Shape::rect(Rect::around(at, 38.0, 18.0), 9.0)
-                        .fill_without_stroke(Color::Request),
-                ]
+                vec![Shape::rect(Rect::around(at, 38.0, 18.0), 9.0).flat_fill(Color::Request)]
             },
         },
         Count {
@@ -108,8 +105,8 @@ impl Count {
             Item::new(format!("{sign:?}"), Rect::around(center, 12.0, 12.0))
                 .shape(sign.shape(center, color, 0.9))
         });
-        let value = Shape::centered_label(at, self.value.to_string(), size)
-            .shrink_text_to_fit(2.0 * gap - 14.0);
+        let value =
+            Shape::centered_label(at, self.value.to_string(), size).fit_text(2.0 * gap - 14.0);
         Item::new(self.key, frame).shape(value.fill(color)).children(mark)
     }
 
@@ -148,7 +145,7 @@ fn funnel(view: &View<'_>) -> Item {
     let [left, right] = [0.24, 0.78].map(|share| body.width * share);
     let caption = |x: f64, text: String| {
         let y = if view.layout.is_narrow() { body.height / 2.0 } else { body.height - 12.0 };
-        Shape::centered_label(body.at(x, y), text, 16.0).shrink_text_to_fit(body.width * 0.44)
+        Shape::centered_label(body.at(x, y), text, 16.0).fit_text(body.width * 0.44)
     };
     let item = Item::new("funnel", body).shapes([
         caption(left, pluralize(requests, "request")).fill(Color::Request),
@@ -198,20 +195,17 @@ fn load_chart(view: &View<'_>, start: Time) -> Item {
             (plot.width / BINS as f64, plot.height * f64::from(count) / f64::from(max_count));
         let bar =
             plot.sub_rect(pitch * f64::from(index), plot.height - height, pitch - 1.0, height);
-        Shape::rect(bar, 1.0).fill_without_stroke(Color::Request)
+        Shape::rect(bar, 1.0).flat_fill(Color::Request)
     };
     let axis = [plot.at(0.0, plot.height), plot.at(plot.width, plot.height)];
     let total = format!("{} in all", bins.iter().sum::<u32>());
     let below = |x: f64, text: String, anchor| {
         Shape::text(plot.at(x, plot.height + 15.0), text, MIN_FONT_SIZE).anchor(anchor)
     };
-    panel.child(
-        Item::new("chart", body).shapes((0..).zip(bins).map(bar)).shapes([
-            Shape::line(&axis).stroke(Color::SecondaryText, 1.0),
-            below(0.0, "0".to_string(), Anchor::Start).fill(Color::SecondaryText),
-            below(plot.width * 0.42, total, Anchor::Middle).bold(),
-            below(plot.width, bin.times(BINS as u64).to_string(), Anchor::End)
-                .fill(Color::SecondaryText),
-        ]),
-    )
+    panel.child(Item::new("chart", body).shapes((0..).zip(bins).map(bar)).shapes([
+        Shape::line(&axis).stroke(Color::MutedText, 1.0),
+        below(0.0, "0".to_string(), Anchor::Start).fill(Color::MutedText),
+        below(plot.width * 0.42, total, Anchor::Middle).bold(),
+        below(plot.width, bin.times(BINS as u64).to_string(), Anchor::End).fill(Color::MutedText),
+    ]))
 }

@@ -168,7 +168,7 @@ fn heading(view: &View<'_>, lane: usize, exchange: &Exchange) -> Item {
     let (indent, lift) = if view.layout.is_narrow() { (9.0, 20.0) } else { (14.0, 22.0) };
     let label = text::first_fitting(&candidates, MIN_FONT_SIZE, track.length() - indent - 2.0);
     let text = Shape::text(track.at(0.0).offset(indent, -lift), label, MIN_FONT_SIZE);
-    Item::of_text(format!("lane-{lane}: {label}"), text.bold().fill(Color::SecondaryText))
+    Item::of_text(format!("lane-{lane}: {label}"), text.bold().fill(Color::MutedText))
 }
 
 /// Draws the outcome of a request and of its reply, on the tracks that have nothing in flight.
@@ -232,6 +232,6 @@ fn add_capsule(
         content.carried_key = Some(request.key.to_string());
         content.short_label = if count == 1 { format!("${PRICE}") } else { format!("{count} ×") };
     }
-    content.color = (flight.progress == DeliveryProgress::Arrived).then_some(Color::SecondaryText);
+    content.color = (flight.progress == DeliveryProgress::Arrived).then_some(Color::MutedText);
     scene.send(flight, outward, content);
 }

@@ -61,7 +61,7 @@ pub(super) fn item(view: &View<'_>) -> Item {
         let wall = Shape::rect(database, 10.0).fill(Color::WALL);
         let is_explained = view.shot.has_cue(STORAGE) && !is_narrow;
         let title = if is_explained { "Database: survives a crash" } else { "Database" };
-        (title, Color::SecondaryText, wall.stroke(Color::ThinLine, 1.0))
+        (title, Color::MutedText, wall.stroke(Color::ThinLine, 1.0))
     };
     let heading = database.at(if is_narrow { 10.0 } else { 20.0 }, (slots[0].y - database.y) / 2.0);
     let title = Shape::centered_label(heading.offset(11.0, 0.0), title, MIN_FONT_SIZE)
@@ -114,7 +114,7 @@ fn label(view: &View<'_>, name: &str, row: usize, slot: Rect) -> Option<Item> {
         }
         Room::Narrow => return None,
     };
-    Some(Item::of_text(name, text.fill(Color::SecondaryText)))
+    Some(Item::of_text(name, text.fill(Color::MutedText)))
 }
 
 /// Returns one entry for each charge, or a single one for all if they need more than `slots` rows.

@@ -177,11 +177,11 @@ fn row(view: &View<'_>, frame: Rect, (name, detail, value, color): Row<'_>) -> I
         }
         Detail::Text(text) => {
             let remark = Shape::text(frame.at(0.0, middle + 16.0), text, MIN_FONT_SIZE);
-            (middle - 9.0, vec![remark.fill(Color::SecondaryText)])
+            (middle - 9.0, vec![remark.fill(Color::MutedText)])
         }
         Detail::Bar(share) => {
             let bar = frame.sub_rect(0.0, middle + 6.0, frame.width * share, 9.0);
-            (middle - 7.0, vec![Shape::rect(bar, 3.0).fill_without_stroke(color)])
+            (middle - 7.0, vec![Shape::rect(bar, 3.0).flat_fill(color)])
         }
         Detail::Dots(shares) => (middle - 12.0, dots(frame, shares, color)),
     };
@@ -198,7 +198,7 @@ fn dots(frame: Rect, shares: &[f64], color: Color) -> Vec<Shape> {
     let dot = |(index, share): (usize, &f64)| {
         let below = shares[..index].iter().filter(|other| *other == share).count() as f64;
         Shape::circle(frame.at(frame.width * share, floor - 6.0 - 10.0 * below), 4.6)
-            .fill_without_stroke(color)
+            .flat_fill(color)
     };
     let axis = Shape::line(&[frame.at(0.0, floor), frame.at(frame.width, floor)]);
     shares.iter().enumerate().map(dot).chain([axis.stroke(Color::ThinLine, 1.5)]).collect()

@@ -62,13 +62,13 @@ fn caption(view: &View<'_>) -> (Vec<String>, Color) {
             );
         }
         None if shipped == 0 && view.is_parcel_missing() => ("Nothing shipped", Color::Bad),
-        None if shipped == 0 => ("No order yet", Color::SecondaryText),
+        None if shipped == 0 => ("No order yet", Color::MutedText),
         None if shipped <= PARCELS_MAX && !view.settings.has_crowd() => {
-            ("Shipped to Ana", Color::SecondaryText)
+            ("Shipped to Ana", Color::MutedText)
         }
         None => {
             let count = pluralize(shipped, "parcel");
-            return (vec![format!("{count} shipped"), count], Color::SecondaryText);
+            return (vec![format!("{count} shipped"), count], Color::MutedText);
         }
     };
     (vec![label.to_string()], color)

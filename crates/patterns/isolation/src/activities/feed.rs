@@ -71,8 +71,8 @@ impl ClerkFeed {
         for earlier in &mut self.unfinished {
             earlier.followers += tasks;
         }
-        self.is_learners = journal.current_action_entry().is_some();
-        if let Some(entry) = journal.current_action_entry() {
+        self.is_learners = journal.action_entry().is_some();
+        if let Some(entry) = journal.action_entry() {
             journal.set_pending(entry, WAITING);
             self.unfinished.push(Unfinished { entry, followers: 0 });
         }

@@ -121,12 +121,10 @@ fn is_misled(history: &History, request: &Request) -> bool {
 fn state(request: &Request) -> State {
     const ATTEMPTS: [&str; 4] = ["open", "attempt 2", "attempt 3", "attempt 4"];
     match request.progress {
-        Progress::Open => {
-            (ATTEMPTS[usize::from(request.tx.attempt) - 1], Color::SecondaryText, None)
-        }
+        Progress::Open => (ATTEMPTS[usize::from(request.tx.attempt) - 1], Color::MutedText, None),
         Progress::Retrying => ("retrying", Color::Warn, Some(Sign::Cross)),
         Progress::Committed => ("committed", Color::Answer, Some(Sign::Check)),
-        Progress::RolledBack => ("rolled back", Color::SecondaryText, Some(Sign::Cross)),
+        Progress::RolledBack => ("rolled back", Color::MutedText, Some(Sign::Cross)),
         Progress::Failed | Progress::Forgotten => ("failed", Color::Bad, Some(Sign::Cross)),
         Progress::TimedOut => ("timed out", Color::Bad, Some(Sign::Alert)),
     }

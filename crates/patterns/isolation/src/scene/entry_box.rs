@@ -78,7 +78,7 @@ fn background(entry: &Entry, frame: Rect) -> Shape {
         Some((_, Color::Bad)) => shape.tinted(Color::Bad).stroke(Color::Bad, 1.2),
         Some((_, color)) => shape.stroke(color, 1.2),
         None if entry.mark == Some(Mark::Lost) => shape.fill(tint).stroke(Color::Bad, 1.5),
-        None => shape.fill_without_stroke(tint),
+        None => shape.flat_fill(tint),
     }
 }
 
@@ -127,13 +127,13 @@ fn result(entry: &Entry, layout: &Layout, pen: &mut Pen) -> Vec<Shape> {
     let widths = entry.values.iter().map(|it| text::width(&it.words, MIN_FONT_SIZE) + 2.0 * SPACE);
     pen.reserve(SIGN_WIDTH + widths.sum::<f64>());
     let arrow = Shape::path(pen.advance(SIGN_WIDTH, SPACE), "M0-4.5h10m-4-4l4 4-4 4");
-    let mut shapes = vec![arrow.stroke(Color::SecondaryText, 1.4)];
+    let mut shapes = vec![arrow.stroke(Color::MutedText, 1.4)];
     for (index, value) in entry.values.iter().enumerate() {
         if value.is_behind_anomaly {
             let width = text::width(&value.words, MIN_FONT_SIZE) + 2.0 * HIGHLIGHT_PADDING;
             let at = pen.advance(width, SPACE);
             let frame = Rect::new(at.x, at.y - 12.8, width, 16.0);
-            shapes.push(Shape::rect(frame, 4.0).fill_without_stroke(Color::Bad));
+            shapes.push(Shape::rect(frame, 4.0).flat_fill(Color::Bad));
             shapes.push(
                 Shape::centered_label(frame.center(), &value.words, MIN_FONT_SIZE)
                     .fill(Color::TextOnFill),
@@ -166,6 +166,6 @@ fn mark(mark: Mark, layout: &Layout, pen: &mut Pen) -> Option<Shape> {
     Some(if mark == Mark::Lost {
         shape.bold().fill(Color::Bad)
     } else {
-        shape.fill(Color::SecondaryText)
+        shape.fill(Color::MutedText)
     })
 }

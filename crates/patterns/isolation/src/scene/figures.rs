@@ -21,7 +21,7 @@ pub(crate) fn outline(at: Point, scale: f64, path: &'static str) -> Shape {
 
 /// Returns the head of a passenger, with a radius of 14 units at scale 1.
 pub(crate) fn head(center: Point, scale: f64, row: Row, mood: Mood) -> Vec<Shape> {
-    head_with_hair(center, scale, row, mood, Color::SecondaryText)
+    head_with_hair(center, scale, row, mood, Color::MutedText)
 }
 
 /// Returns the head that stands for a clerk, or for one of that clerk's transactions.
@@ -81,6 +81,6 @@ pub(crate) fn raised_ticket(feet: Point, scale: f64, who: Passenger) -> [Shape; 
 pub(crate) fn eye(center: Point, color: Color) -> [Shape; 2] {
     [
         Shape::path(center, "M-9 0q9-10 18 0-9 10-18 0").stroke(color, 1.5),
-        Shape::circle(center, 3.2).fill_without_stroke(color),
+        Shape::circle(center, 3.2).flat_fill(color),
     ]
 }

@@ -48,12 +48,12 @@ pub(super) fn items(view: &View<'_>, river: &River) -> Vec<Item> {
     harbor.add_seats(seated, if is_wasted { Color::Bad } else { Color::ThinLine });
     harbor.add_hull(view.history.boat.tickets());
     let group = |labels, color, people| Group { people, labels, color, has_tickets: false };
-    let refusal = if is_wasted { Color::Bad } else { Color::SecondaryText };
+    let refusal = if is_wasted { Color::Bad } else { Color::MutedText };
     let seatless = group(["too many", "no seat"], Color::Bad, overbooked.to_vec());
     let mut groups = vec![
         Group { has_tickets: true, ..seatless },
         group(["turned away", "refused"], refusal, customers(view, |desk| &desk.turned_away)),
-        group(["buying"; 2], Color::SecondaryText, customers(view, |desk| &desk.buying)),
+        group(["buying"; 2], Color::MutedText, customers(view, |desk| &desk.buying)),
     ];
     groups.retain(|group| !group.people.is_empty());
     let length = (river.bow.x - river.left) / river.scale - MOORING;
@@ -101,7 +101,7 @@ fn water(river: &River) -> Item {
     let body = surface(format!("M0 0{waves}v{}H0z", (depth / scale) as u32));
     Item::new("water", Rect::new(area.x, river.bow.y, area.width, depth))
         .into_backdrop()
-        .shape(body.fill_without_stroke(Color::Request.tint()))
+        .shape(body.flat_fill(Color::Request.tint()))
         .shape(surface(format!("M0 0{waves}")).stroke(Color::Request, 0.5))
         .shapes(timbers.map(|it| Shape::rect(it, 0.0).fill(Color::ROOF)))
 }

@@ -136,9 +136,8 @@ impl Ring<'_> {
         let color = self.order.color;
         let key = format!("arrow-{}-{}: {arrow}", self.index(from), self.index(to));
         let line = curve.trail(0.95, color).dash(dash);
-        let mut item = Item::new(key, self.area)
-            .shapes([line, tip.fill_without_stroke(color)])
-            .into_backdrop();
+        let mut item =
+            Item::new(key, self.area).shapes([line, tip.flat_fill(color)]).into_backdrop();
         if self.order.members.len() == 2 && self.scale > 0.8 && !self.order.is_past {
             item.shapes.extend(badge(arrow.reason, curve.at(0.47), color, curve.length()));
         }

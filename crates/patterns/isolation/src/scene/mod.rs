@@ -132,7 +132,7 @@ impl<'s> View<'s> {
         let commits = pluralize(tally.commits, "commit");
         let aborts = pluralize(tally.aborts, "abort");
         let is_wrong = boat.overbooked() > 0 || anomalies.disorder.is_some();
-        let color = if is_wrong { Color::Bad } else { Color::SecondaryText };
+        let color = if is_wrong { Color::Bad } else { Color::MutedText };
         let harm = match (boat.overbooked(), &anomalies.disorder) {
             (0, Some(Disorder::UndoneRead(_))) => "but a dirty read".to_string(),
             (0, Some(Disorder::Cycle(_))) => "but no order fits".to_string(),

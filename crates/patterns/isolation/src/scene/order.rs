@@ -216,14 +216,14 @@ fn undone_verdict(history: &History, records: &[&Record]) -> Option<(String, Col
         End::Aborted(Cause::Deadlock) => ("Deadlock broken".into(), Color::Warn),
         End::Aborted(_) => (format!("{} is aborted", undone.id), Color::Warn),
         End::RolledBack | End::Committed => {
-            (format!("{} rolled back", undone.id), Color::SecondaryText)
+            (format!("{} rolled back", undone.id), Color::MutedText)
         }
     })
 }
 
 fn order_verdict(records: &[&Record], arrows: &[Dependency]) -> (String, Color) {
     if arrows.is_empty() {
-        return ("No conflict".into(), Color::SecondaryText);
+        return ("No conflict".into(), Color::MutedText);
     }
     if records.iter().any(|start| shortest_cycle(start, records).is_some()) {
         return ("Not final yet".into(), Color::Warn);
@@ -235,6 +235,6 @@ fn order_verdict(records: &[&Record], arrows: &[Dependency]) -> (String, Color) 
     sort_by_key(&mut order, |tx| (predecessors(*tx), successors(*tx) == 0));
     let names: Vec<&str> = order.iter().map(|tx| name(tx.clerk)).collect();
     let is_settled = records.iter().all(|it| it.is_committed() || successors(it.id) == 0);
-    let color = if is_settled { Color::Answer } else { Color::SecondaryText };
+    let color = if is_settled { Color::Answer } else { Color::MutedText };
     (names.join(if names.len() == 2 { ", then " } else { ", " }), color)
 }

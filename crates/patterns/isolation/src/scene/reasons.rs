@@ -17,7 +17,7 @@ pub(crate) const ARROWS_MAX: usize = 4;
 pub(crate) fn items(order: &Order, history: &History, area: Rect) -> Vec<Item> {
     if order.arrows.is_empty() {
         let hint = ["Arrows, if any, show who", "has to go first, and why."].map(String::from);
-        let lines = two_lines(hint, area).map(|line| line.fill(Color::SecondaryText));
+        let lines = two_lines(hint, area).map(|line| line.fill(Color::MutedText));
         return vec![Item::new("hint", area).shapes(lines)];
     }
     let grid = Grid::new(area, 1, order.arrows.len(), 0.0);

@@ -69,9 +69,8 @@ fn captioned_row(view: &View<'_>, row: Row, frame: Rect) -> Item {
 }
 
 fn caption(fate: Fate, cell: Rect, baseline: f64) -> Shape {
-    let text = |x, word| {
-        Shape::text(Point::new(x, baseline), word, MIN_FONT_SIZE).fill(Color::SecondaryText)
-    };
+    let text =
+        |x, word| Shape::text(Point::new(x, baseline), word, MIN_FONT_SIZE).fill(Color::MutedText);
     let centered = |word| text(cell.center().x, word).anchor(Anchor::Middle);
     match fate {
         Fate::Uncommitted => text(cell.x, "uncommitted"),
@@ -121,7 +120,7 @@ fn phone_row(view: &View<'_>, row: Row, frame: Rect, count: usize) -> Item {
     let label = if count == 1 {
         figures::head(frame.at(12.0, 16.0), 0.6, row, Mood::Plain)
     } else {
-        vec![Shape::text(frame.at(6.0, 20.0), row.name(), MIN_FONT_SIZE).fill(Color::SecondaryText)]
+        vec![Shape::text(frame.at(6.0, 20.0), row.name(), MIN_FONT_SIZE).fill(Color::MutedText)]
     };
     let width = 32.0 * count as f64 - 7.0;
     let cells =
@@ -137,7 +136,7 @@ fn tile(frame: Rect, version: Version, fate: Fate) -> Item {
     let writer = version.writer.map(|writer| writer.clerk);
     let color = match fate {
         Fate::Lost | Fate::Undone => Color::Bad,
-        Fate::Replaced => Color::SecondaryText,
+        Fate::Replaced => Color::MutedText,
         Fate::Current | Fate::Uncommitted => writer.map_or(Color::Ink, color_of),
     };
     let border = Shape::rect(frame, 7.0).stroke(color, 2.0);

@@ -41,7 +41,7 @@ pub(super) fn items(view: &View<'_>, entries: &[Entry]) -> Vec<Item> {
 
 fn placeholder(frame: Rect) -> Item {
     let words = Shape::text(frame.center(), "No SQL sent yet", MIN_FONT_SIZE);
-    Item::of_text("placeholder", words.anchor(Anchor::Middle).fill(Color::SecondaryText))
+    Item::of_text("placeholder", words.anchor(Anchor::Middle).fill(Color::MutedText))
 }
 
 fn column(view: &View<'_>, entry: &Entry) -> usize {

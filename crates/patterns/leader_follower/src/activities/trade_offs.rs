@@ -269,7 +269,7 @@ fn lag(change: &Change<'_>) -> Effects {
     );
     let wait = say(save_wait(change), ["Ana sees “Saved” sooner", "Ana waits longer for “Saved”"]);
     let tell = |run: &Played<'_>| {
-        let event = run.first_event_with_fact("applies").unwrap_or(run.end());
+        let event = run.first_with_fact("applies").unwrap_or(run.end());
         Outcome::new(event, "copied", format!("A follower has the address after {}.", run.text()))
     };
     let copied = say(
@@ -307,40 +307,37 @@ fn wait(run: &Played<'_>, event: u32) -> String {
 }
 
 fn tell_copies(run: &Played<'_>) -> Outcome {
-    let Some(event) = run.first_event_with_fact("confirmed") else { return tell_save(run) };
+    let Some(event) = run.first_with_fact("confirmed") else { return tell_save(run) };
     Outcome::new(event, "saved", format!("Ana sees “Saved” when {} her address.", run.text()))
 }
 
 fn tell_save(run: &Played<'_>) -> Outcome {
-    if let Some(event) = run.first_event_with_fact("confirmed") {
+    if let Some(event) = run.first_with_fact("confirmed") {
         return Outcome::new(
             event,
             "saved",
             format!("Ana sees “Saved” after {}.", wait(run, event)),
         );
     }
-    let event = run.first_event_with_fact("save-times-out").unwrap_or(run.end());
+    let event = run.first_with_fact("save-times-out").unwrap_or(run.end());
     Outcome::new(event, "no answer", "Ana’s save times out without an answer.")
 }
 
 fn tell_loss(run: &Played<'_>) -> Outcome {
-    let shown = run
-        .first_event_with_fact("shown")
-        .or(run.first_event_with_fact("leads"))
-        .unwrap_or(run.end());
+    let shown = run.first_with_fact("shown").or(run.first_with_fact("leads")).unwrap_or(run.end());
     if run.metric("lost_writes") > Some(0.0) {
         Outcome::new(shown, "lost", "Ana saw “Saved”, but her change is lost.")
-    } else if run.first_event_with_fact("confirmed").is_some() {
+    } else if run.first_with_fact("confirmed").is_some() {
         Outcome::new(shown, "kept", "The new leader has Ana’s change.")
     } else {
-        let event = run.first_event_with_fact("save-times-out").unwrap_or(shown);
+        let event = run.first_with_fact("save-times-out").unwrap_or(shown);
         Outcome::new(event, "no answer", "Ana never sees “Saved”, so she knows to try again.")
     }
 }
 
 /// Says how long the last reload takes.
 fn tell_reload(run: &Played<'_>) -> Outcome {
-    match (run.first_event_with_fact("reload-times-out"), run.last_event_with_fact("shown")) {
+    match (run.first_with_fact("reload-times-out"), run.last_with_fact("shown")) {
         (None, Some(event)) => {
             Outcome::new(event, "loads", format!("The page loads after {}.", wait(run, event)))
         }
@@ -354,9 +351,9 @@ fn tell_reload(run: &Played<'_>) -> Outcome {
 
 fn tell_page(run: &Played<'_>) -> Outcome {
     let is_saved = run
-        .first_event_with_fact("confirmed")
-        .is_some_and(|event| Some(event) < run.first_event_with_fact("reloads"));
-    match run.first_event_with_fact("shown") {
+        .first_with_fact("confirmed")
+        .is_some_and(|event| Some(event) < run.first_with_fact("reloads"));
+    match run.first_with_fact("shown") {
         Some(event) if run.metric("stale") > Some(0.0) => {
             Outcome::new(event, "outdated", "The page shows Oak St, although Elm St is saved.")
         }

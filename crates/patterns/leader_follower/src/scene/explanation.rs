@@ -95,12 +95,12 @@ fn positions(view: &View<'_>) -> Option<Explanation> {
     Some(Explanation {
         title: "What the coins mean",
         sections: vec![
-            section("Position", entry, "a change’s number\nin the log", Color::SecondaryText),
+            section("Position", entry, "a change’s number\nin the log", Color::MutedText),
             section(
                 "Ana’s session",
                 session,
                 "the highest position\nshe wrote or saw",
-                Color::SecondaryText,
+                Color::MutedText,
             ),
         ],
         gist: ("coin: log position", Color::Warn),
@@ -113,7 +113,7 @@ fn replicas(view: &View<'_>, is_checked: impl Fn(NodeId) -> bool) -> Vec<Piece> 
         if is_checked(id) {
             chip(letter(id), Color::Answer, Some(Sign::Check))
         } else {
-            chip(letter(id), Color::SecondaryText, None)
+            chip(letter(id), Color::MutedText, None)
         }
     };
     view.config.replicas().map(replica).collect()
@@ -125,7 +125,7 @@ fn no_wait(view: &View<'_>) -> Option<Explanation> {
     Some(Explanation {
         title: "Before Ana saves",
         sections: vec![
-            section("Sessions", vec![on], "protect her reads", Color::SecondaryText),
+            section("Sessions", vec![on], "protect her reads", Color::MutedText),
             section(
                 "“Saved” waits for",
                 alone,
@@ -156,9 +156,9 @@ fn failover(view: &View<'_>) -> Option<Explanation> {
                 "Highest position leads",
                 reports.flatten().collect(),
                 &winner,
-                Color::SecondaryText,
+                Color::MutedText,
             ),
-            section("New leader, new epoch", vec![new], "", Color::SecondaryText),
+            section("New leader, new epoch", vec![new], "", Color::MutedText),
             section("Fencing", vec![old], "its changes are rejected", Color::Bad),
         ],
         gist: ("old epoch rejected", Color::Bad),
@@ -177,9 +177,9 @@ fn epoch_first(view: &View<'_>) -> Option<Explanation> {
         sections: vec![
             section(
                 "Ana’s session asked for",
-                position(needs, Color::SecondaryText),
+                position(needs, Color::MutedText),
                 "",
-                Color::SecondaryText,
+                Color::MutedText,
             ),
             section(
                 &holder,
@@ -214,7 +214,7 @@ fn second_copy(view: &View<'_>) -> Option<Explanation> {
                 "“Saved” waited for",
                 replicas(view, had_copy),
                 "one follower’s copy",
-                Color::SecondaryText,
+                Color::MutedText,
             ),
             section("After the failover", vec![kept], "nothing is lost", Color::Answer),
             section(
@@ -313,7 +313,7 @@ impl Section {
             .shape(Shape::line(&divider).stroke(Color::ThinLine, 1.0))
             .shape(
                 Shape::centered_label(top.offset(0.0, 8.0), &self.heading, 15.0)
-                    .shrink_text_to_fit(frame.width - 12.0),
+                    .fit_text(frame.width - 12.0),
             )
             .shapes((0..).zip(caption.lines()).map(line))
             .children(pieces)

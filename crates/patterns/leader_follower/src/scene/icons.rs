@@ -42,7 +42,7 @@ pub fn building(address: &Address, ground: Point, scale: f64) -> [Shape; 4] {
     [
         path(walls).fill(color.tint()),
         path(roof).fill(color),
-        path(windows).fill_without_stroke(color),
+        path(windows).flat_fill(color),
         path("M-4 0v-11h8V0z").fill(Color::Panel),
     ]
 }
@@ -58,7 +58,7 @@ pub fn coin(left: Point, number: u32) -> [Shape; 3] {
         Shape::rect(frame, 11.0).fill(Color::GOLD).stroke(Color::Ink, 1.2),
         // Put the number on a tinted center, because no text color is readable on gold in both
         // themes.
-        Shape::rect(frame.grown(-3.0), 8.0).fill_without_stroke(Color::Warn.tint()),
+        Shape::rect(frame.grown(-3.0), 8.0).flat_fill(Color::Warn.tint()),
         Shape::centered_label(frame.center(), number.to_string(), MIN_FONT_SIZE),
     ]
 }

@@ -242,7 +242,7 @@ fn fact_line(pieces: &[(String, Option<u32>)], center: Point, max_width: f64) ->
     if let [(content, None)] = pieces {
         return Item::of_text(
             "fact",
-            Shape::centered_label(center, content, 16.0).shrink_text_to_fit(max_width),
+            Shape::centered_label(center, content, 16.0).fit_text(max_width),
         );
     }
     let total = line_width(pieces);

@@ -151,10 +151,10 @@ fn placeholder(replica: &Replica, obstacle: Option<Obstacle>, slot: Rect) -> Ite
     let (words, ink) = match obstacle {
         Some(Obstacle::Cut) => ("cut off", Color::Bad),
         Some(Obstacle::NoResend) => ("not resent", Color::Bad),
-        Some(Obstacle::Outage) => ("not here", Color::SecondaryText),
-        None => ("not yet", if is_awaited { Color::Warn } else { Color::SecondaryText }),
+        Some(Obstacle::Outage) => ("not here", Color::MutedText),
+        None => ("not yet", if is_awaited { Color::Warn } else { Color::MutedText }),
     };
-    let border = if ink == Color::SecondaryText { Color::ThinLine } else { ink };
+    let border = if ink == Color::MutedText { Color::ThinLine } else { ink };
     let lines = text::wrap(words, MIN_FONT_SIZE, slot.width - 12.0);
     let text_height = LINE * lines.len() as f64;
     let hourglass_height = (slot.height - text_height - 10.0).min(26.0);
@@ -174,7 +174,7 @@ fn placeholder(replica: &Replica, obstacle: Option<Obstacle>, slot: Rect) -> Ite
 
 pub(super) fn manager(view: &View<'_>, id: NodeId, manager: &Manager) -> Item {
     let (frame, status) = (view.layout.manager(), view.shot.status(id));
-    let color = if manager.epoch == 1 { Color::SecondaryText } else { Color::Ink };
+    let color = if manager.epoch == 1 { Color::MutedText } else { Color::Ink };
     let outage = things::outage_label(status).map(|(word, ..)| word);
     if view.layout.is_narrow() {
         let title = match (outage, manager.epoch) {

@@ -55,7 +55,7 @@ pub(super) fn timeline(view: &View<'_>, frame: Rect) -> Item {
     let tick = |x: f64, text: String, anchor| {
         Shape::text(area.at(x, area.height + 17.0), text, MIN_FONT_SIZE)
             .anchor(anchor)
-            .fill(Color::SecondaryText)
+            .fill(Color::MutedText)
     };
     let axis = [area.at(0.0, area.height), area.at(area.width, area.height)];
     let name = |id| {
@@ -85,7 +85,7 @@ fn marks(view: &View<'_>, start: Time) -> Vec<Mark> {
         replica: None,
     });
     let failover = latest(|note| matches!(note, Note::Promoted { .. })).map(|(event, id, _)| {
-        Mark { label: "failover", event: *event, color: Color::SecondaryText, replica: Some(*id) }
+        Mark { label: "failover", event: *event, color: Color::MutedText, replica: Some(*id) }
     });
     let read = shot.deliveries().rfind(|(_, sent)| matches!(sent.message, Message::Read { .. }));
     let reload = read.map(|(event, sent)| Mark {

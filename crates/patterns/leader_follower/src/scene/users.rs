@@ -206,7 +206,7 @@ pub(super) fn dim(item: &mut Item) {
         let is_text = shape.as_text().is_some();
         shape.stroke = shape.stroke.map(|_| Color::ThinLine);
         shape.fill = shape.fill.map(|fill| match fill {
-            _ if is_text => Color::SecondaryText,
+            _ if is_text => Color::MutedText,
             Color::METAL | Color::SKIN | Color::GOLD => Color::WALL,
             Color::Material(_) => fill,
             _ => fill.tint(),
@@ -248,13 +248,13 @@ fn phone(
         }
         None => Item::of_text(
             "title",
-            Shape::centered_label(heading, "Deliver to", 14.0).fill(Color::SecondaryText),
+            Shape::centered_label(heading, "Deliver to", 14.0).fill(Color::MutedText),
         ),
     };
     let footer = glass.sub_rect(0.0, glass.height - bottom, glass.width, bottom);
     Item::new(key, frame)
         .shapes([Shape::rect(frame, 16.0).fill(Color::METAL), pane])
-        .shapes((speaker_height > 0.0).then(|| speaker.stroke(Color::SecondaryText, 2.5)))
+        .shapes((speaker_height > 0.0).then(|| speaker.stroke(Color::MutedText, 2.5)))
         .children([heading, main_area(main, screen)])
         .children(session.map(|session| session_row(footer, session)))
 }
@@ -276,7 +276,7 @@ fn main_area(area: Rect, screen: &Screen<'_>) -> Item {
         let indent = if matches!(screen, Screen::Notice(..)) { 40.0 } else { 48.0 };
         let caption = Shape::centered_label(area.at(indent, area.height / 2.0), &text, 17.0);
         let scale = (area.height / 52.0).min(0.85);
-        let caption = caption.anchor(Anchor::Start).shrink_text_to_fit(area.width - indent - 4.0);
+        let caption = caption.anchor(Anchor::Start).fit_text(area.width - indent - 4.0);
         (area.at(indent / 2.0 + 1.0, area.height / 2.0), scale, caption)
     };
     let item = Item::new(format!("shows-{text}"), area).shape(caption.fill(color));
@@ -308,7 +308,7 @@ fn session_row(row: Rect, SessionRow { length, epoch }: SessionRow) -> Item {
         .shape(
             Shape::line(&[row.at(0.0, 0.0), row.at(row.width, 0.0)]).stroke(Color::ThinLine, 1.0),
         )
-        .shape(title.fill(Color::SecondaryText))
+        .shape(title.fill(Color::MutedText))
         .child(position.into_backdrop())
 }
 

@@ -75,7 +75,7 @@ fn with_same_delay(change: &Change<'_>, effect: impl Fn(&Values) -> Effect) -> E
 
 /// The time for which a holder can work without a renewal.
 fn outage(change: &Change<'_>) -> Effect {
-    let tell = |run: &Played<'_>| match run.first_event_with_fact("stops") {
+    let tell = |run: &Played<'_>| match run.first_with_fact("stops") {
         Some(event) => {
             Outcome::new(event, "stops", format!("Node A may set prices for {}.", run.text()))
         }
@@ -100,7 +100,7 @@ fn takeover(change: &Change<'_>) -> Effect {
     let text =
         "If the holder crashes right after a grant, prices resume after **{now}**, not {before}.";
     let tell = |run: &Played<'_>| match run
-        .last_event_with_fact("holds")
+        .last_with_fact("holds")
         .filter(|_| run.figure_value().is_some())
     {
         Some(event) => {
@@ -128,7 +128,7 @@ fn renewal_rate() -> Figure {
 fn renewals(change: &Change<'_>) -> Effect {
     let title = "Node A gets the lease and keeps renewing it.";
     let effect = Effect::new("renewals", title, "", renewal_rate(), |run| {
-        let Some(event) = run.first_event_with_fact("is-renewed") else {
+        let Some(event) = run.first_with_fact("is-renewed") else {
             return Outcome::new(run.end(), "no renewal", "No renewal succeeds.");
         };
         Outcome::new(event, "renewed", format!("Node A renews {} times a minute.", run.text()))
@@ -177,10 +177,8 @@ fn tell_holders(run: &Played<'_>) -> Outcome {
             Outcome::new(event, "two holders", "Node A still uses the lease when another gets it.")
         }
         None => {
-            let event = run
-                .last_event_with_fact("holds")
-                .max(run.first_event_with_fact("stops"))
-                .unwrap_or(run.end());
+            let event =
+                run.last_with_fact("holds").max(run.first_with_fact("stops")).unwrap_or(run.end());
             Outcome::new(event, "one holder", "Node A stops before another node gets the lease.")
         }
     }
@@ -307,7 +305,7 @@ fn pause_query(values: &Values) -> String {
 }
 
 fn tell_late_write(run: &Played<'_>) -> Outcome {
-    match (run.violation_event("order"), run.first_event_with_fact("rejects-write")) {
+    match (run.violation_event("order"), run.first_with_fact("rejects-write")) {
         (Some(event), _) => Outcome::new(event, "overwritten", "The old $95 overwrites $96."),
         (_, Some(event)) => {
             Outcome::new(event, "rejected", "The store rejects the old token and keeps $96.")

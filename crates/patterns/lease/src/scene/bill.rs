@@ -51,14 +51,14 @@ fn bill_row(number: u16, row: Rect, trade: Option<Trade>, max_price: i64) -> Ite
     let (text, color) = match trade {
         Some(trade) if trade.is_stale() => (price(paid * SHARES), Color::Bad),
         Some(_) => (price(paid * SHARES), Color::Answer),
-        None => ("has not bought yet".to_string(), Color::SecondaryText),
+        None => ("has not bought yet".to_string(), Color::MutedText),
     };
     let fair = length(paid.min(due));
     Item::new(format!("trader-{number}"), row).shapes([
         Shape::text(row.at(0.0, baseline), role::trader(number), MIN_FONT_SIZE),
         Shape::rect(Rect { width: length(paid), ..rail }, 4.0).tinted(color),
         Shape::rect(rail.sub_rect(fair, 0.0, length(paid) - fair, rail.height), 3.0)
-            .fill_without_stroke(Color::Bad),
+            .flat_fill(Color::Bad),
         bold(rail.at(8.0, baseline), &text, color, Anchor::Start),
     ])
 }

@@ -126,10 +126,7 @@ fn panel(callout: Callout, slot: Rect) -> Item {
     let frame = Rect { height: 36.0 + PITCH * lines as f64, ..slot };
     let start = |row: usize| frame.at(12.0, 47.0 + PITCH * row as f64);
     let text = |at: Point, label: &str, color| {
-        Shape::text(at, label, 15.0)
-            .bold()
-            .fill(color)
-            .shrink_text_to_fit(frame.right() - at.x - 8.0)
+        Shape::text(at, label, 15.0).bold().fill(color).fit_text(frame.right() - at.x - 8.0)
     };
     let rows = callout.rows.iter().enumerate().flat_map(|(row, (sign, color, label))| {
         let sign = sign.shape(start(row).offset(8.0, -5.0), *color, 0.9);

@@ -43,7 +43,7 @@ pub(super) fn record_view(ctx: &SceneContext<'_>, id: NodeId) -> RecordView {
             plain("Waits out old leases", "Waits", Color::Warn, Some(window.left(now)))
         }
         Some(LeaseRecord::Free) | None => {
-            plain("The lease is free", "Lease is free", Color::SecondaryText, None)
+            plain("The lease is free", "Lease is free", Color::MutedText, None)
         }
     }
 }
@@ -98,7 +98,7 @@ fn disk_remark(
 fn countdown(rail: Rect, share: f64, color: Color) -> [Shape; 2] {
     let filled = Rect { width: rail.width * share, ..rail };
     [(rail, Color::METAL), (filled, color)]
-        .map(|(rect, color)| Shape::rect(rect, rail.height / 2.0).fill_without_stroke(color))
+        .map(|(rect, color)| Shape::rect(rect, rail.height / 2.0).flat_fill(color))
 }
 
 fn large(server: Item, record: &RecordView, share: f64) -> Item {

@@ -28,7 +28,7 @@ impl Key {
         let outline = Shape::path(center, if scale < 0.7 { SHORT } else { LONG }).scaled(scale);
         let bounds = Rect::around(center, 60.0 * scale, 60.0 * scale);
         let number = |token: u32| {
-            Shape::centered_label(center, token.to_string(), 18.0).shrink_text_to_fit(27.0 * scale)
+            Shape::centered_label(center, token.to_string(), 18.0).fit_text(27.0 * scale)
         };
         let item = match self {
             Key::Missing => Item::new("no-key", bounds)
@@ -49,8 +49,7 @@ impl Key {
                     ring.stroke(Color::METAL, width),
                     left.stroke(color, width),
                     outline.fill(Color::GOLD),
-                    Shape::circle(center, (15.0 * scale).max(10.0))
-                        .fill_without_stroke(Color::Panel),
+                    Shape::circle(center, (15.0 * scale).max(10.0)).flat_fill(Color::Panel),
                     number(token),
                 ])
             }

@@ -68,7 +68,7 @@ fn node_content(ctx: &SceneContext<'_>, id: NodeId, client: &Client) -> NodeCont
         (None, None, None) if ctx.shot.has_cue(cue::GRANT_SENT) => {
             (Key::Missing, phrase("lease on its way", "coming", color(id)))
         }
-        (None, None, None) => (Key::Missing, word("no lease", Color::SecondaryText)),
+        (None, None, None) => (Key::Missing, word("no lease", Color::MutedText)),
     };
     let writing = client.writing.values().rfind(|it| client.holds_with(it.token));
     // A former holder that still serves its outdated copy is at fault, so its price is red. If a
@@ -128,16 +128,14 @@ fn price(content: &NodeContent, slot: Rect, size: f64) -> Item {
     };
     let bounds = Rect::around(slot.center(), slot.width, size + 20.0);
     let Some((caption, dollars, color)) = content.price else {
-        let lines = [
-            line(-3.0, "reads from", Color::SecondaryText),
-            line(13.0, "the store", Color::SecondaryText),
-        ];
+        let lines =
+            [line(-3.0, "reads from", Color::MutedText), line(13.0, "the store", Color::MutedText)];
         return Item::new("no-copy", bounds).shapes(lines);
     };
     let text = amount(dollars, slot.width);
-    let value = Shape::centered_label(slot.center().offset(0.0, 9.0), text, size)
-        .shrink_text_to_fit(slot.width);
-    let caption_color = if color == Color::Ink { Color::SecondaryText } else { color };
+    let value =
+        Shape::centered_label(slot.center().offset(0.0, 9.0), text, size).fit_text(slot.width);
+    let caption_color = if color == Color::Ink { Color::MutedText } else { color };
     Item::new("copy", bounds)
         .shapes([line(3.0 - size / 2.0, caption, caption_color), value.fill(color)])
 }
@@ -149,11 +147,9 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item, content: &NodeContent) 
     let ink = outage.map_or(color(id), |it| it.1);
     let body = if status == Status::Down { edge.tint() } else { Color::Panel };
     let mut item = item.shapes([
-        Shape::rect(frame, 12.0).fill_without_stroke(body),
-        Shape::rect(frame.sub_rect(0.0, 0.0, frame.width, 22.0), 11.0)
-            .fill_without_stroke(ink.tint()),
-        Shape::rect(frame.sub_rect(0.0, 11.0, frame.width, 11.0), 0.0)
-            .fill_without_stroke(ink.tint()),
+        Shape::rect(frame, 12.0).flat_fill(body),
+        Shape::rect(frame.sub_rect(0.0, 0.0, frame.width, 22.0), 11.0).flat_fill(ink.tint()),
+        Shape::rect(frame.sub_rect(0.0, 11.0, frame.width, 11.0), 0.0).flat_fill(ink.tint()),
         Shape::rect(frame, 12.0).hollow().stroke(edge, 1.5).dash(dash),
         bold(frame.at(9.0, 16.5), &text::node(id), ink, Anchor::Start),
     ]);
@@ -161,7 +157,7 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item, content: &NodeContent) 
     let state = match outage {
         Some((word, color, _)) => (word, color),
         None if ctx.lease.is_leased() => (content.state.1.as_str(), content.state.2),
-        None => ("own copy", Color::SecondaryText),
+        None => ("own copy", Color::MutedText),
     };
     let below = |(wording, ink): (&str, Color)| {
         let wording = fitting(&[wording, "copy"], frame.width - 4.0).to_string();
@@ -170,7 +166,7 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item, content: &NodeContent) 
     let max_width = if ctx.lease.is_leased() { frame.width - 60.0 } else { frame.width - 8.0 };
     let value = content.price.map(|(_, dollars, ink)| {
         Shape::centered_label(center(38.0), amount(dollars, max_width), 20.0)
-            .shrink_text_to_fit(max_width)
+            .fit_text(max_width)
             .fill(ink)
     });
     if let Some((.., sign)) = outage.filter(|_| status == Status::Down) {

@@ -22,7 +22,7 @@ fn latest(ctx: &SceneContext<'_>) -> Vec<(String, Color)> {
         (price(entry.price), if entry.newer.is_some() { Color::Bad } else { color(entry.by) })
     });
     let first =
-        (ledger.recent().count() < RECENT_MAX).then(|| (price(FIRST_PRICE), Color::SecondaryText));
+        (ledger.recent().count() < RECENT_MAX).then(|| (price(FIRST_PRICE), Color::MutedText));
     first.into_iter().chain(stored).collect()
 }
 
@@ -35,7 +35,7 @@ pub(super) fn strip(ctx: &SceneContext<'_>) -> Option<Item> {
     }
     prices.first()?;
     let (titles, ink) = match ctx.shot.world.history().ledger().out_of_order {
-        0 => (vec!["Price history".to_string()], Color::SecondaryText),
+        0 => (vec!["Price history".to_string()], Color::MutedText),
         count => {
             let title = |name| format!("{name}{count} out of order");
             (["Price history: ", "History: ", ""].map(title).to_vec(), Color::Bad)
@@ -71,7 +71,7 @@ pub(super) fn line(ctx: &SceneContext<'_>, at: Point, max_width: f64) -> Option<
         bold(start, before, *first, Anchor::Start),
         Shape::path(start.offset(widths[0] + 4.0, -4.5), "M0 0h10M6-3l4 3-4 3")
             .hollow()
-            .stroke(Color::SecondaryText, 1.3),
+            .stroke(Color::MutedText, 1.3),
         bold(start.offset(total, 0.0), last, *second, Anchor::End),
     ];
     let bounds = shapes.iter().filter_map(Shape::as_text).map(|it| it.bounds()).reduce(Rect::union);

@@ -34,7 +34,7 @@ pub(super) fn verdict(ctx: &SceneContext<'_>) -> (String, Color) {
         }
         let mut copies = lease.clients().filter_map(|id| ctx.client(id).copied);
         if copies.all(|copy| copy.price == ctx.price()) {
-            return (format!("Every copy says {}", price(ctx.price())), Color::SecondaryText);
+            return (format!("Every copy says {}", price(ctx.price())), Color::MutedText);
         }
         return ("The copies differ".to_string(), Color::Warn);
     }

@@ -79,7 +79,7 @@ pub(super) fn cylinder(ctx: &SceneContext<'_>) -> Item {
     Item::new("store", frame)
         .shapes(outline)
         .shape(bold(top.offset(-10.0, y - 1.0), role::STORE, Color::Ink, Anchor::End))
-        .shape(price.bold().shrink_text_to_fit(max_width).fill(ink))
+        .shape(price.bold().fit_text(max_width).fill(ink))
         .children(second_line)
 }
 
@@ -105,7 +105,7 @@ fn gate(ctx: &SceneContext<'_>, decision: Option<Decision>) -> [Item; 2] {
         post(0.0),
         post(frame.width - 9.0),
         Shape::rect(bar, 4.0).dash(dash),
-        stripes.fill_without_stroke(if color == Color::Ink { Color::SecondaryText } else { color }),
+        stripes.flat_fill(if color == Color::Ink { Color::MutedText } else { color }),
     ]);
 
     let width = if is_small { frame.width * 0.78 } else { (frame.width - 18.0).min(196.0) };

@@ -83,12 +83,10 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
             .children(timeline.axis())
             .children(needs_legend.then(|| legend(frame)))
             .children(timeline.annotations())
-            .child(Item::of_text("result", line.shrink_text_to_fit(frame.width - 22.0)));
+            .child(Item::of_text("result", line.fit_text(frame.width - 22.0)));
     }
     let needle = Rect::new(timeline.x(now) - 1.0, row.y - 2.0, 2.0, 2.0 * pitch);
-    Some(inset.child(
-        layer("needle", needle).shape(Shape::rect(needle, 1.0).fill_without_stroke(Color::Ink)),
-    ))
+    Some(inset.child(layer("needle", needle).shape(Shape::rect(needle, 1.0).flat_fill(Color::Ink))))
 }
 
 /// Returns a legend for the safety margin, placed beside the title. It is used when a margin bar is
@@ -150,7 +148,7 @@ impl Timeline<'_> {
             let rect = self.rect_between(from, to);
             let outline = Shape::rect(Rect { width: rect.width.max(3.0), ..rect }, 2.0);
             let key = format!("overlap-{}", bars.len());
-            bars.push(layer(key, rect).shape(outline.fill_without_stroke(Color::Bad)));
+            bars.push(layer(key, rect).shape(outline.flat_fill(Color::Bad)));
         }
         // A label that a later bar covers is left out.
         for index in 0..bars.len() {
@@ -210,9 +208,8 @@ impl Timeline<'_> {
                 whole
             };
             let at = Point::new(self.x(Time(time)), self.axis_y());
-            let label = Shape::text(at, text, MIN_FONT_SIZE)
-                .anchor(Anchor::Middle)
-                .fill(Color::SecondaryText);
+            let label =
+                Shape::text(at, text, MIN_FONT_SIZE).anchor(Anchor::Middle).fill(Color::MutedText);
             let tick = Item::of_text(format!("tick-{time}"), label);
             let is_free = ticks.last().is_none_or(|last| !last.bounds.overlaps(tick.bounds));
             if is_free && tick.bounds.right() < self.row.right() + 10.0 {
@@ -264,10 +261,7 @@ impl Timeline<'_> {
         let band = Rect { y: self.row.y - 5.0, height: 3.0, ..self.rect_between(from, to) };
         let at = Point::new(band.center().x, self.row.y - 9.0);
         let text = self.label("paused", at, &format!("pause of {}", node(who)), Color::Warn);
-        vec![
-            layer("pause", band).shape(Shape::rect(band, 1.5).fill_without_stroke(Color::Warn)),
-            text,
-        ]
+        vec![layer("pause", band).shape(Shape::rect(band, 1.5).flat_fill(Color::Warn)), text]
     }
 
     /// Returns whether a message from a coordinator is on its way to `holder`.
@@ -293,7 +287,7 @@ impl Timeline<'_> {
             return line("The pause outlasted the lease", Color::Bad);
         }
         let Some(last) = self.held.last() else {
-            return line(NO_HOLDER, Color::SecondaryText);
+            return line(NO_HOLDER, Color::MutedText);
         };
         let is_over = last.end() <= now;
         let is_next = |it: &Term| it.holder.is_some_and(|it| it != last.by) && it.to > now;
@@ -310,7 +304,7 @@ impl Timeline<'_> {
                 (format!("Still reserved for {}", node(last.by)), Color::Warn)
             }
             _ if is_over && self.terms.iter().any(is_next) => line(NO_OVERLAP, Color::Answer),
-            _ if is_over => line(NO_HOLDER, Color::SecondaryText),
+            _ if is_over => line(NO_HOLDER, Color::MutedText),
             (_, Some(earlier)) if earlier.crash.is_some() && reaches_store => {
                 let gap = seconds(last.from.since(earlier.end()));
                 (format!("No writes for {gap} after the crash"), Color::Ink)
@@ -319,7 +313,7 @@ impl Timeline<'_> {
             // While a reply to a renewal is in flight, the coordinator has extended its term but
             // the holder has not. The difference is then not the safety margin.
             (_, None) if self.awaits_reply(last.by) => {
-                line("A reply is on its way to the holder", Color::SecondaryText)
+                line("A reply is on its way to the holder", Color::MutedText)
             }
             // The gap between the bars also includes a message's delay, which no node can rely on.
             (Some(end), None) if end > last.to => match super::status_line::margin(self.ctx) {

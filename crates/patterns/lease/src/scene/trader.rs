@@ -56,7 +56,7 @@ pub(super) fn items(ctx: &SceneContext<'_>, number: u16) -> Vec<Item> {
                 None if trade.is_stale() && !trade.is_overwritten => ("stale", paid, Color::Bad),
                 _ if trade.is_stale() => ("sees", paid, Color::Bad),
                 _ if trade.paid == ctx.price() => ("sees", paid, Color::Answer),
-                _ => ("saw", paid, Color::SecondaryText),
+                _ => ("saw", paid, Color::MutedText),
             })
         }
         (None, None) => None,
@@ -85,8 +85,8 @@ fn bubble(key: &str, layout: TraderLayout, (caption, text, color): (&str, String
     let caption =
         Shape::text(frame.at(frame.width / 2.0, frame.height * 0.35), caption, MIN_FONT_SIZE);
     let center = frame.at(frame.width / 2.0, frame.height * 0.68);
-    let value = Shape::centered_label(center, text, frame.height * 0.45)
-        .shrink_text_to_fit(frame.width - 8.0);
+    let value =
+        Shape::centered_label(center, text, frame.height * 0.45).fit_text(frame.width - 8.0);
     Item::new(key, frame).shapes([
         Shape::rect(frame, 12.0).tinted(color),
         tail.tinted(color),

@@ -44,10 +44,8 @@ fn the_default_link_runs_the_scenario() {
     assert_eq!(observed.end_reason, RunEndReason::Settled);
     let occurred = observed.parts.iter().filter(|part| part.trigger_event.is_some());
     let questions = occurred.filter_map(|part| part.question.as_ref());
-    let answers: Vec<usize> = questions
-        .filter_map(|question| question.answer_and_reveal_event)
-        .map(|(at, _)| at)
-        .collect();
+    let answers: Vec<usize> =
+        questions.filter_map(|question| question.revealed_answer).map(|(at, _)| at).collect();
     assert_eq!(answers, [0, 0, 1], "three questions, and how the story answers them");
 }
 
@@ -144,7 +142,7 @@ fn a_node_without_the_lease_has_to_ask_for_the_price() {
     let part = observed.parts.iter().find(|part| part.name == "update").expect("a part");
     let known = [price("$95", Some("lease")), price("?", Some("no lease"))];
     assert_eq!(pictures(&observed, part.trigger_event.expect("it comes")), known);
-    let answer = part.question.as_ref().and_then(|question| question.answer_and_reveal_event);
+    let answer = part.question.as_ref().and_then(|question| question.revealed_answer);
     let (_, from_b) = answer.expect("a trader asks Node B");
     let from_a = observed.event_at(Time(first!(observed, "T1", Note::Traded { at: A, .. })));
     let has_asked = |event: u32| observed.record(event).text.contains("from the store");

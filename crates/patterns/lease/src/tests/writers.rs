@@ -50,7 +50,7 @@ fn shown(trace: &Trace, room: Room) -> Vec<(String, bool)> {
 fn answer<'t>(trace: &'t Trace, part: &str) -> &'t str {
     let part = trace.parts.iter().find(|it| it.name == part).expect(part);
     let question = part.question.as_ref().expect("a question");
-    question.options[question.answer_and_reveal_event.expect("an answer").0]
+    question.options[question.revealed_answer.expect("an answer").0]
 }
 
 #[test]

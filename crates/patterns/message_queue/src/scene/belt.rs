@@ -78,7 +78,7 @@ fn conveyor(slots: &Slots) -> Vec<Shape> {
     let belt = slots.row.belt;
     let radius = belt.height / 2.0;
     let y = belt.center().y;
-    let mut shapes = vec![Shape::rect(belt, radius).fill(Color::SecondaryText)];
+    let mut shapes = vec![Shape::rect(belt, radius).fill(Color::MutedText)];
     for offset in slots.first..slots.end() {
         let center = Point::new(slots.record(offset).center().x, y);
         shapes.push(
@@ -117,8 +117,7 @@ fn stack(frame: Rect, count: usize) -> Item {
     let front = sheet(0.0, frame.height * 0.08);
     Item::new("stack", frame)
         .shapes(
-            [sheet(4.0, 0.0), front]
-                .map(|it| Shape::rect(it, 2.0).stroke(Color::SecondaryText, 1.3)),
+            [sheet(4.0, 0.0), front].map(|it| Shape::rect(it, 2.0).stroke(Color::MutedText, 1.3)),
         )
         .shape(Shape::centered_label(front.center(), format!("+{count}"), MIN_FONT_SIZE))
 }

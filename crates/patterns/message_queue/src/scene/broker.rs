@@ -28,12 +28,11 @@ fn title_details(view: &View<'_>, broker: &Broker, status: Status) -> Vec<Shape>
     let frame = view.layout.broker;
     let generation = broker.generation;
     let dead = broker.dead_letters.len();
-    let label = |x, text| {
-        Shape::text(frame.at(x, 21.0), text, MIN_FONT_SIZE).bold().fill(Color::SecondaryText)
-    };
+    let label =
+        |x, text| Shape::text(frame.at(x, 21.0), text, MIN_FONT_SIZE).bold().fill(Color::MutedText);
     match view.layout.room {
         Room::Wide => vec![
-            Sign::Disk.shape(frame.at(80.0, 16.0), Color::SecondaryText, 1.0),
+            Sign::Disk.shape(frame.at(80.0, 16.0), Color::MutedText, 1.0),
             label(100.0, format!("generation {generation}")),
         ],
         _ if status != Status::Up => Vec::new(),

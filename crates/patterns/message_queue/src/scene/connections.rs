@@ -198,7 +198,7 @@ fn add_dock_track(view: &View<'_>, scene: &mut Scene, packer: PackerId) {
     } else {
         ("shipped", Color::Bad)
     };
-    let head = Shape::path(track.at(1.0), "M1 0l-12-7v14z").fill_without_stroke(color);
+    let head = Shape::path(track.at(1.0), "M1 0l-12-7v14z").flat_fill(color);
     scene.add(track.solid_item(format!("delivery-{}", packer.0), color).shape(head));
     let lines = [verb, &repeat.order.to_string()];
     let key = format!("delivered-{}", packer.0);

@@ -46,7 +46,7 @@ pub(crate) fn item(view: &View<'_>) -> Item {
         .node(node)
         .shape(casing(Shape::rect(walls, 0.0), status))
         .shape(casing(roof(Rect { height: eaves, ..frame }), status))
-        .shape(title.shrink_text_to_fit(frame.width - 60.0))
+        .shape(title.fit_text(frame.width - 60.0))
         .shapes((0..rows).map(shelf))
         .children(places(view, columns * rows).into_iter().enumerate().map(stand))
 }
@@ -111,8 +111,7 @@ pub(crate) fn place(order: Order, content: Place, cell: Rect) -> Item {
     let outline = Shape::rect(frame, 3.0).dash(Dash::Dashed);
     let boxed = |edge| {
         let color = customer_color(order.customer);
-        let label =
-            [Shape::rect(sticker, 3.0).fill_without_stroke(color.tint()), name.clone().fill(color)];
+        let label = [Shape::rect(sticker, 3.0).flat_fill(color.tint()), name.clone().fill(color)];
         [parcel(center, scale, edge), label].concat()
     };
     let marked =
@@ -133,8 +132,8 @@ pub(crate) fn place(order: Order, content: Place, cell: Rect) -> Item {
         ]),
         Place::Waiting => item("waiting").shapes([
             outline.stroke(Color::ThinLine, 1.5),
-            marked(Sign::Wait.shape(emblem, Color::SecondaryText, scale / 2.3)),
-            name.fill(Color::SecondaryText),
+            marked(Sign::Wait.shape(emblem, Color::MutedText, scale / 2.3)),
+            name.fill(Color::MutedText),
         ]),
     }
 }
@@ -144,7 +143,7 @@ fn tag(parcel: Rect, word: &str, color: Color) -> [Shape; 2] {
     let center = parcel.at(parcel.width / 2.0, -1.0);
     let frame = Rect::around(center, text::width(word, MIN_FONT_SIZE) + 8.0, 18.0);
     [
-        Shape::rect(frame, 5.0).fill_without_stroke(color),
+        Shape::rect(frame, 5.0).flat_fill(color),
         Shape::centered_label(center, word, MIN_FONT_SIZE).fill(Color::TextOnFill),
     ]
 }

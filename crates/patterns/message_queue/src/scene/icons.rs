@@ -22,7 +22,7 @@ pub(crate) enum Stamp {
 }
 
 pub(crate) fn skull(center: Point, color: Color, scale: f64) -> Shape {
-    Shape::path(center, SKULL).fill_without_stroke(color).scaled(scale)
+    Shape::path(center, SKULL).flat_fill(color).scaled(scale)
 }
 
 /// Returns a person without a name, 56 units high at scale 1.
@@ -67,7 +67,7 @@ pub(crate) fn slip(order: Order, stamp: Stamp, frame: Rect) -> Item {
     }
     let corner = frame.at(9.0, frame.height - 25.0);
     item.shapes([
-        Shape::circle(corner, 9.0).fill_without_stroke(Color::Bad),
+        Shape::circle(corner, 9.0).flat_fill(Color::Bad),
         skull(corner, Color::TextOnFill, 0.7),
     ])
 }
@@ -92,7 +92,7 @@ fn paper(order: Order, stamp: Stamp, frame: Rect) -> (Shape, Color) {
         }
         Stamp::Open => (sheet.tinted(color), color),
         Stamp::Committed if !order.is_poison => {
-            (sheet.tinted(Color::ThinLine).fill(Color::WALL), Color::SecondaryText)
+            (sheet.tinted(Color::ThinLine).fill(Color::WALL), Color::MutedText)
         }
         Stamp::Committed | Stamp::Lost => (sheet.tinted(Color::Bad), Color::Bad),
     }

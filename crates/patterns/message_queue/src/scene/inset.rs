@@ -31,7 +31,7 @@ pub(crate) fn item(view: &View<'_>, explanation: &Explanation<'_>) -> Item {
     let line = Shape::text(Point::new(x, left.y + size / 3.0), line, size).bold().fill(*color);
     // The line fades with its picture, and so never slides across another one.
     let key = format!("line-{}", picture.as_ref().map_or("", |it| &it.key));
-    let line = Item::of_text(key, line.shrink_text_to_fit(width));
+    let line = Item::of_text(key, line.fit_text(width));
     things::titled_panel("inset", frame, title, border).children(picture).child(line)
 }
 

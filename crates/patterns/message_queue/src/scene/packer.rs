@@ -94,10 +94,8 @@ fn state(view: &View<'_>, packer: PackerId) -> State {
         return work(view, job);
     }
     match view.shot.world.broker() {
-        None => State::new("waiting", Color::SecondaryText, None),
-        Some(broker) if broker.load(packer) > 0 => {
-            State::new("polling", Color::SecondaryText, None)
-        }
+        None => State::new("waiting", Color::MutedText, None),
+        Some(broker) if broker.load(packer) > 0 => State::new("polling", Color::MutedText, None),
         Some(_) => State::new("no partition", Color::Warn, Some(Sign::Alert)).or_short("idle"),
     }
 }

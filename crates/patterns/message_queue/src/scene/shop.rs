@@ -74,6 +74,6 @@ fn tally(latest: Order, frame: Rect) -> Item {
         .shape(
             Shape::centered_label(frame.at(32.0 + width / 2.0, 24.0), count, 17.0)
                 .fill(color)
-                .shrink_text_to_fit(width),
+                .fit_text(width),
         )
 }

@@ -191,13 +191,13 @@ impl FreePlay {
     ) {
         let is_own = |car| self.own_car == Some(car);
         match note {
-            Note::Proposes(request, _) if journal.current_action_entry().is_some() => {
+            Note::Proposes(request, _) if journal.action_entry().is_some() => {
                 self.own_car = Some(request.number);
                 self.entries[at.index()] =
-                    journal.current_action_entry().map(|entry| (request.number, entry));
+                    journal.action_entry().map(|entry| (request.number, entry));
             }
             Note::Busy | Note::AlreadyPainted => {
-                journal.add_sentence(journal.current_action_entry(), &note.to_string())
+                journal.add_sentence(journal.action_entry(), &note.to_string())
             }
             Note::Adopted(ballot, report) if is_own(ballot.car) => {
                 journal.complete_task_if(ADOPT, at == TOM && report.color == Paint::Gold);

@@ -83,7 +83,7 @@ fn agreement(change: &Change<'_>) -> Effect {
 }
 
 fn tell_agreement(run: &Played<'_>) -> Outcome {
-    let event = run.last_event_with_fact("painted").unwrap_or(run.end());
+    let event = run.last_with_fact("painted").unwrap_or(run.end());
     match run.violation_event(AGREEMENT) {
         Some(_) => Outcome::new(event, "two colors", "Tom paints purple, so the car is ruined."),
         None => Outcome::new(event, "one color", "Tom hears of gold, and paints that too."),
@@ -93,7 +93,7 @@ fn tell_agreement(run: &Played<'_>) -> Outcome {
 /// Compares whether the robots get to paint.
 fn progress(title: &str, query: &str) -> Effect {
     Effect::new(PROGRESS, title, query, Figure::guarantee_broken(PROGRESS), |run| {
-        let painted = run.last_event_with_fact("painted").unwrap_or(run.end());
+        let painted = run.last_with_fact("painted").unwrap_or(run.end());
         match run.violation_event(PROGRESS) {
             Some(event) => {
                 Outcome::new(event, "gives up", "No try gets a quorum, so Mia gives up.")
@@ -138,7 +138,7 @@ fn q1(change: &Change<'_>) -> Effects {
     let few = pluralize(running, "acceptor");
     let title = format!("Mia's Prepare finds only {few} running.");
     let query = with_crashes(now.n.saturating_sub(running), "0");
-    let tell = |run: &Played<'_>| match run.first_event_with_fact("asked") {
+    let tell = |run: &Played<'_>| match run.first_with_fact("asked") {
         Some(event) => Outcome::new(event, "phase 2", "Mia has enough promises, and sends Accept."),
         None => Outcome::new(run.end(), "gives up", "Mia never has enough promises."),
     };

@@ -47,7 +47,7 @@ fn heading(view: &View<'_>, columns: &[Column]) -> Item {
     let end = frame.at(view.layout.label_width - 8.0, frame.height / 2.0);
     let title = Shape::centered_label(end, "Ballot", MIN_FONT_SIZE)
         .anchor(Anchor::End)
-        .fill(Color::SecondaryText);
+        .fill(Color::MutedText);
     let title = Item::of_text("title", title);
     let mut item = Item::new("ballots", frame.union(title.bounds)).child(title);
     for (index, Column { ballot, .. }) in columns.iter().enumerate() {
@@ -111,7 +111,7 @@ impl Row<'_> {
             ];
             let (words, color) = match (self.hidden_vote(), outage) {
                 (Some(_), Some((word, ..))) => (word, color),
-                _ => (first_fitting(&wordings, MIN_FONT_SIZE, width - 9.0), Color::SecondaryText),
+                _ => (first_fitting(&wordings, MIN_FONT_SIZE, width - 9.0), Color::MutedText),
             };
             let line = Shape::text(self.frame.at(7.0, middle + 23.0), words, MIN_FONT_SIZE);
             items.push(Item::of_text("promised", line.fill(color)));
@@ -169,10 +169,9 @@ impl Row<'_> {
         // The spare slats wait under the bar, so that they unfold when the shutter moves.
         let slats = (0..SLATS_PER_CELL * (self.view.layout.columns - 1).max(2)).map(|index| {
             let x = (pitch * f64::from(index)).min(area.width);
-            Shape::rect(area.sub_rect(x, 0.0, 0.8, area.height), 0.0)
-                .fill_without_stroke(Color::ThinLine)
+            Shape::rect(area.sub_rect(x, 0.0, 0.8, area.height), 0.0).flat_fill(Color::ThinLine)
         });
-        let sheet = Shape::rect(area, 0.0).fill_without_stroke(Color::METAL);
+        let sheet = Shape::rect(area, 0.0).flat_fill(Color::METAL);
         Some(Item::new("shutter", area).shape(sheet).shapes(slats).into_backdrop())
     }
 
@@ -183,12 +182,11 @@ impl Row<'_> {
         let top = bar.at(1.5, 1.0);
         let padlock = [
             Shape::path(top, "M-3-2v-2a3 3 0 0 1 6 0v2").stroke(Color::Ink, 1.8),
-            Shape::rect(Rect::around(top.offset(0.0, 2.0), 11.0, 9.0), 2.0)
-                .fill_without_stroke(Color::Ink),
+            Shape::rect(Rect::around(top.offset(0.0, 2.0), 11.0, 9.0), 2.0).flat_fill(Color::Ink),
             Shape::path(top, "M0 1v2").stroke(Color::Panel, 1.8),
         ];
         let item = Item::new("lock", bar)
-            .shape(Shape::rect(bar, 1.0).fill_without_stroke(Color::Ink))
+            .shape(Shape::rect(bar, 1.0).flat_fill(Color::Ink))
             .into_backdrop();
         let has_room = self.frame.height >= TALL || !self.view.layout.is_narrow();
         Some(if has_room { item.shapes(padlock) } else { item })

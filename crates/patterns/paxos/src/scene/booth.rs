@@ -56,7 +56,7 @@ pub(super) fn car(floor: Point, scale: f64, halves: [Option<Paint>; 2]) -> Item 
         let hub = floor.offset(x * scale, -22.0 * scale);
         [
             Shape::circle(hub, 22.0 * scale).fill(DARK),
-            Shape::circle(hub, 9.0 * scale).fill_without_stroke(Color::ThinLine),
+            Shape::circle(hub, 9.0 * scale).flat_fill(Color::ThinLine),
         ]
     };
     let bounds = Rect::around(floor.offset(0.0, -55.0 * scale), 304.0 * scale, 110.0 * scale);
@@ -79,7 +79,7 @@ fn signs(view: &View<'_>) -> Vec<Item> {
             "number",
             left,
             &format!("car {}", view.car),
-            Color::SecondaryText,
+            Color::MutedText,
             None,
         ));
     }
@@ -129,8 +129,7 @@ fn spray(view: &View<'_>, robot: NodeId) -> Option<Item> {
     for end in SPRAY_ENDS {
         for step in 1..=DROPS_PER_JET {
             let center = place(SPRAY_START.toward(end, f64::from(step) / f64::from(DROPS_PER_JET)));
-            spray =
-                spray.shape(Shape::circle(center, 2.3 * scale).fill_without_stroke(coat(color)));
+            spray = spray.shape(Shape::circle(center, 2.3 * scale).flat_fill(coat(color)));
         }
     }
     Some(spray)

@@ -47,9 +47,7 @@ pub(super) fn items(view: &View<'_>) -> Vec<Item> {
 
 pub(super) fn choice(view: &View<'_>) -> Statement {
     match view.choices[..] {
-        [] => {
-            Statement { words: "nothing is chosen".into(), color: Color::SecondaryText, sign: None }
-        }
+        [] => Statement { words: "nothing is chosen".into(), color: Color::MutedText, sign: None },
         [vote] => {
             // An acceptor that is a quorum by itself knows, and so may a later ballot's robot.
             let may_be_known = view.settings.q2 == 1
@@ -83,7 +81,7 @@ fn inequality(settings: &Settings) -> String {
 pub(super) fn status_line(settings: &Settings) -> (String, Color) {
     let sum = inequality(settings);
     if !settings.is_paxos() {
-        (format!("Acceptors keep the {} color", settings.protocol.word()), Color::SecondaryText)
+        (format!("Acceptors keep the {} color", settings.protocol.word()), Color::MutedText)
     } else if !settings.quorums_overlap() {
         (format!("{sum}: quorums can miss"), Color::Bad)
     } else if settings.is_safe() {

@@ -33,7 +33,7 @@ pub(super) fn draw(view: &View<'_>, scene: &mut Scene) {
 }
 
 fn entry(frame: Rect, word: &str, icon: fn(Rect) -> Vec<Shape>) -> Item {
-    let label = Shape::text(frame.at(29.0, 15.0), word, MIN_FONT_SIZE).fill(Color::SecondaryText);
+    let label = Shape::text(frame.at(29.0, 15.0), word, MIN_FONT_SIZE).fill(Color::MutedText);
     Item::new(format!("legend-{word}"), frame)
         .shapes(icon(frame.sub_rect(1.0, 4.0, 22.0, 13.0)))
         .shape(label)
@@ -50,7 +50,7 @@ fn old_vote(frame: Rect) -> Vec<Shape> {
 fn shutter(frame: Rect) -> Vec<Shape> {
     let corner = frame.at(0.0, 0.0);
     vec![
-        Shape::rect(frame, 0.0).fill_without_stroke(Color::METAL),
+        Shape::rect(frame, 0.0).flat_fill(Color::METAL),
         Shape::path(corner, "M0 0v13M7 0v13M14 0v13").stroke(Color::ThinLine, 0.8),
         Shape::path(corner, "M21 0v13").stroke(Color::Ink, 3.0),
     ]

@@ -35,8 +35,7 @@ pub(super) fn draw(view: &View<'_>, scene: &mut Scene) {
             capsule.track_fraction = NARROW_POSITION;
         }
         if capsule.message.progress == DeliveryProgress::Arrived && is_ignored {
-            capsule.content =
-                CapsuleContent::new("not counted", "extra").colored(Color::SecondaryText);
+            capsule.content = CapsuleContent::new("not counted", "extra").colored(Color::MutedText);
         }
         if capsule.message.progress == DeliveryProgress::Lost {
             mark_as_lost(view, capsule);
@@ -76,9 +75,7 @@ fn content(view: &View<'_>, message: Message) -> CapsuleContent {
     let mut content = CapsuleContent::new(label, short);
     content.trailing_cells.extend(color.map(|color| (color.to_string(), ink(color))));
     match message {
-        Message::Promise(_, None) => {
-            content.trailing_cells.push(("none".into(), Color::SecondaryText))
-        }
+        Message::Promise(_, None) => content.trailing_cells.push(("none".into(), Color::MutedText)),
         Message::Reject(..) => content.color = Some(Color::Bad),
         // A narrow capsule has no room to name its color.
         _ if view.layout.is_narrow() => content.color = color.map(ink),
@@ -116,7 +113,7 @@ fn mark_as_lost(view: &View<'_>, capsule: &mut Capsule) {
 }
 
 fn mark_as_delayed(view: &View<'_>, capsule: &mut Capsule) {
-    capsule.content.color = Some(Color::SecondaryText);
+    capsule.content.color = Some(Color::MutedText);
     if !view.layout.is_narrow() {
         capsule.content.leading_sign = Some(Sign::Wait);
         capsule.content.short_label = capsule.content.label.clone();
@@ -126,7 +123,7 @@ fn mark_as_delayed(view: &View<'_>, capsule: &mut Capsule) {
 /// Writes "delayed" above the track of `message`, if the rows are far enough apart.
 fn add_delay_label(view: &View<'_>, track: &Track, message: MessageName, items: &mut Vec<Item>) {
     let word = Shape::centered_label(track.at(0.5).offset(0.0, -23.0), "delayed", MIN_FONT_SIZE)
-        .fill(Color::SecondaryText);
+        .fill(Color::MutedText);
     let label = Item::of_text(format!("delayed-{}-{}", message.from.0, message.to.0), word);
     let is_free = items.iter().all(|it| it.is_backdrop || !it.bounds.overlaps(label.bounds));
     if is_free && view.settings.n <= 3 {

@@ -41,7 +41,7 @@ fn machine(view: &View<'_>, robot: NodeId) -> Item {
             .shape(divider.stroke(Color::ThinLine, 0.8));
     let Some(round) = round else {
         let word = things::outage_label(status).map_or("idle", |(word, ..)| word);
-        return machine.child(Item::of_text("state", caption(line, word, Color::SecondaryText)));
+        return machine.child(Item::of_text("state", caption(line, word, Color::MutedText)));
     };
     let replies = view.acceptors().map(|id| reply_row(view, round, id));
     machine.children(plan(view, round, line)).children(replies)
@@ -102,11 +102,11 @@ fn reply_row(view: &View<'_>, round: &Round, acceptor: NodeId) -> Item {
     let outline = Shape::rect(frame, 6.0);
     let content = match reply(view, round, acceptor) {
         None if round.painted.is_some() => {
-            Item::of_text("spare", paint::label(frame, &["not needed"]).fill(Color::SecondaryText))
+            Item::of_text("spare", paint::label(frame, &["not needed"]).fill(Color::MutedText))
         }
         None => Item::new("unknown", frame)
             .shape(outline.hollow().stroke(Color::ThinLine, 1.3).dash(Dash::Dashed))
-            .shape(Shape::centered_label(frame.center(), "?", 18.0).fill(Color::SecondaryText)),
+            .shape(Shape::centered_label(frame.center(), "?", 18.0).fill(Color::MutedText)),
         Some(Reply { vote: None, .. }) => Item::new("empty", frame)
             .shape(outline.fill(Color::WALL))
             .shape(paint::label(frame, &["no color yet"])),
@@ -120,7 +120,7 @@ fn reply_row(view: &View<'_>, round: &Round, acceptor: NodeId) -> Item {
         }
     };
     let letter = code(acceptor).to_string();
-    Item::new(&letter, line).shape(caption(line, &letter, Color::SecondaryText)).child(content)
+    Item::new(&letter, line).shape(caption(line, &letter, Color::MutedText)).child(content)
 }
 
 /// Returns a reply in the narrow room: a drop of its color, or a check mark if it has none.
@@ -129,9 +129,9 @@ fn reply_mark(view: &View<'_>, round: &Round, acceptor: NodeId) -> Item {
     let center = frame.center();
     let (kind, shape) = match reply(view, round, acceptor) {
         None if round.painted.is_some() => {
-            ("spare", paint::label(frame, &["−"]).fill(Color::SecondaryText))
+            ("spare", paint::label(frame, &["−"]).fill(Color::MutedText))
         }
-        None => ("unknown", paint::label(frame, &["?"]).fill(Color::SecondaryText)),
+        None => ("unknown", paint::label(frame, &["?"]).fill(Color::MutedText)),
         Some(Reply { vote: None, .. }) => ("empty", Sign::Check.shape(center, Color::Answer, 0.8)),
         Some(Reply { vote: Some(vote), .. }) => ("color", paint::droplet(center, vote.color)),
     };
@@ -144,8 +144,7 @@ fn band(view: &View<'_>, round: &Round, acceptor: NodeId) -> Option<Item> {
     let vote = reply(view, round, acceptor)?.vote;
     let lane = view.layout.lane(acceptor);
     let key = format!("quorum-{}-{}", person(robot), code(acceptor));
-    let band =
-        |area, color| Item::new(key, area).shape(Shape::rect(area, 0.0).fill_without_stroke(color));
+    let band = |area, color| Item::new(key, area).shape(Shape::rect(area, 0.0).flat_fill(color));
     if let Some(report) = round.adopted.filter(|report| Some(*report) == vote) {
         return Some(Item { opacity: 0.5, ..band(lane, coat(report.color)).into_backdrop() });
     }

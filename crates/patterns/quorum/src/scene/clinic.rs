@@ -96,7 +96,7 @@ fn interior(ctx: &SceneContext<'_>, id: NodeId, walls: Rect) -> Vec<Item> {
     let entrance = Item::new("entrance", entrance).shapes([
         Shape::rect(entrance.sub_rect(0.0, 0.0, 20.0, 16.0), 2.0).fill(Color::Request.tint()),
         Shape::rect(entrance.sub_rect(0.0, 24.0, 20.0, 36.0), 0.0).fill(Color::WOOD),
-        Shape::circle(entrance.at(5.0, 43.0), 1.3).fill_without_stroke(Color::Ink),
+        Shape::circle(entrance.at(5.0, 43.0), 1.3).flat_fill(Color::Ink),
     ]);
     vec![clipboard(ctx, id, walls.sub_rect(5.0, 11.0, 100.0, 52.0)), entrance]
 }
@@ -164,7 +164,7 @@ fn clipboard(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
         _ if !ctx.lesson.is_replica(id) && !hints.is_empty() => Color::Warn,
         _ if second_write == Some(copy.newest()) => READ,
         copy if is_current(ctx, copy) => WRITE,
-        _ => Color::SecondaryText,
+        _ => Color::MutedText,
     };
     let max_width = frame.width - 4.0;
     let (value, version) = if ctx.lesson.is_replica(id) {
@@ -196,7 +196,7 @@ fn clipboard(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
     let (middle, shift) = (frame.width / 2.0, if has_alert { 9.0 } else { 0.0 });
     let (center, pitch) = (frame.height / 2.0 + 2.5, if value.is_empty() { 0.0 } else { 9.0 });
     let alert = frame.at(middle - text::width(&value, MIN_FONT_SIZE) / 2.0 - 1.0, center - pitch);
-    let ink = if color == Color::SecondaryText { Color::Ink } else { color };
+    let ink = if color == Color::MutedText { Color::Ink } else { color };
     let clip = (frame.width * 0.3).min(26.0);
     let sibling = Shape::rect(frame.sub_rect(3.0, 3.0, frame.width, frame.height), 5.0);
     Item::new("chart", frame)

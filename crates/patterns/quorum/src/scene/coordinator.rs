@@ -57,7 +57,7 @@ pub(super) fn coordinator(ctx: &SceneContext<'_>, side: OpKind, key: &str) -> It
         Some(note) => {
             vec![Item::of_text(
                 note,
-                Shape::centered_label(body.center(), note, 14.0).fill(Color::SecondaryText),
+                Shape::centered_label(body.center(), note, 14.0).fill(Color::MutedText),
             )]
         }
         None => reply_counter(ctx, side, body),
@@ -141,15 +141,12 @@ fn reply_counter(ctx: &SceneContext<'_>, side: OpKind, body: Rect) -> Vec<Item> 
                 let name = letter(from.0).to_string();
                 let label =
                     Shape::centered_label(center, &name, MIN_FONT_SIZE).fill(Color::TextOnFill);
-                (
-                    format!("{several}-{index}-{name}"),
-                    vec![ring.fill_without_stroke(color(side)), label],
-                )
+                (format!("{several}-{index}-{name}"), vec![ring.flat_fill(color(side)), label])
             }
             None => {
-                let ring = ring.hollow().stroke(Color::SecondaryText, 1.3).dash(Dash::Dashed);
+                let ring = ring.hollow().stroke(Color::MutedText, 1.3).dash(Dash::Dashed);
                 let label =
-                    Shape::centered_label(center, "?", MIN_FONT_SIZE).fill(Color::SecondaryText);
+                    Shape::centered_label(center, "?", MIN_FONT_SIZE).fill(Color::MutedText);
                 (format!("{several}-{index}"), vec![ring, label])
             }
         };

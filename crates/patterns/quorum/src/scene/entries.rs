@@ -52,8 +52,7 @@ impl<'s> Listing<'s> {
             let full = Some(entry.to_string()).filter(|full| (!is_row || count == 1) && fits(full));
             (full.unwrap_or_else(|| shortened(entry.text, width - 4.0)), ink)
         });
-        let rest =
-            (total > listed).then(|| (format!("{} more", total - listed), Color::SecondaryText));
+        let rest = (total > listed).then(|| (format!("{} more", total - listed), Color::MutedText));
         let lines = if is_row { 1 } else { count };
         let color = if self.missing.is_empty() { Color::Answer } else { Color::Bad };
         let slot = slot.sub_rect(0.0, 0.0, slot.width, slot.height.max(14.0 + LINE * lines as f64));

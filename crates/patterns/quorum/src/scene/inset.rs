@@ -157,13 +157,13 @@ fn row(ctx: &SceneContext<'_>, index: usize, row: &Row<'_>) -> Item {
             _ if is_write_back(ctx, row) && is_member(ctx, row, id) => {
                 let version = labels::short_version(ctx.copy(id));
                 let wordings = vec![format!("stored {version}"), version];
-                ("written", outline.fill_without_stroke(row.color), wordings, Color::TextOnFill)
+                ("written", outline.flat_fill(row.color), wordings, Color::TextOnFill)
             }
             Some((_, copy)) if !is_write_back(ctx, row) => {
                 let owners = row.request.into_iter().flat_map(|it| it.replaced_by(id)).collect();
                 let mut wordings = read_labels(ctx, row, id, copy.as_ref());
                 wordings.extend(reply_labels(copy.as_ref(), &owners));
-                ("counted", outline.fill_without_stroke(row.color), wordings, Color::TextOnFill)
+                ("counted", outline.flat_fill(row.color), wordings, Color::TextOnFill)
             }
             _ if is_write_back(ctx, row)
                 && row.request.is_some_and(|it| it.written_back.contains(&id)) =>
@@ -182,7 +182,7 @@ fn row(ctx: &SceneContext<'_>, index: usize, row: &Row<'_>) -> Item {
                         let wordings = vec![format!("late reply: {it}"), format!("late {it}"), it];
                         ("late", outline, wordings, row.color)
                     }
-                    None => ("empty", outline, Vec::new(), Color::SecondaryText),
+                    None => ("empty", outline, Vec::new(), Color::MutedText),
                 }
             }
         };
@@ -331,6 +331,6 @@ fn legend(ctx: &SceneContext<'_>) -> Option<Item> {
         Room::Presenting => (Point::new(432.0, 340.0), 600.0),
     };
     let text = Shape::centered_label(center, first_fitting(wordings, max_width), MIN_FONT_SIZE)
-        .fill(Color::SecondaryText);
+        .fill(Color::MutedText);
     Some(Item::of_text("legend", text))
 }

@@ -71,7 +71,7 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
         if is_obsolete(ctx, delivery, sent.message) {
             let has_label = !ctx.layout.has_two_lanes && is_latest(ctx, sent.message);
             content = if has_label {
-                content.colored(Color::SecondaryText)
+                content.colored(Color::MutedText)
             } else {
                 CapsuleContent { color: content.color, ..CapsuleContent::default() }
             };

@@ -23,9 +23,7 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
         let (at, end) = (track.at(track.pinned_message_fraction().unwrap_or(0.5)), track.at(1.0));
         let head = Shape::polygon(&[end, end.offset(-5.0, -9.0), end.offset(5.0, -9.0)]);
         scene.add(
-            track
-                .solid_item(format!("track-repair-{}", id.0), READ)
-                .shape(head.fill_without_stroke(READ)),
+            track.solid_item(format!("track-repair-{}", id.0), READ).shape(head.flat_fill(READ)),
         );
         if let Some(label) = label {
             scene.add(things::chip(&format!("repair-{}", id.0), at, label, READ, None));

@@ -60,7 +60,7 @@ pub(super) fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
             Shape::centered_label(cell.at(cell.width + 14.0, cell.height / 2.0), label, 16.0);
         Item::of_text(
             format!("result-{index}"),
-            text.anchor(Anchor::Start).shrink_text_to_fit(free).fill(color),
+            text.anchor(Anchor::Start).fit_text(free).fill(color),
         )
     };
     let narrow_y = if ctx.layout.has_readable_charts() { 304.0 } else { 293.0 };
@@ -134,7 +134,7 @@ pub(super) fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
         } else if index > 1 && has_seen_write {
             Color::Bad
         } else {
-            Color::SecondaryText
+            Color::MutedText
         };
         Some(line(index, first_fitting(&wordings, MAX_WIDTH), color))
     });

@@ -70,8 +70,8 @@ fn the_slow_write_has_a_label_in_every_room() {
         for room in Room::ALL {
             let scene = part(id, room);
             let mut all = scene.visible_capsules();
-            let slow = all
-                .find(|it| !it.message.is_reply && it.content.color == Some(Color::SecondaryText));
+            let slow =
+                all.find(|it| !it.message.is_reply && it.content.color == Some(Color::MutedText));
             // On a phone, the stale reply takes the only place for a label on that track.
             let may_be_dot = room == Room::Narrow && id == "dangerous-answer";
             assert!(

@@ -329,7 +329,7 @@ fn the_default_story_is_the_scenario() {
         .parts
         .iter()
         .filter_map(|told| told.question.as_ref())
-        .map(|prediction| prediction.answer_and_reveal_event.map(|(option, _)| option))
+        .map(|prediction| prediction.revealed_answer.map(|(option, _)| option))
         .collect();
     assert!(answers.len() >= 3, "at least three predictions");
     assert!(answers.iter().all(Option::is_some), "{answers:?}");

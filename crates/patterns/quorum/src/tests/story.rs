@@ -15,7 +15,7 @@ use crate::story::adaptive::wording::adds::{self, Basis};
 use crate::story::adaptive::wording::{self, CrashLoss, MissReason, Unconfirmed};
 use crate::text;
 use crate::{Handoff, Line, Quorum};
-use lesson::kit::faults::{node_crashed_in_step, node_restarted_in_step};
+use lesson::kit::faults::{crashed_node, restarted_node};
 use lesson::narration::ENDING_PART_ID;
 use lesson::run::watch;
 use lesson::{Lesson, Moment};
@@ -127,7 +127,7 @@ impl Oracle {
         }
         self.arrived(now);
         self.sent(now);
-        if let Some(clinic_id) = node_crashed_in_step(now) {
+        if let Some(clinic_id) = crashed_node(now) {
             self.abandoned.extend(self.invoked_at.keys().filter(|op| op.node == clinic_id));
             let after = quorum.boot(clinic_id, Some(now.world.node(clinic_id))).copy;
             let loses =
@@ -143,7 +143,7 @@ impl Oracle {
                 .into_iter()
                 .for_each(|loses| self.allow("crash", wording::crash(clinic_id, loses)));
         }
-        if let Some(clinic_id) = node_restarted_in_step(now) {
+        if let Some(clinic_id) = restarted_node(now) {
             let copy = &now.world.node(clinic_id).copy;
             let saved = self.copies.get(clinic_id.index()) == Some(copy);
             self.allow("restart", wording::restart(clinic_id, copy, saved));
@@ -180,7 +180,7 @@ impl Oracle {
             }
             self.adds.insert(op, value.clone());
         }
-        if *command == Command::Read && node_crashed_in_step(now) == Some(node) {
+        if *command == Command::Read && crashed_node(now) == Some(node) {
             self.allow("read", wording::read_crashes(node));
         } else if *command == Command::Read {
             let own = now.protocol.is_replica(node).then_some(&clinic.copy);

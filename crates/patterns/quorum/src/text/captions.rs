@@ -9,7 +9,7 @@ use crate::engine::coordinator::Phase;
 use crate::engine::message::{Command, Message, Note, OpKind, Timer};
 use crate::engine::record::{Copy, clinic};
 use lesson::Moment;
-use lesson::kit::faults::node_restarted_in_step;
+use lesson::kit::faults::restarted_node;
 use lesson::kit::words::{capitalize, english_list, pluralize};
 use sim::{DeliveryStatus, Event, NodeId, OpId, Outcome};
 
@@ -55,7 +55,7 @@ fn starts_second_write(now: &Now, node: NodeId) -> bool {
 }
 
 fn restart(now: &Now) -> Option<String> {
-    let node = node_restarted_in_step(now).filter(|node| now.protocol.is_replica(*node))?;
+    let node = restarted_node(now).filter(|node| now.protocol.is_replica(*node))?;
     let how = if now.protocol.is_enabled(Line::SaveFirst) {
         "with the chart on its disk"
     } else {

@@ -155,7 +155,7 @@ fn vnodes_picture(values: &Values) -> Picture {
 fn tell_moved(run: &Played<'_>) -> Outcome {
     let text = format!("{} of the carts have moved to another node.", run.text());
     Outcome::new(
-        run.last_event_with_fact("move-done").unwrap_or(run.end()),
+        run.last_with_fact("move-done").unwrap_or(run.end()),
         format!("{} moved", run.text()),
         text,
     )
@@ -220,7 +220,7 @@ fn nodes(change: &Change<'_>) -> Effects {
     };
     let figure = Figure::from_trace_fn(awaited, FigureUnit::Number);
     let waits = Effect::new("waits", "One more node joins.", "", figure, |run| {
-        let event = run.first_event_with_fact("new-map").unwrap_or(run.end());
+        let event = run.first_with_fact("new-map").unwrap_or(run.end());
         let text = format!("The coordinator waits for {} nodes to report Done.", run.text());
         Outcome::new(event, format!("{} nodes", run.text()), text)
     });

@@ -57,7 +57,7 @@ impl Cart {
         // basket then moves together with its number.
         let right = width.round() as u32;
         let basket = format!("M4 4H{}l-3 20H7z", right - 1);
-        let wheel = |x| Shape::circle(frame.at(x, 29.0), 2.4).fill_without_stroke(color);
+        let wheel = |x| Shape::circle(frame.at(x, 29.0), 2.4).flat_fill(color);
         Item::new(format!("cart-{key}"), frame).shapes([
             paint(Shape::path(frame.at(0.0, 0.0), basket)),
             Shape::path(frame.at(0.0, 0.0), "M0 0h3l1 4").stroke(color, 1.5),

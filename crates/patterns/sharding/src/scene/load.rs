@@ -84,10 +84,8 @@ pub(super) fn inset(view: &View<'_>) -> (Item, String) {
     let is_asked = |id: NodeId| Load::routed(view.store, app(world), id).served() > 0.0;
     let has_losses = app(world).map.nodes.iter().any(|id| is_asked(id) && is_lost(id));
     let (conclusion, ink) = match overloaded[..] {
-        _ if view.shot.has_cue(EVEN) => {
-            ("If requests spread evenly".to_string(), Color::SecondaryText)
-        }
-        _ if !world.is_up(APP) => ("If the app server ran".to_string(), Color::SecondaryText),
+        _ if view.shot.has_cue(EVEN) => ("If requests spread evenly".to_string(), Color::MutedText),
+        _ if !world.is_up(APP) => ("If the app server ran".to_string(), Color::MutedText),
         _ if has_losses && overloaded.iter().all(|(id, _)| is_lost(*id)) => {
             ("Requests go unanswered".to_string(), Color::Bad)
         }

@@ -162,7 +162,7 @@ impl View<'_> {
         };
         let center = frame.at(frame.width / 2.0, frame.height - rise);
         let line = Shape::centered_label(center, &conclusion, size)
-            .shrink_text_to_fit(frame.width - 14.0)
+            .fit_text(frame.width - 14.0)
             .fill(color);
         (things::titled_panel("inset", frame, title, Color::ThinLine).shape(line), conclusion)
     }

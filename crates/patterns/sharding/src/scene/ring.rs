@@ -73,7 +73,7 @@ pub(super) fn inset(view: &View<'_>) -> (Item, String) {
             let end =
                 |turn, hash| Shape::centered_label(geometry.at(turn, -20.0), hash, MIN_FONT_SIZE);
             panel = panel
-                .shapes([end(0.99, "99"), end(0.015, "0")].map(|it| it.fill(Color::SecondaryText)));
+                .shapes([end(0.99, "99"), end(0.015, "0")].map(|it| it.fill(Color::MutedText)));
         }
     }
     let hashing = &view.store.hashing;
@@ -111,7 +111,7 @@ fn panel(view: &View<'_>) -> (Item, String) {
     let frame = layout.inset;
     let line = |rise: f64, text: &str| {
         let center = frame.at(frame.width / 2.0, frame.height * 0.865 - rise);
-        fitting_label(center, &[text], frame.width, Color::SecondaryText)
+        fitting_label(center, &[text], frame.width, Color::MutedText)
     };
     let note = is_random.then(|| line(18.0, "Cart numbers are IDs, not hashes"));
     (panel.shape(line(0.0, &text)).shapes(note), conclusion)
@@ -151,11 +151,11 @@ fn clockwise_arrow(center: Point, radius: f64) -> [Shape; 4] {
     let head = Shape::path(center.polar_offset(radius, 70.0), "M-3-6L8 0-3 6z").rotated(70.0);
     [
         Shape::arc(center, radius, (-70.0, 70.0)).stroke(Color::ThinLine, 2.0),
-        head.fill_without_stroke(Color::ThinLine),
+        head.flat_fill(Color::ThinLine),
         Shape::centered_label(center.offset(0.0, -8.0), "next", MIN_FONT_SIZE)
-            .fill(Color::SecondaryText),
+            .fill(Color::MutedText),
         Shape::centered_label(center.offset(0.0, 9.0), "clockwise", MIN_FONT_SIZE)
-            .fill(Color::SecondaryText),
+            .fill(Color::MutedText),
     ]
 }
 
@@ -221,7 +221,7 @@ pub(super) fn points(view: &View<'_>, hashing: &Hashing, geometry: RingGeometry)
         let item = Item::new(format!("point-{}-{hash}", node.0), bounds);
         // A point that is too close to a letter is a dot, unless the letter's circle would hide it.
         if !lettered.contains(point) {
-            let dot = Shape::circle(center, 3.0).fill_without_stroke(color);
+            let dot = Shape::circle(center, 3.0).flat_fill(color);
             return (nearest >= largest + 3.0).then(|| item.shape(dot));
         }
         let is_new = view.map.joined() == Some(node);

@@ -82,7 +82,7 @@ fn dimmed(mut server: Item) -> Item {
     for shape in &mut server.shapes {
         shape.stroke = shape.stroke.map(|_| Color::ThinLine);
         shape.fill = shape.fill.map(|fill| match fill {
-            Color::Ink => Color::SecondaryText,
+            Color::Ink => Color::MutedText,
             Color::METAL => Color::Panel,
             other => other,
         });
@@ -106,7 +106,7 @@ fn routing(view: &View<'_>) -> StatusLine {
     let Some(key) = view.highlighted_cart().filter(|_| !view.shows_crowd()) else {
         let rate = store.settings.traffic;
         if app.traffic_generated == store.traffic_total() {
-            return plain(&["the traffic has ended", "traffic ended"], Color::SecondaryText);
+            return plain(&["the traffic has ended", "traffic ended"], Color::MutedText);
         }
         let long = format!("{} a second", pluralize(rate, "request"));
         return (vec![long, format!("{rate} a second")], Color::Ink);
@@ -133,9 +133,9 @@ fn membership(view: &View<'_>) -> StatusLine {
             color(node),
         ),
         Some(_) if !view.shot.has_cue(NO_MOVE) && !view.shows_crowd() => {
-            (vec![format!("{nodes}, all Done"), nodes], Color::SecondaryText)
+            (vec![format!("{nodes}, all Done"), nodes], Color::MutedText)
         }
-        _ => (vec![nodes], Color::SecondaryText),
+        _ => (vec![nodes], Color::MutedText),
     }
 }
 
@@ -151,7 +151,7 @@ fn node(view: &View<'_>, id: NodeId, shard: &Shard) -> Item {
         let outline =
             Shape::rect(frame, 12.0).hollow().stroke(Color::ThinLine, 1.5).dash(Dash::Dashed);
         let title = Shape::centered_label(frame.at(frame.width / 2.0, 16.0), title, 15.0)
-            .fill(Color::SecondaryText);
+            .fill(Color::MutedText);
         let spare = Item::new("spare", frame).shapes([outline, title]).into_backdrop();
         Item::new(key, frame).child(spare)
     } else {
@@ -182,9 +182,8 @@ fn cart_count_label(id: NodeId, shard: &Shard, area: Rect) -> Vec<Item> {
     let wordings = [pluralize(count, "cart"), count.to_string()];
     let content = text::first_fitting(&wordings, MIN_FONT_SIZE, area.width);
     let size = (area.width / 6.0).clamp(MIN_FONT_SIZE, 20.0);
-    let label = Shape::centered_label(area.center(), content, size)
-        .shrink_text_to_fit(area.width)
-        .fill(color(id));
+    let label =
+        Shape::centered_label(area.center(), content, size).fit_text(area.width).fill(color(id));
     let is_blank = count == 0 && shard.is_done();
     (!is_blank).then(|| Item::of_text("count", label)).into_iter().collect()
 }
@@ -229,7 +228,7 @@ fn carts(view: &View<'_>, id: NodeId, shard: &Shard) -> Vec<Cart> {
         Cart { key, color, style: if is_filled { Style::Filled } else { Style::Plain } }
     });
     let mut carts: Vec<Cart> = stored.collect();
-    let ghosts = (outgoing(shard).into_iter().map(|key| (key, Color::SecondaryText)))
+    let ghosts = (outgoing(shard).into_iter().map(|key| (key, Color::MutedText)))
         .chain(incoming(view, id, shard).into_iter().map(|key| (key, color(id))))
         .chain(missing_cart(view, id, shard).map(|key| (key, Color::Bad)));
     for (key, color) in ghosts {
@@ -268,12 +267,12 @@ pub(super) fn status_line(view: &View<'_>, id: NodeId, shard: &Shard) -> StatusL
             Color::Warn,
         )
     } else if !outgoing.is_empty() {
-        (moving("handing off", "sends", &outgoing), Color::SecondaryText)
+        (moving("handing off", "sends", &outgoing), Color::MutedText)
     } else if let Some(key) = missing_cart(view, id, shard) {
         let long = format!("cart {key} is not here");
         (vec![long, format!("{key} not here"), format!("no {key}")], Color::Bad)
     } else if is_spare(view, id, shard) {
-        plain(&["not in use", "spare", "free"], Color::SecondaryText)
+        plain(&["not in use", "spare", "free"], Color::MutedText)
     } else if view.shot.has_cue(MISPLACED) && shard.carts.keys().any(is_misplaced_here) {
         let count = shard.carts.keys().filter(|key| is_misplaced_here(key)).count() as u64;
         (
@@ -285,22 +284,22 @@ pub(super) fn status_line(view: &View<'_>, id: NodeId, shard: &Shard) -> StatusL
     } else if view.store.settings.traffic > 0 && !view.shot.has_cue(EVEN) {
         busyness(view, id, shard)
     } else if shard.carts.is_empty() && view.map.joined() == Some(id) {
-        plain(&["new and empty", "empty", "new"], Color::SecondaryText)
+        plain(&["new and empty", "empty", "new"], Color::MutedText)
     } else {
-        plain(&[""], Color::SecondaryText)
+        plain(&[""], Color::MutedText)
     }
 }
 
 /// Returns a node's load, in the past tense once the last request of the traffic has ended.
 fn busyness(view: &View<'_>, id: NodeId, shard: &Shard) -> StatusLine {
     if !view.shot.world.is_up(APP) && shard.queue.is_empty() {
-        return plain(&["idle"], Color::SecondaryText);
+        return plain(&["idle"], Color::MutedText);
     }
     let percent = (100.0 * load::Load::of(view, id).served() / f64::from(CAPACITY)).round() as u32;
     let (mut wordings, color) = if percent > 100 {
         plain(&["overloaded", "too busy", "full"], Color::Bad)
     } else {
-        (vec![format!("{percent}% busy"), format!("{percent}%")], Color::SecondaryText)
+        (vec![format!("{percent}% busy"), format!("{percent}%")], Color::MutedText)
     };
     let app = app(view.shot.world);
     if app.traffic_generated == view.store.traffic_total() && app.open.is_empty() && percent > 0 {
@@ -341,8 +340,7 @@ fn queue(view: &View<'_>, id: NodeId, shard: &Shard) -> Option<Item> {
     let left = (frame.width - 12.0 * shown as f64) / 2.0;
     let bar = |index: usize| {
         let bar = frame.sub_rect(left + 12.0 * index as f64 + 1.5, 0.0, 9.0, bar_height);
-        Item::new(index.to_string(), bar)
-            .shape(Shape::rect(bar, 3.0).fill_without_stroke(Color::Bad))
+        Item::new(index.to_string(), bar).shape(Shape::rect(bar, 3.0).flat_fill(Color::Bad))
     };
     let wordings =
         [format!("{waiting} in the queue"), format!("{waiting} queued"), waiting.to_string()];
@@ -355,6 +353,6 @@ fn queue(view: &View<'_>, id: NodeId, shard: &Shard) -> Option<Item> {
     // The panel is an opaque background, so that a handoff's track does not run through the words.
     let panel = label.as_text().map(|text| Shape::rect(text.bounds().grown(2.0), 4.0));
     let item = Item::new(format!("queue-{}", letter(id)), frame);
-    let item = item.shapes(panel.map(|panel| panel.fill_without_stroke(Color::Panel))).shape(label);
+    let item = item.shapes(panel.map(|panel| panel.flat_fill(Color::Panel))).shape(label);
     Some(item.children((0..shown).map(bar)))
 }

@@ -125,7 +125,7 @@ impl<'s> ShopperRequest<'s> {
             (Outcome::Shown { items, missing, .. }, _) if items.is_empty() => (
                 "Cart is empty".into(),
                 String::new(),
-                missing.map_or(Color::SecondaryText, |_| Color::Bad),
+                missing.map_or(Color::MutedText, |_| Color::Bad),
             ),
             (Outcome::Shown { missing: Some(item), .. }, _) => {
                 (format!("{} is gone", capitalize(item)), "Item is gone".into(), Color::Bad)
@@ -176,10 +176,8 @@ fn ana(latest: Option<&ShopperRequest<'_>>, feet: Point) -> Item {
 fn phone(ana_cart: Key, latest: Option<&ShopperRequest<'_>>, frame: Rect) -> Item {
     let key = latest.map_or(ana_cart, |latest| latest.request.key);
     let title = if key == ana_cart { "Ana’s cart:" } else { "Cart" };
-    let (status, color) = latest.map_or_else(
-        || (vec!["Not opened".to_string()], Color::SecondaryText),
-        ShopperRequest::status,
-    );
+    let (status, color) = latest
+        .map_or_else(|| (vec!["Not opened".to_string()], Color::MutedText), ShopperRequest::status);
     let is_tall = frame.height > 100.0;
     let screen = if is_tall {
         frame.sub_rect(6.0, 15.0, frame.width - 12.0, frame.height - 23.0)
@@ -193,14 +191,14 @@ fn phone(ana_cart: Key, latest: Option<&ShopperRequest<'_>>, frame: Rect) -> Ite
     let item = Item::new("shopper", frame).shapes([
         Shape::rect(frame, if is_tall { 18.0 } else { 12.0 }).fill(Color::METAL),
         if color == Color::Bad { glass.tinted(color) } else { glass },
-        line(if is_tall { 15.0 } else { 13.0 }, &[format!("{title} {key}")], Color::SecondaryText),
+        line(if is_tall { 15.0 } else { 13.0 }, &[format!("{title} {key}")], Color::MutedText),
         line(screen.height - 14.0, &status, color),
     ]);
     if !is_tall {
         return item;
     }
-    let speaker = Shape::path(frame.at(frame.width / 2.0, 8.0), "M-12 0h24")
-        .stroke(Color::SecondaryText, 2.5);
+    let speaker =
+        Shape::path(frame.at(frame.width / 2.0, 8.0), "M-12 0h24").stroke(Color::MutedText, 2.5);
     item.shape(speaker).child(basket(latest, screen.center(), (screen.height - 50.0) / 88.0))
 }
 
@@ -231,12 +229,11 @@ fn basket(latest: Option<&ShopperRequest<'_>>, center: Point, scale: f64) -> Ite
         let shape = fill.map_or(pending, |fill| shape.fill(fill));
         Item::new(format!("item-{index}"), frame).shape(shape).into_backdrop()
     });
-    let wheel = |x: f64| {
-        Shape::circle(center.offset(x * scale, 33.0 * scale), 4.5 * scale).fill_without_stroke(ink)
-    };
+    let wheel =
+        |x: f64| Shape::circle(center.offset(x * scale, 33.0 * scale), 4.5 * scale).flat_fill(ink);
     let body = if ink == Color::Ink { Color::WALL } else { ink.tint() };
     Item::new("basket", frame).children(goods).shapes([
-        path("M-30-8h64l-9 32h-48z").fill_without_stroke(body),
+        path("M-30-8h64l-9 32h-48z").flat_fill(body),
         path("M-42-22h9l10 46h48l9-32h-64").stroke(ink, 2.4),
         wheel(-15.0),
         wheel(16.0),
@@ -272,7 +269,7 @@ fn crowd(view: &View<'_>) -> Item {
             |y, text: &str, color| fitting_label(phone.at(51.0, y), &[text], phone.width, color);
         return Item::new("shopper", phone).shapes([
             Shape::rect(phone, 12.0).tinted(color),
-            line(16.0, name, Color::SecondaryText),
+            line(16.0, name, Color::MutedText),
             line(36.0, &short, color),
         ]);
     }
@@ -283,7 +280,7 @@ fn crowd(view: &View<'_>) -> Item {
             .into_backdrop()
     };
     Item::new("shopper", frame)
-        .shape(fitting_label(frame.at(90.0, 134.0), &[name], frame.width, Color::SecondaryText))
+        .shape(fitting_label(frame.at(90.0, 134.0), &[name], frame.width, Color::MutedText))
         .child(things::bubble(
             "speech",
             frame.sub_rect(0.0, 0.0, 180.0, 52.0),

@@ -31,7 +31,7 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     let (top, bottom) = ends
         .fold((layout.machine.y, layout.machine.y), |(top, bottom), y| (y.min(top), y.max(bottom)));
     let cable =
-        Shape::line(&[Point::new(x, top), Point::new(x, bottom)]).stroke(Color::SecondaryText, 2.0);
+        Shape::line(&[Point::new(x, top), Point::new(x, bottom)]).stroke(Color::MutedText, 2.0);
     let mut items = vec![
         Item::new("cable", machine.bounds).shape(cable).into_backdrop(),
         machine.children([drawing, label]),
@@ -71,10 +71,10 @@ pub(super) fn body(at: Point, scale: f64, factory: &FactoryState) -> Item {
             part("M-64 44v-76l12-12h72l12 12v76z").fill(casing),
             Shape::circle(spot(-16.0, -6.0), 33.0 * scale),
             part("M-64 32h96v12h-96z").fill(Color::GOLD),
-            part(STRIPES).fill_without_stroke(Color::Ink),
+            part(STRIPES).flat_fill(Color::Ink),
             part("M46-2h22v20h-22z").fill(Color::WOOD),
             part("M40 30v14M68 30v14M57-2v7"),
-            part(RIVETS).stroke(Color::SecondaryText, 3.6 * scale),
+            part(RIVETS).stroke(Color::MutedText, 3.6 * scale),
         ])
         .shapes(gear(spot(-25.0, -13.0), 1.8, factory.angle))
         .shapes(gear(spot(-2.0, 7.0), 1.3, -factory.angle))
@@ -87,13 +87,11 @@ pub(super) fn condition_icon(condition: Condition, at: Point, scale: f64) -> [Sh
     let part = |d: &'static str| Shape::path(at, d).scaled(scale);
     let hole = |d: &'static str, width: f64| part(d).stroke(Color::Panel, width * scale);
     match condition {
-        Condition::Running => [part(GEAR).fill_without_stroke(color), hole("M0 0v.1", 6.4)],
-        Condition::Slowed => {
-            [part(GEAR).fill_without_stroke(color), hole("M-3.5-2L0 2.5 3.5-2", 2.2)]
-        }
-        Condition::ShutDown => [part(OCTAGON).fill_without_stroke(color), hole("M-4.5 0h9", 2.8)],
+        Condition::Running => [part(GEAR).flat_fill(color), hole("M0 0v.1", 6.4)],
+        Condition::Slowed => [part(GEAR).flat_fill(color), hole("M-3.5-2L0 2.5 3.5-2", 2.2)],
+        Condition::ShutDown => [part(OCTAGON).flat_fill(color), hole("M-4.5 0h9", 2.8)],
         Condition::Overheating => {
-            [part("M0-9L10 8H-10z").fill_without_stroke(color), hole("M0-3v4M0 5v.1", 2.0)]
+            [part("M0-9L10 8H-10z").flat_fill(color), hole("M0-3v4M0 5v.1", 2.0)]
         }
     }
 }
@@ -102,8 +100,7 @@ pub(super) fn condition_icon(condition: Condition, at: Point, scale: f64) -> [Sh
 pub(super) fn condition_label(key: &str, frame: Rect, condition: Condition) -> Item {
     let (color, has_sign) = (condition.color(), frame.width > 110.0);
     let center = frame.center().offset(if has_sign { 11.0 } else { 0.0 }, 0.0);
-    let label = Shape::centered_label(center, condition.word(), 15.0)
-        .shrink_text_to_fit(frame.width - 36.0);
+    let label = Shape::centered_label(center, condition.word(), 15.0).fit_text(frame.width - 36.0);
     let icon = condition_icon(condition, frame.at(18.0, frame.height / 2.0), 0.9);
     Item::new(key, frame)
         .shapes([Shape::rect(frame, 6.0).tinted(color), label.fill(color)])
@@ -118,7 +115,7 @@ fn sensor(ctx: &SceneContext<'_>, number: u16, frame: Rect) -> Item {
         (Some((word, color, _)), _) => (word.to_string(), color),
         (None, Some(Action::Alert)) => (names::request(Action::Alert), Color::Bad),
         (None, Some(action)) => (names::request(action), Color::Ink),
-        (None, None) => ("no reading".to_string(), Color::SecondaryText),
+        (None, None) => ("no reading".to_string(), Color::MutedText),
     };
     let indent = if ctx.layout.is_narrow() { 5.0 } else { 34.0 };
     let (start, spread) = (frame.at(indent, frame.height / 2.0), frame.height / 5.0 + 0.8);
@@ -134,15 +131,15 @@ fn sensor(ctx: &SceneContext<'_>, number: u16, frame: Rect) -> Item {
     let skipped = usize::from(tries < 2 || outage.is_some());
     let value = text::first_fitting(&wordings[skipped..], MIN_FONT_SIZE, max_width).to_string();
     let value = Shape::text(start.offset(0.0, 4.6 + spread), value, 15.0);
-    let value = if color == Color::SecondaryText {
-        value.shrink_text_to_fit(0.0)
+    let value = if color == Color::MutedText {
+        value.fit_text(0.0)
     } else {
-        value.bold().shrink_text_to_fit(max_width)
+        value.bold().fit_text(max_width)
     };
     let dash = if outage.is_some() { Dash::Dashed } else { Dash::Solid };
     let mut item = Item::new(format!("sensor-{number}"), frame).node(id).shapes([
         Shape::rect(frame, 9.0).tinted(color).dash(dash),
-        name.fill(Color::SecondaryText),
+        name.fill(Color::MutedText),
         value.fill(color),
     ]);
     if !ctx.layout.is_narrow() {

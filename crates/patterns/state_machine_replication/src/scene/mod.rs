@@ -92,7 +92,7 @@ pub(super) fn poster(raft: &Raft, shot: &Shot<'_, Raft>) -> Vec<Item> {
         let Some(server) = shot.world.node(id).server() else { continue };
         let says =
             Shape::text(Point::new(170.0, y), format!("{} says", text::node(id)), MIN_FONT_SIZE);
-        items.push(Item::of_text(format!("says-{}", id.0), says.fill(Color::SecondaryText)));
+        items.push(Item::of_text(format!("says-{}", id.0), says.fill(Color::MutedText)));
         let frame = Rect::new(170.0, y + 8.0, 118.0, 28.0);
         let condition = Condition::from(server.machine.view.status);
         items.push(factory::condition_label(&format!("answer-{}", id.0), frame, condition));

@@ -268,7 +268,7 @@ pub(super) fn add_tracks(
             match crossing.map(|share| track.at(share)) {
                 Some(_) if is_settled && b.0 < ctx.raft.nodes => {}
                 Some(at) => scene.add(track.dotted_item(format!("cut-{key}")).shapes([
-                    Shape::circle(at, 8.0).fill_without_stroke(BACKGROUND),
+                    Shape::circle(at, 8.0).flat_fill(BACKGROUND),
                     Sign::Cross.shape(at, Color::Bad, 0.9),
                 ])),
                 None => scene.add_cut_link(&key, &track),
@@ -277,7 +277,7 @@ pub(super) fn add_tracks(
             let at = track.at(0.5);
             let badge = Rect::around(at, 20.0, 20.0);
             scene.add(track.solid_item(format!("stored-{key}"), Color::Answer).shapes([
-                Shape::rect(badge, 10.0).fill_without_stroke(Color::Answer),
+                Shape::rect(badge, 10.0).flat_fill(Color::Answer),
                 Sign::Check.shape(at, Color::TextOnFill, 0.8),
             ]));
         } else if ctx.is_live() || !partition.is_some_and(|it| it.meets(ctx, &track)) {

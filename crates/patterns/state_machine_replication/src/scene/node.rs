@@ -32,9 +32,9 @@ pub(super) fn role(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> (&'st
         Role::PreCandidate(_) if ctx.voters.has(id) => ("timed out", Color::Warn),
         Role::PreCandidate(_) | Role::Follower(_) => {
             match ctx.raft.membership_status(ctx.shot.world, id) {
-                MembershipStatus::Votes => (FOLLOWER, Color::SecondaryText),
+                MembershipStatus::Votes => (FOLLOWER, Color::MutedText),
                 MembershipStatus::Copies => ("joining", Color::Request),
-                MembershipStatus::StandsBy => ("standby", Color::SecondaryText),
+                MembershipStatus::StandsBy => ("standby", Color::MutedText),
                 MembershipStatus::Removed => ("removed", Color::Warn),
             }
         }
@@ -161,18 +161,15 @@ fn label(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
         return None;
     }
     let center = ctx.layout.label(id).center();
-    let size = if ctx.layout.radius >= 30.0 && color != Color::SecondaryText {
-        15.0
-    } else {
-        MIN_FONT_SIZE
-    };
+    let size =
+        if ctx.layout.radius >= 30.0 && color != Color::MutedText { 15.0 } else { MIN_FONT_SIZE };
     let frame = Rect::around(center, text::width(word, size) + 4.0, 16.0);
-    let caption = if color == Color::SecondaryText {
+    let caption = if color == Color::MutedText {
         Shape::text(center.offset(0.0, 0.36 * size), word, size).anchor(Anchor::Middle)
     } else {
         Shape::centered_label(center, word, size)
     };
-    let plate = Shape::rect(frame, 6.0).fill_without_stroke(BACKGROUND);
+    let plate = Shape::rect(frame, 6.0).flat_fill(BACKGROUND);
     Some(Item::new(format!("role-{word}"), frame).shapes([plate, caption.fill(color)]))
 }
 
@@ -185,7 +182,7 @@ fn clock_rate(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let rate = ctx.shot.world.slot(id).clock.rate_ppm();
     let label = Shape::centered_label(center, format!("clock {}%", rate / 10_000), MIN_FONT_SIZE);
     let mut clock = Item::of_text("clock", label.fill(Color::Warn));
-    clock.shapes.insert(0, Shape::rect(clock.bounds, 6.0).fill_without_stroke(BACKGROUND));
+    clock.shapes.insert(0, Shape::rect(clock.bounds, 6.0).flat_fill(BACKGROUND));
     (rate != TRUE_RATE_PPM && ctx.layout.room.area().contains(clock.bounds)).then_some(clock)
 }
 
@@ -203,8 +200,8 @@ pub(super) fn timer_label(ctx: &SceneContext<'_>) -> Option<Item> {
     let end = on_arc(110.0).offset(if ctx.layout.is_narrow() { 10.0 } else { 22.0 }, 18.0);
     let label = Shape::text(end.offset(3.0, 5.0), "election timer", MIN_FONT_SIZE).bold();
     let corners = [on_arc((arc - 6.0).min(110.0)), end.offset(-5.0, 0.0), end];
-    let line = Shape::line(&corners).stroke(Color::SecondaryText, 1.2);
-    let item = Item::of_text("timer-label", label.fill(Color::SecondaryText)).shape(line);
+    let line = Shape::line(&corners).stroke(Color::MutedText, 1.2);
+    let item = Item::of_text("timer-label", label.fill(Color::MutedText)).shape(line);
     // The line to a shorter arc would cross the node.
     (arc > 45.0 && is_free(ctx, item.bounds)).then_some(item)
 }

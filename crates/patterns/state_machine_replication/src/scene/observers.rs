@@ -83,7 +83,7 @@ fn event_color(event: Event) -> Color {
 fn caption(ctx: &SceneContext<'_>, id: NodeId, at: Point, name: &str) -> Shape {
     match things::outage_label(ctx.shot.status(id)) {
         Some((word, color, _)) => Shape::text(at, word, MIN_FONT_SIZE).bold().fill(color),
-        None => Shape::text(at, name, MIN_FONT_SIZE).fill(Color::SecondaryText),
+        None => Shape::text(at, name, MIN_FONT_SIZE).fill(Color::MutedText),
     }
     .anchor(Anchor::Middle)
 }
@@ -113,10 +113,8 @@ fn stream(ctx: &SceneContext<'_>) -> Item {
             Shape::centered_label(center, names::event(event), MIN_FONT_SIZE).fill(color),
         ])
     });
-    let shapes = [
-        Shape::rect(belt, 0.0).fill_without_stroke(Color::METAL),
-        Shape::path(belt.at(0.0, 0.0), rails),
-    ];
+    let shapes =
+        [Shape::rect(belt, 0.0).flat_fill(Color::METAL), Shape::path(belt.at(0.0, 0.0), rails)];
     let item = Item::new("stream", frame).shapes(shapes);
     item.shape(caption(ctx, id, baseline, name)).children(record)
 }
@@ -153,7 +151,7 @@ fn operator_card(ctx: &SceneContext<'_>) -> Option<(&'static str, String, Color)
     let is_subscribed = node.subscriber()?.wants == Subscription::Events;
     Some(match ctx.factory.update? {
         OperatorUpdate::Event(_) if !is_subscribed => {
-            ("gets", "no events".to_string(), Color::SecondaryText)
+            ("gets", "no events".to_string(), Color::MutedText)
         }
         OperatorUpdate::Event(event) => ("was told", names::event(event), event_color(event)),
         OperatorUpdate::Reply(status) => {
@@ -170,7 +168,7 @@ fn operator(ctx: &SceneContext<'_>) -> Item {
     if ctx.layout.is_narrow() {
         let (frame, baseline) = frame(ctx, center, 74.0);
         let (label, color) =
-            content.map_or(("Operator".to_string(), Color::SecondaryText), |it| (it.1, it.2));
+            content.map_or(("Operator".to_string(), Color::MutedText), |it| (it.1, it.2));
         let mouth =
             if is_wrong { "M-5-1v.5M5-1v.5M-4 8q4-4 8 0" } else { "M-5-1v.5M5-1v.5M-3 7h6" };
         return Item::new("operator", frame).shapes([

@@ -221,7 +221,7 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
                 Shape::centered_label(center, line, MIN_FONT_SIZE).fill(Color::Request)
             }
             0 => Shape::centered_label(center, line, 16.0)
-                .shrink_text_to_fit(frame.width - 16.0)
+                .fit_text(frame.width - 16.0)
                 .fill(Color::Request),
             _ => Shape::centered_label(center, line, MIN_FONT_SIZE),
         }

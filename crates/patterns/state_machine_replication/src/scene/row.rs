@@ -136,7 +136,7 @@ fn tiles(
             0 => ["log is empty".to_string(), String::new()],
             _ => [format!("ends at entry {last}"), format!("ends at {last}")],
         };
-        return vec![remark(cells, &wordings, Color::SecondaryText)];
+        return vec![remark(cells, &wordings, Color::MutedText)];
     }
     let mut tiles = Vec::new();
     if base >= window.first {
@@ -179,7 +179,7 @@ fn remark(frame: Rect, wordings: &[String], color: Color) -> Item {
     let label = Shape::centered_label(frame.at(6.0, frame.height / 2.0), label, MIN_FONT_SIZE);
     let label = label.anchor(Anchor::Start).fill(color);
     Item::new("remark", frame)
-        .shapes([Shape::rect(frame.grown(-1.0), 0.0).fill_without_stroke(Color::Panel), label])
+        .shapes([Shape::rect(frame.grown(-1.0), 0.0).flat_fill(Color::Panel), label])
 }
 
 /// Returns the frame of the tile in `cell`.
@@ -233,7 +233,7 @@ fn tile(
     let band = frame.sub_rect(0.0, 0.54 * frame.height, frame.width, 0.46 * frame.height);
     let check = (is_tall && is_counted).then(|| {
         [
-            Shape::rect(band, 4.0).fill_without_stroke(Color::Answer),
+            Shape::rect(band, 4.0).flat_fill(Color::Answer),
             Sign::Check.shape(band.center(), Color::TextOnFill, 0.85),
         ]
     });

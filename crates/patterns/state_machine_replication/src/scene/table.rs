@@ -53,7 +53,7 @@ fn column(ctx: &SceneContext<'_>, window: &Window, counts: &[ReplicaCount]) -> O
     let x = window.right_edge(count.index - 1);
     let frame = Rect::new(x, cells.y - 17.0, window.cell, cells.height + 18.0);
     let color = if count.is_committed { Color::Answer } else { Color::Warn };
-    let tint = Item::new("column", frame).shape(Shape::rect(frame, 7.0).fill_without_stroke(color));
+    let tint = Item::new("column", frame).shape(Shape::rect(frame, 7.0).flat_fill(color));
     Some(Item { opacity: 0.12, ..tint.into_backdrop() })
 }
 
@@ -79,7 +79,7 @@ fn headings(ctx: &SceneContext<'_>, window: &Window) -> Vec<Item> {
         let text = Shape::text(Point::new(x, cells.y - 4.0), title.clone(), MIN_FONT_SIZE);
         Item::of_text(
             format!("heading-{title}"),
-            text.anchor(Anchor::Middle).fill(Color::SecondaryText),
+            text.anchor(Anchor::Middle).fill(Color::MutedText),
         )
     };
     let middle = (cells.right() + frame.right()) / 2.0;
@@ -109,7 +109,7 @@ fn commit_line(ctx: &SceneContext<'_>, window: &Window, title: &str) -> Option<I
     }
     let mut item = Item::new("commit-line", grid.frame).into_backdrop();
     let (x, y) = (window.right_edge(last), grid.cells.y);
-    let bar = |frame: Rect| Shape::rect(frame.grown(1.0), 1.0).fill_without_stroke(Color::Ink);
+    let bar = |frame: Rect| Shape::rect(frame.grown(1.0), 1.0).flat_fill(Color::Ink);
     // In the narrow room, the heading "State" begins above the end of the last column.
     let mut top = if ctx.layout.is_narrow() { y } else { y - 14.0 };
     if !title.is_empty() {

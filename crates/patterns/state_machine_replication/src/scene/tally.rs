@@ -42,7 +42,7 @@ impl Tally {
     /// Draws the title, and below it the groups side by side.
     pub(super) fn shapes(&self, frame: Rect) -> Vec<Shape> {
         let title = Shape::centered_label(frame.at(frame.width / 2.0, 15.0), &self.title, 16.0);
-        let mut shapes = vec![title.shrink_text_to_fit(frame.width - 16.0).fill(Color::Request)];
+        let mut shapes = vec![title.fit_text(frame.width - 16.0).fill(Color::Request)];
         let groups = || self.groups.iter().filter(|group| !group.tiles.is_empty());
         let spare = frame.width - groups().map(Group::width).sum::<f64>();
         let gap = spare / (groups().count() + 1) as f64;
@@ -111,7 +111,7 @@ fn votes(ctx: &SceneContext<'_>) -> Option<Tally> {
         title: "One vote each, so only one winner".to_string(),
         groups: vec![
             Group { tiles: majority, caption: won, color: Color::Answer },
-            Group { tiles: rest, caption: left, color: Color::SecondaryText },
+            Group { tiles: rest, caption: left, color: Color::MutedText },
         ],
     })
 }
@@ -128,7 +128,7 @@ fn copies(ctx: &SceneContext<'_>) -> Option<Tally> {
         title: format!("A majority commits {}", names::entry(server.log.get(server.commit)?)),
         groups: vec![
             Group { tiles: majority, caption: enough, color: Color::Answer },
-            Group { tiles: rest, caption: "not needed".to_string(), color: Color::SecondaryText },
+            Group { tiles: rest, caption: "not needed".to_string(), color: Color::MutedText },
         ],
     })
 }

@@ -34,7 +34,7 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let mut panel = things::titled_panel("timers", frame, title, Color::ThinLine);
     if ctx.layout.is_narrow() {
         let title = Shape::text(frame.at(12.0, 14.0), title, MIN_FONT_SIZE);
-        panel.shapes[1] = title.bold().fill(Color::SecondaryText);
+        panel.shapes[1] = title.bold().fill(Color::MutedText);
     }
     Some(panel.children(ctx.raft.servers().map(|id| chart.row(id))))
 }
@@ -112,19 +112,19 @@ impl<'c> Chart<'c> {
         };
         let cut_short = resets.windows(2).map(|pair| bar(pair[0], pair[1]));
         let mut shapes: Vec<Shape> =
-            cut_short.map(|it| Shape::rect(it, 5.0).fill_without_stroke(Color::METAL)).collect();
+            cut_short.map(|it| Shape::rect(it, 5.0).flat_fill(Color::METAL)).collect();
         let (whole, ms) = (bar(timer.start, timer.due), timer.due.since(timer.start).0 / 1_000);
         let length = format!("{ms} ms");
         let (wordings, color, fill) = if id == self.first {
             let wordings = [": runs out first", ": runs out", ""].map(|it| format!("{length}{it}"));
             (wordings.to_vec(), Color::Warn, Color::Warn.tint())
         } else {
-            (vec![length], Color::SecondaryText, Color::METAL)
+            (vec![length], Color::MutedText, Color::METAL)
         };
         let label = text::first_fitting(&wordings, MIN_FONT_SIZE, whole.width - 16.0);
         let label = Shape::centered_label(whole.at(12.0, height / 2.0), label, MIN_FONT_SIZE);
         shapes.extend([
-            Shape::rect(bar(timer.start, self.timeout), 5.0).fill_without_stroke(fill),
+            Shape::rect(bar(timer.start, self.timeout), 5.0).flat_fill(fill),
             Shape::rect(whole, 5.0)
                 .hollow()
                 .stroke(color, if id == self.first { 2.2 } else { 1.0 }),

@@ -11,7 +11,7 @@ use crate::engine::message::{Command, Note};
 use crate::engine::voters::Change;
 use crate::{Raft, Replication, Workload};
 use lesson::Cue;
-use lesson::kit::faults::node_crashed_in_step;
+use lesson::kit::faults::crashed_node;
 use sim::{Event, Fault, Intervention, NodeId, Span, Status as NodeStatus, Time};
 
 /// Returns the script for the workload. In the default story, a sensor sends a reading, and a node
@@ -198,7 +198,7 @@ fn first_read_responder(now: &Now<'_>) -> Option<NodeId> {
 
 /// Whether a leader has just crashed, after the operators' read was answered.
 fn has_leader_crashed(now: &Now<'_>) -> bool {
-    let server = node_crashed_in_step(now).and_then(|id| now.world.node(id).server());
+    let server = crashed_node(now).and_then(|id| now.world.node(id).server());
     server.is_some_and(|server| server.lead().is_some()) && answered_count(now, Action::Read) > 0
 }
 

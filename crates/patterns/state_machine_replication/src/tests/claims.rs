@@ -106,11 +106,8 @@ fn the_default_link_plays_the_scenario() {
     assert!(has_part(trace, "order"));
     let occurred = trace.parts.iter().filter(|part| part.trigger_event.is_some());
     let asked: Vec<_> = occurred.filter_map(|part| part.question.as_ref()).collect();
-    let answers: Vec<_> = asked
-        .iter()
-        .filter_map(|question| question.answer_and_reveal_event)
-        .map(|it| it.0)
-        .collect();
+    let answers: Vec<_> =
+        asked.iter().filter_map(|question| question.revealed_answer).map(|it| it.0).collect();
     assert_eq!(answers, [0, 1, 1, 0, 0], "five questions, and how the story answers them");
 }
 
@@ -367,10 +364,7 @@ fn claim_14_subscribers_get_what_is_committed_in_order() {
 /// Returns the text of a story part, and the right answer to its question.
 fn told<'t>(trace: &'t Trace, id: &str) -> (&'t str, Option<&'static str>) {
     let part = trace.parts.iter().find(|part| part.name == id).expect(id);
-    (
-        &part.text,
-        part.question.as_ref().and_then(|it| Some(it.options[it.answer_and_reveal_event?.0])),
-    )
+    (&part.text, part.question.as_ref().and_then(|it| Some(it.options[it.revealed_answer?.0])))
 }
 
 #[test]

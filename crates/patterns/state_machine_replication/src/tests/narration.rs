@@ -19,7 +19,7 @@ use crate::story::adaptive::Now;
 use crate::story::adaptive::wording::{self as text, PARTS};
 use crate::{Raft, Replication};
 use lesson::Lesson;
-use lesson::kit::faults::node_crashed_in_step;
+use lesson::kit::faults::crashed_node;
 use lesson::phrase::phrase_by_id;
 use sim::{DeliveryStatus, NodeId};
 use std::collections::BTreeSet;
@@ -84,14 +84,14 @@ pub(super) const PREMISES: &[(&str, Premise)] = &[
         index.is_some_and(|index| now.world.history().committed().len() >= index as usize)
     }),
     (text::ALL_SAFE, |now| {
-        let who = node_crashed_in_step(now).expect("a node crashes");
+        let who = crashed_node(now).expect("a node crashes");
         let server = now.world.node(who).server().expect("a node with a log");
         server.disk.health == Health::Sound
             && (server.disk.term, server.disk.vote) == (server.term, server.vote)
             && is_saved(server)
     }),
     (text::LOG_SAFE, |now| {
-        let who = node_crashed_in_step(now).expect("a node crashes");
+        let who = crashed_node(now).expect("a node crashes");
         let server = now.world.node(who).server().expect("a node with a log");
         server.disk.health == Health::Sound && is_saved(server)
     }),

@@ -12,7 +12,7 @@ use crate::engine::voters::Change;
 use crate::story::adaptive::Now;
 use crate::text::Forgotten;
 use crate::text::captions::caption;
-use lesson::kit::faults::node_crashed_in_step;
+use lesson::kit::faults::crashed_node;
 use sim::simulation::RunEndReason;
 use sim::{NodeId, Protocol, When, World};
 use std::collections::{BTreeMap, VecDeque};
@@ -130,7 +130,7 @@ fn changes_are_accounted_for(now: &Now<'_>, queued: &mut [usize]) -> Result<(), 
     for id in now.protocol.servers() {
         let lead = now.world.node(id).server().and_then(|server| server.lead());
         let held = lead.map_or(0, |lead| lead.changes.0.queue.len());
-        let has_crashed = node_crashed_in_step(now) == Some(id);
+        let has_crashed = crashed_node(now) == Some(id);
         let is_leading = now.world.history().leading.contains_key(&id);
         let before = std::mem::replace(&mut queued[id.index()], if is_leading { held } else { 0 });
         let is_reported = || {

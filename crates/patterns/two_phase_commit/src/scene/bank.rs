@@ -145,7 +145,7 @@ fn building(ctx: &SceneContext<'_>, id: NodeId, heights: [f64; 2]) -> (Item, Rec
     let name_color = if ctx.shot.status(id) == Status::Down { Color::Bad } else { color(id) };
     let item = Item::new(format!("bank-{}", id.0), frame).shapes([
         paint(Shape::polygon(&gable), Color::ROOF),
-        name.anchor(Anchor::Middle).shrink_text_to_fit(frame.width - 14.0).fill(name_color),
+        name.anchor(Anchor::Middle).fit_text(frame.width - 14.0).fill(name_color),
         paint(Shape::rect(hall, 0.0), Color::Panel),
         pillar(0.0),
         pillar(hall.width - column),
@@ -159,12 +159,10 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
     let (item, hall, base) = building(ctx, id, [roof, 44.0]);
     let max_width = hall.width - 176.0;
     let title = Shape::text(hall.at(12.0, 24.0), format!("Account {}", account(id)), 14.0);
-    let balance = Shape::text(hall.at(12.0, 57.0), money(bank.balance), 30.0)
-        .bold()
-        .shrink_text_to_fit(112.0);
+    let balance =
+        Shape::text(hall.at(12.0, 57.0), money(bank.balance), 30.0).bold().fit_text(112.0);
     let change = open_change(ctx, bank, max_width).map(|label| {
-        let label =
-            Shape::text(hall.at(128.0, 55.0), label, 16.0).bold().shrink_text_to_fit(max_width);
+        let label = Shape::text(hall.at(128.0, 55.0), label, 16.0).bold().fit_text(max_width);
         Item::of_text("change", label.fill(Color::Warn))
     });
     let chip = state(ctx, id).map(|(wordings, color, sign)| {
@@ -179,7 +177,7 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
         let label = Shape::text(hall.at(hall.width - 46.0, 24.0), label, MIN_FONT_SIZE).bold();
         Item::of_text("queue", label.anchor(Anchor::End).fill(Color::Warn))
     });
-    item.shapes([title.fill(Color::SecondaryText), balance.fill(balance_color(bank))])
+    item.shapes([title.fill(Color::MutedText), balance.fill(balance_color(bank))])
         .children(change)
         .children(queue)
         .children(lock(ctx, (id, bank), hall.at(hall.width - 24.0, 30.0), 1.7))
@@ -268,11 +266,10 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
     let line = |share: f64| Point::new(hall.center().x, hall.y + hall.height * share);
     let titles = [format!("Account {}", account(id)), account(id).to_string()];
     let title = text::first_fitting(&titles, MIN_FONT_SIZE, max_width - 40.0);
-    let title = Shape::text(line(0.27), title, MIN_FONT_SIZE)
-        .anchor(Anchor::Middle)
-        .fill(Color::SecondaryText);
+    let title =
+        Shape::text(line(0.27), title, MIN_FONT_SIZE).anchor(Anchor::Middle).fill(Color::MutedText);
     let balance = fit_amount(bank.balance, max_width);
-    let balance = Shape::centered_label(line(0.51), balance, size).shrink_text_to_fit(max_width);
+    let balance = Shape::centered_label(line(0.51), balance, size).fit_text(max_width);
     let change = open_change(ctx, bank, max_width).map(|label| {
         Item::of_text(
             "change",

@@ -147,7 +147,7 @@ fn status_text(ctx: &SceneContext<'_>, row: Rect) -> Item {
         }
         _ if ctx.shot.has_cue(GOAL) => ("Goal: both accounts or neither".to_string(), Color::Ink),
         _ if ctx.shot.has_cue(DEPENDS) => ("Only this machine decides".to_string(), Color::Warn),
-        _ => ("No open transfer".to_string(), Color::SecondaryText),
+        _ => ("No open transfer".to_string(), Color::MutedText),
     };
     Item::of_text(label.clone(), Shape::centered_label(row.center(), label, 14.5).fill(color))
 }
@@ -188,13 +188,13 @@ fn answer_style(answer: Option<bool>) -> (Color, Option<Sign>) {
     match answer {
         Some(true) => (Color::Answer, Some(Sign::Check)),
         Some(false) => (Color::Bad, Some(Sign::Cross)),
-        None => (Color::SecondaryText, None),
+        None => (Color::MutedText, None),
     }
 }
 
 fn answer_row(transaction: &Transaction, row: Rect) -> Vec<Item> {
     let (title, answers) = answers(transaction);
-    let label = Shape::text(row.at(0.0, 18.0), title, 14.0).fill(Color::SecondaryText);
+    let label = Shape::text(row.at(0.0, 18.0), title, 14.0).fill(Color::MutedText);
     let mut items = vec![Item::of_text(title, label)];
     if answers.len() > 2 {
         items.extend(answer_dots(transaction, row.at(62.0, 13.0)));
@@ -256,7 +256,7 @@ pub(super) fn backup(ctx: &SceneContext<'_>, id: NodeId) -> Item {
         _ if is_leading => ("leads", Color::Request),
         (_, Some(Decision::Commit)) => ("commit", Color::Request),
         (_, Some(Decision::Abort)) => ("abort", Color::Warn),
-        (_, None) => ("standby", Color::SecondaryText),
+        (_, None) => ("standby", Color::MutedText),
     };
     let line = |down: f64| frame.at(frame.width / 2.0, TITLE_HEIGHT + down);
     let roles = ["Backup coordinator", "Backup"];

@@ -73,7 +73,7 @@ pub(super) fn tail(ctx: &SceneContext<'_>, node: NodeId, slot: Rect) -> Vec<Item
     let has_room = |name: &&str| corner.x + text::width(name, MIN_FONT_SIZE) <= slot.right();
     items.extend(storage_labels.and_then(|all| all.iter().copied().find(has_room)).map(|name| {
         let label = Shape::text(corner.offset(0.0, CHIP_HEIGHT / 2.0 + 5.0), name, MIN_FONT_SIZE);
-        Item::of_text(name, label.fill(Color::SecondaryText))
+        Item::of_text(name, label.fill(Color::MutedText))
     }));
     items
 }
@@ -88,13 +88,10 @@ pub(super) fn tail_or_empty(ctx: &SceneContext<'_>, node: NodeId, slot: Rect) ->
         return items;
     }
     let at = slot.at(DISK_WIDTH + 2.0, slot.height / 2.0 + 5.0);
-    vec![
-        disk(slot),
-        Item::of_text("empty", Shape::text(at, EMPTY, 14.0).fill(Color::SecondaryText)),
-    ]
+    vec![disk(slot), Item::of_text("empty", Shape::text(at, EMPTY, 14.0).fill(Color::MutedText))]
 }
 
 fn disk(slot: Rect) -> Item {
     let frame = Rect::around(slot.at(8.0, slot.height / 2.0), 16.0, 18.0);
-    Item::new("disk", frame).shape(Sign::Disk.shape(frame.center(), Color::SecondaryText, 1.0))
+    Item::new("disk", frame).shape(Sign::Disk.shape(frame.center(), Color::MutedText, 1.0))
 }

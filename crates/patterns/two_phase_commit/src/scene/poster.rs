@@ -33,8 +33,7 @@ pub(crate) fn poster(lesson: &TwoPhaseCommit, shot: &Shot<'_, TwoPhaseCommit>) -
         Shape::rect(Rect::new(153.0, 42.0, 9.0, 68.0), 0.0).fill(Color::WALL),
         Shape::rect(Rect::new(22.0, 110.0, 146.0, 9.0), 2.0).fill(Color::WALL),
     ]);
-    let amount =
-        Shape::text(Point::new(188.0, 64.0), money(missing), 26.0).bold().shrink_text_to_fit(116.0);
+    let amount = Shape::text(Point::new(188.0, 64.0), money(missing), 26.0).bold().fit_text(116.0);
     vec![
         bank.children((0..).zip(STACK).map(note)),
         Item::of_text("amount", amount.fill(Color::Bad)),

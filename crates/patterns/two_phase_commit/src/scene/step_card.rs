@@ -41,7 +41,7 @@ pub(super) fn card(ctx: &SceneContext<'_>) -> Option<Item> {
         Item::new("notice", frame).shapes([
             Shape::rect(frame, 10.0).tinted(color).stroke(color, 1.4),
             Shape::centered_label(frame.at(middle, 16.0), heading, 15.0)
-                .shrink_text_to_fit(max_width)
+                .fit_text(max_width)
                 .fill(color),
             Shape::centered_label(frame.at(middle, 37.0), text, MIN_FONT_SIZE),
         ]),

@@ -84,9 +84,8 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let frame = ctx.layout.inset();
     let size = if ctx.layout.room == Room::Narrow { 16.0 } else { 17.0 };
     let baseline = frame.height - size * 0.6 - if size > 16.0 { 7.0 } else { 0.0 };
-    let label = Shape::text(frame.at(36.0, baseline), label, size)
-        .bold()
-        .shrink_text_to_fit(frame.width - 42.0);
+    let label =
+        Shape::text(frame.at(36.0, baseline), label, size).bold().fit_text(frame.width - 42.0);
     let item = things::titled_panel("total", frame, title, border)
         .shapes([sign.shape(frame.at(20.0, baseline - 6.0), ink, 1.0), label.fill(ink)]);
     if ctx.layout.room == Room::Narrow {

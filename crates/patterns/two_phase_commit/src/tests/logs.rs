@@ -153,7 +153,7 @@ fn the_default_story_is_the_scenario() {
     let asked = trace.parts.iter().filter(|told| told.trigger_event.is_some());
     let answers: Vec<Option<usize>> = asked
         .filter_map(|told| told.question.as_ref())
-        .map(|question| question.answer_and_reveal_event.map(|(option, _)| option))
+        .map(|question| question.revealed_answer.map(|(option, _)| option))
         .collect();
     assert_eq!(answers, [Some(0); 3]);
 }

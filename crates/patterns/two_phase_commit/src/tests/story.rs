@@ -140,7 +140,7 @@ fn a_node_that_decides_alone_is_narrated_without_asking_who_responds() {
     for part in trace.parts.iter().filter(|part| part.trigger_event.is_some()) {
         let question = part.question.as_ref();
         assert!(
-            question.is_none_or(|it| it.answer_and_reveal_event.is_some()),
+            question.is_none_or(|it| it.revealed_answer.is_some()),
             "{} has no answer",
             part.name
         );
@@ -162,7 +162,7 @@ fn the_response_to_a_node_in_doubt_is_named() {
         let trace = run(query);
         let part = trace.parts.iter().find(|part| part.name == "doubt").expect("a part");
         let question = part.question.as_ref().expect(query);
-        let answer = question.answer_and_reveal_event.map(|(answer, _)| question.options[answer]);
+        let answer = question.revealed_answer.map(|(answer, _)| question.options[answer]);
         assert_eq!(answer, Some(right), "{query}");
     }
 }

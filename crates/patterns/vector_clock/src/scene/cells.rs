@@ -92,7 +92,7 @@ impl Columns {
             let value = Shape::centered_label(frame.center(), value.to_string(), size);
             Item::new(format!("{key}-{slot}"), frame).shapes([
                 Shape::rect(frame, 6.0).fill(fill).stroke(color, 1.3),
-                value.shrink_text_to_fit(frame.width - 4.0).fill(ink),
+                value.fit_text(frame.width - 4.0).fill(ink),
             ])
         };
         self.cells(top, height).map(draw).chain(self.overflow_label(key, top, height)).collect()
@@ -109,7 +109,7 @@ impl Columns {
             MIN_FONT_SIZE,
         );
         (self.omitted > 0)
-            .then(|| Item::of_text(format!("{key}-more"), more.fill(Color::SecondaryText)))
+            .then(|| Item::of_text(format!("{key}-more"), more.fill(Color::MutedText)))
     }
 }
 

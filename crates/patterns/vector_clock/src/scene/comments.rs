@@ -75,8 +75,8 @@ pub(super) fn beside_phone(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
 
 /// Draws a server's latest comments in `area`, which is a part of that server.
 pub(super) fn on_server(ctx: &SceneContext<'_>, id: NodeId, area: Rect) -> Option<Item> {
-    let label = Shape::centered_label(area.center(), "no comments", MIN_FONT_SIZE)
-        .fill(Color::SecondaryText);
+    let label =
+        Shape::centered_label(area.center(), "no comments", MIN_FONT_SIZE).fill(Color::MutedText);
     let empty = (!ctx.is_down(id)).then(|| Item::of_text("empty", label));
     list(ctx, id, area, area.y).or(empty)
 }
@@ -141,7 +141,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>, id: NodeId) -> Item {
             let outline =
                 Shape::rect(row_frame, 10.0).stroke(Color::ThinLine, 1.5).dash(Dash::Dashed);
             let label = Shape::centered_label(row_frame.center(), "Earlier comment", MIN_FONT_SIZE)
-                .fill(Color::SecondaryText);
+                .fill(Color::MutedText);
             item = item.child(Item::new("gap", row_frame).shapes([outline, label])).child(status(
                 "gap",
                 row_frame,
@@ -176,7 +176,7 @@ fn latest<T>(all: &[T], rows: usize) -> (usize, &[T]) {
 
 fn omitted_label(row_frame: Rect, count: usize) -> Item {
     let label = Shape::centered_label(row_frame.center(), format!("{count} more"), MIN_FONT_SIZE);
-    Item::of_text("earlier", label.fill(Color::SecondaryText))
+    Item::of_text("earlier", label.fill(Color::MutedText))
 }
 
 fn wordings(comment: &Comment) -> [String; 3] {
@@ -195,8 +195,6 @@ fn pill(comment: &Comment, state: State, frame: Rect, wordings: &[String], size:
     Item::new(format!("comment-{}-{}", comment.dot.participant, comment.dot.sequence_number), frame)
         .shapes([
             Shape::rect(frame, 0.3 * frame.height).tinted(edge).stroke(edge, 1.0).dash(dash),
-            Shape::text(start, label, size)
-                .shrink_text_to_fit(frame.right() - start.x - 2.0)
-                .fill(ink),
+            Shape::text(start, label, size).fit_text(frame.right() - start.x - 2.0).fill(ink),
         ])
 }

@@ -108,7 +108,7 @@ impl<'a, 's> ComparisonPanel<'a, 's> {
             Item::of_text(name, self.row_text(row, name, up)),
             Item::of_text(
                 format!("time-{row}"),
-                self.row_text(row, time, down).fill(Color::SecondaryText),
+                self.row_text(row, time, down).fill(Color::MutedText),
             ),
         ]
     }
@@ -138,7 +138,7 @@ impl<'a, 's> ComparisonPanel<'a, 's> {
             let (sign, ink) = match order(slot) {
                 Ordering::Greater => (">", color(slot.server)),
                 Ordering::Less => ("<", color(slot.server)),
-                Ordering::Equal => ("=", Color::SecondaryText),
+                Ordering::Equal => ("=", Color::MutedText),
             };
             let sign = Shape::centered_label(
                 gap.center().offset(0.0, -1.0),

@@ -74,7 +74,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
         item = item
             .child(Item::of_text(
                 format!("{key}-label"),
-                label.anchor(Anchor::Middle).fill(Color::SecondaryText),
+                label.anchor(Anchor::Middle).fill(Color::MutedText),
             ))
             .child(Item::of_text(key, value));
     }
@@ -124,14 +124,14 @@ fn write_row(
     let time = caption(at(time_x), time, layout.pick(16.0, MIN_FONT_SIZE));
     let center = at(heart_x);
     let size = layout.pick(42.0, 30.0);
-    let time = time.shrink_text_to_fit(heart_x - size / 2.0 - time_x);
+    let time = time.fit_text(heart_x - size / 2.0 - time_x);
     // A write that counts several likes shows their number.
     let label = if click.ordinal > 1 { click.ordinal.to_string() } else { click.user.to_string() };
     let mut items = vec![
         Item::of_text(format!("{key}-server"), name),
         Item::of_text(
             format!("{key}-time"),
-            time.fill(if is_lost { Color::SecondaryText } else { Color::Ink }),
+            time.fill(if is_lost { Color::MutedText } else { Color::Ink }),
         ),
     ];
     let outcome = if is_lost {

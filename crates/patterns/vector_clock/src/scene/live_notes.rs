@@ -22,7 +22,7 @@ pub(super) fn items(ctx: &SceneContext<'_>, room: Room) -> Vec<Item> {
     let texts = texts.into_iter().filter_map(|(key, text)| Some((key, text?))).take(lines);
     let line = |(row, (key, text)): (u16, (&str, String))| {
         let start = ctx.layout.inset().at(4.0, -11.0 - 20.0 * f64::from(row));
-        Item::of_text(key, caption(start, text, MIN_FONT_SIZE).fill(Color::SecondaryText))
+        Item::of_text(key, caption(start, text, MIN_FONT_SIZE).fill(Color::MutedText))
     };
     (0..).zip(texts).map(line).collect()
 }

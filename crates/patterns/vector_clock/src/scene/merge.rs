@@ -88,14 +88,14 @@ impl<'s> ComparisonPanel<'_, 's> {
     fn result(&self, y: f64, count: i128, color: Color) -> Item {
         let (margin, max_width, size) = self.ctx.layout.pick((18.0, 88.0, 23.0), (6.0, 51.0, 16.0));
         let start = Point::new(self.frame.right() - margin - max_width, y);
-        let text = caption(start, fit_likes(count, max_width), size).shrink_text_to_fit(max_width);
+        let text = caption(start, fit_likes(count, max_width), size).fit_text(max_width);
         Item::of_text("result", text.fill(color))
     }
 
     fn arrow(&self, y: f64) -> Item {
         let frame = Rect::new(self.frame.right() - 138.0, y - 7.0, 22.0, 14.0);
         let arrow = Shape::path(frame.at(1.0, 7.0), "M0 0h20m-6-6l6 6-6 6");
-        Item::new("arrow", frame).shape(arrow.stroke(Color::SecondaryText, 2.0))
+        Item::new("arrow", frame).shape(arrow.stroke(Color::MutedText, 2.0))
     }
 
     /// Returns a remark below the result.
@@ -105,7 +105,7 @@ impl<'s> ComparisonPanel<'_, 's> {
             self.ctx.layout.pick(261.0, 141.0),
         );
         let note =
-            Shape::text(end, &text, MIN_FONT_SIZE).anchor(Anchor::End).fill(Color::SecondaryText);
+            Shape::text(end, &text, MIN_FONT_SIZE).anchor(Anchor::End).fill(Color::MutedText);
         Item::of_text(text, note)
     }
 
@@ -149,7 +149,7 @@ impl<'s> ComparisonPanel<'_, 's> {
                 (row.at(0.0, 16.0), row.sub_rect(60.0, 0.0, 36.0, 32.0))
             };
             let label =
-                caption(start, &name, layout.pick(14.0, MIN_FONT_SIZE)).fill(Color::SecondaryText);
+                caption(start, &name, layout.pick(14.0, MIN_FONT_SIZE)).fill(Color::MutedText);
             items.push(Item::of_text(format!("only-{name}"), label));
             let hearts = heart_row(&only, area, &|click| click.key());
             if let Some(first) = only.first().filter(|_| hearts.is_empty()) {
@@ -279,10 +279,7 @@ impl<'s> ComparisonPanel<'_, 's> {
                 fit_number(own_count, 50.0)
             );
             let sum = Shape::centered_label(area.at(area.width - 4.0, largest / 2.0), sum, size);
-            items.push(Item::of_text(
-                "sum",
-                sum.anchor(Anchor::End).shrink_text_to_fit(area.width - 4.0),
-            ));
+            items.push(Item::of_text("sum", sum.anchor(Anchor::End).fit_text(area.width - 4.0)));
             return items;
         }
         let mut x = area.right() - 2.0 * operator_width - hearts * pitch;

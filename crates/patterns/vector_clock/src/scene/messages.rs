@@ -42,7 +42,7 @@ pub(super) fn capsule_content(
                 ctx.lesson.servers > 2 && matches!(flight.progress, DeliveryProgress::Moving(_));
             let label = if is_routine { "" } else { "ACK" };
             let explained = if ctx.lesson.servers == 2 { "ACK: got it" } else { label };
-            CapsuleContent::new(explained, label).colored(Color::SecondaryText)
+            CapsuleContent::new(explained, label).colored(Color::MutedText)
         }
         Body::Comment(comment) => {
             let kind = if comment.answers.is_some() { "Reply" } else { "Comment" };

@@ -59,13 +59,12 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
             Shape::centered_label(row.center(), "no connection", MIN_FONT_SIZE).fill(Color::Bad);
         return item.child(Item::of_text("offline", label));
     }
-    let mut back = Shape::rect(row, 9.0).fill_without_stroke(Color::Panel);
+    let mut back = Shape::rect(row, 9.0).flat_fill(Color::Panel);
     if ctx.accuracy(id) == Accuracy::Wrong {
         back = back.tinted(Color::Bad);
     }
     let fit = if ctx.is_about_comments { fit_number } else { fit_likes };
-    let label =
-        caption(row.at(37.0, 19.0), fit(ctx.shown_count(id), 68.0), 18.0).shrink_text_to_fit(68.0);
+    let label = caption(row.at(37.0, 19.0), fit(ctx.shown_count(id), 68.0), 18.0).fit_text(68.0);
     item.child(Item::new("count", row).shapes([
         back,
         symbol(ctx, row.at(19.0, 18.0), 1.4),
@@ -94,19 +93,15 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
     };
     let value = Shape::centered_label(value, fit_number(ctx.shown_count(id), max_width), size);
     item.child(
-        Item::new("count", frame).shapes([
-            symbol(ctx, heart, size / 17.3),
-            value.shrink_text_to_fit(max_width).fill(ink),
-        ]),
+        Item::new("count", frame)
+            .shapes([symbol(ctx, heart, size / 17.3), value.fit_text(max_width).fill(ink)]),
     )
 }
 
 /// Returns the symbol beside a phone's count: a heart, or a speech bubble for comments.
 fn symbol(ctx: &SceneContext<'_>, center: Point, scale: f64) -> Shape {
     if ctx.is_about_comments {
-        Shape::path(center, "M-7-6h14v9h-7l-4 4v-4h-3z")
-            .fill_without_stroke(Color::SecondaryText)
-            .scaled(scale)
+        Shape::path(center, "M-7-6h14v9h-7l-4 4v-4h-3z").flat_fill(Color::MutedText).scaled(scale)
     } else {
         Sign::Heart.shape(center, HEART, scale)
     }
@@ -116,12 +111,11 @@ fn symbol(ctx: &SceneContext<'_>, center: Point, scale: f64) -> Shape {
 pub(super) fn post(start: Point, photo: Point) -> [Shape; 7] {
     [
         Shape::circle(start.offset(9.0, 0.0), 8.0).fill(Color::GOLD),
-        caption(start.offset(23.0, 0.0), "User A", MIN_FONT_SIZE).fill(Color::SecondaryText),
+        caption(start.offset(23.0, 0.0), "User A", MIN_FONT_SIZE).fill(Color::MutedText),
         caption(start.offset(1.0, 25.0), "Excited for the", MIN_FONT_SIZE),
         caption(start.offset(1.0, 43.0), "weekend!", MIN_FONT_SIZE),
-        Shape::rect(Rect::new(photo.x, photo.y, 102.0, 54.0), 6.0)
-            .fill_without_stroke(Color::Request.tint()),
-        Shape::circle(photo.offset(84.0, 15.0), 8.0).fill_without_stroke(Color::GOLD),
-        Shape::path(photo, "M2 54l28-38 22 26 12-12 26 24z").fill_without_stroke(Color::BANKNOTE),
+        Shape::rect(Rect::new(photo.x, photo.y, 102.0, 54.0), 6.0).flat_fill(Color::Request.tint()),
+        Shape::circle(photo.offset(84.0, 15.0), 8.0).flat_fill(Color::GOLD),
+        Shape::path(photo, "M2 54l28-38 22 26 12-12 26 24z").flat_fill(Color::BANKNOTE),
     ]
 }

@@ -36,11 +36,9 @@ fn phone(shown: i128) -> Item {
         Shape::rect(frame, 14.0).fill(Color::METAL),
         Shape::rect(frame.grown(-5.0), 10.0).stroke(Color::Ink, 1.0),
         Shape::path(frame.at(36.0, 12.0), "M0 0h16").stroke(Color::ThinLine, 3.0),
-        Shape::rect(frame.sub_rect(11.0, 20.0, 66.0, 48.0), 5.0)
-            .fill_without_stroke(Color::Request.tint()),
-        Shape::circle(frame.at(64.0, 33.0), 6.0).fill_without_stroke(Color::GOLD),
-        Shape::path(frame.at(12.0, 68.0), "M0 0l19-28 15 19 9-9 21 18z")
-            .fill_without_stroke(Color::BANKNOTE),
+        Shape::rect(frame.sub_rect(11.0, 20.0, 66.0, 48.0), 5.0).flat_fill(Color::Request.tint()),
+        Shape::circle(frame.at(64.0, 33.0), 6.0).flat_fill(Color::GOLD),
+        Shape::path(frame.at(12.0, 68.0), "M0 0l19-28 15 19 9-9 21 18z").flat_fill(Color::BANKNOTE),
         Sign::Heart.shape(frame.at(21.0, 86.0), HEART, 1.0),
         caption(frame.at(32.0, 87.0), fit_likes(shown, 48.0), 15.0).fill(Color::Bad),
     ])

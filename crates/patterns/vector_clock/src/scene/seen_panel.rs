@@ -94,8 +94,8 @@ fn cell(
         if hearts.is_empty() { 0.5 * number_width } else { 0.56 * number_width },
         frame.height / 2.0,
     );
-    let number = Shape::centered_label(center, value.to_string(), size)
-        .shrink_text_to_fit(number_width - 4.0);
+    let number =
+        Shape::centered_label(center, value.to_string(), size).fit_text(number_width - 4.0);
     let cell = Item::new(format!("seen-{}-{slot}", id.0), frame).into_backdrop().shapes([
         Shape::rect(frame, (frame.height / 5.0).min(10.0)).tinted(color).stroke(color, 1.3),
         number.fill(color),

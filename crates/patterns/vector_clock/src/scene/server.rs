@@ -39,8 +39,8 @@ pub(super) fn server(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     if ctx.layout.is_spacious() || (!ctx.shows_clocks() && frame.width >= COUNT_WITH_TIME) {
         item = item.child(count(ctx, id, body));
     } else if !ctx.shows_clocks() && ctx.count(id) == 0 && outage.is_none() {
-        let label = Shape::centered_label(body.center(), "no likes", MIN_FONT_SIZE)
-            .fill(Color::SecondaryText);
+        let label =
+            Shape::centered_label(body.center(), "no likes", MIN_FONT_SIZE).fill(Color::MutedText);
         item = item.child(Item::of_text("empty", label));
     }
     if !ctx.shows_clocks() {
@@ -56,7 +56,7 @@ fn count(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> Item {
     let frame = body.sub_rect(14.0, body.height / 2.0 - 20.0, 0.38 * body.width - 4.0, 40.0);
     let max_width = frame.width - 37.0;
     let value = caption(frame.at(37.0, 20.0), fit_number(ctx.count(id), max_width), 30.0)
-        .shrink_text_to_fit(max_width);
+        .fit_text(max_width);
     Item::new("count", frame).shapes([
         Sign::Heart.shape(frame.at(16.0, 19.0), HEART, 1.6),
         value.fill(ctx.count_color(id)),
@@ -66,7 +66,7 @@ fn count(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> Item {
 fn timestamp_label(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> Vec<Item> {
     let Some(written) = ctx.written(id) else { return Vec::new() };
     let end = body.at(body.width - 16.0, body.height / 2.0);
-    let label = Shape::text(end.offset(0.0, -5.0), "written at", 14.0).fill(Color::SecondaryText);
+    let label = Shape::text(end.offset(0.0, -5.0), "written at", 14.0).fill(Color::MutedText);
     let time = Shape::text(end.offset(0.0, 16.0), written.to_string(), 18.0);
     vec![
         Item::of_text("written", label.anchor(Anchor::End)),
@@ -80,7 +80,7 @@ fn timestamp_line(written: LocalTime, area: Rect) -> Item {
     let text = first_fitting(&wordings, MIN_FONT_SIZE, area.width);
     Item::of_text(
         "time",
-        Shape::centered_label(area.center(), text, MIN_FONT_SIZE).fill(Color::SecondaryText),
+        Shape::centered_label(area.center(), text, MIN_FONT_SIZE).fill(Color::MutedText),
     )
 }
 

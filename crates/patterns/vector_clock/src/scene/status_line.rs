@@ -13,7 +13,7 @@ impl SceneContext<'_> {
         let up = || self.lesson.ids().filter(|id| !self.is_down(*id));
         let counts = || up().map(|id| self.shown_count(id));
         let (Some(least), Some(most)) = (counts().min(), counts().max()) else {
-            return ("No server is running".to_string(), Color::SecondaryText);
+            return ("No server is running".to_string(), Color::MutedText);
         };
         let text = if self.is_about_comments {
             let notes = self.shot.notes().iter();
@@ -27,7 +27,7 @@ impl SceneContext<'_> {
         } else if !self.clicks.is_empty() && up().all(|id| self.accuracy(id) == Accuracy::Right) {
             Color::Answer
         } else {
-            Color::SecondaryText
+            Color::MutedText
         };
         (text, color)
     }

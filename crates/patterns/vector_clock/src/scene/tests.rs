@@ -96,10 +96,10 @@ fn adding_counts_the_shared_like_twice_and_the_maximum_counts_it_once() {
 #[test]
 fn the_verdict_is_neutral_at_each_question_and_colored_at_the_end() {
     for (id, color) in [
-        ("two-likes", Color::SecondaryText),
-        ("later-write", Color::SecondaryText),
-        ("travels", Color::SecondaryText),
-        ("two-more", Color::SecondaryText),
+        ("two-likes", Color::MutedText),
+        ("later-write", Color::MutedText),
+        ("travels", Color::MutedText),
+        ("two-more", Color::MutedText),
         ("lost-like", Color::Bad),
         ("repeat", Color::Answer),
         ("counted-twice", Color::Bad),

@@ -37,8 +37,8 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
         }
         let Some((user, name)) = figures.first() else { continue };
         if let Some(center) = layout.name_tag {
-            let tag = Shape::text(center.offset(0.0, 5.0), name, MIN_FONT_SIZE)
-                .fill(Color::SecondaryText);
+            let tag =
+                Shape::text(center.offset(0.0, 5.0), name, MIN_FONT_SIZE).fill(Color::MutedText);
             items.push(Item::of_text(format!("user-{user}"), tag.anchor(Anchor::Middle)));
         }
         if let Some(area) = layout.speech.filter(|_| mood == Mood::Sad) {

@@ -52,7 +52,7 @@ fn predictions_are_settled_by_the_run() {
         let trace = run(query);
         let predictions = trace.parts.iter().filter_map(|part| part.question.as_ref());
         let answers: Vec<usize> = predictions
-            .filter_map(|prediction| prediction.answer_and_reveal_event.map(|(option, _)| option))
+            .filter_map(|prediction| prediction.revealed_answer.map(|(option, _)| option))
             .collect();
         assert_eq!(answers, expected, "{query}");
     }
@@ -62,9 +62,7 @@ fn predictions_are_settled_by_the_run() {
 /// correct option and the event that settled it, or `None` if the run does not settle the question.
 fn questions_asked(trace: &Trace) -> Vec<(&'static str, Option<(usize, u32)>)> {
     let narrated = trace.parts.iter().filter(|part| part.trigger_event.is_some());
-    narrated
-        .filter_map(|part| Some((part.name, part.question.as_ref()?.answer_and_reveal_event)))
-        .collect()
+    narrated.filter_map(|part| Some((part.name, part.question.as_ref()?.revealed_answer))).collect()
 }
 
 #[test]
@@ -243,7 +241,7 @@ fn the_reply_question_is_settled_where_the_reply_overtakes_its_parent() {
         let trace = run(query);
         let told = trace.parts.iter().find(|part| part.name == "overtakes").expect("listed");
         let prediction = told.question.as_ref().unwrap_or_else(|| panic!("{query}: nothing asked"));
-        prediction.answer_and_reveal_event.map(|(option, _)| option)
+        prediction.revealed_answer.map(|(option, _)| option)
     };
     let story = "servers=3&gossip=off&skip=all";
     let interventions =

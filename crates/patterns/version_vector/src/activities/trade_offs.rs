@@ -306,7 +306,7 @@ fn warehouses_picture(_: &Values) -> Picture {
 
 fn tell_left(run: &Played<'_>) -> Outcome {
     let left = run.metric("stock_due").unwrap_or(0.0);
-    let (mark, text) = match run.first_event_with_fact("rejects") {
+    let (mark, text) = match run.first_with_fact("rejects") {
         Some(_) => ("rejected", "The shipment is rejected, because the stock is too low.".into()),
         None if left < 0.0 => {
             ("oversold", format!("They oversell by {}.", ITEMS.text(Some(-left))))

@@ -64,7 +64,7 @@ pub(super) fn crate_shapes(frame: Rect) -> [Shape; 2] {
     let tape = frame.sub_rect(frame.width / 2.0 - 1.1, 0.0, 2.2, frame.height * 0.4);
     [
         Shape::rect(frame, 2.0).fill(Color::WOOD).stroke(Color::Ink, 1.1),
-        Shape::rect(tape, 0.0).fill_without_stroke(Color::Ink),
+        Shape::rect(tape, 0.0).flat_fill(Color::Ink),
     ]
 }
 

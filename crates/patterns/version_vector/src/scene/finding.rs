@@ -125,11 +125,9 @@ fn compared(ctx: &SceneContext<'_>, note: &Note) -> Option<VectorComparison> {
                 }
                 (CompareBy::Sum, _) => ((Relation::Equal, Color::Warn), "sees equal sums"),
                 (_, CausalOrder::After) => NEWER,
-                (_, CausalOrder::Before) => {
-                    ((Relation::Older, Color::SecondaryText), "keeps its own")
-                }
+                (_, CausalOrder::Before) => ((Relation::Older, Color::MutedText), "keeps its own"),
                 (_, CausalOrder::Same) => {
-                    ((Relation::Equal, Color::SecondaryText), "sees no difference")
+                    ((Relation::Equal, Color::MutedText), "sees no difference")
                 }
                 (_, CausalOrder::Concurrent) => return None,
             };
@@ -170,7 +168,7 @@ fn conflict(ctx: &SceneContext<'_>, id: NodeId) -> Conflict {
             reason = if ctx.shot.has_cue(cue::CHANGES) || ctx.shot.has_cue(cue::NO_ACKS) {
                 // These cues mark later parts of a chapter, where the story has already compared
                 // the entries, so a short reason is enough.
-                vec![("neither is newer".to_string(), Color::SecondaryText)]
+                vec![("neither is newer".to_string(), Color::MutedText)]
             } else {
                 vec![describe_entry(a, ahead, '>', ","), describe_entry(b, behind, '<', "")]
             };
@@ -178,8 +176,7 @@ fn conflict(ctx: &SceneContext<'_>, id: NodeId) -> Conflict {
         }
     }
     if reason.is_empty() {
-        reason
-            .push((format!("{} siblings at {}", siblings.len(), letter(id)), Color::SecondaryText));
+        reason.push((format!("{} siblings at {}", siblings.len(), letter(id)), Color::MutedText));
     }
     let rule = match lesson.resolve {
         _ if !lesson.is_enabled(Line::MovementsOnce) => "the stocks are added up".to_string(),
@@ -224,7 +221,7 @@ pub(super) fn calculation(ctx: &SceneContext<'_>, id: NodeId, max_width: f64) ->
                 movements.iter().filter(|(dot, _)| dot.participant == who).map(|(_, delta)| *delta);
             own.reduce(i64::saturating_add).map(|delta| term(delta, who))
         };
-        let counted = vec![(format!("+ {} movements", movements.len()), Color::SecondaryText)];
+        let counted = vec![(format!("+ {} movements", movements.len()), Color::MutedText)];
         let opening = (number(lesson.opening), Color::Ink);
         let framed =
             |terms: TextSpans| [vec![opening.clone()], terms, vec![result.clone()]].concat();

@@ -131,7 +131,7 @@ fn levels(cards: &[VersionCard], siblings: &[Dot]) -> (Vec<Vec<usize>>, Vec<u32>
 impl VersionCard {
     /// Returns the color of the warehouse that coordinated its write.
     pub(super) fn color(&self) -> Color {
-        self.dot.map_or(Color::SecondaryText, |dot| color(dot.participant))
+        self.dot.map_or(Color::MutedText, |dot| color(dot.participant))
     }
 
     /// Draws the card in `frame`, with the vector entries in `filled` highlighted.

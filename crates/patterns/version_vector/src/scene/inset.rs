@@ -145,8 +145,8 @@ impl Panel<'_> {
                     if is_right { (Anchor::Start, 9.0) } else { (Anchor::End, -7.0) };
                 let dx = if placed.parents.len() > 1 { -44.0 * self.scale } else { dx };
                 let dx = if self.graph.lanes > 2 || placed.side != 0.0 { dx.max(-7.0) } else { dx };
-                let change = Shape::centered_label(top.offset(dx, -10.0), &card.change, 15.0)
-                    .shrink_text_to_fit(44.0);
+                let change =
+                    Shape::centered_label(top.offset(dx, -10.0), &card.change, 15.0).fit_text(44.0);
                 let change = change.anchor(anchor).fill(card.color());
                 cards.push(Item::of_text(format!("change-{event}"), change));
             }
@@ -193,11 +193,11 @@ impl Panel<'_> {
             let all_shipped = self.graph.tips().all(|it| it.card.is_shipment);
             let total = self.graph.held_branches;
             let (text, ink) = if total > branches {
-                (format!("{branches} of {total} branches"), Color::SecondaryText)
+                (format!("{branches} of {total} branches"), Color::MutedText)
             } else if branches == 2 && all_shipped && self.ctx.true_stock < 0 {
                 ("sold on both branches".to_string(), Color::Warn)
             } else {
-                (format!("{branches} separate branches"), Color::SecondaryText)
+                (format!("{branches} separate branches"), Color::MutedText)
             };
             labels.push(chip("branches", center, &text, ink, None));
         }
@@ -269,7 +269,7 @@ impl Panel<'_> {
             let (sign, ink) = match order(id) {
                 Ordering::Greater => (">", color(id)),
                 Ordering::Less => ("<", color(id)),
-                Ordering::Equal => ("=", Color::SecondaryText),
+                Ordering::Equal => ("=", Color::MutedText),
             };
             let x = upper.x + width / count * (f64::from(id.0) + 0.5);
             grid = grid.shape(

@@ -29,13 +29,13 @@ pub(super) fn amount(mut value: i64, max_width: f64) -> String {
 /// Draws the number of items in stock, or a question mark if `value` is `None`.
 pub(super) fn stock(center: Point, value: Option<i64>, size: f64, max_width: f64) -> Shape {
     let label = value.map_or("?".to_string(), |value| amount(value, max_width));
-    Shape::centered_label(center, label, size).shrink_text_to_fit(max_width)
+    Shape::centered_label(center, label, size).fit_text(max_width)
 }
 
 /// Returns centered text in a muted color.
 pub(super) fn caption(center: Point, content: &str) -> Shape {
     let text = Shape::text(center.offset(0.0, 5.0), content, MIN_FONT_SIZE);
-    text.anchor(Anchor::Middle).fill(Color::SecondaryText)
+    text.anchor(Anchor::Middle).fill(Color::MutedText)
 }
 
 /// Returns a vector with one cell for each warehouse, or `None` if its numbers do not fit. The
@@ -55,9 +55,7 @@ pub(super) fn cells(frame: Rect, vector: &Vector, filled: &[NodeId]) -> Option<I
             if filled.contains(&id) { (own, Color::TextOnFill) } else { (own.tint(), own) };
         item = item.shapes([
             Shape::rect(cell, 5.0).fill(fill).stroke(own, 1.1),
-            Shape::centered_label(cell.center(), label, size)
-                .shrink_text_to_fit(pitch - 2.0)
-                .fill(ink),
+            Shape::centered_label(cell.center(), label, size).fit_text(pitch - 2.0).fill(ink),
         ]);
     }
     Some(item)
@@ -82,8 +80,7 @@ pub(super) fn width(spans: &TextSpans, size: f64) -> f64 {
 pub(super) fn line(key: &str, center: Point, spans: &TextSpans, size: f64, max_width: f64) -> Item {
     let size = size.min(size * max_width / width(spans, size).max(1.0)).max(MIN_FONT_SIZE);
     let frame = Rect::around(center, width(spans, size).max(0.0), size + 2.0);
-    let mut item =
-        Item::new(key, frame).shape(Shape::rect(frame, 4.0).fill_without_stroke(Color::Panel));
+    let mut item = Item::new(key, frame).shape(Shape::rect(frame, 4.0).flat_fill(Color::Panel));
     let mut left = frame.x;
     for (span, color) in spans {
         let width = text::width(span, size);
@@ -97,5 +94,5 @@ pub(super) fn line(key: &str, center: Point, spans: &TextSpans, size: f64, max_w
 /// Returns an arrowhead whose tip is at `tip`, rotated clockwise by `degrees`. At 0 degrees it
 /// points up.
 pub(super) fn arrowhead(tip: Point, degrees: f64, color: Color) -> Shape {
-    Shape::path(tip, "M0 0l5 9h-10z").fill_without_stroke(color).rotated(degrees)
+    Shape::path(tip, "M0 0l5 9h-10z").flat_fill(color).rotated(degrees)
 }

@@ -40,7 +40,7 @@ pub(super) fn capsule_content(
                 None => CapsuleContent::new(label, short),
             }
         }
-        Message::Have { .. } => CapsuleContent::default().colored(Color::SecondaryText),
+        Message::Have { .. } => CapsuleContent::default().colored(Color::MutedText),
         Message::Look { .. } | Message::Booked { .. } => CapsuleContent::new(name, name),
         Message::Stock { versions, value, context, .. } => {
             let short = stock(value.as_ref(), versions.len());

@@ -48,9 +48,9 @@ fn lines(ctx: &SceneContext<'_>, id: NodeId, finding: &Finding, max_width: f64) 
             let result = match error.or_else(|| finding::calculation(ctx, id, max_width)) {
                 Some(spans) => spans,
                 None if ctx.shot.has_cue(cue::UNRESOLVED) => {
-                    vec![span("both are kept as siblings", Color::SecondaryText)]
+                    vec![span("both are kept as siblings", Color::MutedText)]
                 }
-                None => vec![span(&conflict.rule, Color::SecondaryText)],
+                None => vec![span(&conflict.rule, Color::MutedText)],
             };
             match inset_notes::changes(ctx, id) {
                 Some(changes) => [vec![(changes, Color::Ink)], result],
@@ -71,7 +71,7 @@ fn lines(ctx: &SceneContext<'_>, id: NodeId, finding: &Finding, max_width: f64) 
             if labels::width(&spans, MIN_FONT_SIZE) > max_width {
                 spans = vec![(format!("The vector is {word}"), *ink)];
             }
-            [spans, vec![(format!("Warehouse {name} {reason}"), Color::SecondaryText)]]
+            [spans, vec![(format!("Warehouse {name} {reason}"), Color::MutedText)]]
         }
         Finding::StockVsTruth if ctx.layout.inset.height < HISTORY_HEIGHT => [
             balance[..1].to_vec(),
@@ -79,9 +79,9 @@ fn lines(ctx: &SceneContext<'_>, id: NodeId, finding: &Finding, max_width: f64) 
         ],
         Finding::StockVsTruth => match inset_notes::introduction(ctx) {
             Some([heading, spans]) => {
-                [vec![(heading, Color::Ink)], vec![(spans, Color::SecondaryText)]]
+                [vec![(heading, Color::Ink)], vec![(spans, Color::MutedText)]]
             }
-            None => [vec![span("History of the record", Color::SecondaryText)], balance],
+            None => [vec![span("History of the record", Color::MutedText)], balance],
         },
     }
 }

@@ -188,7 +188,7 @@ fn clerk(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let (text, ink) = match (things::outage_label(status), read.map(|it| &it.value)) {
         (Some((word, color, _)), _) => (word.to_string(), color),
         _ if ctx.rejects(id) => ("rejected".to_string(), Color::Warn),
-        (_, None) => ("has not read".to_string(), Color::SecondaryText),
+        (_, None) => ("has not read".to_string(), Color::MutedText),
         (_, Some(None)) => ("read siblings".to_string(), Color::Warn),
         (_, Some(Some(value))) => (format!("read {}", amount(value.stock, 48.0)), Color::Ink),
     };

@@ -30,6 +30,6 @@ pub(crate) fn poster(lesson: &VersionVectors, shot: &Shot<'_, VersionVectors>) -
     vec![
         house,
         figure(42.0, shown, "in the record", (stock.ink(), stock.ink())),
-        figure(97.0, ctx.true_stock, "on the shelves", (Color::Ink, Color::SecondaryText)),
+        figure(97.0, ctx.true_stock, "on the shelves", (Color::Ink, Color::MutedText)),
     ]
 }

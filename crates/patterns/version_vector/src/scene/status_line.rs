@@ -30,7 +30,7 @@ impl SceneContext<'_> {
         } else if count(Accuracy::Right) == self.stocks.len() && self.latest().is_some() {
             Color::Answer
         } else {
-            Color::SecondaryText
+            Color::MutedText
         };
         (format!("{start} {records}"), color)
     }

@@ -232,7 +232,7 @@ fn the_verdict_agrees_with_the_engine() {
     for id in ["trucks", "sends-record", "first-sale"] {
         assert_eq!(
             part(id, Room::Wide).verdict_line.expect("a verdict").1,
-            Color::SecondaryText,
+            Color::MutedText,
             "{id}"
         );
     }

@@ -47,7 +47,7 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
         )
         .shape(
             Shape::text(frame.at(17.0, 49.0), "Copy of total", MIN_FONT_SIZE)
-                .fill(Color::SecondaryText),
+                .fill(Color::MutedText),
         )
         .child(Item::of_text("stock", figure.anchor(Anchor::Start).fill(stock.ink())))
         .child(pile(ctx, stock, frame));
@@ -113,8 +113,8 @@ fn version(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
     };
     let wordings = [label.as_str(), "see State"];
     let label = first_fitting(&wordings, MIN_FONT_SIZE, frame.width);
-    let text = Shape::centered_label(frame.center(), label, frame.height * 0.66)
-        .shrink_text_to_fit(frame.width);
+    let text =
+        Shape::centered_label(frame.center(), label, frame.height * 0.66).fit_text(frame.width);
     Item::of_text("written", text)
 }
 
@@ -139,7 +139,7 @@ fn status_label(
     }
     match ctx.leader() {
         Some(leader) if leader != id => {
-            return Some((fitting(&["takes no orders", "no orders"]), Color::SecondaryText, None));
+            return Some((fitting(&["takes no orders", "no orders"]), Color::MutedText, None));
         }
         Some(_) if ctx.rejects(id) => {
             return Some((
@@ -184,7 +184,7 @@ fn status_label(
         let all: Vec<String> = ctx.lesson.ids().map(|id| letter(id).to_string()).collect();
         let from =
             if ctx.layout.is_large() { format!(" from {}", all.join(", ")) } else { String::new() };
-        return Some((format!("writes seen{from}"), Color::SecondaryText, None));
+        return Some((format!("writes seen{from}"), Color::MutedText, None));
     }
     if let [dot] = stock.record.dots()[..]
         && dot.participant != id

@@ -85,9 +85,7 @@ fn a_message_names_the_stocks_of_all_its_versions_first() {
 fn questions_asked(trace: &Trace) -> Vec<(&'static str, Option<usize>)> {
     let parts = trace.parts.iter().filter(|part| part.trigger_event.is_some());
     let questions = parts.filter_map(|part| Some((part.name, part.question.as_ref()?)));
-    questions
-        .map(|(part, it)| (part, it.answer_and_reveal_event.map(|(option, _)| option)))
-        .collect()
+    questions.map(|(part, it)| (part, it.revealed_answer.map(|(option, _)| option))).collect()
 }
 
 #[test]

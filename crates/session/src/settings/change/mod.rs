@@ -211,7 +211,7 @@ impl Session {
     /// Whether a change of settings adapted the script, which was that of `earlier`.
     fn has_other_script(&self, earlier: &Link) -> bool {
         let is_same = earlier.interventions == self.link.interventions
-            && earlier.skipped_script_lines == self.link.skipped_script_lines;
+            && earlier.skipped_lines == self.link.skipped_lines;
         self.live.is_none() && !is_same
     }
 
@@ -220,10 +220,10 @@ impl Session {
     /// alone. Only the card calls this, so the extra run does not delay the scene.
     pub(crate) fn comparable_run(&self, before: &Before) -> Rc<Trace> {
         let lesson = self.lesson.filter(|_| self.has_other_script(&before.link));
-        let (interventions, skipped_script_lines) =
-            (self.link.interventions.clone(), self.link.skipped_script_lines.clone());
+        let (interventions, skipped_lines) =
+            (self.link.interventions.clone(), self.link.skipped_lines.clone());
         let run = lesson.map(|lesson| {
-            lesson.run(&Link { interventions, skipped_script_lines, ..before.link.clone() })
+            lesson.run(&Link { interventions, skipped_lines, ..before.link.clone() })
         });
         let fitting = run.filter(|trace| trace.complaints.is_empty());
         fitting.map_or_else(|| before.trace.clone(), Rc::new)

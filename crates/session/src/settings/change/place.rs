@@ -158,9 +158,8 @@ impl Session {
             let last = self.trace.last();
             return self.with_cursor(last);
         }
-        let answers = parts
-            .iter()
-            .filter_map(|part| Some(part.question.as_ref()?.answer_and_reveal_event?.1));
+        let answers =
+            parts.iter().filter_map(|part| Some(part.question.as_ref()?.revealed_answer?.1));
         let answers = answers.filter(|at| *at > start && earlier.is_asking());
         let later = parts[index + 1..].iter().filter_map(|part| part.trigger_event);
         let later = later.filter(|at| *at > start || self.place.is_in_chapter());

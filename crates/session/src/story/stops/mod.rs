@@ -77,6 +77,6 @@ fn drop_unanswered_questions(stops: &mut [StoryPart]) {
         let next = stops.get(index + 1).and_then(|next| next.trigger_event);
         stops[index]
             .question
-            .take_if(|it| it.answer_and_reveal_event.is_none_or(|(_, event)| Some(event) > next));
+            .take_if(|it| it.revealed_answer.is_none_or(|(_, event)| Some(event) > next));
     }
 }

@@ -92,7 +92,7 @@ impl Session {
             params,
             given_interventions,
             interventions,
-            skipped_script_lines,
+            skipped_lines,
             goal,
             budget,
             task,
@@ -105,7 +105,7 @@ impl Session {
             params,
             given_interventions,
             interventions,
-            skipped_script_lines,
+            skipped_lines,
             goal,
             budget,
             task,
@@ -120,12 +120,12 @@ impl Session {
     }
 
     pub(crate) fn link_to_start(&self, exercise: &Exercise) -> Link {
-        let (params, interventions, skipped_script_lines) = (Vec::new(), Vec::new(), Vec::new());
+        let (params, interventions, skipped_lines) = (Vec::new(), Vec::new(), Vec::new());
         let (cursor_event, goal) = (None, goal_without_change_record(&self.link));
         exercise.attempt_link(&Link {
             params,
             interventions,
-            skipped_script_lines,
+            skipped_lines,
             cursor_event,
             goal,
             ..self.link.clone()

@@ -92,17 +92,15 @@ impl View<'_> {
         scene.items.extend(person.bubble(history, shot.event, at(id, 62.0, 0.0).x));
         let (address, position) = guide::state(shot.world, id);
         let frame = Rect::around(at(id, 92.0, PHONE_BOTTOM - 29.0), 42.0, 58.0);
-        let phone =
-            Item::new(key("phone"), frame).shape(Shape::rect(frame, 7.0).fill(Color::METAL)).shape(
-                Shape::rect(frame.sub_rect(4.0, 7.0, 34.0, 46.0), 3.0)
-                    .fill_without_stroke(Color::Panel),
-            );
+        let phone = Item::new(key("phone"), frame)
+            .shape(Shape::rect(frame, 7.0).fill(Color::METAL))
+            .shape(Shape::rect(frame.sub_rect(4.0, 7.0, 34.0, 46.0), 3.0).flat_fill(Color::Panel));
         scene.add(phone.shapes(self.screen(id, address, frame.center())));
         if self.shows_positions {
             let center = at(id, 144.0, 74.0);
             let label = Shape::text(center.offset(0.0, -6.0), "session", MIN_FONT_SIZE);
             let session = Item::new(key("session"), Rect::around(center, 54.0, 48.0))
-                .shape(label.anchor(Anchor::Middle).fill(Color::SecondaryText))
+                .shape(label.anchor(Anchor::Middle).fill(Color::MutedText))
                 .shapes(guide::coin(center.offset(-11.0, 11.0), position));
             scene.add(session);
         }

@@ -60,7 +60,7 @@ impl Connection {
         (from, to): (NodeId, NodeId),
         journal: &mut Journal,
     ) -> Option<Connection> {
-        let entry = journal.current_action_entry()?;
+        let entry = journal.action_entry()?;
         if now.protocol.swim.probe == Order::Everybody {
             journal.add_sentence(
                 entry,

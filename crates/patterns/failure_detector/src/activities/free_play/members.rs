@@ -113,7 +113,7 @@ impl Members {
             };
             journal.add_sentence(case.entry, text);
         }
-        let (entry, since) = (journal.current_action_entry(), now.step.time);
+        let (entry, since) = (journal.action_entry(), now.step.time);
         if kind != Kind::Join && is_written_off(now, member) {
             return journal.add_sentence(entry, "Most members already list it as dead or gone.");
         }
@@ -174,7 +174,7 @@ impl Members {
             Fault::Clock(..) => "Each member measures its timeouts on its own clock.",
             Fault::Disk(..) => "A member waits for its disk only when it starts a new instance.",
         };
-        journal.add_sentence(journal.current_action_entry(), text);
+        journal.add_sentence(journal.action_entry(), text);
     }
 
     fn on_note(&mut self, now: &Now<'_>, by: NodeId, note: &Note, journal: &mut Journal) {

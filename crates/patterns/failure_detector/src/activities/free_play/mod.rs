@@ -279,7 +279,7 @@ impl Play<FailureDetector> for FreePlay {
     fn observe(&mut self, now: &Now<'_>, journal: &mut Journal) {
         if now.step.message_fault.is_some() {
             let text = "A failure detector cannot tell a late or lost message from a crash.";
-            journal.add_sentence(journal.current_action_entry(), text);
+            journal.add_sentence(journal.action_entry(), text);
         }
         let done = match now.protocol.detector {
             Detector::Phi => self.services.observe(now, journal),

@@ -91,28 +91,22 @@ impl Services {
         match stage {
             Stage::Undetected => {
                 tell_limit(now, service, journal);
-                journal.set_pending(journal.current_action_entry(), "Not suspected");
+                journal.set_pending(journal.action_entry(), "Not suspected");
             }
             Stage::Paused(_) => {
-                journal.add_sentence(
-                    journal.current_action_entry(),
-                    "It is alive, but its heartbeats stop.",
-                );
+                journal
+                    .add_sentence(journal.action_entry(), "It is alive, but its heartbeats stop.");
                 tell_limit(now, service, journal);
-                journal.set_pending(journal.current_action_entry(), "No new heartbeat");
+                journal.set_pending(journal.action_entry(), "No new heartbeat");
             }
             Stage::Starting => {
                 let text = format!("A new instance of {} starts.", name(service));
-                journal.add_sentence(journal.current_action_entry(), &text);
-                journal.set_pending(journal.current_action_entry(), "Starting");
+                journal.add_sentence(journal.action_entry(), &text);
+                journal.set_pending(journal.action_entry(), "Starting");
             }
             Stage::Unserved(_) | Stage::Disturbed | Stage::Accused => {}
         }
-        self.cases.extend(journal.current_action_entry().map(|entry| Case {
-            entry,
-            service,
-            stage,
-        }));
+        self.cases.extend(journal.action_entry().map(|entry| Case { entry, service, stage }));
     }
 
     /// Closes the service's cases in the selected stages, and returns their entries.
@@ -155,14 +149,14 @@ impl Services {
             Fault::Clock(..) => "The monitor measures each silence on its own clock.",
             Fault::Disk(..) => "No node in this run waits for its disk.",
         };
-        journal.add_sentence(journal.current_action_entry(), text);
+        journal.add_sentence(journal.action_entry(), text);
     }
 
     fn begin_pause(&mut self, now: &Now<'_>, id: NodeId, journal: &mut Journal) {
         let Some(service) = now.world.node(id).service() else { return };
         if now.world.history().is_dead(id) {
             return journal
-                .add_sentence(journal.current_action_entry(), "Its process has already crashed.");
+                .add_sentence(journal.action_entry(), "Its process has already crashed.");
         }
         self.begin(now, id, Stage::Paused((service.generation, service.beats)), journal);
     }
@@ -184,7 +178,7 @@ impl Services {
             Note::Link { weather: LinkQuality::Calm } => {
                 self.forget_repaired_connections(now);
                 let text = format!("The heartbeats of {} have their normal delay again.", name(id));
-                journal.add_sentence(journal.current_action_entry(), &text);
+                journal.add_sentence(journal.action_entry(), &text);
             }
             Note::Link { weather } => {
                 let text = if *weather == LinkQuality::Slow {
@@ -193,7 +187,7 @@ impl Services {
                     let mean = duration(now.protocol.jitter);
                     format!("Each heartbeat gets a random extra delay, {mean} on average.")
                 };
-                journal.add_sentence(journal.current_action_entry(), &text);
+                journal.add_sentence(journal.action_entry(), &text);
                 self.begin(now, id, Stage::Disturbed, journal);
             }
             Note::Starting { .. } => {
@@ -305,9 +299,7 @@ impl Case {
             let text = match (failure.found, failure.ended) {
                 (None, None) => return true,
                 (None, Some(_)) => "It was back before the monitor suspected it.".to_string(),
-                (Some(at), _)
-                    if at == failure.at || journal.current_action_entry() == Some(self.entry) =>
-                {
+                (Some(at), _) if at == failure.at || journal.action_entry() == Some(self.entry) => {
                     "The monitor already suspects it.".to_string()
                 }
                 (Some(at), _) => {
@@ -340,7 +332,7 @@ fn tell_limit(now: &Now<'_>, service: NodeId, journal: &mut Journal) {
     if let Some(watch) = watch.filter(|it| it.level != Level::Suspected) {
         let limit = duration(now.protocol.crossing(&watch.gaps, now.protocol.threshold()));
         let text = format!("The monitor allows about {limit} between two heartbeats.");
-        journal.add_sentence(journal.current_action_entry(), &text);
+        journal.add_sentence(journal.action_entry(), &text);
     }
 }
 

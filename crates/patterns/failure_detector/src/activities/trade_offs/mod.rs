@@ -241,7 +241,7 @@ fn false_alarm(change: &Change<'_>, silence: &Silence) -> Effect {
         title,
         query,
         Figure::metric(metric, FigureUnit::Number),
-        |it| match (it.first_event_with_fact("starts"), it.first_event_with_fact("suspects")) {
+        |it| match (it.first_with_fact("starts"), it.first_with_fact("suspects")) {
             (Some(at), _) => {
                 Outcome::new(at, "replaced", "Service 1 is alive, yet it is replaced.")
             }
@@ -303,7 +303,7 @@ fn alert(change: &Change<'_>) -> Effects {
     let (title, query) = silence.between();
     let needless =
         Effect::new("alerts", title, query, Figure::metric("alerts", FigureUnit::Number), |it| {
-            match it.first_event_with_fact("alerts") {
+            match it.first_with_fact("alerts") {
                 Some(at) => Outcome::new(at, "alert", "The on-call team is alerted needlessly."),
                 None => {
                     Outcome::new(late_heartbeat(it), "in time", "The heartbeat arrives in time.")
@@ -322,7 +322,7 @@ fn alert(change: &Change<'_>) -> Effects {
             "Alerting the on-call team takes {}.",
             precise(it.figure_value().unwrap_or(0.0))
         );
-        Outcome::new(it.first_event_with_fact("alerts").unwrap_or(it.end()), "alert", text)
+        Outcome::new(it.first_with_fact("alerts").unwrap_or(it.end()), "alert", text)
     })
     .better(format!("{ALERTS_SOONER} {AFTER_STEADY}."))
     .worse(format!("{ALERTS_LATER} {AFTER_STEADY}."))

@@ -40,7 +40,7 @@ fn under_jitter(metric: &'static str, label: &'static str, values: &Values) -> C
 
 /// Tells of the first note `fact`, which is about a live node.
 fn tell_first(played: &Played<'_>, fact: &str, mark: &str, fate: &str) -> Outcome {
-    let at = played.first_event_with_fact(fact).unwrap_or(played.end());
+    let at = played.first_with_fact(fact).unwrap_or(played.end());
     let name = subject_of(played.trace, at, fact).map_or("A node", |it| played.trace.name(it));
     Outcome::new(at, mark, format!("{name} is alive, yet {fate}."))
 }

@@ -124,7 +124,7 @@ pub(super) fn accusation(values: &Values) -> [&'static str; 3] {
 
 fn tell_accusations(played: &Played<'_>) -> Outcome {
     let [_, fact, fate] = accusation(played.values);
-    let Some(at) = played.last_event_with_fact(fact) else {
+    let Some(at) = played.last_with_fact(fact) else {
         return Outcome::new(last_message(played), "trusted", format!("No member is {fate}."));
     };
     let text = match played.figure_value() {
@@ -163,12 +163,12 @@ pub(super) fn indirect_pings(change: &Change<'_>) -> Effects {
     let title = format!("In a group of {size}, Member 1 is cut off for one period.");
     let figure = Figure { unit: FigureUnit::Number, ..Figure::messages() };
     let load = Effect::new("load", title, format!("{query}&do=0.split.M1"), figure, |it| {
-        let at = it.first_event_with_fact("asks-others");
+        let at = it.first_with_fact("asks-others");
         let asked = at.map_or(0, |at| it.trace.record(at).sent.len());
         let helpers = FigureUnit::Count("helper", "helpers").text(Some(asked as f64));
         let text =
             format!("With {helpers} for each unanswered ping, {} messages are sent.", it.text());
-        Outcome::new(at.or(it.first_event_with_fact("pings")).unwrap_or(0), helpers, text)
+        Outcome::new(at.or(it.first_with_fact("pings")).unwrap_or(0), helpers, text)
     });
     let text = "With one member cut off, a period takes **{now} messages**, not {before}.";
     let load = if is_raised { load.worse(text) } else { load.better(text) };

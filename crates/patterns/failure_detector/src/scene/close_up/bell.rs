@@ -115,13 +115,13 @@ impl Chart<'_> {
     fn axis(&self) -> Vec<Shape> {
         let (frame, canvas) = (self.frame, self.canvas);
         let ends = [frame.at(0.0, frame.height), frame.at(frame.width, frame.height)];
-        let mut shapes = vec![Shape::line(&ends).stroke(Color::SecondaryText, 1.5)];
+        let mut shapes = vec![Shape::line(&ends).stroke(Color::MutedText, 1.5)];
         for count in 0..=STEPS {
             let span = self.step.times(count.into());
             let text = if count == 0 { "0".to_string() } else { span.to_string() };
             let below = self.at(span).offset(0.0, 0.5 * canvas.line() + 4.0);
-            shapes.push(Shape::path(self.at(span), "M0 0v4").stroke(Color::SecondaryText, 1.5));
-            shapes.push(canvas.label(below, &text, Color::SecondaryText));
+            shapes.push(Shape::path(self.at(span), "M0 0v4").stroke(Color::MutedText, 1.5));
+            shapes.push(canvas.label(below, &text, Color::MutedText));
         }
         shapes
     }
@@ -146,7 +146,7 @@ impl Chart<'_> {
             let dot = if index < guesses {
                 curve::bootstrap_dot(at, radius)
             } else {
-                Shape::circle(at, radius).fill_without_stroke(Color::Request)
+                Shape::circle(at, radius).flat_fill(Color::Request)
             };
             self.item(format!("gap-{index}")).shape(dot)
         };
@@ -175,7 +175,7 @@ impl Chart<'_> {
         let old = detector.crossing(gaps, detector.acting_threshold());
         let (from, to) = (self.at(old).x, self.at(self.crossing(detector.acting_threshold())).x);
         let outline =
-            self.plot(gaps).area(0.0).hollow().stroke(Color::SecondaryText, 1.5).dash(Dash::Dashed);
+            self.plot(gaps).area(0.0).hollow().stroke(Color::MutedText, 1.5).dash(Dash::Dashed);
         let item = self.item("earlier").shape(outline);
         let text = format!("{when} {}", seconds(old));
         let (anchor, side) = if from < to { (Anchor::End, -6.0) } else { (Anchor::Start, 6.0) };
@@ -184,14 +184,14 @@ impl Chart<'_> {
         };
         let at = Point::new(from + side, y);
         let text = [text.as_str(), when].into_iter().find(fits);
-        item.shape(self.post(old, self.label_y(1.0), Color::SecondaryText))
+        item.shape(self.post(old, self.label_y(1.0), Color::MutedText))
             .shapes(arrow(Point::new(from, y), Point::new(to, y), Color::Bad))
-            .shapes(text.map(|text| self.canvas.anchored(at, text, Color::SecondaryText, anchor)))
+            .shapes(text.map(|text| self.canvas.anchored(at, text, Color::MutedText, anchor)))
     }
 
     fn footer(&self, text: &str) -> Item {
         let at = Point::new(self.frame.center().x, self.footer_y());
-        self.item("footer").shape(self.canvas.label(at, text, Color::SecondaryText))
+        self.item("footer").shape(self.canvas.label(at, text, Color::MutedText))
     }
 
     fn learning(&self) -> Marks {
@@ -211,7 +211,7 @@ impl Chart<'_> {
         if !has_measured {
             return (marks, "No fixed timeout: it learns the usual gap".to_string(), Color::Ink);
         }
-        let dot = Shape::circle(filled, self.radius()).fill_without_stroke(Color::Request);
+        let dot = Shape::circle(filled, self.radius()).flat_fill(Color::Request);
         marks.push(self.item("measured").shapes([dot, measured]));
         marks.push(self.earlier(&Gaps::around(detector.heartbeat), "at first"));
         (marks, "Steady gaps make the curve narrower".to_string(), Color::Ink)
@@ -229,7 +229,7 @@ impl Chart<'_> {
                 .map(|length| format!("1 gap in {odds}{length}, so φ = {level}"));
             let text = text::first_fitting(&wordings, canvas.size, self.frame.right() - at.x);
             marks.push(self.item(format!("phi-{level}")).shapes([
-                plot.area(span.0 as f64).fill_without_stroke(color),
+                plot.area(span.0 as f64).flat_fill(color),
                 self.post(span, y - canvas.line() / 2.0, color),
                 canvas.anchored(at, text, color, Anchor::Start),
             ]));

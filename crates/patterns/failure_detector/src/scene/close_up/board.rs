@@ -61,7 +61,7 @@ impl Canvas {
         };
         // The plate keeps an axis from running through a label that follows the bar.
         let plate = text.as_text().map_or(frame, |it| it.bounds().grown(2.0));
-        let plate = Shape::rect(plate, 0.0).fill_without_stroke(Color::Panel);
+        let plate = Shape::rect(plate, 0.0).flat_fill(Color::Panel);
         let bar = (frame.width > 0.7 * frame.height).then(|| Shape::rect(frame, 5.0).tinted(color));
         Item::new(key, self.area).shape(plate).shapes(bar).shape(text).into_backdrop()
     }
@@ -73,7 +73,7 @@ pub(super) fn arrow(from: Point, to: Point, color: Color) -> [Shape; 2] {
     let neck = to.toward(from, 6.0 / from.distance(to).max(6.0));
     [
         Shape::line(&[from, neck]).stroke(color, 2.0),
-        Shape::path(to, "M0 0l-9-5v10z").rotated(degrees).fill_without_stroke(color),
+        Shape::path(to, "M0 0l-9-5v10z").rotated(degrees).flat_fill(color),
     ]
 }
 
@@ -144,7 +144,7 @@ fn roles(fleet: &Fleet<'_>, canvas: Canvas) -> Board {
         let text = format!("{} is alive", name(row.id));
         picture = picture.shapes([
             Sign::Check.shape(at, Color::Answer, 1.0),
-            canvas.anchored(at.offset(16.0, 0.0), &text, Color::SecondaryText, Anchor::Start),
+            canvas.anchored(at.offset(16.0, 0.0), &text, Color::MutedText, Anchor::Start),
         ]);
     }
     let steps = [

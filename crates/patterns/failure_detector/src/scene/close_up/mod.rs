@@ -78,7 +78,7 @@ fn outline(fleet: &Fleet<'_>, key: &str, frame: Rect, id: NodeId) -> Item {
     let plate = Shape::rect(frame, 8.0);
     let (plate, ink) = match things::outage_label(fleet.shot.status(id)) {
         Some((_, color, _)) => (plate.tinted(color), color),
-        None => (plate.stroke(Color::ThinLine, 1.0), Color::SecondaryText),
+        None => (plate.stroke(Color::ThinLine, 1.0), Color::MutedText),
     };
     Item::new(key, frame).shape(plate).shape(name.anchor(Anchor::Middle).fill(ink)).node(id)
 }
@@ -105,11 +105,8 @@ fn add_traffic(fleet: &Fleet<'_>, followed: &[&Row<'_>], scene: &mut Scene) {
     }
     if let Some(last) = followed.last() {
         let feet = traffic::client(&fleet.layout, last).bounds;
-        let name = label(
-            Point::new(feet.center().x, feet.bottom() + 11.0),
-            "Clients",
-            Color::SecondaryText,
-        );
+        let name =
+            label(Point::new(feet.center().x, feet.bottom() + 11.0), "Clients", Color::MutedText);
         scene.add(Item::of_text("clients", name));
     }
     scene.add(machines::gateway(fleet));
@@ -121,7 +118,7 @@ fn client_note(fleet: &Fleet<'_>, row: &Row<'_>, client: Rect) -> Option<Item> {
         Some(Span(0)) => (["get no".to_string(), "answers".to_string()], Color::Bad),
         Some(span) => (["no answer".to_string(), format!("for {}", seconds(span))], Color::Bad),
         None if row.site == Site::Standby && row.past_downtime >= traffic::MIN_SHOWN_DOWNTIME => {
-            (["waited".to_string(), seconds(row.past_downtime)], Color::SecondaryText)
+            (["waited".to_string(), seconds(row.past_downtime)], Color::MutedText)
         }
         None if row.alarm().is_some() && row.outage.is_none() => {
             let verb = if row.past_downtime < traffic::MIN_SHOWN_DOWNTIME {
@@ -156,7 +153,7 @@ fn add_helpers(fleet: &Fleet<'_>, scene: &mut Scene) {
     let role = if is_serving {
         Some(("has taken over", Color::Answer))
     } else {
-        shot.has_cue(cue::ROLES).then_some(("a spare machine", Color::SecondaryText))
+        shot.has_cue(cue::ROLES).then_some(("a spare machine", Color::MutedText))
     };
     for (id, key, frame, is_active) in [
         (STANDBY, "standby", layout.standby, role.is_some()),

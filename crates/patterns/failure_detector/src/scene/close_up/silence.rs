@@ -39,7 +39,7 @@ pub(super) fn board(fleet: &Fleet<'_>, followed: &[&Row<'_>], canvas: Canvas) ->
         for line in text::wrap(note, canvas.size, area.width).iter().rev() {
             area.height -= canvas.line();
             let at = area.at(0.0, area.height + 0.7 * canvas.line());
-            picture = picture.shape(Shape::text(at, line, canvas.size).fill(Color::SecondaryText));
+            picture = picture.shape(Shape::text(at, line, canvas.size).fill(Color::MutedText));
         }
     }
     let share = area.height / followed.len() as f64;
@@ -75,7 +75,7 @@ fn can_replace(fleet: &Fleet<'_>, row: &Row<'_>) -> bool {
 }
 
 fn headline(fleet: &Fleet<'_>, row: &Row<'_>) -> (String, Color) {
-    let Some(view) = &row.view else { return (String::new(), Color::SecondaryText) };
+    let Some(view) = &row.view else { return (String::new(), Color::MutedText) };
     if spared(fleet, row).is_some() {
         return ("The heartbeat arrives in time".to_string(), Color::Answer);
     }
@@ -201,7 +201,7 @@ fn timeline(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>, canvas: Ca
             heart("earlier", from).shape(canvas.label(
                 under(from.toward(start, 0.5)),
                 &text,
-                Color::SecondaryText,
+                Color::MutedText,
             ))
         });
     let kind = if fleet.detector.model.is_graded() { "failover after" } else { "timeout" };
@@ -211,7 +211,7 @@ fn timeline(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>, canvas: Ca
     let has_heard = view.watch.is_heard();
     let late = late.filter(|_| width > thickness);
     Item::new(row.key("timeline"), area)
-        .shape(Shape::rect(zone, 0.0).fill_without_stroke(Color::Bad.tint()))
+        .shape(Shape::rect(zone, 0.0).flat_fill(Color::Bad.tint()))
         .shapes(arrow(body.at(0.0, axis), body.at(body.width, axis), Color::ThinLine))
         .shapes([
             Shape::line(&edge).stroke(Color::Bad, 2.5),

@@ -61,8 +61,7 @@ pub(super) fn inset(group: &Group<'_>, subject: NodeId) -> Item {
     let title = format!("Who thinks {} is", member_name(subject));
     let mut inset = things::titled_panel(INSET, frame, &title, Color::ThinLine);
     if is_narrow {
-        inset.shapes[1] =
-            label(frame.at(8.0, 11.0), title, Color::SecondaryText).anchor(Anchor::Start);
+        inset.shapes[1] = label(frame.at(8.0, 11.0), title, Color::MutedText).anchor(Anchor::Start);
     }
     let has_left = group.active_members().any(|(_, member)| {
         member.roster.get(&subject).is_some_and(|status| status.state == State::Left)
@@ -78,7 +77,7 @@ pub(super) fn inset(group: &Group<'_>, subject: NodeId) -> Item {
         let at = lane.at(14.0, header / 2.0 + 1.0);
         let nobody = caption(lane.at(8.0, header + pitch / 2.0), "nobody");
         let lane_item = Item::new(word, lane)
-            .shape(Shape::rect(lane, 9.0).fill_without_stroke(color.tint()))
+            .shape(Shape::rect(lane, 9.0).flat_fill(color.tint()))
             .shape(icon.shape(at, color, 0.75))
             .shape(label(at.offset(13.0, 0.0), word, color).anchor(Anchor::Start))
             .children(ids.is_empty().then(|| Item::of_text("nobody", nobody)));

@@ -190,7 +190,7 @@ impl<'s> Group<'s> {
         things::outage_label(self.shot.status(id)).or(match member.phase {
             Phase::In => None,
             Phase::Starting | Phase::Joining(_) => Some(("joining", Color::Request, Sign::Wait)),
-            Phase::Out => Some(("left", Color::SecondaryText, Sign::Cross)),
+            Phase::Out => Some(("left", Color::MutedText, Sign::Cross)),
         })
     }
 

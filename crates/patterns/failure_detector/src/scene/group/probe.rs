@@ -127,7 +127,7 @@ fn arrow(key: &str, track: &Track, color: Color) -> Item {
         let corner = |side: f64| -> Point {
             tip.offset(-10.0 * along.x - side * along.y, -10.0 * along.y + side * along.x)
         };
-        let head = Shape::polygon(&[tip, corner(6.0), corner(-6.0)]).fill_without_stroke(color);
+        let head = Shape::polygon(&[tip, corner(6.0), corner(-6.0)]).flat_fill(color);
         [track.trail(before_end(8.0), color).stroke(color, 2.0), head]
     };
     Item { shapes: shapes.into(), ..track.dotted_item(key) }

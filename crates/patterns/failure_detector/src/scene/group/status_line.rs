@@ -18,7 +18,7 @@ impl Group<'_> {
             }
         };
         match self.shot.world.history().swim.false_deaths {
-            0 => (text, Color::SecondaryText),
+            0 => (text, Color::MutedText),
             count => (format!("Live members declared dead: {count}"), Color::Bad),
         }
     }

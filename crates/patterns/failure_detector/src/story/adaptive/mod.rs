@@ -18,7 +18,7 @@ use crate::engine::message::{GapHandling, Level, LinkQuality, MONITOR, Message, 
 use crate::engine::monitor::Recovered;
 use crate::engine::service::Process;
 use crate::engine::watch::Watch;
-use lesson::kit::faults::node_crashed_in_step;
+use lesson::kit::faults::crashed_node;
 use lesson::kit::story::{find_note, part};
 use lesson::narration::Narration;
 use lesson::{Beat, Moment};
@@ -80,7 +80,7 @@ pub(crate) fn service_history<'m>(now: &Now<'m>, service: NodeId) -> Option<&'m 
 pub(crate) fn stopped(now: &Now) -> Option<NodeId> {
     let stopped = now.notes().find(|(_, note)| matches!(note, Note::Stopped)).map(|note| note.0);
     let is_service = |node: &NodeId| service_history(now, *node).is_some();
-    let service = stopped.or(node_crashed_in_step(now)).filter(is_service);
+    let service = stopped.or(crashed_node(now)).filter(is_service);
     service.filter(|node| now.world.history().is_dead(*node))
 }
 

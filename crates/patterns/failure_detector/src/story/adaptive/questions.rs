@@ -8,7 +8,7 @@ use crate::checks::history::ServiceHistory;
 use crate::engine::message::{Level, LinkQuality, MONITOR, Note, SilenceStart};
 use crate::story::adaptive;
 use lesson::AlternateAnswer;
-use lesson::kit::faults::{fault_in_step, node_crashed_in_step};
+use lesson::kit::faults::{crashed_node, fault_in_step};
 use lesson::kit::story::find_note;
 use lesson::kit::tables::alternate_answer;
 use lesson::narration::Question;
@@ -73,11 +73,7 @@ pub(crate) fn first_event(now: &Now) -> Option<Question<FailureDetector>> {
         .answer(both, move |now| {
             (is_suspected(now) && has_one_threshold).then(|| text::both_at_once(now.protocol))
         });
-    Some(
-        question
-            .asks_what_is_first()
-            .closing_when(|now| node_crashed_in_step(now) == Some(MONITOR)),
-    )
+    Some(question.asks_what_is_first().closing_when(|now| crashed_node(now) == Some(MONITOR)))
 }
 
 /// Asks how long the silence of a crashed service will last before the monitor suspects it.

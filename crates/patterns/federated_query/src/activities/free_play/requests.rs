@@ -90,7 +90,7 @@ impl Requests {
     }
 
     fn follow_query(&mut self, moment: &Now<'_>, note: &Note, journal: &mut Journal) {
-        let entry = journal.current_action_entry();
+        let entry = journal.action_entry();
         match note {
             Note::Asked { op } => {
                 let (sent_at, state) = (moment.step.time, String::new());
@@ -183,7 +183,7 @@ impl Requests {
         match (note, moment.delivered_message()) {
             (Note::Sells { shares, symbol, expected }, _) => {
                 let (entry, shares) =
-                    (journal.current_action_entry(), pluralize(shares.unsigned_abs(), "share"));
+                    (journal.action_entry(), pluralize(shares.unsigned_abs(), "share"));
                 let price = money(*expected);
                 journal.add_sentence(
                     entry,
@@ -212,7 +212,7 @@ impl Requests {
         let is_lost = matches!(step.applied.outcome, Outcome::Lost(_));
         if is_lost && matches!(moment.command(), Some((_, Command::Ask | Command::Sell(_)))) {
             journal.add_sentence(
-                journal.current_action_entry(),
+                journal.action_entry(),
                 "The manager's laptop is down, so nothing is sent.",
             );
         }

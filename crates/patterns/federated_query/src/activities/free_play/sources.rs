@@ -43,7 +43,7 @@ impl Sources {
     ) {
         let (lesson, world) = (moment.protocol, moment.world);
         if let (Some(entry), Outcome::TookEffect) =
-            (journal.current_action_entry(), moment.step.applied.outcome)
+            (journal.action_entry(), moment.step.applied.outcome)
         {
             self.begin(entry, moment, journal);
         }

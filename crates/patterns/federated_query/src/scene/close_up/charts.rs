@@ -73,9 +73,9 @@ fn age(ctx: &SceneContext<'_>, frame: Rect) -> Option<(String, Item)> {
         |x: f64, content, color| label(area.at(x * limit, area.height - 16.0), content, color);
     let edge = [zone.at(0.0, -4.0), zone.at(0.0, zone.height)];
     let picture = Item::new("age", frame).into_backdrop().shapes([
-        Shape::rect(Rect { width: limit, ..area }, 0.0).fill_without_stroke(Color::Answer.tint()),
-        Shape::rect(zone, 0.0).fill_without_stroke(Color::Bad.tint()),
-        Shape::rect(bar, 4.0).fill_without_stroke(color),
+        Shape::rect(Rect { width: limit, ..area }, 0.0).flat_fill(Color::Answer.tint()),
+        Shape::rect(zone, 0.0).flat_fill(Color::Bad.tint()),
+        Shape::rect(bar, 4.0).flat_fill(color),
         Shape::line(&edge).stroke(Color::Warn, 2.5).dash(Dash::Dashed),
         label(zone.at(0.0, -16.0), &format!("bound: {}", short_duration(bound)), Color::Warn),
         label(bar.at(limit / 2.0, -34.0), "The replica is", color),

@@ -58,9 +58,9 @@ fn followed_row<'s>(view: &CloseUp<'_, 's>, shown: &ShownResult<'s>, frame: Rect
         20.0,
     );
     let age = row.age.map(|age| {
-        plain(center.offset(0.0, 13.0), &format::age(age)[0], Anchor::Middle, Color::SecondaryText)
+        plain(center.offset(0.0, 13.0), &format::age(age)[0], Anchor::Middle, Color::MutedText)
     });
-    Some(Item::new("row", frame).shape(price.shrink_text_to_fit(frame.width).fill(ink)).shapes(age))
+    Some(Item::new("row", frame).shape(price.fit_text(frame.width).fill(ink)).shapes(age))
 }
 
 /// Returns the live price if the screen shows a stale one. It is drawn outside the screen, because

@@ -47,7 +47,7 @@ pub(super) fn copies(view: &CloseUp<'_, '_>) -> Board {
         let tip = Point::new(view.seats.engine.right() + 2.0, entry);
         let line = [Line::plain(vec![label], Color::Ink)];
         picture = picture
-            .shape(Shape::path(tip, "M0 0l10-6v12z").fill_without_stroke(Color::SecondaryText))
+            .shape(Shape::path(tip, "M0 0l10-6v12z").flat_fill(Color::MutedText))
             .child(shapes::cylinder(&key, frame, 0.0, style, &line));
     }
     (
@@ -132,11 +132,11 @@ pub(super) fn latencies(view: &CloseUp<'_, '_>) -> Option<Board> {
             let (name, label) = (ctx.lesson.source_name(source), attempt_label(view, attempt).0);
             let label = format!("{name}: {label}");
             let label =
-                plain(Point::new(left, bar.y - 9.0), &label, Anchor::Start, Color::SecondaryText);
+                plain(Point::new(left, bar.y - 9.0), &label, Anchor::Start, Color::MutedText);
             // A thin row has room for one label.
             let last = timeline.attempts.iter().rfind(|it| ctx.lesson.source_of(it.to) == source);
             let label = last.is_some_and(|it| it.id == attempt.id).then_some(label);
-            let item = item.shape(Shape::rect(bar, 2.0).fill_without_stroke(ctx.color(source)));
+            let item = item.shape(Shape::rect(bar, 2.0).flat_fill(ctx.color(source)));
             picture = picture.child(item.shapes(label));
             continue;
         }
@@ -247,10 +247,10 @@ pub(super) fn join(view: &CloseUp<'_, '_>) -> Option<Board> {
             line(2.9).center(),
             &format!("and {more} more"),
             Anchor::Middle,
-            Color::SecondaryText,
+            Color::MutedText,
         ))
         .shape(Shape::centered_label(line(3.9).center(), total, 20.0))
-        .shape(plain(line(5.8).at(0.0, 0.5 * pitch), &wait, Anchor::Start, Color::SecondaryText))
+        .shape(plain(line(5.8).at(0.0, 0.5 * pitch), &wait, Anchor::Start, Color::MutedText))
         .shapes(cell(
             Rect { width: split, ..bar },
             &format!("sources {}", short_duration(sources)),

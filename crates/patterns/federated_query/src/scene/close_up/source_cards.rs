@@ -65,7 +65,7 @@ fn card(view: &CloseUp<'_, '_>, source: u8) -> Item {
     if !view.follows(source) {
         let ink = fault(view, source, 0).or(fault(view, source, 1)).map(|(_, ink, _)| ink);
         let start = Point::new(primary.right() + 8.0, y);
-        let title = plain(start, &title, Anchor::Start, ink.unwrap_or(Color::SecondaryText));
+        let title = plain(start, &title, Anchor::Start, ink.unwrap_or(Color::MutedText));
         let outline = Shape::rect(frame, 8.0).hollow().stroke(ink.unwrap_or(Color::ThinLine), 1.0);
         return Item::new(key, frame).shapes([outline, title]).into_backdrop();
     }
@@ -78,10 +78,9 @@ fn card(view: &CloseUp<'_, '_>, source: u8) -> Item {
     let link = Item::new("updates", frame).into_backdrop();
     let nodes = [0, 1].map(|number| ctx.lesson.replica(source, number));
     if !ctx.shot.is_cut(nodes[0], nodes[1]) {
-        let head = Shape::path(to, "M7-5l-7 5 7 5").stroke(Color::SecondaryText, 1.5);
-        return card.child(
-            link.shapes([Shape::line(&[from, to]).stroke(Color::SecondaryText, 1.5), head]),
-        );
+        let head = Shape::path(to, "M7-5l-7 5 7 5").stroke(Color::MutedText, 1.5);
+        return card
+            .child(link.shapes([Shape::line(&[from, to]).stroke(Color::MutedText, 1.5), head]));
     }
     let middle = from.toward(to, 0.5);
     let label = plain(middle.offset(0.0, -19.0), "cut", Anchor::Middle, Color::Bad).bold();
@@ -119,8 +118,8 @@ fn table(view: &CloseUp<'_, '_>, source: u8) -> Option<Item> {
     }
     let caption = format!("client {client}: {count} of {}", format::rows(positions.rows().len()));
     Some(Item::new("table", card).into_backdrop().shapes([
-        Shape::path(area.at(0.0, 0.0), others).fill_without_stroke(Color::ThinLine),
-        Shape::path(area.at(0.0, 0.0), matching).fill_without_stroke(color),
+        Shape::path(area.at(0.0, 0.0), others).flat_fill(Color::ThinLine),
+        Shape::path(area.at(0.0, 0.0), matching).flat_fill(color),
         plain(area.at(0.0, area.height + 9.0), &caption, Anchor::Start, color).bold(),
     ]))
 }
@@ -137,7 +136,7 @@ fn machine(view: &CloseUp<'_, '_>, source: u8, number: u16) -> Item {
             let cylinder = shapes::cylinder(&key, frame, 0.0, CylinderStyle::dashed(ink), &[]);
             return cylinder.shape(sign.shape(frame.center(), ink, 0.9)).node(node);
         }
-        let style = CylinderStyle::new(ctx.color(source), Color::SecondaryText);
+        let style = CylinderStyle::new(ctx.color(source), Color::MutedText);
         return shapes::cylinder(&key, frame, 0.0, style, &[]).node(node);
     }
     if !view.follows(source) {
@@ -151,7 +150,7 @@ fn machine(view: &CloseUp<'_, '_>, source: u8, number: u16) -> Item {
         }
         let name = text::first_fitting(&names, text::MIN_FONT_SIZE, frame.width - 4.0);
         let outline = Shape::rect(frame, 8.0).stroke(Color::ThinLine, 1.0);
-        let name = plain(frame.center(), name, Anchor::Middle, Color::SecondaryText);
+        let name = plain(frame.center(), name, Anchor::Middle, Color::MutedText);
         return Item::new(key, frame).shapes([outline, name]).node(node);
     }
     let color = ctx.color(source);

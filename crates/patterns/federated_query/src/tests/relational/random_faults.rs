@@ -72,7 +72,7 @@ fn mixed_formats_give_the_rows_of_equal_formats() {
         for (name, value) in [("tick", "10s"), ("timeout", "200ms"), ("moment", "latest")] {
             link = link.with_param(name, Some(value));
         }
-        link.skipped_script_lines.push("all".to_string());
+        link.skipped_lines.push("all".to_string());
         link.interventions.extend(["1ms.ask.M", "500ms.ask.M"].map(String::from));
         if rng.below(2) == 0 {
             link = link.with_param("replicas", Some("1"));

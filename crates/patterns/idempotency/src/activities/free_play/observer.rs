@@ -117,8 +117,8 @@ impl Observer {
         match note {
             Note::Pays(id) => {
                 let state = format!("Purchase {} waits for “Paid”. Waiting", id.number);
-                journal.set_pending(journal.current_action_entry(), &state);
-                self.purchases.insert(id, new(journal.current_action_entry()));
+                journal.set_pending(journal.action_entry(), &state);
+                self.purchases.insert(id, new(journal.action_entry()));
             }
             Note::Rush(count) => {
                 let is_in_rush = node == ANA;

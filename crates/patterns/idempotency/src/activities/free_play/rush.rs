@@ -22,7 +22,7 @@ pub(super) struct Rush {
 impl Rush {
     /// Begins to follow the phone's latest `count` purchases.
     pub(super) fn begin(now: &Now<'_>, count: u32, journal: &mut Journal) -> Rush {
-        let (entry, end) = (journal.current_action_entry(), phone(now.world, ANA).purchases.len());
+        let (entry, end) = (journal.action_entry(), phone(now.world, ANA).purchases.len());
         let text = format!("The service can run only {WORKERS} requests at a time.");
         journal.add_sentence(entry, &text);
         journal.set_pending(entry, "Waiting for “Paid”");

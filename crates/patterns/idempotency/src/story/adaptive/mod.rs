@@ -10,7 +10,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Answer, Message, Note};
 use crate::engine::protocol::{ANA, SERVICE, phone, service, warehouse};
 use crate::settings::{Backoff, DEFAULT_ATTEMPTS};
-use lesson::kit::faults::node_crashed_in_step;
+use lesson::kit::faults::crashed_node;
 use lesson::kit::story::{find_note, part};
 use lesson::narration::Narration;
 use lesson::{Beat, Moment};
@@ -117,7 +117,7 @@ fn loses_order(now: &Now<'_>) -> bool {
 }
 
 fn crash(now: &Now<'_>) -> Option<String> {
-    node_crashed_in_step(now).filter(|who| *who == SERVICE)?;
+    crashed_node(now).filter(|who| *who == SERVICE)?;
     Some(format!("{}{}", text::CRASH, if loses_order(now) { text::ORDER_LOST } else { "" }))
 }
 

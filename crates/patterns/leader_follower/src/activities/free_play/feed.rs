@@ -76,9 +76,9 @@ impl Feed {
                 score_reloads(journal);
             }
             (Some(Event::Fault(fault)), Outcome::TookEffect) => {
-                self.latest_fault = journal.current_action_entry();
+                self.latest_fault = journal.action_entry();
                 journal.add_sentence(
-                    journal.current_action_entry(),
+                    journal.action_entry(),
                     &fault_outcome(now.protocol, now.world, fault),
                 );
             }
@@ -86,10 +86,7 @@ impl Feed {
             _ => {
                 if let Some((message, fate)) = now.step.message_fault {
                     let receiver = actor(now.protocol, message.to);
-                    journal.add_sentence(
-                        journal.current_action_entry(),
-                        &fate_outcome(&receiver, fate),
-                    );
+                    journal.add_sentence(journal.action_entry(), &fate_outcome(&receiver, fate));
                 }
             }
         }
@@ -105,11 +102,9 @@ impl Feed {
     fn on_note(&mut self, now: &Now<'_>, node: NodeId, note: &Note, journal: &mut Journal) {
         match note {
             Note::Saving { op, leader: asked, .. } | Note::Reloading { op, replica: asked } => {
-                self.open.insert(*op, journal.current_action_entry());
-                journal.set_pending(
-                    journal.current_action_entry(),
-                    &format!("Waiting for {}", name(*asked)),
-                );
+                self.open.insert(*op, journal.action_entry());
+                journal
+                    .set_pending(journal.action_entry(), &format!("Waiting for {}", name(*asked)));
             }
             Note::Saved { op, .. } => self.on_saved(now, *op, journal),
             Note::Appended { .. } if acks_awaited(now.protocol) > 0 => {
@@ -135,7 +130,7 @@ impl Feed {
                 journal.set_pending(self.entry_of_arrival(now), &state);
             }
             Note::StartedEpoch { epoch } => {
-                let (entry, event) = (journal.current_action_entry(), now.step.index);
+                let (entry, event) = (journal.action_entry(), now.step.index);
                 let earlier = self.failover.replace(Failover { epoch: *epoch, entry, event });
                 journal
                     .add_sentence(earlier.and_then(|it| it.entry), "A newer failover replaces it.");

@@ -44,9 +44,8 @@ impl Faults {
             journal.add_sentence(Journal::GREETING, rule);
         }
         let holder = running_holder(moment);
-        if let Some(entry) = journal
-            .current_action_entry()
-            .filter(|_| moment.step.applied.outcome == Outcome::TookEffect)
+        if let Some(entry) =
+            journal.action_entry().filter(|_| moment.step.applied.outcome == Outcome::TookEffect)
         {
             self.on_action(moment, entry, holder.map(|(id, _)| id), journal);
         }

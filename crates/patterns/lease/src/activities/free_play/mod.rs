@@ -281,7 +281,7 @@ impl Play<Lease> for FreePlay {
             Some(Event::Command { command: Command::Read(_) | Command::Update(_), .. })
                 | Some(Event::Fault(Fault::Restart(_) | Fault::Resume(_) | Fault::Heal))
         );
-        if journal.current_action_entry().is_some() && !is_harmless {
+        if journal.action_entry().is_some() && !is_harmless {
             let [_, is_chaos] = journal.traffic_and_chaos_at(moment.step.time);
             self.is_provoked = !is_chaos;
         }

@@ -77,12 +77,7 @@ impl Requests {
     }
 
     fn begin(&mut self, op: OpId, progress: Progress, moment: &Moment<'_, Lease>, feed: &Journal) {
-        self.open.push(Open {
-            op,
-            entry: feed.current_action_entry(),
-            since: moment.step.time,
-            progress,
-        });
+        self.open.push(Open { op, entry: feed.action_entry(), since: moment.step.time, progress });
     }
 
     /// Tells `text` under every entry of `op`, and forgets the operation. If it has no entry and
@@ -107,12 +102,10 @@ impl Requests {
                 if moment.world.slot(at).status == Status::Down {
                     let (at, patience) = (node(at), duration(moment.protocol.reply_timeout()));
                     let text = format!("{at} is down. The trader will give up after {patience}.");
-                    journal.add_sentence(journal.current_action_entry(), &text);
+                    journal.add_sentence(journal.action_entry(), &text);
                 }
-                journal.set_pending(
-                    journal.current_action_entry(),
-                    &format!("No answer from {}", node(at)),
-                );
+                journal
+                    .set_pending(journal.action_entry(), &format!("No answer from {}", node(at)));
                 return self.begin(op, Progress::Reading, moment, journal);
             }
             Note::Traded { op, .. } | Note::Unanswered { op } => op,
@@ -141,7 +134,7 @@ impl Requests {
         let ledger = moment.world.history().ledger();
         let (op, text, incident) = match *note {
             Note::Checked { op, .. } | Note::Unchecked { op, .. } => {
-                journal.set_pending(journal.current_action_entry(), "Preparing the write");
+                journal.set_pending(journal.action_entry(), "Preparing the write");
                 return self.begin(op, Progress::Preparing, moment, journal);
             }
             Note::Writing { op, .. } => {
@@ -161,7 +154,7 @@ impl Requests {
             }
             Note::Changed { .. } => {
                 let text = "The node changed its own copy, but the other nodes are never told.";
-                return journal.add_sentence(journal.current_action_entry(), text);
+                return journal.add_sentence(journal.action_entry(), text);
             }
             Note::Stored { op, .. } => {
                 let Some((older, newer)) = ledger.last_inversion() else { return };

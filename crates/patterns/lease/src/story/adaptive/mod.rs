@@ -15,7 +15,7 @@ use crate::engine::coordinator::LeaseRecord;
 use crate::engine::message::{Loss, Message, Note, Tenure};
 use crate::text::cards::harmful_write;
 use crate::{Lease, Line};
-use lesson::kit::faults::{fault_in_step, node_crashed_in_step};
+use lesson::kit::faults::{crashed_node, fault_in_step};
 use lesson::kit::story::{find_note, part};
 use lesson::narration::Narration;
 use lesson::{Beat, Moment};
@@ -186,11 +186,11 @@ fn renewal(now: &Now) -> Option<String> {
 }
 
 fn crash(now: &Now) -> Option<String> {
-    node_crashed_in_step(now).filter(|who| has_valid_lease(now, *who)).map(wording::crash)
+    crashed_node(now).filter(|who| has_valid_lease(now, *who)).map(wording::crash)
 }
 
 fn crash_between_leases(now: &Now) -> Option<String> {
-    let who = node_crashed_in_step(now).filter(|who| !has_valid_lease(now, *who))?;
+    let who = crashed_node(now).filter(|who| !has_valid_lease(now, *who))?;
     let is_reserved = |id: &NodeId| {
         let table = now.world.node(*id).coordinator().map(|it| &it.table);
         now.world.is_up(*id) && matches!(table, Some(LeaseRecord::Kept(it)) if it.holder == who)

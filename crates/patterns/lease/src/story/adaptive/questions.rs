@@ -12,7 +12,7 @@ use crate::engine::message::{Message, Note, Timer, Why};
 use crate::engine::roles::B;
 use crate::{Lease, Line};
 use lesson::AlternateAnswer;
-use lesson::kit::faults::node_crashed_in_step;
+use lesson::kit::faults::crashed_node;
 use lesson::kit::story::find_note;
 use lesson::kit::tables::alternate_answer;
 use lesson::narration::Question;
@@ -158,8 +158,7 @@ fn expires(now: &Now, holder: NodeId) -> bool {
 
 /// Asks when another node can get the lease of the holder that has just crashed.
 pub(crate) fn takeover(now: &Now) -> Option<Question<Lease>> {
-    let holder =
-        node_crashed_in_step(now).filter(|_| holders(now.protocol, now.world).is_empty())?;
+    let holder = crashed_node(now).filter(|_| holders(now.protocol, now.world).is_empty())?;
     let (end, since) = (reservations(now, holder).into_iter().max()??, now.envelopes.len());
     let at_once = move |now: &Now| {
         let (who, _) = new_holder(now).filter(|it| it.0 != holder && now.step.time < end)?;

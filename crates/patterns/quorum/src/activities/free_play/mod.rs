@@ -223,13 +223,13 @@ impl Play<Quorum> for FreePlay {
                 journal.set_count(LOST, 0, Tone::Bad);
             }
             (Some(Event::Fault(fault)), Outcome::TookEffect) => {
-                journal.add_sentence(journal.current_action_entry(), &fault_outcome(moment, fault));
+                journal.add_sentence(journal.action_entry(), &fault_outcome(moment, fault));
             }
             (Some(Event::Command { node, .. }), Outcome::Lost(_)) => {
-                self.fail(journal.current_action_entry(), &wording::not_running(*node), journal);
+                self.fail(journal.action_entry(), &wording::not_running(*node), journal);
             }
             (_, Outcome::TookEffect | Outcome::Lost(_)) if step.message_fault.is_some() => {
-                journal.add_sentence(journal.current_action_entry(), &wording::sizes(quorum));
+                journal.add_sentence(journal.action_entry(), &wording::sizes(quorum));
             }
             _ => {}
         }
@@ -296,8 +296,7 @@ impl FreePlay {
 
     /// Opens a request, unless this is its second phase, and says what it waits for.
     fn begin_phase(&mut self, op: OpId, note: &Note, journal: &mut Journal) {
-        let new =
-            || OpenRequest { entry: journal.current_action_entry(), ..OpenRequest::default() };
+        let new = || OpenRequest { entry: journal.action_entry(), ..OpenRequest::default() };
         let entry = self.open.entry(op).or_insert_with(new).entry;
         if let Some(state) = entry.and_then(|_| wording::waiting(note)) {
             journal.set_pending(entry, &state);

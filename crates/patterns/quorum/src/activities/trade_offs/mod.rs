@@ -307,14 +307,13 @@ fn copies(sides @ [before, now]: [Design; 2]) -> Option<Effect> {
         "A doctor records an allergy."
     };
     let figure = Figure::from_trace_fn(copies_when_confirmed, CLINICS).more_is_better();
-    let effect = Effect::new("copies", title, "", figure, |run| {
-        match run.first_event_with_fact("confirmed") {
+    let effect =
+        Effect::new("copies", title, "", figure, |run| match run.first_with_fact("confirmed") {
             Some(event) => {
                 Outcome::new(event, "saved", format!("Saved when it is on {}.", run.text()))
             }
             None => tell_request(run),
-        }
-    });
+        });
     let (effect, clinics, other) =
         (effect.queries_per_side(queries), count(CLINICS, now.w), before.w);
     Some(if now.w < before.w {
@@ -384,7 +383,7 @@ fn messages() -> Effect {
     let figure =
         Figure::from_trace_fn(|trace| Some(sending(trace)?.sent.len() as f64), FigureUnit::Number);
     let tell = |run: &Played<'_>| {
-        let event = run.first_event_with_fact("confirmed").unwrap_or(run.end());
+        let event = run.first_with_fact("confirmed").unwrap_or(run.end());
         Outcome::new(
             event,
             "sent",
@@ -420,11 +419,11 @@ fn tell_request(run: &Played<'_>) -> Outcome {
             .text(request.map(|it| run.trace.record(event).time.since(it.time).as_ms()))
     };
     let success = |fact, mark, verb, replies| {
-        let event = run.first_event_with_fact(fact)?;
+        let event = run.first_with_fact(fact)?;
         Some(Outcome::new(event, mark, format!("{verb} after {}: {replies} enough.", wait(event))))
     };
     let failure = |fact, request: &Request| {
-        let (event, needs) = (run.first_event_with_fact(fact)?, (request.needs)(&design));
+        let (event, needs) = (run.first_with_fact(fact)?, (request.needs)(&design));
         let reason = if up < needs && up < design.n {
             format!("it needs {needs} clinics and has only {up}")
         } else {
@@ -446,10 +445,9 @@ fn tell_request(run: &Played<'_>) -> Outcome {
 
 /// Says what the read after a write returns.
 fn tell_chart(run: &Played<'_>) -> Outcome {
-    let began = run.first_event_with_fact("reads");
-    let is_confirmed =
-        run.first_event_with_fact("confirmed").is_some_and(|event| Some(event) < began);
-    match run.first_event_with_fact("answered") {
+    let began = run.first_with_fact("reads");
+    let is_confirmed = run.first_with_fact("confirmed").is_some_and(|event| Some(event) < began);
+    match run.first_with_fact("answered") {
         Some(event) if run.metric("stale_reads") > Some(0.0) => Outcome::new(
             event,
             "outdated",

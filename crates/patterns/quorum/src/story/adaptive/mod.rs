@@ -17,7 +17,7 @@ use crate::engine::message::{Message, Note, OpKind};
 use crate::engine::record::{Copy, INITIAL_VERSION, Version};
 use crate::text::names::value_text;
 use crate::{Conflict, Line, Quorum};
-use lesson::kit::faults::{node_crashed_in_step, node_restarted_in_step};
+use lesson::kit::faults::{crashed_node, restarted_node};
 use lesson::kit::story::{find_note, part};
 use lesson::narration::Narration;
 use lesson::{Beat, Moment};
@@ -79,7 +79,7 @@ fn record(now: &Now) -> Option<String> {
 }
 
 fn crash(now: &Now) -> Option<String> {
-    let node = node_crashed_in_step(now)?;
+    let node = crashed_node(now)?;
     let loses = match (now.protocol.is_replica(node), now.protocol.is_enabled(Line::SaveFirst)) {
         (false, _) => CrashLoss::Hints,
         (true, false) => CrashLoss::Copy,
@@ -89,7 +89,7 @@ fn crash(now: &Now) -> Option<String> {
 }
 
 pub(crate) fn restarted_replica(now: &Now) -> Option<NodeId> {
-    node_restarted_in_step(now).filter(|node| now.protocol.is_replica(*node))
+    restarted_node(now).filter(|node| now.protocol.is_replica(*node))
 }
 
 fn restart(now: &Now) -> Option<String> {

@@ -57,7 +57,7 @@ struct OpenRequest {
 impl OpenRequest {
     fn new(now: &Now<'_>, journal: &Journal) -> OpenRequest {
         OpenRequest {
-            entry: journal.current_action_entry(),
+            entry: journal.action_entry(),
             began: now.step.time,
             held_at: None,
             lost_at: None,
@@ -103,7 +103,7 @@ impl Observer {
                 self.on_fault(now, fault, journal);
             }
             if let Some((_, fate)) = now.step.message_fault {
-                journal.add_sentence(journal.current_action_entry(), &describe_fate(now, fate));
+                journal.add_sentence(journal.action_entry(), &describe_fate(now, fate));
             }
         }
         if let Some((_, to, Message::Ask { request, .. })) = now.lost_message()
@@ -128,10 +128,7 @@ impl Observer {
     fn on_note(&mut self, now: &Now<'_>, node: NodeId, note: &Note, journal: &mut Journal) {
         match note {
             Note::Asked { request, to } => {
-                journal.set_pending(
-                    journal.current_action_entry(),
-                    &format!("Waiting for {}", name(*to)),
-                );
+                journal.set_pending(journal.action_entry(), &format!("Waiting for {}", name(*to)));
                 self.requests.insert(request.id, OpenRequest::new(now, journal));
             }
             Note::Imported(_) => journal.set_count(MOVED, moved_so_far(now), Tone::Plain),
@@ -145,8 +142,8 @@ impl Observer {
                 }
             }
             Note::Postponed(_) => {
-                journal.set_pending(journal.current_action_entry(), "Waiting for an earlier move");
-                self.postponed.push_back(journal.current_action_entry());
+                journal.set_pending(journal.action_entry(), "Waiting for an earlier move");
+                self.postponed.push_back(journal.action_entry());
             }
             Note::Rejected(change, why) => {
                 let text = format!("The coordinator does not {change}, because {why}.");
@@ -175,11 +172,7 @@ impl Observer {
 
     /// Returns the entry of the change that the coordinator takes up in this step.
     fn change_entry(&mut self, now: &Now<'_>, journal: &Journal) -> Option<EntryId> {
-        if now.command().is_some() {
-            journal.current_action_entry()
-        } else {
-            self.postponed.pop_front()?
-        }
+        if now.command().is_some() { journal.action_entry() } else { self.postponed.pop_front()? }
     }
 
     fn on_held(&mut self, now: &Now<'_>, node: NodeId, key: Key, journal: &mut Journal) {
@@ -279,10 +272,10 @@ impl Observer {
                 journal.add_sentence(entry, &format!("The outage lasted {lasted}."));
             }
         }
-        journal.add_sentence(journal.current_action_entry(), &text);
+        journal.add_sentence(journal.action_entry(), &text);
         if let Some(state) = state {
-            journal.set_pending(journal.current_action_entry(), state);
-            self.outages.push((journal.current_action_entry(), now.step.time, fault.node()));
+            journal.set_pending(journal.action_entry(), state);
+            self.outages.push((journal.action_entry(), now.step.time, fault.node()));
         }
     }
 }

@@ -254,7 +254,7 @@ impl Play<Raft> for FreePlay {
             Some(Event::Command { command: Command::Ask(_) | Command::AskNode(..), .. })
                 | Some(Event::Fault(Fault::Restart(_) | Fault::Resume(_) | Fault::Heal))
         );
-        if journal.current_action_entry().is_some() && !is_harmless {
+        if journal.action_entry().is_some() && !is_harmless {
             let [_, is_chaos] = journal.traffic_and_chaos_at(moment.step.time);
             self.is_provoked = !is_chaos;
         }

@@ -45,16 +45,11 @@ impl Requests {
         {
             // A client numbers its requests in the order of its queue.
             let op = OpId { node, number: client.sequence + client.queue.len() as u32 };
-            self.open.push(OpenRequest {
-                op,
-                entry: journal.current_action_entry(),
-                since,
-                tries: 1,
-            });
+            self.open.push(OpenRequest { op, entry: journal.action_entry(), since, tries: 1 });
             let ahead = client.queue.iter().rev().nth(1).copied();
             if let Some(ahead) = ahead.or(client.open.map(|it| it.ask)) {
                 journal.set_pending(
-                    journal.current_action_entry(),
+                    journal.action_entry(),
                     &format!("Queued behind {}", describe(ahead)),
                 );
             }

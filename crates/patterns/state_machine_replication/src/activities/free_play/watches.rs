@@ -57,9 +57,8 @@ impl Watches {
         if moment.step.index == 0 {
             self.greet(moment, journal);
         }
-        if let Some(entry) = journal
-            .current_action_entry()
-            .filter(|_| moment.step.applied.outcome == Outcome::TookEffect)
+        if let Some(entry) =
+            journal.action_entry().filter(|_| moment.step.applied.outcome == Outcome::TookEffect)
         {
             self.begin(moment, entry, journal);
         }
@@ -68,7 +67,7 @@ impl Watches {
         for watch in std::mem::take(&mut self.open) {
             // A repair may take several steps, so its result is judged after the last one.
             let is_early = matches!(watch.goal, Goal::CatchUp(_))
-                && journal.current_action_entry() == Some(watch.entry);
+                && journal.action_entry() == Some(watch.entry);
             match watch.result(moment).filter(|_| !is_early) {
                 Some(result) => self.finish(moment, watch, &result, journal),
                 None => self.open.push(watch),
@@ -167,7 +166,7 @@ impl Watches {
             }
             Fault::Crash(_) | Fault::Pause(_) | Fault::Cut(_) if is_server && is_replicated => {
                 journal.add_sentence(
-                    journal.current_action_entry(),
+                    journal.action_entry(),
                     &self.effect_on_cluster(raft, world, fault),
                 );
                 return raft.working_leader(world).is_none().then_some(Goal::Leader);
@@ -182,7 +181,7 @@ impl Watches {
             Fault::Restart(_) | Fault::Resume(_) => "It is running again.".to_string(),
             Fault::CrashAfter(..) | Fault::Clock(..) | Fault::Disk(..) => return None,
         };
-        journal.add_sentence(journal.current_action_entry(), &effect);
+        journal.add_sentence(journal.action_entry(), &effect);
         None
     }
 

@@ -333,7 +333,7 @@ fn unreplicated_size_effects(before: u32, now: u32) -> Effects {
     let title = "The operator asks for the machine's state.";
     let tell = |run: &Played<'_>| {
         let text = format!("The operator has to ask {}.", run.text());
-        Outcome::new(run.first_event_with_fact("sends-read").unwrap_or(0), "asks", text)
+        Outcome::new(run.first_with_fact("sends-read").unwrap_or(0), "asks", text)
     };
     let asked = Figure::metric("messages", NODES).scaled_by(0.5);
     let effects = Effects::of([Effect::new("asked", title, query, asked, tell)
@@ -347,18 +347,14 @@ fn unreplicated_size_effects(before: u32, now: u32) -> Effects {
 fn tell_alert(run: &Played<'_>) -> Outcome {
     let size = voters(run.values);
     let running = size - run.trace.fault_intervals.len() as u32;
-    match run.first_event_with_fact("alert-answered") {
+    match run.first_with_fact("alert-answered") {
         Some(event) => {
             let text = format!("{running} of {size} nodes are a majority, so the machine stops.");
             Outcome::new(event, "stops", text)
         }
         None => {
             let text = format!("With {running} of {size} left, the alert is never committed.");
-            Outcome::new(
-                run.first_event_with_fact("asks-again").unwrap_or(run.end()),
-                "no answer",
-                text,
-            )
+            Outcome::new(run.first_with_fact("asks-again").unwrap_or(run.end()), "no answer", text)
         }
     }
 }
@@ -368,7 +364,7 @@ fn tell_copies(run: &Played<'_>) -> Outcome {
         0 => "The only node stores the alert by itself.".to_string(),
         others => format!("The leader copies the alert to {}.", pluralize(others, "follower")),
     };
-    Outcome::new(run.first_event_with_fact("alert-answered").unwrap_or(run.end()), "stored", text)
+    Outcome::new(run.first_with_fact("alert-answered").unwrap_or(run.end()), "stored", text)
 }
 
 /// Returns a run in which Sensor 1 sends an alert that does not reach every node directly.
@@ -416,7 +412,7 @@ fn replication_effects(change: &Change<'_>) -> Effects {
 
 fn tell_agreement(run: &Played<'_>) -> Outcome {
     let (stopped, all) = (run.figure_value().unwrap_or(0.0) as u32, run.values.count("nodes"));
-    let event = run.last_event_with_fact("machine-stops").unwrap_or(run.end());
+    let event = run.last_with_fact("machine-stops").unwrap_or(run.end());
     if stopped == all {
         return Outcome::new(event, "all agree", "Every node shuts the machine down.");
     }
@@ -425,7 +421,7 @@ fn tell_agreement(run: &Played<'_>) -> Outcome {
 }
 
 fn tell_answer(run: &Played<'_>) -> Outcome {
-    let Some(event) = run.first_event_with_fact("alert-answered") else {
+    let Some(event) = run.first_with_fact("alert-answered") else {
         return Outcome::new(run.end(), "no answer", "Sensor 1 gets no answer.");
     };
     let why = if is_replicated(run.values) { "once it is committed" } else { "by a node alone" };

@@ -18,7 +18,7 @@ use crate::engine::state::{Health, Server};
 use crate::text::rule_off_effect;
 use crate::{Mistake, Raft, Replication};
 use lesson::Beat;
-use lesson::kit::faults::node_crashed_in_step;
+use lesson::kit::faults::crashed_node;
 use lesson::kit::story::part;
 use lesson::phrase::phrase_by_id;
 use sim::{DeliveryStatus, Envelope, GuaranteeScope, LossReason, NodeId, Status, When};
@@ -58,7 +58,7 @@ pub(super) fn failover_parts() -> [Beat<Raft>; 3] {
 
 /// Returns the server that has just crashed.
 pub(super) fn node_crashed(now: &Now<'_>) -> Option<NodeId> {
-    node_crashed_in_step(now).filter(|id| id.0 < now.protocol.nodes)
+    crashed_node(now).filter(|id| id.0 < now.protocol.nodes)
 }
 
 /// Returns the number of working voters: those that are running and not waiting for repair.

@@ -14,7 +14,7 @@ use crate::engine::rules::{Refusal, majority};
 use crate::engine::state::Server;
 use crate::{Raft, Workload};
 use lesson::Beat;
-use lesson::kit::faults::node_crashed_in_step;
+use lesson::kit::faults::crashed_node;
 use lesson::kit::story::part;
 use sim::NodeId;
 
@@ -106,14 +106,14 @@ fn led_last(now: &Now<'_>, who: NodeId, term: u32) -> bool {
 // Figure 8.
 
 fn figure_8_a(now: &Now<'_>) -> bool {
-    node_crashed_in_step(now) == Some(A)
+    crashed_node(now) == Some(A)
         && led_last(now, A, 2)
         && disks_have_terms(now, &[A, B], &[1, 2])
         && disks_have_terms(now, &[C, D, E], &[1])
 }
 
 fn figure_8_b(now: &Now<'_>) -> bool {
-    node_crashed_in_step(now) == Some(E)
+    crashed_node(now) == Some(E)
         && led_last(now, E, 3)
         && disks_have_terms(now, &[A, B], &[1, 2])
         && disks_have_terms(now, &[C, D], &[1])
@@ -152,7 +152,7 @@ fn figure_8_e_vote(now: &Now<'_>) -> Option<String> {
 
 /// Describes the entries that `who` leaves behind when it crashes as leader of `term`.
 fn left_behind(now: &Now<'_>, who: NodeId, term: u32) -> Option<String> {
-    if node_crashed_in_step(now) != Some(who) || !led_last(now, who, term) {
+    if crashed_node(now) != Some(who) || !led_last(now, who, term) {
         return None;
     }
     let log = &server(now, who)?.disk.log;

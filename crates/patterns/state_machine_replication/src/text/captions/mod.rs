@@ -15,7 +15,7 @@ use super::{Forgotten, crashes_and_forgets, forgets_in_step};
 use crate::Raft;
 use crate::engine::message::Note;
 use lesson::Moment;
-use lesson::kit::faults::node_crashed_in_step;
+use lesson::kit::faults::crashed_node;
 use lesson::kit::words::capitalize;
 use sim::machines::fault_subject_phrase;
 use sim::{Event, NodeId, Outcome, Protocol};
@@ -35,7 +35,7 @@ type Clauses = Vec<String>;
 pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
     let caption = network::caption(now).or_else(|| Some(join(now, clauses(now)?)));
     let Some((who, forgotten)) =
-        node_crashed_in_step(now).and_then(|who| Some((who, forgotten(now, who)?)))
+        crashed_node(now).and_then(|who| Some((who, forgotten(now, who)?)))
     else {
         return caption;
     };

@@ -36,7 +36,7 @@ impl Faults {
     pub(super) fn observe(&mut self, moment: &Now<'_>, banks: &Banks<'_>, journal: &mut Journal) {
         let (world, now) = (moment.world, moment.step.time);
         if let (Some(entry), Some(Event::Fault(fault)), Outcome::TookEffect) =
-            (journal.current_action_entry(), &moment.step.event, moment.step.applied.outcome)
+            (journal.action_entry(), &moment.step.event, moment.step.applied.outcome)
         {
             self.begin(entry, fault, (moment, banks), journal);
         }

@@ -125,7 +125,7 @@ impl Orders {
     }
 
     fn begin(&mut self, moment: &Now<'_>, journal: &mut Journal) {
-        let entry = journal.current_action_entry();
+        let entry = journal.action_entry();
         if moment.command().is_some() && matches!(moment.step.applied.outcome, Outcome::Lost(_)) {
             let text = "The coordinator is down, so the order is lost and no money moves.";
             report(journal, entry, "A transfer could not start.", text);

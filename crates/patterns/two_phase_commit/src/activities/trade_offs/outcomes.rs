@@ -51,12 +51,12 @@ pub(super) fn missed_by_audit(trace: &Trace) -> Option<f64> {
 
 /// Returns the last event with one of `facts`, or the end of the run.
 fn last_of(run: &Played<'_>, facts: &[&str]) -> u32 {
-    facts.iter().filter_map(|fact| run.last_event_with_fact(fact)).max().unwrap_or(run.end())
+    facts.iter().filter_map(|fact| run.last_with_fact(fact)).max().unwrap_or(run.end())
 }
 
 /// Returns the event at which the last node first asks for the decision.
 fn all_have_asked(run: &Played<'_>) -> u32 {
-    let Some(first) = run.first_event_with_fact("asks-for-decision") else { return run.end() };
+    let Some(first) = run.first_with_fact("asks-for-decision") else { return run.end() };
     let asks = |event: &u32| has_fact(run.trace, *event, "asks-for-decision");
     (first..=run.end()).take_while(asks).last().unwrap_or(first)
 }
@@ -72,9 +72,7 @@ pub(super) fn locks(run: &Played<'_>) -> Outcome {
         let count = ACCOUNTS.text(Some(count));
         let text = format!("{count} {verb} locked until the coordinator is back.");
         Outcome::new(all_have_asked(run), "locked", text)
-    } else if let Some(event) =
-        run.last_event_with_fact("aborts").max(run.last_event_with_fact("commits"))
-    {
+    } else if let Some(event) = run.last_with_fact("aborts").max(run.last_with_fact("commits")) {
         Outcome::new(event, "unlocked", "The coordinator is still down, but the locks are gone.")
     } else {
         Outcome::new(run.end(), "no lock", "The coordinator is down, but no account is locked.")
@@ -82,7 +80,7 @@ pub(super) fn locks(run: &Played<'_>) -> Outcome {
 }
 
 pub(super) fn asking(run: &Played<'_>) -> Outcome {
-    match run.first_event_with_fact("blocked") {
+    match run.first_with_fact("blocked") {
         Some(event) => {
             Outcome::new(event, "in doubt", "The nodes also ask each other, but all are in doubt.")
         }
@@ -94,17 +92,17 @@ pub(super) fn asking(run: &Played<'_>) -> Outcome {
 }
 
 pub(super) fn audit(run: &Played<'_>) -> Outcome {
-    let Some(event) = run.first_event_with_fact("adds-up") else {
+    let Some(event) = run.first_with_fact("adds-up") else {
         return Outcome::new(run.end(), "no result", "The audit ends without a result.");
     };
     let (sum, total) = (metric(run, "audit"), initial_total(run.values));
     let found = dollars(sum);
-    if has_locks(run.values) && run.first_event_with_fact("waits-for-lock").is_some() {
+    if has_locks(run.values) && run.first_with_fact("waits-for-lock").is_some() {
         // Until the nodes have its decision, the audit's own locks look like the transfer's.
         let text = format!("The audit has to wait for the transfer, and then finds {found}.");
         return Outcome::new(last_of(run, &["adds-up", "commits"]), found, text);
     }
-    let event = run.last_event_with_fact("reads").unwrap_or(event).min(event);
+    let event = run.last_with_fact("reads").unwrap_or(event).min(event);
     let seen: Vec<String> = accounts(run.trace, event).into_iter().map(|it| it.0).collect();
     let (balance, amount) = (run.values.number("balance"), Transfer::payable(run.values).amount);
     let text = if sum == total - amount && seen == [balance - amount, balance].map(dollars) {
@@ -123,10 +121,8 @@ pub(super) fn money(run: &Played<'_>) -> Outcome {
         lost @ 1.. => format!("{} is gone", dollars(lost)),
         extra => format!("{} has appeared", dollars(-extra)),
     };
-    let event = run
-        .violation_event("money")
-        .max(run.last_event_with_fact("restarts"))
-        .filter(|_| sum != total);
+    let event =
+        run.violation_event("money").max(run.last_with_fact("restarts")).filter(|_| sum != total);
     let event = event.unwrap_or_else(|| last_of(run, &["aborts", "commits", "credits"]));
     Outcome::new(event, dollars(sum), format!("{text}, so the bank has {}.", dollars(sum)))
 }
@@ -167,7 +163,7 @@ pub(super) fn transfer(run: &Played<'_>) -> Outcome {
 }
 
 pub(super) fn rejection(run: &Played<'_>) -> Outcome {
-    let event = ABORTS.iter().find_map(|fact| run.first_event_with_fact(fact)).unwrap_or(run.end());
+    let event = ABORTS.iter().find_map(|fact| run.first_with_fact(fact)).unwrap_or(run.end());
     let left = accounts(run.trace, event).swap_remove(0).0;
     Outcome::new(event, "aborted", format!("A transfer is aborted while A has {left}."))
 }

@@ -11,7 +11,7 @@ use crate::checks::decisions::is_committed;
 use crate::engine::algorithm::first_skipped_line;
 use crate::engine::message::{Note, Why};
 use crate::engine::nodes::COORDINATOR;
-use lesson::kit::faults::node_crashed_in_step;
+use lesson::kit::faults::crashed_node;
 use sim::{Event, Fault};
 
 /// Narrates a step in which a node skips a line of the algorithm because that line is disabled.
@@ -27,7 +27,7 @@ pub(super) fn broken_rule(now: &Now) -> Option<String> {
 }
 
 pub(super) fn crash(now: &Now) -> Option<String> {
-    let who = node_crashed_in_step(now)?;
+    let who = crashed_node(now)?;
     if who != COORDINATOR {
         return Some(wording::crash(who, &[]));
     }

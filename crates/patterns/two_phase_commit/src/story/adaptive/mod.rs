@@ -29,7 +29,7 @@ use failures::{
     all_in_doubt, back_in_doubt, broken_rule, crash, doubt, lock_free, peer_knows, restart,
     takes_over, waits,
 };
-use lesson::kit::faults::{node_crashed_in_step, node_restarted_in_step};
+use lesson::kit::faults::{crashed_node, restarted_node};
 use lesson::kit::story::part;
 use lesson::kit::tables::alternate_answer;
 use lesson::narration::Narration;
@@ -103,8 +103,8 @@ pub(crate) fn narration(lesson: &TwoPhaseCommit) -> Narration<TwoPhaseCommit> {
         .once_per_outcome("abort", transfer::abort_outcome)
         .once_per_outcome("carried-out", transfer::applied_outcome)
         .once_per_outcome("audit", transfer::audit_outcome)
-        .once_per_outcome("crash", |now| Some(role(now, node_crashed_in_step(now)?)))
-        .once_per_outcome("restart", |now| Some(role(now, node_restarted_in_step(now)?)));
+        .once_per_outcome("crash", |now| Some(role(now, crashed_node(now)?)))
+        .once_per_outcome("restart", |now| Some(role(now, restarted_node(now)?)));
     variants::parts(lesson).fold(narration, Narration::part)
 }
 

@@ -11,7 +11,7 @@ use crate::engine::message::{Message, Note, Vote, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Record, Tx};
 use crate::{TwoPhaseCommit, Variant};
-use lesson::kit::faults::{node_crashed_in_step, node_restarted_in_step};
+use lesson::kit::faults::{crashed_node, restarted_node};
 use lesson::narration::Question;
 use sim::NodeId;
 
@@ -72,7 +72,7 @@ pub(super) fn vote_outcome(now: &Now) -> Asked {
                 _ => None,
             })
         })
-        .closing_when(move |now| is_decided(now) || node_crashed_in_step(now) == Some(COORDINATOR));
+        .closing_when(move |now| is_decided(now) || crashed_node(now) == Some(COORDINATOR));
     let coordinator = now.world.node(COORDINATOR).coordinator()?;
     let is_voting = coordinator.transactions.get(&tx)?.phase == Phase::Voting;
     (is_voting && now.world.is_up(COORDINATOR) && !is_decided(now)).then_some(question)
@@ -92,7 +92,7 @@ pub(super) fn commit_moment(now: &Now) -> Asked {
         .answer(on_disk, move |now| is_on_disk(now).then(|| why_on_disk(now, tx)))
         .answer(last_vote, |_| None)
         .answer(restart, |_| None)
-        .closing_when(move |now| is_decided(now) || node_crashed_in_step(now) == Some(COORDINATOR));
+        .closing_when(move |now| is_decided(now) || crashed_node(now) == Some(COORDINATOR));
     let waits_for_disk =
         now.protocol.is_enabled(Line::CommitPoint) && !now.protocol.is_replicated();
     (waits_for_disk && !is_decided(now)).then_some(question)
@@ -121,7 +121,7 @@ fn why_decided(now: &Now, who: NodeId, tx: Tx, decision: Decision, why: Why) -> 
 
 /// Asks what a node in doubt does first while the coordinator is down.
 pub(super) fn while_in_doubt(now: &Now) -> Asked {
-    node_crashed_in_step(now).filter(|who| *who == COORDINATOR)?;
+    crashed_node(now).filter(|who| *who == COORDINATOR)?;
     let who = in_doubt(now).into_iter().find(|who| now.world.is_up(*who))?;
     let bank = bank_state(now.protocol, now.world, who);
     let tx = *bank.held.iter().find(|(_, prepared_tx)| prepared_tx.is_in_doubt())?.0;
@@ -146,8 +146,7 @@ pub(super) fn while_in_doubt(now: &Now) -> Asked {
         .answer(commit, decides(Decision::Commit))
         .asks_what_is_first()
         .closing_when(move |now| {
-            node_restarted_in_step(now) == Some(COORDINATOR)
-                || node_crashed_in_step(now) == Some(who)
+            restarted_node(now) == Some(COORDINATOR) || crashed_node(now) == Some(who)
         });
     (!is_decision_in_flight(now, tx)).then_some(question)
 }
@@ -184,7 +183,7 @@ pub(super) fn responder(now: &Now) -> Asked {
             is_blocked.then(|| peers_in_doubt(who))
         })
         .asks_what_is_first()
-        .closing_when(move |now| node_crashed_in_step(now) == Some(who));
+        .closing_when(move |now| crashed_node(now) == Some(who));
     let asks_others = now.protocol.is_replicated()
         || matches!(now.protocol.variant, Variant::Cooperative | Variant::ThreePhase);
     let can_be_answered = asks_others || now.world.is_up(COORDINATOR);

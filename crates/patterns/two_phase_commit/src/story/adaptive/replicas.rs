@@ -11,7 +11,7 @@ use crate::engine::coordinator::Phase;
 use crate::engine::message::{Message, Note, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::replicas::is_chosen;
-use lesson::kit::faults::node_crashed_in_step;
+use lesson::kit::faults::crashed_node;
 use sim::Event;
 
 /// Narrates the coordinator's proposal.
@@ -36,8 +36,7 @@ pub(crate) fn proposal(now: &Now) -> Option<String> {
 pub(crate) fn commit_point(now: &Now) -> Option<String> {
     // Only a completed write or a crash can be the commit point. A crash counts because the disk
     // may finish a write in progress as its node goes down.
-    if !matches!(now.step.event, Some(Event::Fsynced { .. })) && node_crashed_in_step(now).is_none()
-    {
+    if !matches!(now.step.event, Some(Event::Fsynced { .. })) && crashed_node(now).is_none() {
         return None;
     }
     let (tx, _) = now.world.history().transactions().find(|(tx, _)| is_chosen(now.world, *tx))?;

@@ -19,7 +19,7 @@ use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Task, Tx};
 use crate::engine::replicas::is_chosen;
 use crate::{Variant, text};
-use lesson::kit::faults::node_crashed_in_step;
+use lesson::kit::faults::crashed_node;
 use sim::{NodeId, Outcome, Status, Time};
 
 pub(super) fn accounts(now: &Now) -> Option<String> {
@@ -155,7 +155,7 @@ pub(super) fn commit_point(now: &Now) -> Option<String> {
 /// If the coordinator crashed in this step and its disk still finished writing COMMIT, returns the
 /// transaction that is thereby committed.
 pub(crate) fn committed_during_crash(now: &Now) -> Option<Tx> {
-    node_crashed_in_step(now).filter(|who| *who == COORDINATOR)?;
+    crashed_node(now).filter(|who| *who == COORDINATOR)?;
     let mut all = now.world.history().transactions();
     let is_unannounced = |(tx, tx_history): &(Tx, &TxHistory)| {
         tx_history.verdict.is_none()

@@ -249,7 +249,7 @@ impl Play<VectorClocks> for FreePlay {
             match note {
                 Note::Liked(click) if self.likers.contains(&click.user) => {
                     journal.add_sentence(
-                        journal.current_action_entry(),
+                        journal.action_entry(),
                         &say::liked_again(lesson, &click.user),
                     );
                 }
@@ -257,7 +257,7 @@ impl Play<VectorClocks> for FreePlay {
                     if lesson.merge != Merge::SetOfUsers && !self.likers.contains(&click.user) =>
                 {
                     journal.add_sentence(
-                        journal.current_action_entry(),
+                        journal.action_entry(),
                         &say::unliked_without_like(&click.user),
                     );
                 }

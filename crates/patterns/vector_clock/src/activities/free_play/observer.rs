@@ -93,7 +93,7 @@ impl Observer {
     }
 
     fn begin(&mut self, now: &Now<'_>, change: Change, journal: &mut Journal) {
-        let entry = journal.current_action_entry();
+        let entry = journal.action_entry();
         if now.protocol.gossip_period().is_none() && !matches!(change, Change::Comment(_)) {
             journal.add_sentence(entry, say::NO_GOSSIP);
         }
@@ -103,7 +103,7 @@ impl Observer {
     }
 
     fn follow_command(&mut self, now: &Now<'_>, id: NodeId, journal: &mut Journal) {
-        let entry = journal.current_action_entry();
+        let entry = journal.action_entry();
         // A double click has two notes, and the second includes the first.
         match now.notes().last().map(|(_, note)| note) {
             Some(Note::Liked(click) | Note::Unliked(click)) => {
@@ -135,10 +135,8 @@ impl Observer {
         let fate = now.step.message_fault.map(|(_, fate)| fate).filter(|_| !has_no_effect);
         let to = now.envelopes[flight as usize].name.to;
         if let Some(fate) = fate {
-            journal.add_sentence(
-                journal.current_action_entry(),
-                &say::message_fault(now.protocol, to, fate),
-            );
+            journal
+                .add_sentence(journal.action_entry(), &say::message_fault(now.protocol, to, fate));
         }
         let has_ended = now.step.event.is_some() || fate == Some(MessageFault::Drop);
         if let Some(index) = self.syncs.iter().position(|(id, _)| has_ended && *id == flight) {
@@ -148,7 +146,7 @@ impl Observer {
     }
 
     fn explain_fault(&mut self, now: &Now<'_>, fault: &Fault, journal: &mut Journal) {
-        let entry = journal.current_action_entry();
+        let entry = journal.action_entry();
         if let Some(text) = say::fault(now.protocol, fault) {
             journal.add_sentence(entry, &text);
         } else if std::mem::replace(&mut self.repair, entry) != entry {

@@ -93,7 +93,7 @@ fn concurrent_pairs(history: &History, found: &Comparison) -> Vec<(Dot, Dot)> {
 
 impl Observer {
     pub(super) fn observe(&mut self, now: &Now<'_>, journal: &mut Journal) {
-        let entry = self.follow_message(now, journal).or(journal.current_action_entry());
+        let entry = self.follow_message(now, journal).or(journal.action_entry());
         match &now.step.event {
             Some(Event::Start) => {
                 journal.add_sentence(Journal::GREETING, &say::greeting(now.protocol))
@@ -134,7 +134,7 @@ impl Observer {
         let fate = now.step.message_fault.map(|(_, fate)| fate).filter(|_| !has_no_effect);
         let to = now.protocol.writer(now.envelopes[flight as usize].name.to);
         if let Some(fate) = fate {
-            journal.add_sentence(journal.current_action_entry(), &say::message_fault(to, fate));
+            journal.add_sentence(journal.action_entry(), &say::message_fault(to, fate));
         }
         let has_ended = now.step.event.is_some() || fate == Some(MessageFault::Drop);
         let index = self.messages.iter().position(|(id, _)| has_ended && *id == flight)?;
@@ -243,7 +243,7 @@ impl Observer {
     }
 
     fn explain_fault(&mut self, now: &Now<'_>, fault: &Fault, journal: &mut Journal) {
-        let entry = journal.current_action_entry();
+        let entry = journal.action_entry();
         if let Some(text) = say::fault(now.protocol, fault) {
             journal.add_sentence(entry, text);
         } else if std::mem::replace(&mut self.repair, entry) != entry {

@@ -16,7 +16,7 @@ use crate::engine::swim::member::Phase;
 use crate::engine::swim::member_status::{Incarnation, MemberStatus, State};
 use crate::engine::swim::message::{Message, Note, Source};
 use crate::engine::swim::{Member, Order};
-use lesson::kit::faults::{fault_in_step, node_crashed_in_step};
+use lesson::kit::faults::{crashed_node, fault_in_step};
 use lesson::kit::story::part;
 use lesson::narration::Narration;
 use lesson::{Beat, Moment};
@@ -175,7 +175,7 @@ fn probe(now: &Now) -> Option<String> {
 // A member crashes and is detected.
 
 fn crash(now: &Now) -> Option<String> {
-    Some(wording::crash(node_crashed_in_step(now)?, now.protocol.swim.probe == Order::Everybody))
+    Some(wording::crash(crashed_node(now)?, now.protocol.swim.probe == Order::Everybody))
 }
 
 fn ask_others(now: &Now) -> Option<String> {
@@ -242,7 +242,7 @@ fn all_know(now: &Now) -> Option<String> {
     let leaves =
         |_, note: &Note| matches!(note, Note::Leaves { .. } | Note::Believes).then_some(());
     let pauses = matches!(fault_in_step(now), Some(Fault::Pause(_)));
-    if pauses || node_crashed_in_step(now).is_some() || find(now, leaves).is_some() {
+    if pauses || crashed_node(now).is_some() || find(now, leaves).is_some() {
         // Read two rosters, because the first member may be the one that was wrongly declared dead.
         let lists = members(now.world).take(2).flat_map(|(_, member)| member.roster.iter());
         dead.extend(lists.filter(|(_, is)| is.state == State::Dead).map(|(id, _)| *id));

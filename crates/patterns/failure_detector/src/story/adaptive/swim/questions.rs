@@ -12,7 +12,7 @@ use crate::engine::swim::{Member, Order};
 use crate::story::adaptive::swim;
 use crate::story::swim_script::was_marked_not_alive;
 use lesson::AlternateAnswer;
-use lesson::kit::faults::{fault_in_step, node_crashed_in_step, node_restarted_in_step};
+use lesson::kit::faults::{crashed_node, fault_in_step, restarted_node};
 use lesson::kit::tables::alternate_answer;
 use lesson::narration::Question;
 use sim::{Event, Fault, NodeId, Status};
@@ -57,8 +57,7 @@ fn is_declared_dead(now: &Now, about: NodeId) -> bool {
 
 /// Asks whether a crashed member is sure to be pinged soon. How soon it is in this run is luck.
 pub(crate) fn first_ping(now: &Now) -> Option<Question<FailureDetector>> {
-    let target =
-        node_crashed_in_step(now).filter(|_| now.protocol.swim.probe != Order::Everybody)?;
+    let target = crashed_node(now).filter(|_| now.protocol.swim.probe != Order::Everybody)?;
     let (crashed_at, period) = (now.step.time, now.protocol.swim.period);
     // A member with no other target is sure to pick this one.
     members(now.world).nth(1)?;
@@ -71,7 +70,7 @@ pub(crate) fn first_ping(now: &Now) -> Option<Question<FailureDetector>> {
             Some(text::first_ping(who, target, after, period))
         });
     Some(question.closing_when(move |now| {
-        pinger(now, target).is_some() || node_restarted_in_step(now) == Some(target)
+        pinger(now, target).is_some() || restarted_node(now) == Some(target)
     }))
 }
 

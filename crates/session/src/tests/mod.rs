@@ -9,6 +9,7 @@ mod free_play;
 mod interaction;
 mod part_keys;
 mod saved_work;
+mod set_param;
 mod showing;
 mod simulations;
 mod stale_ids;

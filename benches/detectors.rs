@@ -118,7 +118,7 @@ fn run_metrics(
     seed: u64,
     interventions: &[(Time, NodeId, Command)],
 ) -> impl Fn(&str) -> Option<f64> + use<> {
-    let limits = limits(detector.settle());
+    let limits = limits((FailureDetector::SIMULATION.settle)(detector));
     let mut simulation = Simulation::new(detector, detector.network(), seed, limits);
     for (number, (time, node, command)) in (0..).zip(interventions) {
         let intervention = Intervention::Command(*node, command.clone());

@@ -51,7 +51,7 @@ pub mod native;
 pub mod patterns;
 
 #[doc(inline)]
-pub use ::lesson::{check, choice, draw, encoding, lines, link, run};
+pub use ::lesson::{check, choice, draw, lines, link, run};
 #[doc(inline)]
 pub use course::{exercise, worksheet};
 #[doc(inline)]

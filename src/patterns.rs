@@ -57,10 +57,9 @@ macro_rules! register {
         /// The profile of every pattern, in the order of the catalog.
         pub(crate) const PROFILES: &[Profile] = &[$($folder::guide::PROFILE),*];
 
-        /// For every pattern, its rank on the learning path and a function that returns its
-        /// ready-made worksheet.
-        const WORKSHEETS: &[(u32, fn() -> &'static str)] = &[$(
-            ($folder::guide::PROFILE.path_rank, <$folder::guide::Pattern as Lesson>::worksheet)
+        /// For every pattern, its rank on the learning path and its ready-made worksheet.
+        const WORKSHEETS: &[(u32, &str)] = &[$(
+            ($folder::guide::PROFILE.path_rank, <$folder::guide::Pattern as Lesson>::WORKSHEET)
         ),*];
 
         /// For every pattern, its name and a function that returns its trade-offs.
@@ -142,7 +141,7 @@ pub fn catalog_with_exercises() -> Catalog {
 pub fn builtin_worksheets() -> impl Iterator<Item = &'static str> {
     let mut worksheets = WORKSHEETS.to_vec();
     sort_by_key(&mut worksheets, |(rank, _)| *rank);
-    worksheets.into_iter().map(|(_, file)| file()).filter(|file| !file.is_empty())
+    worksheets.into_iter().map(|(_, file)| file).filter(|file| !file.is_empty())
 }
 
 /// Returns what the settings of `pattern` buy and cost. This is not part of the catalog, so that a

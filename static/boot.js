@@ -33,7 +33,9 @@
 
   function isKnown() {
     try {
-      return localStorage.getItem('patternscope-progress') !== null;
+      // The engine also asks before a tab with unsaved work is closed.
+      const hasWork = Object.keys(sessionStorage).some((key) => key.startsWith('patternscope-at-risk-'));
+      return hasWork || localStorage.getItem('patternscope-progress') !== null;
     } catch {
       return false;
     }

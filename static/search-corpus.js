@@ -4,7 +4,7 @@
 // which every entry of that lesson has too. So "2PC timeout" looks for "timeout" in that lesson.
 
 // Takes over this module's query string, which differs on each retry of a failed download.
-const { QUALITY, Vocabulary, essential, isGeneral, mentions, stemsOf, withAlike, withoutFillers, wordsOf } =
+const { QUALITY, Vocabulary, essential, isGeneral, mentions, quality, stemsOf, withAlike, withoutFillers, wordsOf } =
   await import(`./search-words.js${new URL(import.meta.url).search}`);
 
 /**
@@ -86,6 +86,8 @@ export class Corpus {
   #lessonNames;
   /** @type {Document[]} The glossary's terms of several words. */
   #longTerms;
+  /** @type {string[][]} The titles of the patterns and of the glossary's terms. */
+  #concepts;
 
   /** @param {Entry[]} entries */
   constructor(entries) {
@@ -96,6 +98,10 @@ export class Corpus {
     /** @type {Document[]} */
     this.documents = entries.map((entry) => ({ ...this.#read(entry), isIntroduction: introductions.includes(entry) }));
     this.#longTerms = this.documents.filter(({ entry, names }) => entry.kind === 'term' && names[0].length > 1);
+    this.#concepts = [
+      ...this.#lessonNames.filter(({ isTitle }) => isTitle).map(({ name }) => name),
+      ...this.documents.filter(({ entry }) => entry.kind === 'term').map(({ names }) => names[0]),
+    ];
     for (const { owner, title, keywords, passages } of this.documents) {
       for (const stem of new Set([title, ...keywords, ...passages].flat())) {
         if (!this.owners.has(stem)) this.owners.set(stem, []);
@@ -186,6 +192,23 @@ export class Corpus {
     const stems = [...matches.keys()].filter((stem) => matches.get(stem) > QUALITY.prefix);
     const count = stems.flatMap((stem) => this.owners.get(stem) ?? []).length;
     return Math.log(1 + this.documents.length / (2 + count));
+  }
+
+  /**
+   * Returns whether a title, a keyword, a use case or a passage passes `test`.
+   * @type {(test: (stems: string[]) => boolean) => boolean}
+   */
+  hasText(test) {
+    return this.documents.some(({ title, keywords, topics, passages }) =>
+      [title, ...keywords, ...topics, ...passages].some(test));
+  }
+
+  /**
+   * Returns whether a word says what a pattern or a glossary term is about, as "replication" does.
+   * @type {(matches: Matches) => boolean}
+   */
+  isConcept(matches) {
+    return this.#concepts.some((name) => quality(matches, name.slice(-1)) >= QUALITY.typo);
   }
 
   /**

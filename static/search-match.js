@@ -1,15 +1,15 @@
 // Searches the index that src/guide/search.rs builds. search-rules.js ranks its entries. This file
 // adds the results that need not have the query's words: the page that a use case points to, the
 // topics that the lab does not teach, and what a cue asks for. If no result has all the words, it
-// reports the missing ones.
+// reports the missing ones. It also reports a name that the lab does not know, although it has the words.
 
 // Takes over this module's query string, which differs on each retry of a failed download.
 const { search } = new URL(import.meta.url);
 const [matching, { Corpus, isAbout, ownerOf }, { BY_NAME_ONLY, KIND_BONUS, RULE, byRank, rateAll, sum }] =
   await Promise.all(['words', 'corpus', 'rules'].map((name) => import(`./search-${name}.js${search}`)));
 const {
-  QUALITY, asName, contains, essential, hasPhrase, isEssential, quality, startOf, stemsOf, withAlike, withoutFillers,
-  wordsOf,
+  QUALITY, areClose, asName, contains, essential, hasPhrase, isEssential, quality, startOf, stemsOf, withAlike,
+  withoutFillers, wordsOf,
 } = matching;
 export const { highlight, snippet } = matching;
 
@@ -23,12 +23,15 @@ export const { highlight, snippet } = matching;
  * @property {Result[]} results The best one first.
  * @property {Matches[]} query
  * @property {string[]} [omitted] The words that the first result lacks, unless a result has them all.
+ *   For an unknown name, all its words.
  */
 
 const SHOWN = ['part', 'experiment', 'scene'];
 // Evidence for a page: of a word in one of its whole topics, of a word in any of them, of a word in
 // its lesson's texts, and the least sum that counts.
 const EVIDENCE = { phrase: 1.5, topic: 0.6, text: 1, least: 0.75 };
+// After another word, these make it the name of something, as in "halting problem".
+const NAMED_KINDS = new Set('algorithm method pattern patterns principle problem protocol theorem'.split(' '));
 // Beside a cue, these words name no lesson.
 const UNSPECIFIC = new Set('all design distributed quick system systems'.split(' '));
 
@@ -88,8 +91,36 @@ export class Index {
     const typed = wordsOf(text);
     const found = this.#respaced(typed, this.#find(typed));
     const results = ranked([...this.#cued(typed), ...found.results]);
-    const isGuess = results.length > 0 && results.every(({ lacks }) => lacks.length > 0);
-    return { results, query: found.query, omitted: isGuess ? results[0].lacks : [] };
+    const [first, ...others] = results;
+    const { query } = found;
+    if (!first) return { results, query, omitted: [] };
+    if (results.every(({ lacks }) => lacks.length > 0)) return { results, query, omitted: first.lacks };
+    if (!this.#isUnknownName(this.corpus.parse(typed), first)) return { results, query, omitted: [] };
+    return { results: [{ ...first, isSuggestion: true }, ...others], query, omitted: typed };
+  }
+
+  /**
+   * Returns whether the query is the name of something else, whose words the lab has by chance.
+   * @type {(query: Query, first: Result) => boolean}
+   */
+  #isUnknownName({ typed, words, literal, loose, lessons, general }, { entry, rule }) {
+    if (lessons.length > 0 || rule <= RULE.compared) return false;
+    const kind = general.find((word) => NAMED_KINDS.has(word) && words.includes(typed[typed.indexOf(word) - 1]));
+    // A use case or a mention of "factory" does not make the lab teach the "factory pattern".
+    if (kind && words.length === 1) {
+      if (entry.kind === 'term' && rule === RULE.named) return false;
+      const name = [literal[0], this.corpus.vocabulary.matches(kind)];
+      return !this.corpus.isConcept(literal[0]) && !this.corpus.hasText((stems) => hasPhrase(name, stems));
+    }
+    // The words of a name stand together. Those of a question or a symptom need not.
+    const isName = words.length === 2 && typed.join(' ').includes(words.join(' '));
+    if (!isName || rule <= RULE.namedInLesson || rule === RULE.topic) return false;
+    // With another ending, a concept may be an everyday word, as in "linked list".
+    const asTyped = literal.map((matches) => new Map([...matches].filter(([, it]) => it !== QUALITY.ending)));
+    if (asTyped.some((matches) => this.corpus.isConcept(matches))) return false;
+    // A word that the lab lacks may be spelled right, and only resemble one of its words.
+    const isCorrected = literal.some((matches) => [...matches.values()].every((it) => it === QUALITY.typo));
+    return isCorrected || !this.corpus.hasText((stems) => areClose(loose, stems));
   }
 
   /** @type {(typed: string[]) => Found} */

@@ -8,6 +8,8 @@ export const QUALITY = { exact: 1, ending: 0.85, prefix: 0.6, typo: 0.8, twoTypo
 // Shorter words are one typo, or two, away from too many others.
 const TYPO_LENGTH_MIN = 4;
 const TWO_TYPOS_LENGTH_MIN = 8;
+// Words that are further apart in a text do not form a phrase.
+const DISTANCE_MAX = 2;
 const SNIPPET_LENGTH = 150;
 const WORD = /[\p{L}\p{M}\p{N}]+/gu;
 const FILLERS = new Set(`a about an and are be between can compare comparison define definition difference do does
@@ -114,6 +116,14 @@ export function withAlike(matches) {
 /** @type {(query: Matches[], stems: string[]) => boolean} */
 export const hasPhrase = (query, stems) =>
   stems.some((_, start) => query.every((matches, at) => matches.has(stems[start + at])));
+
+/**
+ * Returns whether `stems` has both words of a query close together, in any order.
+ * @type {(query: Matches[], stems: string[]) => boolean}
+ */
+export const areClose = ([one, other], stems) => stems.some((stem, at) => one.get(stem) >= QUALITY.prefix
+  && stems.slice(Math.max(0, at - DISTANCE_MAX), at + DISTANCE_MAX + 1)
+    .some((near) => near !== stem && other.get(near) >= QUALITY.prefix));
 
 /** @type {(stems: string[], name: string[]) => boolean} */
 export const mentions = (stems, name) => stems.some((_, start) => name.every((stem, at) => stems[start + at] === stem));

@@ -171,7 +171,7 @@ fn a_further_run_is_no_chapter_or_experiment_and_answers_only_its_own_questions(
         let lesson = catalog.get(pattern).expect("a known pattern");
         assert_eq!(lesson.storyboard().and_then(|it| it.chapter_of(&case.link)), None, "{id}");
         let mut experiments =
-            lesson.experiments().iter().map(|experiment| experiment.opening_link(pattern));
+            lesson.tables().experiments.iter().map(|experiment| experiment.opening_link(pattern));
         assert!(!experiments.any(|link| link.same_run_in_any_order(&case.link)), "{id}");
         let parts = case.chapter.parts;
         assert!(!case.starts_its_run() || parts[case.index - 1].question.is_none(), "{id}");

@@ -128,7 +128,7 @@ fn experiments_with_a_golden_file_match_it() {
         let name = lesson.about().name;
         let mut numbers = BTreeMap::new();
         let mut checked = 0;
-        for experiment in lesson.experiments() {
+        for experiment in lesson.tables().experiments {
             let number = numbers.entry(experiment.purpose).or_insert(0);
             *number += 1;
             let file = match experiment.purpose {

@@ -66,7 +66,10 @@ fn follow_runs(lesson: &dyn AnyLesson) {
     let mut links = vec![follow(&lesson.free_play()).restart_link()];
     for chapter in lesson.storyboard().iter().flat_map(|story| story.chapters) {
         starts.push(chapter.link(pattern));
-        links.extend(Survey::workload_link(&chapter.link(pattern), lesson.study().many_runs_query));
+        links.extend(Survey::workload_link(
+            &chapter.link(pattern),
+            lesson.tables().study.many_runs_query,
+        ));
         for (index, part) in chapter.parts.iter().enumerate() {
             links.push(chapter.part_link(pattern, index));
             links.extend(
@@ -78,7 +81,7 @@ fn follow_runs(lesson: &dyn AnyLesson) {
         follow_header(&session);
         links.extend(links_beside(&session));
     }
-    for experiment in lesson.experiments() {
+    for experiment in lesson.tables().experiments {
         let session = follow(&experiment.opening_link(pattern));
         links.extend(links_beside(&session));
         links.extend(session.free_play_link());
@@ -119,7 +122,7 @@ fn follow_in_worksheet(link: &Link) -> Session {
 
 fn follow_exercises(lesson: &dyn AnyLesson) {
     let pattern = lesson.about().name;
-    let text = lesson.exercises();
+    let text = lesson.tables().exercises;
     for exercise in effort::thin(1, parse_all(pattern, text)) {
         let id = exercise.id.as_str();
         let plain = follow(&offered_links::exercise(pattern, id));
@@ -168,8 +171,8 @@ test_catalog::for_each_pattern!(register);
 fn an_assignment_link_without_variants_is_the_plain_exercise() {
     for lesson in catalog().iter() {
         let pattern = lesson.about().name;
-        let all = parse_all(pattern, lesson.exercises());
-        for plain in all.iter().filter(|it| variant_count(lesson.exercises(), &it.id) == 0) {
+        let all = parse_all(pattern, lesson.tables().exercises);
+        for plain in all.iter().filter(|it| variant_count(lesson.tables().exercises, &it.id) == 0) {
             let link = offered_links::exercise(pattern, &format!("{}.assigned", plain.id));
             for session in [follow(&link), follow_in_worksheet(&link)] {
                 assert_eq!(session.exercise.as_deref(), Some(plain));

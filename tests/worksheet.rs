@@ -79,7 +79,8 @@ fn version_1_reads_and_writes_unchanged() {
     assert_eq!(Submission::from_link(HAND_IN), Ok(submission()));
     assert!(submission().is_for(&sheet()));
     let windows = format!("\u{feff}# Mine\r\n{}", FILE.replace('\n', "\r\n"));
-    assert_eq!(Worksheet::from_file(&windows), Ok(sheet()));
+    let text = export::encoding::decode(windows.as_bytes()).text;
+    assert_eq!(Worksheet::from_file(&text), Ok(sheet()));
 }
 
 #[test]

@@ -165,7 +165,7 @@ fn tell(faults: usize) -> String {
 /// Runs only the kernel and the protocol, without records, captions or guarantees. Returns the
 /// number of events.
 fn simulate(lesson: &Quorum, operations: usize) -> u32 {
-    let limits = limits(lesson.settle());
+    let limits = limits((Quorum::SIMULATION.settle)(lesson));
     let mut simulation = Simulation::new(lesson, lesson.network(), 1, limits);
     for number in 0..operations {
         let (time, node, command) = operation(number);
@@ -186,7 +186,7 @@ fn simulate(lesson: &Quorum, operations: usize) -> u32 {
 
 /// Runs five nodes that replicate a steady load from six sensors. Returns the number of events.
 fn simulate_steady(raft: &Raft) -> u32 {
-    let limits = limits(raft.settle());
+    let limits = limits((Raft::SIMULATION.settle)(raft));
     let mut simulation = Simulation::new(raft, raft.network(), 1, limits);
     let mut events = 0;
     while let Ok(step) = simulation.step() {
@@ -203,7 +203,7 @@ fn explore(lesson: &dyn AnyLesson) -> f64 {
     let holds = |check: &&Check| matches!(check.expected, ExpectedResult::HoldsInStates(_));
     let count_states = |check| lesson.check(check).advance(STATES).states;
     let (ms, states) =
-        timed(|| lesson.checks().iter().filter(holds).map(count_states).sum::<u32>());
+        timed(|| lesson.tables().checks.iter().filter(holds).map(count_states).sum::<u32>());
     f64::from(states) * 1e3 / ms
 }
 

@@ -38,7 +38,8 @@ fn growth(work: fn(u32) -> u32, size: u32) -> f64 {
 
 /// Runs the sweep over R and W with at least `runs` runs. Returns the actual number.
 pub fn survey(runs: u32) -> u32 {
-    let sweep = QUORUM.sweeps().iter().find(|sweep| sweep.name == "fresh").expect("the curve");
+    let sweep =
+        QUORUM.tables().sweeps.iter().find(|sweep| sweep.name == "fresh").expect("the curve");
     let mut survey = Survey::from_sweep(QUORUM, sweep);
     survey.runs_per_row = runs.div_ceil(survey.rows().count() as u32);
     for (row, link, seeds) in survey.batches(1) {
@@ -57,7 +58,7 @@ fn large_check() -> Check {
             max_drops: 1,
             ..Bounds::NO_FAULTS_OR_TIMERS
         },
-        ..QUORUM.checks()[0]
+        ..QUORUM.tables().checks[0]
     }
 }
 

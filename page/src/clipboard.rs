@@ -2,8 +2,9 @@
 //! supplies its own confirmation message.
 
 use crate::browser::{find, window};
-use js_sys::{Function, Reflect};
+use js_sys::{Promise, Reflect};
 use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::Callback;
 
@@ -11,28 +12,25 @@ use yew::Callback;
 extern "C" {
     #[wasm_bindgen(js_namespace = document, js_name = execCommand, catch)]
     fn exec_command(name: &str) -> Result<bool, JsValue>;
+
+    #[wasm_bindgen(js_namespace = ["navigator", "clipboard"], js_name = writeText, catch)]
+    fn write_text(text: &str) -> Result<Promise, JsValue>;
 }
 
 /// Copies text and reports whether that succeeded.
 pub fn copy(text: &str, notify: Callback<bool>) {
-    let navigator = window().navigator();
-    let guarantee = Reflect::get(&navigator, &JsValue::from_str("clipboard"));
-    if !guarantee.is_ok_and(|clipboard| clipboard.is_object()) {
-        notify.emit(copy_by_selection(text).unwrap_or(false));
-        return;
-    }
-    let promise = navigator.clipboard().write_text(text);
-    let failed = notify.clone();
-    let done = Closure::once_into_js(move |_: JsValue| notify.emit(true));
-    let failed = Closure::once_into_js(move |_: JsValue| failed.emit(false));
-    let then = Reflect::get(&promise, &JsValue::from_str("then"));
-    if let Ok(then) = then {
-        let then: Function = then.unchecked_into();
-        let _ = then.call2(&promise, &done, &failed);
-    }
+    let (written, text) = (write_text(text), text.to_string());
+    spawn_local(async move {
+        let is_written = match written {
+            Ok(promise) => JsFuture::from(promise).await.is_ok(),
+            Err(_) => false,
+        };
+        notify.emit(is_written || copy_by_selection(&text) == Some(true));
+    });
 }
 
-/// Copies `text` from a temporary field, because plain HTTP has no Clipboard API.
+/// Copies `text` from a temporary field. Plain HTTP has no Clipboard API, and Chromium refuses it
+/// in a frame from another origin that lacks `allow="clipboard-write"`.
 fn copy_by_selection(text: &str) -> Option<bool> {
     let document = window().document()?;
     let focused = document.active_element();

@@ -3,6 +3,7 @@
 
 use crate::browser::window;
 use saved_work::ownership::{Area, Storage, Tab};
+use wasm_bindgen::prelude::*;
 
 thread_local! {
     static TAB: &'static Tab = Box::leak(Box::new(Tab::new(Box::new(WebStorage))));
@@ -11,6 +12,12 @@ thread_local! {
 /// Returns this tab.
 pub fn tab() -> &'static Tab {
     TAB.with(|tab| *tab)
+}
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(catch, js_namespace = ["navigator", "storage"])]
+    fn persist() -> Result<(), JsValue>;
 }
 
 struct WebStorage;
@@ -42,5 +49,10 @@ impl Storage for WebStorage {
 
     fn new_token(&self) -> String {
         ((js_sys::Math::random() * 1e15) as u64).to_string()
+    }
+
+    fn persist(&self) {
+        // Only a secure origin has this API.
+        let _ = persist();
     }
 }

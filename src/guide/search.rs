@@ -361,9 +361,9 @@ fn lesson_parts(lesson: &TextLesson) -> impl Iterator<Item = Entry> {
 /// Returns the experiments. The first one under a heading is also found by that heading.
 fn experiments(lesson: &dyn AnyLesson) -> impl Iterator<Item = Entry> {
     let about = lesson.about();
-    lesson.experiments().iter().filter(|experiment| !experiment.query.is_empty()).map(
+    lesson.tables().experiments.iter().filter(|experiment| !experiment.query.is_empty()).map(
         move |experiment| {
-            let topic = lesson.topics().iter().find(|topic| topic.id == experiment.id);
+            let topic = lesson.tables().topics.iter().find(|topic| topic.id == experiment.id);
             Entry {
                 place: about.title.to_string(),
                 keywords: topic.iter().map(|topic| topic.title.to_string()).collect(),

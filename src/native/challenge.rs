@@ -3,17 +3,19 @@
 
 mod engine;
 
+use super::output::Output;
+use super::print::warn;
 use super::threads::cores;
 use challenges::check::{ChallengeTest, Verdict};
 use challenges::texts::task_texts;
 use challenges::{Challenge, PATTERN_NAME, challenge_of, new_run_link, source_of, with_code};
 pub(super) use engine::{Build, install_chosen, install_engine};
-use lesson::encoding::decode_text;
+use export::encoding::{check_is_text, decode};
 use lesson::link::Link;
 use script::limits::SOURCE_BYTES_MAX;
 use session::code_grading::{cost_sentence, verdict_line, without_test_setting};
 use std::fs::File;
-use std::io::{self, Read, Write};
+use std::io::{Read, Write};
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Condvar, Mutex};
@@ -21,12 +23,12 @@ use std::thread;
 
 /// Prints the verdict. A pass has the costs, the explanation and the link to hand in. A failure has
 /// the link and the warnings of a failing run, and is an error.
-pub(super) fn challenge(name: &str, file: &str, out: &mut impl Write) -> Result<(), String> {
+pub(super) fn challenge(name: &str, file: &str, out: &mut Output) -> Result<(), String> {
     let challenge = Challenge::named(name).ok_or_else(|| {
         let names = Challenge::ALL.iter().map(|it| it.name()).collect::<Vec<_>>().join(", ");
         format!("there is no challenge “{name}”; the challenges are {names}")
     })?;
-    let source = read_source(file).map_err(|why| format!("{file}: {why}"))?;
+    let source = read_source(file)?;
     install_engine(Build::IfMissing)?;
     let verdict = finish_on_all_cores(ChallengeTest::new(challenge, &source));
     let details: Vec<String> = match &verdict {
@@ -45,7 +47,8 @@ pub(super) fn challenge(name: &str, file: &str, out: &mut impl Write) -> Result<
         }
     };
     let mut lines = std::iter::once(verdict_line(&verdict)).chain(details);
-    let written = lines.try_for_each(|line| writeln!(out, "{line}")).and_then(|()| out.flush());
+    // A failing verdict is a whole result too, which must not leave an earlier pass in the file.
+    let written = lines.try_for_each(|line| writeln!(out, "{line}")).and_then(|()| out.finish());
     written.map_err(|why| why.to_string())?;
     match verdict {
         Verdict::Passed { .. } => Ok(()),
@@ -55,15 +58,18 @@ pub(super) fn challenge(name: &str, file: &str, out: &mut impl Write) -> Result<
     }
 }
 
-fn read_source(file: &str) -> io::Result<String> {
+fn read_source(file: &str) -> Result<String, String> {
     let mut bytes = Vec::new();
     // UTF-16 needs at most twice the bytes of UTF-8, and two for its byte order mark.
-    File::open(file)?.take(2 * SOURCE_BYTES_MAX as u64 + 4).read_to_end(&mut bytes)?;
-    let text = decode_text(&bytes);
-    if text.len() > SOURCE_BYTES_MAX {
-        return Err(io::Error::other("the code is longer than 16 KB"));
+    let read = |it: File| it.take(2 * SOURCE_BYTES_MAX as u64 + 4).read_to_end(&mut bytes);
+    File::open(file).and_then(read).map_err(|why| format!("{file}: {why}"))?;
+    let decoded = decode(&bytes);
+    check_is_text(file, &decoded.text)?;
+    if decoded.text.len() > SOURCE_BYTES_MAX {
+        return Err(format!("{file}: the code is longer than 16 KB"));
     }
-    Ok(text)
+    warn(decoded.note(file));
+    Ok(decoded.text)
 }
 
 /// Loads the engine if `link` is a challenge's, and returns the link as the page opens it: with

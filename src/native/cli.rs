@@ -12,8 +12,8 @@ use std::ops::{Range, RangeInclusive};
 use std::path::PathBuf;
 
 const AFTER_HELP: &str = "\
-An invalid part of a link is not an error: the default is used, and the problem is reported in the
-output or on standard error.";
+When a link is played, an invalid part is replaced by its default, and reported in the output or on
+standard error. The flags that measure or check refuse such a link.";
 
 const ENGINE_HELP: &str = if cfg!(feature = "wasmtime") {
     "This build compiles the challenges' engine with wasmtime."
@@ -142,6 +142,7 @@ pub(super) struct Cli {
 
 /// The options of `--grade`.
 #[derive(Debug, Args)]
+#[command(group(clap::ArgGroup::new("import").multiple(true)))]
 pub(super) struct Grading {
     /// With --grade, print one row per student even for a single exercise
     #[arg(long, requires = "grade", help_heading = "Teach and publish")]
@@ -171,12 +172,19 @@ pub(super) struct Grading {
     pub(super) time_limit: Option<u32>,
     /// With --grade, print the class list with each student's total in this column
     #[arg(long, requires = "grade", value_name = "NAME", help_heading = "Teach and publish")]
-    #[arg(conflicts_with = "student")]
+    #[arg(conflicts_with = "student", group = "import")]
     pub(super) total_column: Option<String>,
     /// With --grade, print the class list with each student's feedback in this column
     #[arg(long, requires = "grade", value_name = "NAME", help_heading = "Teach and publish")]
-    #[arg(conflicts_with = "student")]
+    #[arg(conflicts_with = "student", group = "import")]
     pub(super) feedback_column: Option<String>,
+    /// With --grade, give 0 to students without work, unless the list shows an extension, an excuse
+    /// or a submission
+    #[arg(long, requires = "grade", help_heading = "Teach and publish")]
+    pub(super) zero_missing: bool,
+    /// With --total-column or --feedback-column, replace the grades and comments that differ
+    #[arg(long, requires = "import", help_heading = "Teach and publish")]
+    pub(super) replace_grades: bool,
     /// With --feedback-column, the lab's address, for the links to failing runs
     #[arg(long, requires = "feedback_column", value_name = "URL", value_parser = site_url)]
     #[arg(help_heading = "Teach and publish")]

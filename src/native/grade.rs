@@ -1,16 +1,16 @@
 //! Implements `--grade LINK FILE`: reads the hand-ins, prints CSV with one row per hand-in or per
 //! student, and can save Gradescope's `results.json`. The grading itself is in
-//! `crates/course/src/exercise/`, and `crates/lesson/src/encoding.rs` detects a file's character
-//! encoding.
+//! `crates/course/src/exercise/`.
 
 mod code;
 mod files;
 
 use super::challenge::{Build, install_chosen, install_engine};
 use super::cli::Grading;
+use super::replace;
 use course::catalog::Catalog;
-use course::exercise::gradebook::{Gradebook, Grader, Ids, Plan, TargetColumns};
-use files::read_text;
+use course::exercise::gradebook::{Gradebook, Grader, Ids, Plan, Policy, TargetColumns};
+use files::{peek_text, read_text};
 use std::fs;
 use std::io::Write;
 use std::path::Path;
@@ -33,6 +33,8 @@ pub(super) fn grade(
         (None, None) => Ids::Detect,
     };
     let mut grader = Grader::new(catalog, plan, ids)?;
+    grader.policy =
+        Policy { zeroes_missing: options.zero_missing, replaces_grades: options.replace_grades };
     files::load(&paths, &mut grader)?;
     // An autograder has a time limit, and usually no network.
     let build = if options.gradescope.is_some() { Build::Never } else { Build::IfMissing };
@@ -45,10 +47,10 @@ pub(super) fn grade(
     for warning in &book.warnings {
         eprintln!("patternscope: {warning}");
     }
+    let table = table(&grader, &book, options)?;
     if let Some(folder) = &options.gradescope {
         write_results(&book, folder)?;
     }
-    let table = table(&grader, &book, options)?;
     let table = if options.bom { &table } else { table.trim_start_matches('\u{feff}') };
     out.write_all(table.as_bytes()).map_err(|why| why.to_string())
 }
@@ -60,7 +62,7 @@ fn table(grader: &Grader, book: &Gradebook, options: &Grading) -> Result<String,
         feedback: options.feedback_column.clone(),
     };
     if targets == TargetColumns::default() {
-        if let Some(warning) = book.missing_work_warning() {
+        for warning in book.missing_work_warnings() {
             eprintln!("patternscope: {warning}");
         }
         let is_per_student = options.gradebook || options.repeats.is_some();
@@ -70,8 +72,8 @@ fn table(grader: &Grader, book: &Gradebook, options: &Grading) -> Result<String,
     let site = options.site_url.as_deref().unwrap_or_default();
     let feedback = |at| book.feedback(at, &comments, grader.title(), site);
     let filled = grader.filled_list(book, &targets, &feedback)?;
-    for warning in &filled.warnings {
-        eprintln!("patternscope: {warning}");
+    for sentence in filled.report.warnings.iter().chain([&filled.report.summary]) {
+        eprintln!("patternscope: {sentence}");
     }
     let mut grades = book.students.iter().flat_map(|student| &student.grades);
     if targets.feedback.is_some() && site.is_empty() && grades.any(|it| it.has_failing_run()) {
@@ -102,7 +104,7 @@ fn sort_arguments<'a>(
     for arg in between {
         // A student's upload must never add exercises.
         let may_be_task = options.student.is_none() && paths.is_empty();
-        let is_task = || read_text(arg).is_ok_and(|text| plan.is_extended_by(catalog, &text));
+        let is_task = || peek_text(arg).is_ok_and(|it| plan.is_extended_by(catalog, &it.text));
         let is_list =
             arg == "-" || Path::new(arg).is_dir() || is_file(arg) && !(may_be_task && is_task());
         if is_list {
@@ -127,15 +129,18 @@ fn task(arg: &str) -> Result<String, String> {
 }
 
 /// Writes Gradescope's `results.json` into `folder`. With several students, writes one file per
-/// student, each in its own subfolder.
+/// student with a grade, each in its own subfolder.
 fn write_results(book: &Gradebook, folder: &Path) -> Result<(), String> {
     for (at, student) in book.students.iter().enumerate() {
         let is_single = book.students.len() == 1;
+        if student.is_left_out() && !is_single {
+            continue;
+        }
         let target =
             if is_single { folder.to_path_buf() } else { folder.join(student.file_stem()) };
         let path = target.join("results.json");
         let written =
-            fs::create_dir_all(&target).and_then(|()| fs::write(&path, book.gradescope(at)));
+            fs::create_dir_all(&target).and_then(|()| replace::write(&path, &book.gradescope(at)));
         written.map_err(|why| format!("{}: {why}", path.display()))?;
     }
     Ok(())

@@ -1,9 +1,9 @@
 //! Reads the command line's LINK argument and finds its pattern. Reports a missing or overlong
-//! link, several links, an unknown pattern, or a setting without effect.
+//! link, several links, an unknown pattern, an invalid part, or a setting without effect.
 //! `crates/lesson/src/link/pasted.rs` extracts the link from a full URL.
 
 use super::cli::Cli;
-use super::story::Change;
+use super::story::{self, Change};
 use crate::guide::text_lessons::{self, TextLesson};
 use clap::CommandFactory;
 use course::catalog::Catalog;
@@ -51,6 +51,18 @@ pub(super) fn find_lesson(catalog: &Catalog, name: &str) -> Result<&'static dyn 
         let near = near.unwrap_or_default();
         format!("there is no pattern “{name}”{near}; choose one of: {}", known.join(", "))
     })
+}
+
+/// Fails if `link` has invalid parts, which playing it would replace or leave out.
+pub(super) fn check_has_no_errors(link: &Link) -> Result<(), String> {
+    let (_, complaints) = story::open(link, &[])?;
+    if complaints.is_empty() {
+        return Ok(());
+    }
+    Err(format!(
+        "the link has errors, so nothing was measured or checked. If you play it instead:\n  {}",
+        complaints.join("\n  ")
+    ))
 }
 
 /// Reports the settings of `typed` and of `--set` that have no effect in `full`, the expanded link.

@@ -10,6 +10,7 @@ mod log;
 mod print;
 mod model_check;
 mod output;
+mod replace;
 mod serve;
 mod site;
 mod story;
@@ -19,8 +20,8 @@ use crate::patterns::catalog;
 use clap::CommandFactory;
 use cli::Cli;
 use lesson::AnyLesson;
-use link_argument::{find_lesson, only_link, warn_of_unused_settings};
-use output::OutputFile;
+use link_argument::{check_has_no_errors, find_lesson, only_link, warn_of_unused_settings};
+use output::Output;
 use print::{output_format, print};
 use session::Session;
 use std::io::{self, Write};
@@ -30,7 +31,7 @@ use std::process::ExitCode;
 /// Runs the command with these arguments (without the program's name).
 pub fn main(args: impl Iterator<Item = String>) -> ExitCode {
     let outcome = match Cli::from_args(args) {
-        Ok(cli) => run_and_flush(&cli),
+        Ok(cli) => run_and_finish(&cli),
         // Report usage errors ourselves. clap would exit with status 2, but released versions exit
         // with 1 for every error.
         Err(error) if error.use_stderr() => {
@@ -47,17 +48,13 @@ pub fn main(args: impl Iterator<Item = String>) -> ExitCode {
     }
 }
 
-fn run_and_flush(cli: &Cli) -> Result<(), String> {
-    let target: Box<dyn Write> = match cli.output.as_deref().filter(|path| *path != "-") {
-        Some(path) => Box::new(OutputFile::new(path, cli)?),
-        None => Box::new(io::stdout().lock()),
-    };
-    let mut out = io::BufWriter::new(target);
+fn run_and_finish(cli: &Cli) -> Result<(), String> {
+    let mut out = Output::new(cli)?;
     run(cli, &mut out)?;
-    out.flush().map_err(|e| e.to_string())
+    out.finish().map_err(|e| e.to_string())
 }
 
-fn run(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
+fn run(cli: &Cli, out: &mut Output) -> Result<(), String> {
     if cli.threads.is_some() && cli.check.is_none() {
         return Err("--threads needs --check".to_string());
     }
@@ -107,6 +104,9 @@ fn run(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
         link = challenge::runnable(link)?;
     }
     let lesson = find_lesson(&catalog, &link.pattern)?;
+    if format.measures() {
+        check_has_no_errors(&link)?;
+    }
     if format.keeps_settings() {
         warn_of_unused_settings(lesson, &catalog.resolve_alias(typed), &link, &cli.set);
     }

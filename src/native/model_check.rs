@@ -46,10 +46,10 @@ pub fn run_all_checks(
     threads: NonZeroUsize,
     out: &mut impl Write,
 ) -> io::Result<()> {
-    for lesson in lessons.iter().filter(|it| it.checks().is_empty()) {
+    for lesson in lessons.iter().filter(|it| it.tables().checks.is_empty()) {
         eprintln!("patternscope: {}", no_checks(*lesson));
     }
-    let all = lessons.iter().flat_map(|it| it.checks().iter().map(|check| (*it, check)));
+    let all = lessons.iter().flat_map(|it| it.tables().checks.iter().map(|check| (*it, check)));
     let mut checks: Vec<(usize, (&dyn AnyLesson, &Check))> = all.enumerate().collect();
     sort_by_key(&mut checks, |(_, (_, check))| longest_first(check));
     let unfinished = AtomicUsize::new(checks.len());
@@ -129,7 +129,7 @@ fn report(lesson: &dyn AnyLesson, check: &Check, checked: CheckProgress) -> Stri
 /// check.
 fn find(lesson: &dyn AnyLesson, name: &str) -> Option<Check> {
     let declared = name.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
-    let declared = declared.and_then(|at| lesson.checks().get(at)).copied();
+    let declared = declared.and_then(|at| lesson.tables().checks.get(at)).copied();
     declared.or_else(|| rules(lesson).into_iter().find(|(line, _)| *line == name).map(|(_, it)| it))
 }
 
@@ -144,7 +144,7 @@ fn no_checks(lesson: &dyn AnyLesson) -> String {
 }
 
 fn unknown_check(lesson: &dyn AnyLesson, name: &str) -> String {
-    let declared = (1..).zip(lesson.checks());
+    let declared = (1..).zip(lesson.tables().checks);
     let declared: Vec<String> =
         declared.map(|(number, check)| format!("  {number}  {}", check.title)).collect();
     let rules: Vec<&str> = rules(lesson).into_iter().map(|(line, _)| line).collect();

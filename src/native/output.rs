@@ -1,62 +1,90 @@
-//! Implements `--output FILE`. It refuses a file that the command reads, and leaves an existing
-//! file as it is until there is something to write.
+//! The command's output: standard output, or `--output FILE`. It refuses a file that the command
+//! reads, and leaves an existing file as it is until the result is whole.
 
 use super::cli::Cli;
 use super::log;
+use super::replace::{Replacement, resolve};
 use same_file::{Handle, is_same_file};
-use std::fs::{self, File};
-use std::io::{self, Write};
+use std::fs;
+use std::io::{self, BufWriter, StdoutLock, Write};
 use std::path::{Path, PathBuf};
 
-/// A file that is created, or emptied, by the first write or flush.
-pub(super) struct OutputFile {
-    path: PathBuf,
-    file: Option<File>,
+/// The buffered destination of the result.
+pub(super) enum Output {
+    Standard(BufWriter<StdoutLock<'static>>),
+    /// The content is `None` after [`Output::finish`].
+    File(PathBuf, Option<BufWriter<Replacement>>),
 }
 
-impl OutputFile {
-    /// Checks `path` before the work begins, because grading or a check can take minutes.
-    pub(super) fn new(path: &Path, cli: &Cli) -> Result<OutputFile, String> {
-        let refusal = |why: &str| format!("--output {}: {why}", path.display());
-        if path.is_dir() {
-            return Err(refusal("this is a folder; name a file"));
-        }
-        let resolved = resolve(path).map_err(|why| refusal(&why.to_string()))?;
-        for input in inputs(cli)? {
-            if is_read_as(&input, path) {
-                return Err(refusal("the command reads this file; choose another"));
-            }
-            let folder = fs::canonicalize(&input).ok().filter(|it| it.is_dir());
-            if folder.is_some_and(|it| resolved.starts_with(it)) {
-                let folder = input.display();
-                return Err(refusal(&format!(
-                    "the command reads every file in {folder}; choose a file outside that folder"
-                )));
-            }
-        }
-        Ok(OutputFile { path: path.to_path_buf(), file: None })
+impl Output {
+    /// Checks the file before the work begins, because grading or a check can take minutes.
+    pub(super) fn new(cli: &Cli) -> Result<Output, String> {
+        let Some(path) = cli.output.as_deref().filter(|path| *path != "-") else {
+            return Ok(Output::Standard(BufWriter::new(io::stdout().lock())));
+        };
+        let content = check_target(path, &inputs(cli)?).and_then(|()| Replacement::new(path));
+        let content = content.map_err(|why| locate(path, why).to_string())?;
+        Ok(Output::File(path.to_path_buf(), Some(BufWriter::new(content))))
     }
 
-    fn with_file<T>(&mut self, work: impl FnOnce(&mut File) -> io::Result<T>) -> io::Result<T> {
-        let locate = |why: io::Error| {
-            io::Error::new(why.kind(), format!("--output {}: {why}", self.path.display()))
-        };
-        let file = match &mut self.file {
-            Some(file) => file,
-            empty => empty.insert(File::create(&self.path).map_err(locate)?),
-        };
-        work(file).map_err(locate)
+    /// Declares the result whole, which puts a file in its place.
+    pub(super) fn finish(&mut self) -> io::Result<()> {
+        match self {
+            Output::Standard(out) => out.flush(),
+            Output::File(path, content) => {
+                let commit = |content: BufWriter<Replacement>| content.into_inner()?.commit();
+                content.take().map_or(Ok(()), commit).map_err(|why| locate(path, why))
+            }
+        }
+    }
+
+    fn with<T>(&mut self, work: impl FnOnce(&mut dyn Write) -> io::Result<T>) -> io::Result<T> {
+        match self {
+            Output::Standard(out) => work(out),
+            Output::File(path, content) => {
+                let content = content.as_mut().expect("nothing is written after `finish`");
+                work(content).map_err(|why| locate(path, why))
+            }
+        }
     }
 }
 
-impl Write for OutputFile {
+impl Write for Output {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.with_file(|file| file.write(bytes))
+        self.with(|out| out.write(bytes))
     }
 
     fn flush(&mut self) -> io::Result<()> {
-        self.with_file(File::flush)
+        self.with(|out| out.flush())
     }
+}
+
+fn locate(path: &Path, why: io::Error) -> io::Error {
+    io::Error::new(why.kind(), format!("--output {}: {why}", path.display()))
+}
+
+/// Refuses a folder, and a file that is among `inputs` or inside one of them.
+fn check_target(path: &Path, inputs: &[PathBuf]) -> io::Result<()> {
+    if path.is_dir() {
+        return Err(io::Error::other("this is a folder; name a file"));
+    }
+    if path.exists() && !path.is_file() {
+        return Ok(());
+    }
+    let resolved = resolve(path)?;
+    for input in inputs {
+        if is_read_as(input, path) {
+            return Err(io::Error::other("the command reads this file; choose another"));
+        }
+        let folder = fs::canonicalize(input).ok().filter(|it| it.is_dir());
+        if folder.is_some_and(|it| resolved.starts_with(it)) {
+            let folder = input.display();
+            return Err(io::Error::other(format!(
+                "the command reads every file in {folder}; choose a file outside that folder"
+            )));
+        }
+    }
+    Ok(())
 }
 
 /// Returns the arguments that may name a file or a folder to read.
@@ -81,13 +109,4 @@ fn is_read_as(input: &Path, output: &Path) -> bool {
         return handles.is_some_and(|(stdin, output)| stdin == output);
     }
     input.is_file() && is_same_file(input, output).unwrap_or(false)
-}
-
-/// Returns `path` without symbolic links. The file need not exist, but its folder must.
-fn resolve(path: &Path) -> io::Result<PathBuf> {
-    fs::canonicalize(path).or_else(|missing| {
-        let absolute = std::path::absolute(path)?;
-        let (folder, name) = absolute.parent().zip(absolute.file_name()).ok_or(missing)?;
-        Ok(fs::canonicalize(folder)?.join(name))
-    })
 }

@@ -9,7 +9,7 @@ use super::break_it::break_it;
 use super::cli::{Cli, rejected};
 use super::story::{self, Change};
 use super::{model_check, threads};
-use export::json::{Document, SeedLine, transcript};
+use export::json::{Document, SeedLine, end_word, transcript};
 use export::mermaid::{mermaid, size_warning};
 use export::shiviz::shiviz;
 use lesson::AnyLesson;
@@ -54,6 +54,15 @@ impl OutputFormat {
     /// Whether the output needs the link's run.
     pub(super) fn plays_link(&self) -> bool {
         !matches!(self, Self::Algorithm | Self::Sweep(_) | Self::Check(..))
+    }
+
+    /// Whether the output is a finding about many runs, which would not show that a default took
+    /// the place of a typo.
+    pub(super) fn measures(&self) -> bool {
+        matches!(
+            self,
+            Self::Seeds(_) | Self::Variants(_) | Self::Sweep(_) | Self::Break | Self::Check(..)
+        )
     }
 
     /// Whether the output is only about the settings that the user gave.
@@ -129,10 +138,15 @@ pub(super) fn print(
             write!(out, "{}", open_and_warn(link, &changes)?.scene_svg(room, DRAWING_CSS))
         }
         OutputFormat::Story(changes) => {
-            write!(out, "{}", open_and_warn(link, &changes)?.printed_story())
+            let session = open_and_warn(link, &changes)?;
+            write!(out, "{}", session.printed_story())?;
+            match session.trace.end_reason {
+                end if end.is_final() => Ok(()),
+                limit => writeln!(out, "The run ends at a limit: {}.", end_word(limit)),
+            }
         }
         OutputFormat::Variants(name) => {
-            let link = &canonical_link(lesson, link, &run_and_warn(lesson, link));
+            let link = &canonical_link(lesson, link, &lesson.run(link));
             let Some(mut variants) = VariantComparison::new(lesson, link, &name) else {
                 return Err(io::Error::other(unknown_parameter(lesson, link, &name)));
             };
@@ -140,7 +154,7 @@ pub(super) fn print(
             write!(out, "{variants}")
         }
         OutputFormat::Sweep(name) => {
-            let sweep = lesson.sweeps().iter().find(|sweep| sweep.name == name);
+            let sweep = lesson.tables().sweeps.iter().find(|sweep| sweep.name == name);
             let sweep = sweep.ok_or_else(|| io::Error::other(unknown_sweep(lesson, &name)))?;
             if !link.same_run(&Link::of(&link.pattern)) {
                 let why = "a sweep uses its own settings; give only the name of the pattern";
@@ -151,7 +165,6 @@ pub(super) fn print(
             write!(out, "{}", survey.table(sweep))
         }
         OutputFormat::Break => {
-            warn(lesson.params().resolve(&link.params).1);
             let params = lesson.params().canonicalize(&link.params);
             break_it(lesson, &Link { params, ..link.clone() }, out)
         }
@@ -162,8 +175,7 @@ pub(super) fn print(
             model_check::run_check(lesson, &name, threads, out)
         }
         OutputFormat::Seeds(seeds) => {
-            let trace = run_and_warn(lesson, link);
-            let link = canonical_link(lesson, link, &trace);
+            let link = canonical_link(lesson, link, &lesson.run(link));
             let line = |seed: u64| {
                 let trace = lesson.run(&link.clone().with_param("seed", Some(&seed.to_string())));
                 serde_json::to_string(&SeedLine::new(seed, &trace))
@@ -192,7 +204,7 @@ fn open_and_warn(link: &Link, changes: &[Change]) -> io::Result<Session> {
     Ok(session)
 }
 
-fn warn(warnings: impl IntoIterator<Item = impl Display>) {
+pub(super) fn warn(warnings: impl IntoIterator<Item = impl Display>) {
     for warning in warnings {
         eprintln!("patternscope: {warning}");
     }
@@ -216,7 +228,7 @@ fn unknown_parameter(lesson: &dyn AnyLesson, link: &Link, name: &str) -> String 
 }
 
 fn unknown_sweep(lesson: &dyn AnyLesson, name: &str) -> String {
-    let known: Vec<&str> = lesson.sweeps().iter().map(|sweep| sweep.name).collect();
+    let known: Vec<&str> = lesson.tables().sweeps.iter().map(|sweep| sweep.name).collect();
     let known = if known.is_empty() { "none".to_string() } else { known.join(", ") };
     format!("--sweep needs the name of a sweep{}; this pattern declares: {known}", rejected(name))
 }

@@ -104,5 +104,5 @@ fn save(path: &Path, text: &str) -> Result<(), String> {
             fs::remove_file(copy).map_err(failed)?;
         }
     }
-    fs::write(path, text).map_err(failed)
+    super::replace::write(path, text).map_err(failed)
 }

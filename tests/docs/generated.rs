@@ -72,7 +72,7 @@ fn the_course_outline_and_the_figures_on_copying_are_current() {
     };
     let row = |(at, (names, gaps)): (usize, (&[&str], &str))| {
         let patterns = names.iter().filter_map(|name| catalog.get(name));
-        let exercises = patterns.flat_map(|it| parse_all(it.about().name, it.exercises()));
+        let exercises = patterns.flat_map(|it| parse_all(it.about().name, it.tables().exercises));
         let exercises: Vec<String> = exercises.map(|exercise| exercise.id).collect();
         [
             (at + 1).to_string(),

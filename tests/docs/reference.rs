@@ -131,7 +131,7 @@ impl<'l> Pattern<'l> {
         let nested = single.iter().flat_map(|base| pattern.with_one_choice(base)).collect();
         let mut all = [vec![Settings::new()], single, nested].concat();
         let name = lesson.about().name;
-        let experiments = lesson.experiments().iter();
+        let experiments = lesson.tables().experiments.iter();
         all.extend(
             experiments
                 .map(|experiment| Link::parse(&format!("{name}?{}", experiment.query)).params),
@@ -198,7 +198,7 @@ impl<'l> Pattern<'l> {
             table_with_needs(["Guarantee", "Statement", "Checked"], self.union(guarantees)),
             table_with_needs(["Metric", "Meaning"], self.union(metrics)),
         ];
-        let sweeps = code_list(self.lesson.sweeps().iter().map(|sweep| sweep.name));
+        let sweeps = code_list(self.lesson.tables().sweeps.iter().map(|sweep| sweep.name));
         let sweeps = if sweeps.is_empty() { sweeps } else { format!("Sweeps: {sweeps}.\n\n") };
         format!("## {}\n\n{}{sweeps}", self.lesson.about().title, tables.concat())
     }

@@ -1,7 +1,7 @@
 //! Tests parsing lists of hand-ins in the formats that spreadsheets and learning platforms export.
 
 use course::exercise::hand_in::{ExerciseGrader, Row, csv};
-use lesson::encoding::decode_text;
+use export::encoding::decode;
 use lesson::link::Link;
 use std::io::Write;
 use std::process::{Command, Stdio};
@@ -23,7 +23,7 @@ fn link(interventions: &str) -> String {
 fn rows_of(exercise: &str, list: &str) -> Vec<Row> {
     let catalog = catalog();
     let mut grader = ExerciseGrader::new(&catalog, &Link::parse(exercise)).expect(exercise);
-    let hand_ins = grader.split_hand_ins(&decode_text(list.as_bytes()));
+    let hand_ins = grader.split_hand_ins(&decode(list.as_bytes()).text);
     hand_ins.iter().map(|hand_in| grader.grade_hand_in(&catalog, hand_in)).collect()
 }
 
@@ -138,7 +138,7 @@ fn of_several_links_the_one_for_the_exercise_is_graded() {
         "Ann,{other},{yes},1\nBo #/{EXERCISE} #/{EXERCISE}&do={}\nCy,{no},{yes}",
         SOLUTIONS[0]
     );
-    assert_eq!(verdicts(&list), ["1 Ann: yes", "2 Bo: yes", "3 Cy: not broken"]);
+    assert_eq!(verdicts(&list), ["1 Ann: yes", "2 Bo: yes", "3 Cy: yes"]);
 }
 
 #[test]

@@ -11,8 +11,8 @@ mod proofs;
 use course::exercise::hand_in::{ExerciseGrader, Row, csv};
 use course::exercise::solver::Solver;
 use course::exercise::{Attempt, has_practice_variants, named, parse_all};
+use export::encoding::decode;
 use lesson::AnyLesson;
-use lesson::encoding::decode_text;
 use lesson::link::Link;
 use session::Session;
 use std::sync::LazyLock;
@@ -23,7 +23,7 @@ use test_catalog::{catalog, complete, is_complete};
 static HAND_INS: LazyLock<String> = LazyLock::new(|| crate::pattern_data("hand_ins.txt"));
 
 fn count_exercises(lesson: &dyn AnyLesson) -> usize {
-    parse_all(lesson.about().name, lesson.exercises()).len()
+    parse_all(lesson.about().name, lesson.tables().exercises).len()
 }
 
 #[test]
@@ -152,9 +152,11 @@ fn hostile_hand_ins_get_their_row() {
         mark.iter().copied().chain(text.encode_utf16().flat_map(u16::to_le_bytes)).collect()
     };
     let latin = text.chars().map(|c| u8::try_from(u32::from(c)).expect("a Latin letter"));
-    for bytes in [wide(&[0xff, 0xfe]), wide(&[]), latin.collect(), text.as_bytes().to_vec()] {
-        assert_eq!(decode_text(&bytes), text);
+    for bytes in [wide(&[0xff, 0xfe]), latin.collect(), text.as_bytes().to_vec()] {
+        assert_eq!(decode(&bytes).text, text);
     }
+    let refusal = course::exercise::gradebook::check_is_plain_text("a", &decode(&wide(&[])).text);
+    assert!(refusal.is_err_and(|why| why.contains("UTF-16 without a byte order mark")));
 }
 
 /// The `-` of a negative clock offset is not parsed as a connection such as `A-B`.

@@ -1,15 +1,62 @@
 //! What a pattern outside the crate declares over time is sampled from the state of its runs.
 
 use super::Ring;
-use patternscope::lesson::{AnyLesson, CurveSample, Distribution, Lesson, LessonAdapter};
+use patternscope::lesson::{
+    AnyLesson, Chart, ChartSeries, ChartThreshold, Charts, CurveSample, Distribution, Lesson,
+    LessonAdapter, ShadedState, Tone,
+};
 use patternscope::link::Link;
 use patternscope::run::Trace;
 use patternscope::run::trace::RecordKind;
-use patternscope::sim::{NodeId, Time, World};
+use patternscope::sim::{Event, NodeId, Protocol, Time, World};
 use patternscope::view::{
     Axis, ChartOptions, Drawing, DrawingKind, Group, Shape, SpacetimeOptions, YAxis, chart,
     spacetime, svg, window_edges,
 };
+
+pub(super) const CHARTS: Charts<Ring> = Charts {
+    list: charts,
+    sample,
+    tick: |_, event| match event {
+        Event::Deliver { to, .. } => Some(to.index()),
+        _ => None,
+    },
+    distribution: |ring, _, line, world, now| Some(waits(ring, line, world, now)),
+    ..Charts::DEFAULT
+};
+
+/// Declares the time-series charts below the diagram.
+fn charts(ring: &Ring) -> Vec<Chart> {
+    let work = ChartThreshold {
+        label: "work",
+        value: ring.work.as_ms(),
+        param: Some("work"),
+        tone: Tone::Active,
+    };
+    let line = |id: u16| {
+        let (name, node) = (ring.cast()[usize::from(id)].name.clone(), NodeId(id));
+        let state_label = format!("token {}", id + 1);
+        ChartSeries {
+            name,
+            node: Some(node),
+            shaded_states: vec![ShadedState { node, state_label }],
+        }
+    };
+    vec![Chart {
+        name: "waited",
+        title: "Since a station last got the token",
+        unit: "ms",
+        series: (0..ring.nodes).map(line).collect(),
+        thresholds: vec![work],
+        ..Chart::default()
+    }]
+}
+
+fn sample(_: &Ring, _: &str, line: usize, world: &World<Ring>, now: Time) -> Option<f64> {
+    let seat = world.slot(NodeId(line as u16));
+    let worked = seat.node.worked > 0;
+    worked.then(|| seat.clock.local(now).since(seat.node.since).as_ms())
+}
 
 /// How long a station has waited each time, and how long it waits now.
 pub(super) fn waits(ring: &Ring, line: usize, world: &World<Ring>, now: Time) -> Distribution {
@@ -23,7 +70,7 @@ pub(super) fn waits(ring: &Ring, line: usize, world: &World<Ring>, now: Time) ->
         x_range: (0.0, 50.0),
         fitted_density: (0..=50).map(|x| density(f64::from(x))).collect(),
         samples,
-        tail_start: ring.sample("waited", line, world, now),
+        tail_start: sample(ring, "waited", line, world, now),
         tail_caption: String::new(),
     }
 }

@@ -15,14 +15,14 @@ mod sweeps;
 mod trees;
 
 use patternscope::lesson::{
-    About, Arg, Beat, Card, Chart, ChartSeries, ChartThreshold, CommandSpec, Cue, Distribution,
-    Experiment, Group, Lesson, MessageRole, Metric, Moment, NodeState, OperatorDetail, Param,
-    Params, Row, Run, ShadedState, Sweep, TheoreticalMean, Tone, Tree, Value, Values, choice,
+    About, Arg, Beat, Card, Charts, Checks, CommandSpec, Cue, Diagram, Experiment, Group, Lesson,
+    MessageKind, Metric, Moment, NodeState, Param, Params, QueryPlan, Row, Run, SimOptions, Stage,
+    Tables, Tone, Value, Values, choice, request,
 };
 use patternscope::sim::protocol::{always_promised, no_check_limit};
 use patternscope::sim::{
-    Context, Delay, Event, GuaranteeCheck, GuaranteeScope, Input, Intervention, LocalTime, Network,
-    NodeId, Protocol, Role, Span, Time, When, World,
+    Context, Delay, GuaranteeCheck, GuaranteeScope, Input, Intervention, LocalTime, Network,
+    NodeId, Protocol, Role, Span, When, World,
 };
 use std::fmt;
 
@@ -162,7 +162,25 @@ impl Ring {
     }
 }
 
+const EXPERIMENTS: &[Experiment] = &[Experiment::mistake(
+    "copy",
+    "The token is copied",
+    "Two stations work at once.",
+    "mistake=copy",
+)];
+
 impl Lesson for Ring {
+    const TABLES: Tables = Tables::DEFAULT.experiments(EXPERIMENTS).sweeps(sweeps::ALL);
+    const STAGE: Stage<Ring> = Stage {
+        countdown: |world, node| world.node(node).holds.map(|_| Word::Done),
+        ..Stage::DEFAULT
+    };
+    const DIAGRAM: Diagram<Ring> = Diagram { node_states, ..Diagram::DEFAULT };
+    const CHARTS: Charts<Ring> = charts::CHARTS;
+    const QUERY_PLAN: QueryPlan<Ring> = trees::QUERY_PLAN;
+    const CHECKS: Checks<Ring> = Checks { theory: sweeps::theory, ..Checks::DEFAULT };
+    const SIMULATION: SimOptions<Ring> = SimOptions { header_bytes: 0, ..SimOptions::DEFAULT };
+
     fn about() -> About {
         About {
             name: "token-ring",
@@ -185,18 +203,6 @@ impl Lesson for Ring {
                 .default(|_| Value::Span(Span::ms(2))),
             Param::choice::<Mistake>("mistake", "Mistake").group(Group::Mistake),
         ])
-    }
-
-    fn experiments() -> &'static [Experiment] {
-        const WATCH: &str = "Two stations work at once.";
-        const ALL: &[Experiment] =
-            &[Experiment::mistake("copy", "The token is copied", WATCH, "mistake=copy")];
-        ALL
-    }
-
-    /// What is measured over the values of a parameter.
-    fn sweeps() -> &'static [Sweep] {
-        sweeps::ALL
     }
 
     fn new(values: &Values) -> Ring {
@@ -234,84 +240,8 @@ impl Lesson for Ring {
         Ok(Word::Begin)
     }
 
-    fn role(_: &Token) -> MessageRole {
-        MessageRole::Request
-    }
-
-    fn bytes(_: &Token) -> u64 {
-        4
-    }
-
-    /// What lasts is drawn as a bar under the lane.
-    fn node_states(&self, world: &World<Ring>, node: NodeId) -> Vec<NodeState> {
-        let words = world.node(node).holds.map(|number| format!("token {number}"));
-        words.map(|words| NodeState::new(words, Tone::Active)).into_iter().collect()
-    }
-
-    /// What has a value at every moment is drawn over time, under the diagram.
-    fn charts(&self) -> Vec<Chart> {
-        let work = ChartThreshold {
-            label: "work",
-            value: self.work.as_ms(),
-            param: Some("work"),
-            tone: Tone::Active,
-        };
-        let line = |id: u16| {
-            let (name, node) = (self.cast()[usize::from(id)].name.clone(), NodeId(id));
-            let state_label = format!("token {}", id + 1);
-            ChartSeries {
-                name,
-                node: Some(node),
-                shaded_states: vec![ShadedState { node, state_label }],
-            }
-        };
-        vec![Chart {
-            name: "waited",
-            title: "Since a station last got the token",
-            unit: "ms",
-            series: (0..self.nodes).map(line).collect(),
-            thresholds: vec![work],
-            ..Chart::default()
-        }]
-    }
-
-    fn sample(&self, _: &str, line: usize, world: &World<Ring>, now: Time) -> Option<f64> {
-        let seat = world.slot(NodeId(line as u16));
-        let worked = seat.node.worked > 0;
-        worked.then(|| seat.clock.local(now).since(seat.node.since).as_ms())
-    }
-
-    fn tick(&self, _: &str, event: &Event<Ring>) -> Option<usize> {
-        match event {
-            Event::Deliver { to, .. } => Some(to.index()),
-            _ => None,
-        }
-    }
-
-    fn distribution(
-        &self,
-        _: &str,
-        line: usize,
-        world: &World<Ring>,
-        now: Time,
-    ) -> Option<Distribution> {
-        Some(charts::waits(self, line, world, now))
-    }
-
-    fn tree_name(&self) -> Option<&'static str> {
-        Some("Work")
-    }
-
-    fn tree(&self, world: &World<Ring>, _: Time) -> Tree {
-        trees::tree(self, world)
-    }
-
-    fn operator(&self, at: usize, world: &World<Ring>, _: Time) -> OperatorDetail {
-        trees::operator(at, world)
-    }
-
-    fn estimated(&self) -> &'static [&'static str] {
-        &["worked"]
+    fn message_kind(_: &Token) -> MessageKind {
+        request("Token", 4)
     }
 
     fn badge(&self, world: &World<Ring>, node: NodeId) -> (String, Tone) {
@@ -329,17 +259,13 @@ impl Lesson for Ring {
         Card { rows, cells, marks, ..Card::default() }
     }
 
-    /// What the stage shows how much is left of.
-    fn awaits(&self, world: &World<Ring>, node: NodeId) -> Option<Word> {
-        world.node(node).holds.map(|_| Word::Done)
-    }
-
     fn metrics(&self, run: &Run<'_, Ring>) -> Vec<Metric> {
         sweeps::metrics(run)
     }
+}
 
-    /// What is expected of the metrics is drawn beside what many runs measure.
-    fn theory(&self) -> Vec<TheoreticalMean> {
-        sweeps::theory(self)
-    }
+/// Returns the states that the diagram draws as bars on the lane of `node`.
+fn node_states(_: &Ring, world: &World<Ring>, node: NodeId) -> Vec<NodeState> {
+    let words = world.node(node).holds.map(|number| format!("token {number}"));
+    words.map(|words| NodeState::new(words, Tone::Active)).into_iter().collect()
 }

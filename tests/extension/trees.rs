@@ -10,12 +10,19 @@ use super::{NodeId, Ring, World};
 use measure::alternatives;
 use patternscope::lesson::{
     Alternative, AnyLesson, LessonAdapter, Operator, OperatorDetail, OperatorState,
-    OperatorStatistic, Table, Tree,
+    OperatorStatistic, QueryPlan, Table, Tree,
 };
 use patternscope::link::Link;
 use patternscope::run::Trace;
 use patternscope::sim::Protocol;
 use patternscope::view::{Shape, tree::rows};
+
+pub(super) const QUERY_PLAN: QueryPlan<Ring> = QueryPlan {
+    title: Some("Work"),
+    tree: |ring, world, _| tree(ring, world),
+    operator: |_, at, world, _| operator(at, world),
+    cost_metrics: &["worked"],
+};
 
 pub fn tree(ring: &Ring, world: &World<Ring>) -> Tree {
     let all = ring.rounds * u32::from(ring.nodes);

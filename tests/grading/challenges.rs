@@ -84,10 +84,8 @@ fn a_worksheet_is_graded_with_its_own_test_in_quickjs() {
 fn only_the_lecturers_link_chooses_the_test_in_quickjs() {
     let code = link("order-numbers", "on('take', (m) => reply(m, { number: m.id }));");
     let list = format!("Ada #{}", code.with_param("test", Some("1")).to_url_safe());
-    let tasks = ["write?challenge=order-numbers", "write?challenge=order-numbers&test=2"];
-    let (points, log) = points("both-tests", &tasks, &list);
-    assert_eq!(points, ["1", "0"]);
-    assert_eq!(log.matches("add &test=2").count(), 1, "{log}");
+    let tasks = ["write?challenge=order-numbers&test=1", "write?challenge=order-numbers"];
+    assert_eq!(points("both-tests", &tasks, &list).0, ["1", "0"]);
     let unknown = Plan::parse("write?challenge=gossip&test=3").unwrap();
     assert!(Grader::new(&catalog(), unknown, Ids::Detect).is_err());
 }

@@ -183,7 +183,8 @@ fn a_web_page_is_never_a_list() {
 fn files_of_links_and_unreadable_files_are_matched_too() {
     let files = [("Finch Ada.txt", RIGHT), ("bwren.pdf", "%PDF-1.7"), ("slides.pdf", "%PDF-1.7")];
     let list = format!("{CANVAS}\"Lark, Cy\",103,s1003,clark,DS 1,,\n");
-    assert_eq!(points(&download(STALE, &list, &files)), "1 ? 0");
+    assert_eq!(points(&download(STALE, &list, &files[..2])), "1 ? 0");
+    assert_eq!(points(&download(STALE, &list, &files)), "1 ? ?");
     let book = download(STALE, CANVAS, &[("s1001.txt", RIGHT), ("Bob.txt", RIGHT)]);
     assert!(points(&book) == "1 ? 1" && warns_of(&book, "Bob"), "{book:?}");
 }

@@ -128,10 +128,12 @@ fn ids_are_found_in_any_column_or_beside_the_link() {
         assert_eq!(totals(&book(ASSIGNED, &list)), [1.0, 1.0], "{list}");
     }
     let names_only = book(ASSIGNED, &format!("Name,Link\nAda,{ada}\nBo,{bo}"));
-    assert_eq!((totals(&names_only), names_only.warnings.len()), (vec![0.0, 0.0], 1));
+    assert!(names_only.students.iter().all(|it| it.total_text().is_none()));
+    assert!(names_only.warnings[0].contains("needs a column"), "{:?}", names_only.warnings);
     let list = format!("Student ID,Email,Link\n1,ada@example.edu,{ada}");
     let by_column = |heading: &str| graded(ASSIGNED, &list, Ids::Column(heading.to_string()));
-    assert_eq!(totals(&by_column("student id").expect("a column").gradebook(Repeats::Best)), [0.0]);
+    let by_number = by_column("student id").expect("a column").gradebook(Repeats::Best);
+    assert_eq!((by_number.students[0].id.as_str(), totals(&by_number)), ("1", vec![1.0]));
     assert!(by_column("Login").is_err_and(|why| why.contains("Student ID, Email")));
 }
 

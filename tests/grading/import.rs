@@ -1,11 +1,12 @@
 //! Tests writing the results into the class list's own columns.
 
+use crate::grading::classes::ZEROS;
 use crate::grading::command::{folder, grade, run};
 use crate::grading::downloads::{ADA, BO, CANVAS, MOODLE};
 use crate::grading::uploads::{BAD, GOOD, NUMBERS, graded};
 use crate::grading::worksheets::{hand_in, sheet};
 use crate::grading::{RIGHT, STALE, WRONG, records};
-use course::exercise::gradebook::{FilledClassList, Ids, Repeats, TargetColumns};
+use course::exercise::gradebook::{FilledClassList, Ids, Policy, Repeats, TargetColumns};
 
 pub const GRADEBOOK: &str = "Student,ID,SIS User ID,SIS Login ID,Section,Essay (5),Lab (6),Score\n\
     ,,,,,Manual Posting,Manual Posting,\n    Points Possible,,,,,20.00,10.00,(read only)\n\
@@ -22,12 +23,21 @@ pub fn fill(
     files: &[(&str, &str)],
     headings: [&str; 2],
 ) -> FilledClassList {
-    let grader = graded(tasks, Ids::Detect, &[&[("class.csv", list)], files].concat());
+    fill_with(Policy::default(), tasks, list, files, headings).expect("a list")
+}
+
+pub fn fill_with(
+    policy: Policy,
+    tasks: &str,
+    list: &str,
+    files: &[(&str, &str)],
+    headings: [&str; 2],
+) -> Result<FilledClassList, String> {
+    let mut grader = graded(tasks, Ids::Detect, &[&[("class.csv", list)], files].concat());
+    grader.policy = policy;
     let [total, feedback] = headings.map(|it| (!it.is_empty()).then(|| it.to_string()));
     let book = grader.gradebook(Repeats::Best);
-    grader
-        .filled_list(&book, &TargetColumns { total, feedback }, &|_| FEEDBACK.into())
-        .expect("a list")
+    grader.filled_list(&book, &TargetColumns { total, feedback }, &|_| FEEDBACK.into())
 }
 
 pub fn column(filled: &FilledClassList, heading: &str) -> Vec<String> {
@@ -38,7 +48,7 @@ pub fn column(filled: &FilledClassList, heading: &str) -> Vec<String> {
 
 /// Whether one warning has all `facts`.
 pub fn warns(filled: &FilledClassList, facts: &[&str]) -> bool {
-    filled.warnings.iter().any(|warning| facts.iter().all(|it| warning.contains(it)))
+    filled.report.warnings.iter().any(|warning| facts.iter().all(|it| warning.contains(it)))
 }
 
 #[test]
@@ -51,7 +61,7 @@ fn moodles_worksheet_gets_totals_and_feedback_and_keeps_its_other_cells() {
     for (row, total) in expected[1..].iter_mut().zip(["1", "0"]) {
         (row[4], row[7]) = (total.into(), "Très bien.<br>- mention atomicity<br>=1+1".into());
     }
-    assert_eq!((records(&filled.csv), filled.warnings), (expected, vec![]));
+    assert_eq!((records(&filled.csv), filled.report.warnings), (expected, vec![]));
 }
 
 #[test]
@@ -71,7 +81,7 @@ fn the_command_fills_in_only_final_results_of_listed_students() {
     expected[1][5] = "1".to_string();
     assert_eq!(records(&String::from_utf8_lossy(&output.stdout)), expected);
     let log = String::from_utf8_lossy(&output.stderr);
-    assert!(log.contains("results for “Wren, Bo”") && log.contains("results for “larkcy”"));
+    assert!(log.contains("leaves out “Wren, Bo”") && log.contains("leaves out “larkcy”"));
     for column in ["SIS User ID", "Student", "Section", "Lab 4"] {
         let result = grade(&folder, &[STALE, ".", "--feedback-column", column]);
         assert!(result.is_err_and(|why| why.contains(column)), "{column}");
@@ -84,14 +94,15 @@ fn canvas_gets_only_its_identity_columns_and_students_without_work_keep_their_gr
     let answers = hand_in("s1", [1, 0], "");
     let european = GRADEBOOK.replace(',', ";").replace('.', ",");
     for (tasks, work, total) in
-        [(STALE, RIGHT, "1"), (NUMBERS, GOOD, "1"), (&worksheet, &answers, "6")]
+        [(STALE, RIGHT, "10"), (NUMBERS, GOOD, "10"), (&worksheet, &answers, "7.5")]
     {
         for list in [GRADEBOOK, &european] {
-            let filled = fill(tasks, list, &[("finchada_101_1_a.txt", work)], ["Lab (6)", ""]);
+            let files = [("finchada_101_1_a.txt", work)];
+            let filled = fill_with(ZEROS, tasks, list, &files, ["Lab (6)", ""]).expect("a list");
             assert_eq!(records(&filled.csv)[0][4..], ["Section", "Lab (6)"]);
             assert_eq!(column(&filled, "Lab (6)"), [total, "0"]);
             assert_eq!(column(&filled, "Student"), ["Ada Finch", "Bo Wren"]);
-            assert!(warns(&filled, &["Cy Lark", "Di Teal"]), "{:?}", filled.warnings);
+            assert!(warns(&filled, &["Cy Lark", "Di Teal"]), "{:?}", filled.report.warnings);
         }
     }
     let list = "LastName,FirstName,ID,Group,SIS Login ID,Section,Notes,Lab\nLi,Al,1,x,al,A,+2 d,";
@@ -103,15 +114,6 @@ fn canvas_gets_only_its_identity_columns_and_students_without_work_keep_their_gr
 fn an_excuse_outlasts_a_hand_in() {
     let filled = fill(STALE, GRADEBOOK, &[("larkcy_103_1_a.txt", WRONG)], ["Lab (6)", ""]);
     assert!(!filled.csv.contains("Cy Lark") && warns(&filled, &["Cy Lark", "excused"]));
-}
-
-#[test]
-fn every_replaced_grade_and_comment_is_named() {
-    let rows: String = (10..40).map(|id| format!("s{id};{RIGHT};0,5;\n")).collect();
-    let list = format!("Student ID;Link;Lab;Notes\n{rows}s40;{RIGHT};1,00;Late");
-    let filled = fill(STALE, &list, &[], ["Lab", "Notes"]);
-    assert!((10..40).all(|id| warns(&filled, &[&format!("s{id}"), "0,5"])));
-    assert!(warns(&filled, &["s40", "comment"]) && !warns(&filled, &["s40", "grade"]));
 }
 
 #[test]
@@ -127,7 +129,7 @@ fn late_work_changes_no_other_row_of_moodles_worksheet() {
     );
     let files = [("Flo_6_assignsubmission_file/a.txt", RIGHT)];
     for (total, expected) in [("Grade", ["0", "1"]), ("", ["", ""])] {
-        let filled = fill(STALE, &list, &files, [total, "Feedback comments"]);
+        let filled = fill_with(ZEROS, STALE, &list, &files, [total, "Feedback comments"]).unwrap();
         assert_eq!(column(&filled, "Full name"), ["Ed", "Flo"]);
         assert_eq!(column(&filled, "Grade"), expected);
         assert_eq!(column(&filled, "Feedback comments")[1], "R+W&lt;N &amp; W&gt;&#61;2<br>Good");
@@ -140,39 +142,73 @@ fn other_lists_keep_their_columns_and_get_plain_feedback() {
     let list = "Student,ID,Section,Lab,Penalty,Extension,Notes\nAda,student001,A,, -2.00, +2 days,";
     let filled = fill(STALE, list, &[("Ada.txt", RIGHT)], ["Lab", "Notes"]);
     assert_eq!(records(&filled.csv)[1][3..], ["1", "-2.00", "'+2 days", FEEDBACK]);
-    assert!(filled.warnings.len() == 1 && warns(&filled, &["Extension", "Ada"]));
+    assert!(filled.report.warnings.len() == 1 && warns(&filled, &["Extension", "Ada"]));
 }
 
 #[test]
 fn a_link_in_an_earlier_comment_replaces_no_grade() {
     let list = format!("Name,Lab,Notes\nAda,0,Compare {RIGHT}");
     let filled = fill(STALE, &list, &[], ["Lab", "Notes"]);
-    assert!(records(&filled.csv) == records(&list) && warns(&filled, &["Ada"]));
+    assert!(records(&filled.csv).len() == 1 && warns(&filled, &["Ada"]));
 }
 
 #[test]
-fn another_maximum_or_a_scale_is_reported() {
-    let moodle = format!("{WORKSHEET_HEAD}\nParticipant 1,Al,x,,\"#\",Yes,-,-,");
+fn totals_are_scaled_to_the_stated_maximum_and_a_scale_is_refused() {
+    let moodle = format!("{WORKSHEET_HEAD}\nParticipant 1,Ada Finch,x,,\"#\",Yes,-,-,");
+    let finnish = moodle.replace("Maximum Grade", "Enintään").replace("Participant", "Osallistuja");
+    let work = [("Ada Finch.txt", RIGHT)];
+    let with =
+        |list: &str, heading| fill_with(Policy::default(), STALE, list, &work, [heading, ""]);
     for (list, heading) in [
         (&*GRADEBOOK.replace("10.00", "\"#\""), "Lab (6)"),
         (&moodle, "Grade"),
         (&moodle.replace("Maximum Grade", "Scale"), "Grade"),
-        (
-            &moodle.replace("Maximum Grade", "Enintään").replace("Participant", "Osallistuja"),
-            "Grade",
-        ),
-        ("Name,Quiz,Quiz - Max Points,Lab,Lab - Max Points\nAl,,7,,\"#\"", "Lab"),
-        ("Name,Lab\nPoints Possible,\"#\"\nAl,", "Lab"),
+        (&finnish, "Grade"),
+        ("Name,Quiz,Quiz - Max Points,Lab,Lab - Max Points\nAda Finch,,7,,\"#\"", "Lab"),
+        ("Name,Lab,Out of\nAda Finch,,\"#\"", "Lab"),
+        ("Name,Student ID,Lab\nMax points,,\"#\"\nAda Finch,s1,", "Lab"),
+        ("Name,Lab\nPoints Possible,\"#\"\nAda Finch,", "Lab"),
     ] {
-        let with = |range| fill(STALE, &list.replace('#', range), &[], [heading, ""]);
-        assert!(!warns(&with("1,00"), &[heading]), "{list}");
-        for (range, shown) in [("10.00", "10,"), ("0,50", "0.5,"), ("Fail\nPass", "Fail, Pass")] {
-            assert!(warns(&with(range), &[heading, shown, "of 1"]), "{list} {range}");
+        for (range, total) in [("1,00", "1"), ("100.00", "100"), ("0,50", "0.5")] {
+            let filled = with(&list.replace('#', range), heading).expect("a list");
+            assert_eq!(column(&filled, heading), [total], "{list} {range}");
+            assert_eq!(filled.report.summary.contains("scaled"), total != "1", "{list} {range}");
+        }
+        for (range, shown) in [("Fail\nPass", "Fail, Pass"), ("0.00", "0.00")] {
+            let result = with(&list.replace('#', range), heading);
+            assert!(result.is_err_and(|why| why.contains(shown)), "{list} {range}");
         }
     }
-    let heading = "Lab [Total Pts: 25 Score]";
-    assert!(warns(&fill(STALE, &format!("Name,{heading}\nAl,"), &[], [heading, ""]), &["of 25"]));
-    assert!(warns(&fill(STALE, "Name,Lab\nAl,B+", &[], ["Lab", ""]), &["B+", "scale"]));
+    for (heading, total) in [
+        ("Lab [Total Pts: 25 Score] |77", "25"),
+        ("Lab Points Grade <Numeric MaxPoints:12.5>", "12.5"),
+        ("Lab (out of 20)", "20"),
+        ("Lab (max. 8)", "8"),
+        ("Lab/10.00", "10"),
+        ("Lab (5 points)", "5"),
+        ("Lab 1 - 10 points", "10"),
+        ("Lab [15]", "15"),
+        ("Lab [Gesamtpunktzahl: 30 Punktzahl] |77", "30"),
+        ("Assignment: Lab 1 (Percentage)", "100"),
+        ("Lab Jan/27", "1"),
+        ("Lab (501)", "1"),
+        ("Lab 3/14", "1"),
+    ] {
+        let filled = with(&format!("Name,{heading}\nAda Finch,"), heading).expect("a list");
+        assert_eq!(column(&filled, heading), [total], "{heading}");
+    }
+    for (heading, cells) in [
+        ("Lab", ["B+", "7"]),
+        ("Lab", ["pass", "fail"]),
+        ("Assignment: Lab (Letter)", ["", ""]),
+        ("Lab [Total Pts: 25 Letter]", ["", ""]),
+    ] {
+        let list = format!("Name,{heading}\nAda Finch,\nBo,{}\nCy,{}", cells[0], cells[1]);
+        assert!(with(&list, heading).is_err_and(|why| why.contains("not take points")), "{list}");
+    }
+    assert!(with(&GRADEBOOK.replace("10.00", "\"1,000\""), "Lab (6)").is_err());
+    let unstated = with("Name,Lab\nAda Finch,\nBo,late\nCy,1", "Lab").expect("a list");
+    assert!(unstated.report.summary.contains("no maximum"), "{:?}", unstated.report);
 }
 
 #[test]
@@ -182,7 +218,7 @@ fn the_commands_feedback_links_to_the_site_in_quickjs() {
     let args = [NUMBERS, ".", "--feedback-column", "Feedback comments"];
     let with = |site| grade(&folder, &[&args[..], &["--site-url", site]].concat());
     let table = with("https://example.org/lab/#/quorum").expect("a table");
-    assert!(table[2][7].contains(" https://example.org/lab/#/write?"), "{table:?}");
+    assert!(table[1][7].contains(" https://example.org/lab/#/write?"), "{table:?}");
     assert!(with("example.org").is_err());
     assert!(String::from_utf8_lossy(&run(&folder, &args).stderr).contains("--site-url"));
 }
@@ -195,10 +231,10 @@ fn a_locked_grade_is_left_out_and_named_in_any_language() {
         let head = WORKSHEET_HEAD.replace("Grade can be changed", heading);
         let list =
             format!("{head}\nParticipant 1,Al,x,,1,{no},-,-,\nParticipant 2,Bo,x,,1,{yes},-,-,");
-        let filled =
-            fill(STALE, &list, &[("Al_1_assignsubmission_file/a.txt", RIGHT)], ["Grade", ""]);
+        let files = [("Al_1_assignsubmission_file/a.txt", RIGHT)];
+        let filled = fill_with(ZEROS, STALE, &list, &files, ["Grade", ""]).expect("a list");
         assert_eq!(column(&filled, "Full name"), ["Bo"]);
-        assert!(warns(&filled, &["Al", "cannot be changed"]), "{:?}", filled.warnings);
+        assert!(warns(&filled, &["Al", "cannot be changed"]), "{:?}", filled.report.warnings);
     }
 }
 
@@ -221,8 +257,8 @@ fn a_file_that_is_named_by_a_user_name_counts_for_that_student() {
     let rows = "Ada Lind,alind,,a@x\nBen Roth,broth2,,b@x\nAl Lind,a.lind,,l@x\nCy Ott,cott,,c@x";
     for last in ["Email", "Tutor"] {
         let filled = fill(STALE, &format!("Name,Username,Lab,{last}\n{rows}"), &files, ["Lab", ""]);
-        assert_eq!(column(&filled, "Lab"), ["1", "1", "0", "0"], "{last}");
-        assert!(filled.warnings.len() == 1 && warns(&filled, &["found: “Cy Ott”."]));
+        assert_eq!(column(&filled, "Lab"), ["1", "1", "0"], "{last}");
+        assert!(filled.report.warnings.len() == 1 && warns(&filled, &["out “Cy Ott”:"]));
     }
 }
 

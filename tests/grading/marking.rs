@@ -7,7 +7,7 @@ use crate::grading::{RIGHT, STALE, WRONG, graded, records, totals};
 use course::exercise::gradebook::marking::{
     Attachment, MarkedGradebook, Marking, MarkingSession, Marks, SaveStatus, Store,
 };
-use course::exercise::gradebook::{Grader, Ids, Plan, Repeats, Upload};
+use course::exercise::gradebook::{Grader, Ids, Plan, Repeats, TargetColumns, Upload};
 use course::worksheet::{Answer, Kind, Submission, Worksheet};
 use lesson::link::Link;
 use serde_json::{Value, json};
@@ -96,6 +96,26 @@ fn marks_follow_their_answers_through_late_hand_ins_a_new_order_and_corrected_ke
     give(&mut later, (1, WHY), "", "");
     later.inputs.id_source = Ids::Column("Name".to_string());
     assert_eq!(comments(&mut later), ["", "", "Good"]);
+}
+
+#[test]
+fn a_stored_marking_keeps_the_test_and_the_marks_of_a_challenges_plain_link() {
+    const PLAIN: &str = "write?challenge=order-numbers";
+    let mut marking = Marking::default();
+    marking.inputs.worksheet_or_links = format!("{PLAIN}&test=1");
+    marking.inputs.pasted_hand_ins = format!("Ada #/{PLAIN}&code=1abc").into();
+    give(&mut marking, (0, 0), "0.5", "Half");
+    let mut old = Marking::from_file(&marking.to_file().replace("&test=1", "")).unwrap();
+    assert!(marked(&mut old).book.items[0].1.uses_legacy_test());
+    assert_eq!(
+        (totals(&marked(&mut old).book), comments(&mut old)),
+        (vec![0.5], vec!["Half".into()])
+    );
+
+    marking.inputs.worksheet_or_links = PLAIN.to_string();
+    let mut new = Marking::from_file(&marking.to_file()).unwrap();
+    assert_eq!(new.inputs, marking.inputs);
+    assert!(!marked(&mut new).book.items[0].1.uses_legacy_test());
 }
 
 #[test]
@@ -317,6 +337,32 @@ fn a_file_opens_whole_or_not_at_all() {
         assert!(Marking::from_file(text).is_err_and(|it| it.contains(why)), "{why}");
     }
     assert!(Marking::check_size(200 << 20).is_err());
+}
+
+#[test]
+fn chosen_columns_are_saved_and_a_file_without_them_opens() {
+    let old = r#"{"format":"patternscope-marking","version":1,"marks":[],
+        "inputs":{"column":"Login","files":[],"pasted":"a","repeats":"last","tasks":"b"}}"#;
+    let mut marking = Marking::from_file(old).expect("a marking");
+    assert_eq!(marking.inputs.id_source, Ids::Column("Login".into()));
+    assert_eq!(marking.inputs.targets, None);
+    for total in [Some("Lab 1 (501)".to_string()), None] {
+        marking.inputs.targets = Some(TargetColumns { total, ..TargetColumns::default() });
+        assert_eq!(Marking::from_file(&marking.to_file()).as_ref(), Ok(&marking));
+    }
+}
+
+#[test]
+fn merged_marks_keep_the_later_edit_of_each() {
+    let mut saved = two();
+    give(&mut saved, (0, WHY), "1", "First");
+    let mut later = saved.clone();
+    give(&mut later, (0, WHY), "2", "Second");
+    give(&mut saved, (1, WHY), "1", "Only saved");
+    for (mut own, other) in [(saved.clone(), &later), (later.clone(), &saved)] {
+        own.marks.merge_document(&other.marks.to_document());
+        assert_eq!(comments(&mut own), ["Second", "Only saved"]);
+    }
 }
 
 fn desk_with(device: &Memory, marking: Marking) -> MarkingSession {

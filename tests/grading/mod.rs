@@ -1,22 +1,30 @@
 //! Tests grading a class in one pass: variants, worksheets, repeated hand-ins, copies and exports.
 
 mod challenges;
+mod classes;
 mod command;
 mod copied_code;
 mod copies;
 mod downloads;
-mod due_dates;
+mod earlier_grades;
 mod exercises;
+mod fresh_files;
+mod generated_classes;
 #[cfg(unix)]
 mod gradescope;
+mod gradescope_export;
 mod import;
 mod joining;
 mod links;
 mod marking;
 mod missing_work;
+mod open_totals;
 mod padded_ids;
 mod people;
+mod text_boxes;
 mod text_lessons;
+mod uncertain_ids;
+mod unread_files;
 mod uploads;
 mod worksheets;
 

@@ -2,6 +2,8 @@
 //! made up, in the layouts of forms and learning platforms.
 
 use crate::grading::{RIGHT, STALE, book, flagged, stale_reads, totals, warns_of};
+use course::exercise::gradebook::{Grader, Ids, Plan, Repeats, Upload};
+use patternscope::patterns::catalog;
 
 #[test]
 fn a_canvas_section_is_not_a_student() {
@@ -202,4 +204,18 @@ fn accents_decide_whom_a_hand_in_joins_in_the_class_list() {
     }
     let one_id = stale_reads("Name,Email,Link\nJosé García,a@x,NO\nJosé Garcia,a@x,YES");
     assert!(totals(&one_id) == [1.0] && warns_of(&one_id, "a@x"), "{one_id:?}");
+}
+
+#[test]
+fn a_flag_in_the_page_names_the_files_that_share_an_id() {
+    let catalog = catalog();
+    let mut grader = Grader::new(&catalog, Plan::parse(STALE).unwrap(), Ids::Detect).unwrap();
+    grader.use_page_wording();
+    let files = [("monday.csv", "Ada Lovelace"), ("friday.csv", "Ada L.")].map(|(path, name)| {
+        Upload { path: path.into(), text: Ok(format!("Name,Student ID,Link\n{name},s1,{RIGHT}")) }
+    });
+    grader.load_files(&files, |_| None).unwrap();
+    while grader.advance(&catalog).unwrap() {}
+    let flag = grader.gradebook(Repeats::Best).students[0].cheating_flags.concat();
+    assert!(flag.contains("monday.csv") && flag.contains("friday.csv"), "{flag}");
 }

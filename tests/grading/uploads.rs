@@ -217,12 +217,14 @@ fn a_markdown_link_leaves_the_text_around_it() {
 fn a_worksheets_hand_in_belongs_to_whoever_uploaded_it() {
     let [al, bo] = ["s1", "s2"].map(|id| format!("Dear all,\n{}\nBye", hand_in(id, [1, 0], "")));
     for (paths, expected, flags) in [
-        (["al_1_7_a.txt", "bo_2_8_a.txt", "cy_3_9_a.txt"], [6.0, 2.0, 2.0], &[1, 2][..]),
-        (["Al/a.txt", "Bo/a.txt", "Cy/a.txt"], [6.0, 2.0, 2.0], &[1, 2]),
-        (["s1/a.txt", "s2/a.txt", "s3/a.txt"], [6.0, 6.0, 0.0], &[2]),
+        (["al_1_7_a.txt", "bo_2_8_a.txt", "cy_3_9_a.txt"], [Some("6"), None, None], &[1, 2][..]),
+        (["Al/a.txt", "Bo/a.txt", "Cy/a.txt"], [Some("6"), None, None], &[1, 2]),
+        (["s1/a.txt", "s2/a.txt", "s3/a.txt"], [Some("6"), Some("6"), Some("0")], &[2]),
     ] {
         let book = book(&sheet().to_file(), &[(paths[0], &al), (paths[1], &bo), (paths[2], &bo)]);
-        assert_eq!((&totals(&book)[..], &flagged(&book)[..]), (&expected[..], flags), "{paths:?}");
+        let totals: Vec<_> = book.students.iter().map(|it| it.total_text()).collect();
+        assert_eq!(totals, expected.map(|it| it.map(str::to_string)), "{paths:?}");
+        assert_eq!(flagged(&book), flags, "{paths:?}");
     }
 }
 

@@ -176,11 +176,11 @@ fn an_id_in_another_cell_of_the_row_counts() {
 }
 
 #[test]
-fn an_unknown_id_loses_only_the_points_for_variants() {
+fn an_unknown_id_leaves_only_the_variants_ungraded() {
     let book = class("Comment", &[("", "20261234")]);
     let grades = &book.students[0].grades;
     let points: Vec<Option<f64>> = grades.iter().map(|it| it.points).collect();
-    assert_eq!((points, flagged(&book)), (vec![Some(0.0), Some(1.0), Some(1.0), None], vec![0]));
+    assert_eq!((points, flagged(&book)), (vec![None, Some(1.0), Some(1.0), None], vec![0]));
     assert!(grades[3].answer == "Mine" && !grades[0].link.is_empty(), "{grades:?}");
 }
 
@@ -198,10 +198,10 @@ fn a_copy_earns_nothing_whatever_its_row_says() {
         let book = class(heading, &rows);
         assert_eq!(totals(&book), expected, "{rows:?}");
         for student in book.students.iter().filter(|it| it.total() == 0.0) {
-            assert!(
-                !student.cheating_flags.is_empty() && student.ungraded_count() == 0,
-                "{rows:?}"
-            );
+            // If the list does not say whose the ID is, the lecturer decides.
+            let ungraded = if expected == [0.0, 0.0] { 4 } else { 0 };
+            assert_eq!(student.ungraded_count(), ungraded, "{rows:?}");
+            assert!(!student.cheating_flags.is_empty(), "{rows:?}");
             assert_eq!(student.grades[3].answer, "Mine");
         }
     }
@@ -209,15 +209,15 @@ fn a_copy_earns_nothing_whatever_its_row_says() {
 
 #[test]
 fn overruled_points_reach_the_files_and_can_be_restored() {
-    let original = class("Comment", &[("", "20261234")]);
+    let original = class("Comment", &[("", "s1@example.edu"), ("", "s1@example.edu")]);
     let mut book = original.clone();
     book.students[0].grades[0].set_manual_points(Some(4.0));
     book.students[0].grades[0].set_manual_points(Some(3.5));
     let row = &records(&book.csv())[1];
-    assert_eq!(row[2..7], ["3.5", "1", "1", "", "5.5"]);
+    assert_eq!(row[2..7], ["3.5", "0", "0", "0", "3.5"]);
     assert!(row[9].contains("0 to 3.5"), "{row:?}");
     let results: Value = serde_json::from_str(&book.gradescope(0)).expect("JSON");
-    assert_eq!((&results["score"], results["tests"][0].get("status")), (&json!(5.5), None));
+    assert_eq!((&results["score"], results["tests"][0].get("status")), (&json!(3.5), None));
     book.students[0].grades[0].set_manual_points(None);
     assert_eq!(book, original);
 }

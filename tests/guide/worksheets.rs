@@ -46,7 +46,7 @@ fn every_item_of_a_ready_worksheet_opens() {
                 Kind::Run(link) => assert_eq!(session.notes().len(), link.notes.len(), "{title}"),
                 _ => {
                     let id = session.link.exercise.as_deref().expect("a built-in exercise");
-                    assert!(!is_practice_only(lesson.exercises(), id), "{title}");
+                    assert!(!is_practice_only(lesson.tables().exercises, id), "{title}");
                     assert_eq!(session.exercise.as_ref().map(|it| it.title.as_str()), Some(title));
                     assert!(session.attempt().is_some_and(|it| !it.is_solved()), "{title}");
                 }

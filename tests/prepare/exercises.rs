@@ -100,7 +100,7 @@ fn a_reopened_exercise_gives_the_same_link() {
 #[test]
 fn the_form_can_express_every_built_in_exercise() {
     for lesson in catalog().iter() {
-        for original in parse_all(lesson.about().name, lesson.exercises()) {
+        for original in parse_all(lesson.about().name, lesson.tables().exercises) {
             let author = Author::new(&format!("{}?exercise={}", lesson.about().name, original.id));
             let copy = Exercise::from_link(&author.link());
             let limits = |it: &Exercise| -> Vec<_> {

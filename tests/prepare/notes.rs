@@ -150,6 +150,20 @@ fn a_replaced_draft_can_be_restored() {
 }
 
 #[test]
+fn looking_at_two_other_runs_loses_no_draft() {
+    let mut author = Author::new(STALE);
+    author.note(2, "Mine");
+    author.visit(Link::parse("quorum?n=4&note=3.First"));
+    author.visit(Link::parse("quorum?n=6&note=3.Second"));
+    author.drafts = Drafts::from_text(&author.drafts.to_text()).expect("its own text");
+    for text in ["First", "Mine", "Second"] {
+        let run = author.drafts.restore(&author.session).expect("an earlier draft");
+        author.visit(run);
+        assert_eq!(author.texts(), [text]);
+    }
+}
+
+#[test]
 fn a_stored_draft_continues_in_its_own_run_only() {
     let mut author = Author::new(STALE);
     author.note(2, "Mine");

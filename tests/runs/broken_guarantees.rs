@@ -31,7 +31,7 @@ enum Problem {
 
 /// Returns the default run and the experiments, each also with every value of each choice.
 fn settings(lesson: &dyn AnyLesson) -> Vec<Link> {
-    let queries = lesson.experiments().iter().map(|experiment| experiment.query).chain([""]);
+    let queries = lesson.tables().experiments.iter().map(|experiment| experiment.query).chain([""]);
     let bases: Vec<Link> = queries.map(|query| link(lesson, query)).collect();
     let mut all = bases.clone();
     for param in lesson.params().iter() {

@@ -123,26 +123,29 @@ fn verify(lesson: &dyn AnyLesson, check: &Check) -> Result<(), String> {
 fn every_check_gives_its_declared_result() {
     let mut errors = Vec::new();
     for lesson in catalog().iter() {
-        for check in effort::thin(2, lesson.checks()) {
+        for check in effort::thin(2, lesson.tables().checks) {
             if let Err(why) = verify(lesson, check) {
                 errors.push(format!("{}: {}: {why}", lesson.about().name, check.title));
             }
         }
         let breaks = |check: &&Check| matches!(check.expected, ExpectedResult::BreaksInMoves(_));
-        let broken = lesson.checks().iter().filter(breaks).count();
-        let proved = lesson.checks().len() - broken;
+        let broken = lesson.tables().checks.iter().filter(breaks).count();
+        let proved = lesson.tables().checks.len() - broken;
         let name = lesson.about().name;
         let least_broken = if is_complete(name) { 2 } else { 1 };
         // Isolation is checked against recordings of PostgreSQL instead.
         let is_exempt = !has_quotas(name) || name == "isolation";
         assert!(proved >= 2 && broken >= least_broken || is_exempt, "{name} is hardly checked");
-        let ids: BTreeSet<&str> = lesson.checks().iter().map(|check| check.id).collect();
-        assert_eq!(ids.len(), lesson.checks().len(), "{name}: two checks with one id");
+        let ids: BTreeSet<&str> = lesson.tables().checks.iter().map(|check| check.id).collect();
+        assert_eq!(ids.len(), lesson.tables().checks.len(), "{name}: two checks with one id");
     }
     for (pattern, id) in INEXACT_REPLAYS {
         let is_listed =
             |it: &Check| it.id == *id && matches!(it.expected, ExpectedResult::BreaksInMoves(_));
-        if !catalog().get(pattern).is_some_and(|lesson| lesson.checks().iter().any(is_listed)) {
+        if !catalog()
+            .get(pattern)
+            .is_some_and(|lesson| lesson.tables().checks.iter().any(is_listed))
+        {
             errors.push(format!("remove from INEXACT_REPLAYS: {pattern}, {id}"));
         }
     }
@@ -153,7 +156,7 @@ fn every_check_gives_its_declared_result() {
 #[test]
 fn a_check_resumes_across_slices() {
     for lesson in catalog().iter() {
-        let Some(check) = lesson.checks().first() else { continue };
+        let Some(check) = lesson.tables().checks.first() else { continue };
         let whole = lesson.check(check).advance(u32::MAX);
         let mut search = lesson.check(check);
         let mut slices = 0;

@@ -15,7 +15,7 @@ use testing::page::send;
 fn links(lesson: &dyn AnyLesson) -> Vec<Link> {
     let name = lesson.about().name;
     let mut links = vec![Link::of(name), lesson.free_play()];
-    links.extend(lesson.experiments().first().map(|it| it.opening_link(name)));
+    links.extend(lesson.tables().experiments.first().map(|it| it.opening_link(name)));
     links.extend(["exercise=none", "with=none"].map(|it| Link::parse(&format!("{name}?{it}"))));
     links.extend(exercises(lesson));
     links.into_iter().flat_map(|it| [it.clone(), it.with_param("live", Some("on"))]).collect()
@@ -24,8 +24,8 @@ fn links(lesson: &dyn AnyLesson) -> Vec<Link> {
 /// Returns a built-in exercise, and one that a lecturer has set in free play.
 fn exercises(lesson: &dyn AnyLesson) -> [Link; 2] {
     let name = lesson.about().name;
-    let id = parse_all(name, lesson.exercises()).remove(0).id;
-    let guarantee = lesson.phrases().guarantees[0].id;
+    let id = parse_all(name, lesson.tables().exercises).remove(0).id;
+    let guarantee = lesson.tables().phrases.guarantees[0].id;
     let own = Link::parse(&format!("{name}?live=on&goal=break.{guarantee}&may=crash.1"));
     [Link { exercise: Some(id), ..Link::of(name) }, own]
 }
@@ -103,7 +103,7 @@ fn a_change_waits_for_the_outcomes_only_if_the_chapter_has_no_words_for_it() {
 #[test]
 fn a_federated_query_opens_at_its_first_adaptive_part_also_without_that_story() {
     let lesson = catalog().get("federated-query").unwrap();
-    let mut queries: Vec<&str> = lesson.experiments().iter().map(|it| it.query).collect();
+    let mut queries: Vec<&str> = lesson.tables().experiments.iter().map(|it| it.query).collect();
     queries.extend(["do=0.crash.E", "do=0.crash.M", "loss=50", "formats=changed", "skip=all"]);
     for query in queries {
         for central in ["on", "off"] {

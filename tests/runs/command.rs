@@ -45,13 +45,33 @@ fn break_prints_a_failing_link_or_says_that_it_found_none() {
 
 #[test]
 fn formats_without_a_place_for_complaints_report_them_on_standard_error() {
-    let formats = "--svg --scene --story --mermaid --shiviz --algorithm --variants=w --seeds=1..2";
+    let formats = "--svg --scene --story --mermaid --shiviz --algorithm";
     for flag in formats.split(' ') {
         let output = command(&[flag, "quorum?r=9"]);
         let stderr = String::from_utf8_lossy(&output.stderr);
         assert!(output.status.success() && stderr.contains("r=9"), "{flag}: {stderr}");
         assert!(!stdout(&command(&[flag, "quorum"])).is_empty(), "{flag}");
     }
+}
+
+#[test]
+fn a_link_with_errors_is_neither_measured_nor_checked() {
+    for flag in ["--seeds=1..3", "--variants=w", "--break", "--check=1", "--sweep=latency"] {
+        for part in ["ww=1", "r=9", "do=1ms.crash.Z", "exercise=nothing", "chapter=99"] {
+            let output = command(&[flag, &format!("quorum?{part}")]);
+            let stderr = String::from_utf8_lossy(&output.stderr);
+            assert_eq!(output.status.code(), Some(1), "{flag} {part}: {stderr}");
+            let is_named = stderr.contains(part.trim_start_matches("do="));
+            assert!(is_named && output.stdout.is_empty(), "{flag} {part}: {stderr}");
+        }
+    }
+}
+
+#[test]
+fn story_names_the_limit_that_a_run_reaches() {
+    let text = stdout(&command(&["--story", "swim?members=200&probe=everybody"]));
+    assert!(text.ends_with("at a limit: the bound on events was reached.\n"), "{text}");
+    assert!(!stdout(&command(&["--story", "quorum"])).contains("at a limit"));
 }
 
 #[test]
@@ -258,7 +278,7 @@ fn the_command_runs_model_checks() {
     let all = stdout(&command(&["--check", "all", "quorum"]));
     assert!(all.starts_with(&proved), "{all}");
     let catalog = catalog();
-    let checks = catalog.get("quorum").expect("a pattern").checks();
+    let checks = catalog.get("quorum").expect("a pattern").tables().checks;
     let printed: Vec<&str> = all.split("\n\n").filter_map(|one| one.lines().next()).collect();
     assert_eq!(printed, checks.iter().map(|check| check.title).collect::<Vec<&str>>(), "in order");
 }
@@ -292,11 +312,19 @@ fn without_a_pattern_every_check_of_every_pattern_is_tried() {
     let printed: Vec<&str> = all.split("\n\n").filter_map(|one| one.lines().next()).collect();
     let catalog = catalog();
     let declared = catalog.iter().flat_map(|lesson| {
-        lesson.checks().iter().map(|check| format!("{}: {}", lesson.about().name, check.title))
+        lesson
+            .tables()
+            .checks
+            .iter()
+            .map(|check| format!("{}: {}", lesson.about().name, check.title))
     });
     assert_eq!(printed, declared.collect::<Vec<String>>());
     for lesson in catalog.iter() {
-        assert_eq!(warning.contains(lesson.about().name), lesson.checks().is_empty(), "{warning}");
+        assert_eq!(
+            warning.contains(lesson.about().name),
+            lesson.tables().checks.is_empty(),
+            "{warning}"
+        );
     }
 }
 

@@ -2,18 +2,22 @@
 
 use serde_json::Value;
 use std::io::Write;
-use std::process::{Command, Stdio};
+use std::process::{Child, Command, Stdio};
 
 const LOG: &str = "host,event,msg_id\na,sends <b>,m1\nb,receives it,m1\n,no host,\n";
 
-/// Returns the exit status, standard output and standard error.
-fn run(args: &[&str], input: &str) -> (Option<i32>, String, String) {
+fn start(args: &[&str], input: &str) -> Child {
     let mut command = Command::new(env!("CARGO_BIN_EXE_patternscope"));
     command.args(args).args(["--log", "-"]);
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().expect("the command starts");
     child.stdin.take().expect("a pipe").write_all(input.as_bytes()).expect("the log is read");
-    let output = child.wait_with_output().expect("the command ends");
+    child
+}
+
+/// Returns the exit status, standard output and standard error.
+fn run(args: &[&str], input: &str) -> (Option<i32>, String, String) {
+    let output = start(args, input).wait_with_output().expect("the command ends");
     let text = |bytes| String::from_utf8(bytes).expect("UTF-8");
     (output.status.code(), text(output.stdout), text(output.stderr))
 }
@@ -45,5 +49,36 @@ fn plain_text_needs_a_valid_expression() {
     for args in [&[][..], &["--expression", "(?<host>.)(?<event>.*"]] {
         let (status, out, err) = run(args, text);
         assert!(status == Some(1) && out.is_empty() && err.contains("expression"), "{err}");
+    }
+}
+
+/// Returns the command's peak memory for a long log, in KB.
+#[cfg(target_os = "linux")]
+fn peak_memory(input: &str) -> u64 {
+    use std::io::Read;
+    let mut child = start(&[], input);
+    // The listing does not fit into the pipe, so the command is still alive after its first byte.
+    child.stdout.as_mut().expect("a pipe").read_exact(&mut [0]).expect("a listing");
+    let status = std::fs::read_to_string(format!("/proc/{}/status", child.id())).expect("a status");
+    assert!(child.wait_with_output().expect("the command ends").status.success());
+    let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")).expect("a peak");
+    peak.trim_end_matches("kB").trim().parse().expect("a number")
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn rows_beyond_the_event_limit_take_next_to_no_memory() {
+    for (header, rows) in [
+        ("host,event\n", "a,x\nb,y\n"),
+        ("", "host=a msg=x\nhost=b msg=y\n"),
+        ("(?<host>\\w) (?<event>.*)\n\n", "a x\nb y\n"),
+    ] {
+        let peak = |count: usize| peak_memory(&format!("{header}{}", rows.repeat(count / 2)));
+        let (at_limit, beyond) = (peak(50_000), peak(300_000));
+        // An event that is shown takes about 500 bytes, and one that is cut must stay below 80.
+        assert!(
+            beyond < at_limit + 250_000 * 80 / 1_024,
+            "{rows}: {at_limit} KB, then {beyond} KB"
+        );
     }
 }

@@ -15,7 +15,7 @@ fn measuring_agrees_with_recording() {
     for lesson in catalog().iter() {
         let name = lesson.about().name;
         let experiments =
-            effort::thin(3, lesson.experiments().iter().map(|experiment| experiment.query));
+            effort::thin(3, lesson.tables().experiments.iter().map(|experiment| experiment.query));
         for query in ["", "seed=2&loss=5%&dup=5%"].into_iter().chain(experiments) {
             same(lesson, &Link::parse(&format!("{name}?{query}")));
         }
@@ -27,7 +27,7 @@ fn measuring_agrees_with_recording() {
 #[test]
 fn a_run_in_a_series_equals_a_single_run() {
     for lesson in catalog().iter() {
-        let (name, measure) = (lesson.about().name, lesson.study().many_runs_query);
+        let (name, measure) = (lesson.about().name, lesson.tables().study.many_runs_query);
         for query in [measure, "loss=5%&dup=5%&latency=exponential"] {
             let link = Link::parse(&format!("{name}?{query}"));
             let mut seeds = Vec::new();

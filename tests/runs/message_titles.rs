@@ -48,7 +48,7 @@ fn no_event_line_story_verdict_bar_or_chip_has_a_code() {
     let catalog = catalog();
     for name in ["two-phase-commit", "quorum", "vector-clock"] {
         let lesson = catalog.get(name).expect("a pattern of the catalog");
-        for experiment in lesson.experiments() {
+        for experiment in lesson.tables().experiments {
             let trace =
                 lesson.run_within(&Link::parse(&format!("{name}?{}", experiment.query)), 150);
             let notes = trace.records.iter().flat_map(|record| &record.notes);

@@ -249,7 +249,7 @@ fn a_pattern_without_parts_is_told_by_its_flagged_notes_and_its_verdicts() {
 fn without_an_adaptive_story_a_changed_experiment_stops_where_a_guarantee_breaks() {
     let mut violations = 0;
     for lesson in catalog().iter().filter(|it| !is_complete(it.about().name)) {
-        for experiment in lesson.experiments() {
+        for experiment in lesson.tables().experiments {
             // A repair without a fault changes only the link, which then has no declared stops.
             let mut link = experiment.opening_link(lesson.about().name);
             link.interventions.insert(0, "0.heal".to_string());

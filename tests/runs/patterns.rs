@@ -259,7 +259,7 @@ fn links_round_trip_through_text() {
 #[test]
 fn experiments_run_and_cover_every_claim() {
     for lesson in catalog().iter() {
-        let (about, experiments) = (lesson.about(), lesson.experiments());
+        let (about, experiments) = (lesson.about(), lesson.tables().experiments);
         for link in stories(lesson) {
             check(&link, &lesson.run(&link), EVENTS_MAX);
         }
@@ -293,7 +293,7 @@ fn experiments_run_and_cover_every_claim() {
 #[test]
 fn suggested_comparisons_and_measurements_are_valid() {
     for lesson in catalog().iter() {
-        let (study, name) = (lesson.study(), lesson.about().name);
+        let (study, name) = (lesson.tables().study, lesson.about().name);
         if let Some(bare) = Survey::workload_link(&Link::of(name), study.many_runs_query) {
             check(&bare, &lesson.run(&bare), EVENTS_MAX);
         }

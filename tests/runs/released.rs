@@ -240,7 +240,7 @@ enum Violation {
     Changed(Vec<String>),
     /// The run is listed as corrected and equals its pin.
     NoLongerDiffers,
-    /// The page would report the corrected run as a different run. See `Lesson::is_corrected`.
+    /// The page would report the corrected run as a different run. See `Lesson::correction`.
     NotReportedAsEarlier(DigestMatch),
 }
 

@@ -86,8 +86,12 @@ fn run_live<L: Lesson>(
     network.loss_ppm = values.count("loss") * 1_000;
     network.duplication_ppm = values.count("dup") * 1_000;
     let seed = values.number("seed").unsigned_abs();
-    let mut simulation =
-        Simulation::new(&lesson, network, seed, limits_with_max_events(lesson.settle(), events));
+    let mut simulation = Simulation::new(
+        &lesson,
+        network,
+        seed,
+        limits_with_max_events((L::SIMULATION.settle)(&lesson), events),
+    );
     simulation.enable_lookahead();
     let mut waiting = plan(&lesson, link, &mut simulation);
     while let Ok(step) = simulation.step() {
@@ -180,7 +184,7 @@ fn replay_matches_every_step_of_every_experiment() {
     for (lesson, replays) in PATTERNS {
         let lesson = lesson();
         let name = lesson.about().name;
-        let experiments = lesson.experiments().iter().map(|experiment| experiment.query);
+        let experiments = lesson.tables().experiments.iter().map(|experiment| experiment.query);
         for query in std::iter::once("").chain(experiments) {
             let events = effort::by_level(500, EVENTS_MAX, EVENTS_MAX);
             replays(&Link::parse(&format!("{name}?{query}")), events).unwrap();

@@ -8,14 +8,14 @@ use test_catalog::{catalog, has_quotas};
 
 /// Without any statements, verdicts quote the titles of the guarantees.
 fn needs_statements(lesson: &&dyn AnyLesson) -> bool {
-    !lesson.statements().guarantees.is_empty() || has_quotas(lesson.about().name)
+    !lesson.tables().statements.guarantees.is_empty() || has_quotas(lesson.about().name)
 }
 
 #[test]
 fn every_guarantee_has_its_statements() {
     for lesson in catalog().iter().filter(needs_statements) {
-        let (pattern, statements) = (lesson.about().name, lesson.statements());
-        let phrases = lesson.phrases().guarantees;
+        let (pattern, statements) = (lesson.about().name, lesson.tables().statements);
+        let phrases = lesson.tables().phrases.guarantees;
         assert_eq!(statements.guarantees.len(), phrases.len(), "{pattern}");
         for phrase in phrases {
             let both = [statements.happened_text(phrase.id), statements.absent_text(phrase.id)];
@@ -35,8 +35,8 @@ fn every_guarantee_has_its_statements() {
 #[test]
 fn every_goal_of_a_built_in_exercise_has_its_statement() {
     for lesson in catalog().iter() {
-        let (pattern, text) = (lesson.about().name, lesson.exercises());
-        let (statements, mut all) = (lesson.statements(), parse_all(pattern, text));
+        let (pattern, text) = (lesson.about().name, lesson.tables().exercises);
+        let (statements, mut all) = (lesson.tables().statements, parse_all(pattern, text));
         let ids = all.iter().flat_map(|it| (1..=4).map(move |n| format!("{}.{n}", it.id)));
         let variants: Vec<_> = ids.filter_map(|id| named(pattern, text, &id)).collect();
         all.extend(variants);

@@ -95,7 +95,7 @@ fn the_questions_of_an_adaptive_story_are_explained_in_words_of_their_own() {
     for lesson in catalog().iter() {
         let name = lesson.about().name;
         let chapters = lesson.storyboard().unwrap().chapters.iter().map(|it| it.link(name));
-        let experiments = lesson.experiments().iter().map(|it| it.opening_link(name));
+        let experiments = lesson.tables().experiments.iter().map(|it| it.opening_link(name));
         let mut asked = 0;
         for link in chapters.chain(experiments.step_by(effort::by_level(4, 2, 1))) {
             let trace = lesson.run(&link);

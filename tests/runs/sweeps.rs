@@ -10,7 +10,8 @@ fn every_sweep_can_be_measured() {
     for lesson in catalog().iter() {
         let (name, params) = (lesson.about().name, lesson.params());
         let claims: BTreeSet<u8> = lesson
-            .experiments()
+            .tables()
+            .experiments
             .iter()
             .filter_map(|experiment| match experiment.purpose {
                 lesson::ExperimentPurpose::Claim(claim) => Some(claim),
@@ -18,8 +19,8 @@ fn every_sweep_can_be_measured() {
             })
             .collect();
         let mut names = BTreeSet::new();
-        let measured = effort::thin(1, lesson.sweeps().iter().map(|sweep| sweep.name));
-        for sweep in lesson.sweeps() {
+        let measured = effort::thin(1, lesson.tables().sweeps.iter().map(|sweep| sweep.name));
+        for sweep in lesson.tables().sweeps {
             let context = format!("{name}: {}", sweep.name);
             assert!(names.insert(sweep.name), "{context}: two of this name");
             assert!(
@@ -65,7 +66,7 @@ fn every_sweep_can_be_measured() {
 fn a_line_adds_to_the_base_link() {
     let sweep = Sweep {
         base_query: "n=3&w=2&do=1ms.crash.A",
-        ..catalog().get("quorum").expect("it").sweeps()[0]
+        ..catalog().get("quorum").expect("it").tables().sweeps[0]
     };
     let setting = Setting { name: "", link: "w=1&r=2&do=2ms.restart.A&skip=1" };
     let link = sweep.link("quorum", &setting).to_string();

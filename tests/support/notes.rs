@@ -7,8 +7,9 @@
 //! ```
 
 use lesson::{
-    About, Arg, ArgKind, ArgSpec, Card, Cell, CommandSpec, Cue, Durability, Experiment, Group,
-    Lesson, MessageRole, Metric, Moment, Param, Params, Row, Run, Tone, Value, Values, choice,
+    About, Arg, ArgKind, ArgSpec, Card, Cell, CommandSpec, Cue, Diagram, Durability, Group, Lesson,
+    MessageKind, Metric, Moment, Param, Params, Row, Run, SimOptions, Tone, Value, Values, choice,
+    request,
 };
 use sim::{
     Context, Delay, GuaranteeCheck, Input, Intervention, Network, NodeId, Protocol, Role, Span,
@@ -119,6 +120,14 @@ impl Protocol for Notes {
 }
 
 impl Lesson for Notes {
+    const DIAGRAM: Diagram<Notes> = Diagram {
+        vector_clock: |notes, world, node| {
+            (node != notes.user()).then(|| world.node(node).clock.clone())
+        },
+        ..Diagram::DEFAULT
+    };
+    const SIMULATION: SimOptions<Notes> = SimOptions { header_bytes: 0, ..SimOptions::DEFAULT };
+
     fn about() -> About {
         About {
             name: "notes",
@@ -138,10 +147,6 @@ impl Lesson for Notes {
             number("log", "Entries of the log").range(|_| (0, 300)).default(|_| Value::Number(0)),
             Param::choice::<Rule>("rule", "Rule").group(Group::Mistake),
         ])
-    }
-
-    fn experiments() -> &'static [Experiment] {
-        &[]
     }
 
     fn new(values: &Values) -> Notes {
@@ -180,16 +185,8 @@ impl Lesson for Notes {
         }
     }
 
-    fn role(_: &Note) -> MessageRole {
-        MessageRole::Request
-    }
-
-    fn bytes(Note(counts): &Note) -> u64 {
-        8 * counts.len() as u64
-    }
-
-    fn clock(&self, world: &World<Notes>, node: NodeId) -> Option<VectorClock> {
-        (node != self.user()).then(|| world.node(node).clock.clone())
+    fn message_kind(Note(counts): &Note) -> MessageKind {
+        request("Note", 8 * counts.len() as u64)
     }
 
     fn badge(&self, _: &World<Notes>, _: NodeId) -> (String, Tone) {

@@ -13,7 +13,7 @@ use crate::{chunks, seal};
 const E2E: &str = "--package e2e";
 
 /// Name filters for the Chromium tests that gate every change.
-const CORE_TESTS: [&str; 13] = [
+const CORE_TESTS: [&str; 17] = [
     // Each pattern's digest and first visit.
     "webkit::every_pattern_reproduces_its_native_digest",
     "chunks::no_first_visit_grows",
@@ -28,8 +28,12 @@ const CORE_TESTS: [&str; 13] = [
     // Saved work.
     "scenes::the_home_page_continues_at_the_furthest_part",
     "worksheet_students::answers_and_drafts_of_earlier_versions",
+    "kept_work_students::answers_to_a_worksheet",
+    "kept_work_students::a_prepared_task",
+    "kept_work_students::answers_of_version_0_11_0",
     // Marking.
     "grading::marks_outlast_a_new_class_list",
+    "grading_import::a_class_is_graded_twice",
     "worksheets::a_worksheet_is_built_solved_by_three_students",
     // A challenge.
     "challenges::a_wrong_solution",

@@ -8,7 +8,7 @@ use lesson::{AnyLesson, Lesson, LessonAdapter, split_point};
 
 fn erased() -> &'static dyn AnyLesson {
     static LESSON: &dyn AnyLesson = &LessonAdapter::<ChallengeProtocol>::with_entry_points(
-        ChallengeProtocol::begin_check,
+        ChallengeProtocol::CHECKS.start,
         play,
         || Some(lesson::run::recorder::start_recording::<ChallengeProtocol>),
         <FreePlay as Play<ChallengeProtocol>>::SETUP,

@@ -10,22 +10,41 @@ use crate::{guarantees, json, links, scene};
 use lesson::draw::{Room, Scene};
 use lesson::kit::cards::adjust_for_node_status;
 use lesson::kit::words::english_list;
-use lesson::storyboard::Storyboard;
 use lesson::{
-    About, AnyRunningCheck, Arg, Card, Check, CommandSpec, Cue, Experiment, Lesson, MessageRole,
-    Metric, Moment, Params, Phrases, Row, Run, Shot, Tone, Values,
+    About, Arg, Card, Checks, CommandSpec, Controls, Cue, Lesson, MessageKind, Metric, Moment,
+    NoteKind, Params, Phrases, Row, Run, Shot, SimOptions, Stage, Tables, Tone, Values, Wording,
+    answer, fact, request,
 };
 use sim::{Delay, Event, Fault, Network, NodeId, Span, World};
 
-static STORYBOARD: Storyboard = Storyboard {
-    chapters: &[],
-    shown_settings: &[],
-    value_names: &[],
-    colored_words: &[],
-    suggested_experiments: &[],
-};
-
 impl Lesson for ChallengeProtocol {
+    const TABLES: Tables = Tables {
+        phrases: Phrases { guarantees: guarantees::PHRASES, ..Tables::DEFAULT.phrases },
+        ..Tables::DEFAULT
+    };
+    const WORDING: Wording<Self> = Wording {
+        caption,
+        message_title: |it, _, message| Some(phrases::message_title(it.challenge, message)),
+        ..Wording::DEFAULT
+    };
+    const CONTROLS: Controls<Self> = Controls { can_cut, ..Controls::DEFAULT };
+    const STAGE: Stage<Self> = Stage {
+        is_linked: |it, a, b| it.challenge.is_server(a) || it.challenge.is_server(b),
+        has_scene_without_story: true,
+        ..Stage::DEFAULT
+    };
+    const CHECKS: Checks<Self> = Checks {
+        start: |_| unreachable!("challenges declare no model checks"),
+        depends_on_time: true,
+        ..Checks::DEFAULT
+    };
+    const SIMULATION: SimOptions<Self> = SimOptions {
+        settle: |it| Span(it.challenge.spec().grace_period.0 + PATIENCE.0),
+        reads_seed: false,
+        header_bytes: 0,
+        ..SimOptions::DEFAULT
+    };
+
     fn about() -> About {
         About {
             name: links::PATTERN_NAME,
@@ -58,10 +77,6 @@ impl Lesson for ChallengeProtocol {
 
     fn script(&self) -> Vec<Cue<Self>> {
         Vec::new()
-    }
-
-    fn experiments() -> &'static [Experiment] {
-        &[]
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
@@ -103,90 +118,56 @@ impl Lesson for ChallengeProtocol {
         }
     }
 
-    fn role(message: &Message) -> MessageRole {
-        if message.is_answer() { MessageRole::Answer } else { MessageRole::Request }
+    fn message_kind(message: &Message) -> MessageKind {
+        let payload = (message.kind.len() + message.fields.len()) as u64;
+        if message.is_answer() { answer("", payload) } else { request("", payload) }
     }
 
-    fn bytes(message: &Message) -> u64 {
-        (message.kind.len() + message.fields.len()) as u64
+    /// Labels each client's lane in the diagram with its requests and their outcomes.
+    fn note_kind(&self, note: &Note) -> NoteKind {
+        let label = match note {
+            Note::Requested { command, .. } => command.kind.to_string(),
+            Note::Retried(_) => "retry".to_string(),
+            Note::Answered { message, .. } | Note::AnsweredAgain { message, .. } => {
+                phrases::answer_flag(self.challenge, message)
+            }
+            Note::TimedOut(_) => "no answer".to_string(),
+            _ => return fact(""),
+        };
+        fact("").flag(label, Tone::Plain)
     }
 
     fn metrics(&self, _: &Run<'_, Self>) -> Vec<Metric> {
         Vec::new()
     }
 
-    fn phrases() -> Phrases {
-        Phrases { guarantees: guarantees::PHRASES, ..Phrases::default() }
-    }
-
-    fn caption(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        let name = |node: NodeId| self.challenge.node_name(node);
-        if let Some(Event::Fault(Fault::Cut(pairs))) = &moment.step.event {
-            let names = describe_split(self.challenge, pairs)?;
-            return Some(format!("The network cuts off {names} from the other servers."));
-        }
-        let (node, note) = moment.notes().next()?;
-        match (note, moment.step.event.as_ref()?) {
-            (Note::Handled(handled), Event::Timer { .. }) => Some(match &handled.trigger {
-                Trigger::Timer(timer) => format!("The timer “{timer}” of {} fires.", name(node)),
-                _ => format!("{} starts.", name(node)),
-            }),
-            (Note::Requested { command, .. }, _) => {
-                Some(format!("{} makes a request to {}.", name(node), name(command.to)))
-            }
-            _ => None,
-        }
-    }
-
-    fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
-        Some(phrases::message_title(self.challenge, message))
-    }
-
-    /// Labels each client's lane in the diagram with its requests and their outcomes.
-    fn flag(&self, note: &Note) -> Option<String> {
-        match note {
-            Note::Requested { command, .. } => Some(command.kind.to_string()),
-            Note::Retried(_) => Some("retry".to_string()),
-            Note::Answered { message, .. } | Note::AnsweredAgain { message, .. } => {
-                Some(phrases::answer_flag(self.challenge, message))
-            }
-            Note::TimedOut(_) => Some("no answer".to_string()),
-            _ => None,
-        }
-    }
-
-    fn storyboard() -> Option<&'static Storyboard> {
-        Some(&STORYBOARD)
-    }
-
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
         scene::draw(self, shot, room)
     }
+}
 
-    fn linked(&self, a: NodeId, b: NodeId) -> bool {
-        self.challenge.is_server(a) || self.challenge.is_server(b)
+fn caption(moment: &Moment<'_, ChallengeProtocol>) -> Option<String> {
+    let challenge = moment.protocol.challenge;
+    let name = |node: NodeId| challenge.node_name(node);
+    if let Some(Event::Fault(Fault::Cut(pairs))) = &moment.step.event {
+        let names = describe_split(challenge, pairs)?;
+        return Some(format!("The network cuts off {names} from the other servers."));
     }
+    let (node, note) = moment.notes().next()?;
+    match (note, moment.step.event.as_ref()?) {
+        (Note::Handled(handled), Event::Timer { .. }) => Some(match &handled.trigger {
+            Trigger::Timer(timer) => format!("The timer “{timer}” of {} fires.", name(node)),
+            _ => format!("{} starts.", name(node)),
+        }),
+        (Note::Requested { command, .. }, _) => {
+            Some(format!("{} makes a request to {}.", name(node), name(command.to)))
+        }
+        _ => None,
+    }
+}
 
-    fn can_be_cut(&self, a: NodeId, b: NodeId) -> bool {
-        let challenge = self.challenge;
-        challenge.has_lossy_clients() || challenge.is_server(a) && challenge.is_server(b)
-    }
-
-    fn begin_check(_: &Check) -> Box<dyn AnyRunningCheck> {
-        unreachable!("challenges declare no model checks")
-    }
-
-    fn rests_on_time() -> bool {
-        true
-    }
-
-    fn settle(&self) -> Span {
-        Span(self.challenge.spec().grace_period.0 + PATIENCE.0)
-    }
-
-    fn looks_at_seed() -> bool {
-        false
-    }
+fn can_cut(&ChallengeProtocol { challenge, .. }: &ChallengeProtocol, a: NodeId, b: NodeId) -> bool {
+    challenge.has_lossy_clients() || challenge.is_server(a) && challenge.is_server(b)
 }
 
 /// Returns a row for each field of `state`, with its whole value.

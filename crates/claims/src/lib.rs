@@ -22,7 +22,7 @@ use testing::{Tested, is_upheld, measure_and_check, promised, rules, run};
 #[track_caller]
 pub fn check_random_faults<L: Tested>(runs: u64, least: u16, adjust: fn(Link, u64) -> Link) {
     let lesson = L::erased();
-    let guarantees = lesson.phrases().guarantees;
+    let guarantees = lesson.tables().phrases.guarantees;
     let mut held: Vec<(&str, u32)> = guarantees.iter().map(|it| (it.id, 0)).collect();
     for number in 0..effort::cases(runs) {
         let mut rng = seeded_rng(0x1de3, number);

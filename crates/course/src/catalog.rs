@@ -38,8 +38,9 @@ pub struct CatalogEntry {
 impl CatalogEntry {
     /// Creates the entry for `L`, whose lesson is obtained by calling `lesson`.
     pub fn lazy<L: Lesson>(lesson: fn() -> &'static dyn AnyLesson) -> CatalogEntry {
-        let (about, experiments, exercises_txt) = (L::about(), L::experiments(), L::exercises());
-        CatalogEntry { about, experiments, aliases: &[], exercises_txt, lesson }
+        let experiments = const { L::TABLES.experiments };
+        let exercises_txt = const { L::TABLES.exercises };
+        CatalogEntry { about: L::about(), experiments, aliases: &[], exercises_txt, lesson }
     }
 
     /// Drops the details: the pattern's simplifications, trade-offs, sources and experiments. They
@@ -156,7 +157,7 @@ impl Catalog {
             Some(id) => {
                 let entry = self.entries.iter().find(|it| it.about.name == link.pattern)?;
                 let named =
-                    |id| exercise::named(entry.about.name, (entry.lesson)().exercises(), id);
+                    |id| exercise::named(entry.about.name, (entry.lesson)().tables().exercises, id);
                 // Without variants, an assignment is the plain exercise.
                 named(id).or_else(|| named(base_name(id)).filter(|_| is_assignment(id)))
             }

@@ -2,8 +2,8 @@
 //! an exercise whose link has the pattern `write`. Its solution is the code in a link, and nothing
 //! else of that link counts.
 //!
-//! The lecturer's link chooses the version of the test: `test=2`, or else the test of 0.4.0. A
-//! student's link never does.
+//! The lecturer's link chooses the version of the test: `test=2`, or `test=1` for that of 0.4.0. A
+//! worksheet's item without either has the first. A student's link never chooses.
 //!
 //! This crate cannot run code. The grader's caller does, and reports each result as [`Tested`].
 
@@ -83,6 +83,11 @@ pub(crate) fn lacks_test(link: &Link) -> bool {
 /// Returns `link` with the test that new worksheets use.
 pub(crate) fn with_latest_test(link: Link) -> Link {
     link.with_param(TEST, Some(SECOND_TEST))
+}
+
+/// Returns `link` with the first test, if it is a challenge that does not name its test.
+pub(crate) fn with_stated_test(link: Link) -> Link {
+    if lacks_test(&link) { link.with_param(TEST, Some(FIRST_TEST)) } else { link }
 }
 
 /// Returns `link` with the test that the lecturer's link `task` names.

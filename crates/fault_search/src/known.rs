@@ -56,7 +56,8 @@ fn closest_experiment(lesson: &dyn AnyLesson, base: &Link, guarantee: &str) -> O
     };
     let own_reason = reason(base);
     let claims = lesson
-        .experiments()
+        .tables()
+        .experiments
         .iter()
         .filter(|experiment| experiment.purpose != ExperimentPurpose::Mistake);
     let mut links: Vec<Link> =

@@ -122,7 +122,7 @@ impl Targets {
             references.iter().map(|it| promised_guarantees(lesson, it)).collect();
         let mut verdicts = guarantees(lesson, base);
         // Only free play shows a violation as it happens, and it has no end.
-        let statements = lesson.statements();
+        let statements = lesson.tables().statements;
         sim::sorted::sort_by_key(&mut verdicts, |verdict| {
             (verdict.when == "finally", statements.importance_rank(verdict.name))
         });

@@ -8,7 +8,6 @@ pub use sim;
 
 pub mod check;
 pub mod draw;
-pub mod encoding;
 pub mod kit;
 pub mod lesson;
 pub mod link;

@@ -139,7 +139,7 @@ macro_rules! entry_point {
             );
 
             fn begin_check(check: &$crate::Check) -> Box<dyn $crate::AnyRunningCheck> {
-                <Pattern as $crate::lesson::Lesson>::begin_check(check)
+                (const { <Pattern as $crate::lesson::Lesson>::CHECKS.start })(check)
             }
 
             enter()

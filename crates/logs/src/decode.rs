@@ -1,10 +1,10 @@
 //! Turns the bytes of a log file into clean text, without ANSI color codes or NUL bytes. Refuses
 //! binary files, such as gzip, Excel or PDF files, and tells the user what to do instead. The
-//! character encoding is detected in `crates/lesson/src/encoding.rs`.
+//! character encoding is detected in `crates/export/src/encoding.rs`.
 
 use super::notes::Notes;
 use super::time_slices::{checkpoint, yield_now};
-use lesson::encoding;
+use export::encoding::{self, Decoded, NOT_TEXT};
 
 /// The leading bytes (magic numbers) of file types that cannot be read, each with the text that
 /// completes the error message "The file is …".
@@ -28,12 +28,15 @@ pub(super) async fn decode(bytes: &[u8], notes: &mut Notes) -> Result<String, St
     if let Some((_, advice)) = SIGNATURES.iter().find(|(start, _)| bytes.starts_with(start)) {
         return Err(format!("The file is {advice}."));
     }
-    let text = encoding::decode_text(bytes);
+    let Decoded { text, guess } = encoding::decode(bytes);
+    notes.guessed_encoding = guess;
     yield_now().await;
     let text = normalize_newlines(text);
     yield_now().await;
     if is_binary(&text) {
-        return Err("The file is binary, not text. Export the log as text, CSV or JSON.".into());
+        return Err(format!(
+            "The file is {NOT_TEXT}. Export the log as text, CSV or JSON in UTF-8."
+        ));
     }
     if !text.contains('\0') && !text.contains('\x1b') && !text.contains('\u{fffd}') {
         return Ok(text);
@@ -75,7 +78,7 @@ fn is_binary(text: &str) -> bool {
 
 /// Decodes a file in any supported encoding, and converts all line endings to `\n`.
 pub fn text_of(bytes: &[u8]) -> String {
-    normalize_newlines(encoding::decode_text(bytes))
+    normalize_newlines(encoding::decode(bytes).text)
 }
 
 /// Converts all line endings to `\n`.

@@ -14,6 +14,12 @@ const SENDS: &str = "send sends sending sent resend resends resending resent pub
 const RECEIVES: &str = "receive receives receiving received receipt recv recvd rcv rcvd recieve \
     recieves recieved deliver delivers delivering delivered consume consumes consuming \
     consumed got dequeue dequeues dequeuing dequeueing dequeued";
+/// These words count only if another event confirms them, by naming the same message.
+const LIKELY_SENDS: &str = "snd tx posts posted dispatch dispatches dispatched multicast \
+    multicasts unicast unicasts relay relays relayed mails mailed pushes pushed replies replied \
+    responds responded answers answered";
+const LIKELY_RECEIVES: &str = "rx rec recvs rcvs gets arrive arrives arrived arrival reception \
+    hears heard accepts accepted handles handled";
 /// Words that negate a later word for sending or receiving. "t" is listed because "didn't" is split
 /// into "didn" and "t".
 const NEGATIONS: &str = "not never no t cannot unable fail fails failed failure error without";
@@ -54,6 +60,27 @@ pub(super) fn role_of_word(word: &str) -> Role {
 /// `Neither`, and "timeout, resends m1" is `Send`. "m1 dropped" has no word for sending or
 /// receiving, and is also `Neither`.
 pub(super) fn role_of_text(text: &str) -> Role {
+    role_by(text, role_of_word)
+}
+
+/// Like [`role_of_word`], but also accepts the words that often mean something else.
+pub(super) fn likely_role_of_word(word: &str) -> Role {
+    match role_of_word(word) {
+        Role::Unknown if is_in(word, LIKELY_SENDS) => Role::Send,
+        Role::Unknown if is_in(word, LIKELY_RECEIVES) => Role::Receive,
+        role => role,
+    }
+}
+
+/// Like [`role`], but falls back on the words that often mean something else.
+pub(super) fn likely_role(entry: &Entry) -> Role {
+    match role(entry) {
+        Role::Unknown => role_by(&entry.text, likely_role_of_word),
+        role => role,
+    }
+}
+
+fn role_by(text: &str, role_of_word: fn(&str) -> Role) -> Role {
     let (mut rest, mut is_negated, mut is_lost) = (words(text), false, false);
     let mut last = "";
     let mut second_last = "";

@@ -27,3 +27,11 @@ impl Edge {
         self.kind != EdgeKind::Order
     }
 }
+
+/// Renumbers the ends of `edges` after their `count` entries have been reversed.
+pub(super) fn reverse(edges: &mut [Edge], count: usize) {
+    let last = count as u32 - 1;
+    for edge in edges {
+        (edge.from, edge.to) = (last - edge.from, last - edge.to);
+    }
+}

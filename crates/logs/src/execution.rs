@@ -8,12 +8,12 @@ use super::hosts::Hosts;
 use super::limits::EXECUTIONS_MAX;
 use super::mentions::Key;
 use super::notes::{Note, Notes, count_of};
-use super::time_slices::yield_now;
+use super::time_slices::{checkpoint, yield_now};
 use super::times::missing::{fill_gaps, read_times};
 use super::times::skew::{is_newest_first, report_skew, sort_lanes};
 use super::trace_builder::TraceBuilder;
 use super::truncate::{LeftOut, truncate};
-use super::{clocks, instances, message_pairs, message_rows, order, request_ids};
+use super::{clocks, edge, instances, message_pairs, message_rows, order, request_ids};
 use lesson::run::Trace;
 use lesson::run::imported::ImportedRun;
 use lesson::with_thousands_separators;
@@ -90,19 +90,22 @@ pub(super) async fn build_all(
     Ok(executions)
 }
 
-async fn build(
-    mut draft: Draft,
-    left_out: &LeftOut,
-    mut notes: Notes,
-) -> Result<Execution, String> {
+async fn build(draft: Draft, left_out: &LeftOut, mut notes: Notes) -> Result<Execution, String> {
     yield_now().await;
-    let numbers = strip_event_numbers(&mut draft.entries);
-    let mut known = read_times(&draft.entries, &mut notes).await;
-    if let Some(known) = known.as_mut().filter(|it| numbers.is_none() && is_newest_first(it)) {
-        draft.reverse();
-        known.reverse();
+    let Draft { name, entries: packed, mut edges, has_all_edges, .. } = draft;
+    let mut entries = Vec::with_capacity(packed.len());
+    for entry in packed.iter() {
+        checkpoint(entries.len()).await;
+        entries.push(entry);
     }
-    let Draft { name, mut entries, edges, has_all_edges, .. } = draft;
+    drop(packed);
+    let numbers = strip_event_numbers(&mut entries);
+    let mut known = read_times(&entries, &mut notes).await;
+    if let Some(known) = known.as_mut().filter(|it| numbers.is_none() && is_newest_first(it)) {
+        entries.reverse();
+        known.reverse();
+        edge::reverse(&mut edges, entries.len());
+    }
     yield_now().await;
     let has_clocks = entries.iter().any(|entry| entry.clock.is_some());
     if !has_clocks && !has_all_edges && edges.is_empty() {
@@ -112,7 +115,7 @@ async fn build(
     let hosts = Hosts::of(&entries)?;
     yield_now().await;
     hosts.report_lookalikes(&entries, &mut notes);
-    clocks::name_components(&mut entries, &hosts, &mut notes);
+    let positions = clocks::name_components(&mut entries, &hosts, &mut notes);
     clocks::count_from_one(&mut entries, &hosts, &mut notes);
     let mut partial = clocks::partial_order(&entries, &hosts, &mut notes).await;
     let times = known.map(|known| fill_gaps(&known, &partial.lanes));
@@ -159,6 +162,7 @@ async fn build(
     let builder = TraceBuilder {
         entries: &entries,
         hosts: &hosts,
+        positions: &positions,
         times: times.as_deref(),
         order: &partial,
         unreceived: &pairs.unreceived,

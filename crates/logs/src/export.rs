@@ -26,7 +26,8 @@ const TIMED: &str = r"\[(?<time>[^\]]*)\] (?<event>.*)\n(?<host>\S*) (?<clock>{.
 const UNTIMED: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 
 /// Returns the JSON document of the trace. Its `logged` member has each event's line, time and
-/// fields. `follows` has the order that neither a cause nor a message shows.
+/// fields. `follows` has the order that neither a cause nor a message shows. `vector_order`
+/// has the hosts of a vector's entries, if their order is not that of the lanes.
 pub fn json(execution: &Execution) -> Result<String, String> {
     #[derive(Serialize)]
     struct Logged<'e, D> {
@@ -35,6 +36,8 @@ pub fn json(execution: &Execution) -> Result<String, String> {
         logged: &'e [EventDetails],
         #[serde(skip_serializing_if = "Vec::is_empty")]
         follows: Vec<(u32, u32)>,
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        vector_order: Vec<&'e str>,
     }
     let link = Link::of(execution.trace.pattern);
     let document = Document::without_narration(&link, &execution.trace);
@@ -43,10 +46,12 @@ pub fn json(execution: &Execution) -> Result<String, String> {
         let earlier = predecessors_without_arrow(trace, at);
         earlier.filter(move |it| trace.record(at).cause != Some(*it)).map(move |it| (at, it))
     });
+    let reordered = if trace.clock_nodes().is_sorted() { &[] } else { trace.clock_nodes() };
     serde_json::to_string(&Logged {
         document,
         logged: &execution.event_details,
         follows: follows.collect(),
+        vector_order: reordered.iter().map(|node| trace.name(*node)).collect(),
     })
     .map_err(|why| why.to_string())
 }

@@ -15,12 +15,13 @@ use super::entry::{Entry, excerpt};
 use super::formats::{Guess, sample};
 use super::limits::RECORDS_MAX;
 use super::notes::Notes;
+use super::regex_matches::{RegexMatch, SearchMatches};
 use super::time_slices::{block_on, checkpoint};
 use super::times::split_leading;
 use super::words::is_level;
 use super::{FIELDS_MAX, Log, execution};
 use lesson::with_thousands_separators;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
 /// The separator between executions in ShiViz's examples.
 pub(super) const BANNER: &str = r"^===(?<trace>.*)===$";
@@ -55,40 +56,6 @@ pub struct RegexSearchRequest {
     /// Maximum number of matches to return for each execution.
     pub most: usize,
 }
-
-/// The result of a [`RegexSearchRequest`].
-#[derive(Clone, Debug, Default, Deserialize)]
-pub struct SearchMatches {
-    /// The executions, in order.
-    pub parts: Vec<ExecutionMatches>,
-}
-
-/// The JSON reply of the page's search worker.
-#[derive(Clone, Debug, Default, Deserialize)]
-pub struct Answer {
-    /// The result, if the search ran.
-    pub found: Option<SearchMatches>,
-    /// The error, if an expression is invalid.
-    pub wrong: Option<String>,
-}
-
-/// The matches in one execution.
-#[derive(Clone, Debug, Default, Deserialize)]
-pub struct ExecutionMatches {
-    /// The execution's name, from the capture group `trace` of the separator before it.
-    pub name: String,
-    /// The line on which the execution starts.
-    pub line: u32,
-    /// The matches, in order.
-    pub matches: Vec<RegexMatch>,
-    /// Whether the search stopped at [`RegexSearchRequest::most`] matches.
-    pub more: bool,
-}
-
-/// A match: its first line, the number of further lines that it spans, and the values of the groups
-/// in the order of [`RegexSearchRequest::names`].
-#[derive(Clone, Debug, Deserialize)]
-pub struct RegexMatch(pub u32, pub u32, pub Vec<Option<String>>);
 
 pub(super) fn is_banner(line: &str) -> bool {
     let line = line.trim_end();
@@ -247,7 +214,7 @@ impl RegexSearchRequest {
         for part in found.parts.into_iter().filter(|part| !part.matches.is_empty()) {
             let name = part.name.trim().to_string();
             let mut draft = Draft { name, omitted: usize::from(part.more), ..Draft::default() };
-            for (at, RegexMatch(line, _, groups)) in part.matches.into_iter().enumerate() {
+            for (at, RegexMatch(line, _, groups)) in part.matches.iter().enumerate() {
                 checkpoint(at).await;
                 let mut entry = Entry { line, ..Entry::default() };
                 for ((name, meaning), value) in self.names.iter().zip(&meanings).zip(groups) {
@@ -266,20 +233,20 @@ impl RegexSearchRequest {
 
     /// Reports the lines that belong to no match, and those after the last match that is read.
     async fn report_unmatched(&self, found: &SearchMatches, notes: &mut Notes) {
-        let mut matches = found.parts.iter().flat_map(|part| &part.matches).peekable();
+        let mut matches = found.parts.iter().flat_map(|part| part.matches.lines()).peekable();
         let (mut part, mut unread) = (0, 0);
         for (line, text) in (self.line..).zip(self.text.lines()) {
             checkpoint(line as usize).await;
-            while matches.next_if(|RegexMatch(from, more, _)| from + more < line).is_some() {}
+            while matches.next_if(|(_, last)| *last < line).is_some() {}
             while found.parts.get(part + 1).is_some_and(|next| next.line <= line) {
                 part += 1;
             }
             let Some(current) = found.parts.get(part) else { return };
-            let is_matched = matches.peek().is_some_and(|RegexMatch(from, ..)| *from <= line);
+            let is_matched = matches.peek().is_some_and(|(from, _)| *from <= line);
             if is_matched || text.trim().is_empty() || (part > 0 && current.line == line) {
                 continue;
             }
-            if current.more && current.matches.last().is_some_and(|last| last.0 < line) {
+            if current.more && current.matches.last_start().is_some_and(|last| last < line) {
                 unread += 1;
             } else {
                 notes.add_line(line, UNMATCHED_LINE_NOTE);

@@ -33,10 +33,7 @@ impl Hosts {
             }
         }
         let count = first_entries.len();
-        if count > HOSTS_MAX {
-            let [count, limit] = [count, HOSTS_MAX].map(with_thousands_separators);
-            return Err(format!("This log has {count} hosts; {limit} can be drawn."));
-        }
+        check_count(count)?;
         let mut order: Vec<u32> = (0..count as u32).collect();
         sort_by_key(&mut order, |name| first_entries[*name as usize]);
         let mut numbers = vec![0; count];
@@ -78,4 +75,22 @@ impl Hosts {
         }
         names
     }
+}
+
+/// Refuses a log with `count` hosts, if they are too many.
+pub(super) fn check_count(count: usize) -> Result<(), String> {
+    if count <= HOSTS_MAX {
+        return Ok(());
+    }
+    let [count, limit] = [count, HOSTS_MAX].map(with_thousands_separators);
+    Err(format!("This log has {count} hosts; {limit} can be drawn."))
+}
+
+/// Returns a key that sorts host names as people do, with `P2` before `P10`.
+pub(super) fn name_order(name: &str) -> Vec<(usize, Vec<u8>)> {
+    let parts = name.as_bytes().chunk_by(|a, b| a.is_ascii_digit() == b.is_ascii_digit());
+    let key = |part: &[u8]| {
+        (if part[0].is_ascii_digit() { part.len() } else { usize::MAX }, part.to_ascii_lowercase())
+    };
+    parts.map(key).collect()
 }

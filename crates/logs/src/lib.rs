@@ -37,15 +37,19 @@ mod limits;
 mod marks;
 mod mentions;
 mod merge_files;
+mod message_names;
 mod message_pairs;
 mod message_rows;
 #[cfg(not(target_arch = "wasm32"))]
 mod native_regex;
 mod notes;
 mod order;
+mod packed_entries;
 mod read_text;
 mod reader;
+mod regex_matches;
 mod request_ids;
+mod rows;
 pub mod search;
 mod table;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -61,15 +65,13 @@ pub use columns::{Columns, Meaning};
 pub use decode::{normalize_newlines, text_of};
 pub use entry::Entry;
 pub use execution::{EventDetails, Execution};
-pub use expression::{
-    Answer, ExecutionMatches, LogRegexes, RegexMatch, RegexSearchRequest, SearchMatches,
-    suggest_expression,
-};
+pub use expression::{LogRegexes, RegexSearchRequest, suggest_expression};
 pub use limits::{BYTES_MAX, CLOCK_HOSTS_MAX, EVENTS_MAX, HOSTS_MAX, size_error};
 pub use marks::EventMark;
 pub use notes::Note;
 pub use read_text::{Input, read_guessing_columns};
 pub use reader::{LogFile, LogReader, Progress};
+pub use regex_matches::{Answer, ExecutionMatches, Matches, RegexMatch, SearchMatches};
 
 use limits::FIELDS_MAX;
 

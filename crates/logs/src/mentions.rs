@@ -5,17 +5,21 @@
 //! The result is called a mention. `message_pairs.rs` pairs mentions to form the diagram's arrows.
 
 use super::columns::{RECEIVERS, SENDERS, leaf};
-use super::direction::{Role, is_planned, role, role_of_word};
+use super::direction::{Role, is_planned, likely_role, role, role_of_word};
 use super::entry::{Entry, is_default_number};
 use super::hosts::Hosts;
+use super::message_names;
 use super::words::{is_in, prefix, words};
 use sim::sorted::{SortedMap, sort_by};
 use std::borrow::Cow;
 
 /// Words that do not tell one kind of message from another.
-const GENERIC: &str = "a an the it its is was has been of for on in with to from by via and id \
-    message messages msg packet event data request req successfully again back new duplicate \
-    retry retrying retried retries";
+pub(super) const GENERIC: &str = "a an the it its is was has been of for on in with to from by via \
+    and id message messages msg packet event data request req successfully again back new \
+    duplicate retry retrying retried retries";
+/// Names of the fields that both ends of a message log alike.
+pub(super) const CONTENT_FIELDS: &str =
+    "type msgtype messagetype message msg payload body seq term";
 const ACKS: &str = "ack nack acknowledgment acknowledgement";
 const REPLIES: &str = "reply response resp answer ok result confirmation";
 /// Maximum number of an event's words that are used to determine the kind of its message.
@@ -27,6 +31,8 @@ pub(super) enum Key {
     Id,
     /// The sender, the receiver and the message's other fields or words.
     Content,
+    /// A label such as `m1`, or the words that say what is sent. See `message_names.rs`.
+    Name,
 }
 
 /// An event that mentions a message.
@@ -34,8 +40,8 @@ pub(super) struct Mention<'e> {
     pub(super) entry: u32,
     pub(super) host: u32,
     pub(super) text: &'e str,
-    /// The message's ID (always `Cow::Borrowed`) or its content (always `Cow::Owned`). `kind`
-    /// relies on this to tell them apart.
+    /// The message's ID or label (always `Cow::Borrowed`) or its content (always `Cow::Owned`).
+    /// `kind` relies on this to tell them apart.
     pub(super) key: Cow<'e, str>,
     pub(super) role: Role,
     /// The receiver of a send or the sender of a receipt, if the event names it.
@@ -106,7 +112,7 @@ pub(super) fn mention<'e>(
     if key == Key::Id && entry.message_id.is_empty() {
         return None;
     }
-    let mut role = role(entry);
+    let mut role = if key == Key::Name { likely_role(entry) } else { role(entry) };
     let is_retry = matches!(role, Role::Neither | Role::Unknown) && is_retry(&entry.text);
     let address = match role {
         Role::Send => address(entry, &RECEIVERS, "to"),
@@ -125,6 +131,14 @@ pub(super) fn mention<'e>(
     let key = match key {
         Key::Id => Cow::Borrowed(entry.message_id.as_str()),
         Key::Content => Cow::Owned(content(entry, peer.and(address)?)),
+        // A message to or from something that is not a host may have gone anywhere.
+        Key::Name if role == Role::Unknown || (address.is_some() && peer.is_none()) => return None,
+        Key::Name => {
+            if role == Role::Receive {
+                peer = peer.or_else(|| named_sender(entries, hosts, &entry.text));
+            }
+            message_names::name(entry, &|word| hosts.find(entries, word).is_some())?
+        }
     };
     Some(Mention { entry: at as u32, host, text: &entry.text, key, role, peer, is_retry })
 }
@@ -162,7 +176,7 @@ fn content(entry: &Entry, (field, peer): (&str, &str)) -> String {
     let parent = field.rfind('.').map(|at| &field[..=at]);
     let is_content = |name: &str| match parent {
         Some(parent) => name.starts_with(parent),
-        None => is_in(&leaf(name), "type msgtype messagetype message msg payload body seq term"),
+        None => is_in(&leaf(name), CONTENT_FIELDS),
     };
     let is_address = |name: &str| SENDERS.contains(&name) || RECEIVERS.contains(&name);
     let mut parts: Vec<String> = (entry.fields.iter())

@@ -5,8 +5,10 @@
 use super::columns::host::{self, HOST_IS_FILE, Origin};
 use super::columns::{Columns, Meaning, meanings};
 use super::draft::Draft;
-use super::formats::{self, Parsed, spans};
+use super::formats::{self, Parsed, Spans, spans};
 use super::notes::{Files, Notes};
+use super::packed_entries::HOST;
+use super::rows::Row;
 use super::table::Table;
 use super::time_slices::yield_now;
 use super::{Log, execution};
@@ -21,7 +23,7 @@ pub(super) struct Merger {
     /// For each file, the offset of its first line and the lane named after the file. Rows that
     /// name no host go to that lane.
     lanes: Files,
-    spans: Vec<spans::Span>,
+    spans: Spans,
     /// The events of each file that holds a single execution. `finish` merges them, unless they
     /// turn out to be separate runs.
     parts: Vec<Draft>,
@@ -49,27 +51,27 @@ impl Merger {
                 let mut key: Vec<_> = named.filter(|(_, meaning)| is_key(meaning)).collect();
                 key.extend(table.host.map(|at| (table.names[at].clone(), Meaning::Host)));
                 sim::sorted::sort_by(&mut key, |a, b| a.0.cmp(&b.0));
-                table.rows.iter_mut().for_each(|row| row.line += offset);
+                table.rows.shift(offset);
                 match self.tables.iter_mut().find(|(other, _)| *other == key) {
                     Some((_, first)) => first.append(table, &mut self.notes).await,
                     None => self.tables.push((key, table)),
                 }
             }
-            Parsed::Spans(mut spans) => {
-                spans.iter_mut().for_each(|span| span.line += offset);
-                self.spans.append(&mut spans);
-            }
+            Parsed::Spans(spans) => self.spans.append(spans, offset, &mut self.notes),
             Parsed::Drafts(drafts) => {
                 let all = if drafts.len() == 1 { &mut self.parts } else { &mut self.executions };
                 for mut draft in drafts {
                     let mut notes = Notes::default();
                     notes.append(draft.notes, offset);
-                    for entry in &mut draft.entries {
-                        entry.line += offset;
-                        if let Some(lane) = origin.lane().filter(|_| entry.host.is_empty()) {
-                            entry.host = lane.to_string();
-                            notes.add_general(HOST_IS_FILE);
-                        }
+                    let rows = &mut draft.entries.rows;
+                    rows.shift(offset);
+                    let lacks_host = |row: Row<'_>| row.cell(HOST).is_empty();
+                    if let Some(lane) = origin.lane().filter(|_| rows.iter().any(lacks_host)) {
+                        let with_lane = |row: Row<'_>| {
+                            [vec![(HOST, lane.to_string())], row.to_cells()].concat()
+                        };
+                        rows.edit(|row| lacks_host(row).then(|| with_lane(row))).await;
+                        notes.add_general(HOST_IS_FILE);
                     }
                     draft.notes = notes;
                     all.push(draft);
@@ -93,13 +95,17 @@ impl Merger {
             self.parts.push(table.into_draft(&columns, &self.lanes).await);
             log_columns = is_single.then_some(columns);
         }
-        if !self.spans.is_empty() {
+        if !self.spans.kept.is_empty() {
             self.parts.push(spans::draft(self.spans).await);
         }
         let mut drafts = Vec::new();
-        if let Some(merged) = self.parts.into_iter().reduce(Draft::merge) {
+        let mut parts = self.parts.into_iter();
+        if let Some(mut merged) = parts.next() {
+            for part in parts {
+                merged.append(part).await;
+            }
             yield_now().await;
-            drafts = merged.split_conflicting(&mut self.notes);
+            drafts = merged.split_conflicting(&mut self.notes).await;
         }
         drafts.append(&mut self.executions);
         let mut executions = execution::build_all(drafts, self.notes.clone()).await?;

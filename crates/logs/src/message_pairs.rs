@@ -6,11 +6,12 @@
 //! chronological order, which is reported as a guess. Where that is unsafe, as with overlapping
 //! sends from different hosts, the receipt gets no arrow.
 
-use super::direction::Role;
+use super::direction::{Role, role};
 use super::edge::{Edge, EdgeKind};
 use super::entry::{Entry, excerpt};
 use super::hosts::Hosts;
 use super::mentions::{Key, Mention, correct_roles, is_addressed, leaves_log, mention};
+use super::message_names::{Evidence, evidence};
 use super::message_rows::TO_ITSELF;
 use super::notes::{Notes, count_of};
 use super::time_slices::{checkpoint, yield_now};
@@ -61,27 +62,15 @@ pub(super) async fn pair(
     left_out: &LeftOut,
     notes: &mut Notes,
 ) -> Pairs {
-    let (mut mentions, mut pairs) = (Vec::new(), Pairs::default());
-    for at in 0..entries.len() {
-        checkpoint(at).await;
-        match mention(entries, hosts, at, key) {
-            Some(it) if it.peer == Some(it.host) => {
-                pairs.local.extend((it.role == Role::Receive).then_some(it.entry));
-            }
-            other => mentions.extend(other),
-        }
-    }
-    sort_by_key(&mut mentions, |it| times[it.entry as usize]);
-    yield_now().await;
-    sort_by(&mut mentions, |a, b| a.key.cmp(&b.key));
-    for (at, group) in mentions.chunk_by_mut(|a, b| a.key == b.key).enumerate() {
-        checkpoint(at).await;
-        correct_roles(group);
-    }
-    mentions.retain(|it| it.role != Role::Neither);
+    let mut pairs = Pairs::default();
+    let mentions = pairs.mentions(entries, hosts, times, key, &[]).await;
     for (at, group) in mentions.chunk_by(|a, b| a.key == b.key).enumerate() {
         checkpoint(at).await;
         pairs.add_group(group, times);
+    }
+    let by_content = pairs.edges.len();
+    if key == Key::Content {
+        pairs.add_by_name(entries, hosts, times).await;
     }
     (pairs.outbound, pairs.unreceived) =
         pairs.unreceived.iter().partition(|at| leaves_log(entries, hosts, &entries[**at as usize]));
@@ -101,11 +90,19 @@ pub(super) async fn pair(
             pairs.report(entries, notes);
             return pairs;
         }
-        notes.add_general(format!(
-            "The log has no message IDs, so sends and receipts are paired by their sender, \
-             receiver and content ({}).",
-            count_of(pairs.edges.len(), "arrow")
-        ));
+        if by_content > 0 {
+            notes.add_general(format!(
+                "The log has no message IDs, so sends and receipts are paired by their sender, \
+                 receiver and content ({}).",
+                count_of(by_content, "arrow")
+            ));
+        }
+        if pairs.edges.len() > by_content {
+            notes.add_general(format!(
+                "Sends and receipts that name the same message are paired. That is a guess for {}.",
+                count_of(pairs.edges.len() - by_content, "arrow")
+            ));
+        }
     }
     pairs.report(entries, notes);
     pairs
@@ -123,6 +120,70 @@ async fn has_both_ends(entries: &[Entry]) -> bool {
 }
 
 impl Pairs {
+    /// Returns the mentions of messages, sorted by key and then by time. Skips the entries that are
+    /// marked in `is_settled`.
+    async fn mentions<'e>(
+        &mut self,
+        entries: &'e [Entry],
+        hosts: &Hosts,
+        times: &[i64],
+        key: Key,
+        is_settled: &[bool],
+    ) -> Vec<Mention<'e>> {
+        let mut mentions = Vec::new();
+        for at in (0..entries.len()).filter(|at| is_settled.get(*at) != Some(&true)) {
+            checkpoint(at).await;
+            match mention(entries, hosts, at, key) {
+                Some(it) if it.peer == Some(it.host) => {
+                    self.local.extend((it.role == Role::Receive).then_some(it.entry));
+                }
+                other => mentions.extend(other),
+            }
+        }
+        sort_by_key(&mut mentions, |it| times[it.entry as usize]);
+        yield_now().await;
+        sort_by(&mut mentions, |a, b| a.key.cmp(&b.key));
+        for (at, group) in mentions.chunk_by_mut(|a, b| a.key == b.key).enumerate() {
+            checkpoint(at).await;
+            correct_roles(group);
+        }
+        mentions.retain(|it| it.role != Role::Neither);
+        mentions
+    }
+
+    /// Pairs the events that their content has left without an arrow, by the message's name.
+    async fn add_by_name(&mut self, entries: &[Entry], hosts: &Hosts, times: &[i64]) {
+        let mut is_settled = vec![false; entries.len()];
+        let ends = self.edges.iter().flat_map(|edge| [&edge.from, &edge.to]);
+        ends.chain(&self.ambiguous)
+            .chain(&self.local)
+            .for_each(|at| is_settled[*at as usize] = true);
+        let mut named = Pairs::default();
+        let mentions = named.mentions(entries, hosts, times, Key::Name, &is_settled).await;
+        for (at, group) in mentions.chunk_by(|a, b| a.key == b.key).enumerate() {
+            checkpoint(at).await;
+            let receipts = group.iter().filter(|it| it.role == Role::Receive);
+            match evidence(group, entries) {
+                Evidence::Enough => named.add_group(group, times),
+                Evidence::Ambiguous => named.ambiguous.extend(receipts.map(|it| it.entry)),
+                Evidence::None => {}
+            }
+        }
+        // Only a sure word for sending shows that a message was lost.
+        named.unreceived.retain(|at| role(&entries[*at as usize]) == Role::Send);
+        let ends = named.edges.iter().flat_map(|edge| [&edge.from, &edge.to]);
+        let reported = named.ambiguous.iter().chain(&named.mismatched).chain(&named.unreceived);
+        ends.chain(reported).for_each(|at| is_settled[*at as usize] = true);
+        for unpaired in [&mut self.unreceived, &mut self.receipts_without_send] {
+            unpaired.retain(|at| !is_settled[*at as usize]);
+        }
+        self.edges.extend(named.edges);
+        self.unreceived.extend(named.unreceived);
+        self.ambiguous.extend(named.ambiguous);
+        self.mismatched.extend(named.mismatched);
+        self.by_order += named.by_order;
+    }
+
     /// Adds an arrow from `send` to `receipt`, unless their texts suggest that they are not the two
     /// ends of one message. Returns whether it was added.
     fn add_arrow(&mut self, send: &Mention<'_>, receipt: &Mention<'_>) -> bool {

@@ -18,9 +18,14 @@ const LOSSES: &str = "drop dropped lost loss timeout timedout timed undelivered 
 pub(super) const TO_ITSELF: &str = "goes from a host to itself, so it has no arrow";
 
 /// Adds the send event, the receive events and the arrows for `row`, and returns whether the
-/// message reaches any receiver. `to` is the row's receiver cell. `senders` is the sorted list of
-/// all hosts that send a message in this table.
-pub(super) fn add_message(draft: &mut Draft, row: Entry, to: &str, senders: &[String]) -> bool {
+/// message reaches any receiver. `to` is the row's receiver cell. `senders` holds all
+/// hosts that send a message in this table.
+pub(super) fn add_message(
+    draft: &mut Draft,
+    row: Entry,
+    to: &str,
+    senders: &SortedSet<String>,
+) -> bool {
     // Clear the message ID, so that these events are not paired again by ID. The row already gives
     // both ends, and its ID may be unique only per sender.
     let row = Entry { message_id: String::new(), ..row };
@@ -31,7 +36,7 @@ pub(super) fn add_message(draft: &mut Draft, row: Entry, to: &str, senders: &[St
         draft.notes.add_line(row.line, text);
         return false;
     }
-    let is_sender = |name: &str| senders.binary_search_by(|it| it.as_str().cmp(name)).is_ok();
+    let is_sender = |name: &str| senders.contains(name);
     let mut is_delivered = false;
     for name in if is_sender(to) { vec![to] } else { split(to) } {
         if is_in(name, "* all broadcast everyone everybody others") && !is_sender(name) {

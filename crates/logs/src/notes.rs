@@ -95,6 +95,8 @@ struct RemarkGroup {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Notes {
     pub(super) files: Rc<Files>,
+    /// The encoding of the file that these notes are about, if it is not Unicode.
+    pub(super) guessed_encoding: Option<&'static str>,
     contradictions: Vec<(u32, String)>,
     unlisted: usize,
     general: Vec<String>,

@@ -5,13 +5,14 @@
 
 use super::columns::Columns;
 use super::columns::host::Origin;
-use super::expression::{LogRegexes, RegexSearchRequest, SearchMatches};
+use super::expression::{LogRegexes, RegexSearchRequest};
 use super::file_lanes::lane_names;
 use super::formats::{self, Guess, Parsed};
 use super::merge_files::Merger;
 use super::notes::{Files, Notes};
 use super::time_slices::{block_on, yield_now};
-use super::{Log, decode, size_error};
+use super::{Log, SearchMatches, decode, size_error};
+use export::encoding::Guesses;
 use std::cell::RefCell;
 use std::pin::Pin;
 use std::rc::Rc;
@@ -38,6 +39,8 @@ impl LogFile {
     /// Returns the start of the file as text, or `None` if the file is binary.
     pub fn leading_text(&self) -> Option<String> {
         let start = &self.bytes[..self.bytes.len().min(64 * 1024)];
+        // UTF-8 that is cut inside a character would be taken for another encoding.
+        let start = &start[..start.iter().rposition(u8::is_ascii).map_or(0, |at| at + 1)];
         block_on(decode::decode(start, &mut Notes::default())).ok()
     }
 }
@@ -129,6 +132,7 @@ async fn read(
     // far, so it stays 0 if none can be read.
     let (mut merger, mut files, mut offset) = (Merger::default(), Files::default(), 0);
     let mut refused: Vec<(Vec<&str>, String)> = Vec::new();
+    let mut encodings = Guesses::default();
     let lanes = lane_names(&sources.iter().map(LogFile::name).collect::<Vec<&str>>());
     for (source, lane) in sources.iter().zip(&lanes) {
         let (mut notes, mut lines) = (Notes::default(), 0);
@@ -149,6 +153,7 @@ async fn read(
             Ok(parsed) => {
                 let file = (!is_single).then(|| source.name());
                 files.starts.extend(file.map(|name| (offset, name.to_string())));
+                encodings.add(source.name(), notes.guessed_encoding);
                 merger.notes.append(notes, offset);
                 let origin =
                     if is_single { Origin::OnlyFile(lane) } else { Origin::OneOfSeveral(lane) };
@@ -174,7 +179,7 @@ async fn read(
             refusals.join(" ")
         });
     }
-    refusals.into_iter().for_each(|text| merger.notes.add_general(text));
+    refusals.into_iter().chain(encodings.note()).for_each(|text| merger.notes.add_general(text));
     merger.notes.files = Rc::new(files);
     merger.finish(columns).await
 }

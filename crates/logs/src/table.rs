@@ -7,36 +7,22 @@ use super::columns::{AMBIGUOUS_NAMES, Columns, Meaning, leaf, names_text};
 use super::direction::{Role, role};
 use super::draft::Draft;
 use super::entry::{Entry, excerpt, is_blank};
-use super::limits::{FIELDS_MAX, RECORDS_MAX};
+use super::limits::{FIELDS_MAX, HOSTS_MAX, RECORDS_MAX};
 use super::message_rows::add_message;
 use super::notes::{Files, Notes};
+use super::rows::{Row, Rows};
 use super::time_slices::checkpoint;
 use lesson::with_thousands_separators;
-use sim::sorted::{SortedMap, sort_by};
+use sim::sorted::{SortedMap, SortedSet};
 
 /// Maximum length of a column name, in bytes.
 const NAME_MAX: usize = 200;
-
-/// One record of a log.
-#[derive(Debug)]
-pub(super) struct Row {
-    /// The record's first line, from 1.
-    pub(super) line: u32,
-    /// The non-empty cells, each with its column index.
-    pub(super) cells: Vec<(usize, String)>,
-}
-
-impl Row {
-    pub(super) fn cell(&self, column: usize) -> &str {
-        self.cells.iter().find(|(at, _)| *at == column).map_or("", |(_, cell)| cell.trim())
-    }
-}
 
 #[derive(Debug, Default)]
 pub(super) struct Table {
     pub(super) names: Vec<String>,
     index: SortedMap<String, usize>,
-    pub(super) rows: Vec<Row>,
+    pub(super) rows: Rows,
     /// Number of records beyond [`RECORDS_MAX`].
     pub(super) omitted: usize,
     /// The index of the host column, if the format or `host::choose` has fixed it. Otherwise
@@ -44,6 +30,8 @@ pub(super) struct Table {
     pub(super) host: Option<usize>,
     /// Whether the vector clocks confirm the host column, so that no guess may replace it.
     pub(super) host_matches_clocks: bool,
+    /// The index of a column that holds vector clocks, although its name does not say so.
+    pub(super) clock: Option<usize>,
     /// Whether all rows share one list of columns, as in CSV.
     pub(super) has_header: bool,
 }
@@ -96,7 +84,7 @@ impl Table {
         if is_cut {
             report_too_many_fields(line, notes);
         }
-        self.rows.push(Row { line, cells });
+        self.rows.push(line, cells);
     }
 
     /// Appends the rows of `other`, matching the columns by name.
@@ -105,17 +93,18 @@ impl Table {
         let columns: Vec<Option<usize>> =
             other.names.iter().map(|it| self.column_or_insert(it)).collect();
         self.host = self.host.or(other.host.and_then(|at| columns[at]));
+        self.clock = self.clock.or(other.clock.and_then(|at| columns[at]));
         self.host_matches_clocks |= other.host_matches_clocks;
-        for (at, Row { line, cells }) in other.rows.into_iter().enumerate() {
+        for (at, row) in other.rows.iter().enumerate() {
             checkpoint(at).await;
             if self.overflows() {
                 continue;
             }
-            if cells.iter().any(|(at, _)| columns[*at].is_none()) {
-                report_too_many_fields(line, notes);
+            if row.cells().any(|(at, _)| columns[at].is_none()) {
+                report_too_many_fields(row.line, notes);
             }
-            let cells = cells.into_iter().filter_map(|(at, cell)| Some((columns[at]?, cell)));
-            self.rows.push(Row { line, cells: cells.collect() });
+            let cells = row.cells().filter_map(|(at, cell)| Some((columns[at]?, cell)));
+            self.rows.push(row.line, cells);
         }
     }
 
@@ -123,35 +112,39 @@ impl Table {
     /// own host nor a default is left out.
     pub(super) async fn into_draft(self, columns: &Columns, lanes: &Files) -> Draft {
         let mut draft = Draft { omitted: self.omitted, ..Draft::default() };
-        let (receiver, notes) = (columns.index_of(Meaning::Receiver), &mut draft.notes);
-        let mut rows = Vec::with_capacity(self.rows.len());
-        let (mut sends, mut receipts) = (0, 0);
-        for (at, row) in self.rows.into_iter().enumerate() {
+        let receiver = columns.index_of(Meaning::Receiver);
+        let receiver_of = |row: Row<'_>| {
+            receiver.map(|at| row.cell(at)).filter(|to| !is_blank(to)).map(short_host)
+        };
+        let (mut addressed, mut sends, mut receipts) = (0, 0, 0);
+        let mut senders = SortedSet::new();
+        for (at, row) in self.rows.iter().enumerate().take_while(|_| receiver.is_some()) {
             checkpoint(at).await;
-            let Some(entry) = entry(&row, columns, lanes, notes) else { continue };
-            let to = receiver.map(|at| row.cell(at)).filter(|to| !is_blank(to)).map(short_host);
-            let role = if to.is_some() { role(&entry) } else { Role::Unknown };
+            let entry =
+                receiver_of(row).and_then(|_| entry(row, columns, lanes, &mut Notes::default()));
+            let Some(entry) = entry else { continue };
+            let role = role(&entry);
+            addressed += 1;
             sends += usize::from(role == Role::Send);
             receipts += usize::from(role == Role::Receive);
-            rows.push((entry, to, role));
+            if senders.len() < HOSTS_MAX {
+                senders.insert(entry.host);
+            }
         }
-        let addressed = rows.iter().filter(|(_, to, _)| to.is_some()).count();
         // A table with a receiver column either has one row per message, or separate rows for the
         // send and the receipt. Assume separate rows if the table has both sends and receipts, and
         // these make up most of the rows that name a receiver.
         let has_both_ends = sends > 0 && receipts > 0 && 2 * (sends + receipts) > addressed;
         let sender = columns.index_of(Meaning::Host).and_then(|at| columns.get(at));
-        let messages = rows.iter().filter(|(_, to, _)| to.is_some() && !has_both_ends);
-        let mut senders: Vec<String> = messages.map(|(entry, ..)| entry.host.clone()).collect();
-        sort_by(&mut senders, Ord::cmp);
         let mut delivered = 0;
-        for (at, (mut entry, to, role)) in rows.into_iter().enumerate() {
+        for (at, row) in self.rows.iter().enumerate() {
             checkpoint(at).await;
-            match to {
+            let Some(mut entry) = entry(row, columns, lanes, &mut draft.notes) else { continue };
+            match receiver_of(row) {
                 Some(to) if !has_both_ends => {
                     delivered += usize::from(add_message(&mut draft, entry, &to, &senders));
                 }
-                Some(to) if role == Role::Receive => {
+                Some(to) if role(&entry) == Role::Receive => {
                     // The host column names the sender, but a receipt happens at the receiver.
                     let from = std::mem::replace(&mut entry.host, to);
                     entry.fields.extend(sender.map(|(name, _)| (name.to_string(), from)));
@@ -181,10 +174,10 @@ fn short_host(name: &str) -> String {
     if name.len() > 1_000 { excerpt(name) } else { name.to_string() }
 }
 
-fn entry(row: &Row, columns: &Columns, lanes: &Files, notes: &mut Notes) -> Option<Entry> {
+fn entry(row: Row<'_>, columns: &Columns, lanes: &Files, notes: &mut Notes) -> Option<Entry> {
     let mut entry = Entry { line: row.line, ..Entry::default() };
-    for (at, cell) in &row.cells {
-        let Some((name, meaning)) = columns.get(*at) else { continue };
+    for (at, cell) in row.cells() {
+        let Some((name, meaning)) = columns.get(at) else { continue };
         entry.set(meaning, name, cell, notes);
     }
     if entry.host.is_empty() {

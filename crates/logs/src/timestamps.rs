@@ -5,12 +5,27 @@
 //! logged.
 
 use crate::CLOCK_HOSTS_MAX;
+use crate::hosts::name_order;
 use lesson::run::Trace;
 use lesson::run::imported::ImportedRun;
+use lesson::run::trace::NodeInfo;
+use sim::sorted::sort_by;
 use sim::time::NodeId;
 
 /// Maximum number of events of a log whose diagram gets computed clocks. The work is quadratic.
 const EVENTS_MAX: u32 = 500;
+
+/// Returns the hosts in the order of a vector's entries: first the `stated` ones, and then the
+/// others by name.
+pub(super) fn vector_order(cast: &[NodeInfo], stated: &[String]) -> Vec<NodeId> {
+    let key = |(info, node): (&NodeInfo, NodeId)| {
+        let position = stated.iter().position(|name| *name == info.name);
+        (position.unwrap_or(stated.len()), name_order(&info.name), node)
+    };
+    let mut keys: Vec<_> = cast.iter().zip((0..).map(NodeId)).map(key).collect();
+    sort_by(&mut keys, Ord::cmp);
+    keys.into_iter().map(|(.., node)| node).collect()
+}
 
 /// Returns the vector clock of `event`, with an entry for each host. An entry is the number of that
 /// host's events in the causal past, including `event` itself.
@@ -22,7 +37,7 @@ pub fn vector_clock(trace: &Trace, event: u32) -> Vec<(NodeId, u64)> {
     for host in trace.causal_past(event).iter().filter_map(|at| trace.record(*at).node) {
         counts[host.index()] += 1;
     }
-    (0..).map(NodeId).zip(counts).collect()
+    vector_order(&trace.cast, &[]).into_iter().map(|node| (node, counts[node.index()])).collect()
 }
 
 /// Returns the Lamport timestamp of `event`: the number of events in the longest causal chain that
@@ -50,6 +65,6 @@ pub fn with_vector_clocks(trace: &Trace) -> Option<Trace> {
         let known = vector_clock(trace, at).into_iter().filter(|(_, count)| *count > 0);
         record.clock = Some(known.collect());
     }
-    run.clock_nodes = (0..).map(NodeId).take(trace.cast.len()).collect();
+    run.clock_nodes = vector_order(&trace.cast, &[]);
     Some(run.into_trace())
 }

@@ -11,6 +11,7 @@ use super::hosts::Hosts;
 use super::marks::{EventMark, is_error};
 use super::notes::{FILE, Files};
 use super::time_slices::{checkpoint, yield_now};
+use super::timestamps::vector_order;
 use lesson::run::imported::ImportedRun;
 use lesson::run::trace::{Message, MessageOutcome, MessageRole, NodeInfo, Record, RecordKind};
 use sim::fault::MessageName;
@@ -21,6 +22,8 @@ use sim::time::{NodeId, Time};
 pub(super) struct TraceBuilder<'e> {
     pub(super) entries: &'e [Entry],
     pub(super) hosts: &'e Hosts,
+    /// The hosts in the order in which the log lists their counts, if its clocks are lists.
+    pub(super) positions: &'e [String],
     /// The time of each entry, in nanoseconds. `None` if the log has no usable times.
     pub(super) times: Option<&'e [i64]>,
     pub(super) order: &'e PartialOrder,
@@ -104,14 +107,15 @@ impl TraceBuilder<'_> {
         yield_now().await;
         let (messages, extra_causal_edges) = self.connect(&mut records, &record_of).await;
         let has_clocks = records.iter().any(|record| record.clock.is_some());
-        let nodes = (0..self.hosts.count as u16).map(NodeId).filter(|_| has_clocks);
+        let cast: Vec<NodeInfo> = cast.collect();
+        let clock_nodes = if has_clocks { vector_order(&cast, self.positions) } else { Vec::new() };
         let imported = ImportedRun {
-            cast: cast.collect(),
+            cast,
             records,
             messages,
             fault_intervals: Vec::new(),
             extra_causal_edges,
-            clock_nodes: nodes.collect(),
+            clock_nodes,
             is_timed: self.times.is_some(),
         };
         (imported, details)

@@ -3,23 +3,27 @@
 //!
 //! Without times, vector clocks give the order. Without those too, each file keeps the same share.
 
-use super::EVENTS_MAX;
 use super::draft::Draft;
 use super::edge::Edge;
 use super::entry::{Entry, excerpt};
-use super::hosts::Hosts;
-use super::notes::{Files, Notes, count_of};
+use super::hosts::check_count;
+use super::notes::{Files, count_of};
+use super::packed_entries::{HOST, MESSAGE_ID, TIME, clock};
+use super::rows::{Row, Rows};
 use super::time_slices::{checkpoint, yield_now};
-use super::times::missing::{fill_gaps, read_times};
+use super::times::missing::{fill_gaps, read_many_times};
 use super::times::skew::is_newest_first;
+use super::{EVENTS_MAX, HOSTS_MAX};
 use lesson::with_thousands_separators;
-use sim::sorted::sort_by;
+use sim::sorted::{SortedMap, SortedSet, sort_by};
 
 /// The events that are not shown.
 #[derive(Default)]
 pub(super) struct LeftOut {
-    /// Their sorted message IDs, which include the empty one if any lacks an ID.
-    ids: Vec<String>,
+    /// Whether there are any.
+    has_cut: bool,
+    /// The message IDs that they share with events that are shown.
+    ids: SortedSet<String>,
     /// Whether some were not even read.
     has_unread: bool,
 }
@@ -27,8 +31,8 @@ pub(super) struct LeftOut {
 impl LeftOut {
     /// Whether the other end of the message at `entry` may be among them.
     pub(super) fn may_pair_with(&self, entry: &Entry) -> bool {
-        let is_paired_by_content = entry.message_id.is_empty() && !self.ids.is_empty();
-        self.has_unread || is_paired_by_content || self.ids.binary_search(&entry.message_id).is_ok()
+        let is_paired_by_content = entry.message_id.is_empty() && self.has_cut;
+        self.has_unread || is_paired_by_content || self.ids.contains(&entry.message_id)
     }
 }
 
@@ -38,25 +42,27 @@ pub(super) async fn truncate(draft: &mut Draft, files: &Files) -> Result<LeftOut
     let count = draft.omitted + draft.entries.len().saturating_sub(EVENTS_MAX);
     let mut remarks = String::new();
     if draft.entries.len() > EVENTS_MAX {
-        let mut times = read_times(&draft.entries, &mut Notes::default()).await;
+        let rows = &draft.entries.rows;
+        let mut times = read_many_times(rows.len(), |at| rows.get(at).cell(TIME)).await;
         if let Some(times) = times.as_mut().filter(|it| is_newest_first(it)) {
             draft.reverse();
             times.reverse();
         }
         yield_now().await;
-        let hosts = Hosts::of(&draft.entries)?;
-        yield_now().await;
-        let selection =
-            Selection::new(&ranks(&draft.entries, &hosts, times.as_deref(), files), &hosts);
+        let rows = &draft.entries.rows;
+        let hosts = HostNumbers::of(rows).await?;
+        let moments = moments(rows, &hosts, times.as_deref()).await;
+        let selection = Selection::new(ranks(rows, &hosts, &moments, files), &hosts).await;
         if times.is_some_and(|it| it[selection.last].is_some()) {
-            let end = excerpt(&draft.entries[selection.last].timestamp);
+            let end = excerpt(rows.get(selection.last).cell(TIME));
             remarks += &format!(" All lanes are cut at the time “{end}”.");
         }
         if selection.late_hosts > 0 {
             let hosts = count_of(selection.late_hosts, "host");
             remarks += &format!(" A host that starts later shows only its first event ({hosts}).");
         }
-        left_out.ids = remove(draft, &selection.is_kept).await;
+        left_out.has_cut = true;
+        left_out.ids = remove(draft, &selection.kept).await;
     }
     if count > 0 {
         let limit = with_thousands_separators(EVENTS_MAX);
@@ -79,47 +85,80 @@ struct Rank {
     index: usize,
 }
 
-fn ranks(
-    entries: &[Entry],
-    hosts: &Hosts,
-    times: Option<&[Option<i64>]>,
-    files: &Files,
-) -> Vec<Rank> {
-    let mut lanes = vec![Vec::new(); hosts.count];
-    for (at, host) in (0..).zip(&hosts.of_entry) {
-        lanes[*host as usize].push(at);
+/// The hosts of the entries, numbered in order of first appearance.
+struct HostNumbers {
+    of_entry: Vec<u32>,
+    count: usize,
+}
+
+impl HostNumbers {
+    async fn of(rows: &Rows) -> Result<HostNumbers, String> {
+        let (mut numbers, mut of_entry) = (SortedMap::new(), Vec::with_capacity(rows.len()));
+        for (at, row) in rows.iter().enumerate() {
+            checkpoint(at).await;
+            let next = numbers.len() as u32;
+            of_entry.push(*numbers.entry(row.cell(HOST)).or_insert(next));
+            if numbers.len() > HOSTS_MAX {
+                let mut names: Vec<&str> = rows.iter().map(|row| row.cell(HOST)).collect();
+                sort_by(&mut names, Ord::cmp);
+                names.dedup();
+                check_count(names.len())?;
+            }
+        }
+        Ok(HostNumbers { of_entry, count: numbers.len() })
     }
-    let clock_sums: Vec<Option<i64>> = entries.iter().map(clock_sum).collect();
-    let moments = fill_gaps(times.unwrap_or(&clock_sums), &lanes);
-    let mut ranks = Vec::with_capacity(entries.len());
-    for section in sections(entries, hosts, files).chunk_by(|a, b| a == b) {
-        for position in 1..=section.len() as u64 {
-            let index = ranks.len();
-            let progress = (position << 32) / section.len() as u64;
-            ranks.push(Rank { moment: moments[index], progress, index });
+}
+
+/// Returns [`Rank::moment`] for each entry, or nothing if the log has neither times nor clocks.
+async fn moments(rows: &Rows, hosts: &HostNumbers, times: Option<&[Option<i64>]>) -> Vec<i64> {
+    let mut clock_sums = Vec::new();
+    for (at, row) in rows.iter().enumerate().take_while(|_| times.is_none()) {
+        checkpoint(at).await;
+        if let Some(sum) = clock_sum(row) {
+            clock_sums.resize(rows.len(), None);
+            clock_sums[at] = Some(sum);
         }
     }
-    ranks
-}
-
-fn clock_sum(entry: &Entry) -> Option<i64> {
-    let counts = entry.clock.as_ref()?.iter().map(|(_, count)| *count);
-    i64::try_from(counts.fold(0, u64::saturating_add)).ok()
-}
-
-/// Returns the section of each entry. Sections are stretches of the log that cover the same time:
-/// the hosts if the log lists them one after the other, and otherwise the files.
-fn sections(entries: &[Entry], hosts: &Hosts, files: &Files) -> Vec<usize> {
-    if hosts.of_entry.chunk_by(|a, b| a == b).count() == hosts.count {
-        hosts.of_entry.iter().map(|host| *host as usize).collect()
-    } else {
-        entries.iter().map(|entry| files.index(entry.line)).collect()
+    let known = times.unwrap_or(&clock_sums);
+    let mut lanes = vec![Vec::new(); hosts.count];
+    for (at, host) in (0..).zip(&hosts.of_entry).take(known.len()) {
+        lanes[*host as usize].push(at);
     }
+    fill_gaps(known, &lanes)
+}
+
+fn clock_sum(row: Row<'_>) -> Option<i64> {
+    i64::try_from(clock(row)?.map(|(_, count)| count).fold(0, u64::saturating_add)).ok()
+}
+
+/// Returns the rank of each entry. Sections are stretches of the log that cover the same time: the
+/// hosts if the log lists them one after the other, and otherwise the files.
+fn ranks(
+    rows: &Rows,
+    hosts: &HostNumbers,
+    moments: &[i64],
+    files: &Files,
+) -> impl Iterator<Item = Rank> {
+    let is_by_host = hosts.of_entry.chunk_by(|a, b| a == b).count() == hosts.count;
+    let section_of = move |at: usize| {
+        if is_by_host { hosts.of_entry[at] as usize } else { files.index(rows.get(at).line) }
+    };
+    let mut section = 0..0;
+    (0..rows.len()).map(move |index| {
+        if index == section.end {
+            let own = section_of(index);
+            let end = (index..rows.len()).find(|at| section_of(*at) != own);
+            section = index..end.unwrap_or(rows.len());
+        }
+        let progress = (((index + 1 - section.start) as u64) << 32) / section.len() as u64;
+        Rank { moment: moments.get(index).copied().unwrap_or(0), progress, index }
+    })
 }
 
 /// The `EVENTS_MAX` entries to keep: each host's first, and the earliest of the others.
 struct Selection {
-    is_kept: Vec<bool>,
+    /// Their sorted indexes.
+    kept: Vec<usize>,
     /// The index of the last entry before the cut.
     last: usize,
     /// Number of hosts whose first entry comes after the cut.
@@ -127,42 +166,54 @@ struct Selection {
 }
 
 impl Selection {
-    fn new(ranks: &[Rank], hosts: &Hosts) -> Selection {
-        let mut firsts: Vec<Option<Rank>> = vec![None; hosts.count];
-        for (rank, host) in ranks.iter().zip(&hosts.of_entry) {
-            let first = firsts[*host as usize].get_or_insert(*rank);
-            *first = (*rank).min(*first);
+    async fn new(ranks: impl Iterator<Item = Rank>, hosts: &HostNumbers) -> Selection {
+        let room = EVENTS_MAX - hosts.count;
+        let keep_earliest = |others: &mut Vec<Rank>| {
+            let last = *others.select_nth_unstable(room - 1).1;
+            others.truncate(room);
+            last
+        };
+        let (mut firsts, mut others) = (Vec::<Rank>::new(), Vec::new());
+        for rank in ranks {
+            checkpoint(rank.index).await;
+            match firsts.get_mut(hosts.of_entry[rank.index] as usize) {
+                Some(first) => others.push(std::mem::replace(first, rank.min(*first)).max(rank)),
+                None => firsts.push(rank),
+            }
+            if others.len() == 2 * room {
+                keep_earliest(&mut others);
+            }
         }
-        let is_first = |rank: &Rank| firsts[hosts.of_entry[rank.index] as usize] == Some(*rank);
-        let mut others: Vec<Rank> = ranks.iter().copied().filter(|it| !is_first(it)).collect();
-        let last = *others.select_nth_unstable(EVENTS_MAX - hosts.count - 1).1;
-        Selection {
-            is_kept: ranks.iter().map(|rank| *rank <= last || is_first(rank)).collect(),
-            last: last.index,
-            late_hosts: firsts.iter().filter(|first| **first > Some(last)).count(),
-        }
+        let last = keep_earliest(&mut others);
+        let mut kept: Vec<usize> = firsts.iter().chain(&others).map(|rank| rank.index).collect();
+        sort_by(&mut kept, Ord::cmp);
+        let late_hosts = firsts.iter().filter(|first| **first > last).count();
+        Selection { kept, last: last.index, late_hosts }
     }
 }
 
-/// Removes the entries that are not kept, with their edges, and returns their sorted message IDs.
-async fn remove(draft: &mut Draft, is_kept: &[bool]) -> Vec<String> {
-    let mut new_indexes = Vec::with_capacity(is_kept.len());
-    let mut ids = Vec::new();
-    for (at, entry) in std::mem::take(&mut draft.entries).into_iter().enumerate() {
+/// Removes the entries that are not `kept`, with their edges. Returns those of their message IDs
+/// that a kept entry has too.
+async fn remove(draft: &mut Draft, kept: &[usize]) -> SortedSet<String> {
+    let all = std::mem::take(&mut draft.entries);
+    let mut ids = Vec::with_capacity(kept.len());
+    for at in kept {
+        checkpoint(ids.len()).await;
+        draft.entries.push(all.get(*at));
+        ids.push(all.rows.get(*at).cell(MESSAGE_ID));
+    }
+    sort_by(&mut ids, Ord::cmp);
+    ids.dedup();
+    let mut is_shared = vec![false; ids.len()];
+    for (at, row) in all.rows.iter().enumerate() {
         checkpoint(at).await;
-        new_indexes.push(is_kept[at].then_some(draft.entries.len() as u32));
-        if is_kept[at] {
-            draft.entries.push(entry);
-        } else {
-            ids.push(entry.message_id);
+        if let Ok(id) = ids.binary_search(&row.cell(MESSAGE_ID)) {
+            is_shared[id] = is_shared[id] || kept.binary_search(&at).is_err();
         }
     }
-    let renumbered = |edge: &Edge| {
-        let (from, to) = new_indexes[edge.from as usize].zip(new_indexes[edge.to as usize])?;
-        Some(Edge { from, to, ..*edge })
-    };
+    let new_index = |old: u32| kept.binary_search(&(old as usize)).ok().map(|at| at as u32);
+    let renumbered =
+        |edge: &Edge| Some(Edge { from: new_index(edge.from)?, to: new_index(edge.to)?, ..*edge });
     draft.edges = draft.edges.iter().filter_map(renumbered).collect();
-    yield_now().await;
-    sort_by(&mut ids, Ord::cmp);
-    ids
+    ids.into_iter().zip(is_shared).filter(|it| it.1).map(|(id, _)| id.to_string()).collect()
 }

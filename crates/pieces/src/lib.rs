@@ -18,16 +18,18 @@ mod forward;
 pub mod free_play;
 mod guarantee;
 mod mishap;
+mod model_checks;
 pub mod scene;
-mod tables;
 pub mod trade_offs;
 
-pub use describe::{MessageKind, NoteKind, answer, fact, question, request};
 pub use experiment::Experiments;
-pub use guarantee::{Guarantee, Guarantees, rule};
-pub use lesson::Experiment;
+pub use guarantee::rule;
+pub use lesson::{
+    Experiment, Guarantee, Guarantees, MessageKind, NoteKind, Tables, answer, fact, question,
+    request,
+};
 pub use mishap::disturbed_message;
-pub use tables::{ModelChecks, Tables};
+pub use model_checks::ModelChecks;
 
 /// The path by which the macros reach `lesson` from any crate.
 #[doc(hidden)]

@@ -51,12 +51,13 @@ pub fn outcome_at_last_note<L: Lesson>(run: &Played<'_>, fact: &str) -> Outcome 
 }
 
 fn metric<L: Lesson>(name: &'static str) -> Figure {
-    let unit = match L::statements().metric_statement(name).map(|quantity| quantity.unit) {
-        Some(statement::Unit::Count(one, many)) => FigureUnit::Count(one, many),
-        Some(statement::Unit::Millis) => FigureUnit::Millis,
-        Some(statement::Unit::Dollars) => FigureUnit::Dollars,
-        _ => FigureUnit::Number,
-    };
+    let unit =
+        match const { L::TABLES.statements }.metric_statement(name).map(|quantity| quantity.unit) {
+            Some(statement::Unit::Count(one, many)) => FigureUnit::Count(one, many),
+            Some(statement::Unit::Millis) => FigureUnit::Millis,
+            Some(statement::Unit::Dollars) => FigureUnit::Dollars,
+            _ => FigureUnit::Number,
+        };
     Figure::metric(name, unit)
 }
 
@@ -72,7 +73,7 @@ fn outcome<L: Lesson>(run: &Played<'_>, event: u32) -> Outcome {
 
 fn statement<L: Lesson>(run: &Played<'_>) -> Option<String> {
     let FigureSource::Metric(name) = &run.figure.source else { return None };
-    let quantity = L::statements().metric_statement(name)?;
+    let quantity = const { L::TABLES.statements }.metric_statement(name)?;
     match run.figure_value() {
         Some(value) => Some(quantity.describe(value)),
         None => quantity.text_if_unmeasured().map(String::from),

@@ -12,7 +12,7 @@ pub struct Lengths {
 impl Lengths {
     /// Starts with a pattern's fixed texts. `check_max` is the limit for a model check's title.
     pub fn of<L: Lesson>(settings: &[Phrase], check_max: usize) -> Lengths {
-        let (mut lengths, phrases) = (Lengths::default(), L::phrases());
+        let (mut lengths, phrases) = (Lengths::default(), L::TABLES.phrases);
         for (all, kind, title, text) in [
             (phrases.guarantees, "guarantee", 75, 320),
             (phrases.parts, "part", 45, 110),
@@ -23,11 +23,11 @@ impl Lengths {
                 lengths.check(kind, phrase.text, text);
             }
         }
-        for experiment in L::experiments() {
+        for experiment in L::TABLES.experiments {
             lengths.check("experiment", experiment.title, 60);
             lengths.check("experiment", experiment.watch, 240);
         }
-        for check in L::checks() {
+        for check in L::TABLES.checks {
             lengths.check("check", check.title, check_max);
         }
         lengths

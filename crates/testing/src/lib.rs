@@ -99,7 +99,7 @@ pub fn is_upheld(run: &RunMeasurements, guarantee: &str) -> bool {
 /// `None` if no formula applies.
 #[track_caller]
 pub fn predicted<L: Lesson>(query: &str, name: &str) -> Option<f64> {
-    let all = L::new(&values::<L>(query)).theory();
+    let all = (L::CHECKS.theory)(&L::new(&values::<L>(query)));
     all.iter().find(|theory| theory.metric == name).map(|theory| theory.mean)
 }
 
@@ -133,7 +133,7 @@ pub fn messages<L: Lesson>(query: &str) -> Vec<(MessageName, L::Message)> {
     all
 }
 
-/// Returns the time of every note whose `Lesson::fact` is `fact`.
+/// Returns the time of every note whose `NoteKind::fact` is `fact`.
 pub fn times_of(trace: &Trace, fact: &str) -> Vec<Time> {
     let all = trace.records.iter().flat_map(|it| it.notes.iter().map(|note| (it.time, note)));
     all.filter(|(_, note)| note.fact_id == fact).map(|(time, _)| time).collect()
@@ -252,7 +252,7 @@ pub fn badges(trace: &Trace) -> Vec<String> {
 #[track_caller]
 pub fn check_alternative_answers<L: Tested>() {
     let mut problems = Vec::new();
-    for other in L::phrases().alternate_answers {
+    for other in L::TABLES.phrases.alternate_answers {
         let trace = run::<L>(other.run_query);
         let part = trace.parts.iter().find(|part| part.name == other.part);
         let question = part.and_then(|part| part.question.as_ref());
@@ -275,7 +275,7 @@ pub fn narration<'t>(trace: &'t Trace, id: &str) -> &'t str {
     &part.unwrap_or_else(|| panic!("the part {id} did not occur")).text
 }
 
-/// Returns the sentence of every note whose `Lesson::fact` is `fact`.
+/// Returns the sentence of every note whose `NoteKind::fact` is `fact`.
 pub fn sentences_of<'t>(trace: &'t Trace, fact: &str) -> Vec<&'t str> {
     let notes = trace.records.iter().flat_map(|record| &record.notes);
     notes.filter(|note| note.fact_id == fact).map(|note| note.text.as_str()).collect()

@@ -19,7 +19,7 @@ fn executed_lines(trace: &Trace) -> Lines {
 /// and the links in `more`.
 #[track_caller]
 pub fn every_line_runs<L: Tested>(query: &str, more: &[&str]) {
-    let experiments = L::experiments().iter().map(|experiment| experiment.query);
+    let experiments = L::TABLES.experiments.iter().map(|experiment| experiment.query);
     let runs = experiments.chain(more.iter().copied()).chain([""]);
     let ran = runs.fold(Lines::NONE, |all, link| all.with(executed_lines(&run::<L>(link))));
     let listed = run::<L>(query).algorithm;

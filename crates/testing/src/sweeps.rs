@@ -20,7 +20,7 @@ pub fn sampled(lesson: &dyn AnyLesson, name: &str) -> Measured {
 }
 
 fn find(lesson: &dyn AnyLesson, name: &str) -> Sweep {
-    *lesson.sweeps().iter().find(|sweep| sweep.name == name).expect("a sweep")
+    *lesson.tables().sweeps.iter().find(|sweep| sweep.name == name).expect("a sweep")
 }
 
 fn measure(lesson: &dyn AnyLesson, sweep: Sweep) -> Measured {

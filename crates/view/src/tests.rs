@@ -42,7 +42,7 @@ fn runs_within(events: u32) -> Vec<(String, Trace)> {
     let mut runs = Vec::new();
     for lesson in catalog.iter() {
         let about = lesson.about();
-        let mut links: Vec<String> = effort::thin(2, lesson.experiments())
+        let mut links: Vec<String> = effort::thin(2, lesson.tables().experiments)
             .iter()
             .map(|experiment| format!("{}?{}", about.name, experiment.query))
             .collect();
@@ -249,7 +249,7 @@ fn an_x_coordinate_maps_to_its_event() {
 fn extreme_sizes_give_finite_coordinates() {
     let catalog = crate::patterns::catalog();
     let lesson = catalog.iter().next().expect("a pattern");
-    let (name, query) = (lesson.about().name, lesson.experiments()[0].query);
+    let (name, query) = (lesson.about().name, lesson.tables().experiments[0].query);
     let trace = &lesson.run(&Link::parse(&format!("{name}?{query}")));
     for size in [f64::NAN, -5.0, 0.0, 1.0, 90.0, 1e5, f64::INFINITY] {
         let options = TopologyOptions { width: size, height: size, ..Default::default() };

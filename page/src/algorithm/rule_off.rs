@@ -268,7 +268,7 @@ fn shortest(pattern: &str, rule: &Rule, checked: &CheckProgress) -> Html {
     let lesson = catalog().get(pattern);
     let title =
         lesson.map_or(rule.protected_guarantee, |lesson| lesson.title_of(rule.protected_guarantee));
-    let statements = lesson.map(|lesson| lesson.statements()).unwrap_or_default();
+    let statements = lesson.map(|lesson| lesson.tables().statements).unwrap_or_default();
     let headline = capitalize(&statements.violation_text(rule.protected_guarantee, title));
     match &checked.found {
         None => html! { <p class="soft">{ format!("{} states so far …", checked.states) }</p> },

@@ -26,6 +26,12 @@ pub fn listen(send: Callback<Msg>, memory: &Rc<RefCell<Memory>>) {
     // Another tab may have deleted the work that this one shows.
     let leave_work = |_| tab().shown_redirect_address().iter().for_each(|it| reopen(it));
     on(&["storage", "pageshow"], Box::new(leave_work));
+    let ask = |event: Event| {
+        if tab().has_work_at_risk() {
+            event.prevent_default();
+        }
+    };
+    on(&["beforeunload"], Box::new(ask));
     on(&["click"], Box::new(|event| _ = follow_link(event.unchecked_ref())));
     let [pressed, released, left] = [memory.clone(), memory.clone(), memory.clone()];
     on(

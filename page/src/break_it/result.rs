@@ -25,7 +25,7 @@ pub(super) fn result(props: &Props, searched: &SearchProgress) -> Html {
 
 /// Offers a prepared run that shows what the search has missed.
 fn known(props: &Props, run: &KnownRun) -> Html {
-    let statements = catalog().get(&props.link.pattern).map(|lesson| lesson.statements());
+    let statements = catalog().get(&props.link.pattern).map(|lesson| lesson.tables().statements);
     let broken = statements.and_then(|it| it.happened_text(&run.guarantee));
     let settings = if run.link.params == props.link.params { "" } else { " with other settings" };
     let text = format!("In a prepared run{settings}, {}. ", broken.unwrap_or(FAILS));
@@ -36,7 +36,7 @@ fn known(props: &Props, run: &KnownRun) -> Html {
 }
 
 fn found(props: &Props, finding: &Finding) -> Html {
-    let statements = catalog().get(&props.link.pattern).map(|lesson| lesson.statements());
+    let statements = catalog().get(&props.link.pattern).map(|lesson| lesson.tables().statements);
     let broken =
         statements.and_then(|it| it.happened_text(&finding.guarantee)).unwrap_or(&finding.why);
     if props.shown.same_run_in_any_order(&finding.link) {

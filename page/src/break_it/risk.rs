@@ -39,7 +39,7 @@ fn lost_guarantees(session: &Session, before: Option<&Link>) -> Option<Risk> {
     let earlier = [&default].into_iter().chain(before);
     let lost: Vec<_> =
         earlier.flat_map(|link| guarantees_given_up(lesson, link, &session.link)).collect();
-    let text = not_guaranteed(lesson.statements().most_important(lost.iter())?);
+    let text = not_guaranteed(lesson.tables().statements.most_important(lost.iter())?);
     let guarantees = lost.iter().map(|verdict| verdict.name.to_string()).collect();
     Some(Risk { guarantees, text })
 }

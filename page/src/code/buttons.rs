@@ -31,7 +31,7 @@ pub fn code_buttons(view: &View) -> Html {
             <button class="button" data-test="run" disabled={!view.can_run()}
                 onclick={view.on(Command::NewRun(None))}>{ outline(AGAIN) }{ "Run it" }</button>
         },
-        None if has_passed => html! {
+        None if has_passed || is_known_to_pass(view) => html! {
             <p class="write-passed">{ icon("check") }{ "Passed with this code" }</p>
         },
         None if has_case => html! { <p>{ "Edit the code to run this case again." }</p> },
@@ -54,6 +54,12 @@ pub fn code_buttons(view: &View) -> Html {
             </button>
         </div>
     }
+}
+
+/// Whether the code in the editor has passed before, and the run on the stage does not refute it.
+fn is_known_to_pass(view: &View) -> bool {
+    let passing = (*view.draft.attempt).as_ref().and_then(|it| it.passing.as_deref());
+    view.failure.is_none() && passing == Some(&*view.draft.text)
 }
 
 fn progress(view: &View, done: u32, all: u32) -> Html {

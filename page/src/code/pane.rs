@@ -10,10 +10,11 @@ use super::top::menu;
 use super::typos::use_typo;
 use super::{address_of, is_too_long, task_of};
 use crate::browser::window;
+use crate::computer::AskComputer;
 use crate::owner::tab;
 use crate::save::save_text;
 use crate::saved_progress::save_file;
-use saved_work::ownership::Change;
+use saved_work::ownership::{Change, DraftStatus, Work};
 use script::limits::SOURCE_BYTES_MAX;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -104,8 +105,13 @@ pub fn replace_with(view: &View, text: &str) -> Callback<MouseEvent> {
 }
 
 fn download(view: &View) -> Callback<MouseEvent> {
-    let (name, text) = (format!("{}.js", view.challenge.name()), view.draft.text.clone());
-    Callback::from(move |_| drop(save_text(&name, "text/javascript", &text)))
+    let (challenge, draft) = (view.challenge, view.draft.clone());
+    Callback::from(move |_| {
+        save_text(&format!("{}.js", challenge.name()), "text/javascript", &draft.text);
+        if !draft.is_foreign {
+            tab().report_code_exported(challenge);
+        }
+    })
 }
 
 /// Returns the learner's code that passed, if the draft differs from it.
@@ -161,12 +167,22 @@ fn notice(view: &View) -> Html {
                 { format!("The code is longer than {} KB, so it cannot run.",
                     SOURCE_BYTES_MAX / 1024) }
             </span></p>
-        } else if draft.is_at_risk {
+        } else if draft.status == DraftStatus::Refused {
             <p class="notice warn" data-test="unsaved">
                 <span>{ "This browser's storage is full or blocked, so only this tab has your \
                     draft." }</span>
                 <button class="button small" onclick={download(view)}>{ "Save as a file" }</button>
             </p>
+        } else if draft.status == DraftStatus::Outdated {
+            <p class="notice warn" data-test="outdated">
+                <span>{ "This is an older draft, because the browser could not save your later \
+                    changes. If the tab with them is still open, continue there." }</span>
+            </p>
+        } else if draft.status == DraftStatus::Shared {
+            <div class="notice">
+                <AskComputer work={Work::Named(view.challenge.name().into())}
+                    onchange={&draft.refresh} />
+            </div>
         } else {
             <EvictionWarning />
         }

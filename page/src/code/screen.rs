@@ -396,7 +396,7 @@ fn left_column(view: &View, side: Tab) -> Html {
                 aria-label={side.label()}>
                 { result::warnings(view) }
                 { match side {
-                    Tab::Task => task::task(view.challenge),
+                    Tab::Task => task::task(view),
                     Tab::Inspect => lazy(LazyView::State, &view.panel),
                     _ => result::result(view),
                 } }

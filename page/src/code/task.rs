@@ -1,6 +1,7 @@
 //! The tab "Task": the statement of a challenge, with its requests, guarantees and faults.
 
 use super::icons::{SHIELD, outline};
+use super::screen::View;
 use super::{task_of, with_code_spans};
 
 use crate::free_play::icons::glyph;
@@ -8,8 +9,16 @@ use crate::widgets::icon::icon;
 use challenges::Challenge;
 use yew::prelude::*;
 
-pub fn task(challenge: Challenge) -> Html {
-    html! { <Task {challenge} /> }
+pub fn task(view: &View) -> Html {
+    let has_passed = (*view.draft.attempt).as_ref().is_some_and(|it| it.passed);
+    html! {
+        <>
+            if has_passed && !view.draft.is_foreign {
+                <p class="write-passed" data-test="passed-before">{ icon("check") }{ "Passed" }</p>
+            }
+            <Task challenge={view.challenge} />
+        </>
+    }
 }
 
 /// Moves the focus to the task's title, so that a screen reader starts with the task.

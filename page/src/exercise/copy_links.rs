@@ -4,11 +4,14 @@
 
 use crate::browser::{href, window};
 use crate::clipboard::copy;
+use crate::owner::tab;
 use crate::panel::Panel;
-use course::exercise::assignment::{practice_reason, variant_count};
+use course::exercise::assignment::{practice_reason, student_of, variant_count};
 use lesson::link::Link;
 use patternscope::guide::offered_links;
+use saved_work::ownership::{Saved, Work};
 use std::rc::Rc;
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 const NO_VARIANTS: &str = "This exercise has no variants, so everyone gets the same task, and \
@@ -46,12 +49,17 @@ fn use_copy(link: &Link) -> CopyState {
 impl CopyState {
     /// Shows `confirmation`, or the URL in a field named `label` if the browser did not copy it.
     fn status(&self, confirmation: &'static str, label: &'static str) -> Html {
+        let onfocus = |it: FocusEvent| it.target_unchecked_into::<HtmlInputElement>().select();
         match self.is_copied {
             None => html! {},
             Some(true) => html! { confirmation },
             Some(false) => html! {
-                <input class="text mono" readonly=true aria-label={label}
-                    value={self.url.to_string()} />
+                <>
+                    <b class="tone-bad">{ "Not copied. " }</b>
+                    { "The browser did not allow it, so copy the link from this field." }
+                    <input class="text mono" readonly=true aria-label={label}
+                        value={self.url.to_string()} {onfocus} />
+                </>
             },
         }
     }
@@ -72,6 +80,18 @@ pub fn HandIn(HandInProps { panel, solved }: &HandInProps) -> Html {
     // allows without a limit.
     let is_begun = !link.interventions.is_empty()
         || panel.session.attempt().is_some_and(|attempt| attempt.budget_used.count > 0);
+    // Outside a worksheet, only the address has the work on an assignment.
+    let student = link.exercise.as_deref().and_then(student_of);
+    let is_own = student.is_some() && student == tab().remembered_id().as_deref();
+    let is_in_address = !panel.session.embedded() && tab().student_sheet().is_none();
+    let is_at_risk = is_own && is_in_address && is_begun && copy_state.is_copied != Some(true);
+    use_effect_with(is_at_risk, |is_at_risk| {
+        let report = |saved| tab().report_in_tab(&Work::InTab("assignment".into()), saved);
+        if *is_at_risk {
+            report(Saved::InMemory);
+        }
+        move || report(Saved::Nothing)
+    });
     let (label, confirmation) = if is_begun {
         ("Copy hand-in", "Copied. Send this link to your teacher.")
     } else {

@@ -1,9 +1,10 @@
 //! The "Your progress" card on the page that lists all exercises. One button exports the reader's
 //! progress to a file. Another button imports such a file (`session::ownership`).
 
-use crate::browser::read_file;
 use crate::owner::tab;
 use crate::saved_progress::save_file;
+use crate::text::capitalize;
+use crate::text_file::{TextFile, read_text};
 use lesson::link::Link;
 use patternscope::guide::Page;
 use saved_work::ownership::ImportResult;
@@ -44,14 +45,17 @@ pub(super) fn ProgressFile(ProgressFileProps { on_import }: &ProgressFileProps) 
         move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
             let (status, on_import) = (status.clone(), on_import.clone());
-            read_chosen_file(&field, move |bytes| {
-                let text = match &bytes {
-                    Ok(bytes) => String::from_utf8_lossy(bytes),
-                    Err(why) => return status.set(format!("{why} Nothing was changed.")),
-                };
-                status.set(describe(tab().import_progress(&text)).to_string());
-                on_import.emit(());
-            });
+            let import = move |file: Result<TextFile, String>| match file {
+                Ok(file) => {
+                    status.set(file.with_note(describe(tab().import_progress(&file.text))));
+                    on_import.emit(());
+                }
+                Err(why) => {
+                    let why = capitalize(why.trim_end_matches('.'));
+                    status.set(format!("{why}. Nothing was changed."));
+                }
+            };
+            read_chosen_file(&field, Callback::from(import));
         }
     };
     html! {
@@ -94,11 +98,8 @@ fn describe(import: ImportResult) -> &'static str {
 }
 
 /// Reads the chosen file and clears the input, so that the same file can be chosen again.
-fn read_chosen_file(
-    field: &HtmlInputElement,
-    notify: impl FnOnce(Result<Vec<u8>, String>) + 'static,
-) {
+fn read_chosen_file(field: &HtmlInputElement, notify: Callback<Result<TextFile, String>>) {
     let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
     field.set_value("");
-    read_file(&file, notify);
+    read_text(file, notify);
 }

@@ -5,33 +5,23 @@
 
 use super::copy_links::HandIn;
 use super::solve::{attempt_key, failure_label, play_prompt, waiting};
-use crate::browser::{href, read_preference, window, write_preference};
+use crate::browser::{href, window};
+use crate::computer::{ANSWER_FIRST, AskComputer, focus_question};
+use crate::owner::tab;
 use crate::panel::Panel;
 use crate::text::{capitalize, prose};
 use course::exercise::assignment::{normalize_id, student_of};
 use patternscope::guide::offered_links;
+use saved_work::ownership::Work;
 use session::Session;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-
-/// The storage key of the student ID that was entered last.
-const KEY: &str = "patternscope-student";
-
-/// Returns the student ID that was last entered in this browser.
-pub fn remembered_id() -> Option<String> {
-    Some(read_preference(KEY)).filter(|id| !id.is_empty())
-}
-
-/// Saves a student ID, unless storage is blocked.
-pub fn remember_id(student: &str) {
-    write_preference(KEY, student);
-}
 
 /// Asks for the student ID and opens that student's variant. It is not a `<form>`, because a
 /// sandboxed frame may not submit one.
 #[component]
 pub fn AskForId(panel: &Panel) -> Html {
-    let typed = use_state(|| remembered_id().unwrap_or_default());
+    let typed = use_state(|| tab().remembered_id().unwrap_or_default());
     let error = use_state(|| None::<String>);
     let field = use_node_ref();
     let open = {
@@ -39,10 +29,11 @@ pub fn AskForId(panel: &Panel) -> Html {
         Callback::from(move |()| {
             let Some(field) = field.cast::<HtmlInputElement>() else { return };
             match normalize_id(&field.value()) {
+                Ok(_) if focus_question() => error.set(Some(ANSWER_FIRST.to_string())),
                 Ok(student) => {
                     // An embedded run stores nothing in the reader's browser.
                     if !session.embedded() {
-                        remember_id(&student);
+                        tab().remember_id(&student);
                     }
                     let variant = href(&offered_links::student_variant(&session, &student));
                     let _ = window().location().set_hash(&variant);
@@ -69,8 +60,21 @@ pub fn AskForId(panel: &Panel) -> Html {
             }
         }
     };
+    let onchange = {
+        let (typed, error, field) = (typed.clone(), error.setter(), field.clone());
+        move |()| {
+            if let Some(id) = tab().remembered_id().filter(|_| typed.is_empty()) {
+                typed.set(id);
+            }
+            error.set(None);
+            let _ = field.cast::<HtmlInputElement>().map(|field| field.focus());
+        }
+    };
     html! {
         <div class="ask-id" data-test="ask-id">
+            if !panel.session.embedded() {
+                <AskComputer work={Work::Named("assignment".into())} {onchange} />
+            }
             <label for="student-id">{ "Student ID" }</label>
             <input id="student-id" class="text" ref={field} value={(*typed).clone()}
                 autocapitalize="none" spellcheck="false" aria-describedby="student-id-help"

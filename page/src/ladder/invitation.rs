@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// Offers the first challenge of `pattern` that has not passed, and links to its others. Renders
 /// nothing for a lesson without a challenge.
 pub fn invitation(pattern: &str) -> Html {
-    let standings = Standings::of(&tab().progress());
+    let standings = Standings::of(&tab().progress_with_unsaved_code());
     let open = of_lesson(pattern).find(|card| standings.get(card) != Standing::Passed);
     let Some(card) = open.or_else(|| of_lesson(pattern).next()) else { return html! {} };
     load_styles();

@@ -44,7 +44,7 @@ pub fn Ladder() -> Html {
     // The home page links here from its last card.
     use_effect_with((), |()| window().scroll_to_with_x_and_y(0.0, 0.0));
     load_styles();
-    let standings = Standings::of(&tab().progress());
+    let standings = Standings::of(&tab().progress_with_unsaved_code());
     let next = standings.next();
     let button = next.map(|card| {
         let verb = if standings.get(card) == Standing::Begun { "Continue" } else { "Start" };

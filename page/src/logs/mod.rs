@@ -25,6 +25,7 @@ mod open_form;
 mod opening;
 mod pane;
 mod past_and_future;
+mod pasted;
 mod regex_preview;
 mod regex_search;
 pub mod save;
@@ -49,6 +50,9 @@ use session::Action;
 use std::rc::Rc;
 use view::Target;
 use yew::prelude::*;
+
+/// Maximum number of bytes, from the beginning of a pasted text, that the preview searches.
+const SAMPLE_MAX: usize = 64 * 1024;
 
 pub fn render_viewer(context: &AppContext, link: &Link) -> Html {
     html! { <LogViewer context={context.clone()} is_about_clocks={is_clock_example(link)} /> }
@@ -79,6 +83,8 @@ pub struct LogViewer {
     /// The beginning of the log that was most recently opened or pasted. The form previews the
     /// user's regular expression on it.
     sample: AttrValue,
+    /// The text in the paste field, once the user has changed it.
+    pasted: AttrValue,
     /// Whether the most recent log could not be parsed, although it contains text. If so, the form
     /// expands to show the regular expression fields.
     has_parse_failed: bool,
@@ -113,6 +119,7 @@ impl Component for LogViewer {
             expressions: LogRegexes::default(),
             last_sources: Vec::new(),
             sample: AttrValue::default(),
+            pasted: AttrValue::default(),
             has_parse_failed: false,
             selection: Selection::default(),
             logs: Vec::new(),
@@ -124,30 +131,33 @@ impl Component for LogViewer {
             _keys: intercept(handler),
             _drops: DropListener::new(ctx.link().callback(Msg::Files)),
         };
-        if ctx.props().is_about_clocks {
-            viewer.open_clock_example(ctx);
-        }
+        viewer.open_first(ctx);
         viewer
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
-        if ctx.props().is_about_clocks && !old.is_about_clocks {
-            self.open_clock_example(ctx);
+        if ctx.props().is_about_clocks != old.is_about_clocks {
+            self.open_first(ctx);
         }
         true
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        let is_edit = matches!(msg, Msg::Typed(_))
+            || matches!(msg, Msg::Suggest | Msg::Edit(..)) && !self.pasted.is_empty();
         match msg {
             Msg::Files(files) => self.load_files(ctx, files),
             Msg::Read(selection, index, source) => {
                 self.on_file_loaded(ctx, selection, index, source)
             }
             Msg::Pasted(text) => {
-                self.open(ctx, vec![LogFile::new("Pasted log".to_string(), text.into_bytes())]);
+                self.open(ctx, vec![LogFile::new(pasted::NAME.to_string(), text.into_bytes())]);
             }
             Msg::Slice => return self.slice(ctx),
-            Msg::Sample(text) => self.sample = text.into(),
+            Msg::Typed(text) => {
+                self.sample = text[..text.floor_char_boundary(SAMPLE_MAX)].to_string().into();
+                self.pasted = text.into();
+            }
             Msg::Suggest => self.expressions.event = logs::suggest_expression(&self.sample),
             Msg::Edit(RegexField::Event, text) => self.expressions.event = text,
             Msg::Edit(RegexField::Separator, text) => self.expressions.execution_separator = text,
@@ -186,6 +196,9 @@ impl Component for LogViewer {
             }
             Msg::Key(action) => return self.dispatch(self.active_pane, action),
         }
+        if is_edit {
+            self.keep_pasted(ctx.props());
+        }
         true
     }
 
@@ -197,6 +210,7 @@ impl Component for LogViewer {
             is_about_clocks,
             expressions: &self.expressions,
             sample: &self.sample,
+            pasted: &self.pasted,
             has_parse_failed: self.has_parse_failed,
             can_reparse: !self.last_sources.is_empty(),
         };
@@ -212,6 +226,9 @@ impl Component for LogViewer {
                 <article class="guide" data-test="your-log">
                     <h1>{ Page::Log.title() }</h1>
                     { status }
+                    if let Some(warning) = pasted::warning(ctx.props()) {
+                        <p class="notice warn" role="alert" data-test="log-not-kept">{ warning }</p>
+                    }
                     if is_open {
                         { self.selectors(ctx) }
                         if let Some(mapping) = &self.logs[self.panes[0].place.0].columns {

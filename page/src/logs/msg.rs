@@ -16,8 +16,8 @@ pub enum Msg {
     Read(u32, usize, Result<LogFile, String>),
     /// Parse the log for one more time slice.
     Slice,
-    /// The text in the paste field has changed. Holds the beginning of that text, for the preview.
-    Sample(String),
+    /// The text in the paste field has changed. Holds that text.
+    Typed(String),
     /// Fill the event expression field with a regular expression that fits the log's first lines.
     Suggest,
     /// Open this pasted text as a log.

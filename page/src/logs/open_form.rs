@@ -13,9 +13,6 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// Maximum number of bytes, from the beginning of a pasted text, that the preview searches.
-const SAMPLE_MAX: usize = 64 * 1024;
-
 /// An example log: a shop receives two purchase orders for its last bicycle. The bank's clock runs
 /// behind the other hosts' clocks.
 const EXAMPLE: &str = "time,host,event,message
@@ -71,6 +68,8 @@ impl Drop for DropListener {
 pub struct FormState<'a> {
     pub expressions: &'a LogRegexes,
     pub sample: &'a AttrValue,
+    /// The text with which the paste field starts, in the place of an example.
+    pub pasted: &'a AttrValue,
     pub has_parse_failed: bool,
     /// Whether there is an earlier log that can be parsed again.
     pub can_reparse: bool,
@@ -88,15 +87,16 @@ fn pasted_text(click: &MouseEvent) -> Option<String> {
 
 /// The form for opening a log.
 pub fn open_form(send: &Callback<Msg>, state: FormState<'_>) -> Html {
-    let FormState { expressions, sample, has_parse_failed, can_reparse, is_about_clocks } = state;
+    let FormState { expressions, sample, has_parse_failed, can_reparse, is_about_clocks, .. } =
+        state;
     let (label, rows, table) = if is_about_clocks {
         (clock_example::TABLE_HINT, "13", clock_example::TABLE)
     } else {
         ("Or paste the log", "6", "")
     };
+    let text = if state.pasted.is_empty() { table.into() } else { state.pasted.clone() };
     let edited = send.reform(|event: InputEvent| {
-        let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
-        Msg::Sample(text[..text.floor_char_boundary(SAMPLE_MAX)].to_string())
+        Msg::Typed(event.target_unchecked_into::<HtmlTextAreaElement>().value())
     });
     let chosen = send.reform(|event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
@@ -141,7 +141,7 @@ pub fn open_form(send: &Callback<Msg>, state: FormState<'_>) -> Html {
             </p>
             <label class="own">{ label }
                 <textarea class="mono" {rows} data-test="log-text" spellcheck="false"
-                    defaultvalue={table} oninput={edited}
+                    defaultvalue={text} oninput={edited}
                     placeholder={"time,host,event,message\n09:00:00,shop,sends order 7,order-7"} />
             </label>
             <p class="row">

@@ -65,7 +65,8 @@ impl Component for Preview {
             Msg::Found(found) => {
                 let Some((_, names)) = self.search.take() else { return false };
                 let first = |found: SearchMatches| {
-                    found.parts.into_iter().map(|it| it.matches).find(|it| !it.is_empty())
+                    let part = found.parts.iter().find(|it| !it.matches.is_empty())?;
+                    Some(part.matches.iter().collect())
                 };
                 let none = || "The expression finds no event at the start of the log.".to_string();
                 self.result = Some(found.and_then(|it| Ok((names, first(it).ok_or_else(none)?))));

@@ -75,7 +75,8 @@ impl Chart {
 
 /// Returns every chart of the session. `wanted` is the id of the chart to show.
 pub fn all(session: &Session, wanted: &str) -> Vec<Chart> {
-    let sweeps = catalog().get(session.trace.pattern).map_or(&[][..], |lesson| lesson.sweeps());
+    let sweeps =
+        catalog().get(session.trace.pattern).map_or(&[][..], |lesson| lesson.tables().sweeps);
     let mut all = of_settings(session);
     all.extend(sweeps.iter().map(Chart::Sweep));
     all.push(Chart::Seeds);

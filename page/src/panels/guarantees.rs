@@ -31,7 +31,7 @@ pub fn GuaranteesTab(Props { panel, has_proofs }: &Props) -> Html {
     let Some(drawer) = use_drawer() else { return html! {} };
     let session = &panel.session;
     let lesson = catalog().get(session.trace.pattern).filter(|_| *has_proofs);
-    let checks = lesson.map_or(0, |lesson| lesson.checks().len());
+    let checks = lesson.map_or(0, |lesson| lesson.tables().checks.len());
     if checks > 0 && drawer.section() == Some(PROOFS) {
         return html! {
             <>

@@ -48,7 +48,7 @@ struct Headlines {
 
 impl Headlines {
     fn new(lesson: &dyn AnyLesson, check: &Check) -> Headlines {
-        let (statements, guarantee) = (lesson.statements(), check.guarantee);
+        let (statements, guarantee) = (lesson.tables().statements, check.guarantee);
         Headlines {
             broken: statements.violation_text(guarantee, lesson.title_of(guarantee)),
             held: statements.absent_text(guarantee).unwrap_or("nothing was broken").to_string(),
@@ -86,7 +86,7 @@ impl Component for Checks {
     fn create(ctx: &Context<Self>) -> Checks {
         let lesson = patternscope::patterns::catalog().get(ctx.props().session.trace.pattern);
         let all = lesson.into_iter().flat_map(|lesson| {
-            lesson.checks().iter().map(|check| {
+            lesson.tables().checks.iter().map(|check| {
                 (check, Headlines::new(lesson, check), bounds(check, &lesson.asked(check)).into())
             })
         });

@@ -23,7 +23,7 @@ fn iframe(shared: &Shared, part: Embed) -> String {
     let height = if is_tall { TALL_HEIGHT } else { HEIGHT };
     format!(
         "<iframe src=\"{address}\" width=\"{WIDTH}\" height=\"{height}\" style=\"max-width:100%\" \
-         title=\"{title}, played by patternscope\"></iframe>"
+         allow=\"clipboard-write\" title=\"{title}, played by patternscope\"></iframe>"
     )
 }
 

@@ -204,10 +204,10 @@ fn unused_word(session: &Session, words: &[&'static str]) -> &'static str {
 fn defaults(session: &Session, spec: &CommandSpec, to: Option<NodeId>) -> Vec<Option<String>> {
     let trace = &session.trace;
     let lesson = patternscope::patterns::catalog().get(trace.pattern);
-    let suggested = lesson.and_then(|it| it.usual_node(&session.declared.values, spec.verb));
+    let suggested = lesson.and_then(|it| it.default_node(&session.declared.values, spec.verb));
     let suggested = suggested.map(|node| &trace.cast[node.index()]);
     let clicked_word = to.and_then(|to| take_clicked_word(spec, to));
-    let usual_word = lesson.zip(to).and_then(|(lesson, to)| lesson.usual_word(to));
+    let usual_word = lesson.zip(to).and_then(|(lesson, to)| lesson.default_word(to));
     let word = clicked_word.as_deref().or(usual_word);
     let default = |arg: &ArgSpec| match arg.kind {
         ArgKind::Word(words) if let Some(word) = word.filter(|it| words.contains(it)) => {

@@ -86,7 +86,7 @@ pub fn current_experiment(panel: &Panel) -> Html {
     let is_changed = panel.session.is_changed();
     let free_play = panel.session.free_play_link().map(|link| href(&link));
     let lesson = catalog().get(panel.session.declared.about.name);
-    let sweeps = lesson.map_or(&[][..], |lesson| lesson.sweeps());
+    let sweeps = lesson.map_or(&[][..], |lesson| lesson.tables().sweeps);
     let named = sweeps.iter().find(|sweep| experiment.watch.contains(sweep.title));
     html! {
         <section class="what-if" aria-label="Experiment" data-test="what-if">
@@ -160,8 +160,9 @@ fn ranked(panel: &Panel) -> Vec<&'static Experiment> {
 fn sequel(panel: &Panel) -> Option<&'static Experiment> {
     let (declared, current) = (&panel.session.declared, panel.session.experiment()?);
     let lesson = catalog().get(declared.about.name)?;
-    let begins_topic =
-        |experiment: &Experiment| lesson.topics().iter().any(|topic| topic.id == experiment.id);
+    let begins_topic = |experiment: &Experiment| {
+        lesson.tables().topics.iter().any(|topic| topic.id == experiment.id)
+    };
     let at = declared.experiments.iter().position(|experiment| experiment.id == current.id)?;
     let is_in_topic = declared.experiments[..=at].iter().any(begins_topic);
     declared.experiments.get(at + 1).filter(|next| is_in_topic && !begins_topic(next))
@@ -200,7 +201,7 @@ fn groups(panel: &Panel) -> Vec<Html> {
     let declared = &panel.session.declared;
     let (mut ungrouped, mut all) = (declared.experiments, Vec::new());
     let Some(lesson) = catalog().get(declared.about.name) else { return all };
-    for topic in lesson.topics().iter().rev() {
+    for topic in lesson.tables().topics.iter().rev() {
         let Some(at) = ungrouped.iter().position(|it| it.id == topic.id) else { continue };
         all.push(group(
             panel,

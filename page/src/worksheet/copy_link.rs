@@ -20,6 +20,9 @@ pub struct CopyProps {
     /// Called once the result of a copy is on the screen.
     #[prop_or_default]
     pub onshown: Callback<()>,
+    /// Called when the URL is on the clipboard.
+    #[prop_or_default]
+    pub oncopied: Callback<()>,
     /// Further buttons in the same row.
     pub children: Html,
 }
@@ -37,8 +40,15 @@ pub fn CopyLink(props: &CopyProps) -> Html {
             copy(&url.clone(), Callback::from(move |done| result.set(Some((url.clone(), done)))));
         }
     };
-    let onshown = props.onshown.clone();
-    use_effect_with((*result).clone(), move |result| result.iter().for_each(|_| onshown.emit(())));
+    let (onshown, oncopied) = (props.onshown.clone(), props.oncopied.clone());
+    use_effect_with((*result).clone(), move |result| {
+        if let Some((_, is_copied)) = result {
+            if *is_copied {
+                oncopied.emit(());
+            }
+            onshown.emit(());
+        }
+    });
     let select = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
     // Ignore the result if the URL has changed since it was copied, because the copy is out of
     // date.

@@ -8,10 +8,11 @@ use super::controls::{file_name, sentence, url};
 use super::copy_link::CopyLink;
 use super::student::card_selector;
 use crate::browser::{find, focus};
+use crate::owner::tab;
 use crate::save::save_text;
 use crate::storage_warning::STORAGE_WARNING;
 use course::worksheet::{Submission, Worksheet};
-use saved_work::ownership::PracticeCodePolicy;
+use saved_work::ownership::{PracticeCodePolicy, Work};
 use std::rc::Rc;
 use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
@@ -29,32 +30,59 @@ pub struct Props {
 /// The hand-in section.
 #[component]
 pub fn HandIn(Props { sheet, submission, practiced, clear }: &Props) -> Html {
-    let saved = use_state(String::new);
-    let is_taken = use_state(|| false);
+    // The link that was last saved as a file, with the status message.
+    let saved = use_state(|| None::<(String, String)>);
+    // The link that the student last took, in either way.
+    let taken = use_state(|| None::<String>);
+    let is_asking = use_state(|| false);
+    let is_unfolded = use_state(|| false);
     let problems = submission.problems_with_id_label(&sheet.id_label_in_messages());
     let link = problems.is_empty().then(|| url(&submission.to_link()));
     // Both buttons lead to the first problem, or else unfold "Delete my answers".
     let follow_up = {
-        let (is_taken, is_ready) = (is_taken.setter(), link.is_some());
+        let (is_unfolded, is_ready) = (is_unfolded.setter(), link.is_some());
         let item = problems.first().and_then(|problem| problem.item);
         Callback::from(move |()| match item {
             Some(at) => _ = focus(&card_selector(at)),
-            None => is_taken.set(is_ready),
+            None => is_unfolded.set(is_ready),
         })
     };
     use_effect_with((*saved).clone(), |saved| {
-        if !saved.is_empty() {
+        if saved.is_some() {
             reveal_delete();
         }
     });
     let practice = use_state(|| PracticeCodePolicy::Delete);
+    let take = {
+        let (taken, link, work) =
+            (taken.setter(), link.clone(), Work::Answers(sheet.fingerprint()));
+        Callback::from(move |()| {
+            tab().report_exported(&work);
+            taken.set(link.clone());
+        })
+    };
+    let has_answers = submission.answers.iter().any(|answer| !answer.is_blank());
+    let is_last_copy = has_answers && (link.is_none() || *taken != link);
     let chosen = *practice;
+    let delete = clear.reform(move |_: MouseEvent| chosen);
+    let ask = |is_open| {
+        let is_asking = is_asking.setter();
+        Callback::from(move |_: MouseEvent| is_asking.set(is_open))
+    };
+    let status = match &*saved {
+        Some((saved, status)) if Some(saved) == link.as_ref() => status.as_str(),
+        Some(_) => "There are changes since you saved the file.",
+        None => "",
+    };
     let save = {
         let (saved, link, follow_up) = (saved.setter(), link.clone(), follow_up.clone());
+        let take = take.clone();
         let name = file_name(&format!("hand-in {} {}", submission.student_id, sheet.title));
         move |_: MouseEvent| {
             if let Some(link) = &link {
-                saved.set(save_text(&name, "text/plain", &format!("{link}\n")));
+                let status = save_text(&name, "text/plain", &format!("{link}\n"));
+                saved.set(Some((link.clone(), status)));
+                take.emit(());
             }
             follow_up.emit(());
         }
@@ -68,21 +96,30 @@ pub fn HandIn(Props { sheet, submission, practiced, clear }: &Props) -> Html {
                     { sentence(&format!("you cannot hand in yet: {problem}")) }</p>
             }) }</>
             <CopyLink label="Copy hand-in" url={link} onclick={follow_up}
-                onshown={|()| reveal_delete()}
+                onshown={|()| reveal_delete()} oncopied={take}
                 copied="Copied. Send this link to your teacher, because nothing is sent for you.">
                 <button class="button" data-test="save-hand-in" onclick={save}>
                     { "Save as a file" }</button>
             </CopyLink>
-            <p class="status" role="status" data-test="saved">{ &*saved }</p>
+            <p class="status" role="status" data-test="saved">{ status }</p>
             <p class="hint" data-test="storage-warning">{ STORAGE_WARNING }</p>
-            <details open={*is_taken}>
+            <details open={*is_unfolded}>
                 <summary>{ "On a shared computer" }</summary>
                 <p>{ "After you have handed in, remove this ID and its name, answers and code \
                     from this browser. This cannot be undone." }</p>
                 if !practiced.is_empty() { { practice_choice(sheet, practiced, &practice) } }
                 <button class="button" data-test="clear"
-                    onclick={clear.reform(move |_: MouseEvent| chosen)}>
+                    onclick={if is_last_copy { ask(true) } else { delete.clone() }}>
                     { "Delete my answers" }</button>
+                if *is_asking && is_last_copy {
+                    <p class="notice warn last-copy" role="alert">
+                        <span>{ "You have not copied or saved these answers since you opened this \
+                            page or last changed them, so this may be the only copy." }</span>
+                        <button class="button small" data-test="clear-anyway" onclick={delete}>
+                            { "Delete anyway" }</button>
+                        <button class="button small" onclick={ask(false)}>{ "Cancel" }</button>
+                    </p>
+                }
             </details>
         </section>
     }

@@ -1,10 +1,13 @@
-//! The card "About you" of a student's worksheet. It asks for the ID before the worksheet shows or
-//! takes any answers, and then offers the name, a correction of the ID and a change of student.
+//! The card "About you" of a student's worksheet. It asks whose computer this is, and for the ID,
+//! before the worksheet shows or takes any answers. It then offers the name, a correction of the ID
+//! and a change of student.
 
 use super::controls::{sentence, text_field};
 use crate::browser::focus;
+use crate::computer::{ANSWER_FIRST, AskComputer, focus_question};
 use crate::owner::tab;
 use course::worksheet::{Item, Submission, Worksheet};
+use saved_work::ownership::{Computer, StrayWork, Work};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -30,6 +33,10 @@ pub enum Msg {
     Cancel,
     SignOut,
     Adopt,
+    /// Add the work under the typed ID.
+    Copy,
+    /// The user has said whose computer this is.
+    Answered,
 }
 
 #[derive(Default)]
@@ -61,11 +68,22 @@ impl Component for Identity {
                 (self.is_correcting, self.focus) = (true, Some(ID_FIELD));
                 return true;
             }
+            Msg::Answered => {
+                tab().activate(sheet, None);
+                (self.error, self.focus) = (None, work.is_none().then_some(ID_FIELD));
+                reload.emit(());
+                return true;
+            }
+            Msg::Submit if focus_question() => {
+                self.error = Some(ANSWER_FIRST.to_string());
+                return true;
+            }
             Msg::Submit if self.is_correcting => tab().correct_id(sheet, &self.typed),
             Msg::Submit => tab().sign_in(sheet, &self.typed),
             Msg::Cancel => Ok(()),
             Msg::SignOut => tab().sign_out(sheet),
             Msg::Adopt => tab().adopt_stray_work(sheet),
+            Msg::Copy => tab().copy_work_of(sheet, &self.typed),
         };
         self.error = result.err();
         if self.error.is_some() {
@@ -95,6 +113,10 @@ impl Component for Identity {
         let hint = match work {
             None => "Enter your ID to start, or to continue your work in this browser.",
             Some(_) if self.is_correcting => "Your answers and code move to the corrected ID.",
+            Some(_) if tab().computer() == Some(Computer::Shared) => {
+                "Hand in before you close this tab. Until then, anyone who enters your ID in it \
+                 can open your work."
+            }
             Some(_) => {
                 "Your work stays in this browser after you hand it in, until you delete it. Anyone \
                  who enters your ID here can open it."
@@ -103,13 +125,15 @@ impl Component for Identity {
         html! {
             <section class="card" aria-label="About you">
                 if work.is_none() { <h2>{ "Who is working?" }</h2> }
+                <AskComputer work={Work::Answers(sheet.fingerprint())}
+                    onchange={ctx.link().callback(|()| Msg::Answered)} />
                 { match work.as_ref().filter(|_| !self.is_correcting) {
                     Some(work) => student(ctx, label, work),
                     None => self.id_form(ctx, label),
                 } }
                 <p class="status error" role="alert" data-test="id-error">
                     { self.error.as_deref().map(sentence) }</p>
-                <div class="status" role="status">{ stray_work(ctx) }</div>
+                <div class="status" role="status">{ self.stray_work(ctx) }</div>
                 <p class="hint">{ hint }
                     if sheet.items.iter().any(Item::is_per_student) {
                         { " Your exercises depend on your ID, so check it before you start." }
@@ -145,6 +169,35 @@ impl Identity {
             </form>
         }
     }
+
+    fn stray_work(&self, ctx: &Context<Self>) -> Html {
+        let (text, field, add): (_, _, fn() -> Msg) = match tab().stray_work(&ctx.props().sheet) {
+            Some(StrayWork::Unclaimed) => (
+                "This browser has other answers to this worksheet, saved under your ID or without \
+                 an ID.",
+                None,
+                || Msg::Adopt,
+            ),
+            Some(StrayWork::SameName) if !self.is_correcting => {
+                let set = ctx.link().callback(Msg::Type);
+                (
+                    "This browser has answers under the same name and another ID. If they are \
+                     yours, enter that ID to add them. They also stay under that ID.",
+                    Some(text_field("The other ID", "other-id", &self.typed, &set)),
+                    || Msg::Copy,
+                )
+            }
+            _ => return html! {},
+        };
+        html! {
+            <p class="notice info" data-test="stray-work">
+                <span>{ text }</span>
+                { field }
+                <button class="button small" data-test="adopt" onclick={on_click(ctx, add)}>
+                    { "They are mine: add them" }</button>
+            </p>
+        }
+    }
 }
 
 fn student(ctx: &Context<Identity>, label: &str, work: &Submission) -> Html {
@@ -163,19 +216,5 @@ fn student(ctx: &Context<Identity>, label: &str, work: &Submission) -> Html {
                     onclick={on_click(ctx, || Msg::Correct)}>{ "I mistyped my ID" }</button>
             </p>
         </>
-    }
-}
-
-fn stray_work(ctx: &Context<Identity>) -> Html {
-    html! {
-        if tab().has_stray_work(&ctx.props().sheet) {
-            <p class="notice info" data-test="stray-work">
-                <span>{ "This browser has other answers to this worksheet, saved under your name \
-                    or without an ID." }</span>
-                <button class="button small" data-test="adopt"
-                    onclick={on_click(ctx, || Msg::Adopt)}>
-                    { "They are mine: add them" }</button>
-            </p>
-        }
     }
 }

@@ -15,7 +15,7 @@ use course::worksheet::limits::TEXT_CHARS_MAX;
 use course::worksheet::{Answer, Item, Kind, PAGE_NAME, Submission, Worksheet};
 use patternscope::guide::text_lessons::worksheet::{shown_title, unknown_target};
 use patternscope::patterns::catalog_with_exercises;
-use saved_work::ownership::{PracticeCodePolicy, item_link};
+use saved_work::ownership::{PracticeCodePolicy, Saved, Work, item_link};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -31,6 +31,8 @@ pub enum Msg {
     Open(usize),
     /// Delete the ID, the name and all work.
     Clear(PracticeCodePolicy),
+    /// Continue with answers that lack later changes.
+    AcceptOutdated,
     /// The saved work may have changed.
     Reload,
 }
@@ -87,6 +89,7 @@ impl Component for Student {
                 forget_work();
                 self.reload(sheet);
             }
+            Msg::AcceptOutdated => tab().report(&Work::Answers(sheet.fingerprint()), Saved::Stored),
             Msg::Reload => self.reload(sheet),
         }
         true
@@ -128,6 +131,16 @@ impl Component for Student {
                         so its exercises and challenges give no hints or explanations." }</p>
                 }
                 { storage_warning("Hand in before you close this tab.") }
+                if self.work.is_some() && tab().is_outdated(&Work::Answers(sheet.fingerprint())) {
+                    <p class="notice warn outdated" role="alert" data-test="outdated">
+                        <span>{ "These are older answers, because the browser could not save your \
+                            later changes. If the tab with them is still open, hand in there." }
+                        </span>
+                        <button class="button small" data-test="accept-outdated"
+                            onclick={link.callback(|_| Msg::AcceptOutdated)}>
+                            { "Continue with these" }</button>
+                    </p>
+                }
                 <Identity sheet={sheet.clone()} work={self.work.clone()}
                     set_name={link.callback(Msg::Name)} reload={link.callback(|()| Msg::Reload)} />
                 <p class="tally">

@@ -112,7 +112,7 @@ fn the_default_film_of_any_other_run_is_fit_for_a_slide() {
         let adaptive = open(&format!("{name}?seed=1"));
         let middle = adaptive.update(&catalog(), Action::GoToEvent(adaptive.trace.last() / 2));
         sessions.extend([middle.update(&catalog(), Action::LeaveStory), middle, adaptive]);
-        let experiment = lesson.experiments().last().map(|it| it.opening_link(name));
+        let experiment = lesson.tables().experiments.last().map(|it| it.opening_link(name));
         sessions.extend(experiment.map(|link| open(&link.to_string())));
     }
     let links = [

@@ -60,8 +60,11 @@ pub(super) fn of(catalog: &Catalog, lesson: &dyn AnyLesson) -> Vec<Label> {
         }
     }
     let mut known_settings = Vec::new();
-    for experiment in
-        lesson.experiments().iter().filter(|it| matches!(it.purpose, ExperimentPurpose::Claim(_)))
+    for experiment in lesson
+        .tables()
+        .experiments
+        .iter()
+        .filter(|it| matches!(it.purpose, ExperimentPurpose::Claim(_)))
     {
         let link = experiment.opening_link(pattern);
         // Only a setting that no earlier experiment has is likely to draw something new.

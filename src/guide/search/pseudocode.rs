@@ -26,7 +26,7 @@ pub(super) struct Name {
 pub(super) fn names(lesson: &dyn AnyLesson) -> Vec<Name> {
     let (pattern, params) = (lesson.about().name, lesson.params());
     let experiments =
-        lesson.experiments().iter().map(|experiment| experiment.opening_link(pattern));
+        lesson.tables().experiments.iter().map(|experiment| experiment.opening_link(pattern));
     let mut all: Vec<Name> = Vec::new();
     for link in [Link::of(pattern)].into_iter().chain(experiments) {
         let (values, _) = params.resolve(&link.params);

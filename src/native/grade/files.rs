@@ -1,8 +1,9 @@
 //! Reads the files and folders that `--grade` is given. Among several, a file that cannot be read
 //! is passed on with the reason, so that the grader reports it.
 
+use crate::native::print::warn;
 use course::exercise::gradebook::{BYTES_MAX, Grader, Upload, check_is_plain_text};
-use lesson::encoding::decode_text;
+use export::encoding::{Decoded, Guesses, decode};
 use session::code_grading::pack_for_link;
 use sim::sorted::sort_by_key;
 use std::fs;
@@ -38,6 +39,7 @@ pub(super) fn load(paths: &[&str], grader: &mut Grader) -> Result<(), String> {
             }
         }
     }
+    warn(files.encodings.note());
     grader.load_files(&files.all, pack_for_link).map(drop)
 }
 
@@ -46,13 +48,18 @@ struct Files {
     all: Vec<Upload>,
     /// The size of the texts that are not [`SMALL`].
     bytes: usize,
+    encodings: Guesses,
 }
 
 impl Files {
     fn add(&mut self, path: &Path, bytes: io::Result<Vec<u8>>) {
-        let mut upload =
-            upload(path, bytes.map(|it| decode_text(&it)).map_err(|why| why.to_string()));
+        let decoded = bytes.map(|it| decode(&it)).map_err(|why| why.to_string());
+        let guess = decoded.as_ref().ok().and_then(|it| it.guess);
+        let mut upload = upload(path, decoded.map(|it| it.text));
         upload.discard_if_binary();
+        if upload.is_text() {
+            self.encodings.add(&upload.path, guess);
+        }
         match upload.text.as_ref().map_or(0, String::len) {
             0..=SMALL => {}
             size if self.bytes + size <= BYTES_MAX => self.bytes += size,
@@ -89,12 +96,18 @@ fn upload(path: &Path, text: Result<String, String>) -> Upload {
     Upload { path: path.to_string_lossy().replace(MAIN_SEPARATOR, "/"), text }
 }
 
-/// Reads and decodes a text file. The path `-` is standard input.
-pub(super) fn read_text(path: impl AsRef<Path>) -> Result<String, String> {
-    let name = path.as_ref().display().to_string();
-    let text = decode_text(&read(path.as_ref()).map_err(|why| format!("{name}: {why}"))?);
-    check_is_plain_text(&name, &text)?;
-    Ok(text)
+/// Reads a text file, and reports a guessed encoding. The path `-` is standard input.
+pub(super) fn read_text(path: &str) -> Result<String, String> {
+    let decoded = peek_text(path)?;
+    warn(decoded.note(path));
+    Ok(decoded.text)
+}
+
+/// Like [`read_text`], but reports nothing, for a file that will be read again.
+pub(super) fn peek_text(path: &str) -> Result<Decoded, String> {
+    let decoded = decode(&read(Path::new(path)).map_err(|why| format!("{path}: {why}"))?);
+    check_is_plain_text(path, &decoded.text)?;
+    Ok(decoded)
 }
 
 fn read(path: &Path) -> io::Result<Vec<u8>> {

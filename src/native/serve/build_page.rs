@@ -216,8 +216,8 @@ impl Installation {
         }
         Err(format!(
             "there is no page beside this program or in dist, and the sources to build one are no \
-             longer in {}; install again with `cargo install --force --git URL patternscope`, or \
-             start this program in a clone after `cargo xtask build`",
+             longer in {}; install again with `cargo install --locked --force --git URL \
+             patternscope`, or start this program in a clone after `cargo xtask build`",
             self.sources.display()
         ))
     }

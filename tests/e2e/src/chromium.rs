@@ -25,6 +25,9 @@ const COSTLY_FEATURES: [&str; 8] = [
     "WebUIOmniboxPopup",
 ];
 
+/// Chromium logs this when a test leaves unsaved work without a click or a key since the last load.
+const UNASKED_LEAVING: &str = "Blocked attempt to show a 'beforeunload' confirmation panel";
+
 pub fn add_capabilities(all: &mut Capabilities, profile: &Path) {
     all.remove("moz:firefoxOptions");
     let options = &mut all["goog:chromeOptions"];
@@ -83,5 +86,6 @@ pub fn emulate(driver: &Driver, device: &Device) -> Result<(), String> {
 pub fn console_errors(driver: &Driver) -> Result<Vec<String>, CmdError> {
     let entries = driver.vendor_command("se/log", json!({ "type": "browser" }))?;
     let message = |entry: &Value| entry["message"].as_str().unwrap_or_default().to_owned();
-    Ok(entries.as_array().into_iter().flatten().map(message).collect())
+    let messages = entries.as_array().into_iter().flatten().map(message);
+    Ok(messages.filter(|text| !text.contains(UNASKED_LEAVING)).collect())
 }

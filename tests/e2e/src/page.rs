@@ -136,6 +136,42 @@ impl Page {
         self.wait_loaded();
     }
 
+    /// Opens `link` in a second tab, in which `act` takes place. Then closes that tab.
+    #[track_caller]
+    pub fn in_new_tab(&self, link: &str, act: impl FnOnce()) {
+        let first = self.once("find the tab", async |client| client.window().await);
+        self.open_tab();
+        self.visit(link);
+        act();
+        self.once("close the tab", async |client| {
+            client.close_window().await?;
+            client.switch_to_window(first.clone()).await
+        });
+    }
+
+    /// Closes the tab without a question, and opens `link` in a new one.
+    #[track_caller]
+    pub fn replace_tab(&self, link: &str) {
+        let old = self.once("find the tab", async |client| client.window().await);
+        self.open_tab();
+        self.once("close the tab", async |client| {
+            let new = client.window().await?;
+            client.switch_to_window(old.clone()).await?;
+            client.close_window().await?;
+            client.switch_to_window(new).await
+        });
+        self.visit(link);
+    }
+
+    #[track_caller]
+    fn open_tab(&self) {
+        self.wait_idle();
+        self.once("open a tab", async |client| {
+            client.switch_to_window(client.new_window(true).await?.handle).await
+        });
+        unwrap_or_fail("be the same device in the new tab", self.driver.emulate(|_| ()));
+    }
+
     /// Directs all later calls to the first frame in the page.
     #[track_caller]
     pub fn enter_frame(&self) {

@@ -15,7 +15,7 @@ fn result(lesson: &dyn AnyLesson, check: &Check, states_max: u32, threads: usize
 fn all_checks(lesson: &dyn AnyLesson) -> Vec<Check> {
     let algorithm = lesson.algorithm(&lesson.params().resolve(&[]).0);
     let of_rules = algorithm.lines().filter_map(|line| line.rule?.check);
-    lesson.checks().iter().copied().chain(of_rules).collect()
+    lesson.tables().checks.iter().copied().chain(of_rules).collect()
 }
 
 /// Threads identify states by hash, so this also finds a `Hash` that leaves out part of a state.
@@ -35,8 +35,9 @@ fn every_check_has_the_same_result_on_three_threads() {
 fn the_state_limit_ends_a_search_at_the_same_state() {
     for lesson in catalog().iter() {
         let is_proof = |check: &&Check| matches!(check.expected, ExpectedResult::HoldsInStates(_));
-        let proof = lesson.checks().iter().find(is_proof);
-        for check in proof.into_iter().chain(lesson.checks().iter().find(|it| !is_proof(it))) {
+        let proof = lesson.tables().checks.iter().find(is_proof);
+        for check in proof.into_iter().chain(lesson.tables().checks.iter().find(|it| !is_proof(it)))
+        {
             let all = run_on_threads(
                 lesson,
                 check,
@@ -59,6 +60,6 @@ fn the_state_limit_ends_a_search_at_the_same_state() {
 fn a_search_that_reaches_the_limit_proves_nothing() {
     let lesson = catalog().get("quorum").expect("a pattern");
     let threads = NonZeroUsize::new(2).expect("two");
-    let checked = run_on_threads(lesson, &lesson.checks()[0], 1_000, threads);
+    let checked = run_on_threads(lesson, &lesson.tables().checks[0], 1_000, threads);
     assert!(matches!(checked.found, Some(CheckResult::TooMany)), "{checked:?}");
 }

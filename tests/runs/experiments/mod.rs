@@ -90,7 +90,8 @@ fn every_experiment_has_a_few_stops_that_its_run_reaches_in_order() {
                 "{name}: {heading}"
             );
         }
-        let all = lesson.experiments().iter().flat_map(|experiment| faults(*lesson, experiment));
+        let all =
+            lesson.tables().experiments.iter().flat_map(|experiment| faults(*lesson, experiment));
         all.map(|fault| format!("{name}: {fault}")).collect::<Vec<_>>()
     });
     let faults = faults.concat();

@@ -154,7 +154,7 @@ fn told<'s>(session: &'s Session, name: &str) -> Vec<&'s StoryPart> {
 fn the_stories_of_adds_are_true_with_any_quorums() {
     let catalog = catalog();
     let lesson = catalog.get("quorum").unwrap();
-    for experiment in lesson.experiments().iter().filter(|it| it.query.contains(".add.")) {
+    for experiment in lesson.tables().experiments.iter().filter(|it| it.query.contains(".add.")) {
         for settings in ["", "&r=1&w=1&seed=2", "&r=5&w=5", "&write_back=on"] {
             let link = Link::parse(&format!("quorum?{}{settings}", experiment.query));
             let trace = lesson.run(&link);

@@ -328,7 +328,7 @@ fn other_links_keep_their_stories() {
         assert!(retold(text).is_none(), "{text}");
     }
     for lesson in catalog().iter() {
-        for experiment in effort::thin(2, lesson.experiments().iter().collect::<Vec<_>>()) {
+        for experiment in effort::thin(2, lesson.tables().experiments.iter().collect::<Vec<_>>()) {
             let text = experiment.opening_link(lesson.about().name).to_string();
             assert!(retold(&text).is_none(), "{text}");
         }

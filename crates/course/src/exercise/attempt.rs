@@ -69,14 +69,8 @@ pub(super) fn attempt(
     outcome: &Outcome<'_>,
     statements: Statements,
 ) -> Attempt {
-    let limit_hit = match outcome.end {
-        RunEndReason::EventLimit => Some("events"),
-        RunEndReason::MessageLimit => Some("messages"),
-        RunEndReason::TimeLimit => Some("time"),
-        RunEndReason::NothingPending | RunEndReason::Settled | RunEndReason::MessagesHeld => None,
-    };
-    let limit_hit =
-        limit_hit.map(|limit| format!("not judged: the run reached its limit of {limit}"));
+    let limit_hit = reached_limit(outcome.end)
+        .map(|limit| format!("not judged: the run reached its limit of {limit}"));
     let error = exercise
         .definition_errors
         .first()
@@ -86,4 +80,14 @@ pub(super) fn attempt(
         || exercise.goals.iter().find_map(|goal| goal.unmet(outcome, statements, &exercise.goals));
     let unsolved_reason = error.or(complaint).or(refused).or(limit_hit).or_else(goals);
     Attempt { budget_used, unsolved_reason }
+}
+
+/// Returns the name of the limit that ended a run, if one did.
+pub(super) fn reached_limit(end: RunEndReason) -> Option<&'static str> {
+    match end {
+        RunEndReason::EventLimit => Some("events"),
+        RunEndReason::MessageLimit => Some("messages"),
+        RunEndReason::TimeLimit => Some("time"),
+        RunEndReason::NothingPending | RunEndReason::Settled | RunEndReason::MessagesHeld => None,
+    }
 }

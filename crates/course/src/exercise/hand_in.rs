@@ -20,10 +20,9 @@
 //! taken from a hand-in: its interventions, and its values for the settings that students may
 //! change.
 
-mod dates;
-mod due_dates;
 mod header;
 mod headings;
+pub(crate) mod html;
 mod id_column;
 pub(crate) mod identity;
 pub(crate) mod joining;
@@ -34,10 +33,12 @@ pub(crate) mod links;
 pub(crate) mod list;
 pub(crate) mod names;
 pub(crate) mod people;
+mod ranges;
 mod redirects;
 mod result_row;
 pub(crate) mod roster;
 pub(crate) mod solution;
+pub(crate) mod standing;
 pub(crate) mod table;
 pub(crate) mod uploaded;
 pub(crate) mod wrapped;
@@ -49,7 +50,7 @@ use lesson::link::Link;
 use lesson::run::trace::NodeInfo;
 use list::List;
 
-pub(crate) use judge::{Judge, Judgment};
+pub(crate) use judge::{Judge, Judgment, NO_LINK};
 pub use list::HandIn;
 pub use result_row::{CSV_HEADER, Row, csv, escape_csv_field};
 
@@ -98,7 +99,10 @@ impl ExerciseGrader {
         let student = hand_in.identity(&claimed_id).id;
         let is_valid = |link: &Link| self.judge.understands(catalog, link);
         let links = hand_in.links.iter().map(|it| it.parse(catalog, is_valid)).collect();
-        self.judge.grade(catalog, hand_in, links, student.as_deref()).row
+        let links = self.judge.candidates(links);
+        let grade = |link| self.judge.grade(catalog, hand_in, link, student.as_deref()).row;
+        let best = links.into_iter().map(grade).min_by_key(|row| !row.solved);
+        best.unwrap_or_else(|| Judgment::without_run(hand_in, NO_LINK).row)
     }
 }
 

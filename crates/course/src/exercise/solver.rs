@@ -157,7 +157,8 @@ impl Solver {
         }
         let RunMeasurements { metrics, verdicts, end } = lesson.measure(&link);
         let outcome = Outcome { metrics: &metrics, verdicts: &verdicts, end };
-        let attempt = attempt::attempt(&self.exercise, spent, None, &outcome, lesson.statements());
+        let attempt =
+            attempt::attempt(&self.exercise, spent, None, &outcome, lesson.tables().statements);
         if !attempt.is_solved() {
             return None;
         }

@@ -23,8 +23,7 @@ use super::{PAGE_NAME, VERSION, Worksheet};
 /// Returns the lines that are neither blank nor comments, each with its 1-based line number. A
 /// line ends with LF, CRLF or CR.
 fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
-    let lines = text.trim_start_matches('\u{feff}').lines().flat_map(|line| line.split('\r'));
-    let lines = lines.map(str::trim);
+    let lines = text.lines().flat_map(|line| line.split('\r')).map(str::trim);
     (1..).zip(lines).filter(|(_, line)| !line.is_empty() && !line.starts_with('#'))
 }
 

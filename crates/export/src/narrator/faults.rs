@@ -195,10 +195,13 @@ mod tests {
 
     #[test]
     fn each_adaptive_story_has_the_crash_parts_that_it_declares() {
-        for lesson in catalog().iter().filter(|it| !it.phrases().parts.is_empty()) {
+        for lesson in catalog().iter().filter(|it| !it.tables().phrases.parts.is_empty()) {
             let name = lesson.about().name;
-            for id in lesson.statements().crash_part_ids {
-                assert!(lesson.phrases().parts.iter().any(|part| part.id == *id), "{name}: {id}");
+            for id in lesson.tables().statements.crash_part_ids {
+                assert!(
+                    lesson.tables().phrases.parts.iter().any(|part| part.id == *id),
+                    "{name}: {id}"
+                );
             }
         }
     }

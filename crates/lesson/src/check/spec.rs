@@ -55,7 +55,7 @@ pub enum TimerModel {
     /// Timers never fire.
     Never,
     /// Timers fire when they are due, in discrete time. The lesson must override
-    /// [`begin_check`](crate::lesson::Lesson::begin_check) to support this.
+    /// [`Checks::start`](crate::Checks::start) to support this.
     DiscreteTime(&'static TimedBounds),
 }
 

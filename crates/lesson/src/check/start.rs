@@ -48,8 +48,8 @@ pub fn start_untimed_check<L: Lesson>(check: &Check) -> Box<dyn AnyRunningCheck>
 }
 
 /// Starts `check` on `L`, with the timed checker if the check's bounds ask for it. A lesson that
-/// depends on timing overrides [`Lesson::begin_check`] with this function. Other lessons keep the
-/// default, so their WebAssembly does not include the timed checker.
+/// depends on timing sets [`Checks::start`](crate::Checks::start) to this function. Other lessons
+/// keep the default, so their WebAssembly does not include the timed checker.
 pub fn start_maybe_timed_check<L: Lesson>(check: &Check) -> Box<dyn AnyRunningCheck> {
     let TimerModel::DiscreteTime(pace) = check.bounds.timers else {
         return start_untimed_check::<L>(check);

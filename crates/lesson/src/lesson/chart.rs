@@ -42,7 +42,7 @@ pub struct ChartSeries {
 }
 
 /// Selects the time intervals to shade: those in which a node is in a given state, as reported by
-/// [`Lesson::node_states`](super::Lesson::node_states).
+/// [`Diagram::node_states`](crate::Diagram::node_states).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ShadedState {
     /// The node that has the state, such as the monitor that suspects a server.
@@ -111,7 +111,7 @@ pub trait ReplayCursor {
     /// Applies the next event, and returns whether it took effect. Does nothing after the last
     /// event.
     fn step(&mut self) -> bool;
-    /// See [`Lesson::sample`](super::Lesson::sample).
+    /// See [`Charts::sample`](crate::Charts::sample).
     fn sample(&self, chart: &str, line: usize, now: Time) -> Option<f64>;
     /// Whether the next event may cause a discontinuity in the line with index `line`.
     fn may_jump_next(&self, chart: &str, line: usize) -> bool;

@@ -6,15 +6,14 @@
 use super::about::About;
 use super::algorithm::Algorithm;
 use super::experiment::Experiment;
+use super::features::has_scene;
 use super::interface::Lesson;
 use super::metric::{RunMeasurements, TheoreticalMean};
-use super::phrase::{Phrase, Phrases, find};
+use super::phrase::find;
 use super::setting_change::LinkScope;
-use super::statement::Statements;
 use super::storyboard::Storyboard;
-use super::study::StudyDefaults;
-use super::sweep::Sweep;
-use super::telling::AnyStory;
+use super::tables::Tables;
+use super::telling::{AnyStory, Story};
 use crate::check::{AnyRunningCheck, Check};
 use crate::lesson::telling::link_params;
 use crate::link::Link;
@@ -35,102 +34,55 @@ pub trait AnyLesson: Sync {
     fn about(&self) -> About;
     /// Returns the pattern's [settings](Lesson::params).
     fn params(&self) -> Params;
-    /// Returns the [wording](Lesson::phrases) for the pattern's ids.
-    fn phrases(&self) -> Phrases {
-        Phrases::default()
-    }
-    /// Returns the pattern's [exercises](Lesson::exercises).
-    fn exercises(&self) -> &'static str {
-        ""
-    }
-    /// Returns the pattern's [statements](Lesson::statements).
-    fn statements(&self) -> Statements {
-        Statements::default()
-    }
-    /// Returns the pattern's [experiments](Lesson::experiments).
-    fn experiments(&self) -> &'static [Experiment];
-    /// Returns the pattern's [chapters](Lesson::storyboard).
-    fn storyboard(&self) -> Option<&'static Storyboard> {
-        None
-    }
+    /// Returns the pattern's [tables](Lesson::TABLES).
+    fn tables(&self) -> &'static Tables;
+    /// Returns the chapters of a pattern that draws a [scene](Lesson::scene).
+    fn storyboard(&self) -> Option<&'static Storyboard>;
     /// Returns the pattern's [chapters as functions of their runs](Lesson::story).
-    fn story(&self) -> Option<&'static dyn AnyStory> {
-        None
-    }
+    fn story(&self) -> Option<&'static dyn AnyStory>;
     /// Whether runs have their [adaptive story](Lesson::beats). In the page, they lack it until
     /// its chunk has loaded.
-    fn has_loaded_adaptive_story(&self) -> bool {
-        true
-    }
-    /// Returns the [lines that story parts are about](Lesson::part_lines).
-    fn part_lines(&self) -> &'static [(&'static str, &'static str)] {
-        &[]
-    }
+    fn has_loaded_adaptive_story(&self) -> bool;
     /// Returns the nodes, commands and script lines that a link with these settings may name.
-    fn scope(&self, _values: &Values) -> Option<LinkScope> {
-        None
-    }
-    /// Returns an intervention's [counterpart under other settings](Lesson::adapt_intervention).
+    fn scope(&self, values: &Values) -> Option<LinkScope>;
+    /// Returns an intervention's [counterpart under other
+    /// settings](crate::Controls::adapt_intervention).
     fn adapt_intervention(
         &self,
-        _old: &AnyIntervention,
+        old: &AnyIntervention,
         same: Option<AnyIntervention>,
-        _values: [&Values; 2],
-    ) -> Option<AnyIntervention> {
-        same
-    }
-    /// Returns the verbs of the [commands that stand for many requests](Lesson::bulk_commands).
-    fn bulk_commands(&self) -> &'static [&'static str] {
-        &[]
-    }
+        values: [&Values; 2],
+    ) -> Option<AnyIntervention>;
+    /// Returns the verbs of the [commands that stand for many
+    /// requests](crate::Controls::bulk_commands).
+    fn bulk_commands(&self) -> &'static [&'static str];
     /// Returns the command that **Break it** draws only on request.
-    fn optional_command(&self) -> Option<SearchSubstitute> {
-        None
-    }
+    fn optional_command(&self) -> Option<SearchSubstitute>;
     /// Returns the experiment with this id.
     fn experiment(&self, id: &str) -> Option<&'static Experiment> {
-        self.experiments().iter().find(|experiment| experiment.id == id)
-    }
-    /// Returns the [headings](Lesson::topics) that group the experiments.
-    fn topics(&self) -> &'static [Phrase] {
-        &[]
+        self.tables().experiments.iter().find(|experiment| experiment.id == id)
     }
     /// Returns the displayed title of the guarantee called `name`, or `name` itself if the pattern
     /// declares no wording for it.
     fn title_of(&self, name: &'static str) -> &'static str {
-        find(name, self.phrases().guarantees).map_or(name, |phrase| phrase.title)
+        find(name, self.tables().phrases.guarantees).map_or(name, |phrase| phrase.title)
     }
-    /// Returns the [defaults](Lesson::study) for comparisons and surveys.
-    fn study(&self) -> StudyDefaults;
     /// Returns the [pseudocode](Lesson::algorithm) for the settings `values`.
-    fn algorithm(&self, _values: &Values) -> Algorithm {
-        Algorithm::default()
-    }
+    fn algorithm(&self, values: &Values) -> Algorithm;
     /// Returns the [commands](Lesson::commands) for the settings `values`.
     fn commands(&self, values: &Values) -> Vec<CommandSpec>;
-    /// Returns a command's [default node argument](Lesson::usual_node) for the settings `values`.
-    fn usual_node(&self, _values: &Values, _verb: &str) -> Option<NodeId> {
-        None
-    }
-    /// Returns the [default word argument](Lesson::usual_word) of the commands for `node`.
-    fn usual_word(&self, _node: NodeId) -> Option<&'static str> {
-        None
-    }
-    /// Returns the [theoretical values](Lesson::theory) of the metrics for the settings `values`.
-    fn theory(&self, values: &Values) -> Vec<TheoreticalMean>;
-    /// Returns the pattern's [sweeps](Lesson::sweeps).
-    fn sweeps(&self) -> &'static [Sweep];
-    /// Returns the pattern's [model checks](Lesson::checks).
-    fn checks(&self) -> &'static [Check];
-    /// Whether the protocol [depends on timing](Lesson::rests_on_time).
-    fn rests_on_time(&self) -> bool {
-        true
-    }
-    /// Whether the untimed checker [covers](Lesson::checker_covers) `guarantee` for the settings
+    /// Returns a command's [default node argument](crate::Controls::default_node) for the settings
     /// `values`.
-    fn checker_covers(&self, _values: &Values, _guarantee: &str) -> bool {
-        !self.rests_on_time()
-    }
+    fn default_node(&self, values: &Values, verb: &str) -> Option<NodeId>;
+    /// Returns the [default word argument](crate::Controls::default_word) of the commands for
+    /// `node`.
+    fn default_word(&self, node: NodeId) -> Option<&'static str>;
+    /// Returns the [theoretical values](crate::Checks::theory) of the metrics for the settings
+    /// `values`.
+    fn theory(&self, values: &Values) -> Vec<TheoreticalMean>;
+    /// Whether the untimed checker [covers](crate::Checks::covers) `guarantee` for the settings
+    /// `values`.
+    fn checker_covers(&self, values: &Values, guarantee: &str) -> bool;
     /// Returns a description of each command in `check`.
     fn asked(&self, check: &Check) -> Vec<String>;
     /// Starts a model check.
@@ -142,10 +94,7 @@ pub trait AnyLesson: Sync {
     }
     /// Returns the metrics and verdicts of the run of `link`. This is several times as fast as
     /// recording a trace.
-    fn measure(&self, link: &Link) -> RunMeasurements {
-        let Trace { metrics, verdicts, end_reason: end, .. } = self.run(link);
-        RunMeasurements { metrics, verdicts, end }
-    }
+    fn measure(&self, link: &Link) -> RunMeasurements;
     /// Measures `link` once for each seed in the inclusive range `seeds`, and passes the seed and
     /// the result to `on_result`. Stops early if `on_result` returns false.
     fn measure_each(
@@ -153,10 +102,7 @@ pub trait AnyLesson: Sync {
         link: &Link,
         seeds: (u32, u32),
         on_result: &mut dyn FnMut(u32, RunMeasurements) -> bool,
-    ) {
-        let run = |seed: u32| link.clone().with_param("seed", Some(&seed.to_string()));
-        let _ = (seeds.0..=seeds.1).all(|seed| on_result(seed, self.measure(&run(seed))));
-    }
+    );
     /// Starts simulating `link` in small slices, so that the caller can do other work in between.
     fn derive(&self, link: &Link) -> IncrementalRun;
     /// Simulates only the first `events` events of `link`. `events` must be between 1 and
@@ -167,25 +113,16 @@ pub trait AnyLesson: Sync {
         live::opening_link(self.about().name, self.play_setup().opening_query)
     }
     /// Returns the constants of free play.
-    fn play_setup(&self) -> Setup {
-        DefaultPlay::CONSTANTS
-    }
+    fn play_setup(&self) -> Setup;
     /// Returns the action bar of free play for `event` of a run that is not live.
-    fn buttons(&self, _trace: &Trace, _event: u32) -> Vec<Button> {
-        Vec::new()
-    }
+    fn buttons(&self, trace: &Trace, event: u32) -> Vec<Button>;
     /// Returns the verbs of the commands that are faults, each with its name.
-    fn fault_commands(&self) -> FaultCommands {
-        &[]
-    }
+    fn fault_commands(&self) -> FaultCommands;
     /// Returns the verdict of each guarantee before the first event of a run with these settings.
-    fn guarantees(&self, _values: &Values) -> Vec<Verdict> {
-        Vec::new()
-    }
+    fn guarantees(&self, values: &Values) -> Vec<Verdict>;
     /// Calls `visit` with a simulator for the settings of `link`, whose runs have at most `events`
-    /// events. Does nothing if the pattern has no protocol to simulate.
-    fn with_trial(&self, _link: &Link, _events: u32, _visit: &mut dyn FnMut(&mut dyn TrialRunner)) {
-    }
+    /// events.
+    fn with_trial(&self, link: &Link, events: u32, visit: &mut dyn FnMut(&mut dyn TrialRunner));
 }
 
 type Derive = fn(&Link, u32) -> IncrementalRun;
@@ -206,7 +143,7 @@ pub struct LessonAdapter<L> {
 impl<L: Lesson> LessonAdapter<L> {
     /// Creates the adapter for `L`.
     pub const fn new() -> LessonAdapter<L> {
-        LessonAdapter::with_checker(L::begin_check)
+        LessonAdapter::with_checker(const { L::CHECKS.start })
     }
 
     /// Creates an adapter that starts checks with `begin_check`. This lets the page load the model
@@ -272,24 +209,13 @@ impl<L: Lesson> AnyLesson for LessonAdapter<L> {
         link_params::<L>()
     }
 
-    fn phrases(&self) -> Phrases {
-        L::phrases()
-    }
-
-    fn exercises(&self) -> &'static str {
-        L::exercises()
-    }
-
-    fn statements(&self) -> Statements {
-        L::statements()
-    }
-
-    fn experiments(&self) -> &'static [Experiment] {
-        L::experiments()
+    fn tables(&self) -> &'static Tables {
+        const { &L::TABLES }
     }
 
     fn storyboard(&self) -> Option<&'static Storyboard> {
-        L::storyboard()
+        let empty = has_scene::<L>().then_some(&Storyboard::EMPTY);
+        L::story().map(Story::storyboard).or(empty)
     }
 
     fn story(&self) -> Option<&'static dyn AnyStory> {
@@ -298,10 +224,6 @@ impl<L: Lesson> AnyLesson for LessonAdapter<L> {
 
     fn has_loaded_adaptive_story(&self) -> bool {
         (self.narrating)().is_some()
-    }
-
-    fn part_lines(&self) -> &'static [(&'static str, &'static str)] {
-        L::part_lines()
     }
 
     fn scope(&self, values: &Values) -> Option<LinkScope> {
@@ -314,23 +236,15 @@ impl<L: Lesson> AnyLesson for LessonAdapter<L> {
         same: Option<AnyIntervention>,
         values: [&Values; 2],
     ) -> Option<AnyIntervention> {
-        L::adapt_intervention(old, same, values)
+        (const { L::CONTROLS.adapt_intervention })(old, same, values)
     }
 
     fn bulk_commands(&self) -> &'static [&'static str] {
-        L::bulk_commands()
+        const { L::CONTROLS.bulk_commands }
     }
 
     fn optional_command(&self) -> Option<SearchSubstitute> {
-        L::optional_command()
-    }
-
-    fn topics(&self) -> &'static [Phrase] {
-        L::topics()
-    }
-
-    fn study(&self) -> StudyDefaults {
-        L::study()
+        const { L::CONTROLS.optional_command }
     }
 
     fn algorithm(&self, values: &Values) -> Algorithm {
@@ -341,32 +255,21 @@ impl<L: Lesson> AnyLesson for LessonAdapter<L> {
         L::new(values).commands()
     }
 
-    fn usual_node(&self, values: &Values, verb: &str) -> Option<NodeId> {
-        L::new(values).usual_node(verb)
+    fn default_node(&self, values: &Values, verb: &str) -> Option<NodeId> {
+        (const { L::CONTROLS.default_node })(&L::new(values), verb)
     }
 
-    fn usual_word(&self, node: NodeId) -> Option<&'static str> {
-        L::usual_word(node)
+    fn default_word(&self, node: NodeId) -> Option<&'static str> {
+        (const { L::CONTROLS.default_word })(node)
     }
 
     fn theory(&self, values: &Values) -> Vec<TheoreticalMean> {
-        L::new(values).theory()
-    }
-
-    fn sweeps(&self) -> &'static [Sweep] {
-        L::sweeps()
-    }
-
-    fn checks(&self) -> &'static [Check] {
-        L::checks()
-    }
-
-    fn rests_on_time(&self) -> bool {
-        L::rests_on_time()
+        (const { L::CHECKS.theory })(&L::new(values))
     }
 
     fn checker_covers(&self, values: &Values, guarantee: &str) -> bool {
-        L::new(values).checker_covers(guarantee)
+        !const { L::CHECKS.depends_on_time }
+            && (const { L::CHECKS.covers })(&L::new(values), guarantee)
     }
 
     fn asked(&self, check: &Check) -> Vec<String> {
@@ -430,6 +333,6 @@ impl<L: Lesson> AnyLesson for LessonAdapter<L> {
 /// Returns the sentence that reports a violation of the guarantee with this title. It takes a title
 /// instead of an id, because surveys and comparisons identify guarantees by title.
 pub fn violation_text_by_title(lesson: &dyn AnyLesson, title: &str) -> String {
-    let phrase = lesson.phrases().guarantees.iter().find(|phrase| phrase.title == title);
-    lesson.statements().violation_text(phrase.map_or(title, |phrase| phrase.id), title)
+    let phrase = lesson.tables().phrases.guarantees.iter().find(|phrase| phrase.title == title);
+    lesson.tables().statements.violation_text(phrase.map_or(title, |phrase| phrase.id), title)
 }

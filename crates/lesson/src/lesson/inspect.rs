@@ -282,7 +282,7 @@ pub enum Picture {
         /// The displayed price.
         price: String,
         /// A caption for the node's countdown, if it has one. The remaining time comes from
-        /// [`Lesson::awaits`](super::Lesson::awaits).
+        /// [`Stage::countdown`](crate::Stage::countdown).
         time: Option<String>,
     },
     /// A gauge, drawn beside a log.

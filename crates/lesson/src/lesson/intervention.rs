@@ -22,7 +22,9 @@ pub fn parse_with_warning<L: Lesson>(
     cast: &[NodeInfo],
     text: &str,
 ) -> Result<(Time, Intervention<L>, Option<String>), String> {
-    let explain = |why: String| lesson.why_unavailable(&verb_of(text)).map_or(why, String::from);
+    let explain = |why: String| {
+        (const { L::CONTROLS.why_unavailable })(lesson, &verb_of(text)).map_or(why, String::from)
+    };
     let Parsed { time, intervention, warning, .. } =
         parse_with_fallback(&|| lesson.commands(), cast, text).map_err(explain)?;
     Ok((time, convert(lesson, cast, &intervention)?, warning))
@@ -60,7 +62,7 @@ fn convert<L: Lesson>(
         _ => Intervention::Fault(
             match fault(intervention, cast).ok_or("it works only in free play")? {
                 Fault::Cut(mut pairs) => {
-                    pairs.retain(|(from, to)| lesson.can_be_cut(*from, *to));
+                    pairs.retain(|(from, to)| (const { L::CONTROLS.can_cut })(lesson, *from, *to));
                     Fault::Cut(pairs)
                 }
                 other => other,

@@ -11,13 +11,16 @@ pub(crate) mod cuts;
 mod direction;
 mod erased;
 mod experiment;
+pub mod features;
+mod guarantee;
 pub mod inspect;
 mod interface;
 pub mod intervention;
-mod message_role;
+mod message_kind;
 pub mod metric;
 pub mod narration;
 mod narration_table;
+mod note_kind;
 pub(crate) mod number_format;
 pub mod outline;
 pub mod phrase;
@@ -28,6 +31,7 @@ pub mod story;
 pub mod storyboard;
 pub mod study;
 pub mod sweep;
+mod tables;
 pub mod telling;
 pub mod text;
 pub mod tree;
@@ -41,16 +45,21 @@ pub use direction::SceneOptions;
 pub use erased::{AnyLesson, LessonAdapter};
 pub use experiment::AT_SETUP;
 pub use experiment::{Experiment, ExperimentPurpose};
+pub(crate) use features::has_scene;
+pub use features::{
+    Charts, Checks, Controls, Diagram, Narrator, QueryPlan, SimOptions, Stage, Wording,
+};
+pub use guarantee::{Guarantee, Guarantees};
 pub use inspect::{
     Card, Cell, CellMarker, Durability, LegendSymbol, NodeState, Picture, Row, Tone, clock_cells,
 };
-pub(crate) use interface::has_scene;
 pub use interface::{Lesson, Run};
-pub use message_role::MessageRole;
+pub use message_kind::{MessageKind, MessageRole, answer, message_bytes, question, request};
 pub use metric::{
     Costs, Metric, Milestone, RunMeasurements, TheoreticalMean, format_number, format_rounded,
 };
 pub use narration_table::NarrationTable;
+pub use note_kind::{NoteKind, fact};
 pub use number_format::{group_digits, with_thousands_separators};
 pub use outline::NodeGroupOutline;
 pub use phrase::{AlternateAnswer, Phrase, Phrases, phrase};
@@ -58,6 +67,7 @@ pub use shot::{SentMessage, Shot};
 pub use story::{Beat, Cue, Moment};
 pub use study::StudyDefaults;
 pub use sweep::{AxisScale, MetricKind, Plot, Setting, Sweep};
+pub use tables::Tables;
 pub use text::pluralize;
 pub use tree::{
     Alternative, Operator, OperatorDetail, OperatorState, OperatorStatistic, Table, Tree,

@@ -1,7 +1,7 @@
 //! Defines `NodeGroupOutline`, with which a pattern marks a group of nodes, such as a quorum. The
 //! group is drawn with a labeled outline around it.
 
-use super::message_role::MessageRole;
+use super::message_kind::MessageRole;
 use sim::time::NodeId;
 
 /// An outline around a group of nodes.

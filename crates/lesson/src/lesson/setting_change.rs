@@ -23,7 +23,7 @@ impl LinkScope {
         LinkScope {
             cast: cast(&lesson),
             commands: lesson.commands(),
-            duration_of: L::duration_of,
+            duration_of: const { L::CONTROLS.fault_duration },
             script_lines: lesson.script().len(),
             accepts: Box::new(move |intervention| match intervention {
                 AnyIntervention::Command(_, verb, args) => lesson.command(verb, args).is_ok(),

@@ -3,7 +3,7 @@
 //! paused node, arrived or lost.
 
 use super::direction::SceneOptions;
-use super::message_role::MessageRole;
+use super::message_kind::MessageRole;
 use crate::draw::{DeliveryProgress, SceneMessage};
 use crate::run::trace::{Message, MessageOutcome, Trace};
 use sim::protocol::Protocol;

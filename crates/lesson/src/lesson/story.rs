@@ -141,7 +141,7 @@ impl<'m, P: Protocol> Moment<'m, P> {
 /// A part of the story. It waits for a trigger and then narrates what happened. If the trigger
 /// never occurs, the story says so.
 pub struct Beat<P: Protocol> {
-    /// The id under which `Lesson::phrases` has the part's title. If the pattern has no phrases,
+    /// The id under which `Tables::phrases` has the part's title. If the pattern has no phrases,
     /// this is the title itself. The title must be true under all settings.
     pub title: &'static str,
     /// The trigger: returns the narration if the part occurs at this moment.

@@ -29,6 +29,17 @@ pub struct Storyboard {
     pub suggested_experiments: &'static [&'static str],
 }
 
+impl Storyboard {
+    /// The storyboard of a lesson that has a scene but no story.
+    pub(crate) const EMPTY: Storyboard = Storyboard {
+        chapters: &[],
+        shown_settings: &[],
+        value_names: &[],
+        colored_words: &[],
+        suggested_experiments: &[],
+    };
+}
+
 /// A word in the story's text that is shown in the same color as the thing that it names in the
 /// scene.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

@@ -113,7 +113,8 @@ impl OperatorStatistic {
 pub struct Alternative {
     /// A short label, such as "hash join".
     pub label: String,
-    /// The estimated costs, one for each metric in [`Lesson::estimated`](super::Lesson::estimated).
+    /// The estimated costs, one for each metric in
+    /// [`QueryPlan::cost_metrics`](crate::QueryPlan::cost_metrics).
     pub estimates: Vec<OperatorStatistic>,
     /// Whether this is the tree that runs.
     pub chosen: bool,

@@ -1,5 +1,7 @@
 //! Percent-encodes and decodes the values and free text in a link.
 
+use percent_encoding::{percent_decode_str, percent_encode_byte};
+
 /// Decodes free text, in which `+` stands for a space.
 pub(super) fn decode_text(value: &str) -> String {
     decode(&value.replace('+', " ")).trim().to_string()
@@ -21,7 +23,7 @@ pub(super) fn encode_value(value: &str, unescaped: &str) -> String {
 pub(super) fn escape_last(text: &mut String, chars: &[char]) {
     if let Some(last) = text.chars().next_back().filter(|last| chars.contains(last)) {
         text.pop();
-        text.push_str(&format!("%{:02X}", u32::from(last)));
+        push_escaped(text, last);
     }
 }
 
@@ -31,14 +33,11 @@ pub(super) fn escape_last(text: &mut String, chars: &[char]) {
 pub fn encode(text: &str, unescaped: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for (at, c) in text.char_indices() {
-        let escape = c == '%' && hex_pair(text.as_bytes(), at + 1).is_some();
+        let escape = c == '%' && starts_with_hex_pair(&text.as_bytes()[at + 1..]);
         if !escape && (c.is_ascii_alphanumeric() || unescaped.contains(c)) {
             out.push(c);
         } else {
-            let mut bytes = [0; 4];
-            for byte in c.encode_utf8(&mut bytes).bytes() {
-                out.push_str(&format!("%{byte:02X}"));
-            }
+            push_escaped(&mut out, c);
         }
     }
     out
@@ -46,25 +45,32 @@ pub fn encode(text: &str, unescaped: &str) -> String {
 
 /// Undoes [`encode`]; a `%` that starts no valid pair stays, and invalid UTF-8 becomes `�`.
 pub fn decode(text: &str) -> String {
-    let bytes = text.as_bytes();
-    let mut out = Vec::with_capacity(bytes.len());
-    let mut at = 0;
-    while at < bytes.len() {
-        match (bytes[at], hex_pair(bytes, at + 1)) {
-            (b'%', Some(byte)) => {
-                out.push(byte);
-                at += 3;
-            }
-            (byte, _) => {
-                out.push(byte);
-                at += 1;
-            }
-        }
-    }
-    String::from_utf8_lossy(&out).into_owned()
+    // `decode_utf8_lossy` would add more code to the first download.
+    String::from_utf8_lossy(&percent_decode_str(text).collect::<Vec<u8>>()).into_owned()
 }
 
-fn hex_pair(bytes: &[u8], at: usize) -> Option<u8> {
-    let digit = |at: usize| char::from(*bytes.get(at)?).to_digit(16);
-    u8::try_from(digit(at)? * 16 + digit(at + 1)?).ok()
+fn push_escaped(out: &mut String, c: char) {
+    for byte in c.encode_utf8(&mut [0; 4]).bytes() {
+        out.push_str(percent_encode_byte(byte));
+    }
+}
+
+fn starts_with_hex_pair(bytes: &[u8]) -> bool {
+    matches!(bytes, [high, low, ..] if high.is_ascii_hexdigit() && low.is_ascii_hexdigit())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_percent_sign_is_escaped_only_where_it_would_look_like_an_escape() {
+        for (text, encoded) in
+            [("5%", "5%"), ("5%,a%f", "5%%2Ca%f"), ("5%25", "5%2525"), ("%é µ", "%%C3%A9%20µ")]
+        {
+            assert_eq!([encode(text, "%µ"), decode(encoded)], [encoded, text]);
+        }
+        assert_eq!(encode("5%", ""), "5%25");
+        assert_eq!(decode("%c3%a9%FF+"), "é\u{fffd}+");
+    }
 }

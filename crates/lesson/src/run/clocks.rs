@@ -1,6 +1,6 @@
 //! The history of each node's physical clock: its initial offset and rate, and every later change.
 //! Also says which clocks matter in a run: those that were set, and those on which a node measures
-//! durations (`Lesson::keeps_time`).
+//! durations (`Diagram::uses_clock`).
 //!
 //! The history is a sequence of intervals, each with a constant rate. For example, a clock first
 //! runs at the true rate. It is then set 2 s ahead and made to run 50% too fast. Its history has

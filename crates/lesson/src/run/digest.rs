@@ -75,7 +75,7 @@ impl Release {
 /// The places where earlier releases produced a different run from the same link.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Corrections {
-    /// The events that are [corrected](crate::lesson::Lesson::is_corrected), each with its release.
+    /// The events that are [corrected](crate::Lesson::correction), each with its release.
     pub(crate) events: Vec<(u32, Release)>,
     /// Number of events after which earlier releases cut the run short, if they did.
     pub(crate) earlier_length: Option<u32>,

@@ -67,7 +67,7 @@ pub trait StateQueries {
     ) -> Option<Scene> {
         self.scene(trace, at, room, direction)
     }
-    /// Returns the [lines that the reader can drag](crate::lesson::Lesson::setting_lines) in a
+    /// Returns the [lines that the reader can drag](crate::Stage::setting_lines) in a
     /// result of `scene`.
     fn draggable_setting_lines(
         &self,
@@ -82,11 +82,11 @@ pub trait StateQueries {
     fn poster(&self, _trace: &Trace, _at: u32) -> Vec<Item> {
         Vec::new()
     }
-    /// Returns the pattern's [deciding events](crate::lesson::Lesson::deciding_events) of `trace`.
+    /// Returns the pattern's [deciding events](crate::Narrator::deciding_events) of `trace`.
     fn deciding_events(&self, _trace: &Trace) -> Vec<(u32, Phrase)> {
         Vec::new()
     }
-    /// Returns the pattern's [failed outcomes](crate::lesson::Lesson::failed_outcomes) of `trace`.
+    /// Returns the pattern's [failed outcomes](crate::Narrator::failed_outcomes) of `trace`.
     fn failed_outcomes(&self, _trace: &Trace) -> Vec<(u32, String)> {
         Vec::new()
     }

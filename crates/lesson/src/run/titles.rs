@@ -26,7 +26,7 @@ impl Titles {
 
 impl Trace {
     /// Returns the text that the page shows for a message of this run: the
-    /// [title](crate::lesson::Lesson::message_title) that the pattern gives it, or else its label.
+    /// [title](crate::Wording::message_title) that the pattern gives it, or else its label.
     pub fn message_title<'t>(&'t self, message: &'t Message) -> &'t str {
         let Titles { written, write } = &self.titles;
         let titled = &self.messages[..written.len().min(self.messages.len())];

@@ -11,15 +11,16 @@ impl Trace {
         self.cache.vector_clock_nodes.contains(&node)
     }
 
-    /// Returns the nodes that have an entry in this run's vector clocks, in order of ids. Empty if
-    /// the pattern has no clocks.
+    /// Returns the nodes that have an entry in this run's vector clocks, in order of ids, or in the
+    /// order that an imported run gives. Empty if the pattern has no clocks.
     pub fn clock_nodes(&self) -> &[NodeId] {
         self.cache.clock_entry_nodes.get_or_init(|| {
             let mut all: SortedSet<NodeId> =
                 self.cache.vector_clock_nodes.iter().copied().collect();
             let clocks = self.records.iter().filter_map(|record| record.clock.as_ref());
             all.extend(clocks.flat_map(|clock| clock.entries()).map(|(node, _)| node));
-            all.into_iter().collect()
+            let given = &self.cache.vector_clock_nodes;
+            if all.len() == given.len() { given.clone() } else { all.into_iter().collect() }
         })
     }
 

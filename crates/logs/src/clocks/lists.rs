@@ -2,7 +2,7 @@
 //! that is written without host names, such as `[1, 0]`.
 
 use crate::entry::{Entry, excerpt};
-use crate::hosts::Hosts;
+use crate::hosts::{Hosts, name_order};
 use crate::notes::Notes;
 use sim::sorted::sort_by_key;
 
@@ -13,11 +13,17 @@ const WIDTH_MAX: usize = 256;
 /// Fills in the host names of all clocks that are written as lists. A position can belong to a host
 /// only if the count at that position is positive and increases with each of the host's events. If
 /// some host cannot be given a position, all list clocks are removed.
-pub(crate) fn name_components(entries: &mut [Entry], hosts: &Hosts, notes: &mut Notes) {
+///
+/// Returns the hosts in the order of their positions.
+pub(crate) fn name_components(
+    entries: &mut [Entry],
+    hosts: &Hosts,
+    notes: &mut Notes,
+) -> Vec<String> {
     let is_list = |entry: &Entry| entry.clock.iter().flatten().any(|(name, _)| name.is_empty());
     let lists: Vec<usize> = (0..entries.len()).filter(|at| is_list(&entries[*at])).collect();
     let counts = |at: usize| entries[at].clock.as_deref().unwrap_or_default();
-    let Some(width) = lists.iter().map(|at| counts(*at).len()).max() else { return };
+    let Some(width) = lists.iter().map(|at| counts(*at).len()).max() else { return Vec::new() };
     let mut fits = vec![vec![true; width.min(WIDTH_MAX)]; hosts.count];
     let mut previous: Vec<&[(String, u64)]> = vec![&[]; hosts.count];
     for at in &lists {
@@ -32,8 +38,7 @@ pub(crate) fn name_components(entries: &mut [Entry], hosts: &Hosts, notes: &mut 
     let names = hosts.names(entries);
     let mut unassigned: Vec<usize> =
         (0..hosts.count).filter(|it| !previous[*it].is_empty()).collect();
-    // Sorting by length first puts "P2" before "P10".
-    sort_by_key(&mut unassigned, |host| (names[*host].len(), names[*host]));
+    sort_by_key(&mut unassigned, |host| name_order(names[*host]));
     let mut owners: Vec<Option<String>> = vec![None; width];
     let (mut guesses, mut is_possible) = (0, unassigned.len() <= width.min(WIDTH_MAX));
     while is_possible && !unassigned.is_empty() {
@@ -76,4 +81,5 @@ pub(crate) fn name_components(entries: &mut [Entry], hosts: &Hosts, notes: &mut 
         };
         entries[at].clock = clock.map(named);
     }
+    owners.into_iter().flatten().filter(|_| is_possible).collect()
 }

@@ -29,7 +29,7 @@ mod parse;
 
 pub(super) use lists::name_components;
 pub(super) use normalize::count_from_one;
-pub(super) use parse::parse_clock;
+pub(super) use parse::{is_own_clock, parse_clock};
 
 use super::edge::Edge;
 use super::entry::{Entry, excerpt};

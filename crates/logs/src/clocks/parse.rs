@@ -44,3 +44,10 @@ pub(crate) fn parse_clock(text: &str) -> Option<Vec<(String, u64)>> {
     }
     parts(&[' ', '\t']).or_else(|| parts(list_separators))
 }
+
+/// Whether `text` is a vector clock in braces that counts one of the other `cells` of its row.
+pub(crate) fn is_own_clock<'c>(text: &str, mut cells: impl Iterator<Item = &'c str>) -> bool {
+    let text = text.trim();
+    let clock = (text.starts_with('{') && text.ends_with('}')).then(|| parse_clock(text)).flatten();
+    clock.is_some_and(|clock| cells.any(|cell| clock.iter().any(|(host, _)| host == cell.trim())))
+}

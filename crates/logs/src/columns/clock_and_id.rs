@@ -3,12 +3,14 @@
 //! `MESSAGE_ID` field of systemd's journal.
 
 use super::infer::Sample;
+use super::names::AMBIGUOUS_NAMES;
 use super::{Columns, Meaning};
 use crate::clocks::parse_clock;
 use crate::direction::{Role, role_of_field, role_of_text};
 use crate::entry::{excerpt, is_blank};
+use crate::message_names::is_label;
 use crate::notes::Notes;
-use crate::table::Row;
+use crate::rows::Row;
 
 impl Columns {
     /// Ignores the clock column if it holds something other than vector clocks, such as Lamport
@@ -24,6 +26,29 @@ impl Columns {
                  arrows.",
                 excerpt(&self.names[at])
             ));
+        }
+    }
+
+    /// Reads columns such as `type` and `message`, with `send` and `m1`, as the event and its
+    /// message ID.
+    pub(super) fn find_labels(&mut self, sample: &Sample<'_>) {
+        let event = self
+            .index_of(Meaning::Event)
+            .filter(|_| self.is_named(Meaning::Event, &AMBIGUOUS_NAMES));
+        let Some(event) = event.filter(|_| !self.has_any(&[Meaning::Message, Meaning::Receiver]))
+        else {
+            return;
+        };
+        let has = |at: usize, role| {
+            sample.values(at).any(|it| role_of_field(&self.names[at], it) == role)
+        };
+        let is_direction = |at: &usize| has(*at, Role::Send) && has(*at, Role::Receive);
+        if let Some(direction) = self.indexes_of(Meaning::Other).into_iter().find(is_direction)
+            && sample.values(event).next().is_some()
+            && sample.values(event).all(is_label)
+        {
+            self.assign_meaning(Meaning::Event, Some(direction));
+            self.assign_meaning(Meaning::Message, Some(event));
         }
     }
 
@@ -56,8 +81,8 @@ impl Columns {
         if filled == sample.0.len() && filled > hosts.max(2) && sample.distinct(at) == 1 {
             return false;
         }
-        let has_direction = |row: &&&Row| {
-            let mut fields = row.cells.iter().map(|(at, it)| role_of_field(&self.names[*at], it));
+        let has_direction = |row: &&Row<'_>| {
+            let mut fields = row.cells().map(|(at, it)| role_of_field(&self.names[at], it));
             role_of_text(row.cell(event)) != Role::Unknown || fields.any(|it| it != Role::Unknown)
         };
         let rows = sample.0.iter().filter(|row| !is_blank(row.cell(at)));

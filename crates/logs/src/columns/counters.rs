@@ -3,7 +3,7 @@
 
 use super::infer::Sample;
 use super::names::last_word;
-use crate::table::Row;
+use crate::rows::{Row, Rows};
 use crate::words::{is_in, words};
 use sim::sorted::SortedMap;
 
@@ -28,8 +28,8 @@ pub(super) fn is_named_counter(name: &str, at: usize, sample: &Sample<'_>) -> bo
 
 /// Whether column `at` counts up, through the whole log or for each value of one of the columns
 /// `scopes`. Numbered nodes that take turns do so too, so this is only a suspicion.
-pub(super) fn counts_up(rows: &[Row], at: usize, scopes: &[usize]) -> bool {
-    let rows = &rows[..rows.len().min(ROWS_MAX)];
+pub(super) fn counts_up(rows: &Rows, at: usize, scopes: &[usize]) -> bool {
+    let rows: Vec<Row<'_>> = rows.iter().take(ROWS_MAX).collect();
     let numbers: Option<Vec<u32>> = rows.iter().map(|row| row.cell(at).parse().ok()).collect();
     let Some(numbers) = numbers else { return false };
     let starts_or_steps =
@@ -37,10 +37,10 @@ pub(super) fn counts_up(rows: &[Row], at: usize, scopes: &[usize]) -> bool {
     let mut scopes = scopes.iter().filter(|scope| **scope != at).take(SCOPES_MAX);
     numbers.is_sorted()
         || numbers.windows(2).all(starts_or_steps)
-        || scopes.any(|scope| counts_within(rows, &numbers, *scope))
+        || scopes.any(|scope| counts_within(&rows, &numbers, *scope))
 }
 
-fn counts_within(rows: &[Row], numbers: &[u32], scope: usize) -> bool {
+fn counts_within(rows: &[Row<'_>], numbers: &[u32], scope: usize) -> bool {
     let mut latest = SortedMap::new();
     for (row, number) in rows.iter().zip(numbers) {
         let previous = latest.insert(row.cell(scope), *number);

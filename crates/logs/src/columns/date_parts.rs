@@ -4,8 +4,8 @@
 use super::names::leaf;
 use crate::entry::excerpt;
 use crate::notes::Notes;
-use crate::table::{Row, Table};
-use crate::time_slices::checkpoint;
+use crate::rows::Row;
+use crate::table::Table;
 use crate::times::{TimeFormat, month_name, time_format};
 use crate::words::{is_in, prefix};
 
@@ -17,7 +17,7 @@ const SAMPLE: usize = 20;
 /// Adds the column [`JOINED`] if the date or the time of day has a column for each of its parts.
 pub(crate) async fn join(table: &mut Table, notes: &mut Notes) {
     let leaves: Vec<String> = table.names.iter().map(|name| leaf(name)).collect();
-    let sample = &table.rows[..table.rows.len().min(SAMPLE)];
+    let sample: Vec<Row<'_>> = table.rows.iter().take(SAMPLE).collect();
     let find = |names: &str, fits: &dyn Fn(&str) -> bool| {
         let holds = |at: &usize| {
             2 * sample.iter().filter(|row| fits(prefix(row.cell(*at)))).count() > sample.len()
@@ -65,10 +65,7 @@ pub(crate) async fn join(table: &mut Table, notes: &mut Notes) {
         millis,
     ];
     let Some(joined) = table.column_or_insert(JOINED) else { return };
-    for (at, row) in table.rows.iter_mut().enumerate() {
-        checkpoint(at).await;
-        row.cells.push((joined, timestamp(row, parts)));
-    }
+    table.rows.add_column(joined, |row| timestamp(row, parts)).await;
     let names: Vec<String> = parts.iter().flatten().map(|at| excerpt(&table.names[*at])).collect();
     notes.add_general(format!(
         "The columns “{}” together give the time, so events are ordered by them.",
@@ -77,7 +74,7 @@ pub(crate) async fn join(table: &mut Table, notes: &mut Notes) {
 }
 
 /// Writes the `parts` of a row as one timestamp, such as `Jun 29 2026 10:00:05`.
-fn timestamp(row: &Row, parts: [Option<usize>; 9]) -> String {
+fn timestamp(row: Row<'_>, parts: [Option<usize>; 9]) -> String {
     let [date, year, month, day, time, hour, minute, second, millis] =
         parts.map(|at| at.map_or("", |at| prefix(row.cell(at))));
     let time = match (hour, second, millis) {

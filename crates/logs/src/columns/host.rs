@@ -11,7 +11,8 @@ use super::unnamed::FEW_ROWS;
 use super::{Columns, Meaning, clock_host};
 use crate::entry::excerpt;
 use crate::notes::Notes;
-use crate::table::{Row, Table};
+use crate::rows::Rows;
+use crate::table::Table;
 use crate::words::is_in;
 use sim::sorted::sort_by;
 
@@ -58,6 +59,7 @@ impl<'n> Origin<'n> {
 ///
 /// If the host column is `FILE_HOST`, it is filled with the file's name.
 pub(crate) async fn choose(table: &mut Table, origin: Origin<'_>, notes: &mut Notes) {
+    table.clock = clock_host::find_clocks(table, origin, notes).await;
     if let Some(at) = clock_host::find(table, origin, notes).await {
         table.host = Some(at);
         table.host_matches_clocks = true;
@@ -67,7 +69,7 @@ pub(crate) async fn choose(table: &mut Table, origin: Origin<'_>, notes: &mut No
     }
     if let Some(at) = table.host.filter(|at| table.names[*at] == FILE_HOST) {
         let lane = origin.lane().unwrap_or("server");
-        table.rows.iter_mut().for_each(|row| row.cells.push((at, lane.to_string())));
+        table.rows.add_column(at, |_| lane.to_string()).await;
         notes.add_general(HOST_IS_FILE);
     }
 }
@@ -139,9 +141,9 @@ impl Columns {
     /// Switches to another column that is named like a host, if the current host column is mostly
     /// empty or has the same value in every row. A sender column such as `from` is not replaced
     /// just for being constant.
-    pub(super) fn improve_host(&mut self, rows: &[Row], sample: &Sample<'_>) {
+    pub(super) fn improve_host(&mut self, rows: &Rows, sample: &Sample<'_>) {
         let Some(host) = self.index_of(Meaning::Host) else { return };
-        let varies = |at: usize| rows.windows(2).any(|two| two[0].cell(at) != two[1].cell(at));
+        let varies = |at: usize| rows.iter().any(|row| row.cell(at) != rows.get(0).cell(at));
         let is_sparse = 2 * sample.values(host).count() < sample.0.len();
         if !is_sparse && (varies(host) || self.is_named(Meaning::Host, &SENDERS)) {
             return;

@@ -6,7 +6,8 @@ use super::names::{AMBIGUOUS_NAMES, SENDERS, meanings};
 use super::{Columns, Meaning};
 use crate::entry::is_blank;
 use crate::notes::Notes;
-use crate::table::{Row, Table};
+use crate::rows::{Row, Rows};
+use crate::table::Table;
 use crate::time_slices::yield_now;
 use crate::times::{TimeFormat, time_format};
 use crate::words::prefix;
@@ -16,9 +17,14 @@ use sim::sorted::SortedSet;
 const SAMPLE: usize = 200;
 
 impl Columns {
-    /// Returns the meanings that the names of a table's columns suggest.
+    /// Returns the meanings that the names of a table's columns suggest, and its clock column.
     pub(super) fn named(table: &Table) -> Columns {
-        Columns { meanings: meanings(&table.names), names: table.names.clone(), label: None }
+        let mut columns =
+            Columns { meanings: meanings(&table.names), names: table.names.clone(), label: None };
+        if table.clock.is_some() {
+            columns.assign_meaning(Meaning::Clock, table.clock);
+        }
+        columns
     }
 
     /// Infers the meanings of a table's columns. Adds a note for each meaning that is guessed from
@@ -44,6 +50,7 @@ impl Columns {
         if columns.is_named(Meaning::Message, &AMBIGUOUS_NAMES) && !columns.has_ids(&sample) {
             columns.assign_meaning(Meaning::Message, None);
         }
+        columns.find_labels(&sample);
         columns.check_journal(notes);
         // Prefer the more exact sources of arrows. Receivers are used only if there are no clocks
         // and the host column names the sender. Request IDs are the last resort.
@@ -58,13 +65,13 @@ impl Columns {
 }
 
 /// A sample of a table's rows, taken at regular intervals.
-pub(super) struct Sample<'t>(pub(super) Vec<&'t Row>);
+pub(super) struct Sample<'t>(pub(super) Vec<Row<'t>>);
 
 impl Sample<'_> {
     pub(super) fn of(table: &Table) -> Sample<'_> {
         // An odd step samples both kinds of row if they alternate, as sends and receipts may.
         let step = table.rows.len().div_ceil(SAMPLE).max(1) | 1;
-        Sample(table.rows.iter().step_by(step).collect())
+        Sample((0..table.rows.len()).step_by(step).map(|at| table.rows.get(at)).collect())
     }
 
     pub(super) fn values(&self, at: usize) -> impl Iterator<Item = &str> {
@@ -97,7 +104,7 @@ impl Sample<'_> {
     }
 }
 
-pub(super) fn is_constant(rows: &[Row], at: usize) -> bool {
+pub(super) fn is_constant(rows: &Rows, at: usize) -> bool {
     let mut values = rows.iter().map(|row| row.cell(at)).filter(|cell| !is_blank(cell));
     let first = values.next();
     values.all(|value| Some(value) == first)

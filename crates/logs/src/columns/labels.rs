@@ -11,7 +11,7 @@ use crate::direction::{Role, role_of_text};
 use crate::entry::{excerpt, is_blank};
 use crate::instances::RESOURCE;
 use crate::notes::Notes;
-use crate::table::Row;
+use crate::rows::Rows;
 use crate::times::TimeFormat;
 use crate::words::{is_in, words};
 use sim::sorted::sort_by_key;
@@ -33,7 +33,7 @@ const RIVALS_MAX: usize = 4;
 
 impl Columns {
     /// Returns a column such as `logging_pod`, if it tells the writers apart better than the host.
-    pub(super) fn better_host(&self, rows: &[Row], sample: &Sample<'_>) -> Option<usize> {
+    pub(super) fn better_host(&self, rows: &Rows, sample: &Sample<'_>) -> Option<usize> {
         let host = self.index_of(Meaning::Host)?;
         if self.is_named(Meaning::Host, &SENDERS) && self.has_any(&[Meaning::Receiver]) {
             return None;
@@ -69,7 +69,7 @@ impl Columns {
     }
 
     /// Replaces the event column if it holds numbers or a label, and another one has the text.
-    pub(super) fn improve_event(&mut self, rows: &[Row], sample: &Sample<'_>, notes: &mut Notes) {
+    pub(super) fn improve_event(&mut self, rows: &Rows, sample: &Sample<'_>, notes: &mut Notes) {
         let Some(event) = self.index_of(Meaning::Event) else { return };
         let has_numbers = sample.has_only_numbers(event);
         let is_better = |(hint, at): &(TextHint, usize)| {
@@ -120,14 +120,15 @@ impl Columns {
     }
 
     /// Whether column `event` only labels the rows that have a text in column `text`.
-    fn labels_text(&self, event: usize, text: usize, hint: TextHint, rows: &[Row]) -> bool {
+    fn labels_text(&self, event: usize, text: usize, hint: TextHint, rows: &Rows) -> bool {
         let with_text = rows.iter().filter(|row| !is_blank(row.cell(text)));
-        let labels: Vec<&str> = with_text.map(|row| row.cell(event)).collect();
-        let label = majority(&labels);
-        let count = labels.iter().filter(|it| **it == label).count();
+        let labels = with_text.map(|row| row.cell(event));
+        let label = majority(labels.clone());
+        let total = labels.clone().count();
+        let count = labels.filter(|it| *it == label).count();
         // A few other records do not make a label meaningful, but only a clear name hides them.
-        let exceptions_max = if hint == TextHint::Clear { labels.len() / 10 } else { 0 };
-        if is_blank(label) || labels.len() - count > exceptions_max {
+        let exceptions_max = if hint == TextHint::Clear { total / 10 } else { 0 };
+        if is_blank(label) || total - count > exceptions_max {
             return false;
         }
         // The arrows may depend on a word such as “sends”.
@@ -155,14 +156,14 @@ impl Columns {
 }
 
 /// Returns the value that most of `values` have, or else any (Boyer–Moore majority vote).
-fn majority<'v>(values: &[&'v str]) -> &'v str {
+fn majority<'v>(values: impl Iterator<Item = &'v str>) -> &'v str {
     let mut leader = "";
     let mut lead = 0;
     for value in values {
         if lead == 0 {
             leader = value;
         }
-        lead += if *value == leader { 1 } else { -1 };
+        lead += if value == leader { 1 } else { -1 };
     }
     leader
 }

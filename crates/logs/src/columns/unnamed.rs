@@ -13,9 +13,10 @@ use crate::clocks::parse_clock;
 use crate::entry::excerpt;
 use crate::instances::is_pid;
 use crate::notes::Notes;
-use crate::table::Row;
-use crate::times::TimeFormat;
+use crate::rows::Rows;
+use crate::times::{TimeFormat, time_format};
 use crate::words::{is_in, is_level, is_state, prefix, words};
+use sim::sorted::SortedSet;
 
 /// Names of columns that hold short, repeating values other than hosts.
 const NO_HOSTS: &str = "level lvl severity levelname stream status statuscode code method path url \
@@ -33,7 +34,7 @@ impl Columns {
     /// Guesses the event and host columns if no name identifies them. Also replaces an event column
     /// without a clear name if it is constant or numeric while another column has varying text, and
     /// one that is only part of some events' payload.
-    pub(super) fn guess_missing(&mut self, rows: &[Row], sample: &Sample<'_>, notes: &mut Notes) {
+    pub(super) fn guess_missing(&mut self, rows: &Rows, sample: &Sample<'_>, notes: &mut Notes) {
         let (envelope, mut unassigned): (Vec<usize>, Vec<usize>) =
             self.indexes_of(Meaning::Other).iter().partition(|at| is_envelope(&self.names, **at));
         let named = self.index_of(Meaning::Event);
@@ -85,7 +86,12 @@ impl Columns {
     }
 
     fn guess_event(&self, candidates: &[usize], sample: &Sample<'_>) -> Option<usize> {
-        let varies = |at: &usize| sample.distinct(*at) > 1 && !self.is_counter(*at, sample);
+        let hosts: SortedSet<&str> =
+            self.index_of(Meaning::Host).into_iter().flat_map(|at| sample.values(at)).collect();
+        let names_peers = |at: usize| sample.values(at).all(|it| hosts.contains(it));
+        let varies = |at: &usize| {
+            sample.distinct(*at) > 1 && !self.is_counter(*at, sample) && !names_peers(*at)
+        };
         let varying: Vec<usize> = candidates.iter().copied().filter(varies).collect();
         // Prefer a varying column, because a constant one makes a useless event text. But if only
         // one column varies and the host is unknown, that column may be the host.
@@ -110,7 +116,7 @@ impl Columns {
     /// that. Failing that, returns one with names that is too short to tell, then one that may be a
     /// counter, and then a constant one. A column that differs in every row is taken only from a
     /// short table, and only if it holds names, as opposed to numbers or IDs.
-    fn guess_host(&self, candidates: &[usize], rows: &[Row], sample: &Sample<'_>) -> Option<usize> {
+    fn guess_host(&self, candidates: &[usize], rows: &Rows, sample: &Sample<'_>) -> Option<usize> {
         let is_roll_call = |at: usize| {
             sample.0.len() <= FEW_ROWS
                 && !is_in(&leaf(&self.names[at]), ROW_NAMES)
@@ -210,6 +216,9 @@ fn may_be_host(value: &str) -> bool {
         extension.is_some_and(|(_, it)| is_in(it, "go rs py js ts java kt scala c cc cpp h cs rb"));
     let word = value.trim_matches(['[', ']']);
     value.len() <= 100
+        && !value
+            .split(' ')
+            .any(|word| word.contains(':') && time_format(word) != TimeFormat::Other)
         && value.split_whitespace().nth(3).is_none()
         && value.chars().all(|c| c.is_alphanumeric() || " ._-@/:#[]()".contains(c))
         && !(is_location || is_level(word) || is_state(word))

@@ -2,19 +2,21 @@
 //! the cells. It tolerates a limited number of lines above the header, repeated headers, stray
 //! quotes, and rows with too many cells.
 
-use super::{most_lines_match, sample};
+use super::csv_layout::{Layout, layout};
+use super::sample;
 use crate::FIELDS_MAX;
+use crate::clocks::parse_clock;
 use crate::columns::{Meaning, are_known, meanings, rank};
 use crate::notes::Notes;
-use crate::table::{Row, Table, report_too_many_fields};
+use crate::table::{Table, report_too_many_fields};
 use crate::time_slices::checkpoint;
-use crate::times::{TimeFormat, split_leading, time_format};
+use crate::times::{TimeFormat, time_format};
 use ::export::csv::{BOM, Reader as LenientReader, unescape_formula};
 
 const DELIMITERS: [u8; 4] = *b",;\t|";
 /// Number of records that are searched for the start of the table. The records above the start are
 /// skipped as a title or comments.
-const PREAMBLE_MAX: usize = 20;
+pub(super) const PREAMBLE_MAX: usize = 20;
 /// Maximum number of cells of a record. In a wider one, the cells in the middle stay one text, so
 /// that the columns before and after an event's text keep their values.
 const CELLS_MAX: usize = 2 * FIELDS_MAX + 1;
@@ -59,31 +61,21 @@ pub(super) fn is_named_header(line: &str, budget: &mut usize) -> bool {
     })
 }
 
+/// Reads a table in which most rows have a vector clock, and a cell with one of its hosts. Such a
+/// row also looks like a line of a ShiViz log.
+pub(super) async fn read_clocked(text: &str, notes: &mut Notes) -> Option<Table> {
+    let layouts = DELIMITERS.into_iter().filter_map(|delimiter| layout(text, delimiter));
+    read_as(text, layouts.filter(|it| it.has_clocks).max()?, notes).await
+}
+
 /// Reads any table in which most rows have the same number of cells. It may have no header.
 pub(super) async fn read_unnamed(text: &str, notes: &mut Notes) -> Option<Table> {
-    let layout = |delimiter: u8| {
-        let records = Records::new(sample(text), delimiter).take(5 * PREAMBLE_MAX);
-        let rows: Vec<Vec<String>> = records.map(|(_, cells)| cells).collect();
-        let is_start = |three: &[Vec<String>]| {
-            three[0].iter().filter(|cell| !cell.trim().is_empty()).count() > 1
-                && three.iter().all(|row| row.len() == three[0].len())
-        };
-        let preamble = rows.windows(3).take(PREAMBLE_MAX).position(is_start)?;
-        let (first, rest) = rows[preamble..].split_first()?;
-        let regular = rest.iter().filter(|row| row.len() == first.len()).count();
-        // In "10:00:01,123 INFO …" the comma is a decimal point, and does not separate two cells.
-        let splits_time = |row: &Vec<String>| {
-            let is_fraction = |it: &String| it.bytes().take_while(u8::is_ascii_digit).count() == 3;
-            time_format(&row[0]) != TimeFormat::Other && row.get(1).is_some_and(is_fraction)
-        };
-        let is_table = 3 * regular >= 2 * rest.len()
-            && !(delimiter == b',' && first.len() == 2 && rest.iter().any(splits_time));
-        let is_text = 2 * rest.iter().filter(|row| is_sentence(row)).count() > rest.len()
-            || most_lines_match(text, |line| has_text_after_time(line, delimiter));
-        (is_table && !is_text).then(|| (first.len(), preamble, delimiter, is_header(first, rest)))
-    };
-    let (width, preamble, delimiter, has_header) =
-        DELIMITERS.into_iter().filter_map(layout).max()?;
+    let layout = DELIMITERS.into_iter().filter_map(|delimiter| layout(text, delimiter)).max()?;
+    read_as(text, layout, notes).await
+}
+
+async fn read_as(text: &str, layout: Layout, notes: &mut Notes) -> Option<Table> {
+    let Layout { width, preamble, delimiter, has_header, .. } = layout;
     let mut records = Records::new(text, delimiter);
     skip_preamble(&mut records, preamble, notes);
     let names = if has_header {
@@ -97,44 +89,6 @@ pub(super) async fn read_unnamed(text: &str, notes: &mut Notes) -> Option<Table>
         (1..=width).map(|number| format!("column {number}")).collect()
     };
     Some(table(&names, records, notes).await)
-}
-
-/// Whether `line` starts with a time that is not a cell of its own.
-fn has_text_after_time(line: &str, delimiter: u8) -> bool {
-    let after = split_leading(line).and_then(|(time, _)| Some(line.split_once(time)?.1));
-    after.is_some_and(|it| !it.trim_start_matches([']', ' ']).starts_with(char::from(delimiter)))
-}
-
-/// Whether `cells` are the pieces of a text: a bracket spans several of them, or the first one is a
-/// clause that is followed by a space.
-fn is_sentence(cells: &[String]) -> bool {
-    let is_left_open = |(open, close): (char, char)| {
-        let at = cells.iter().position(|cell| cell.rfind(open) > cell.rfind(close));
-        at.is_some_and(|at| cells[at + 1..].iter().any(|cell| cell.contains(close)))
-    };
-    let is_clause = cells[0].split_whitespace().nth(3).is_some()
-        && time_format(&cells[0]) == TimeFormat::Other
-        && !cells[0].ends_with(' ');
-    [('(', ')'), ('[', ']'), ('{', '}'), ('<', '>')].into_iter().any(is_left_open)
-        || (is_clause && cells.get(1).is_some_and(|cell| cell.starts_with(' ')))
-}
-
-/// Whether `first` is a header and not data. It is data if any of its cells meets one of these
-/// conditions:
-///
-/// - The cell is a time.
-/// - The cell's text occurs again in its column.
-/// - The cell contains a digit, and so does every cell below it.
-fn is_header(first: &[String], rest: &[Vec<String>]) -> bool {
-    let is_data = |(at, cell): (usize, &String)| {
-        let has_digits = |cell: &String| cell.contains(|c: char| c.is_ascii_digit());
-        let mut below = rest.iter().filter(|row| *row != first).filter_map(|row| row.get(at));
-        !cell.trim().is_empty()
-            && (time_format(cell) != TimeFormat::Other
-                || (has_digits(cell) && below.clone().all(has_digits))
-                || below.any(|other| other == cell))
-    };
-    !first.iter().take(FIELDS_MAX).enumerate().any(is_data)
 }
 
 fn skip_preamble(records: &mut Records<'_>, count: usize, notes: &mut Notes) {
@@ -199,7 +153,7 @@ async fn table(names: &[String], mut records: Records<'_>, notes: &mut Notes) ->
         }
         let cells = columns.iter().zip(cells).filter(|(_, cell)| !cell.is_empty());
         let cells = cells.filter_map(|(column, cell)| Some(((*column)?, cell)));
-        table.rows.push(Row { line, cells: cells.collect() });
+        table.rows.push(line, cells);
     }
     table
 }
@@ -210,7 +164,7 @@ async fn table(names: &[String], mut records: Records<'_>, notes: &mut Notes) ->
 /// The `csv` crate silently drops stray quotes, and lets an unclosed quote swallow the following
 /// rows. A lenient reader therefore takes over at the first record with such a quote. It treats
 /// these quotes as ordinary text.
-struct Records<'t> {
+pub(super) struct Records<'t> {
     text: &'t str,
     delimiter: u8,
     strict: csv::Reader<&'t [u8]>,
@@ -220,7 +174,7 @@ struct Records<'t> {
 }
 
 impl<'t> Records<'t> {
-    fn new(text: &'t str, delimiter: u8) -> Records<'t> {
+    pub(super) fn new(text: &'t str, delimiter: u8) -> Records<'t> {
         let text = text.trim_start_matches(BOM);
         let mut builder = csv::ReaderBuilder::new();
         builder.has_headers(false).flexible(true).delimiter(delimiter);
@@ -263,7 +217,29 @@ impl<'t> Records<'t> {
             all[FIELDS_MAX].push_str(cell);
         }
         all.extend(cells.map(clean));
+        join_clocks(&mut all, self.delimiter);
         all
+    }
+}
+
+/// Joins the cells into which the delimiter has cut an unquoted vector clock, such as `[2,1,0]`.
+fn join_clocks(cells: &mut Vec<String>, delimiter: u8) {
+    let mut start = None;
+    let mut at = 0;
+    while let Some(cell) = cells.get(at).map(|it| it.trim()) {
+        if cell.starts_with(['{', '[', '(', '<']) {
+            start = Some(at);
+        }
+        if let Some(first) =
+            start.take_if(|_| cell.ends_with(['}', ']', ')', '>'])).filter(|it| *it < at)
+        {
+            let joined = cells[first..=at].join(&char::from(delimiter).to_string());
+            if parse_clock(&joined).is_some() {
+                cells.splice(first..=at, [joined]);
+                at = first;
+            }
+        }
+        at += 1;
     }
 }
 

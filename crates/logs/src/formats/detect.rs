@@ -2,8 +2,9 @@
 //! sample from the start of the text. A line-based format must fit most of the first 100 lines.
 //! If that reading fails or leaves out most lines, `noise.rs` looks for a better one.
 
-use super::errors::{check, diagnose};
+use super::errors::{check, diagnose, refuse_printed_spans};
 use super::{Guess, Parsed, csv, embedded, jepsen, json_events, lines, maelstrom, noise, shiviz};
+use super::{prefixed, timed};
 use crate::columns::date_parts;
 use crate::expression::{self, LogRegexes};
 use crate::notes::Notes;
@@ -27,12 +28,17 @@ pub(crate) async fn parse(
         });
     }
     let mut own_notes = Notes::default();
+    let json = prefixed::telemetry(text, &mut own_notes).await;
+    let text = json.as_deref().unwrap_or(text);
     let first = read(text, typed, guess, &mut own_notes).await;
-    let (mut parsed, mut own_notes) =
-        match noise::read_without(text, first.as_ref().ok(), typed, guess).await {
-            Some(better) => better,
-            None => (first?, own_notes),
-        };
+    let better = match json {
+        Some(_) => None,
+        None => noise::read_without(text, first.as_ref().ok(), typed, guess).await,
+    };
+    let (mut parsed, mut own_notes) = match better {
+        Some(better) => better,
+        None => (first?, own_notes),
+    };
     if let Parsed::Table(table) = &mut parsed {
         embedded::expand(table, &mut own_notes).await;
         check(table, guess)?;
@@ -69,6 +75,9 @@ async fn plain_text(
     if let Some(table) = csv::read_named(text, notes).await {
         return Ok(Parsed::Table(table));
     }
+    if let Some(table) = csv::read_clocked(text, notes).await {
+        return Ok(Parsed::Table(table));
+    }
     if let Some(parsed) = shiviz::read(text, typed, notes).await {
         return Ok(parsed);
     }
@@ -81,8 +90,12 @@ async fn plain_text(
     if let Some(table) = lines::read(text, notes).await {
         return Ok(Parsed::Table(table));
     }
+    if let Some(table) = prefixed::read(text, notes).await {
+        return Ok(Parsed::Table(table));
+    }
+    refuse_printed_spans(text)?;
     if guess == Guess::ColumnsOrFile
-        && let Some(table) = lines::read_timed(text, notes).await
+        && let Some(table) = timed::read(text, notes).await
     {
         return Ok(Parsed::Table(table));
     }
@@ -92,7 +105,7 @@ async fn plain_text(
         return Ok(Parsed::Table(table));
     }
     if guess == Guess::Columns
-        && let Some(table) = lines::read_timed(text, notes).await
+        && let Some(table) = timed::read(text, notes).await
     {
         notes.add_general(
             "Only the time of each line is recognized, so all events are on one lane. For a lane \

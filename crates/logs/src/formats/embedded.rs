@@ -5,10 +5,11 @@
 use super::json_syntax::{Object, validate};
 use super::logfmt::pairs;
 use crate::FIELDS_MAX;
+use crate::clocks::is_own_clock;
 use crate::columns::{Meaning, leaf, meanings, rank};
 use crate::notes::Notes;
-use crate::table::{Row, Table, report_too_many_fields};
-use crate::time_slices::checkpoint;
+use crate::rows::{Cells, Row};
+use crate::table::{Table, report_too_many_fields};
 use crate::words::{is_in, prefix};
 
 /// Maximum length of a text to expand, in bytes. Longer texts are left unchanged.
@@ -28,31 +29,29 @@ pub(super) async fn expand(table: &mut Table, notes: &mut Notes) {
     let Some(column) = event.or(last) else { return };
     let is_template = is_in(&leaf(&table.names[column]), "mt messagetemplate");
     let mut rows = std::mem::take(&mut table.rows);
-    for (at, row) in rows.iter_mut().enumerate() {
-        checkpoint(at).await;
-        let text = row.cell(column);
-        if text.len() > TEXT_MAX {
-            continue;
-        }
+    let expanded = |row: Row<'_>| {
+        let text = Some(row.cell(column)).filter(|it| it.len() <= TEXT_MAX)?;
         if is_template {
-            let filled = fill_template(text, row, &table.names);
-            replace(row, column, filled);
-            continue;
+            return Some(replaced(row, column, fill_template(text, row, &table.names)));
         }
-        let Some((before, mut fields)) = embedded_fields(text) else { continue };
+        let (before, mut fields) = embedded_fields(text)?;
         let is_text = |name: &str| is_in(name, "msg message event") && before.is_empty();
         let is_id =
             |name: &str| matches!(rank(name), Some((Meaning::Message | Meaning::Request, _)));
-        if let Some(at) = fields.iter().position(|(name, _)| is_text(name) && event.is_some()) {
-            replace(row, column, fields.remove(at).1);
-        } else if event.is_none() && text.starts_with('{') {
-            replace(row, column, String::new());
-        } else if !fields.iter().take(FIELDS_MAX).any(|(name, _)| is_id(name)) {
-            continue;
-        }
+        let description = fields.iter().position(|(name, _)| is_text(name) && event.is_some());
+        let mut cells = if let Some(at) = description {
+            replaced(row, column, fields.remove(at).1)
+        } else if event.is_none()
+            && text.starts_with('{')
+            && !is_own_clock(text, row.cells().map(|it| it.1))
+        {
+            replaced(row, column, String::new())
+        } else {
+            fields.iter().take(FIELDS_MAX).any(|(name, _)| is_id(name)).then(|| row.to_cells())?
+        };
         for (name, value) in fields.into_iter().filter(|(_, value)| !value.is_empty()) {
             match table.column_or_insert(&format!("log.{name}")) {
-                Some(at) if row.cell(at).is_empty() => row.cells.push((at, value)),
+                Some(at) if cells.iter().all(|it| it.0 != at) => cells.push((at, value)),
                 Some(_) => {}
                 None => {
                     report_too_many_fields(row.line, notes);
@@ -60,14 +59,19 @@ pub(super) async fn expand(table: &mut Table, notes: &mut Notes) {
                 }
             }
         }
-    }
+        Some(cells)
+    };
+    rows.edit(expanded).await;
     table.rows = rows;
 }
 
-fn replace(row: &mut Row, column: usize, text: String) {
-    if let Some((_, cell)) = row.cells.iter_mut().find(|(at, _)| *at == column) {
+/// Returns the cells of `row`, with `text` in `column`.
+fn replaced(row: Row<'_>, column: usize, text: String) -> Cells {
+    let mut cells = row.to_cells();
+    if let Some((_, cell)) = cells.iter_mut().find(|(at, _)| *at == column) {
         *cell = text;
     }
+    cells
 }
 
 /// Parses the fields embedded in `text`, which must either end with a JSON object or be logfmt
@@ -82,11 +86,11 @@ fn embedded_fields(text: &str) -> Option<(&str, Vec<(String, String)>)> {
 }
 
 /// Replaces Serilog's placeholders, such as `{Id}`, `{@Order}` and `{Took:0.0}`, with their values.
-fn fill_template(template: &str, row: &Row, names: &[String]) -> String {
+fn fill_template(template: &str, row: Row<'_>, names: &[String]) -> String {
     let value = |placeholder: &str| {
         let name = placeholder.trim_start_matches(['@', '$']).split([':', ',']).next()?;
         let is_named = |it: &str| it.strip_prefix("Properties.").unwrap_or(it) == name;
-        row.cells.iter().find(|(at, _)| is_named(&names[*at])).map(|(_, value)| value.as_str())
+        row.cells().find(|(at, _)| is_named(&names[*at])).map(|(_, value)| value)
     };
     let mut pieces = template.split('{');
     let mut filled = pieces.next().unwrap_or_default().to_string();

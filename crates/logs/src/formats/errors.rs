@@ -11,6 +11,28 @@ const UNKNOWN_FORMAT: &str = "The format is not recognized: no line has a vector
     it, give an expression with the groups host and event, under “How to read it” or with \
     --expression.";
 
+/// The exporters that print spans for people to read, each with the starts of two of its lines.
+const PRINTERS: [(&str, [&str; 2]); 6] = [
+    ("OpenTelemetry's console exporter for Node.js", ["traceId: '", "duration: "]),
+    ("OpenTelemetry's console exporter for .NET", ["Activity.TraceId:", "Activity.SpanId:"]),
+    ("OpenTelemetry's console exporter for Ruby", ["#<struct OpenTelemetry::", "span_id="]),
+    ("OpenTelemetry's stdout exporter for Rust", ["Span #", "SpanId "]),
+    ("OpenTelemetry's stream exporter for C++", ["tracestate ", "parent_span_id:"]),
+    ("the debug exporter of the OpenTelemetry Collector", ["Span #", "Trace ID "]),
+];
+
+/// Refuses spans that are printed as text. Their lines could pass for a table or a timed log.
+pub(super) fn refuse_printed_spans(text: &str) -> Result<(), String> {
+    let has = |start: &&str| sample(text).lines().any(|line| line.trim_start().starts_with(start));
+    match PRINTERS.iter().find(|(_, starts)| starts.iter().all(has)) {
+        Some((printer, _)) => Err(format!(
+            "The spans are in the text format of {printer}, which cannot be read. Export them as \
+             OTLP JSON, or from Jaeger or Zipkin (v2)."
+        )),
+        None => Ok(()),
+    }
+}
+
 /// Refuses a table from which no events can be read.
 pub(super) fn check(table: &Table, guess: Guess) -> Result<(), String> {
     if table.rows.is_empty() {

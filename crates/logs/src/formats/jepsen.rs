@@ -17,6 +17,7 @@ use super::lines::{Fields, fields};
 use super::maelstrom::{check_both_ends, network_message};
 use crate::columns::{Meaning, meanings};
 use crate::notes::Notes;
+use crate::rows::Row;
 use crate::table::Table;
 use crate::time_slices::checkpoint;
 use crate::times::split_leading;
@@ -42,13 +43,13 @@ pub(super) async fn read(text: &str, notes: &mut Notes) -> Option<Table> {
             let fields = message(line).or_else(|| operation(line));
             add(&mut table, at as u32 + 1, fields, &mut own_notes);
         }
-        check_both_ends(&mut table, &mut own_notes);
+        check_both_ends(&mut table, &mut own_notes).await;
         describe(&mut table).await;
     } else if is_edn {
         read_edn(text, &mut table, &mut own_notes).await;
         adapt(&mut table).await;
     }
-    table.rows.first()?;
+    table.rows.iter().next()?;
     notes.append(own_notes, 0);
     Some(table)
 }
@@ -156,20 +157,22 @@ async fn describe(table: &mut Table) {
     }
     let Some(event) = table.column_or_insert("event") else { return };
     table.host = process;
-    for (at, row) in table.rows.iter_mut().enumerate() {
-        checkpoint(at).await;
+    let described = |row: Row<'_>| {
+        let mut cells = row.to_cells();
         let words = parts.into_iter().flatten().map(|at| row.cell(at));
         let text = words.filter(|word| !word.is_empty()).collect::<Vec<&str>>().join(" ");
         // Remove the cells whose values are now part of the event's text. Keep `type`, because a
         // type of "fail" is what marks the event as an error.
-        row.cells.retain(|(at, _)| !parts[1..].contains(&Some(*at)));
-        row.cells.push((event, text));
-        for (at, cell) in row.cells.iter_mut().filter(|(_, cell)| cell.parse::<u64>().is_ok()) {
+        cells.retain(|(at, _)| !parts[1..].contains(&Some(*at)));
+        cells.push((event, text));
+        for (at, cell) in cells.iter_mut().filter(|(_, cell)| cell.parse::<u64>().is_ok()) {
             if Some(*at) == time {
                 cell.push_str("ns");
             } else if Some(*at) == process {
                 cell.insert_str(0, "process ");
             }
         }
-    }
+        Some(cells)
+    };
+    table.rows.edit(described).await;
 }

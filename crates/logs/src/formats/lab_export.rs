@@ -2,6 +2,7 @@
 
 use super::json_syntax::Object;
 use crate::time_slices::{checkpoint, yield_now};
+use crate::timestamps::vector_order;
 use crate::{EVENTS_MAX, EventDetails, EventMark, Execution, HOSTS_MAX};
 use lesson::inspect::Tone;
 use lesson::run::imported::ImportedRun;
@@ -30,7 +31,7 @@ pub(super) async fn read(object: &Object<'_>) -> Result<Execution, String> {
         return Err(format!("This run has {events} events; {limit} can be drawn."));
     }
     let mut all = serde_json::Map::new();
-    for name in ["cast", "events", "messages", "stretches", "logged", "follows"] {
+    for name in ["cast", "events", "messages", "stretches", "logged", "follows", "vector_order"] {
         let mut values = Vec::new();
         for source in object.list(name) {
             checkpoint(values.len()).await;
@@ -124,7 +125,11 @@ impl Reader<'_> {
             .for_each(|it| _ = names.insert(it));
         let has_clock = |info: &NodeInfo| names.contains(&info.code);
         let ids = (0..).map(NodeId).zip(&cast).filter(|(_, info)| has_clock(info));
-        let clock_owners = ids.map(|(id, _)| id).collect();
+        let mut clock_owners: Vec<NodeId> = ids.map(|(id, _)| id).collect();
+        let stated = Vec::<String>::deserialize(&self.document["vector_order"]).ok()?;
+        if !stated.is_empty() {
+            clock_owners = vector_order(&cast, &stated);
+        }
         let details = records.iter().map(|record| EventDetails {
             line: 0,
             when: record.time.exact().to_string(),

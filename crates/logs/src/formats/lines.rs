@@ -1,6 +1,5 @@
 //! Reads text logs that have one event per line: `docker compose logs`, `kubectl logs --prefix`,
-//! web server access logs, and any lines that start with a timestamp. Also tries `syslog.rs` and
-//! `logfmt.rs`.
+//! and web server access logs. Also tries `syslog.rs` and `logfmt.rs`.
 
 use super::json_syntax::{Object, validate};
 use super::logfmt::{self, pairs};
@@ -44,18 +43,6 @@ pub(super) async fn read(text: &str, notes: &mut Notes) -> Option<Table> {
     most_lines_match(text, |line| logfmt::parse(line).is_some()).then_some(())?;
     let skipped = "this line has no key=value pairs, so it is left out.";
     Some(table(text, logfmt::parse, skipped, notes).await)
-}
-
-/// Reads lines that start with a time and name no host.
-pub(super) async fn read_timed(text: &str, notes: &mut Notes) -> Option<Table> {
-    let parse = |line: &str| {
-        let (time, event) = split_leading(line).filter(|(_, event)| !event.is_empty())?;
-        Some(fields([("time", time), ("event", event)]))
-    };
-    most_lines_match(text, |line| parse(line).is_some()).then_some(())?;
-    Some(
-        table(text, parse, "this line does not start with a time, so it is left out.", notes).await,
-    )
 }
 
 /// Makes a row of each line that `parse` accepts, and adds `skip_note` for the others.

@@ -53,9 +53,10 @@ pub(super) async fn read(
             }
         }
         // By default, Loki returns the newest line first.
-        let (time, rows) = (table.column_or_insert("time").unwrap_or(0), &mut table.rows[first..]);
-        if rows.first().map(|it| it.cell(time)) > rows.last().map(|it| it.cell(time)) {
-            rows.reverse();
+        let time = table.column_or_insert("time").unwrap_or(0);
+        let mut times = (first..table.rows.len()).map(|at| table.rows.get(at).cell(time));
+        if times.next().zip(times.next_back()).is_some_and(|(first, last)| first > last) {
+            table.rows.reverse_from(first);
         }
     }
     true

@@ -66,12 +66,15 @@ pub(super) fn network_message(line: &str) -> Option<Message> {
 
 /// Removes the IDs if the log has only the sends or only the receipts, so that no message is
 /// reported as lost.
-pub(super) fn check_both_ends(table: &mut Table, notes: &mut Notes) {
+pub(super) async fn check_both_ends(table: &mut Table, notes: &mut Notes) {
     let find = |name: &str| table.names.iter().position(|it| it == name);
     let (Some(direction), Some(id)) = (find("direction"), find(ID)) else { return };
     let has = |value: &&str| table.rows.iter().any(|row| row.cell(direction) == *value);
     if !["send", "receive"].iter().all(has) {
-        table.rows.iter_mut().for_each(|row| row.cells.retain(|(at, _)| *at != id));
+        table
+            .rows
+            .edit(|row| Some(row.to_cells().into_iter().filter(|it| it.0 != id).collect()))
+            .await;
         notes.add_general(
             "The log has only one end of each message, so it has no arrows. Run Maelstrom with \
              both --log-net-send and --log-net-recv.",

@@ -3,6 +3,7 @@
 //! parsers of these notations. Each remaining submodule handles one family of formats.
 
 mod csv;
+mod csv_layout;
 mod detect;
 mod edn;
 mod errors;
@@ -17,13 +18,19 @@ mod maelstrom;
 mod noise;
 mod json_events;
 mod shiviz;
+mod span_list;
 pub(super) mod spans;
 mod syslog;
 mod otlp_jaeger_zipkin;
 mod python_spans;
+mod node_spans;
+mod process;
+mod prefixed;
+mod timed;
 
 pub(super) use detect::{parse, sample};
 pub(super) use errors::missing_columns_error;
+pub(super) use span_list::Spans;
 
 use super::Execution;
 use super::draft::Draft;
@@ -34,7 +41,7 @@ use detect::{first_lines, most_lines_match};
 /// The contents of one file.
 pub(super) enum Parsed {
     Table(Table),
-    Spans(Vec<spans::Span>),
+    Spans(Spans),
     /// The events of each execution (recorded run) in the file.
     Drafts(Vec<Draft>),
     /// A run that this lab exported as JSON.

@@ -5,6 +5,7 @@
 //! explained, the text is read again with only these lines. The others are left empty, which keeps
 //! the line numbers.
 
+use super::errors::refuse_printed_spans;
 use super::lines::{is_replica, split_container};
 use super::{Guess, Parsed, first_lines};
 use super::{csv, detect, edn, json_events, lines, logfmt, maelstrom, shiviz, syslog};
@@ -135,7 +136,7 @@ pub(super) async fn read_without(
         let is_log = if names_hosts(&parsed) {
             is_dense || candidate.format != Format::Table
         } else {
-            is_dense && count >= HOSTLESS_MIN
+            is_dense && count >= HOSTLESS_MIN && refuse_printed_spans(text).is_ok()
         };
         if count > to_beat && is_log {
             return Some((parsed, notes));
@@ -176,8 +177,10 @@ impl Candidate {
 /// Returns the number of records. A row of one cell is a line that a table merely swallowed.
 fn events(parsed: &Parsed) -> usize {
     match parsed {
-        Parsed::Table(table) => table.rows.iter().filter(|row| row.cells.len() > 1).count(),
-        Parsed::Spans(spans) => 2 * spans.len(),
+        Parsed::Table(table) => {
+            table.rows.iter().filter(|row| row.cells().nth(1).is_some()).count()
+        }
+        Parsed::Spans(spans) => 2 * spans.kept.len(),
         Parsed::Drafts(drafts) => drafts.iter().map(|draft| draft.entries.len()).sum(),
         Parsed::Document(execution) => execution.event_details.len(),
         Parsed::Search(_) => 0,

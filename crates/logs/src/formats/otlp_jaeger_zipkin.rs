@@ -1,58 +1,38 @@
 //! Parses the JSON formats of distributed tracing: OpenTelemetry (OTLP), Jaeger and Zipkin v2. Also
 //! reads OpenTelemetry logs. Skips OpenTelemetry metrics, and refuses the Zipkin v1 format and Go's
-//! console output. `python_spans.rs` parses Python's, and `spans.rs` turns the spans into events
-//! and arrows.
+//! console output. `python_spans.rs` and `node_spans.rs` parse those of Python and JavaScript, and
+//! `spans.rs` turns the spans into events and arrows.
 
 use super::json_syntax::{LineCounter, Object, elements, text};
 use super::lines::Fields;
-use super::python_spans;
+use super::process::{Process, any_value, attributes, find};
 use super::spans::{Kind, Span};
-use crate::instances::{ATTRIBUTES, RESOURCE};
-use crate::limits::{FIELDS_MAX, ITEMS_MAX, RECORDS_MAX};
-use crate::notes::{Notes, count_of};
+use super::{Spans, node_spans, python_spans};
+use crate::instances::RESOURCE;
+use crate::limits::{FIELDS_MAX, ITEMS_MAX};
+use crate::notes::Notes;
 use crate::table::Table;
 use crate::time_slices::{checkpoint, yield_now};
 use crate::times::format_unix;
-use crate::words::prefix;
 use sim::sorted::sort_by;
-use std::rc::Rc;
 
 // Throughout this file, a string with spaces lists alternative names for one JSON member.
 const OTLP_SPANS: &str = "resourceSpans resource_spans batches";
 const OTLP_LOGS: &str = "resourceLogs resource_logs";
-
-/// The process that recorded a span or a log record.
-#[derive(Clone)]
-pub(super) struct Process {
-    pub(super) service: String,
-    /// The attributes that identify the instance of the service.
-    pub(super) instance: Rc<Fields>,
-}
-
-impl Process {
-    /// Cuts all texts short, because each span or record repeats them.
-    fn new(service: &str, attributes: &Fields) -> Process {
-        let short = |name: &&str| {
-            let value = find(attributes, name).filter(|it| !it.is_empty())?;
-            Some((name.to_string(), prefix(&value).to_string()))
-        };
-        let instance = Rc::new(ATTRIBUTES.iter().filter_map(short).collect());
-        Process { service: prefix(service).to_string(), instance }
-    }
-
-    /// Returns the process that an OpenTelemetry resource with these attributes describes.
-    pub(super) fn of_resource(attributes: &Fields) -> Process {
-        let service = find(attributes, "service.name").or_else(|| find(attributes, "host.name"));
-        Process::new(&service.unwrap_or_default(), attributes)
-    }
-}
+const SCOPE_SPANS: &str =
+    "scopeSpans scope_spans instrumentationLibrarySpans instrumentation_library_spans";
+const SCOPE_LOGS: &str =
+    "scopeLogs scope_logs instrumentationLibraryLogs instrumentation_library_logs";
+const METRICS: &str = "resourceMetrics resource_metrics scopeMetrics scope_metrics";
 
 /// Collects the spans from the JSON objects of one file.
 pub(super) struct TraceReader<'t> {
     lines: LineCounter<'t>,
-    spans: Vec<Span>,
-    /// Number of spans that were skipped because `RECORDS_MAX` had been reached.
-    omitted: usize,
+    spans: Spans,
+    /// Whether some span has a service.
+    has_service: bool,
+    /// Whether some span without a service names one in a place that is not understood.
+    hides_service: bool,
     is_trace: bool,
     has_metrics: bool,
 }
@@ -61,8 +41,9 @@ impl<'t> TraceReader<'t> {
     pub(super) fn new(text: &'t str) -> TraceReader<'t> {
         TraceReader {
             lines: LineCounter::new(text),
-            spans: Vec::new(),
-            omitted: 0,
+            spans: Spans::default(),
+            has_service: false,
+            hides_service: false,
             is_trace: false,
             has_metrics: false,
         }
@@ -77,7 +58,7 @@ impl<'t> TraceReader<'t> {
         table: &mut Table,
         notes: &mut Notes,
     ) -> Result<bool, String> {
-        if object.has("resourceMetrics resource_metrics") {
+        if object.has(METRICS) {
             self.has_metrics = true;
             notes.add_line(self.lines.line(source), "these metrics are left out.");
             self.read_bare(source, object, table, notes).await;
@@ -118,12 +99,20 @@ impl<'t> TraceReader<'t> {
         table: &mut Table,
         notes: &mut Notes,
     ) -> bool {
-        if object.raw(OTLP_LOGS).starts_with('[') {
-            self.otlp_logs(object, table, notes).await;
+        if object.raw(OTLP_LOGS).starts_with('[') || object.raw(SCOPE_LOGS).starts_with('[') {
+            self.otlp_logs(resources(source, object, OTLP_LOGS), table, notes).await;
             return true;
         }
-        if object.raw(OTLP_SPANS).starts_with('[') && is_otlp(object) {
-            self.otlp_spans(object, notes).await;
+        if has_otlp_spans(object) {
+            self.otlp_spans(resources(source, object, OTLP_SPANS), notes).await;
+        } else if object.has("spans")
+            && is_otlp_span(&object.list("spans").next().map(Object::new).unwrap_or_default())
+        {
+            self.otlp_scope(object, &Process::of(object), notes).await;
+        } else if is_otlp_span(object) {
+            self.add(source, otlp(object, &Process::of(object)), notes);
+        } else if node_spans::is_span(object) {
+            self.add(source, node_spans::span(object), notes);
         } else if object.has("spans") && object.has("processes traceID") {
             let mut processes = Vec::new();
             for (id, source) in object.object("processes").0 {
@@ -137,7 +126,7 @@ impl<'t> TraceReader<'t> {
             }
         } else if object.has("spanID") && object.has("operationName") && object.has("startTime") {
             self.add(source, jaeger(object, &[]), notes);
-        } else if object.has("traceId") && object.has("id") && is_zipkin(object) {
+        } else if is_zipkin(object) {
             self.add(source, zipkin(object), notes);
         } else if python_spans::is_span(object) {
             self.add(source, python_spans::span(object), notes);
@@ -151,19 +140,18 @@ impl<'t> TraceReader<'t> {
     fn add(&mut self, source: &str, span: Option<Span>, notes: &mut Notes) {
         let line = self.lines.line(source);
         match span {
-            Some(_) if self.spans.len() >= RECORDS_MAX => self.omitted += 1,
-            Some(span) => self.spans.push(Span { line, ..span }),
+            Some(span) => {
+                self.has_service |= !span.service.is_empty();
+                self.hides_service |= !self.has_service && source.contains("service.name\"");
+                self.spans.push(Span { line, ..span }, notes);
+            }
             None => notes.add_line(line, "this span has no start time, so it is left out."),
         }
     }
 
     /// Returns the spans, or `None` if the file is not a trace.
-    pub(super) fn finish(
-        self,
-        table: &Table,
-        notes: &mut Notes,
-    ) -> Result<Option<Vec<Span>>, String> {
-        if self.spans.is_empty() {
+    pub(super) fn finish(self, table: &Table, notes: &mut Notes) -> Result<Option<Spans>, String> {
+        if self.spans.kept.is_empty() {
             if self.has_metrics && table.rows.is_empty() {
                 return Err("The file has OpenTelemetry metrics. Export traces or logs.".into());
             }
@@ -174,37 +162,45 @@ impl<'t> TraceReader<'t> {
                 Ok(None)
             };
         }
-        for row in &table.rows {
-            notes.add_line(row.line, "this record is not a span, so it is left out.");
+        if self.hides_service && !self.has_service {
+            return Err("The spans are in a format whose “service.name” cannot be read. Export \
+                        them as OTLP JSON, or from Jaeger or Zipkin (v2)."
+                .to_string());
         }
-        if self.omitted > 0 {
-            let omitted = count_of(self.omitted, "span");
-            notes.add_general(format!("The trace is too long. Left out at its end: {omitted}."));
+        for row in table.rows.iter() {
+            notes.add_line(row.line, "this record is not a span, so it is left out.");
         }
         Ok(Some(self.spans))
     }
 
-    async fn otlp_spans(&mut self, object: &Object<'_>, notes: &mut Notes) {
-        let scopes = "scopeSpans scope_spans instrumentationLibrarySpans";
-        for resource in object.list(OTLP_SPANS).map(Object::new) {
+    async fn otlp_spans(&mut self, resources: impl Iterator<Item = &str>, notes: &mut Notes) {
+        for resource in resources.map(Object::new) {
             yield_now().await;
-            let process = otlp_process(&resource);
-            for scope in resource.list(scopes).map(Object::new) {
-                for (at, source) in scope.list("spans").enumerate() {
-                    checkpoint(at).await;
-                    self.add(source, otlp(&Object::new(source), &process), notes);
-                }
+            let process = Process::of(&resource);
+            for scope in resource.list(SCOPE_SPANS).map(Object::new) {
+                self.otlp_scope(&scope, &process, notes).await;
             }
         }
     }
 
-    async fn otlp_logs(&mut self, object: &Object<'_>, table: &mut Table, notes: &mut Notes) {
-        let scopes = "scopeLogs scope_logs instrumentationLibraryLogs";
+    async fn otlp_scope(&mut self, scope: &Object<'_>, process: &Process, notes: &mut Notes) {
+        for (at, source) in scope.list("spans").enumerate() {
+            checkpoint(at).await;
+            self.add(source, otlp(&Object::new(source), process), notes);
+        }
+    }
+
+    async fn otlp_logs(
+        &mut self,
+        resources: impl Iterator<Item = &str>,
+        table: &mut Table,
+        notes: &mut Notes,
+    ) {
         table.host = table.column_or_insert("service");
-        for resource in object.list(OTLP_LOGS).map(Object::new) {
+        for resource in resources.map(Object::new) {
             yield_now().await;
-            let process = otlp_process(&resource);
-            for scope in resource.list(scopes).map(Object::new) {
+            let process = Process::of(&resource);
+            for scope in resource.list(SCOPE_LOGS).map(Object::new) {
                 for (at, source) in scope.list("logRecords log_records logs").enumerate() {
                     checkpoint(at).await;
                     if !table.overflows() {
@@ -217,36 +213,55 @@ impl<'t> TraceReader<'t> {
     }
 }
 
-fn is_otlp(object: &Object<'_>) -> bool {
+/// Whether `object` holds spans, or a batch of OpenTelemetry's log records or metrics.
+pub(super) fn is_telemetry(object: &Object<'_>) -> bool {
+    is_batch(object)
+        || is_otlp_span(object)
+        || is_zipkin(object)
+        || node_spans::is_span(object)
+        || python_spans::is_span(object)
+}
+
+/// Whether `object` is a batch that an OTLP exporter has written.
+pub(super) fn is_batch(object: &Object<'_>) -> bool {
+    has_otlp_spans(object) || [OTLP_LOGS, SCOPE_LOGS, METRICS].iter().any(|it| object.has(it))
+}
+
+/// Returns the resources in the member `names` of `object`. Without that member, the object is
+/// itself a resource, as Java's logging exporters write it.
+fn resources<'s>(
+    source: &'s str,
+    object: &Object<'s>,
+    names: &str,
+) -> impl Iterator<Item = &'s str> + use<'s> {
+    object.list(names).chain((!object.has(names)).then_some(source))
+}
+
+fn has_otlp_spans(object: &Object<'_>) -> bool {
     let is_resource = |it: &str| Object::new(it).has("resource scopeSpans");
-    !object.has("batches") || object.list("batches").next().is_some_and(is_resource)
+    let is_other_batch =
+        || object.has("batches") && !object.list("batches").next().is_some_and(is_resource);
+    (object.raw(OTLP_SPANS).starts_with('[') && !is_other_batch())
+        || object.raw(SCOPE_SPANS).starts_with('[')
+}
+
+fn is_otlp_span(span: &Object<'_>) -> bool {
+    span.has("startTimeUnixNano start_time_unix_nano") && span.has("spanId span_id")
 }
 
 fn is_zipkin(span: &Object<'_>) -> bool {
-    span.has("localEndpoint remoteEndpoint") || (span.has("duration") && !span.has("message msg"))
+    span.has("traceId")
+        && span.has("id")
+        && (span.has("localEndpoint remoteEndpoint")
+            || (span.has("duration") && !span.has("message msg")))
 }
 
 /// Reads a JSON member that holds a positive number, quoted or not, and converts it to nanoseconds.
 /// `unit` is the conversion factor, such as 1,000 for microseconds.
-fn nanos(object: &Object<'_>, names: &str, unit: i64) -> Option<i64> {
+pub(super) fn nanos(object: &Object<'_>, names: &str, unit: i64) -> Option<i64> {
     let text = object.text(names);
     let number = text.parse::<i64>().ok().or_else(|| Some(text.parse::<f64>().ok()? as i64))?;
     number.checked_mul(unit).filter(|ns| *ns > 0)
-}
-
-/// Returns the `key` and `value` pairs of Jaeger's tags or OTLP's attributes.
-fn attributes(object: &Object<'_>, names: &str) -> Fields {
-    let pair = |it: Object<'_>| (it.text("key"), any_value(it.raw("value")));
-    object.list(names).take(FIELDS_MAX).map(Object::new).map(pair).collect()
-}
-
-/// Unwraps OTLP's `{"stringValue": "a"}`.
-fn any_value(source: &str) -> String {
-    text(Object::new(source).0.first().map_or(source, |(_, value)| value)).into_owned()
-}
-
-fn find(fields: &Fields, name: &str) -> Option<String> {
-    fields.iter().find(|(it, _)| it == name).map(|(_, value)| value.clone())
 }
 
 /// Returns the text of a span's event: its `name`, or else what its attributes say.
@@ -264,10 +279,6 @@ pub(super) fn event_text(name: String, attributes: &Fields) -> String {
 /// Returns the field that marks a span as failed, given the `message` of its status.
 pub(super) fn error_field(message: String) -> (String, String) {
     ("error".to_string(), if message.is_empty() { "true".to_string() } else { message })
-}
-
-fn otlp_process(resource: &Object<'_>) -> Process {
-    Process::of_resource(&attributes(&resource.object("resource"), "attributes"))
 }
 
 fn jaeger_process(process: &Object<'_>) -> Process {
@@ -381,7 +392,9 @@ fn zipkin(span: &Object<'_>) -> Option<Span> {
     let mut fields: Fields = tags.map(tag).collect();
     let endpoint = span.object("localEndpoint");
     let identity = [&fields[..], &[("ip".to_string(), endpoint.text("ipv4 ipv6"))]].concat();
-    let process = Process::new(&endpoint.text("serviceName ipv4 ipv6"), &identity);
+    let service = endpoint.text("serviceName ipv4 ipv6");
+    let process =
+        if service.is_empty() { Process::of(span) } else { Process::new(&service, &identity) };
     fields.push(("peer.service".to_string(), span.object("remoteEndpoint").text("serviceName")));
     let event = |it: Object<'_>| Some((nanos(&it, "timestamp", 1_000)?, it.text("value")));
     Some(Span {

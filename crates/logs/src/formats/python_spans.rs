@@ -1,10 +1,10 @@
 //! Parses the spans that OpenTelemetry's console exporter for Python prints, one JSON object each.
 
-use super::json_syntax::{Object, text};
-use super::lines::Fields;
-use super::otlp_jaeger_zipkin::{Process, error_field, event_text};
+use super::json_syntax::Object;
+use super::otlp_jaeger_zipkin::{error_field, event_text};
+use super::process::{Process, attributes};
 use super::spans::{Kind, Span};
-use crate::limits::{FIELDS_MAX, ITEMS_MAX};
+use crate::limits::ITEMS_MAX;
 use crate::times::parse_unix;
 
 pub(super) fn is_span(object: &Object<'_>) -> bool {
@@ -13,18 +13,14 @@ pub(super) fn is_span(object: &Object<'_>) -> bool {
 
 /// Returns `None` if the span has no readable start time.
 pub(super) fn span(span: &Object<'_>) -> Option<Span> {
-    let resource = span.object("resource");
-    // Older versions print only the resource's attributes.
-    let attributes =
-        if resource.has("attributes") { resource.object("attributes") } else { resource };
-    let process = Process::of_resource(&pairs(&attributes));
-    let mut fields = pairs(&span.object("attributes"));
+    let process = Process::of(span);
+    let mut fields = attributes(span, "attributes");
     let status = span.object("status");
     if status.text("status_code") == "ERROR" {
         fields.push(error_field(status.text("description")));
     }
     let event = |it: Object<'_>| {
-        let text = event_text(it.text("name"), &pairs(&it.object("attributes")));
+        let text = event_text(it.text("name"), &attributes(&it, "attributes"));
         Some((parse_unix(&it.text("timestamp"))?, text))
     };
     let (trace, id) = context(span);
@@ -54,9 +50,4 @@ fn context(object: &Object<'_>) -> (String, String) {
 /// Returns an ID without its `0x`, as the other formats write it.
 fn hex_id(object: &Object<'_>, name: &str) -> String {
     object.text(name).trim_start_matches("0x").to_string()
-}
-
-fn pairs(attributes: &Object<'_>) -> Fields {
-    let members = attributes.0.iter().take(FIELDS_MAX);
-    members.map(|(name, value)| (name.to_string(), text(value).into_owned())).collect()
 }

@@ -111,7 +111,8 @@ struct Line<'t> {
 #[derive(Default)]
 struct Execution<'t> {
     name: &'t str,
-    lines: Vec<Line<'t>>,
+    text: &'t str,
+    first_line: u32,
     /// The known host names. They are collected only from trustworthy clock lines: those whose
     /// clock has a count for the line's own host.
     hosts: SortedSet<String>,
@@ -135,19 +136,21 @@ fn clock_line(line: &str) -> Option<ClockLine<'_>> {
 
 /// Splits a text into executions at lines such as `=== name ===`.
 async fn split(text: &str, first_line: u32) -> Vec<Execution<'_>> {
-    let (mut executions, mut execution) = (Vec::new(), Execution::default());
-    for (number, text) in (first_line..).zip(text.lines()) {
+    let mut executions = Vec::new();
+    let mut execution = Execution { first_line, ..Execution::default() };
+    let (mut start, mut end) = (0, 0);
+    for (number, line) in (first_line..).zip(text.split_inclusive('\n')) {
         checkpoint(number as usize).await;
-        if is_banner(text) {
-            let name = text.trim().trim_matches('=');
-            executions.push(std::mem::replace(
-                &mut execution,
-                Execution { name, ..Execution::default() },
-            ));
+        end += line.len();
+        if is_banner(line) {
+            let name = line.trim().trim_matches('=');
+            let next = Execution { name, first_line: number + 1, ..Execution::default() };
+            executions.push(std::mem::replace(&mut execution, next));
+            start = end;
             continue;
         }
-        let clock = clock_line(text);
-        if let Some(ClockLine { host, clock: Some(clock), .. }) = &clock
+        execution.text = &text[start..end];
+        if let Some(ClockLine { host, clock: Some(clock), .. }) = &clock_line(line)
             && clock.iter().any(|(name, _)| name == host)
         {
             execution.clock_count += 1;
@@ -157,26 +160,48 @@ async fn split(text: &str, first_line: u32) -> Vec<Execution<'_>> {
                 }
             }
         }
-        execution.lines.push(Line { number, text, clock });
     }
     executions.push(execution);
-    // An event's text may look like a clock line, as `PUT {"key":1}` does. Treat such a line as
-    // text if its supposed host is neither a known host nor counted in its own clock.
-    for Execution { lines, hosts, .. } in &mut executions {
-        let counts_itself =
-            |it: &ClockLine<'_>| it.clock.iter().flatten().any(|(name, _)| name == it.host);
-        for line in lines {
-            line.clock.take_if(|it| !hosts.contains(it.host) && !counts_itself(it));
-        }
-    }
     executions
 }
 
-impl Execution<'_> {
-    /// Returns the index of the text line that belongs to the clock line `at`.
-    fn text_of(&self, at: usize, layout: Layout) -> Option<usize> {
-        let at = if layout == Layout::TextFirst { at.checked_sub(1)? } else { at + 1 };
-        self.lines.get(at)?.clock.is_none().then_some(at)
+impl<'t> Execution<'t> {
+    /// Parses a clock line. An event's text may look like one, as `PUT {"key":1}` does. Such a line
+    /// is text if its supposed host is neither a known host nor counted in its own clock.
+    fn clock_line(&self, text: &'t str) -> Option<ClockLine<'t>> {
+        let counts_itself =
+            |it: &ClockLine<'_>| it.clock.iter().flatten().any(|(name, _)| name == it.host);
+        clock_line(text).filter(|it| self.hosts.contains(it.host) || counts_itself(it))
+    }
+
+    /// Returns each line that is not the text of a clock line. A clock line comes with its text,
+    /// and with the number of the first of the two lines.
+    fn records(&self, layout: Layout) -> impl Iterator<Item = Line<'t>> {
+        let line = |(number, text)| Line { number, text, clock: self.clock_line(text) };
+        let mut lines = (self.first_line..).zip(self.text.lines()).map(line).peekable();
+        std::iter::from_fn(move || {
+            let first = lines.next()?;
+            let has_clock = first.clock.is_some();
+            let starts_pair = has_clock == (layout == Layout::ClockFirst);
+            Some(match lines.next_if(|next| starts_pair && next.clock.is_some() != has_clock) {
+                Some(second) if has_clock => Line { text: second.text, ..first },
+                Some(second) => Line { clock: second.clock, ..first },
+                None if has_clock => Line { text: "", ..first },
+                None => first,
+            })
+        })
+    }
+
+    /// Whether text comes directly before the first clock line of `lines`.
+    fn starts_with_text(&self, lines: impl Iterator<Item = &'t str>) -> bool {
+        let mut previous = "";
+        for line in lines {
+            if self.clock_line(line).is_some() {
+                return !previous.trim().is_empty();
+            }
+            previous = line;
+        }
+        false
     }
 
     /// Returns `given` if it is set, and otherwise detects the layout.
@@ -187,14 +212,8 @@ impl Execution<'_> {
     /// The user is told about this guess, except in the clear case: `TextFirst` wins, and no text
     /// follows the last clock line.
     fn layout(&self, given: Option<Layout>, notes: &mut Notes) -> Layout {
-        let has_text = |at: Option<usize>, layout| {
-            let text = at.and_then(|at| self.text_of(at, layout));
-            text.is_some_and(|at| !self.lines[at].text.trim().is_empty())
-        };
-        let is_clock = |line: &Line<'_>| line.clock.is_some();
-        let (first, last) =
-            (self.lines.iter().position(is_clock), self.lines.iter().rposition(is_clock));
-        match (given, has_text(first, Layout::TextFirst), has_text(last, Layout::ClockFirst)) {
+        let lines = self.text.lines();
+        match (given, self.starts_with_text(lines.clone()), self.starts_with_text(lines.rev())) {
             (Some(layout), ..) => return layout,
             (None, false, _) => return Layout::ClockFirst,
             (None, true, false)
@@ -225,13 +244,13 @@ impl Execution<'_> {
     fn layout_score(&self, layout: Layout) -> i32 {
         let mut seen: SortedMap<&str, u64> = SortedMap::new();
         let mut score = 0;
-        for (at, line) in self.lines.iter().enumerate().take(2_000) {
+        for line in self.records(layout).take(1_000) {
             let Some(ClockLine { host, clock: Some(clock), .. }) = &line.clock else { continue };
             let others = clock.iter().filter(|(name, _)| name != host);
             let sum = others.fold(0, |sum: u64, (_, count)| sum.saturating_add(*count));
-            let before = seen.insert(host, sum);
+            let before = seen.insert(*host, sum);
             let is_receipt = sum > before.unwrap_or(0);
-            let text = self.text_of(at, layout).map_or("", |at| self.lines[at].text.trim());
+            let text = line.text.trim();
             score += match role_of_text(text) {
                 _ if text == "Initialization Complete" => 2 * i32::from(before.is_none()),
                 Role::Receive if is_receipt => 1,
@@ -250,22 +269,19 @@ async fn drafts(
     notes: &mut Notes,
 ) -> Vec<Draft> {
     let mut drafts = Vec::new();
-    for mut execution in executions {
+    for execution in executions {
         let mut draft = Draft { name: execution.name.trim().to_string(), ..Draft::default() };
         let layout = execution.layout(given, &mut draft.notes);
-        let mut is_used: Vec<bool> = execution.lines.iter().map(|it| it.clock.is_some()).collect();
-        let texts: Vec<Option<usize>> =
-            (0..is_used.len()).map(|at| execution.text_of(at, layout)).collect();
-        for (at, text) in texts.into_iter().enumerate() {
+        let mut unused = Notes::default();
+        for (at, Line { number, text, clock }) in execution.records(layout).enumerate() {
             checkpoint(at).await;
-            let Some(ClockLine { time, host, source, clock }) = execution.lines[at].clock.take()
-            else {
+            let Some(ClockLine { time, host, source, clock }) = clock else {
+                if !text.trim().is_empty() {
+                    unused.add_line(number, UNMATCHED_LINE_NOTE);
+                }
                 continue;
             };
-            text.into_iter().for_each(|at| is_used[at] = true);
-            let line = execution.lines[at.min(text.unwrap_or(at))].number;
-            let mut entry = Entry { line, clock, ..Entry::default() };
-            let text = text.map_or("", |at| execution.lines[at].text);
+            let mut entry = Entry { line: number, clock, ..Entry::default() };
             let unread = if entry.clock.is_none() { source } else { "" };
             for (meaning, value) in [
                 (Meaning::Host, host),
@@ -277,11 +293,8 @@ async fn drafts(
             }
             draft.entries.push(entry);
         }
-        let unused = execution.lines.iter().zip(is_used).filter(|(_, is_used)| !is_used);
         let notes = if draft.entries.is_empty() { &mut *notes } else { &mut draft.notes };
-        for (line, _) in unused.filter(|(line, _)| !line.text.trim().is_empty()) {
-            notes.add_line(line.number, UNMATCHED_LINE_NOTE);
-        }
+        notes.append(unused, 0);
         drafts.extend((!draft.entries.is_empty()).then_some(draft));
     }
     name_executions(&mut drafts);
@@ -294,6 +307,8 @@ pub(super) fn parse_inline(line: &str) -> Option<[&str; 4]> {
     let start = prefix(line).find("{\"")?;
     let (before, rest) = line.split_at(start);
     let (source, text) = rest.split_at(rest.find('}')? + 1);
+    // Doubled quotes belong to a cell of a table.
+    (!source.starts_with("{\"\"")).then_some(())?;
     let clock = parse_clock(source).filter(|_| !text.trim().is_empty())?;
     let mut names = before.rsplit(|c: char| c.is_whitespace() || "[]()/|,".contains(c));
     let host = names.find(|word| clock.iter().any(|(name, _)| name == word))?;

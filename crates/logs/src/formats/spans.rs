@@ -7,6 +7,7 @@
 //! answer or cannot have received it. If the span outlasts a caller that has received the answer,
 //! the arrow starts at an event "replies" instead.
 
+use super::span_list::{DUPLICATE, Spans};
 use crate::columns::Meaning;
 use crate::draft::Draft;
 use crate::edge::{Edge, EdgeKind};
@@ -14,6 +15,7 @@ use crate::entry::{Entry, excerpt};
 use crate::instances::instance_lanes;
 use crate::marks::is_error;
 use crate::notes::{Notes, count_of};
+use crate::packed_entries::PackedEntries;
 use crate::time_slices::{checkpoint, yield_now};
 use crate::times::format_unix;
 use crate::words::{is_in, prefix};
@@ -86,6 +88,11 @@ impl Span {
         (&self.trace, &self.id)
     }
 
+    /// Returns the values in which a span and its duplicate agree.
+    pub(super) fn identity(&self) -> ((&str, &str), Kind, i64, &str) {
+        (self.key(), self.kind, self.start, &self.service)
+    }
+
     fn duration(&self) -> Option<i64> {
         Some(self.end? - self.start)
     }
@@ -129,12 +136,14 @@ impl Span {
 }
 
 /// Returns the events and arrows of `spans`.
-pub(crate) async fn draft(mut spans: Vec<Span>) -> Draft {
+pub(crate) async fn draft(mut spans: Spans) -> Draft {
     let mut notes = Notes::default();
+    spans.drop_latest(&mut notes);
+    let Spans { kept: mut spans, omitted, .. } = spans;
     normalize(&mut spans, &mut notes).await;
     split_instances(&mut spans, &mut notes);
-    let parents = parents(&spans, &mut notes).await;
-    let mut builder = Builder { events: Vec::new(), edges: Vec::new(), notes };
+    let parents = parents(&spans, omitted, &mut notes).await;
+    let mut builder = Builder { notes, ..Builder::default() };
     let mut bounds = Vec::with_capacity(spans.len());
     let mut callees = vec![0; spans.len()];
     let caller = |at: usize| parents[at].filter(|it| spans[*it].service != spans[at].service);
@@ -179,7 +188,8 @@ pub(crate) async fn draft(mut spans: Vec<Span>) -> Draft {
     }
     builder.links(&spans, &bounds).await;
     let (count, calls) = (count_of(spans.len(), "span"), count_of(calls, "call"));
-    builder.notes.add_general(format!("The trace has {count}, with {calls} between services."));
+    let subject = if omitted > 0 { "The start of the trace" } else { "The trace" };
+    builder.notes.add_general(format!("{subject} has {count}, with {calls} between services."));
     if inferred > 0 {
         builder.notes.add_general(format!(
             "The caller has no client span for {}, so the times of the call and its return are \
@@ -187,7 +197,8 @@ pub(crate) async fn draft(mut spans: Vec<Span>) -> Draft {
             count_of(inferred, "call")
         ));
     }
-    builder.finish().await
+    drop(spans);
+    Draft { omitted, ..builder.finish().await }
 }
 
 /// Replaces the service of each span with its instance, if the service has several.
@@ -260,10 +271,9 @@ async fn normalize(spans: &mut Vec<Span>, notes: &mut Notes) {
     yield_now().await;
     sort_by(spans, |a, b| (a.key(), a.kind, a.start).cmp(&(b.key(), b.kind, b.start)));
     spans.dedup_by(|a, b| {
-        let is_same =
-            (a.key(), a.kind, a.start, &a.service) == (b.key(), b.kind, b.start, &b.service);
+        let is_same = a.identity() == b.identity();
         if is_same {
-            notes.add_line(a.line, "this span is a duplicate, so it is left out.");
+            notes.add_line(a.line, DUPLICATE);
         }
         is_same
     });
@@ -276,8 +286,8 @@ fn normalize_id(id: &mut String) {
     }
 }
 
-/// Returns the index of each span's parent.
-async fn parents(spans: &[Span], notes: &mut Notes) -> Vec<Option<usize>> {
+/// Returns the index of each span's parent. `omitted` counts the events of dropped spans.
+async fn parents(spans: &[Span], omitted: usize, notes: &mut Notes) -> Vec<Option<usize>> {
     let with_key = |key: (&str, &str)| {
         spans.partition_point(|it| it.key() < key)..spans.partition_point(|it| it.key() <= key)
     };
@@ -298,10 +308,12 @@ async fn parents(spans: &[Span], notes: &mut Notes) -> Vec<Option<usize>> {
         let servers = candidates.clone().filter(|it| spans[*it].kind > Kind::Producer).count();
         let parent = local.or_else(|| candidates.next().filter(|_| servers <= 1));
         if parent.is_none() && !span.parent.is_empty() {
-            notes.add_line(
-                span.line,
-                "the parent of this span is missing or ambiguous, so no call leads to it.",
-            );
+            let why = if omitted > 0 {
+                "the parent of this span is cut off, missing or ambiguous, so no call leads to it."
+            } else {
+                "the parent of this span is missing or ambiguous, so no call leads to it."
+            };
+            notes.add_line(span.line, why);
         }
         parents.push(parent.filter(|_| !span.parent.is_empty()));
     }
@@ -315,25 +327,48 @@ async fn parents(spans: &[Span], notes: &mut Notes) -> Vec<Option<usize>> {
 /// - 2: Spans of zero duration end, which must follow their own start. Inner ones come first.
 type Rank = (u8, i32);
 
+#[derive(Default)]
 struct Builder {
-    events: Vec<(i64, Rank, Entry)>,
+    entries: PackedEntries,
+    /// The time and the rank of each entry.
+    keys: Vec<(i64, Rank)>,
     edges: Vec<(usize, usize, EdgeKind)>,
     notes: Notes,
 }
 
 impl Builder {
-    fn event(&mut self, span: &Span, (time, rank): (i64, Rank), text: &str) -> usize {
+    fn event(&mut self, span: &Span, key: (i64, Rank), text: &str) -> usize {
+        self.event_with(span, key, text, &[])
+    }
+
+    fn event_with(
+        &mut self,
+        span: &Span,
+        (time, rank): (i64, Rank),
+        text: &str,
+        fields: &[(String, String)],
+    ) -> usize {
         let mut entry = Entry { line: span.line, timestamp: format_unix(time), ..Entry::default() };
         entry.set(Meaning::Host, "", &span.service, &mut self.notes);
         entry.set(Meaning::Event, "", text, &mut self.notes);
         entry.set(Meaning::Other, "trace", prefix(&span.trace), &mut self.notes);
-        self.events.push((time, rank, entry));
-        self.events.len() - 1
+        for (name, value) in fields {
+            entry.set(Meaning::Other, &excerpt(name), value, &mut self.notes);
+        }
+        self.entries.push(entry);
+        self.keys.push((time, rank));
+        self.keys.len() - 1
     }
 
     /// Adds a span's events, and returns the indexes of its start and end.
     fn span(&mut self, span: &Span, depth: i32) -> (usize, Option<usize>) {
-        let start = self.event(span, (span.start, (1, depth)), &format!("starts {}", span.name));
+        let fields = if span.end.is_none() { &span.fields[..] } else { &[] };
+        let start = self.event_with(
+            span,
+            (span.start, (1, depth)),
+            &format!("starts {}", span.name),
+            fields,
+        );
         for (time, text) in &span.events {
             let phase = if Some(*time) == span.end && *time > span.start { 0 } else { 1 };
             let rank = (phase, if phase == 0 { -depth } else { depth });
@@ -346,16 +381,9 @@ impl Builder {
         let end = span.end.map(|end| {
             let phase = if end > span.start { 0 } else { 2 };
             let duration = sim::time::Span((end - span.start).unsigned_abs() / 1_000);
-            self.event(
-                span,
-                (end, (phase, -depth)),
-                &format!("ends {} after {duration}", span.name),
-            )
+            let text = format!("ends {} after {duration}", span.name);
+            self.event_with(span, (end, (phase, -depth)), &text, &span.fields)
         });
-        let (.., entry) = &mut self.events[end.unwrap_or(start)];
-        for (name, value) in &span.fields {
-            entry.set(Meaning::Other, &excerpt(name), value, &mut self.notes);
-        }
         (start, end)
     }
 
@@ -424,11 +452,15 @@ impl Builder {
     }
 
     async fn finish(self) -> Draft {
-        let mut events: Vec<_> = self.events.into_iter().enumerate().collect();
+        let mut order: Vec<usize> = (0..self.keys.len()).collect();
         yield_now().await;
-        sort_by_key(&mut events, |(_, (time, rank, _))| (*time, *rank));
-        let mut new_indexes = vec![0; events.len()];
-        (0..).zip(&events).for_each(|(index, (old, _))| new_indexes[*old] = index);
+        sort_by_key(&mut order, |at| self.keys[*at]);
+        let (mut entries, mut new_indexes) = (PackedEntries::default(), vec![0; order.len()]);
+        for old in order {
+            checkpoint(entries.len()).await;
+            new_indexes[old] = entries.len() as u32;
+            entries.push(self.entries.get(old));
+        }
         let edge = |(from, to, kind): (usize, usize, _)| Edge {
             from: new_indexes[from],
             to: new_indexes[to],
@@ -436,7 +468,7 @@ impl Builder {
         };
         Draft {
             edges: self.edges.into_iter().map(edge).collect(),
-            entries: events.into_iter().map(|(_, (.., entry))| entry).collect(),
+            entries,
             notes: self.notes,
             has_all_edges: true,
             ..Draft::default()

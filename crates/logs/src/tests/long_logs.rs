@@ -92,3 +92,35 @@ fn without_times_or_clocks_each_file_keeps_the_same_share() {
     let execution = merged(&[("a.csv", file("a", 60_000)), ("b.csv", file("b", 15_000))]);
     assert_eq!(lane_lengths(&execution), [40_000, 10_000]);
 }
+
+#[test]
+fn a_long_log_that_passes_midnight_is_cut_after_it() {
+    let row = |it: usize| {
+        let second = (23 * 3_600 + it / 10) % 86_400;
+        format!(
+            "{:02}:{:02}:{:02}.{},a,works",
+            second / 3_600,
+            second / 60 % 60,
+            second % 60,
+            it % 10
+        )
+    };
+    let execution = open(["time,host,event\n", &lines(0..70_000, row)].concat());
+    let when = |at: usize| execution.event_details[at].when.as_str();
+    assert_eq!((when(1), when(EVENTS_MAX)), ("23:00:00.0", "00:23:19.9"));
+}
+
+#[test]
+fn a_long_trace_keeps_its_earliest_spans_and_the_lane_of_a_late_service() {
+    let span = |it: usize| {
+        let (start, service) = (700_000 - 10 * it, if it == 0 { "late" } else { "early" });
+        let endpoint = format!(r#""localEndpoint":{{"serviceName":"{service}"}}"#);
+        let times = format!(r#""timestamp":{start},"duration":1"#);
+        format!(r#"{{"traceId":"a","id":"s{it}","name":"{it}",{times},{endpoint}}}"#)
+    };
+    let execution = open(lines(0..70_000, span));
+    assert_eq!(hosts(&execution), ["early", "late"]);
+    assert_eq!(lane_lengths(&execution), [EVENTS_MAX - 1, 1]);
+    assert_eq!(execution.trace.record(1).text, "starts 69999");
+    assert!(has_note(&execution, "Left out: 90,000 events"), "{:?}", notes(&execution));
+}

@@ -111,6 +111,7 @@ fn a_refusal_names_its_cause() {
     for (contents, cause) in [
         (&b"\x1f\x8b\x08"[..], "gzip"),
         (b"<log/>", "XML"),
+        (b"h\0o\0s\0t\0,\0e\0v\0e\0n\0t\0\n\0", "UTF-16 without a byte order mark"),
         (b"{\n \"events\": [\n {\"host\": \"a\"", "cut off"),
         (b"host:event\na:x\n", "separated"),
         (b"some\nprose\n", "expression"),

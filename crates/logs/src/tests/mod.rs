@@ -1,9 +1,12 @@
 //! Declares the tests of the log readers, and the helpers that the tests share.
 
 mod clock_hosts;
+mod clock_tables;
 mod columns;
 mod counters_and_labels;
 mod directions;
+mod exporters;
+mod labeled_times;
 mod lanes;
 mod loggers;
 mod long_logs;
@@ -11,6 +14,7 @@ mod maelstrom;
 mod helpers;
 mod formats;
 mod round_trip;
+mod message_names;
 mod misreads;
 mod noise;
 mod json_events;

@@ -62,7 +62,7 @@ proptest! {
             table(&rows, ";").replace('\n', "\r\n").into_bytes(),
             table(&rows, "\t").replace("2026-03-01T", "1.3.2026 ").into_bytes(),
             format!("Export\n\n{}", table(&rows, "|")).into_bytes(),
-            csv.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+            format!("\u{feff}{csv}").encode_utf16().flat_map(u16::to_le_bytes).collect(),
             lines(|[t, h, e, m]| format!("ts={t} host={h} msg={e:?} msg_id={m}\n")).into_bytes(),
             lines(|[t, h, e, m]| {
                 format!("{{\"ts\":{t:?},\"node\":{h:?},\"text\":{e:?},\"mid\":{m:?}}}\n")

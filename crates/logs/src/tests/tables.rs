@@ -1,7 +1,7 @@
 //! Tests the tables of events that are exported by spreadsheets and log search tools.
 
-use super::helpers::{log, only_execution};
-use super::{arrows, assert_consistent, notes};
+use super::helpers::{files, log, only_execution};
+use super::{arrows, assert_consistent, events, notes};
 use crate::compare::{compare, trace_with_flagged_events};
 use crate::search::{adjacent_match, matching_events};
 use crate::{LogRegexes, export, text_of};
@@ -52,6 +52,22 @@ fn a_file_is_read_however_it_was_saved() {
     ] {
         assert_eq!(arrows(&only_execution(&text_of(&bytes))).len(), 2, "{name}");
     }
+}
+
+#[test]
+fn files_in_a_code_page_keep_their_text_and_share_one_note() {
+    let table: &[u8] = b"host,event\na,\xc8\xe2\xe0\xed \xcf\xe5\xf2\xf0\xee\xe2\n";
+    let log = files(&[("a.csv", table), ("b.csv", table)]).expect("a log");
+    let execution = &log.executions[0];
+    assert_eq!(events(execution)[0], "a: Иван Петров");
+    let notes = execution.notes.iter().filter(|it| it.text.contains("windows-1251"));
+    assert_eq!(notes.count(), 1, "{:?}", execution.notes);
+}
+
+#[test]
+fn the_start_of_a_long_file_is_not_cut_inside_a_character() {
+    let file = crate::LogFile::new("a.log".into(), "Иван ".repeat(20_000).into_bytes());
+    assert!(file.leading_text().is_some_and(|it| it.starts_with("Иван") && it.ends_with("Иван ")));
 }
 
 #[test]

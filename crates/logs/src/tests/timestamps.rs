@@ -135,3 +135,30 @@ fn an_event_of_a_long_log_has_its_clocks_although_the_diagram_has_none() {
     let counts: Vec<u64> = vector_clock(&trace, 599).into_iter().map(|(_, count)| count).collect();
     assert_eq!((counts.iter().sum::<u64>(), lamport_timestamp(&trace, 599)), (300, 300));
 }
+
+/// Returns the vector of the last event, as in `P1=2 P2=1`.
+fn last_vector(trace: &Trace) -> String {
+    let entries = vector_clock(trace, trace.last()).into_iter();
+    entries
+        .map(|(node, count)| format!("{}={count}", trace.name(node)))
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
+#[test]
+fn a_computed_vector_lists_the_hosts_by_name() {
+    let trace = open("host,event\nP10,works\nP1,sends m1\nP3,works\nP2,receives m1\n").trace;
+    assert_eq!(last_vector(&trace), "P1=1 P2=1 P3=0 P10=0");
+    assert_eq!(last_vector(&with_vector_clocks(&trace).expect("clocks")), "P1=1 P2=1 P3=0 P10=0");
+}
+
+#[test]
+fn a_stated_vector_keeps_its_order_and_a_named_one_is_sorted() {
+    let lists = "host;event;clock\nP1;a;[1,0,0]\nP3;b;[0,0,1]\nP1;c;[2,0,0]\nP2;d;[2,1,0]\n";
+    assert_eq!(last_vector(&open(lists).trace), "P1=2 P2=1 P3=0");
+    assert_eq!(last_vector(&open(lists.replace("P1", "Z")).trace), "Z=2 P2=1 P3=0");
+    let saved = crate::export::json(&open(lists)).expect("a document");
+    assert_eq!(last_vector(&open(saved).trace), "P1=2 P2=1 P3=0");
+    let named = "host;event;clock\nP3;a;P3:1\nP1;b;P1:1\nP2;c;P3:1 P2:1\n";
+    assert_eq!(last_vector(&open(named).trace), "P1=0 P2=1 P3=1");
+}

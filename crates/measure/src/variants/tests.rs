@@ -168,8 +168,8 @@ fn a_pattern_can_choose_the_default_parameter() {
     let params = lesson.params();
     let values = params.resolve(&[]).0;
     assert_eq!(
-        VariantComparison::default_param(&params, &values, lesson.study().compared_setting),
-        lesson.study().compared_setting
+        VariantComparison::default_param(&params, &values, lesson.tables().study.compared_setting),
+        lesson.tables().study.compared_setting
     );
     assert_eq!(VariantComparison::default_param(&params, &values, None), Some("read_repair"));
     let all = VariantComparison::comparable_params(&params, &values);

@@ -22,8 +22,8 @@ use lesson::draw::{Item, Room, Scene};
 use lesson::kit::trade_offs::TradeOffs;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable, Params,
-    Run, Shot, StudyDefaults, Tone, Values,
+    About, Algorithm, Arg, Card, Checks, CommandSpec, Controls, Cue, Lesson, Metric,
+    NarrationTable, Narrator, Params, Run, Shot, SimOptions, Stage, Tone, Values, Wording,
 };
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, Span, World};
@@ -32,10 +32,19 @@ const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)
     .checks(checks::model_checks::CHECKS)
     .facts(engine::message::FACTS)
-    .quantities(checks::measures::QUANTITIES);
+    .quantities(checks::measures::QUANTITIES)
+    .study(activities::experiments::STUDY)
+    .exercises(include_str!("activities/exercises.txt"));
 
 impl Lesson for Caching {
     pieces::forward! { tables: TABLES, notes: Note::describe, messages: Message::describe }
+
+    const WORDING: Wording<Self> = text::WORDING;
+    const NARRATOR: Narrator<Self> = story::NARRATOR;
+    const CONTROLS: Controls<Self> = activities::CONTROLS;
+    const STAGE: Stage<Self> = scene::STAGE;
+    const CHECKS: Checks<Self> = checks::CHECKS;
+    const SIMULATION: SimOptions<Self> = engine::protocol::SIMULATION;
 
     fn about() -> About {
         text::about::ABOUT
@@ -49,20 +58,12 @@ impl Lesson for Caching {
         Caching::set(values)
     }
 
-    fn looks_at_seed() -> bool {
-        false
-    }
-
-    fn rests_on_time() -> bool {
-        true
-    }
-
     fn network(&self) -> Network {
         Network::calm(Delay::Constant(Span::ms(10)))
     }
 
-    fn linked(&self, a: NodeId, b: NodeId) -> bool {
-        engine::protocol::is_server(a) != engine::protocol::is_server(b)
+    fn script(&self) -> Vec<Cue<Self>> {
+        story::script::script()
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
@@ -73,32 +74,28 @@ impl Lesson for Caching {
         engine::commands::parse(verb, args)
     }
 
-    fn bulk_commands() -> &'static [&'static str] {
-        &["rush", "browse"]
+    fn card(&self, world: &World<Self>, node: NodeId) -> Card {
+        text::cards::card(self, world, node)
     }
 
-    fn script(&self) -> Vec<Cue<Self>> {
-        story::script::script()
+    fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
+        text::cards::badge(world, node)
     }
 
-    fn caption(&self, now: &Moment<'_, Self>) -> Option<String> {
-        text::captions::caption(now)
-    }
-
-    fn note_text(&self, world: &World<Self>, note: &Note) -> String {
-        text::notes::sentence(self, world, note)
+    fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
+        checks::measures::metrics(run)
     }
 
     fn algorithm(&self) -> Algorithm {
         text::pseudocode::algorithm(self)
     }
 
-    fn narration_table() -> NarrationTable<Self> {
-        lesson::split_narration_table!(include_str!("text/narration.txt"))
-    }
-
     fn story() -> Option<&'static Story<Self>> {
         Some(&story::chapters::STORY)
+    }
+
+    fn narration_table() -> NarrationTable<Self> {
+        lesson::split_narration_table!(include_str!("text/narration.txt"))
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
@@ -109,47 +106,7 @@ impl Lesson for Caching {
         scene::poster(shot)
     }
 
-    fn card(&self, world: &World<Self>, node: NodeId) -> Card {
-        text::cards::card(self, world, node)
-    }
-
-    fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
-        text::cards::badge(world, node)
-    }
-
-    fn awaits(&self, world: &World<Self>, node: NodeId) -> Option<Self::Timer> {
-        text::cards::awaits(world, node)
-    }
-
-    fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
-        checks::measures::metrics(run)
-    }
-
-    fn violation_at_end(&self, world: &World<Self>, guarantee: &'static str) -> Option<String> {
-        checks::guarantees::violation_at_end(world, guarantee)
-    }
-
-    fn study() -> StudyDefaults {
-        StudyDefaults { compared_setting: Some("on_write"), many_runs_query: "" }
-    }
-
     fn trade_offs() -> TradeOffs {
         activities::trade_offs::TRADE_OFFS
-    }
-
-    fn experiment_stops() -> &'static str {
-        include_str!("activities/stops.txt")
-    }
-
-    fn exercises() -> &'static str {
-        include_str!("activities/exercises.txt")
-    }
-
-    fn failed_outcomes(&self, end: &Shot<'_, Self>) -> Vec<(u32, String)> {
-        text::failures::sentences(end)
-    }
-
-    fn doubts_each_fault() -> bool {
-        true
     }
 }

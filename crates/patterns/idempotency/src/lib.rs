@@ -21,14 +21,12 @@ mod text;
 pub use settings::Idempotency;
 
 use engine::message::{Message, Note};
-use engine::protocol::{ANA, SERVICE};
 use lesson::draw::{Item, Room, Scene};
 use lesson::kit::trade_offs::TradeOffs;
-use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable,
-    NodeState, Params, Phrase, Run, Shot, StudyDefaults, Sweep, TheoreticalMean, Tone, Values,
+    About, Algorithm, Arg, Beat, Card, Checks, CommandSpec, Controls, Cue, Diagram, Lesson, Metric,
+    NarrationTable, Narrator, Params, Run, Shot, SimOptions, Stage, Tone, Values, Wording,
 };
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, Span, World};
@@ -41,10 +39,24 @@ const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .checks(checks::model_checks::CHECKS)
     .quantities(checks::measures::QUANTITIES)
     .crash_parts(&["crash"])
-    .parts(story::adaptive::wording::PARTS);
+    .parts(story::adaptive::wording::PARTS)
+    .topics(activities::experiments::TOPICS)
+    .study(activities::experiments::STUDY)
+    .sweeps(activities::experiments::SWEEPS)
+    .exercises(include_str!("activities/exercises.txt"))
+    .part_lines(text::pseudocode::PART_LINES);
 
 impl Lesson for Idempotency {
     pieces::forward! { tables: TABLES, notes: Note::describe, messages: Message::describe }
+
+    const WORKSHEET: &'static str = include_str!("activities/worksheet.txt");
+    const WORDING: Wording<Self> = text::WORDING;
+    const NARRATOR: Narrator<Self> = story::NARRATOR;
+    const CONTROLS: Controls<Self> = activities::CONTROLS;
+    const STAGE: Stage<Self> = scene::STAGE;
+    const DIAGRAM: Diagram<Self> = text::cards::DIAGRAM;
+    const CHECKS: Checks<Self> = checks::CHECKS;
+    const SIMULATION: SimOptions<Self> = engine::protocol::SIMULATION;
 
     fn about() -> About {
         text::about::ABOUT
@@ -62,8 +74,8 @@ impl Lesson for Idempotency {
         Network::calm(Delay::Constant(DELAY))
     }
 
-    fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
-        Some(message.full_title(self))
+    fn script(&self) -> Vec<Cue<Self>> {
+        story::script::script(self)
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
@@ -74,32 +86,24 @@ impl Lesson for Idempotency {
         engine::commands::parse(verb)
     }
 
-    fn bulk_commands() -> &'static [&'static str] {
-        &["rush"]
+    fn card(&self, world: &World<Self>, node: NodeId) -> Card {
+        text::cards::card(self, world, node)
     }
 
-    fn script(&self) -> Vec<Cue<Self>> {
-        story::script::script(self)
+    fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
+        text::cards::badge(world, node)
     }
 
-    fn beats(&self) -> Vec<Beat<Self>> {
-        story::adaptive::parts()
+    fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
+        checks::measures::metrics(self, run)
     }
 
-    fn narration(&self) -> Narration<Self> {
-        story::adaptive::narration()
+    fn algorithm(&self) -> Algorithm {
+        text::pseudocode::algorithm(self)
     }
 
-    fn caption(&self, now: &Moment<'_, Self>) -> Option<String> {
-        text::captions::caption(now)
-    }
-
-    fn note_text(&self, world: &World<Self>, note: &Note) -> String {
-        text::notes::sentence(self, world, note)
-    }
-
-    fn sending_parts() -> &'static [&'static str] {
-        story::adaptive::wording::SENDING_PARTS
+    fn story() -> Option<&'static Story<Self>> {
+        Some(&story::chapters::STORY)
     }
 
     fn narration_table() -> NarrationTable<Self> {
@@ -107,8 +111,8 @@ impl Lesson for Idempotency {
             .with_conditions(text::narration::has)
     }
 
-    fn story() -> Option<&'static Story<Self>> {
-        Some(&story::chapters::STORY)
+    fn beats(&self) -> Vec<Beat<Self>> {
+        story::adaptive::parts()
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
@@ -119,76 +123,7 @@ impl Lesson for Idempotency {
         scene::poster(self, shot)
     }
 
-    fn card(&self, world: &World<Self>, node: NodeId) -> Card {
-        text::cards::card(self, world, node)
-    }
-
-    fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
-        text::cards::badge(world, node)
-    }
-
-    fn node_states(&self, world: &World<Self>, node: NodeId) -> Vec<NodeState> {
-        text::cards::node_states(world, node)
-    }
-
-    fn linked(&self, a: NodeId, b: NodeId) -> bool {
-        a == SERVICE || b == SERVICE
-    }
-
-    fn awaits(&self, world: &World<Self>, node: NodeId) -> Option<Self::Timer> {
-        world.slot(node).timers.last().copied().filter(|_| node == ANA)
-    }
-
-    fn algorithm(&self) -> Algorithm {
-        text::pseudocode::algorithm(self)
-    }
-
-    fn part_lines() -> &'static [(&'static str, &'static str)] {
-        text::pseudocode::PART_LINES
-    }
-
-    fn topics() -> &'static [Phrase] {
-        activities::experiments::TOPICS
-    }
-
     fn trade_offs() -> TradeOffs {
         activities::trade_offs::TRADE_OFFS
-    }
-
-    fn experiment_stops() -> &'static str {
-        include_str!("activities/stops.txt")
-    }
-
-    fn exercises() -> &'static str {
-        include_str!("activities/exercises.txt")
-    }
-
-    fn worksheet() -> &'static str {
-        include_str!("activities/worksheet.txt")
-    }
-
-    fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
-        checks::measures::metrics(self, run)
-    }
-
-    fn theory(&self) -> Vec<TheoreticalMean> {
-        checks::theory::theory(self)
-    }
-
-    fn study() -> StudyDefaults {
-        activities::experiments::STUDY
-    }
-
-    fn sweeps() -> &'static [Sweep] {
-        activities::experiments::SWEEPS
-    }
-
-    fn looks_at_seed() -> bool {
-        false
-    }
-
-    /// In effect, forever: `Protocol::settle_time` ends the run once resending can change nothing.
-    fn settle(&self) -> Span {
-        Span::seconds(86_400)
     }
 }

@@ -16,15 +16,14 @@ mod tests;
 mod text;
 
 use engine::message::Message;
-use engine::note::{End, Note, Step};
-use engine::protocol::DATABASE;
+use engine::note::Note;
 use lesson::draw::{Item, Room, Scene};
 use lesson::kit::trade_offs::TradeOffs;
 use lesson::run::digest::Release;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable, Params,
-    Run, Shot, StudyDefaults, Tone, Values,
+    About, Algorithm, Arg, Card, Checks, CommandSpec, Controls, Cue, Lesson, Metric, Moment,
+    NarrationTable, Narrator, Params, Run, Shot, SimOptions, Stage, Tone, Values, Wording,
 };
 use pieces::Tables;
 use settings::Settings;
@@ -37,10 +36,20 @@ pub struct Isolation(Settings);
 const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)
     .facts(engine::note::FACTS)
-    .quantities(checks::measures::QUANTITIES);
+    .quantities(checks::measures::QUANTITIES)
+    .study(activities::experiments::STUDY)
+    .exercises(include_str!("activities/exercises.txt"))
+    .part_lines(text::pseudocode::PART_LINES);
 
 impl Lesson for Isolation {
     pieces::forward! { tables: TABLES, notes: Note::describe, messages: Message::describe }
+
+    const WORDING: Wording<Self> = text::WORDING;
+    const NARRATOR: Narrator<Self> = story::NARRATOR;
+    const CONTROLS: Controls<Self> = activities::CONTROLS;
+    const STAGE: Stage<Self> = scene::STAGE;
+    const CHECKS: Checks<Self> = checks::CHECKS;
+    const SIMULATION: SimOptions<Self> = engine::protocol::SIMULATION;
 
     fn about() -> About {
         text::about::ABOUT
@@ -54,20 +63,12 @@ impl Lesson for Isolation {
         Isolation(Settings::set(values))
     }
 
-    fn looks_at_seed() -> bool {
-        false
-    }
-
-    fn rests_on_time() -> bool {
-        true
-    }
-
     fn network(&self) -> Network {
         Network::calm(Delay::Constant(Span::ms(10)))
     }
 
-    fn linked(&self, a: NodeId, b: NodeId) -> bool {
-        (a == DATABASE) != (b == DATABASE)
+    fn script(&self) -> Vec<Cue<Self>> {
+        story::script::script()
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
@@ -76,47 +77,6 @@ impl Lesson for Isolation {
 
     fn command(&self, verb: &str, args: &[Arg]) -> Result<Self::Command, String> {
         engine::commands::parse(verb, args)
-    }
-
-    fn bulk_commands() -> &'static [&'static str] {
-        &["reset"]
-    }
-
-    fn script(&self) -> Vec<Cue<Self>> {
-        story::script::script()
-    }
-
-    fn caption(&self, now: &Moment<'_, Self>) -> Option<String> {
-        text::captions::caption(now)
-    }
-
-    fn note_text(&self, world: &World<Self>, note: &Note) -> String {
-        text::notes::sentence(world, note)
-    }
-
-    fn algorithm(&self) -> Algorithm {
-        text::pseudocode::algorithm(&self.0)
-    }
-
-    fn part_lines() -> &'static [(&'static str, &'static str)] {
-        text::pseudocode::PART_LINES
-    }
-
-    fn narration_table() -> NarrationTable<Self> {
-        lesson::split_narration_table!(include_str!("text/narration.txt"))
-            .with_conditions(text::narration::has)
-    }
-
-    fn story() -> Option<&'static Story<Self>> {
-        Some(&story::chapters::STORY)
-    }
-
-    fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
-        Some(scene::draw(&self.0, shot, room))
-    }
-
-    fn poster(&self, shot: &Shot<'_, Self>) -> Vec<Item> {
-        scene::poster(&self.0, shot)
     }
 
     fn card(&self, world: &World<Self>, node: NodeId) -> Card {
@@ -131,39 +91,32 @@ impl Lesson for Isolation {
         checks::measures::metrics(run)
     }
 
-    fn study() -> StudyDefaults {
-        StudyDefaults { compared_setting: Some("level"), many_runs_query: "" }
+    fn algorithm(&self) -> Algorithm {
+        text::pseudocode::algorithm(&self.0)
+    }
+
+    fn story() -> Option<&'static Story<Self>> {
+        Some(&story::chapters::STORY)
+    }
+
+    fn narration_table() -> NarrationTable<Self> {
+        lesson::split_narration_table!(include_str!("text/narration.txt"))
+            .with_conditions(text::narration::has)
+    }
+
+    fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
+        Some(scene::draw(&self.0, shot, room))
+    }
+
+    fn poster(&self, shot: &Shot<'_, Self>) -> Vec<Item> {
+        scene::poster(&self.0, shot)
     }
 
     fn trade_offs() -> TradeOffs {
         activities::trade_offs::TRADE_OFFS
     }
 
-    fn experiment_stops() -> &'static str {
-        include_str!("activities/stops.txt")
-    }
-
-    fn exercises() -> &'static str {
-        include_str!("activities/exercises.txt")
-    }
-
-    /// 0.7.0 answered the Rollback of an aborted transaction with Aborted.
-    fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
-        moment.notes().any(|(_, &Note(tx, step))| {
-            let end = || moment.world.history().get(tx).and_then(|record| record.end);
-            step == Step::RolledBack && end() != Some(End::RolledBack)
-        })
-    }
-
-    fn corrected_in(&self, _: &Moment<'_, Self>) -> Release {
-        Release::V0_8
-    }
-
-    fn violation_at_end(&self, world: &World<Self>, guarantee: &'static str) -> Option<String> {
-        checks::guarantees::violation_at_end(world, guarantee)
-    }
-
-    fn failed_outcomes(&self, end: &Shot<'_, Self>) -> Vec<(u32, String)> {
-        text::failures::sentences(end)
+    fn correction(&self, moment: &Moment<'_, Self>) -> Option<Release> {
+        engine::corrections::is_corrected(moment).then_some(Release::V0_8)
     }
 }

@@ -1,6 +1,5 @@
 //! The lease pattern, in which only one node at a time may set the price of a stock. This file
-//! implements `Lesson`. It sets how long a run continues after the last intervention, which nodes
-//! are drawn as connected, and which nodes depend on their clocks.
+//! connects the pattern to the lab.
 //!
 //! A lease is a right that expires (Gray and Cheriton 1989). Its holder may write, and may serve
 //! its cached copy of the price, without further coordination. If the holder goes silent, the
@@ -44,18 +43,16 @@ pub use settings::Lease;
 use settings::{Coordination, Keeping, Mistake, Workload};
 
 use engine::algorithm::Line;
-use engine::message::{Command, Message, Note, Timer};
+use engine::message::{Command, Message, Note};
 use lesson::draw::{Item, Room, Scene};
-use lesson::live::AnyIntervention;
-use lesson::narration::Narration;
+use lesson::run::digest::Release;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, AnyRunningCheck, Arg, Beat, Card, Check, CommandSpec, Cue, Lesson,
-    MessageRole, Metric, Milestone, Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot,
-    StudyDefaults, Sweep, TheoreticalMean, Tone, Values,
+    About, Algorithm, Arg, Beat, Card, Checks, CommandSpec, Controls, Cue, Diagram, Lesson, Metric,
+    Moment, NarrationTable, Narrator, Params, Run, Shot, SimOptions, Stage, Tone, Values, Wording,
 };
 use pieces::Tables;
-use sim::{Delay, Network, NodeId, Span, World};
+use sim::{Delay, Network, NodeId, World};
 
 const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)
@@ -63,10 +60,24 @@ const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .quantities(checks::measures::QUANTITIES)
     .crash_parts(&["crash", "crash-between"])
     .parts(story::adaptive::wording::PARTS)
-    .alternate_answers(story::adaptive::questions::ALTERNATE_ANSWERS);
+    .alternate_answers(story::adaptive::questions::ALTERNATE_ANSWERS)
+    .topics(activities::experiments::TOPICS)
+    .study(activities::experiments::STUDY)
+    .sweeps(activities::experiments::SWEEPS)
+    .exercises(include_str!("activities/exercises.txt"))
+    .part_lines(text::pseudocode::PART_LINES);
 
 impl Lesson for Lease {
-    pieces::forward! { tables: TABLES }
+    pieces::forward! { tables: TABLES, notes: Note::describe, messages: Message::describe }
+
+    const WORKSHEET: &'static str = include_str!("activities/worksheet.txt");
+    const WORDING: Wording<Self> = text::WORDING;
+    const NARRATOR: Narrator<Self> = story::NARRATOR;
+    const CONTROLS: Controls<Self> = activities::CONTROLS;
+    const STAGE: Stage<Self> = scene::STAGE;
+    const DIAGRAM: Diagram<Self> = text::cards::DIAGRAM;
+    const CHECKS: Checks<Self> = checks::CHECKS;
+    const SIMULATION: SimOptions<Self> = engine::protocol::SIMULATION;
 
     fn about() -> About {
         text::about::ABOUT
@@ -76,48 +87,8 @@ impl Lesson for Lease {
         settings::working_ranges::declare(Lease::settings())
     }
 
-    fn experiment_stops() -> &'static str {
-        include_str!("activities/stops.txt")
-    }
-
-    fn exercises() -> &'static str {
-        include_str!("activities/exercises.txt")
-    }
-
-    fn worksheet() -> &'static str {
-        include_str!("activities/worksheet.txt")
-    }
-
-    fn trade_offs() -> lesson::kit::trade_offs::TradeOffs {
-        activities::trade_offs::TRADE_OFFS
-    }
-
-    fn topics() -> &'static [Phrase] {
-        activities::experiments::TOPICS
-    }
-
-    fn study() -> StudyDefaults {
-        activities::experiments::STUDY
-    }
-
-    fn sweeps() -> &'static [Sweep] {
-        activities::experiments::SWEEPS
-    }
-
-    fn rests_on_time() -> bool {
-        true
-    }
-
-    fn begin_check(check: &Check) -> Box<dyn AnyRunningCheck> {
-        lesson::check::start_maybe_timed_check::<Lease>(check)
-    }
-
     fn new(values: &Values) -> Lease {
         Lease::set(values)
-    }
-
-    fn looks_at_seed() -> bool {
-        false
     }
 
     fn network(&self) -> Network {
@@ -127,61 +98,8 @@ impl Lesson for Lease {
         }
     }
 
-    /// Returns how long a run continues after the last intervention. This leaves time for a lease
-    /// to expire, or for a restarted coordinator to finish waiting. It also leaves time for a
-    /// takeover afterward.
-    fn settle(&self) -> Span {
-        let reply_time = self.delay.0 * 10;
-        match self.coordination {
-            Coordination::Lease => Span(self.lease.0 + self.renew.0 + reply_time),
-            Coordination::None => Span(reply_time),
-        }
-    }
-
-    /// Connections are drawn only between a client and a coordinator, the store or a trader.
-    fn linked(&self, a: NodeId, b: NodeId) -> bool {
-        let is_client = |id: NodeId| id.0 < self.nodes;
-        is_client(a) != is_client(b)
-    }
-
-    /// Only clients and coordinators measure lease durations on their own clocks.
-    fn keeps_time(&self, node: NodeId) -> bool {
-        self.is_leased() && node < self.store()
-    }
-
-    /// Earlier releases accepted a late grant of a token below one that the node had used, and a
-    /// late `Release` after a coordinator's restart.
-    fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
-        match moment.delivered_message() {
-            Some((_, _, Message::Grant { token, .. })) => {
-                let is_taken = moment.notes().any(|(_, note)| matches!(note, Note::Holds { .. }));
-                !is_taken && moment.world.history().holders.newer_than(*token).is_some()
-            }
-            Some((_, to, Message::Release { .. })) => {
-                moment.world.node(to).coordinator().is_some_and(|it| self.distrusts_releases(it))
-            }
-            _ => false,
-        }
-    }
-
-    fn algorithm(&self) -> Algorithm {
-        text::pseudocode::listing(self)
-    }
-
-    fn part_lines() -> &'static [(&'static str, &'static str)] {
-        text::pseudocode::PART_LINES
-    }
-
     fn script(&self) -> Vec<Cue<Self>> {
         story::script::script(self)
-    }
-
-    fn beats(&self) -> Vec<Beat<Self>> {
-        story::adaptive::parts()
-    }
-
-    fn narration(&self) -> Narration<Self> {
-        story::adaptive::narration()
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
@@ -192,82 +110,32 @@ impl Lesson for Lease {
         Command::parse(verb, args)
     }
 
-    fn why_unavailable(&self, verb: &str) -> Option<&'static str> {
-        (verb == "release" && !self.is_leased()).then_some(text::NO_LEASE_TO_RELEASE)
-    }
-
-    fn adapt_intervention(
-        old: &AnyIntervention,
-        same: Option<AnyIntervention>,
-        values: [&Values; 2],
-    ) -> Option<AnyIntervention> {
-        let [before, now] = values.map(|it| activities::free_play::cut_off_holder(&Lease::set(it)));
-        if before.as_ref() == Some(old) { now } else { same }
-    }
-
-    fn role(message: &Message) -> MessageRole {
-        message.role()
-    }
-
-    fn bytes(message: &Message) -> u64 {
-        message.bytes()
-    }
-
-    fn caption(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        text::captions::caption(moment)
-    }
-
-    fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
-        Some(text::message_title(message))
-    }
-
-    fn milestone(&self, note: &Note) -> Option<Milestone> {
-        note.milestone()
-    }
-
-    fn sending_verbs(note: &Note) -> &'static [&'static str] {
-        text::sending_verbs(note)
-    }
-
-    fn sending_parts() -> &'static [&'static str] {
-        story::adaptive::wording::SENDING_PARTS
-    }
-
-    fn fact(&self, note: &Note) -> &'static str {
-        note.fact()
-    }
-
-    fn flag(&self, note: &Note) -> Option<String> {
-        text::flag(note)
-    }
-
-    fn flag_tone(&self, note: &Note) -> Tone {
-        note.flag_tone()
+    fn card(&self, world: &World<Self>, node: NodeId) -> Card {
+        text::cards::card(self, world, node)
     }
 
     fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
         text::cards::badge(self, world, node)
     }
 
-    fn node_states(&self, world: &World<Self>, node: NodeId) -> Vec<NodeState> {
-        text::cards::node_states(self, world, node)
+    fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
+        checks::measures::metrics(self, run)
     }
 
-    /// Returns the timer that counts down the remaining lease at a holder or a coordinator.
-    fn awaits(&self, world: &World<Self>, node: NodeId) -> Option<Timer> {
-        text::cards::awaits(world, node)
+    fn algorithm(&self) -> Algorithm {
+        text::pseudocode::listing(self)
     }
 
-    fn card(&self, world: &World<Self>, node: NodeId) -> Card {
-        text::cards::card(self, world, node)
+    fn story() -> Option<&'static Story<Self>> {
+        Some(&story::chapters::STORY)
     }
 
     fn narration_table() -> NarrationTable<Self> {
         lesson::split_narration_table!(include_str!("text/narration.txt"))
     }
 
-    fn story() -> Option<&'static Story<Self>> {
-        Some(&story::chapters::STORY)
+    fn beats(&self) -> Vec<Beat<Self>> {
+        story::adaptive::parts()
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
@@ -278,11 +146,11 @@ impl Lesson for Lease {
         scene::poster(self, shot)
     }
 
-    fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
-        checks::measures::metrics(self, run)
+    fn trade_offs() -> lesson::kit::trade_offs::TradeOffs {
+        activities::trade_offs::TRADE_OFFS
     }
 
-    fn theory(&self) -> Vec<TheoreticalMean> {
-        checks::measures::theory(self)
+    fn correction(&self, moment: &Moment<'_, Self>) -> Option<Release> {
+        engine::corrections::is_corrected(moment).then_some(Release::V0_7)
     }
 }

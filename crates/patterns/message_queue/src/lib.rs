@@ -25,20 +25,30 @@ use lesson::draw::{Item, Room, Scene};
 use lesson::kit::trade_offs::TradeOffs;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable,
-    NodeState, Params, Run, Shot, StudyDefaults, Tone, Values,
+    About, Algorithm, Arg, Card, Checks, CommandSpec, Controls, Cue, Diagram, Lesson, Metric,
+    NarrationTable, Narrator, Params, Run, Shot, SimOptions, Stage, Tone, Values, Wording,
 };
 use pieces::Tables;
-use sim::{Delay, Network, NodeId, Span, World};
+use sim::{Delay, Network, NodeId, World};
 
 const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)
     .checks(checks::model_checks::CHECKS)
     .facts(engine::note::FACTS)
-    .quantities(checks::measures::QUANTITIES);
+    .quantities(checks::measures::QUANTITIES)
+    .study(activities::experiments::STUDY)
+    .exercises(include_str!("activities/exercises.txt"));
 
 impl Lesson for MessageQueue {
     pieces::forward! { tables: TABLES, notes: Note::describe, messages: Message::describe }
+
+    const WORDING: Wording<Self> = text::WORDING;
+    const NARRATOR: Narrator<Self> = story::NARRATOR;
+    const CONTROLS: Controls<Self> = activities::CONTROLS;
+    const STAGE: Stage<Self> = scene::STAGE;
+    const DIAGRAM: Diagram<Self> = text::cards::DIAGRAM;
+    const CHECKS: Checks<Self> = checks::CHECKS;
+    const SIMULATION: SimOptions<Self> = engine::protocol::SIMULATION;
 
     fn about() -> About {
         text::about::ABOUT
@@ -56,10 +66,6 @@ impl Lesson for MessageQueue {
         Network::calm(Delay::Constant(engine::protocol::DELAY))
     }
 
-    fn linked(&self, a: NodeId, b: NodeId) -> bool {
-        self.are_linked(a, b)
-    }
-
     fn script(&self) -> Vec<Cue<Self>> {
         story::script::script(self)
     }
@@ -72,10 +78,6 @@ impl Lesson for MessageQueue {
         Command::parse(verb, args)
     }
 
-    fn bulk_commands() -> &'static [&'static str] {
-        &["rush"]
-    }
-
     fn card(&self, world: &World<Self>, node: NodeId) -> Card {
         text::cards::card(self, world, node)
     }
@@ -84,32 +86,20 @@ impl Lesson for MessageQueue {
         text::cards::badge(world, node)
     }
 
-    fn node_states(&self, world: &World<Self>, node: NodeId) -> Vec<NodeState> {
-        text::cards::node_states(world, node)
-    }
-
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
         checks::measures::metrics(self, run)
-    }
-
-    fn caption(&self, now: &Moment<'_, Self>) -> Option<String> {
-        text::captions::caption(now)
-    }
-
-    fn note_text(&self, world: &World<Self>, note: &Note) -> String {
-        text::notes::sentence(self, world, note)
     }
 
     fn algorithm(&self) -> Algorithm {
         text::pseudocode::algorithm(self)
     }
 
-    fn narration_table() -> NarrationTable<Self> {
-        lesson::split_narration_table!(include_str!("text/narration.txt"))
-    }
-
     fn story() -> Option<&'static Story<Self>> {
         Some(&story::chapters::STORY)
+    }
+
+    fn narration_table() -> NarrationTable<Self> {
+        lesson::split_narration_table!(include_str!("text/narration.txt"))
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
@@ -122,39 +112,5 @@ impl Lesson for MessageQueue {
 
     fn trade_offs() -> TradeOffs {
         activities::trade_offs::TRADE_OFFS
-    }
-
-    fn experiment_stops() -> &'static str {
-        include_str!("activities/stops.txt")
-    }
-
-    fn exercises() -> &'static str {
-        include_str!("activities/exercises.txt")
-    }
-
-    fn study() -> StudyDefaults {
-        StudyDefaults { compared_setting: Some("packers"), many_runs_query: "" }
-    }
-
-    /// In effect no limit, because `engine/progress.rs` ends a run that cannot get further.
-    fn settle(&self) -> Span {
-        Span::seconds(86_400)
-    }
-
-    fn looks_at_seed() -> bool {
-        false
-    }
-
-    fn failed_outcomes(&self, end: &Shot<'_, Self>) -> Vec<(u32, String)> {
-        text::failures::sentences(end)
-    }
-
-    fn doubts_each_fault() -> bool {
-        true
-    }
-
-    /// The checker treats heartbeats and polls as idle, so it would stop before a takeover.
-    fn checker_covers(&self, guarantee: &str) -> bool {
-        guarantee != checks::guarantees::HANDLED
     }
 }

@@ -1,6 +1,5 @@
 //! Quorum reads and writes, illustrated by a patient record that is replicated at five clinics.
-//! This file implements `Lesson` for the pattern. It sets how long a run continues after the last
-//! intervention, so that stale copies can catch up through anti-entropy and hint delivery.
+//! This file connects the pattern to the lab.
 //!
 //! The record has N replicas. A write waits for only W of them (a write quorum), and a read for
 //! only R (a read quorum). `engine/mod.rs` introduces the protocol.
@@ -42,14 +41,12 @@ use settings::{Conflict, Contact, Handoff, Mistake, Workload};
 use engine::algorithm::Line;
 use engine::message::{Command, Message, Note};
 use lesson::draw::{Item, Room, Scene};
-use lesson::link::intervention::SearchSubstitute;
-use lesson::live::AnyIntervention;
-use lesson::narration::Narration;
+use lesson::run::digest::Release;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, MessageRole, Metric, Milestone,
-    Moment, NarrationTable, NodeGroupOutline, Params, Phrase, Run, Shot, StudyDefaults, Sweep,
-    TheoreticalMean, Tone, Values,
+    About, Algorithm, Arg, Beat, Card, Checks, CommandSpec, Controls, Cue, Lesson, Metric, Moment,
+    NarrationTable, Narrator, NoteKind, Params, Run, Shot, SimOptions, Stage, Tone, Values,
+    Wording,
 };
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, Span, World};
@@ -60,10 +57,23 @@ const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .quantities(checks::measures::QUANTITIES)
     .crash_parts(&["crash"])
     .parts(story::adaptive::wording::PARTS)
-    .alternate_answers(story::adaptive::questions::ALTERNATE_ANSWERS);
+    .alternate_answers(story::adaptive::questions::ALTERNATE_ANSWERS)
+    .topics(activities::experiments::TOPICS)
+    .study(activities::experiments::STUDY)
+    .sweeps(activities::experiments::SWEEPS)
+    .exercises(include_str!("activities/exercises.txt"))
+    .part_lines(text::pseudocode::PART_LINES);
 
 impl Lesson for Quorum {
-    pieces::forward! { tables: TABLES }
+    pieces::forward! { tables: TABLES, messages: Message::describe }
+
+    const WORKSHEET: &'static str = include_str!("activities/worksheet.txt");
+    const WORDING: Wording<Self> = text::WORDING;
+    const NARRATOR: Narrator<Self> = story::NARRATOR;
+    const CONTROLS: Controls<Self> = activities::CONTROLS;
+    const STAGE: Stage<Self> = scene::STAGE;
+    const CHECKS: Checks<Self> = checks::CHECKS;
+    const SIMULATION: SimOptions<Self> = engine::protocol::SIMULATION;
 
     fn about() -> About {
         text::about::ABOUT
@@ -75,40 +85,8 @@ impl Lesson for Quorum {
             .working("anti_entropy", settings::working_anti_entropy)
     }
 
-    fn experiment_stops() -> &'static str {
-        include_str!("activities/stops.txt")
-    }
-
-    fn exercises() -> &'static str {
-        include_str!("activities/exercises.txt")
-    }
-
-    fn worksheet() -> &'static str {
-        include_str!("activities/worksheet.txt")
-    }
-
-    fn trade_offs() -> lesson::kit::trade_offs::TradeOffs {
-        activities::trade_offs::TRADE_OFFS
-    }
-
-    fn topics() -> &'static [Phrase] {
-        activities::experiments::TOPICS
-    }
-
-    fn study() -> StudyDefaults {
-        activities::experiments::STUDY
-    }
-
-    fn sweeps() -> &'static [Sweep] {
-        activities::experiments::SWEEPS
-    }
-
     fn new(values: &Values) -> Quorum {
         Quorum::set(values)
-    }
-
-    fn looks_at_seed() -> bool {
-        false
     }
 
     fn network(&self) -> Network {
@@ -118,62 +96,8 @@ impl Lesson for Quorum {
         }
     }
 
-    fn settle(&self) -> Span {
-        let rounds = self.anti_entropy.map_or(Span(0), |period| period.times(30));
-        rounds.max(match self.handoff {
-            Handoff::Off => Span(0),
-            _ => self.hint_interval().times(8),
-        })
-    }
-
-    fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
-        engine::coordinator::keeps_write_for_handoff(moment)
-            || engine::hinted_handoff::keeps_undelivered_sibling(moment)
-    }
-
-    fn algorithm(&self) -> Algorithm {
-        text::pseudocode::listing(self)
-    }
-
-    fn part_lines() -> &'static [(&'static str, &'static str)] {
-        text::pseudocode::PART_LINES
-    }
-
-    fn narration_table() -> NarrationTable<Self> {
-        lesson::split_narration_table!(include_str!("text/narration.txt"))
-            .with_conditions(text::narration::has)
-    }
-
-    fn story() -> Option<&'static Story<Self>> {
-        Some(&story::chapters::STORY)
-    }
-
-    fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
-        scene::draw(self, shot, room)
-    }
-
-    fn poster(&self, shot: &Shot<'_, Self>) -> Vec<Item> {
-        scene::poster(self, shot)
-    }
-
     fn script(&self) -> Vec<Cue<Self>> {
         story::script::script(self)
-    }
-
-    fn beats(&self) -> Vec<Beat<Self>> {
-        story::adaptive::parts(self)
-    }
-
-    fn narration(&self) -> Narration<Self> {
-        story::adaptive::narration()
-    }
-
-    fn adapt_intervention(
-        old: &AnyIntervention,
-        same: Option<AnyIntervention>,
-        values: [&Values; 2],
-    ) -> Option<AnyIntervention> {
-        activities::free_play::adapt_intervention(old, same, values.map(Quorum::set))
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
@@ -184,71 +108,52 @@ impl Lesson for Quorum {
         Command::parse(verb, args)
     }
 
-    fn optional_command() -> Option<SearchSubstitute> {
-        Some(SearchSubstitute {
-            verb: "add",
-            replaced_verb: "write",
-            guarantee: checks::guarantees::COMPLETE,
-        })
-    }
-
-    fn role(message: &Message) -> MessageRole {
-        message.role()
-    }
-
-    fn bytes(message: &Message) -> u64 {
-        message.bytes()
-    }
-
-    fn caption(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        text::caption(moment)
-    }
-
-    fn note_text(&self, world: &World<Self>, note: &Note) -> String {
-        text::note_sentence(self, world, note)
-    }
-
-    fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
-        Some(text::message_title(message))
-    }
-
-    fn milestone(&self, note: &Note) -> Option<Milestone> {
-        note.milestone()
-    }
-
-    fn sending_verbs(note: &Note) -> &'static [&'static str] {
-        text::sending_verbs(note)
-    }
-
-    fn sending_parts() -> &'static [&'static str] {
-        story::adaptive::wording::SENDING_PARTS
-    }
-
-    fn fact(&self, note: &Note) -> &'static str {
-        note.fact()
-    }
-
-    fn flag(&self, note: &Note) -> Option<String> {
-        text::flag(self, note)
+    fn card(&self, world: &World<Self>, node: NodeId) -> Card {
+        text::cards::card(self, world, node)
     }
 
     fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
         text::cards::badge(self, world, node)
     }
 
-    fn card(&self, world: &World<Self>, node: NodeId) -> Card {
-        text::cards::card(self, world, node)
-    }
-
-    fn outlines(&self, world: &World<Self>) -> Vec<NodeGroupOutline> {
-        text::cards::outlines(self, world)
-    }
-
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
         checks::measures::metrics(self, run)
     }
 
-    fn theory(&self) -> Vec<TheoreticalMean> {
-        checks::theory::expected(self)
+    fn note_kind(&self, note: &Note) -> NoteKind {
+        note.describe(self)
+    }
+
+    fn algorithm(&self) -> Algorithm {
+        text::pseudocode::listing(self)
+    }
+
+    fn story() -> Option<&'static Story<Self>> {
+        Some(&story::chapters::STORY)
+    }
+
+    fn narration_table() -> NarrationTable<Self> {
+        lesson::split_narration_table!(include_str!("text/narration.txt"))
+            .with_conditions(text::narration::has)
+    }
+
+    fn beats(&self) -> Vec<Beat<Self>> {
+        story::adaptive::parts(self)
+    }
+
+    fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
+        scene::draw(self, shot, room)
+    }
+
+    fn poster(&self, shot: &Shot<'_, Self>) -> Vec<Item> {
+        scene::poster(self, shot)
+    }
+
+    fn trade_offs() -> lesson::kit::trade_offs::TradeOffs {
+        activities::trade_offs::TRADE_OFFS
+    }
+
+    fn correction(&self, moment: &Moment<'_, Self>) -> Option<Release> {
+        engine::corrections::is_corrected(moment).then_some(Release::V0_7)
     }
 }

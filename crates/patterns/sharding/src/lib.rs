@@ -1,6 +1,5 @@
 //! Sharding and consistent hashing, illustrated by shopping carts on several nodes. This file
-//! connects the pattern to the lab, and sets the mean message delays and how long a run waits for
-//! carts to finish moving.
+//! connects the pattern to the lab.
 //!
 //! Each cart is stored at one node, which its hash determines. When a node joins or leaves, carts
 //! have to move, and a hash ring keeps their number small. `engine/mod.rs` introduces the protocol.
@@ -21,20 +20,18 @@ mod story;
 mod tests;
 mod text;
 
-use engine::message::{Command, Message, Note, Origin, Timer};
+use engine::message::{Command, Message, Note};
 use engine::placement::Hashing;
 use lesson::draw::{Item, Room, Scene};
-use lesson::live::AnyIntervention;
-use lesson::narration::Narration;
+use lesson::run::digest::Release;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, MessageRole, Metric, Milestone,
-    Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, StudyDefaults, Sweep,
-    TheoreticalMean, Tone, Values,
+    About, Algorithm, Arg, Beat, Card, Checks, CommandSpec, Controls, Cue, Diagram, Lesson, Metric,
+    Moment, NarrationTable, Narrator, Params, Run, Shot, SimOptions, Tone, Values, Wording,
 };
 use pieces::Tables;
 use settings::Settings;
-use sim::{Context, Delay, Event, Network, NodeId, Span, World};
+use sim::{Context, Delay, Network, NodeId, Span, World};
 use std::rc::Rc;
 
 /// The sharding pattern with its settings.
@@ -53,10 +50,23 @@ const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)
     .checks(checks::model_checks::CHECKS)
     .quantities(checks::measures::QUANTITIES)
-    .parts(story::adaptive::wording::PARTS);
+    .parts(story::adaptive::wording::PARTS)
+    .topics(activities::experiments::TOPICS)
+    .study(activities::experiments::STUDY)
+    .sweeps(activities::experiments::SWEEPS)
+    .exercises(include_str!("activities/exercises.txt"))
+    .part_lines(text::pseudocode::PART_LINES);
 
 impl Lesson for Sharding {
-    pieces::forward! { tables: TABLES }
+    pieces::forward! { tables: TABLES, notes: Note::describe, messages: Message::describe }
+
+    const WORKSHEET: &'static str = include_str!("activities/worksheet.txt");
+    const WORDING: Wording<Self> = text::WORDING;
+    const NARRATOR: Narrator<Self> = story::NARRATOR;
+    const CONTROLS: Controls<Self> = activities::CONTROLS;
+    const DIAGRAM: Diagram<Self> = text::cards::DIAGRAM;
+    const CHECKS: Checks<Self> = checks::CHECKS;
+    const SIMULATION: SimOptions<Self> = engine::protocol::SIMULATION;
 
     fn about() -> About {
         text::about::ABOUT
@@ -78,42 +88,8 @@ impl Lesson for Sharding {
         Network { delays_by_class, ..Network::calm(Delay::Constant(Span(0))) }
     }
 
-    /// Lets a run continue long enough for carts to reach their new owners, even if half of all
-    /// messages are lost.
-    fn settle(&self) -> Span {
-        Span::seconds(600)
-    }
-
-    /// Earlier releases never fetched the map, and lost postponed changes in a crash.
-    fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
-        matches!(moment.step.event, Some(Event::Timer { timer: Timer::FetchMap(_), .. }))
-            || moment
-                .notes()
-                .any(|(_, note)| matches!(note, Note::Rerouted { .. } | Note::KeptChanges(_)))
-    }
-
     fn script(&self) -> Vec<Cue<Self>> {
         story::script::script(self)
-    }
-
-    fn beats(&self) -> Vec<Beat<Self>> {
-        story::adaptive::parts()
-    }
-
-    fn narration(&self) -> Narration<Self> {
-        story::adaptive::narration()
-    }
-
-    fn adapt_intervention(
-        old: &AnyIntervention,
-        _: Option<AnyIntervention>,
-        values: [&Values; 2],
-    ) -> Option<AnyIntervention> {
-        activities::free_play::adapt_intervention(old, values.map(Sharding::new))
-    }
-
-    fn topics() -> &'static [Phrase] {
-        activities::experiments::TOPICS
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
@@ -124,10 +100,6 @@ impl Lesson for Sharding {
         engine::commands::parse(verb, args)
     }
 
-    fn usual_node(&self, verb: &str) -> Option<NodeId> {
-        engine::commands::suggested_node(self, verb)
-    }
-
     fn card(&self, world: &World<Self>, node: NodeId) -> Card {
         text::cards::card(world, node)
     }
@@ -136,76 +108,24 @@ impl Lesson for Sharding {
         text::cards::badge(world, node)
     }
 
-    fn node_states(&self, world: &World<Self>, node: NodeId) -> Vec<NodeState> {
-        text::cards::node_states(world, node)
-    }
-
-    fn role(message: &Message) -> MessageRole {
-        message.role()
-    }
-
-    fn is_routine(message: &Message) -> bool {
-        message.request().is_some_and(|request| request.origin == Origin::Traffic)
-    }
-
-    fn bytes(message: &Message) -> u64 {
-        message.bytes()
-    }
-
-    fn caption(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        text::caption(moment)
-    }
-
-    fn sending_verbs(note: &Note) -> &'static [&'static str] {
-        text::sending_verbs(note)
-    }
-
-    fn sending_parts() -> &'static [&'static str] {
-        story::adaptive::wording::SENDING_PARTS
-    }
-
-    fn fact(&self, note: &Note) -> &'static str {
-        note.fact()
-    }
-
-    fn milestone(&self, note: &Note) -> Option<Milestone> {
-        note.milestone()
-    }
-
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
         checks::measures::metrics(self, run)
-    }
-
-    fn theory(&self) -> Vec<TheoreticalMean> {
-        checks::measures::theory(self)
-    }
-
-    fn sweeps() -> &'static [Sweep] {
-        activities::experiments::SWEEPS
-    }
-
-    fn study() -> StudyDefaults {
-        activities::experiments::study()
-    }
-
-    fn trade_offs() -> lesson::kit::trade_offs::TradeOffs {
-        activities::trade_offs::TRADE_OFFS
     }
 
     fn algorithm(&self) -> Algorithm {
         text::pseudocode::algorithm(&self.settings)
     }
 
-    fn part_lines() -> &'static [(&'static str, &'static str)] {
-        text::pseudocode::PART_LINES
+    fn story() -> Option<&'static Story<Self>> {
+        Some(&story::chapters::STORY)
     }
 
     fn narration_table() -> NarrationTable<Self> {
         lesson::split_narration_table!(include_str!("text/narration.txt"))
     }
 
-    fn story() -> Option<&'static Story<Self>> {
-        Some(&story::chapters::STORY)
+    fn beats(&self) -> Vec<Beat<Self>> {
+        story::adaptive::parts()
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
@@ -216,15 +136,11 @@ impl Lesson for Sharding {
         scene::poster(self, shot)
     }
 
-    fn experiment_stops() -> &'static str {
-        include_str!("activities/stops.txt")
+    fn trade_offs() -> lesson::kit::trade_offs::TradeOffs {
+        activities::trade_offs::TRADE_OFFS
     }
 
-    fn exercises() -> &'static str {
-        include_str!("activities/exercises.txt")
-    }
-
-    fn worksheet() -> &'static str {
-        include_str!("activities/worksheet.txt")
+    fn correction(&self, moment: &Moment<'_, Self>) -> Option<Release> {
+        engine::corrections::is_corrected(moment).then_some(Release::V0_7)
     }
 }

@@ -1,6 +1,5 @@
 //! The version vector pattern: several warehouses change the stock of one item, and detect when
-//! their changes conflict. This file implements `Lesson`, including which runs the model checker
-//! covers.
+//! their changes conflict. This file connects the pattern to the lab.
 //!
 //! Each warehouse keeps a replica of the stock, called a *record*.
 //!
@@ -45,29 +44,41 @@ pub use engine::algorithm;
 pub use settings::VersionVectors;
 use settings::{CausalContext, Mistake, Resolve, Scheme, Workload};
 
-use engine::algorithm::Line;
 use engine::message::{Command, Message, Note};
 use lesson::draw::{Item, Room, Scene};
-use lesson::live::AnyIntervention;
-use lesson::narration::Narration;
+use lesson::run::digest::Release;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, LegendSymbol, Lesson, MessageRole, Metric,
-    Milestone, Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, StudyDefaults, Sweep,
-    TheoreticalMean, Tone, Values,
+    About, Algorithm, Arg, Beat, Card, Checks, CommandSpec, Controls, Cue, Diagram, Lesson, Metric,
+    Moment, NarrationTable, Narrator, NoteKind, Params, Run, Shot, SimOptions, Stage, Tone, Values,
+    Wording,
 };
 use pieces::Tables;
-use sim::{Network, NodeId, Span, World};
+use sim::{Network, NodeId, World};
 
 const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)
     .checks(checks::model_checks::CHECKS)
     .quantities(checks::measures::QUANTITIES)
     .parts(story::adaptive::wording::PARTS)
-    .alternate_answers(story::adaptive::ALTERNATE_ANSWERS);
+    .alternate_answers(story::adaptive::ALTERNATE_ANSWERS)
+    .topics(activities::experiments::TOPICS)
+    .study(activities::experiments::STUDY)
+    .sweeps(activities::experiments::SWEEPS)
+    .exercises(include_str!("activities/exercises.txt"))
+    .part_lines(text::pseudocode::PART_LINES);
 
 impl Lesson for VersionVectors {
-    pieces::forward! { tables: TABLES }
+    pieces::forward! { tables: TABLES, messages: Message::describe }
+
+    const WORKSHEET: &'static str = include_str!("activities/worksheet.txt");
+    const WORDING: Wording<Self> = text::WORDING;
+    const NARRATOR: Narrator<Self> = story::NARRATOR;
+    const CONTROLS: Controls<Self> = activities::CONTROLS;
+    const STAGE: Stage<Self> = scene::STAGE;
+    const DIAGRAM: Diagram<Self> = text::cards::DIAGRAM;
+    const CHECKS: Checks<Self> = checks::CHECKS;
+    const SIMULATION: SimOptions<Self> = engine::protocol::SIMULATION;
 
     fn about() -> About {
         text::about::ABOUT
@@ -77,92 +88,16 @@ impl Lesson for VersionVectors {
         VersionVectors::settings()
     }
 
-    fn experiment_stops() -> &'static str {
-        include_str!("activities/stops.txt")
-    }
-
-    fn exercises() -> &'static str {
-        include_str!("activities/exercises.txt")
-    }
-
-    fn worksheet() -> &'static str {
-        include_str!("activities/worksheet.txt")
-    }
-
-    fn trade_offs() -> lesson::kit::trade_offs::TradeOffs {
-        activities::trade_offs::TRADE_OFFS
-    }
-
-    fn topics() -> &'static [Phrase] {
-        activities::experiments::TOPICS
-    }
-
-    fn study() -> StudyDefaults {
-        activities::experiments::study()
-    }
-
-    fn sweeps() -> &'static [Sweep] {
-        activities::experiments::SWEEPS
-    }
-
-    fn checker_covers(&self, _guarantee: &str) -> bool {
-        // Pruning and last-writer-wins compare timestamps, and the untimed checker does not model
-        // time.
-        let prunes = self.prune.is_some() || !self.is_enabled(Line::KeepEntries);
-        self.scheme != Scheme::LastWriterWins && !prunes
-    }
-
     fn new(values: &Values) -> VersionVectors {
         settings::read(values)
-    }
-
-    fn looks_at_seed() -> bool {
-        false
     }
 
     fn network(&self) -> Network {
         Network::calm(self.latency.delay_with_mean(self.delay))
     }
 
-    fn settle(&self) -> Span {
-        self.sync_period().map_or(Span(0), |period| period.times(u64::from(self.rounds)))
-    }
-
-    fn algorithm(&self) -> Algorithm {
-        text::pseudocode::listing(self)
-    }
-
-    fn part_lines() -> &'static [(&'static str, &'static str)] {
-        text::pseudocode::PART_LINES
-    }
-
-    /// Clerks talk to warehouses, not to each other.
-    fn linked(&self, a: NodeId, b: NodeId) -> bool {
-        a.0 < self.warehouses || b.0 < self.warehouses
-    }
-
     fn script(&self) -> Vec<Cue<Self>> {
         story::script::script(self)
-    }
-
-    fn beats(&self) -> Vec<Beat<Self>> {
-        story::adaptive::parts()
-    }
-
-    fn narration(&self) -> Narration<Self> {
-        story::adaptive::narration()
-    }
-
-    fn largest_number(&self, world: &World<Self>, node: NodeId, verb: &str) -> Option<i64> {
-        engine::commands::largest_number(self, world, node, verb)
-    }
-
-    fn adapt_intervention(
-        old: &AnyIntervention,
-        same: Option<AnyIntervention>,
-        [_, values]: [&Values; 2],
-    ) -> Option<AnyIntervention> {
-        same.or_else(|| activities::free_play::adapt_intervention(old, values))
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
@@ -173,75 +108,36 @@ impl Lesson for VersionVectors {
         engine::commands::parse(verb, args)
     }
 
-    fn why_unavailable(&self, verb: &str) -> Option<&'static str> {
-        engine::commands::why_unavailable(self, verb)
-    }
-
-    fn role(message: &Message) -> MessageRole {
-        message.role()
-    }
-
-    fn bytes(message: &Message) -> u64 {
-        message.bytes()
-    }
-
-    fn caption(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        text::caption(moment)
-    }
-
-    fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
-        Some(text::message_title(message))
-    }
-
-    fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
-        engine::writes::delivers_into_deficit(moment) && self.is_enabled(Line::CheckStock)
-    }
-
-    fn milestone(&self, note: &Note) -> Option<Milestone> {
-        note.milestone(self.warehouses)
-    }
-
-    fn sending_verbs(note: &Note) -> &'static [&'static str] {
-        text::sending_verbs(note)
-    }
-
-    fn sending_parts() -> &'static [&'static str] {
-        story::adaptive::SENDING_PARTS
-    }
-
-    fn fact(&self, note: &Note) -> &'static str {
-        note.fact()
-    }
-
-    fn flag(&self, note: &Note) -> Option<String> {
-        text::flag(note)
-    }
-
-    fn symbols(&self, note: &Note) -> &'static [LegendSymbol] {
-        match self.scheme {
-            Scheme::LastWriterWins => &[],
-            Scheme::VersionVector | Scheme::Dotted => text::symbols(note),
-        }
+    fn card(&self, world: &World<Self>, node: NodeId) -> Card {
+        text::cards::card(self, world, node)
     }
 
     fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
         text::cards::badge(self, world, node)
     }
 
-    fn node_states(&self, world: &World<Self>, node: NodeId) -> Vec<NodeState> {
-        text::cards::node_states(self, world, node)
+    fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
+        checks::measures::metrics(self, run)
     }
 
-    fn card(&self, world: &World<Self>, node: NodeId) -> Card {
-        text::cards::card(self, world, node)
+    fn note_kind(&self, note: &Note) -> NoteKind {
+        note.describe(self).symbols(text::symbols(self, note))
+    }
+
+    fn algorithm(&self) -> Algorithm {
+        text::pseudocode::listing(self)
+    }
+
+    fn story() -> Option<&'static Story<Self>> {
+        Some(&story::chapters::STORY)
     }
 
     fn narration_table() -> NarrationTable<Self> {
         lesson::split_narration_table!(include_str!("text/narration.txt"))
     }
 
-    fn story() -> Option<&'static Story<Self>> {
-        Some(&story::chapters::STORY)
+    fn beats(&self) -> Vec<Beat<Self>> {
+        story::adaptive::parts()
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
@@ -252,11 +148,11 @@ impl Lesson for VersionVectors {
         scene::poster(self, shot)
     }
 
-    fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
-        checks::measures::metrics(self, run)
+    fn trade_offs() -> lesson::kit::trade_offs::TradeOffs {
+        activities::trade_offs::TRADE_OFFS
     }
 
-    fn theory(&self) -> Vec<TheoreticalMean> {
-        checks::measures::theory(self)
+    fn correction(&self, moment: &Moment<'_, Self>) -> Option<Release> {
+        engine::corrections::is_corrected(moment).then_some(Release::V0_7)
     }
 }

@@ -30,7 +30,7 @@ pub struct FeedWording<L: Lesson> {
     pub batch_result: fn(&Batch) -> String,
 }
 
-/// Follows outages, message faults, and the requests that [`Lesson::milestone`] reports.
+/// Follows outages, message faults, and the requests that notes [begin](crate::NoteKind::begins).
 #[derive(Clone, Default)]
 pub struct FeedObserver {
     outages: OpenOutages,

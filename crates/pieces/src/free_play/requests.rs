@@ -80,7 +80,7 @@ impl Requests {
         }
         let mut finished = Vec::new();
         for (_, note) in now.notes() {
-            match now.protocol.milestone(note) {
+            match now.protocol.note_kind(note).milestone {
                 Some(Milestone::Begins(op)) => {
                     self.begin(op, time, (wording.waiting_status)(note), journal);
                 }

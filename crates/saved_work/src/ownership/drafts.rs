@@ -2,7 +2,7 @@
 //! with their owner's progress. Code that came with a link is saved only once the learner chooses
 //! **Edit a copy**.
 
-use super::{StorageKey, Tab};
+use super::{Saved, StorageKey, Tab, Work};
 use crate::progress::{Attempt, Progress};
 use challenges::{Challenge, challenge_of, source_of, texts, with_code};
 use course::challenge::hand_in;
@@ -27,8 +27,19 @@ pub enum Change {
 pub struct Draft {
     challenge: Challenge,
     pub attempt: Rc<Option<Attempt>>,
-    /// Whether the draft would be lost with this tab.
-    pub is_lost_on_tab_close: bool,
+    pub status: DraftStatus,
+}
+
+/// How a draft is saved.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum DraftStatus {
+    Saved,
+    /// It is practice on a shared computer, which ends with the tab.
+    Shared,
+    /// The storage is full or blocked, so only this tab has it.
+    Refused,
+    /// It lacks later changes, which could not be saved.
+    Outdated,
 }
 
 /// Whether `source` does not fit into a link.
@@ -58,13 +69,36 @@ impl Tab {
     /// Returns the work on `challenge` of the owner on the screen.
     pub fn draft(&self, challenge: Challenge) -> Draft {
         let suffix = self.storage_key_suffix();
-        let is_lost_on_tab_close =
-            self.get(StorageKey::UnsavedCode(challenge.name(), &suffix)).is_some();
-        Draft {
-            challenge,
-            attempt: Rc::new(self.attempt(challenge, &suffix)),
-            is_lost_on_tab_close,
-        }
+        let attempt = self.attempt(challenge, &suffix);
+        let is_in_tab = self.get(StorageKey::UnsavedCode(challenge.name(), &suffix)).is_some();
+        let is_shared = is_in_tab && self.is_shared_practice(&suffix);
+        let work = self.code_work(challenge.name(), &suffix);
+        let status = if is_in_tab && (!is_shared || self.is_held(&work)) {
+            DraftStatus::Refused
+        } else if attempt.is_some() && self.is_outdated(&work) {
+            DraftStatus::Outdated
+        } else if is_shared {
+            DraftStatus::Shared
+        } else {
+            DraftStatus::Saved
+        };
+        Draft { challenge, attempt: Rc::new(attempt), status }
+    }
+
+    /// Whether the owner's progress outlasts the tab, although their code must not.
+    fn is_shared_practice(&self, suffix: &str) -> bool {
+        suffix.is_empty() && self.is_shared()
+    }
+
+    /// Names the code for `challenge` of the owner with this suffix.
+    pub(super) fn code_work(&self, challenge: &str, suffix: &str) -> Work {
+        let name = format!("code-{challenge}{suffix}");
+        if self.is_shared_practice(suffix) { Work::InTab(name) } else { Work::Named(name) }
+    }
+
+    /// Records that the user has saved the draft on the screen as a file.
+    pub fn report_code_exported(&self, challenge: Challenge) {
+        self.report_exported(&self.code_work(challenge.name(), &self.storage_key_suffix()));
     }
 
     fn unsaved_attempt(&self, challenge: Challenge, suffix: &str) -> Option<Attempt> {
@@ -77,6 +111,13 @@ impl Tab {
             if let Some(attempt) = self.unsaved_attempt(challenge, suffix) {
                 progress.save_attempt(attempt, "");
             }
+        }
+    }
+
+    /// Moves the practice code that only this tab has into the progress, if there is room.
+    pub(super) fn store_unsaved_code(&self) {
+        for &challenge in Challenge::ALL {
+            self.unsaved_attempt(challenge, "").iter().for_each(|it| self.save(it, "", ""));
         }
     }
 
@@ -115,24 +156,33 @@ impl Tab {
             Change::Run => attempt.record_run(&base),
             Change::PassedTest => attempt.record_pass(),
         }
-        self.save(&attempt, &base);
+        self.save(&attempt, &base, &self.storage_key_suffix());
     }
 
     /// Saves `attempt`, which was made from the draft `base`. If the browser's storage is full or
     /// blocked, it stays in the tab.
-    fn save(&self, attempt: &Attempt, base: &str) {
-        self.change_progress(|progress| progress.save_attempt(attempt.clone(), base));
+    fn save(&self, attempt: &Attempt, base: &str, suffix: &str) {
+        let slot = StorageKey::UnsavedCode(&attempt.challenge, suffix);
+        let work = self.code_work(&attempt.challenge, suffix);
+        let text = || serde_json::to_string(attempt).unwrap_or_default();
+        if self.is_shared_practice(suffix) {
+            self.set(slot, &text());
+            let is_stored = self.saved(slot) == Saved::InTab;
+            return self.report(&work, if is_stored { Saved::Stored } else { Saved::InMemory });
+        }
+        self.change_progress_of(suffix, |progress| progress.save_attempt(attempt.clone(), base));
         let is_current = |saved: &Attempt| {
             let has_pass =
                 saved.passed && (attempt.passing.is_none() || saved.passing == attempt.passing);
             saved.draft == attempt.draft && (has_pass || !attempt.passed)
         };
-        let unsaved = if self.progress().attempt(&attempt.challenge).is_some_and(is_current) {
-            String::new()
+        if self.progress_of(suffix).attempt(&attempt.challenge).is_some_and(is_current) {
+            self.set(slot, "");
+            self.report(&work, Saved::Stored);
         } else {
-            serde_json::to_string(attempt).unwrap_or_default()
-        };
-        self.set(StorageKey::UnsavedCode(&attempt.challenge, &self.storage_key_suffix()), &unsaved);
+            self.set(slot, &text());
+            self.report(&work, self.saved(slot));
+        }
     }
 
     /// Returns the draft for the challenge in `link` as an answer to a worksheet, if there is a

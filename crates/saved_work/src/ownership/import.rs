@@ -1,6 +1,6 @@
 //! Imports a progress file, by merging it with the progress of the owner on the screen.
 
-use super::{Area, Tab};
+use super::Tab;
 use crate::progress::{Progress, hash};
 
 /// The result of an import.
@@ -43,6 +43,6 @@ impl Tab {
     fn back_up_damaged(&self, text: &str) -> bool {
         let key =
             format!("patternscope-damaged-{}-progress{}", hash(text), self.storage_key_suffix());
-        self.storage.set(Area::Browser, &key, text)
+        self.write(&key, text)
     }
 }

@@ -3,6 +3,7 @@
 //!
 //! `students.rs` asks who is there, `history.rs` gives each entry of the browser's history its
 //! owner, and `progress.rs`, `drafts.rs`, `answers.rs` and `replies.rs` save that owner's work.
+//! `computer.rs` decides whether it outlasts the tab, and `at_risk.rs` knows when it would not.
 //!
 //! An original is erased only after its copy is stored, and keys that belong together are written
 //! all or none (`Tab::try_set_all`). Refused work stays in the tab, with a warning. Saved JSON
@@ -10,7 +11,9 @@
 //! or from a newer version is left in place or put aside, unless the user replaces it.
 
 mod answers;
+mod at_risk;
 mod builder;
+mod computer;
 mod drafts;
 mod history;
 mod import;
@@ -23,10 +26,14 @@ mod students;
 mod tests;
 
 pub use answers::{RecordAnswerResult, item_link};
-pub use drafts::{Change, Draft, is_too_long};
+pub use at_risk::{Saved, Work};
+pub use builder::Removal;
+pub use computer::{Computer, MoveError};
+pub use drafts::{Change, Draft, DraftStatus, is_too_long};
 pub use import::ImportResult;
 pub use replies::{OpenReply, UnsavedReason};
 pub use storage::{Area, Storage, StorageKey};
+pub use stray_work::StrayWork;
 pub use students::PracticeCodePolicy;
 
 use history::Visit;
@@ -38,6 +45,10 @@ pub struct Tab {
     storage: Box<dyn Storage>,
     /// The values that the browser has refused to store, by key.
     unsaved: RefCell<Vec<(String, String)>>,
+    /// The marks of `at_risk.rs` that end with this page.
+    marks: RefCell<Vec<String>>,
+    /// The answer about the computer, if no storage has taken it, or if work depends on it.
+    pinned_answer: Cell<Option<Computer>>,
     /// The entry on the screen.
     shown: RefCell<Visit>,
     /// The current entry, which may still be loading.
@@ -52,6 +63,8 @@ impl Tab {
         Tab {
             storage,
             unsaved: RefCell::default(),
+            marks: RefCell::default(),
+            pinned_answer: Cell::default(),
             shown: RefCell::default(),
             next: RefCell::default(),
             is_own_run: Cell::default(),

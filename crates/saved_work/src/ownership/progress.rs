@@ -11,7 +11,7 @@
 //! Versions up to 0.6.0 rewrite the main key without the fields that they do not know, and their
 //! tabs may still be open. A new kind of work therefore gets a key of its own.
 
-use super::{Area, Tab};
+use super::Tab;
 use crate::progress::{Position, Progress};
 
 /// `static/boot.js` also checks this key.
@@ -23,11 +23,11 @@ const POSITIONS: &str = "patternscope-positions";
 
 impl Tab {
     fn read_key(&self, key: &str, suffix: &str) -> Option<String> {
-        self.storage.get(Area::Browser, &format!("{key}{suffix}"))
+        self.read(&format!("{key}{suffix}"))
     }
 
     fn write_key(&self, key: &str, suffix: &str, text: &str) -> bool {
-        self.storage.set(Area::Browser, &format!("{key}{suffix}"), text)
+        self.write(&format!("{key}{suffix}"), text)
     }
 
     /// Returns `None` if the text is damaged or from a newer version.
@@ -47,6 +47,11 @@ impl Tab {
     /// Returns the progress of the owner on the screen, which is empty if storage is blocked.
     pub fn progress(&self) -> Progress {
         self.progress_of(&self.storage_key_suffix())
+    }
+
+    /// Like [`Tab::progress`], with the code that only this tab has.
+    pub fn progress_with_unsaved_code(&self) -> Progress {
+        self.whole_progress_of(&self.storage_key_suffix()).unwrap_or_default()
     }
 
     pub(super) fn progress_of(&self, suffix: &str) -> Progress {

@@ -1,7 +1,7 @@
 //! Saves replies to interview questions with their owner's progress. A reply that is too long, or
 //! that the browser refuses, stays in the tab.
 
-use super::{StorageKey, Tab};
+use super::{StorageKey, Tab, Work};
 use crate::progress::{Progress, Reply};
 use serde::{Deserialize, Serialize};
 
@@ -45,10 +45,10 @@ impl Tab {
         self.change_progress(|progress| progress.save_reply(fitting));
         open.base = self.progress().reply(&question);
         let unsaved = serde_json::to_string(open).ok().filter(|_| open.reply != open.base);
-        self.set(
-            StorageKey::UnsavedReply(&question, &self.storage_key_suffix()),
-            &unsaved.unwrap_or_default(),
-        );
+        let suffix = self.storage_key_suffix();
+        let slot = StorageKey::UnsavedReply(&question, &suffix);
+        self.set(slot, &unsaved.unwrap_or_default());
+        self.report_in_tab(&Work::Named(format!("reply-{question}{suffix}")), self.saved(slot));
     }
 
     /// Returns why `open` would be lost with this tab, if it would.

@@ -26,6 +26,8 @@ pub trait Storage {
     fn keys(&self, area: Area) -> Vec<String>;
     /// Returns digits that no tab has been given before.
     fn new_token(&self) -> String;
+    /// Asks the browser not to evict its storage when space is short. It may ask the user.
+    fn persist(&self) {}
 }
 
 /// A key under which one string is stored. Unless noted, its field is a worksheet's fingerprint,
@@ -66,14 +68,14 @@ pub enum StorageKey<'s> {
     IsAuthorTab,
     /// In the tab: a link that the builder has yet to add as an item.
     PendingLink,
-    /// In the tab: code that did not fit into the progress. Holds the challenge and the suffix.
+    /// In the tab: code that the progress does not have. Holds the challenge and the suffix.
     UnsavedCode(&'s str, &'s str),
     /// In the tab: likewise, a reply. Holds the interview question and the suffix.
     UnsavedReply(&'s str, &'s str),
 }
 
 impl StorageKey<'_> {
-    fn key(self) -> String {
+    pub(super) fn key(self) -> String {
         let (name, end) = match self {
             StorageKey::BuilderDraft => ("draft", ""),
             StorageKey::BuilderDraftBackup => ("previous-draft", ""),
@@ -121,12 +123,16 @@ impl Tab {
         let key = slot.key();
         let unsaved = self.unsaved.borrow().iter().find(|it| it.0 == key).map(|it| it.1.clone());
         let in_tab = unsaved.or_else(|| self.storage.get(Area::Tab, &key));
-        in_tab.or_else(|| self.storage.get(slot.area(), &key)).filter(|text| !text.is_empty())
+        in_tab.or_else(|| self.read(&key)).filter(|text| !text.is_empty())
     }
 
     /// Stores `text`. An empty text clears the slot.
     pub fn set(&self, slot: StorageKey<'_>, text: &str) {
-        if self.storage.set(slot.area(), &slot.key(), text) {
+        let is_stored = match slot.area() {
+            Area::Browser => self.write(&slot.key(), text),
+            Area::Tab => self.storage.set(Area::Tab, &slot.key(), text),
+        };
+        if is_stored {
             self.drop_unsaved(slot);
         } else {
             self.keep_unsaved(slot, text);
@@ -157,14 +163,14 @@ impl Tab {
         self.unsaved.borrow_mut().retain(|it| it.0 != key);
     }
 
-    /// Returns the value that other tabs see.
+    /// Returns the value that the computer keeps.
     pub(super) fn stored(&self, slot: StorageKey<'_>) -> Option<String> {
-        self.storage.get(Area::Browser, &slot.key())
+        self.read(&slot.key())
     }
 
-    /// Removes the value that other tabs see.
+    /// Removes the value that the computer keeps.
     pub(super) fn remove_stored(&self, slot: StorageKey<'_>) {
-        self.storage.set(Area::Browser, &slot.key(), "");
+        self.write(&slot.key(), "");
     }
 
     /// Whether another tab has stored a value that this tab's unsaved one hides.
@@ -197,11 +203,11 @@ impl Tab {
     pub(super) fn write_all(&self, writes: &[(String, &str)]) -> bool {
         let mut replaced: Vec<(&str, String)> = Vec::new();
         for (key, text) in writes {
-            let old = self.storage.get(Area::Browser, key).unwrap_or_default();
+            let old = self.read(key).unwrap_or_default();
             if old == *text {
                 continue;
             }
-            if !self.storage.set(Area::Browser, key, text) {
+            if !self.write(key, text) {
                 self.roll_back(&replaced);
                 return false;
             }
@@ -213,13 +219,13 @@ impl Tab {
     fn roll_back(&self, replaced: &[(&str, String)]) {
         for (key, old) in replaced.iter().rev() {
             // If an original cannot be put back, its copy has to stay.
-            if !self.storage.set(Area::Browser, key, old) {
+            if !self.write(key, old) {
                 return;
             }
         }
     }
 
-    /// Whether the value of `slot` outlasts this tab.
+    /// Whether the value of `slot` is the one that the computer keeps.
     pub(super) fn is_durable(&self, slot: StorageKey<'_>) -> bool {
         self.stored(slot) == self.get(slot)
     }
@@ -233,6 +239,7 @@ impl Tab {
     /// Removes every key that ends with `suffix`.
     pub(super) fn erase(&self, suffix: &str) {
         self.unsaved.borrow_mut().retain(|it| !it.0.ends_with(suffix));
+        self.marks.borrow_mut().retain(|it| !it.ends_with(suffix));
         for area in [Area::Browser, Area::Tab] {
             for key in self.storage.keys(area).iter().filter(|key| key.ends_with(suffix)) {
                 self.storage.set(area, key, "");

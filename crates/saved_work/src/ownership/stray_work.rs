@@ -1,59 +1,94 @@
-//! Finds the work that a student has left under another ID, and adds it to their own.
+//! Finds the work that a student has left under another ID, and adds it to their own. A name is no
+//! proof, so work that has another ID is only copied, and only for a student who enters that ID.
 
-use super::Tab;
 use super::history::suffix_of;
-use super::students::{Student, add_drafts, code_of};
+use super::students::{Student, add_drafts};
+use super::{Saved, Tab, Work};
 use course::exercise::assignment::normalize_id;
 use course::worksheet::{Answer, Submission, Worksheet};
 
 const REFUSED: &str = "this browser’s storage is full or blocked, so the other answers stay apart";
 const UNREADABLE: &str = "this version cannot read some of the saved work, so nothing was added";
+const UNKNOWN_ID: &str = "this browser has no other answers under that ID";
+
+/// Work that this tab's student may have left behind. A similar ID is no such sign.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum StrayWork {
+    /// It has their ID, or none, as versions up to 0.5.0 allowed. See [`Tab::adopt_stray_work`].
+    Unclaimed,
+    /// It has their name and another ID. See [`Tab::copy_work_of`].
+    SameName,
+}
+
+/// Returns the key that is set once the work of `other` has been copied to `own`.
+fn copied_key(other: &Student, own: &Student) -> String {
+    format!("patternscope-worksheet-copied-{}{}", other.token, suffix_of(&own.token))
+}
 
 impl Tab {
-    /// Returns work that this tab's student may have left behind: it has their name or their ID, or
-    /// it has no ID, as versions up to 0.5.0 allowed. A similar ID is no such sign.
-    fn stray(&self, sheet: &Worksheet) -> Option<Student> {
+    fn unclaimed(&self, sheet: &Worksheet) -> Option<Student> {
         let own = self.submission(sheet)?;
-        let name = own.name.to_lowercase();
         self.others(sheet).into_iter().find(|other| {
-            let has_name = !name.is_empty() && other.work.name.to_lowercase() == name;
-            has_name
-                || other.has_id(&own.student_id)
-                || normalize_id(&other.work.student_id).is_err()
+            other.has_id(&own.student_id) || normalize_id(&other.work.student_id).is_err()
         })
     }
 
-    /// Whether there is work for [`Tab::adopt_stray_work`].
-    pub fn has_stray_work(&self, sheet: &Worksheet) -> bool {
-        self.stray(sheet).is_some()
+    /// Returns the kind of work that this tab's student is offered.
+    pub fn stray_work(&self, sheet: &Worksheet) -> Option<StrayWork> {
+        let name = self.submission(sheet)?.name.to_lowercase();
+        if self.unclaimed(sheet).is_some() {
+            return Some(StrayWork::Unclaimed);
+        }
+        let own = self.current(sheet);
+        let is_offered = |other: &Student| {
+            other.work.name.to_lowercase() == name && self.read(&copied_key(other, &own)).is_none()
+        };
+        (!name.is_empty() && self.others(sheet).iter().any(is_offered))
+            .then_some(StrayWork::SameName)
     }
 
-    /// Adds work to that of this tab's student, who has said that it is theirs. The original is
+    /// Moves unclaimed work to this tab's student, who has said that it is theirs. The original is
     /// erased only once the copy is stored.
     pub fn adopt_stray_work(&self, sheet: &Worksheet) -> Result<(), String> {
-        let Some(stray) = self.stray(sheet) else { return Ok(()) };
-        let Student { token, mut work } = self.current(sheet);
-        let mut other = self.whole_progress_of(&suffix_of(&stray.token)).ok_or(UNREADABLE)?;
-        add_drafts(&mut other, &stray.work);
-        let mut progress = self.whole_progress_of(&suffix_of(&token)).ok_or(UNREADABLE)?;
-        progress.merge(other);
-        merge_answers(sheet, &mut work, &stray.work);
-
-        let mut roster = self.roster(&work.worksheet_fingerprint);
-        roster.current_answers = work.to_link();
-        let is_copied = self.change_progress_of(&suffix_of(&token), |own| *own = progress)
-            && self.try_set_all(&roster.storage_entries(&work.worksheet_fingerprint));
-        self.back_up(&work.worksheet_fingerprint);
-
-        let mut roster = self.roster(&work.worksheet_fingerprint);
+        let Some(stray) = self.unclaimed(sheet) else { return Ok(()) };
+        self.add_work(sheet, &stray)?;
+        let fingerprint = sheet.fingerprint();
+        let mut roster = self.roster(&fingerprint);
         roster.remove_other_student(&stray.token);
-        if let Some(rest) = leftovers(sheet, &work, &stray) {
-            roster.add_other_student(&stray.token, &rest.to_link());
-        }
-        if !is_copied || !self.try_set_all(&roster.storage_entries(&work.worksheet_fingerprint)) {
+        if !self.try_set_all(&roster.storage_entries(&fingerprint)) {
             return Err(REFUSED.into());
         }
         self.erase(&suffix_of(&stray.token));
+        Ok(())
+    }
+
+    /// Adds the work under `id` to that of this tab's student. The original stays.
+    pub fn copy_work_of(&self, sheet: &Worksheet, id: &str) -> Result<(), String> {
+        let others = self.submission(sheet).map_or_else(Vec::new, |_| self.others(sheet));
+        let other = others.iter().find(|other| other.has_id(id)).ok_or(UNKNOWN_ID)?;
+        self.add_work(sheet, other)?;
+        self.write(&copied_key(other, &self.current(sheet)), "1");
+        Ok(())
+    }
+
+    fn add_work(&self, sheet: &Worksheet, other: &Student) -> Result<(), String> {
+        let Student { token, mut work } = self.current(sheet);
+        let mut added = self.whole_progress_of(&suffix_of(&other.token)).ok_or(UNREADABLE)?;
+        add_drafts(&mut added, &other.work);
+        let mut progress = self.whole_progress_of(&suffix_of(&token)).ok_or(UNREADABLE)?;
+        progress.merge(added);
+        merge_answers(sheet, &mut work, &other.work);
+
+        let fingerprint = sheet.fingerprint();
+        let mut roster = self.roster(&fingerprint);
+        roster.current_answers = work.to_link();
+        if !self.change_progress_of(&suffix_of(&token), |own| *own = progress)
+            || !self.try_set_all(&roster.storage_entries(&fingerprint))
+        {
+            return Err(REFUSED.into());
+        }
+        self.back_up(&fingerprint);
+        self.report(&Work::Answers(fingerprint), Saved::Stored);
         Ok(())
     }
 }
@@ -79,22 +114,4 @@ fn merge_answers(sheet: &Worksheet, own: &mut Submission, stray: &Submission) {
     if own.name.is_empty() {
         own.name = other.name;
     }
-}
-
-/// Returns the finished answers for which `merged` has no place, such as the solution to another
-/// variant. They stay under their ID, without the name, so that they are not offered again.
-fn leftovers(sheet: &Worksheet, merged: &Submission, stray: &Student) -> Option<Submission> {
-    if stray.has_id(&merged.student_id) || normalize_id(&stray.work.student_id).is_err() {
-        return None;
-    }
-    let mut rest =
-        Submission { student_id: stray.work.student_id.clone(), ..Submission::new(sheet) };
-    for (at, answer) in stray.work.answers.iter().enumerate() {
-        let is_joined = matches!(answer, Answer::Text(_)) || code_of(answer).is_some();
-        let is_taken = merged.has_answered(sheet, at) && merged.answers[at] == *answer;
-        if stray.work.has_answered(sheet, at) && !is_joined && !is_taken {
-            rest.answers[at] = answer.clone();
-        }
-    }
-    rest.answers.iter().any(|answer| !answer.is_blank()).then_some(rest)
 }

@@ -6,7 +6,7 @@
 //! else's has been entered in any tab since.
 
 use super::history::suffix_of;
-use super::{StorageKey, Tab};
+use super::{Saved, StorageKey, Tab, Work};
 use crate::progress::{Attempt, Progress};
 use challenges::source_of;
 use course::challenge;
@@ -85,7 +85,7 @@ impl Student {
 }
 
 /// Returns the challenge and the code of an answer.
-pub(super) fn code_of(answer: &Answer) -> Option<(&str, String)> {
+fn code_of(answer: &Answer) -> Option<(&str, String)> {
     let Answer::Solution(link) = answer else { return None };
     Some((challenge::name(link)?, source_of(link)?.ok()?))
 }
@@ -189,11 +189,17 @@ impl Tab {
     pub fn edit_submission(&self, sheet: &Worksheet, change: impl FnOnce(&mut Submission)) {
         self.restore(&sheet.fingerprint());
         let Some(mut work) = self.submission(sheet) else { return };
+        let fingerprint = work.worksheet_fingerprint.clone();
+        let slot = StorageKey::Answers(&fingerprint);
+        let before = (work.to_link(), self.saved(slot));
         change(&mut work);
-        let roster =
-            Roster { current_answers: work.to_link(), ..self.roster(&work.worksheet_fingerprint) };
-        self.set_all(&roster.storage_entries(&work.worksheet_fingerprint));
-        self.back_up(&work.worksheet_fingerprint);
+        let roster = Roster { current_answers: work.to_link(), ..self.roster(&fingerprint) };
+        self.set_all(&roster.storage_entries(&fingerprint));
+        // Opening a solved item records its answer again, which is no new work.
+        if before != (work.to_link(), self.saved(slot)) {
+            self.report(&Work::Answers(fingerprint.clone()), self.saved(slot));
+        }
+        self.back_up(&fingerprint);
     }
 
     pub(super) fn current(&self, sheet: &Worksheet) -> Student {
@@ -376,6 +382,7 @@ impl Tab {
         if let Some(name) = challenge_of(item) {
             self.change_progress_of("", |all| all.challenges.retain(|it| it.challenge != name));
             self.set(StorageKey::UnsavedCode(name, ""), "");
+            self.report(&self.code_work(name, ""), Saved::Nothing);
         }
     }
 

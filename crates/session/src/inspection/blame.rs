@@ -209,7 +209,7 @@ mod tests {
     fn a_rule_that_only_changes_the_timing_is_not_blamed() {
         let raft = catalog().get("state-machine-replication").expect("a known pattern");
         for (mistake, line) in [("=no-check", "compare-logs"), ("=old-terms", "own-term")] {
-            let experiment = raft.experiments().iter().find(|it| it.query.contains(mistake));
+            let experiment = raft.tables().experiments.iter().find(|it| it.query.contains(mistake));
             let text = format!("raft?{}", experiment.expect(mistake).query);
             let shown = blamed(&text, &["ask-first", "quorum-check", line]);
             assert_eq!(shown, [None, None, Some(("complete", Cause::ThisRule))], "{text}");

@@ -28,7 +28,7 @@ impl Session {
     }
 
     /// Returns the line whose handler the code box shows. At the event of a story part, this is the
-    /// line that the part [declares](lesson::Lesson::part_lines), if it does. Otherwise it
+    /// line that the part [declares](lesson::Tables::part_lines), if it does. Otherwise it
     /// is the [current line](Session::highlighted_line).
     pub fn shown_line(&self) -> Option<&Line> {
         let here = self.trace.parts.iter().filter(|told| told.trigger_event == Some(self.cursor));
@@ -210,7 +210,7 @@ mod tests {
         for lesson in catalog.iter() {
             let pattern = lesson.about().name;
             let chapters = lesson.storyboard().map_or(&[][..], |storyboard| storyboard.chapters);
-            for (id, name) in lesson.part_lines() {
+            for (id, name) in lesson.tables().part_lines {
                 let mut parts = chapters.iter().flat_map(|chapter| {
                     chapter.parts.iter().map(move |part| (chapter.link(pattern), part))
                 });

@@ -123,7 +123,7 @@ impl Request {
             Box::new(RunJob { run: lesson.derive(&link), link, to_report })
         };
         Some(match self {
-            Request::Check(_, at) => Box::new(lesson.check(lesson.checks().get(at)?)),
+            Request::Check(_, at) => Box::new(lesson.check(lesson.tables().checks.get(at)?)),
             Request::Shortest(link, line) => {
                 let algorithm = lesson.algorithm(&lesson.params().resolve(&link.params).0);
                 let rule =

@@ -35,7 +35,7 @@ pub(crate) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Exper
     let may_match = |it: &&Experiment| {
         !(it.query.is_empty() || link.interventions.is_empty() && has_interventions(it))
     };
-    lesson.experiments().iter().filter(may_match).find(is_match)
+    lesson.tables().experiments.iter().filter(may_match).find(is_match)
 }
 
 /// Returns the event of the link's first command or fault, or of the first violation if that is

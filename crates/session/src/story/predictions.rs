@@ -172,7 +172,7 @@ mod tests {
             let name = lesson.about().name;
             each(&catalog, name);
             each(&catalog, &format!("{name}?seed=1"));
-            for experiment in effort::thin(3, lesson.experiments()) {
+            for experiment in effort::thin(3, lesson.tables().experiments) {
                 each(&catalog, &format!("{name}?{}", experiment.query));
             }
         }

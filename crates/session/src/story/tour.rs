@@ -220,8 +220,11 @@ mod tests {
     #[test]
     fn an_experiment_does_not_show_its_outcome_in_advance() {
         for lesson in catalog().iter() {
-            let disturbed =
-                lesson.experiments().iter().filter(|experiment| experiment.query.contains("do="));
+            let disturbed = lesson
+                .tables()
+                .experiments
+                .iter()
+                .filter(|experiment| experiment.query.contains("do="));
             for experiment in disturbed.take(3) {
                 let session = open(&format!("{}?{}", lesson.about().name, experiment.query));
                 let is_over = session.cursor == session.trace.last();

@@ -5,14 +5,19 @@ use crate::{Action, Session};
 use course::catalog::{Catalog, CatalogEntry};
 use lesson::check::{AnyRunningCheck, Check};
 use lesson::link::Link;
+use lesson::link::intervention::{AnyIntervention, SearchSubstitute};
+use lesson::live::{Button, FaultName, Setup};
 use lesson::run::trace::Verdict;
+use lesson::run::trial::TrialRunner;
 use lesson::run::{IncrementalRun, Trace};
+use lesson::setting_change::LinkScope;
 use lesson::storyboard::Storyboard;
 use lesson::telling::AnyStory;
 use lesson::{
-    About, AnyLesson, CommandSpec, Experiment, Params, StudyDefaults, Sweep, TheoreticalMean,
+    About, Algorithm, AnyLesson, CommandSpec, Params, RunMeasurements, Tables, TheoreticalMean,
     Values,
 };
+use sim::NodeId;
 use std::cell::Cell;
 
 thread_local! {
@@ -37,25 +42,55 @@ impl AnyLesson for Counting {
     forward! {
         about() -> About;
         params() -> Params;
-        experiments() -> &'static [Experiment];
+        tables() -> &'static Tables;
         storyboard() -> Option<&'static Storyboard>;
         story() -> Option<&'static dyn AnyStory>;
-        study() -> StudyDefaults;
+        has_loaded_adaptive_story() -> bool;
+        scope(values: &Values) -> Option<LinkScope>;
+        adapt_intervention(
+            old: &AnyIntervention, same: Option<AnyIntervention>, values: [&Values; 2]
+        ) -> Option<AnyIntervention>;
+        bulk_commands() -> &'static [&'static str];
+        optional_command() -> Option<SearchSubstitute>;
+        algorithm(values: &Values) -> Algorithm;
         commands(values: &Values) -> Vec<CommandSpec>;
+        default_node(values: &Values, verb: &str) -> Option<NodeId>;
+        default_word(node: NodeId) -> Option<&'static str>;
         theory(values: &Values) -> Vec<TheoreticalMean>;
-        sweeps() -> &'static [Sweep];
-        checks() -> &'static [Check];
+        checker_covers(values: &Values, guarantee: &str) -> bool;
         asked(check: &Check) -> Vec<String>;
         check(check: &Check) -> Box<dyn AnyRunningCheck>;
         derive(link: &Link) -> IncrementalRun;
         run_within(link: &Link, events: u32) -> Trace;
+        play_setup() -> Setup;
+        buttons(trace: &Trace, event: u32) -> Vec<Button>;
+        fault_commands() -> &'static [(&'static str, FaultName)];
         guarantees(values: &Values) -> Vec<Verdict>;
+        with_trial(link: &Link, events: u32, visit: &mut dyn FnMut(&mut dyn TrialRunner)) -> ();
     }
 
     fn run(&self, link: &Link) -> Trace {
-        BASELINES.set(BASELINES.get() + usize::from(link.interventions.is_empty()));
+        count(link);
         quorum().run(link)
     }
+
+    fn measure(&self, link: &Link) -> RunMeasurements {
+        count(link);
+        quorum().measure(link)
+    }
+
+    fn measure_each(
+        &self,
+        _: &Link,
+        _: (u32, u32),
+        _: &mut dyn FnMut(u32, RunMeasurements) -> bool,
+    ) {
+        unreachable!("an edit starts no survey")
+    }
+}
+
+fn count(link: &Link) {
+    BASELINES.set(BASELINES.get() + usize::from(link.interventions.is_empty()));
 }
 
 #[test]

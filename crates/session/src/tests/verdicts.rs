@@ -32,7 +32,7 @@ fn banner(text: &str, off: &[&str]) -> Option<Violation> {
 #[test]
 fn a_violation_is_reported_from_its_event_on() {
     let violation = banner(STALE, &[]).expect("a stale read");
-    let statements = catalog().get("quorum").expect("a pattern").statements();
+    let statements = catalog().get("quorum").expect("a pattern").tables().statements;
     assert_eq!(
         violation.headline,
         capitalize(statements.happened_text("fresh").expect("a statement"))
@@ -107,7 +107,7 @@ fn findings_name_the_violation() {
     assert!(variants.findings(lesson).is_empty());
     while variants.advance(lesson) {}
     let first = &variants.findings(lesson)[0];
-    let outdated = lesson.statements().happened_text("fresh").expect("a statement");
+    let outdated = lesson.tables().statements.happened_text("fresh").expect("a statement");
     assert!(first.ends_with(&format!(" 1, {outdated}.")), "{first}");
 
     let mut survey = Survey::new(lesson, &link, None, 3);

@@ -27,7 +27,7 @@ pub enum GuaranteeScope {
 
 /// A correctness guarantee (a guarantee, in the lab).
 pub struct GuaranteeCheck<P: Protocol> {
-    /// The guarantee's id, such as `fresh`, by which its title is looked up in `Lesson::phrases`. A
+    /// The guarantee's id, such as `fresh`, by which its title is looked up in `Tables::phrases`. A
     /// pattern without such a table puts the title here: "No read returns an older version".
     pub name: &'static str,
     /// An explanation in one or two sentences.

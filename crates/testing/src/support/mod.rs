@@ -45,7 +45,7 @@ pub fn link(lesson: &dyn AnyLesson, query: &str) -> Link {
 
 /// Returns the default story, then every experiment.
 pub fn stories(lesson: &dyn AnyLesson) -> Vec<Link> {
-    let experiments = lesson.experiments().iter().map(|experiment| experiment.query);
+    let experiments = lesson.tables().experiments.iter().map(|experiment| experiment.query);
     std::iter::once("").chain(experiments).map(|query| link(lesson, query)).collect()
 }
 

@@ -1,10 +1,13 @@
 //! Stores the exercise editor's drafts, per pattern, in the browser tab's session storage, so that
-//! they survive a reload. The "Start a new draft" button is in `mod.rs`.
+//! they survive a reload. They end with the tab, so it asks before it is closed.
+//! The "Start a new draft" button is in `mod.rs`.
 
 use super::is_custom_exercise;
 use crate::browser::window;
+use crate::owner::tab;
 use crate::panel::Panel;
 use lesson::SortedMap;
+use saved_work::ownership::{Saved, Work};
 use session::draft::{Draft, DraftTraces, Drafts};
 use session::{Action, Session};
 use std::cell::RefCell;
@@ -16,8 +19,6 @@ thread_local! {
     /// The drafts of each pattern. This in-memory copy keeps them after the editor is closed, even
     /// if the browser blocks session storage.
     static DRAFTS: RefCell<SortedMap<String, Drafts>> = const { RefCell::new(SortedMap::new()) };
-    /// The keys of the drafts whose latest change is only in memory.
-    static UNSAVED: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
 }
 
 /// Returns the storage of this tab, which survives a reload. Other tabs have their own drafts.
@@ -34,7 +35,11 @@ pub(super) struct Store {
 
 impl Store {
     fn key(&self) -> String {
-        format!("patternscope-draft-{}{}", self.pattern, crate::owner::tab().storage_key_suffix())
+        format!("patternscope-draft-{}{}", self.pattern, tab().storage_key_suffix())
+    }
+
+    pub(super) fn work(&self) -> Work {
+        Work::InTab(self.key())
     }
 
     pub(super) fn get(&self) -> Drafts {
@@ -49,9 +54,11 @@ impl Store {
         self.redraw.force_update();
     }
 
-    /// Whether a reload would lose the latest change.
-    pub(super) fn is_unsaved(&self) -> bool {
-        UNSAVED.with_borrow(|keys| keys.contains(&self.key()))
+    /// Records that the author has the current draft as a link. An earlier draft is still at risk.
+    pub(super) fn report_exported(&self) {
+        if !self.get().has_earlier() {
+            tab().report_exported(&self.work());
+        }
     }
 
     fn save(&self, drafts: &Drafts) -> Option<()> {
@@ -68,10 +75,12 @@ impl Store {
         let mut drafts = before.clone();
         change(&mut drafts);
         if drafts != before {
-            UNSAVED.with_borrow_mut(|keys| keys.retain(|key| *key != self.key()));
-            if self.save(&drafts).is_none() {
-                UNSAVED.with_borrow_mut(|keys| keys.push(self.key()));
-            }
+            let saved = match self.save(&drafts) {
+                _ if !drafts.current.has_work() && !drafts.has_earlier() => Saved::Nothing,
+                Some(()) => Saved::Stored,
+                None => Saved::InMemory,
+            };
+            tab().report(&self.work(), saved);
         }
         DRAFTS.with_borrow_mut(|all| all.insert(self.key(), drafts));
     }
@@ -79,10 +88,13 @@ impl Store {
 
 /// Returns the drafts of the session's pattern, and syncs them with the session in both directions:
 /// the draft follows the current run, and the draft's notes are written into the session's link.
+/// Also returns whether the drafts were outdated when the editor opened.
 #[hook]
-pub(super) fn use_drafts(panel: &Panel) -> Store {
+pub(super) fn use_drafts(panel: &Panel) -> (Store, bool) {
     let session = &panel.session;
     let store = Store { pattern: session.trace.pattern, redraw: use_force_update() };
+    let was_outdated =
+        *use_state(|| tab().is_outdated(&store.work()) && store.get().current.has_work());
     let is_editable = !is_custom_exercise(session);
     let has_resumed = use_mut_ref(|| false);
     let is_first = !has_resumed.replace(true);
@@ -102,7 +114,7 @@ pub(super) fn use_drafts(panel: &Panel) -> Store {
             send.emit(Action::Open(Box::new(link.clone())));
         }
     });
-    store
+    (store, was_outdated)
 }
 
 /// The inputs of every section of the form.

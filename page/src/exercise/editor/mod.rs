@@ -17,6 +17,7 @@ mod share_link;
 
 use crate::browser::adopt_base_styles;
 use crate::browser::{focus, href, window};
+use crate::owner;
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use controls::{checked, value};
@@ -52,7 +53,7 @@ pub fn is_custom_exercise(session: &Session) -> bool {
 pub fn Editor(Props { panel, close }: &Props) -> Html {
     adopt_base_styles(include_str!("style.css"));
     let session = &panel.session;
-    let store = use_drafts(panel);
+    let (store, was_outdated) = use_drafts(panel);
     let drafts = store.get();
     let draft = Rc::new(drafts.current.clone());
     let tab = use_state(|| {
@@ -73,6 +74,10 @@ pub fn Editor(Props { panel, close }: &Props) -> Html {
         |_| draft.review(session, &runs)
     });
     let form = Form { panel: panel.clone(), draft: draft.clone(), runs, store: store.clone() };
+    let onexport = use_callback(store.work(), {
+        let store = store.clone();
+        move |(), _| store.report_exported()
+    });
     let close = close.reform(|()| _ = focus("[data-test=share]"));
     let onkeydown = {
         let close = close.clone();
@@ -112,9 +117,13 @@ pub fn Editor(Props { panel, close }: &Props) -> Html {
                     { tab_button(Tab::Exercise, "Exercise".to_string(), "make-tab-exercise") }
                 </div>
                 <div class="fields">
-                    if store.is_unsaved() {
+                    if owner::tab().is_held(&store.work()) {
                         <p class="notice warn" role="alert" data-test="not-saved">{ "This tab is \
                             not saving your draft, so copy its link before you reload." }</p>
+                    } else if was_outdated {
+                        <p class="notice warn" role="alert" data-test="outdated">{ "This draft \
+                            lacks your last changes before the reload, which the browser could \
+                            not save." }</p>
                     }
                     { match *tab {
                         Tab::Notes => notes::notes(&form),
@@ -122,7 +131,7 @@ pub fn Editor(Props { panel, close }: &Props) -> Html {
                     } }
                     { draft_buttons(&form, &drafts) }
                 </div>
-                <share_link::Output review={review.clone()} />
+                <share_link::Output review={review.clone()} {onexport} />
             }
         </section>
     }

@@ -17,10 +17,12 @@ const LONG_LINK: usize = 2_000;
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
     pub review: Rc<DraftReview>,
+    /// Called when the link has been copied, or passed to the worksheet builder.
+    pub onexport: Callback<()>,
 }
 
 #[component]
-pub(super) fn Output(Props { review }: &Props) -> Html {
+pub(super) fn Output(Props { review, onexport }: &Props) -> Html {
     let copied = use_state(|| None::<(String, &'static str)>);
     let link = match &review.link {
         Ok(link) => link,
@@ -36,11 +38,12 @@ pub(super) fn Output(Props { review }: &Props) -> Html {
     let page = window().location().href().unwrap_or_default();
     let url = format!("{}{}", page.split('#').next().unwrap_or_default(), href(link));
     let onclick = {
-        let (copied, url) = (copied.setter(), url.clone());
+        let (copied, url, onexport) = (copied.setter(), url.clone(), onexport.clone());
         move |_: MouseEvent| {
-            let (copied, copied_url) = (copied.clone(), url.clone());
+            let (copied, copied_url, onexport) = (copied.clone(), url.clone(), onexport.clone());
             let notify = move |is_copied: bool| {
                 let status = if is_copied {
+                    onexport.emit(());
                     "The link is copied."
                 } else {
                     focus("#made-link");
@@ -59,7 +62,7 @@ pub(super) fn Output(Props { review }: &Props) -> Html {
         <div class="made">
             <p class="hint"><span role="status" data-test="make-status">{ status }</span>{ " " }
                 <button class="inline" data-test="add-to-worksheet"
-                    onclick={move |_: MouseEvent| add_to_draft(&address)}>
+                    onclick={onexport.reform(move |_: MouseEvent| add_to_draft(&address))}>
                     { "Add to my worksheet" }</button></p>
             if url.len() > LONG_LINK {
                 <p class="problem">{ format!("The link has {} characters, and some programs cut \

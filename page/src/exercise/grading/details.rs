@@ -6,7 +6,7 @@ use super::{Export, Grading, Msg};
 use crate::code;
 use crate::widgets::icon::icon;
 use course::exercise::gradebook::marking::{MarkedGradebook, SuspectedCopy};
-use course::exercise::gradebook::{Grade, Grader, Status, points_text};
+use course::exercise::gradebook::{Grade, Grader, Status};
 use course::worksheet::{Item, Kind};
 use lesson::link::Link;
 use yew::html::Scope;
@@ -54,7 +54,8 @@ impl Grading {
                     onclick={link.callback(move |_| Msg::Save(export))}>{ label }</button>
             }
         };
-        let total = format!("{} of {}", points_text(student.total()), book.max_points());
+        let total = student.total_text().map(|it| format!("{it} of {}", book.max_points()));
+        let total = total.unwrap_or_else(|| "No grade yet".to_string());
         html! {
             <tr class="details" data-test="mark-details">
                 <td colspan={(book.items.len() + 3).to_string()}>

@@ -1,24 +1,22 @@
 //! Offers the worksheet builder's draft for grading. An empty form uses it unasked, and any other
 //! only after a confirmation. Until then, the marking has no copy of the draft's answer keys.
 
-use super::{Grading, Msg, Question};
+use super::{Grading, Input, Msg};
 use crate::owner::tab;
 use course::worksheet::Worksheet;
+use saved_work::ownership::Work;
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// Returns the builder's draft, if it can be handed out and graded.
+/// Returns the builder's draft, if it is current and can be handed out and graded.
 pub(super) fn load() -> Option<Worksheet> {
     let sheet = tab().builder_draft();
     let has_tasks = sheet.items.iter().any(|item| item.kind.is_graded());
-    (has_tasks && sheet.problems().is_empty()).then_some(sheet)
+    let is_current = !tab().is_outdated(&Work::Builder);
+    (is_current && has_tasks && sheet.problems().is_empty()).then_some(sheet)
 }
 
 impl Grading {
-    fn lacks_tasks(&self) -> bool {
-        self.desk.marking.inputs.worksheet_or_links.trim().is_empty()
-    }
-
     /// Puts the draft into the form, unless that has other tasks.
     pub(super) fn default_to_draft(&mut self) {
         if let Some(file) =
@@ -34,22 +32,18 @@ impl Grading {
         let file = draft.to_file();
         let assigned = Worksheet::from_draft(&self.desk.marking.inputs.worksheet_or_links).ok();
         let title = &draft.title;
-        let is_default = self.lacks_tasks();
         let text = match assigned {
             Some(sheet) if sheet == *draft => return Html::default(),
             Some(sheet) if sheet.title == *title => {
                 format!("The worksheet builder has another version of “{title}”.")
             }
-            _ if is_default => format!(
+            _ if self.lacks_tasks() => format!(
                 "You built “{title}” in this browser. Grading uses it, unless you enter something \
                  else."
             ),
             _ => format!("You built “{title}” in this browser, but the form has other work."),
         };
-        let onclick = link.callback(move |_| {
-            let file = file.clone();
-            if is_default { Msg::Tasks(file) } else { Msg::Ask(Some(Question::UseDraft(file))) }
-        });
+        let onclick = link.callback(move |_| Msg::Input(Input::Offered(file.clone())));
         html! {
             <p class="notice ask" data-test="mark-draft">
                 <span>{ text }</span>

@@ -1,14 +1,41 @@
 //! The fields in which the lecturer enters points and a comment for one answer. The points grade a
 //! written answer or override the grader.
 
-use super::{Edit, Grading, Msg};
-use course::exercise::gradebook::marking::{COMMENT_MAX, MarkedGradebook, parse_points};
+use super::storage::Browser;
+use super::{Grading, Msg, State};
+use course::exercise::gradebook::marking::{COMMENT_MAX, MarkedGradebook, Marking, parse_points};
 use course::exercise::gradebook::{Status, points_text};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::html::Scope;
 use yew::prelude::*;
 
+/// The new text of a field.
+pub enum Edit {
+    Points(String),
+    Comment(String),
+}
+
 impl Grading {
+    pub(super) fn edit(&mut self, answer: (usize, usize), edit: Edit) {
+        self.refresh();
+        let State::Done(_, marked) = &mut self.state else { return };
+        marked.edit(&mut self.desk.marking.marks, answer, |mark| match edit {
+            Edit::Points(text) => mark.points = text,
+            Edit::Comment(text) => mark.comment = text,
+        });
+        self.desk.store_marks(&Browser::Device);
+        self.report();
+        self.status = None;
+    }
+
+    pub(super) fn apply_marks(&mut self) {
+        if let State::Done(grader, marked) = &mut self.state {
+            let Marking { inputs, marks } = &mut self.desk.marking;
+            grader.policy = self.policy;
+            **marked = marks.apply(grader, inputs.repeats);
+        }
+    }
+
     /// The fields for the student with index `at` and the item with index `index`.
     pub(super) fn fields(
         &self,

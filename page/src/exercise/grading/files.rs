@@ -1,17 +1,14 @@
-//! Takes in the files that were read, which may be hand-ins, a worksheet or a saved marking, and
-//! saves downloads such as `grades.csv`. Their contents come from
+//! Saves downloads such as `grades.csv`. Their contents come from
 //! `crates/course/src/exercise/gradebook/`.
 
-use super::form::Choice;
-use super::uploads::too_large;
-use super::{Grading, Msg, Question, State};
+use super::{Grading, Msg, State};
 use crate::browser::window;
 use crate::clipboard::copy;
-use crate::save::save_text;
-use crate::text::capitalize;
-use course::exercise::gradebook::marking::{Attachment, MarkedGradebook, Marking, Marks};
-use course::exercise::gradebook::{BYTES_MAX, Grader};
-use course::worksheet::Worksheet;
+use crate::owner::tab;
+use crate::save::{blob, download, save_text, status_message};
+use course::exercise::gradebook::Grader;
+use course::exercise::gradebook::marking::{MarkedGradebook, Marks};
+use saved_work::ownership::Work;
 use yew::prelude::*;
 
 /// Something that can be saved or copied. A number is the index of a student.
@@ -42,57 +39,20 @@ pub enum Place {
 }
 
 impl Grading {
-    /// Takes in `files`. One that cannot be used is an error, but does not hold up the others.
-    pub(super) fn take(
-        &mut self,
-        ctx: &Context<Self>,
-        choice: Choice,
-        files: Vec<Attachment>,
-    ) -> Result<(), String> {
-        if files.is_empty() {
-            return Err("there are no files to read in what you chose".to_string());
-        }
-        let (mut result, mut inputs, mut opened) = (Ok(()), self.desk.marking.inputs.clone(), None);
-        for file in files {
-            // A folder holds students' uploads, which must not replace the lecturer's work.
-            let (name, is_loose) = (&file.path, !file.path.contains('/'));
-            match &file.text {
-                Err(why) if is_loose => result = Err(format!("“{name}” was not opened: {why}")),
-                Ok(text) if is_loose && (choice == Choice::Marking || Marking::is_file(text)) => {
-                    match Marking::from_file(text) {
-                        Ok(marking) => opened = Some((name.clone(), marking)),
-                        Err(why) => result = Err(format!("“{name}” was not opened: {why}")),
-                    }
-                }
-                Ok(text) if is_loose && Worksheet::is_file(text) => {
-                    inputs.worksheet_or_links = text.to_string()
-                }
-                _ => inputs.attach(file),
-            }
-        }
-        if inputs.size() > BYTES_MAX {
-            return Err(too_large());
-        }
-        self.change(|it| *it = inputs);
-        if let Some((name, marking)) = opened {
-            if self.desk.marking.is_empty() || self.desk.marking == marking {
-                self.replace(ctx, marking);
-            } else {
-                self.question = Some(Question::Open(name, Box::new(marking)));
-            }
-        }
-        result
-    }
-
     pub(super) fn save(&mut self, ctx: &Context<Self>, export: Export) {
         const JSON: &str = "application/json";
         if let Export::Marking = export {
-            let status = save_text("marking.json", JSON, &self.desk.marking.to_file());
-            self.status = Some((Place::Form, status));
+            const NAME: &str = "marking.json";
+            let saved = blob(JSON, &self.desk.marking.to_file()).and_then(|it| download(NAME, &it));
+            if saved.is_ok() {
+                tab().report_exported(&Work::Marking);
+            }
+            self.status = Some((Place::Form, status_message(NAME, saved.is_ok())));
         }
         let State::Done(grader, marked) = &self.state else { return };
         let (book, marks) = (&marked.book, &self.desk.marking.marks);
-        let notices = grader.feedback_notices(book, &self.targets(grader));
+        let with_points = |at: usize| feedback(grader, marked, marks, at, None);
+        let notices = grader.feedback_notices(book, &self.targets(grader), &with_points);
         let feedback = |at: usize| feedback(grader, marked, marks, at, notices[at]);
         self.status = Some(match export {
             Export::Marking => return,
@@ -107,9 +67,9 @@ impl Grading {
                 let table = book.feedback_csv(&notices, &feedback);
                 (Place::Table, save_text("feedback.csv", "text/csv", &table))
             }
-            Export::Import => match grader.filled_list(book, &self.targets(grader), &feedback) {
+            Export::Import => match grader.filled_list(book, &self.targets(grader), &with_points) {
                 Ok(filled) => (Place::Import, save_text("import.csv", "text/csv", &filled.csv)),
-                Err(why) => (Place::Import, format!("{}.", capitalize(&why))),
+                Err(why) => (Place::Import, format!("Nothing was saved: {why}.")),
             },
             Export::Gradescope(at) => {
                 let results = book.gradescope_with_comments(at, &marked.comments(marks, at));

@@ -1,10 +1,10 @@
 //! The form on the grading page, where the lecturer pastes or attaches the exercises and the
-//! hand-ins. It has "Grade the class" with a progress bar. `storage.rs` adds the buttons that save,
+//! hand-ins. It has "Grade the class" with a progress bar. `keeping.rs` adds the buttons that save,
 //! open and clear the marking.
 
 use super::results::summary;
 use super::uploads::chosen;
-use super::{Grading, Msg, State};
+use super::{Grading, Input, Msg, Pass, State};
 use crate::widgets::icon::icon;
 use crate::widgets::progress_bar::ProgressBar;
 use course::exercise::gradebook::marking::Attachment;
@@ -29,13 +29,13 @@ impl Grading {
     pub(super) fn form(&self, link: &Scope<Grading>) -> Html {
         let inputs = &self.desk.marking.inputs;
         let typed = link.callback(|event: InputEvent| {
-            Msg::Tasks(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+            Msg::Input(Input::Tasks(event.target_unchecked_into::<HtmlTextAreaElement>().value()))
         });
         let pasted = link.callback(|event: InputEvent| {
-            Msg::Pasted(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+            Msg::Input(Input::Pasted(event.target_unchecked_into::<HtmlTextAreaElement>().value()))
         });
         let is_busy = !matches!(self.state, State::Idle | State::Done(..));
-        let toggle = move |_| if is_busy { Msg::Cancel } else { Msg::Grade };
+        let toggle = move |_| Msg::Pass(if is_busy { Pass::Cancel } else { Pass::Start });
         html! {
             <section class="card">
                 <div class="beside">
@@ -63,6 +63,11 @@ impl Grading {
                                 folder needs version 18.4." }</span>
                         </p>
                         <ul class="row attached">{ attached(link, &inputs.files) }</ul>
+                        if let Some(files) = self.removed.last() {
+                            <button class="button small" data-test="mark-restore"
+                                onclick={link.callback(|_| Msg::Input(Input::Restore))}>
+                                { format!("Restore {}", group_name(files)) }</button>
+                        }
                     </div>
                 </div>
                 if let Some(exercise) = self.offered.clone() {
@@ -70,7 +75,9 @@ impl Grading {
                         <span>{ "The form has your earlier marking, not the exercise that you came \
                             from." }</span>
                         <button class="button small"
-                            onclick={link.callback(move |_| Msg::Tasks(exercise.clone()))}>
+                            onclick={link.callback(move |_| {
+                                Msg::Input(Input::Offered(exercise.clone()))
+                            })}>
                             { "Use that exercise" }</button>
                     </p>
                 } else {
@@ -88,12 +95,25 @@ impl Grading {
                             fraction={fraction((count - waiting.len(), *count))} />
                     }
                 </div>
-                if let Some(error) = &self.error {
-                    <p class="notice bad" role="alert" data-test="mark-error">
-                        <span>{ error }</span></p>
+                for note in &self.file_notes {
+                    <p class="notice info" role="status" data-test="file-note">
+                        <span>{ note }</span></p>
                 }
+                if let (Some(heading), State::Done(..)) = (&self.missing_column, &self.state) {
+                    <p class="notice warn" data-test="mark-no-column"><span>{ format!("The list \
+                        has no column “{heading}”, so the student IDs were detected.") }</span></p>
+                }
+                { self.error_notice() }
                 { self.keeping(link) }
             </section>
+        }
+    }
+
+    pub(super) fn error_notice(&self) -> Html {
+        html! {
+            if let Some(error) = &self.error {
+                <p class="notice bad" role="alert" data-test="mark-error"><span>{ error }</span></p>
+            }
         }
     }
 
@@ -128,7 +148,7 @@ pub(super) fn file_button(link: &Scope<Grading>, choice: Choice) -> Html {
         let sources = chosen(field.files());
         // Clear the input, so that the same file can be chosen again.
         field.set_value("");
-        Msg::Files(choice, sources)
+        Msg::Input(Input::Files(choice, sources))
     });
     let is_marking = choice == Choice::Marking;
     html! {
@@ -142,24 +162,32 @@ pub(super) fn file_button(link: &Scope<Grading>, choice: Choice) -> Html {
 fn attached(link: &Scope<Grading>, files: &[Attachment]) -> Html {
     let mut start = 0;
     let chip = |group: &[Attachment]| {
-        let (range, path) = (start..start + group.len(), &group[0].path);
+        let (range, name) = (start..start + group.len(), group_name(group));
         start = range.end;
-        let name = match (folder(path), group.len()) {
-            (None, _) => path.clone(),
-            (Some(folder), 1) => format!("{folder} (1 file)"),
-            (Some(folder), count) => format!("{folder} ({count} files)"),
-        };
+        // The second click of a double click would hit the chip that has moved up.
+        let onclick = link.batch_callback(move |event: MouseEvent| {
+            (event.detail() < 2).then(|| Msg::Input(Input::Remove(range.clone())))
+        });
         html! {
             <li class="chip" data-test="mark-attached">{ &name }
                 <button class="button square small bare" aria-label={format!("Remove {name}")}
-                    onclick={link.callback(move |_| Msg::Remove(range.clone()))}>
-                    { icon("cross") }</button>
+                    {onclick}>{ icon("cross") }</button>
             </li>
         }
     };
     let groups =
         files.chunk_by(|a, b| folder(&a.path).is_some_and(|it| folder(&b.path) == Some(it)));
     groups.map(chip).collect()
+}
+
+/// Returns the name of a single file, or of the folder that holds `group`.
+fn group_name(group: &[Attachment]) -> String {
+    let path = &group[0].path;
+    match (folder(path), group.len()) {
+        (None, _) => path.clone(),
+        (Some(folder), 1) => format!("{folder} (1 file)"),
+        (Some(folder), count) => format!("{folder} ({count} files)"),
+    }
 }
 
 fn folder(path: &str) -> Option<&str> {

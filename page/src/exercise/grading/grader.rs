@@ -4,23 +4,105 @@
 
 use super::results::Listing;
 use super::storage::Browser;
-use super::{Grading, Msg, State};
+use super::{Age, Grading, Msg};
 use crate::chunks::{self, LoadState, Wait};
 use crate::{breakdown, code};
-use course::exercise::gradebook::marking::Attachment;
-use course::exercise::gradebook::{Grader, Plan, Upload};
+use course::exercise::gradebook::marking::{Attachment, MarkedGradebook};
+use course::exercise::gradebook::{Grader, Ids, Plan, Upload};
 use gloo_timers::callback::Timeout;
 use js_sys::Date;
 use lesson::link::Link;
 use lesson::live::opening_link;
 use session::code_grading::Tested;
+use std::any::Any;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// Main-thread time slice, in ms.
 const SLICE_MS: f64 = 12.0;
 
+const NOT_RESUMED: &str = "This page broke before the reload, so grading has not started again. \
+                           Your work is still here. Change it, or choose Grade the class.";
+
+/// An event in a grading pass.
+pub enum Pass {
+    /// Start grading.
+    Start,
+    /// Grade a marking that was just loaded.
+    Resume,
+    /// The patterns have loaded.
+    Loaded,
+    /// Grade for one more time slice.
+    Slice,
+    /// The code in a link was tested during this grading pass. `None` if a test could not run.
+    Tested(u32, Option<Box<(Link, Tested)>>),
+    /// Stop grading.
+    Cancel,
+}
+
+pub(super) enum State {
+    Idle,
+    /// The patterns of this plan are loading.
+    Loading(Plan, Wait),
+    /// Grading is in progress. The timer starts the next slice.
+    Grading(Box<Grader>, Option<Timeout>),
+    /// The grader waits for the tests of the students' code.
+    Testing {
+        grader: Box<Grader>,
+        waiting: Vec<Link>,
+        /// Number of programs, including those that are done.
+        count: usize,
+        /// Dropping this cancels the tests.
+        _tests: Option<Rc<dyn Any>>,
+    },
+    Done(Box<Grader>, Box<MarkedGradebook>),
+}
+
 impl Grading {
+    /// Applies `event`. The error is a message for the user.
+    pub(super) fn drive(&mut self, ctx: &Context<Self>, event: Pass) -> Result<(), String> {
+        match event {
+            Pass::Start => {
+                self.default_to_draft();
+                if self.age != Age::Current {
+                    self.report();
+                }
+                self.awaits_grades = true;
+                self.start(ctx)
+            }
+            Pass::Resume if breakdown::has_happened_here() => Err(NOT_RESUMED.into()),
+            Pass::Resume => self.start(ctx),
+            Pass::Loaded => self.grade(ctx),
+            Pass::Slice => self.slice(ctx),
+            Pass::Tested(pass, result) if pass == self.pass => self.record_test(ctx, result),
+            Pass::Tested(..) => Ok(()),
+            Pass::Cancel => {
+                (self.state, self.pass) = (State::Idle, self.pass + 1);
+                Ok(())
+            }
+        }
+    }
+
     pub(super) fn start(&mut self, ctx: &Context<Self>) -> Result<(), String> {
+        self.missing_column = None;
+        self.load_patterns(ctx)
+    }
+
+    /// Handles the grader's error. If the list lacks the chosen column of IDs, grades again without
+    /// it. The choice stays for a later list that has the column.
+    fn fail(&mut self, ctx: &Context<Self>, why: String) -> Result<(), String> {
+        match (&self.desk.marking.inputs.id_source, &self.state) {
+            (Ids::Column(heading), State::Grading(grader, _))
+                if self.missing_column.is_none() && grader.headings().all(|it| it != heading) =>
+            {
+                self.missing_column = Some(heading.clone());
+                self.load_patterns(ctx)
+            }
+            _ => Err(why),
+        }
+    }
+
+    fn load_patterns(&mut self, ctx: &Context<Self>) -> Result<(), String> {
         (self.state, self.error, self.status) = (State::Idle, None, None);
         (self.pass, self.is_outdated) = (self.pass + 1, false);
         let tasks = &self.desk.marking.inputs.worksheet_or_links;
@@ -32,19 +114,25 @@ impl Grading {
         // An exercise may be set in free play.
         let live = plan.patterns(&self.catalog).into_iter().map(|it| opening_link(it, ""));
         let needed = live.flat_map(|link| chunks::of_run(&link)).collect();
-        self.state = State::Loading(plan, Wait::new(needed, ctx.link().callback(|()| Msg::Loaded)));
+        self.state = State::Loading(
+            plan,
+            Wait::new(needed, ctx.link().callback(|()| Msg::Pass(Pass::Loaded))),
+        );
         Ok(())
     }
 
     /// Starts grading, if the patterns have loaded.
-    pub(super) fn grade(&mut self, ctx: &Context<Self>) -> Result<(), String> {
+    fn grade(&mut self, ctx: &Context<Self>) -> Result<(), String> {
         let State::Loading(plan, wait) = &self.state else { return Ok(()) };
         if wait.state() != LoadState::Loaded {
             return Ok(());
         }
         let inputs = &self.desk.marking.inputs;
-        let mut grader = Grader::new(&self.catalog, plan.clone(), inputs.id_source.clone())?;
+        let ids =
+            if self.missing_column.is_some() { Ids::Detect } else { inputs.id_source.clone() };
+        let mut grader = Grader::new(&self.catalog, plan.clone(), ids)?;
         grader.use_page_wording();
+        grader.policy = self.policy;
         grader.load(inputs.pasted_hand_ins.to_string());
         let upload = |Attachment { path, text }: &Attachment| Upload {
             path: path.clone(),
@@ -59,8 +147,9 @@ impl Grading {
     fn start_tests(&mut self, ctx: &Context<Self>, waiting: Vec<Link>) {
         if let State::Grading(grader, _) = std::mem::replace(&mut self.state, State::Idle) {
             let pass = self.pass;
-            let notify =
-                ctx.link().callback(move |it: Option<_>| Msg::Tested(pass, it.map(Box::new)));
+            let notify = ctx
+                .link()
+                .callback(move |it: Option<_>| Msg::Pass(Pass::Tested(pass, it.map(Box::new))));
             let _tests = code::test_class(&waiting, &notify);
             self.state = State::Testing { grader, count: waiting.len(), waiting, _tests };
         }
@@ -68,7 +157,7 @@ impl Grading {
 
     /// Stores the result of a test, and goes on grading after the last. If a test could not run,
     /// the remaining code is left to the lecturer.
-    pub(super) fn record_test(
+    fn record_test(
         &mut self,
         ctx: &Context<Self>,
         result: Option<Box<(Link, Tested)>>,
@@ -91,10 +180,15 @@ impl Grading {
     }
 
     /// Grades for one time slice. Then schedules the next slice, or shows the finished gradebook.
-    pub(super) fn slice(&mut self, ctx: &Context<Self>) -> Result<(), String> {
+    fn slice(&mut self, ctx: &Context<Self>) -> Result<(), String> {
         let State::Grading(grader, timer) = &mut self.state else { return Ok(()) };
         let start = Date::now();
-        while grader.advance(&self.catalog)? {
+        loop {
+            match grader.advance(&self.catalog) {
+                Ok(true) => {}
+                Ok(false) => break,
+                Err(why) => return self.fail(ctx, why),
+            }
             let untested = grader.take_untested();
             let untested = if untested.is_empty() {
                 untested
@@ -107,12 +201,17 @@ impl Grading {
             }
             if Date::now() - start >= SLICE_MS {
                 let link = ctx.link().clone();
-                *timer = Some(Timeout::new(0, move || link.send_message(Msg::Slice)));
+                *timer = Some(Timeout::new(0, move || link.send_message(Msg::Pass(Pass::Slice))));
                 return Ok(());
             }
         }
         let marking = &mut self.desk.marking;
+        let before = marking.marks.clone();
         let marked = marking.marks.apply(grader, marking.inputs.repeats);
+        if marking.marks != before {
+            self.desk.store_marks(&Browser::Device);
+            self.report();
+        }
         if marked.book.students.is_empty() {
             let reports = self.reports.join(" ");
             return Err(format!("{reports} There are no hand-ins. Paste them, or choose a file")

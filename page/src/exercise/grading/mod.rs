@@ -19,38 +19,34 @@ mod files;
 mod form;
 mod grader;
 mod import;
+mod inputs;
+mod keeping;
+mod question;
 mod results;
 mod storage;
 mod uploads;
 
-use crate::breakdown;
-use crate::browser::{Watcher, adopt_styles};
-use crate::chunks::Wait;
+use crate::browser::{Watcher, adopt_styles, focus};
+use crate::computer::{AskComputer, focus_question};
 use crate::context::AppContext;
 use crate::text::capitalize;
 use course::catalog::Catalog;
-use course::exercise::gradebook::marking::{
-    Attachment, MarkedGradebook, Marking, MarkingInputs, MarkingSession, SaveStatus,
-};
-use course::exercise::gradebook::{Grader, Ids, Plan, Repeats, TargetColumns};
+use course::exercise::gradebook::marking::{Attachment, MarkingSession};
+use course::exercise::gradebook::{Ids, Policy, Repeats, TargetColumns};
 use course::worksheet::Worksheet;
+use fields::Edit;
 use files::{Export, Place};
 use form::Choice;
-use gloo_timers::callback::Timeout;
-use lesson::link::Link;
+use grader::{Pass, State};
+use inputs::Input;
 use patternscope::guide::Page;
+use question::Question;
 use results::Listing;
-use session::code_grading::Tested;
-use std::any::Any;
-use std::ops::Range;
+use saved_work::ownership::{Computer, Work};
 use std::rc::Rc;
-use storage::Browser;
-use uploads::Source;
-use web_sys::{HtmlElement, HtmlTextAreaElement};
+use storage::{Age, Storage};
+use web_sys::HtmlElement;
 use yew::prelude::*;
-
-const NOT_RESUMED: &str = "This page broke before the reload, so grading has not started again. \
-                           Your work is still here. Change it, or choose Grade the class.";
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
@@ -60,38 +56,13 @@ pub struct Props {
 }
 
 pub enum Msg {
-    /// The exercises or the worksheet were edited.
-    Tasks(String),
-    /// The pasted hand-ins were edited.
-    Pasted(String),
-    /// Grade again with the kept choices.
-    Resume,
+    Input(Input),
+    Pass(Pass),
+    Storage(Storage),
     /// Show a question, or withdraw it.
     Ask(Option<Question>),
     /// Do what the question asks.
     Confirm,
-    /// Another tab has changed the storage.
-    Refresh,
-    /// Store this tab's marking in place of the one on the device.
-    Keep,
-    /// Show the marking on the device in place of this tab's.
-    Switch,
-    /// Files were chosen or dropped.
-    Files(Choice, Vec<Source>),
-    /// The files were read. The error is a message for the user.
-    Read(Choice, Result<Vec<Attachment>, String>),
-    /// Forget the files with these indexes.
-    Remove(Range<usize>),
-    /// Start grading.
-    Grade,
-    /// The patterns have loaded.
-    Loaded,
-    /// Grade for one more time slice.
-    Slice,
-    /// The code in a link was tested during this grading pass. `None` if a test could not run.
-    Tested(u32, Option<Box<(Link, Tested)>>),
-    /// Stop grading.
-    Cancel,
     /// Choose which hand-in counts if a student has sent several.
     Repeats(Repeats),
     /// Read the student IDs from the column with this heading, and grade again.
@@ -104,52 +75,32 @@ pub enum Msg {
     Edit(usize, usize, Edit),
     /// Choose the list's columns for the results.
     Targets(TargetColumns),
+    /// Choose whether missing work gets 0, and whether an import replaces grades.
+    Policy(Policy),
     /// Save a file.
     Save(Export),
     /// Whether the browser has copied the feedback.
     Copied(bool),
 }
 
-/// The new text of a field.
-pub enum Edit {
-    Points(String),
-    Comment(String),
-}
-
-/// An action that deletes work, and so waits for confirmation.
-pub enum Question {
-    Clear,
-    /// Open the marking from the file with this name.
-    Open(String, Box<Marking>),
-    /// Replace the tasks with this file from the worksheet builder.
-    UseDraft(String),
-}
-
-enum State {
-    Idle,
-    /// The patterns of this plan are loading.
-    Loading(Plan, Wait),
-    /// Grading is in progress. The timer starts the next slice.
-    Grading(Box<Grader>, Option<Timeout>),
-    /// The grader waits for the tests of the students' code.
-    Testing {
-        grader: Box<Grader>,
-        waiting: Vec<Link>,
-        /// Number of programs, including those that are done.
-        count: usize,
-        /// Dropping this cancels the tests.
-        _tests: Option<Rc<dyn Any>>,
-    },
-    Done(Box<Grader>, Box<MarkedGradebook>),
-}
-
 /// The grading page.
 pub struct Grading {
     catalog: Rc<Catalog>,
+    /// The answer under which the marking was loaded.
+    computer: Option<Computer>,
     desk: MarkingSession,
+    age: Age,
+    /// The files that were removed from the form, the latest last.
+    removed: Vec<Vec<Attachment>>,
     /// The text area for pasted hand-ins. The text can be very long, so it is not part of the view,
     /// which would compare it on every render.
     pasted: NodeRef,
+    /// Whether to fill that text area after the next render.
+    is_pasted_stale: bool,
+    /// Whether to focus the first field after the next render.
+    is_starting: bool,
+    /// Whether to focus the question after the next render.
+    is_asking: bool,
     details: NodeRef,
     /// Whether to scroll to the open student's details after the next render.
     is_stepping: bool,
@@ -166,14 +117,18 @@ pub struct Grading {
     reading: usize,
     /// The grader's sentences about files that it could not use.
     reports: Vec<String>,
+    /// Sentences about the files that were read last: their encodings, and what they replaced.
+    file_notes: Vec<String>,
+    /// The lecturer's requests. They are not stored, so a later visit starts with safe ones.
+    policy: Policy,
     question: Option<Question>,
     state: State,
     /// The number of the current grading pass. It increases on every start and cancel, so that late
     /// callbacks from an earlier pass can be ignored.
     pass: u32,
     listing: Listing,
-    /// The list's columns for the results, if the lecturer has chosen any.
-    targets: Option<TargetColumns>,
+    /// The chosen column of IDs, if this pass detects them because the list lacks it.
+    missing_column: Option<String>,
     error: Option<String>,
     /// The status message of the last download.
     status: Option<(Place, String)>,
@@ -186,41 +141,49 @@ impl Component for Grading {
 
     fn create(ctx: &Context<Self>) -> Grading {
         adopt_styles(include_str!("style.css"));
-        let Props { context, exercise } = ctx.props().clone();
-        let mut desk = storage::open();
-        let tasks = &mut desk.marking.inputs.worksheet_or_links;
-        if tasks.trim().is_empty() && !exercise.is_empty() {
-            tasks.clone_from(&exercise);
-            desk.store_inputs(&Browser::Device);
-        }
-        let is_new = !desk.marking.inputs.worksheet_or_links.contains(&exercise);
-        Grading {
-            catalog: context.catalog,
-            desk,
+        let mut page = Grading {
+            catalog: ctx.props().context.catalog.clone(),
+            computer: None,
+            desk: storage::take_unsaved(),
+            age: Age::Current,
+            removed: Vec::new(),
+            is_pasted_stale: false,
+            is_starting: false,
+            is_asking: false,
             pasted: NodeRef::default(),
             details: NodeRef::default(),
             is_stepping: false,
             grades: NodeRef::default(),
             awaits_grades: false,
             is_outdated: false,
-            offered: is_new.then_some(exercise),
-            draft: draft::load(),
+            offered: None,
+            draft: None,
             reading: 0,
             reports: Vec::new(),
+            file_notes: Vec::new(),
+            policy: Policy::default(),
             question: None,
             state: State::Idle,
             pass: 0,
             listing: Listing::default(),
-            targets: None,
+            missing_column: None,
             error: None,
             status: None,
-            _watcher: Watcher::new(ctx.link().callback(|()| Msg::Refresh)),
-        }
+            _watcher: Watcher::new(ctx.link().callback(|()| Msg::Storage(Storage::Refresh))),
+        };
+        page.load(ctx);
+        page
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
-        if is_first {
-            self.resume(ctx);
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        if std::mem::take(&mut self.is_pasted_stale) {
+            self.show_pasted();
+        }
+        if std::mem::take(&mut self.is_starting) {
+            focus("[data-test=mark-exercise], [data-test=mark-show-older]");
+        }
+        if std::mem::take(&mut self.is_asking) {
+            focus("[data-test=mark-question]");
         }
         if std::mem::take(&mut self.is_stepping) {
             reveal(&self.details);
@@ -233,11 +196,11 @@ impl Component for Grading {
     }
 
     fn destroy(&mut self, _: &Context<Self>) {
-        storage::leave(std::mem::take(&mut self.desk));
+        self.leave();
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let is_about_files = matches!(msg, Msg::Read(..));
+        let is_about_files = matches!(msg, Msg::Input(Input::Read(..)));
         if let Err(why) = self.handle(ctx, msg) {
             self.error = Some(format!("{}.", capitalize(&why).trim_end_matches('.')));
             if !is_about_files {
@@ -248,22 +211,34 @@ impl Component for Grading {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let ondrop = ctx.link().batch_callback(|event: DragEvent| {
+        let is_answered = self.computer.is_some();
+        let ondrop = ctx.link().batch_callback(move |event: DragEvent| {
             let sources = uploads::dropped(&event.data_transfer()?);
             // Handle only dropped files. The browser inserts dropped text into the field under the
             // pointer.
-            (!sources.is_empty()).then(|| {
-                event.prevent_default();
-                Msg::Files(Choice::Files, sources)
-            })
+            if sources.is_empty() {
+                return None;
+            }
+            event.prevent_default();
+            if !is_answered {
+                focus_question();
+                return None;
+            }
+            Some(Msg::Input(Input::Files(Choice::Files, sources)))
         });
         html! {
             <main {ondrop} ondragover={|event: DragEvent| event.prevent_default()}>
                 <article class="guide grading" data-test="marks">
                     <h1>{ Page::Mark.title() }</h1>
                     <p class="lead">{ Page::Mark.description() }</p>
-                    { self.storage_warning(ctx.link()) }
-                    { self.form(ctx.link()) }
+                    <AskComputer work={Work::Marking}
+                        onchange={ctx.link().callback(|()| Msg::Storage(Storage::Answered))} />
+                    if is_answered && self.age == Age::Older {
+                        { self.older_copy(ctx.link()) }
+                    } else if is_answered {
+                        { self.storage_warning(ctx.link()) }
+                        { self.form(ctx.link()) }
+                    }
                     if let State::Done(grader, marked) = &self.state {
                         { self.results(ctx.link(), grader, marked) }
                         { self.answers(ctx.link(), marked) }
@@ -278,63 +253,17 @@ impl Grading {
     /// Applies `msg`. The error is a message for the user.
     fn handle(&mut self, ctx: &Context<Self>, msg: Msg) -> Result<(), String> {
         match msg {
-            Msg::Tasks(text) => {
-                self.offered = None;
-                self.change(|inputs| inputs.worksheet_or_links = text);
-            }
-            Msg::Pasted(text) => self.change(|inputs| inputs.pasted_hand_ins = text.into()),
-            Msg::Resume if breakdown::has_happened_here() => return Err(NOT_RESUMED.into()),
-            Msg::Resume => self.start(ctx)?,
-            Msg::Ask(question) => self.question = question,
-            Msg::Confirm => match self.question.take() {
-                Some(Question::Clear) => self.replace(ctx, Marking::default()),
-                Some(Question::Open(_, marking)) => self.replace(ctx, *marking),
-                Some(Question::UseDraft(file)) => self.handle(ctx, Msg::Tasks(file))?,
-                None => {}
-            },
-            Msg::Refresh => {
-                self.draft = draft::load();
-                self.refresh();
-            }
-            Msg::Keep => {
-                self.desk.resolve_with_own_inputs(&Browser::Device);
-                if self.desk.save_status() == SaveStatus::AllSaved {
-                    MarkingSession::remove_legacy_marking(&Browser::Tab);
-                }
-                self.apply_marks();
-            }
-            Msg::Switch => {
-                self.desk = MarkingSession::load(&Browser::Device);
-                MarkingSession::remove_legacy_marking(&Browser::Tab);
-                self.resume(ctx);
-            }
-            Msg::Files(choice, sources) => {
-                (self.error, self.reading) = (None, self.reading + 1);
-                ctx.link()
-                    .send_future(async move { Msg::Read(choice, uploads::read(sources).await) });
-            }
-            Msg::Read(choice, files) => {
-                self.reading -= 1;
-                self.take(ctx, choice, files?)?;
-            }
-            Msg::Remove(range) if range.end <= self.desk.marking.inputs.files.len() => {
-                self.change(|inputs| drop(inputs.files.drain(range)));
-            }
-            Msg::Grade => {
-                self.default_to_draft();
-                self.handle(ctx, Msg::IdColumn(String::new()))?;
-            }
+            Msg::Input(input) => self.take_input(ctx, input)?,
+            Msg::Pass(pass) => self.drive(ctx, pass)?,
+            Msg::Storage(storage) => self.sync(ctx, storage),
+            Msg::Ask(question) => self.ask(question),
+            Msg::Confirm => self.confirm(ctx),
             Msg::IdColumn(heading) => {
                 let ids = if heading.is_empty() { Ids::Detect } else { Ids::Column(heading) };
                 self.change(|inputs| inputs.id_source = ids);
                 self.awaits_grades = true;
                 self.start(ctx)?;
             }
-            Msg::Loaded => self.grade(ctx)?,
-            Msg::Tested(pass, result) if pass == self.pass => self.record_test(ctx, result)?,
-            Msg::Remove(_) | Msg::Tested(..) => {}
-            Msg::Slice => self.slice(ctx)?,
-            Msg::Cancel => (self.state, self.pass) = (State::Idle, self.pass + 1),
             Msg::Repeats(repeats) => {
                 self.change(|inputs| inputs.repeats = repeats);
                 self.apply_marks();
@@ -344,7 +273,14 @@ impl Grading {
                 (self.listing, self.status, self.is_stepping) = (listing, None, true)
             }
             Msg::Edit(student, item, edit) => self.edit((student, item), edit),
-            Msg::Targets(targets) => (self.targets, self.status) = (Some(targets), None),
+            Msg::Targets(targets) => {
+                self.change(|inputs| inputs.targets = Some(targets));
+                self.status = None;
+            }
+            Msg::Policy(policy) => {
+                (self.policy, self.status) = (policy, None);
+                self.apply_marks();
+            }
             Msg::Save(export) => self.save(ctx, export),
             Msg::Copied(is_copied) => {
                 let refusal = "The browser does not allow copying. Save the feedback instead.";
@@ -353,66 +289,6 @@ impl Grading {
             }
         }
         Ok(())
-    }
-
-    /// Changes the inputs, and stores them.
-    fn change(&mut self, change: impl FnOnce(&mut MarkingInputs)) {
-        let inputs = &mut self.desk.marking.inputs;
-        let before = inputs.clone();
-        change(inputs);
-        self.is_outdated |= *inputs != MarkingInputs { repeats: inputs.repeats, ..before };
-        self.desk.store_inputs(&Browser::Device);
-    }
-
-    fn edit(&mut self, answer: (usize, usize), edit: Edit) {
-        self.refresh();
-        let State::Done(_, marked) = &mut self.state else { return };
-        marked.edit(&mut self.desk.marking.marks, answer, |mark| match edit {
-            Edit::Points(text) => mark.points = text,
-            Edit::Comment(text) => mark.comment = text,
-        });
-        self.desk.store_marks(&Browser::Device);
-        self.status = None;
-    }
-
-    /// Shows what other tabs have stored.
-    fn refresh(&mut self) {
-        if self.desk.refresh(&Browser::Device) {
-            self.show_pasted();
-            self.apply_marks();
-        }
-    }
-
-    fn apply_marks(&mut self) {
-        if let State::Done(grader, marked) = &mut self.state {
-            let Marking { inputs, marks } = &mut self.desk.marking;
-            **marked = marks.apply(grader, inputs.repeats);
-        }
-    }
-
-    /// Puts `marking` in the place of the current one, here and on the device.
-    fn replace(&mut self, ctx: &Context<Self>, marking: Marking) {
-        breakdown::forget();
-        self.awaits_grades = marking.inputs.is_complete();
-        self.desk.replace(&Browser::Device, marking);
-        MarkingSession::remove_legacy_marking(&Browser::Tab);
-        self.resume(ctx);
-    }
-
-    /// Shows a marking that was just loaded, with its grades.
-    fn resume(&mut self, ctx: &Context<Self>) {
-        (self.state, self.error, self.status) = (State::Idle, None, None);
-        self.pass += 1;
-        self.show_pasted();
-        if self.desk.marking.inputs.is_complete() {
-            ctx.link().send_message(Msg::Resume);
-        }
-    }
-
-    fn show_pasted(&self) {
-        if let Some(field) = self.pasted.cast::<HtmlTextAreaElement>() {
-            field.set_value(&self.desk.marking.inputs.pasted_hand_ins);
-        }
     }
 }
 

@@ -145,6 +145,8 @@ impl Grading {
     ) -> Html {
         let book = &marked.book;
         let save = |export| link.callback(move |_: MouseEvent| Msg::Save(export));
+        let report = self.import_report(grader, marked);
+        let outcomes = report.as_ref().and_then(|it| it.as_ref().ok()).map(|it| &it.outcomes);
         let count = book.warnings.len();
         let (first, more) = book.warnings.split_at(if count > 5 { 3 } else { count });
         let warning = |text: &String| {
@@ -172,7 +174,8 @@ impl Grading {
                     <button class="button" data-test="save-all-feedback"
                         onclick={save(Export::AllFeedback)}>
                         { "Save all feedback" }</button>
-                    <button class="button primary" data-test="save-grades"
+                    <button class={classes!("button", outcomes.is_none().then_some("primary"))}
+                        data-test="save-grades"
                         onclick={save(Export::Students)}>
                         { "Save as CSV" }</button>
                 </div>
@@ -192,7 +195,7 @@ impl Grading {
                     <p class="notice warn" data-test="mark-unused">
                         <span>{ unused(marked.unmatched_marks) }</span></p>
                 }
-                { self.import(link, grader, marked) }
+                { self.import(link, grader, marked, report.as_ref()) }
                 { self.controls(link, grader, book) }
                 <div class="figures" tabindex="0" role="group" aria-label="Grades by student">
                     <table>
@@ -209,7 +212,7 @@ impl Grading {
                         <tbody>
                             for (at, _) in self.listing.students(book) {
                                 <key={at}>
-                                    { self.row(link, book, at) }
+                                    { self.row(link, book, at, outcomes.map(|it| &*it[at])) }
                                     if self.listing.open == Some(at) {
                                         { self.details(link, grader, marked, at) }
                                     }
@@ -222,8 +225,8 @@ impl Grading {
                 <p class="hint">
                     { "Choose a name to read the hand-in, and to give points and comments." }
                     if book.students.iter().any(|it| !it.cheating_flags.is_empty()) {
-                        { " A flag is a reason to look, not proof. A wrong ID can cost points, but \
-                            a similarity never does: either hand-in may be the original." }
+                        { " A flag is a reason to look, not proof. A classmate’s ID costs points, \
+                            but a similarity never does: either hand-in may be the original." }
                     }
                 </p>
                 <p class="hint" data-test="mark-limits">{ UNNOTICED_COPIES }</p>
@@ -288,7 +291,14 @@ impl Grading {
         }
     }
 
-    fn row(&self, link: &Scope<Grading>, book: &Gradebook, at: usize) -> Html {
+    /// `outcome` says what the import does for this student.
+    fn row(
+        &self,
+        link: &Scope<Grading>,
+        book: &Gradebook,
+        at: usize,
+        outcome: Option<&str>,
+    ) -> Html {
         let (student, listing) = (&book.students[at], self.listing);
         let is_open = listing.open == Some(at);
         let onclick = link
@@ -302,7 +312,8 @@ impl Grading {
                 .all(|it| it.reason == student.grades[0].reason && it.status != Status::Right);
         let notes =
             if shows_reasons { book.grade_explanations(student) } else { student.remarks.clone() };
-        let cell = |(grade, (number, _)): (&Grade, &(usize, Item))| points(grade, *number);
+        let no_total = if student.is_left_out() { "–" } else { "?" };
+        let cell = |(grade, (number, _)): (&Grade, &(usize, Item))| points(student, grade, *number);
         html! {
             <tr data-test="mark-row">
                 <th scope="row">
@@ -315,9 +326,12 @@ impl Grading {
                 { for student.grades.iter().zip(&book.items).map(cell) }
                 if book.items.len() > 1 {
                     <td class="points"><b data-test="mark-total">
-                        { student.total_text().unwrap_or_else(|| "?".to_string()) }</b></td>
+                        { student.total_text().unwrap_or_else(|| no_total.to_string()) }</b></td>
                 }
                 <td class="notes">
+                    if let Some(outcome) = outcome {
+                        <p data-test="mark-outcome">{ outcome }</p>
+                    }
                     for flag in &student.cheating_flags {
                         <p class="notice warn" data-test="mark-flag"><span>{ flag }</span></p>
                     }
@@ -331,11 +345,9 @@ impl Grading {
 }
 
 /// The points for one item, as a link to the student's run if there is one.
-fn points(grade: &Grade, number: usize) -> Html {
+fn points(student: &Student, grade: &Grade, number: usize) -> Html {
     let text = match grade.points {
-        _ if grade.status == Status::Missing && grade.overridden_auto_points.is_none() => {
-            "–".to_string()
-        }
+        _ if student.is_left_out() => "–".to_string(),
         Some(points) => points_text(points),
         None => "?".to_string(),
     };

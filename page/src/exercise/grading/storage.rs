@@ -1,167 +1,216 @@
-//! Connects the marking to the browser's storage, and says how much of it the device keeps. The
-//! rules are in `crates/course/src/exercise/gradebook/marking/desk.rs`.
+//! Connects the marking to the browser's storage, and reports what exists only in this tab. The
+//! rules for several tabs are in `crates/course/src/exercise/gradebook/marking/desk.rs`.
 //!
-//! A marking that the device does not keep stays in memory while the user visits other pages.
+//! A marking that the device does not keep stays in memory while the user visits other pages. Its
+//! points and comments also last through a reload, in the tab's storage.
 
-use super::files::Place;
-use super::form::{Choice, file_button};
-use super::{Export, Grading, Msg, Question};
+use super::{Grading, Msg, Pass, State, draft};
+use crate::breakdown;
 use crate::browser::window;
-use crate::storage_warning::STORAGE_WARNING;
-use course::exercise::gradebook::marking::{MarkingSession, SaveStatus, Store};
+use crate::owner::tab;
+use course::exercise::gradebook::marking::{Marking, MarkingSession, SaveStatus, Store};
+use saved_work::ownership::{Saved, Work};
 use std::cell::RefCell;
-use web_sys::Storage;
-use yew::html::Scope;
 use yew::prelude::*;
+
+/// In the tab: the points and comments, while the device has no room for the marking.
+const UNSAVED_MARKS: &str = "patternscope-unsaved-marks";
 
 thread_local! {
     static UNSAVED: RefCell<Option<MarkingSession>> = const { RefCell::new(None) };
 }
 
+/// A change in what the device stores.
+pub enum Storage {
+    /// The user has said whose computer this is.
+    Answered,
+    /// Another tab has changed the storage.
+    Refresh,
+    /// Store this tab's marking in place of the one on the device.
+    Keep,
+    /// Show the marking on the device in place of this tab's.
+    Switch,
+    /// Show the older copy in the form.
+    ShowOlder,
+}
+
+/// Whether the marking has the lecturer's latest changes. An older copy is not graded until they
+/// change it or ask for that.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub(super) enum Age {
+    Current,
+    Older,
+    OlderShown,
+}
+
 pub(super) enum Browser {
-    /// Local storage.
+    /// The place where this computer keeps work.
     Device,
     /// Session storage.
     Tab,
 }
 
-impl Browser {
-    fn storage(&self) -> Option<Storage> {
-        match self {
-            Browser::Device => window().local_storage().ok()?,
-            Browser::Tab => window().session_storage().ok()?,
-        }
-    }
-}
-
 impl Store for Browser {
     fn get(&self, key: &str) -> Option<String> {
-        self.storage()?.get_item(key).ok()?
+        match self {
+            Browser::Device => tab().read_work(key),
+            Browser::Tab => window().session_storage().ok()??.get_item(key).ok()?,
+        }
     }
 
     fn set(&self, key: &str, text: Option<&str>) -> bool {
-        let Some(storage) = self.storage() else { return false };
-        text.map_or_else(|| storage.remove_item(key), |text| storage.set_item(key, text)).is_ok()
+        match self {
+            Browser::Device => tab().write_work(key, text.unwrap_or_default()),
+            Browser::Tab => window().session_storage().ok().flatten().is_some_and(|storage| {
+                text.map_or_else(|| storage.remove_item(key), |it| storage.set_item(key, it))
+                    .is_ok()
+            }),
+        }
     }
 }
 
-/// Returns the marking with which the page opens.
-pub(super) fn open() -> MarkingSession {
-    let Some(mut desk) = UNSAVED.take() else {
-        return MarkingSession::open(&Browser::Device, &Browser::Tab);
-    };
-    desk.refresh(&Browser::Device);
-    desk
-}
-
-/// Holds `desk` for a return to the page, unless the device keeps it.
-pub(super) fn leave(desk: MarkingSession) {
-    UNSAVED.set(Some(desk).filter(|desk| desk.save_status() != SaveStatus::AllSaved));
+/// Returns the marking that the device did not keep when the user left the page.
+pub(super) fn take_unsaved() -> MarkingSession {
+    UNSAVED.take().unwrap_or_default()
 }
 
 impl Grading {
-    /// The buttons that save, open and clear the marking, and the note on where it is kept.
-    pub(super) fn keeping(&self, link: &Scope<Grading>) -> Html {
-        let has_work = !self.desk.marking.is_empty();
-        html! {
-            <>
-                <div class="row keeping">
-                    if has_work {
-                        <button class="button small" data-test="save-marking"
-                            onclick={link.callback(|_| Msg::Save(Export::Marking))}>
-                            { "Save marking as a file" }</button>
-                    }
-                    { file_button(link, Choice::Marking) }
-                    if has_work {
-                        <button class="button small" data-test="mark-clear"
-                            onclick={link.callback(|_| Msg::Ask(Some(Question::Clear)))}>
-                            { "Clear" }</button>
-                    }
-                    if has_work && self.desk.save_status() == SaveStatus::AllSaved {
-                        <p class="hint" data-test="mark-kept">{ "The hand-ins, points and comments \
-                            are kept only in this browser, where anyone can open them until you \
-                            choose Clear. " }{ STORAGE_WARNING }</p>
-                    }
-                    <span class="hint" role="status">{ self.status_of(Place::Form) }</span>
-                </div>
-                if let Some(question) = &self.question { { confirmation(link, question) } }
-            </>
+    pub(super) fn sync(&mut self, ctx: &Context<Self>, storage: Storage) {
+        match storage {
+            Storage::Answered => {
+                self.is_starting = self.computer.is_none();
+                self.load(ctx);
+            }
+            Storage::Refresh if self.needs_loading() => self.load(ctx),
+            Storage::Refresh => {
+                self.draft = draft::load();
+                let before = self.desk.save_status();
+                self.refresh();
+                if self.desk.save_status() != before {
+                    self.report();
+                }
+            }
+            Storage::Keep => {
+                self.desk.resolve_with_own_inputs(&Browser::Device);
+                if self.desk.save_status() == SaveStatus::AllSaved {
+                    MarkingSession::remove_legacy_marking(&Browser::Tab);
+                }
+                self.report();
+                self.apply_marks();
+            }
+            Storage::Switch => {
+                self.desk = MarkingSession::default();
+                self.removed.clear();
+                MarkingSession::remove_legacy_marking(&Browser::Tab);
+                Browser::Tab.set(UNSAVED_MARKS, None);
+                tab().report_in_tab(&Work::Marking, Saved::Nothing);
+                self.load(ctx);
+            }
+            Storage::ShowOlder => {
+                (self.age, self.is_starting, self.is_pasted_stale) = (Age::OlderShown, true, true);
+            }
         }
     }
 
-    /// The warning that the device does not keep this tab's marking. It stays in view.
-    pub(super) fn storage_warning(&self, link: &Scope<Grading>) -> Html {
-        let (text, keep, other) = match self.desk.save_status() {
-            SaveStatus::AllSaved => return Html::default(),
-            SaveStatus::NoRoom => (
-                "The browser cannot store all of this. Save the marking as a file before you \
-                 reload or close this tab.",
-                None,
-                None,
-            ),
-            SaveStatus::ReplacedByOtherTab => (
-                "Another tab has changed the marking on this device, so this tab's version is no \
-                 longer kept.",
-                Some("Keep this tab's"),
-                Some("Switch to the other tab's"),
-            ),
-            SaveStatus::Cleared => (
-                "The marking was cleared outside this tab, so this device no longer keeps it.",
-                Some("Keep it after all"),
-                Some("Clear it here too"),
-            ),
-            SaveStatus::Unreadable => (
-                "The marking on this device is damaged, or from a newer version of the lab. Until \
-                 you replace it, save your work as a file.",
-                Some("Replace it"),
-                None,
-            ),
+    /// Whether this tab has a marking that the device lacks.
+    fn has_unsaved(&self) -> bool {
+        self.age == Age::Current
+            && self.desk.save_status() != SaveStatus::AllSaved
+            && !self.desk.marking.is_empty()
+    }
+
+    /// Whether another tab may have changed which marking this one is to show.
+    fn needs_loading(&self) -> bool {
+        self.computer != tab().computer()
+            || self.age != Age::Current
+            || tab().is_outdated(&Work::Marking) && !self.has_unsaved()
+    }
+
+    /// Loads the device's marking, unless this tab has an unsaved one, and shows it.
+    pub(super) fn load(&mut self, ctx: &Context<Self>) {
+        (self.computer, self.draft) = (tab().computer(), draft::load());
+        if self.computer.is_none() {
+            (self.state, self.pass) = (State::Idle, self.pass + 1);
+            return;
+        }
+        if self.has_unsaved() {
+            self.desk.refresh(&Browser::Device);
+        } else {
+            self.open_stored();
+        }
+        self.offer_exercise(&ctx.props().exercise);
+        self.resume(ctx);
+    }
+
+    fn open_stored(&mut self) {
+        self.desk = MarkingSession::open(&Browser::Device, &Browser::Tab);
+        self.age = if !tab().is_outdated(&Work::Marking) {
+            Age::Current
+        } else if self.age == Age::OlderShown || self.desk.marking.is_empty() {
+            Age::OlderShown
+        } else {
+            Age::Older
         };
-        html! {
-            <div class="notice warn ask in-view" role="alert" data-test="mark-kept">
-                <span>{ text }</span>
-                <button class="button small"
-                    onclick={link.callback(|_| Msg::Save(Export::Marking))}>
-                    { "Save marking as a file" }</button>
-                if let Some(label) = keep {
-                    <button class="button small" data-test="mark-keep"
-                        onclick={link.callback(|_| Msg::Keep)}>{ label }</button>
-                }
-                if let Some(label) = other {
-                    <button class="button small" data-test="mark-switch"
-                        onclick={link.callback(|_| Msg::Switch)}>{ label }</button>
-                }
-            </div>
+        if let Some(marks) = Browser::Tab.get(UNSAVED_MARKS) {
+            self.desk.marking.marks.merge_document(&marks);
+            self.desk.store_marks(&Browser::Device);
+            if self.age == Age::Current {
+                self.report();
+            }
         }
     }
-}
 
-fn confirmation(link: &Scope<Grading>, question: &Question) -> Html {
-    let (text, label) = match question {
-        Question::Clear => (
-            "Delete the hand-ins, points and comments from this device? Files that you have saved \
-             stay."
-                .to_string(),
-            "Delete",
-        ),
-        Question::Open(name, _) => (
-            format!("Opening “{name}” replaces the hand-ins, points and comments on this page."),
-            "Replace",
-        ),
-        Question::UseDraft(_) => (
-            "That worksheet replaces what you assigned, and the hand-ins, points and comments \
-             stay. To keep this marking as it is, save it as a file first."
-                .to_string(),
-            "Replace",
-        ),
-    };
-    html! {
-        <div class="notice warn ask" role="alert">
-            <span>{ text }</span>
-            <button class="button small" data-test="mark-confirm"
-                onclick={link.callback(|_| Msg::Confirm)}>{ label }</button>
-            <button class="button small" onclick={link.callback(|_| Msg::Ask(None))}>
-                { "Cancel" }</button>
-        </div>
+    /// Holds the marking for a return to the page, unless the device keeps it.
+    pub(super) fn leave(&mut self) {
+        UNSAVED.set(self.has_unsaved().then(|| std::mem::take(&mut self.desk)));
+    }
+
+    /// Records where the marking is after a change, which also makes it the current one.
+    pub(super) fn report(&mut self) {
+        self.age = Age::Current;
+        let (Marking { inputs, marks }, status) = (&self.desk.marking, self.desk.save_status());
+        let copy = (status == SaveStatus::NoRoom).then(|| marks.to_document());
+        let is_copied = Browser::Tab.set(UNSAVED_MARKS, copy.as_deref());
+        let has_inputs = || MarkingSession::load(&Browser::Device).marking.inputs == *inputs;
+        let saved = match status {
+            _ if self.desk.marking.is_empty() => Saved::Nothing,
+            SaveStatus::AllSaved => Saved::Stored,
+            SaveStatus::NoRoom if is_copied && has_inputs() => Saved::InTab,
+            _ => Saved::InMemory,
+        };
+        match status {
+            SaveStatus::AllSaved | SaveStatus::NoRoom => tab().report(&Work::Marking, saved),
+            // The stored marking is not an earlier version of this one.
+            _ => tab().report_in_tab(&Work::Marking, saved),
+        }
+    }
+
+    /// Shows what other tabs have stored.
+    pub(super) fn refresh(&mut self) {
+        if self.desk.refresh(&Browser::Device) {
+            self.is_pasted_stale = true;
+            self.apply_marks();
+        }
+    }
+
+    /// Puts `marking` in the place of the current one, here and on the device.
+    pub(super) fn replace(&mut self, ctx: &Context<Self>, marking: Marking) {
+        breakdown::forget();
+        self.awaits_grades = marking.inputs.is_complete();
+        self.removed.clear();
+        (self.file_notes, self.policy) = Default::default();
+        self.desk.replace(&Browser::Device, marking);
+        MarkingSession::remove_legacy_marking(&Browser::Tab);
+        self.report();
+        self.resume(ctx);
+    }
+
+    /// Shows a marking that was just loaded, with its grades if it is current.
+    fn resume(&mut self, ctx: &Context<Self>) {
+        (self.state, self.error, self.status) = (State::Idle, None, None);
+        (self.pass, self.is_pasted_stale) = (self.pass + 1, true);
+        if self.age == Age::Current && self.desk.marking.inputs.is_complete() {
+            ctx.link().send_message(Msg::Pass(Pass::Resume));
+        }
     }
 }

@@ -2,8 +2,8 @@
 
 use course::exercise::gradebook::marking::{Attachment, Marking};
 use course::exercise::gradebook::{BYTES_MAX, Upload};
+use export::encoding::{Decoded, Guesses, decode};
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
-use lesson::encoding::decode_text;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{DataTransfer, File, FileList};
@@ -60,10 +60,17 @@ pub(super) fn dropped(data: &DataTransfer) -> Vec<Source> {
     }
 }
 
+/// The files of one choice.
+pub struct Batch {
+    pub(super) files: Vec<Attachment>,
+    /// A sentence that names the encodings that are not Unicode.
+    pub(super) note: Option<String>,
+}
+
 /// Reads `sources` in their order. The error is a message for the user.
-pub(super) async fn read(mut sources: Vec<Source>) -> Result<Vec<Attachment>, String> {
+pub(super) async fn read(mut sources: Vec<Source>) -> Result<Batch, String> {
     sources.reverse();
-    let (mut files, mut size) = (Vec::new(), 0);
+    let (mut files, mut size, mut encodings) = (Vec::new(), 0, Guesses::default());
     while let Some(source) = sources.pop() {
         let (path, file) = match source {
             Source::File(file) => {
@@ -83,7 +90,10 @@ pub(super) async fn read(mut sources: Vec<Source>) -> Result<Vec<Attachment>, St
         if Upload::is_ignored(&path) {
             continue;
         }
-        let text = text(file).await;
+        let text = text(file).await.map(|Decoded { text, guess }| {
+            encodings.add(&path, guess);
+            text
+        });
         size += text.as_ref().ok().filter(|it| !Marking::is_file(it)).map_or(0, String::len);
         files.push(Attachment { path, text: text.map(Into::into) });
         if size > BYTES_MAX {
@@ -92,7 +102,7 @@ pub(super) async fn read(mut sources: Vec<Source>) -> Result<Vec<Attachment>, St
             return Err(format!("at most {COUNT_MAX} files can be added at once"));
         }
     }
-    Ok(files)
+    Ok(Batch { files, note: encodings.note() })
 }
 
 pub(super) fn too_large() -> String {
@@ -123,15 +133,13 @@ async fn file_of(entry: &Entry) -> Option<File> {
 
 /// Returns the text of `file`. Of a PDF, an archive or a picture, it returns only the start, by
 /// which the grader recognizes it.
-async fn text(file: Option<File>) -> Result<String, String> {
+async fn text(file: Option<File>) -> Result<Decoded, String> {
     const UNREADABLE: &str = "it could not be read";
     let file = file.ok_or(UNREADABLE)?;
     Marking::check_size(file.size() as usize)?;
     let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| UNREADABLE)?;
-    let text = decode_text(&Uint8Array::new(&buffer).to_vec());
-    let start = &text[..text.floor_char_boundary(1_024)];
-    let mut sample = Upload { path: String::new(), text: Ok(start.to_string()) };
-    sample.discard_if_binary();
-    let is_binary = sample.text.is_ok_and(|it| it != start);
-    Ok(if is_binary { start.to_string() } else { text })
+    let decoded = decode(&Uint8Array::new(&buffer).to_vec());
+    let start = &decoded.text[..decoded.text.floor_char_boundary(1_024)];
+    let is_text = Upload { path: String::new(), text: Ok(start.to_string()) }.is_text();
+    Ok(if is_text { decoded } else { Decoded { text: start.to_string(), guess: None } })
 }

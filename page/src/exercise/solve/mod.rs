@@ -183,7 +183,7 @@ fn interventions(count: u32) -> String {
 
 /// Returns the source text of the pattern's exercises.
 fn exercises_source(pattern: &str) -> &'static str {
-    patternscope::patterns::catalog().get(pattern).map_or("", |lesson| lesson.exercises())
+    patternscope::patterns::catalog().get(pattern).map_or("", |lesson| lesson.tables().exercises)
 }
 
 /// All exercises of the pattern.

@@ -81,7 +81,8 @@ impl Component for SurveyChart {
     fn create(ctx: &Context<Self>) -> SurveyChart {
         let Props { session, sweep: name } = ctx.props();
         let lesson = catalog().get(session.trace.pattern);
-        let sweep = lesson.and_then(|it| it.sweeps().iter().find(|it| Some(it.name) == *name));
+        let sweep =
+            lesson.and_then(|it| it.tables().sweeps.iter().find(|it| Some(it.name) == *name));
         let state = with_kept(session.trace.pattern, |kept| kept.surveys.remove(name));
         let state = state.unwrap_or_default();
         let mut chart = SurveyChart { lesson, sweep, state, snapshot: None, jobs: Vec::new() };

@@ -3,12 +3,14 @@
 //! question with no right option, and changes made since the link was copied. It also says how long
 //! the draft stays.
 
-use crate::save::save_text;
+use crate::owner::tab;
+use crate::save::{blob, download, status_message};
 use crate::storage_warning::STORAGE_WARNING;
 use crate::worksheet::controls::{file_name, sentence, url};
 use crate::worksheet::copy_link::CopyLink;
 use course::worksheet::{Problem, Worksheet};
 use patternscope::guide::Page;
+use saved_work::ownership::{Computer, StorageKey, Work};
 use yew::prelude::*;
 
 /// Maximum number of problems that are listed. Each item also shows its own.
@@ -28,21 +30,27 @@ pub struct Props {
     pub handed_out: Option<String>,
     /// Called when the lecturer asks for the link, even if problems prevent making one.
     pub notify: Callback<()>,
-    /// Deletes the draft.
+    /// Called when the lecturer asks to delete the draft.
     pub delete: Callback<()>,
+    pub computer: Option<Computer>,
 }
 
 /// The panel that hands the worksheet out.
 #[component]
 pub fn HandOut(props: &Props) -> Html {
-    let Props { sheet, problems, is_checked, handed_out, notify, delete } = props;
+    let Props { sheet, problems, is_checked, handed_out, notify, delete, computer } = props;
     let saved = use_state(String::new);
     let link = problems.is_empty().then(|| sheet.to_link());
     let save = {
         let (saved, sheet) = (saved.setter(), sheet.clone());
         move |_: MouseEvent| {
             let name = file_name(&format!("worksheet {}", sheet.title));
-            saved.set(save_text(&name, "text/plain", &sheet.to_file()));
+            let result = blob("text/plain", &sheet.to_file()).and_then(|it| download(&name, &it));
+            // The file lacks the previous draft.
+            if result.is_ok() && tab().get(StorageKey::BuilderDraftBackup).is_none() {
+                tab().report_exported(&Work::Builder);
+            }
+            saved.set(status_message(&name, result.is_ok()));
         }
     };
     let listed = problems.iter().take(PROBLEMS_SHOWN).filter(|_| *is_checked);
@@ -83,14 +91,13 @@ pub fn HandOut(props: &Props) -> Html {
             </p>
             <p class="status" role="status" data-test="saved">{ &*saved }</p>
             <p class="hint" data-test="storage-warning">
-                { "The file holds the answers, and grading needs it. " }{ STORAGE_WARNING }</p>
-            <details>
-                <summary>{ "On a shared computer" }</summary>
-                <p>{ "Anyone who uses this browser can open the draft, with its answers. Save your \
-                    file, and then delete the draft. This cannot be undone." }</p>
-                <button class="button" data-test="delete-draft"
+                { "The file holds the answers, and grading needs it. " }
+                if *computer == Some(Computer::Own) { { STORAGE_WARNING } }
+            </p>
+            <p class="actions">
+                <button class="button small" data-test="delete-draft"
                     onclick={delete.reform(|_: MouseEvent| ())}>{ "Delete the draft" }</button>
-            </details>
+            </p>
         </section>
     }
 }

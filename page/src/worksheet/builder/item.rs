@@ -4,7 +4,7 @@
 use super::{Builder, Msg};
 use crate::browser::{focus, href};
 use crate::widgets::icon::icon;
-use crate::worksheet::controls::{on_input, sentence, text_area, text_field};
+use crate::worksheet::controls::{on_input, pluralize, sentence, text_area, text_field};
 use crate::worksheet::student::{card_selector, describe};
 use course::catalog::{Catalog, CatalogEntry};
 use course::exercise::assignment::{practice_reason, variant_count};
@@ -53,6 +53,16 @@ impl Editor<'_> {
     }
 }
 
+/// Returns a handler that sends `msg`. A double click removes only once, because its second click
+/// hits the row that has moved up.
+fn on_click(send: &Callback<Msg>, msg: impl Fn() -> Msg + 'static) -> Callback<MouseEvent> {
+    let send = send.clone();
+    Callback::from(move |event: MouseEvent| match msg() {
+        Msg::Remove(_) | Msg::RemoveOption(..) if event.detail() > 1 => {}
+        msg => send.emit(msg),
+    })
+}
+
 fn catalog_entry<'c>(catalog: &'c Catalog, item: &Item) -> Option<&'c CatalogEntry> {
     let pattern = &item.link()?.pattern;
     catalog.listed().iter().find(|it| it.about.name == pattern)
@@ -69,7 +79,7 @@ pub fn row(builder: &Builder, at: usize, problems: &[Problem], send: &Callback<M
             <button class={classes!("button", "square", "bare", name)} data-test={name}
                 aria-label={label.clone()} title={label}
                 aria-disabled={msg.is_none().then_some("true")}
-                onclick={msg.map(|msg| send.reform(move |_: MouseEvent| msg(at)))}>
+                onclick={msg.map(|msg| on_click(send, move || msg(at)))}>
                 { icon(symbol) }</button>
         }
     };
@@ -141,7 +151,9 @@ fn form(editor: &Editor<'_>, listed: Option<&CatalogEntry>) -> Html {
                 Kind::Chapter(_) | Kind::Run(_) => html! {},
             } }
             <p class="actions">
-                if item.kind.is_graded() { { points(editor) } }
+                if item.kind.is_graded() {
+                    <Points points={item.points} set={editor.on(|item, it| item.points = it)} />
+                }
                 if let Some(link) = item.link_for("preview") {
                     <a href={href(&link)} target="_blank" rel="noopener">{ "Open in a new tab" }</a>
                 }
@@ -150,18 +162,37 @@ fn form(editor: &Editor<'_>, listed: Option<&CatalogEntry>) -> Html {
     }
 }
 
-fn points(editor: &Editor<'_>) -> Html {
+#[derive(Properties, PartialEq)]
+struct PointsProps {
+    points: u32,
+    set: Callback<u32>,
+}
+
+#[component]
+fn Points(PointsProps { points, set }: &PointsProps) -> Html {
+    let is_rejected = use_state(|| false);
     // Use the `change` event instead of `input`, so that the field may be empty while the lecturer
     // enters a number.
-    let onchange = editor.on(|item, event: Event| {
-        let typed = event.target_unchecked_into::<HtmlInputElement>().value();
-        item.points = typed.parse().unwrap_or(item.points);
-    });
+    let onchange = {
+        let (set, is_rejected) = (set.clone(), is_rejected.setter());
+        move |event: Event| {
+            let typed = event.target_unchecked_into::<HtmlInputElement>().value().parse().ok();
+            is_rejected.set(typed.is_none());
+            typed.into_iter().for_each(|points| set.emit(points));
+        }
+    };
     html! {
-        <label class="tick">{ "Points" }
-            <input class="text" type="number" min="0" max={POINTS_MAX.to_string()} step="1"
-                data-test="points" value={editor.item.points.to_string()} {onchange} />
-        </label>
+        <>
+            <label class="tick">{ "Points" }
+                <input class="text" type="number" min="0" max={POINTS_MAX.to_string()} step="1"
+                    data-test="points" value={points.to_string()} {onchange} />
+            </label>
+            if *is_rejected {
+                <span class="error" role="alert" data-test="points-error">
+                    { format!("Points must be a whole number from 0 to {POINTS_MAX}, so this item \
+                        keeps {}.", pluralize(*points as usize, "point")) }</span>
+            }
+        </>
     }
 }
 
@@ -202,11 +233,7 @@ fn choices(editor: &Editor<'_>, options: &[String], key: Option<usize>) -> Html 
     let item = editor.at;
     let option = |(at, text): (usize, &String)| {
         let set = editor.on_options(move |options, _, text| options[at] = text);
-        let remove = editor.on_options(move |options, key, _: MouseEvent| {
-            options.remove(at);
-            *key = key.filter(|key| *key != at).map(|key| key - usize::from(key > at));
-            focus(&selector(item, "option"));
-        });
+        let remove = on_click(editor.send, move || Msg::RemoveOption(item, at));
         html! {
             <div key={at} class="option-row">
                 <input type="radio" name="key" checked={key == Some(at)} data-test="key"

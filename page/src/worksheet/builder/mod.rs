@@ -1,24 +1,26 @@
 //! The worksheet builder, the page on which a lecturer edits a draft worksheet. It has the title,
-//! introduction and "Ask students for" fields, a status line, and undo ("Restore the previous
-//! draft").
+//! introduction and "Ask students for" fields, the list of items, and a status line.
 
 mod add;
+mod drafts;
 mod hand_out;
 mod item;
 mod open;
+mod removals;
 
 use super::controls::{pluralize, storage_warning, text_area, text_field};
 use crate::browser::{Watcher, focus, set_title, window};
+use crate::computer::AskComputer;
 use crate::context::AppContext;
 use crate::owner::tab;
-use crate::save::save_text;
 use course::catalog::Catalog;
 use course::worksheet::limits::ITEMS_MAX;
 use course::worksheet::{Item, Kind, Problem, Worksheet};
+use drafts::{DraftMsg, Question};
 use patternscope::guide::Page;
 use patternscope::guide::text_lessons::worksheet::unknown_target;
 use patternscope::patterns::catalog_with_exercises;
-use saved_work::ownership::StorageKey;
+use saved_work::ownership::{Removal, StorageKey, Work};
 use yew::prelude::*;
 
 const UNNOTICED_COPIES: &str = "Grading cannot notice a copied option, a written answer that is \
@@ -37,25 +39,22 @@ pub enum Msg {
     /// Swap the item at the first index with the one at the second.
     Move(usize, usize),
     Remove(usize),
-    /// Replace the draft with this worksheet, and show this status message.
-    Replace(Worksheet, String),
-    /// Swap the draft with the previous one.
-    Undo,
+    /// In the item at the first index, remove the option at the second.
+    RemoveOption(usize, usize),
+    /// Undo the latest removal.
+    Restore,
     /// The lecturer is handing the worksheet out, or trying to.
     HandOut,
-    /// Remove the draft and its backup from the browser.
-    Delete,
-    /// Store this draft in the place of an unreadable one.
-    Overwrite,
-    /// Another tab has changed the browser's storage, so the draft may have changed.
-    Reload,
+    Draft(DraftMsg),
 }
 
 /// The builder.
 pub struct Builder {
     sheet: Worksheet,
-    /// The file that becomes the previous draft when this change is saved.
-    backup: Option<String>,
+    /// The draft's text in the storage, as this tab last read or wrote it.
+    stored: Option<String>,
+    removals: Vec<Removal>,
+    question: Option<Question>,
     /// The catalog that lists every exercise without loading an engine.
     listing: Catalog,
     /// The item whose form is open.
@@ -79,17 +78,25 @@ impl Component for Builder {
         tab().open_builder();
         Builder {
             sheet: tab().builder_draft(),
-            backup: None,
+            stored: drafts::stored_draft(),
+            removals: tab().removals(),
+            question: None,
             listing: catalog_with_exercises(),
             expanded: None,
             status: String::new(),
             is_checked: false,
             focus: None,
-            _watcher: Watcher::new(ctx.link().callback(|()| Msg::Reload)),
+            _watcher: Watcher::new(ctx.link().callback(|()| Msg::Draft(DraftMsg::Reload))),
         }
     }
 
     fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
+        // A tab that was suspended gets no storage events, and must not overwrite a newer draft.
+        if self.reload() && !matches!(msg, Msg::Add(_) | Msg::Draft(_)) {
+            self.status = "Another tab has changed the draft.".to_string();
+            return true;
+        }
+        let before = self.sheet.clone();
         match msg {
             Msg::Title(text) => self.sheet.title = text,
             Msg::Intro(text) => self.sheet.intro = text,
@@ -100,20 +107,18 @@ impl Component for Builder {
             Msg::Toggle(at) => self.expanded = (self.expanded != Some(at)).then_some(at),
             Msg::Move(from, to) => self.swap(from, to),
             Msg::Remove(at) => self.remove(at),
-            Msg::Replace(sheet, status) => self.replace(sheet, status),
-            Msg::Undo => self.undo(),
+            Msg::RemoveOption(at, option) => self.remove_option(at, option),
+            Msg::Restore => self.restore(),
             Msg::HandOut => self.hand_out(),
-            Msg::Delete => self.delete(),
-            Msg::Overwrite => tab().set(StorageKey::BuilderDraft, &self.sheet.to_file()),
-            Msg::Reload => {
-                let saved = tab().builder_draft();
-                if saved.to_file() != self.sheet.to_file() {
-                    (self.sheet, self.expanded) = (saved, None);
-                }
+            Msg::Draft(msg) => {
+                self.handle_draft(msg);
                 return true;
             }
         }
-        tab().save_builder_draft(&self.sheet, self.backup.take());
+        if self.sheet != before {
+            tab().save_builder_draft(&self.sheet, None);
+            self.stored = drafts::stored_draft();
+        }
         true
     }
 
@@ -127,81 +132,82 @@ impl Component for Builder {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let (sheet, link, problems) = (&self.sheet, ctx.link(), self.problems());
-        let send = link.callback(|msg: Msg| msg);
-        let row = |at: usize| item::row(self, at, &problems, &send);
+        let send = ctx.link().callback(Msg::Draft);
         html! {
             <article class="guide worksheet builder" data-test="builder">
                 <h1>{ Page::Worksheet.title() }</h1>
                 <p class="lead">{ Page::Worksheet.description() }</p>
-                { unreadable_warning(&send) }
-                { storage_warning("Save the file before you close this tab.") }
-                <div class="columns">
-                    <div class="stack">
-                        <section class="card stack" aria-label="Heading">
-                            { text_field("Title", "title", &sheet.title,
-                                &link.callback(Msg::Title)) }
-                            { text_area("Introduction (optional)", "intro", &sheet.intro,
-                                &link.callback(Msg::Intro)) }
-                            { text_field("Ask students for (optional)", "id-label", &sheet.id_label,
-                                &link.callback(Msg::IdLabel)) }
-                            <p class="hint">{ "Name the ID that your class list uses, such as \
-                                “University email”. Otherwise the field says “Student ID”." }</p>
-                            <label class="tick">
-                                <input type="checkbox" checked={sheet.is_assessed}
-                                    data-test="assess"
-                                    onchange={link.callback(|_: Event| Msg::ToggleAssessed)} />
-                                { "Assessed: withhold hints and explanations" }
-                            </label>
-                            <p class="hint">{ "This travels in the students’ link. Students can \
-                                still find the hints outside the worksheet." }</p>
-                        </section>
-                        <section class="stack" aria-labelledby="items">
-                            { self.list_heading(&send) }
-                            if sheet.items.is_empty() {
-                                <p class="empty">{ "Add the first item below, or start from a \
-                                    ready worksheet." }</p>
-                            } else {
-                                <ol class="items">{ for (0..sheet.items.len()).map(row) }</ol>
-                            }
-                            if sheet.points() > 0 {
-                                <p class="hint" data-test="unnoticed-copies">
-                                    { UNNOTICED_COPIES }</p>
-                            }
-                        </section>
-                        <add::AddPanel context={ctx.props().clone()} add={link.callback(Msg::Add)}
-                            is_full={sheet.items.len() >= ITEMS_MAX} />
-                    </div>
-                    <div class="stack beside-list">
-                        <hand_out::HandOut sheet={sheet.clone()} problems={problems.clone()}
-                            is_checked={self.is_checked}
-                                handed_out={tab().get(StorageKey::HandedOutFingerprint)}
-                            notify={link.callback(|()| Msg::HandOut)}
-                            delete={link.callback(|()| Msg::Delete)} />
-                        <open::OpenPanel
-                            open={link.callback(|(it, text)| Msg::Replace(it, text))} />
-                    </div>
-                </div>
+                <AskComputer work={Work::Builder} onchange={send.reform(|()| DraftMsg::Answered)} />
+                if tab().computer().is_some() {
+                    if tab().is_outdated(&Work::Builder) {
+                        { drafts::older_notice(&send) }
+                    } else {
+                        { drafts::unreadable_warning(&send) }
+                        { storage_warning("Save the file before you close this tab.") }
+                        { self.editor(ctx) }
+                    }
+                }
             </article>
         }
     }
 }
 
-fn unreadable_warning(send: &Callback<Msg>) -> Html {
-    let Some(file) = tab().unreadable_builder_draft() else { return Html::default() };
-    let save = move |_: MouseEvent| drop(save_text("worksheet-draft.txt", "text/plain", &file));
-    html! {
-        <p class="notice warn" role="alert" data-test="unreadable-draft">
-            <span>{ "The draft in this browser is damaged, or from a newer version of the lab. \
-                Until you replace it, your changes stay in this tab." }</span>
-            <button class="button small" onclick={save}>{ "Save it as a file" }</button>
-            <button class="button small" data-test="overwrite-draft"
-                onclick={send.reform(|_: MouseEvent| Msg::Overwrite)}>{ "Replace it" }</button>
-        </p>
-    }
-}
-
 impl Builder {
+    fn editor(&self, ctx: &Context<Self>) -> Html {
+        let (sheet, link, problems) = (&self.sheet, ctx.link(), self.problems());
+        let (send, draft) = (link.callback(|msg: Msg| msg), link.callback(Msg::Draft));
+        let row = |at: usize| item::row(self, at, &problems, &send);
+        html! {
+            <div class="columns">
+                <div class="stack">
+                    <section class="card stack" aria-label="Heading">
+                        { text_field("Title", "title", &sheet.title,
+                            &link.callback(Msg::Title)) }
+                        { text_area("Introduction (optional)", "intro", &sheet.intro,
+                            &link.callback(Msg::Intro)) }
+                        { text_field("Ask students for (optional)", "id-label", &sheet.id_label,
+                            &link.callback(Msg::IdLabel)) }
+                        <p class="hint">{ "Name the ID that your class list uses, such as \
+                            “University email”. Otherwise the field says “Student ID”." }</p>
+                        <label class="tick">
+                            <input type="checkbox" checked={sheet.is_assessed}
+                                data-test="assess"
+                                onchange={link.callback(|_: Event| Msg::ToggleAssessed)} />
+                            { "Assessed: withhold hints and explanations" }
+                        </label>
+                        <p class="hint">{ "This travels in the students’ link. Students can \
+                            still find the hints outside the worksheet." }</p>
+                    </section>
+                    <section class="stack" aria-labelledby="items">
+                        { self.list_heading(&send) }
+                        { self.confirmation(&draft) }
+                        if sheet.items.is_empty() {
+                            <p class="empty">{ "Add the first item below, or start from a \
+                                ready worksheet." }</p>
+                        } else {
+                            <ol class="items">{ for (0..sheet.items.len()).map(row) }</ol>
+                        }
+                        if sheet.points() > 0 {
+                            <p class="hint" data-test="unnoticed-copies">
+                                { UNNOTICED_COPIES }</p>
+                        }
+                    </section>
+                    <add::AddPanel context={ctx.props().clone()} add={link.callback(Msg::Add)}
+                        is_full={sheet.items.len() >= ITEMS_MAX} />
+                </div>
+                <div class="stack beside-list">
+                    <hand_out::HandOut sheet={sheet.clone()} problems={problems.clone()}
+                        is_checked={self.is_checked} computer={tab().computer()}
+                        handed_out={tab().get(StorageKey::HandedOutFingerprint)}
+                        notify={link.callback(|()| Msg::HandOut)}
+                        delete={draft.reform(|()| DraftMsg::Ask(Some(Question::Delete)))} />
+                    <open::OpenPanel
+                        open={draft.reform(|(it, text)| DraftMsg::Open(it, text))} />
+                </div>
+            </div>
+        }
+    }
+
     fn problems(&self) -> Vec<Problem> {
         let mut problems = self.sheet.problems();
         for (at, item) in self.sheet.items.iter().enumerate() {
@@ -218,11 +224,8 @@ impl Builder {
                 <h2 id="items" tabindex="-1">
                     { format!("{}, {}", pluralize(count, "item"), pluralize(points, "point")) }</h2>
                 <p class="soft" role="status" data-test="builder-status">{ &self.status }</p>
-                if tab().get(StorageKey::BuilderDraftBackup).is_some() {
-                    <button class="button small" data-test="undo"
-                        onclick={send.reform(|_: MouseEvent| Msg::Undo)}>
-                        { "Restore the previous draft" }</button>
-                }
+                { self.restore_button(send) }
+                { drafts::previous_button(&send.reform(Msg::Draft)) }
             </div>
         }
     }
@@ -249,57 +252,6 @@ impl Builder {
         // Keep the focus on the arrow button that was pressed.
         let button = if to < from { "move-up" } else { "move-down" };
         self.focus = Some(item::selector(to, button));
-    }
-
-    fn remove(&mut self, at: usize) {
-        self.back_up();
-        self.sheet.items.remove(at);
-        self.status = format!("Removed item {}.", at + 1);
-        let next = self.sheet.items.len().checked_sub(1).map(|last| last.min(at));
-        self.focus = Some(next.map_or("#items".to_string(), |at| item::selector(at, "toggle")));
-    }
-
-    fn replace(&mut self, sheet: Worksheet, status: String) {
-        self.focus = Some("#items".to_string());
-        if sheet.to_link() == self.sheet.to_link() && sheet == sheet.without_keys() {
-            // The lecturer opened the students' link to this same draft. Keep the draft, because
-            // the link lacks the answer keys.
-            self.status = "This worksheet is already open.".to_string();
-            return;
-        }
-        self.back_up();
-        tab().set(StorageKey::HandedOutFingerprint, "");
-        self.is_checked = !sheet.items.is_empty();
-        (self.sheet, self.status) = (sheet, status);
-    }
-
-    fn undo(&mut self) {
-        let previous = tab()
-            .get(StorageKey::BuilderDraftBackup)
-            .and_then(|it| Worksheet::from_draft(&it).ok());
-        let Some(previous) = previous else { return };
-        self.backup = Some(String::new());
-        self.back_up();
-        self.sheet = previous;
-        self.status = "Restored the previous draft.".to_string();
-        self.focus = Some("#items".to_string());
-    }
-
-    /// Backs up the draft for undo, before a change that discards text. Also closes the open form.
-    fn back_up(&mut self) {
-        if self.sheet != Worksheet::default() {
-            self.backup = Some(self.sheet.to_file());
-        }
-        self.expanded = None;
-    }
-
-    fn delete(&mut self) {
-        tab().set(StorageKey::BuilderDraft, "");
-        tab().set(StorageKey::BuilderDraftBackup, "");
-        tab().set(StorageKey::HandedOutFingerprint, "");
-        (self.sheet, self.expanded, self.is_checked) = (Worksheet::default(), None, false);
-        self.status = "Deleted the draft.".to_string();
-        self.focus = Some("#items".to_string());
     }
 
     fn hand_out(&mut self) {

@@ -1,11 +1,10 @@
 //! The worksheet builder's "Start from" panel, which replaces the draft. The user can open a file,
 //! a link or a built-in "ready" worksheet, or start empty.
 
-use crate::browser::read_file;
+use crate::text_file::{TextFile, read_text};
 use crate::worksheet::controls::{sentence, text_field};
 use course::worksheet::Worksheet;
 use course::worksheet::limits::check_file_size;
-use lesson::encoding::decode_text;
 use patternscope::patterns::builtin_worksheets;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -23,8 +22,13 @@ pub enum Msg {
     Type(String),
     OpenLink,
     /// A file's text, or the reason why it was not read.
-    OpenFile(Result<String, String>),
+    OpenFile(Result<TextFile, String>),
     OpenEmpty,
+}
+
+/// Returns the built-in worksheets.
+pub fn ready() -> Vec<Worksheet> {
+    builtin_worksheets().filter_map(|it| Worksheet::from_draft(it).ok()).collect()
 }
 
 /// The panel that opens worksheets.
@@ -40,11 +44,11 @@ impl Component for OpenPanel {
     type Properties = Props;
 
     fn create(_: &Context<Self>) -> OpenPanel {
-        let ready = builtin_worksheets().filter_map(|it| Worksheet::from_draft(it).ok()).collect();
-        OpenPanel { ready, selected: 0, typed: String::new(), error: String::new() }
+        OpenPanel { ready: ready(), selected: 0, typed: String::new(), error: String::new() }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        let status_of_file;
         let opened = match msg {
             Msg::Select(at) => {
                 self.selected = at;
@@ -59,8 +63,10 @@ impl Component for OpenPanel {
                 self.typed.clear();
                 (sheet, "Opened the link. It holds no answers, so mark the right options again.")
             }),
-            Msg::OpenFile(text) => {
-                text.and_then(|it| Worksheet::from_draft(&it)).map(|it| (it, "Opened the file."))
+            Msg::OpenFile(Err(why)) => Err(why),
+            Msg::OpenFile(Ok(file)) => {
+                status_of_file = file.with_note("Opened the file.");
+                Worksheet::from_draft(&file.text).map(|it| (it, status_of_file.as_str()))
             }
             Msg::OpenEmpty => Ok((Worksheet::default(), "Started an empty worksheet.")),
         };
@@ -120,7 +126,7 @@ impl Component for OpenPanel {
 }
 
 /// Reads the chosen file, unless it is too large.
-fn read_chosen(event: &Event, notify: &Callback<Result<String, String>>) {
+fn read_chosen(event: &Event, notify: &Callback<Result<TextFile, String>>) {
     let field: HtmlInputElement = event.target_unchecked_into();
     let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
     // Clear the input. Otherwise choosing the same file again, after editing it, would fire no
@@ -128,7 +134,7 @@ fn read_chosen(event: &Event, notify: &Callback<Result<String, String>>) {
     field.set_value("");
     let notify = notify.clone();
     match check_file_size(file.size() as usize) {
-        Ok(()) => read_file(&file, move |bytes| notify.emit(bytes.map(|it| decode_text(&it)))),
+        Ok(()) => read_text(file, notify),
         Err(why) => notify.emit(Err(why)),
     }
 }

@@ -84,7 +84,7 @@ fn missing_sources_are_named_and_nothing_is_built() {
     let Installation { sources, cache, .. } = &fixture.installation;
     fs::remove_dir_all(sources).unwrap();
     let why = fixture.start().unwrap_err();
-    assert!(why.contains(sources.to_str().unwrap()) && why.contains("cargo install"), "{why}");
+    assert!(why.contains(sources.to_str().unwrap()) && why.contains("install --locked"), "{why}");
     assert!(fixture.builds() == 0 && !cache.exists());
 }
 

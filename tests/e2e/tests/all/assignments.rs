@@ -1,5 +1,6 @@
 //! Tests assignments: the lecturer's link, the student ID, the variant and its hand-in.
 
+use crate::kept_work::{answer_own, asks_before_leaving};
 use e2e::{Key, Page, StaticServer};
 use std::{env, fs, process};
 
@@ -49,13 +50,16 @@ fn a_student_solves_an_assignment_and_hands_it_in_with_the_id() {
     page.visit_url(&assignment);
     page.wait_for(ID);
     assert_eq!(page.count("[data-test=hand-in]"), 0);
+    answer_own(&page);
     enter_id(&page, "Ada@Example.edu");
     page.wait_text("[data-test=student]", "ada@example.edu");
     page.wait_text("[data-test=task]", "Some of the 9 clinics");
     set(&page, "r", 5);
     set(&page, "w", 5);
     page.wait_text("[data-test=solved]", "Solved with 2");
+    assert!(asks_before_leaving(&page), "only the address has the solution");
     let hand_in = copied_by(&page, "[data-test=hand-in]");
+    assert!(!asks_before_leaving(&page));
     let work = "exercise=choose-quorum.id.ada%40example.edu&r=5&w=5";
     assert!(hand_in.ends_with(work), "{hand_in}");
     page.click("[data-test=mode-exercises]");
@@ -70,6 +74,7 @@ fn a_student_solves_an_assignment_and_hands_it_in_with_the_id() {
 #[test]
 fn the_id_is_checked_remembered_and_changed() {
     let page = Page::open_sized(ASSIGNMENT, 1440, 900);
+    answer_own(&page);
     page.click("[data-test=open-variant]");
     page.wait_text("[data-test=id-error]", "empty");
     enter_id(&page, "<b>ada");
@@ -90,6 +95,21 @@ fn the_id_is_checked_remembered_and_changed() {
     page.wait_text("[data-test=student]", "ada@example.edu");
     assert_ne!(page.text("[data-test=task]"), first);
     page.assert_no_console_errors();
+}
+
+#[test]
+fn the_id_needs_an_answer_about_the_computer_and_a_shared_one_forgets_it() {
+    let page = Page::open(ASSIGNMENT);
+    enter_id(&page, "s1234567");
+    page.wait_text("[data-test=id-error]", "own computer");
+    assert_eq!(page.link(), ASSIGNMENT);
+    page.click("[data-test=shared-computer]");
+    page.click("[data-test=open-variant]");
+    page.wait_text("[data-test=student]", "s1234567");
+    page.replace_tab(ASSIGNMENT);
+    page.wait_text("[data-test=computer]", "Shared");
+    assert_eq!(page.prop(ID, "value").as_deref(), Some(""));
+    assert_eq!(page.exec("return JSON.stringify(localStorage).includes('s1234567')"), false);
 }
 
 #[test]
@@ -145,6 +165,7 @@ fn an_exercise_without_variants_is_the_same_task_for_everyone() {
     page.wait_text("[data-test=assignment-hint]", "same task");
 
     page.visit("#/worksheet");
+    answer_own(&page);
     page.wait_for("[data-test=item-link]");
     page.type_keys("[data-test=item-link]", &link);
     page.click("[data-test=add-link]");

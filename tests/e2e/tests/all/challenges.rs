@@ -1,5 +1,6 @@
 //! Tests the page of a challenge: the editor, drafts, **Test it**, window sizes and the keyboard.
 
+use crate::kept_work::{answer_own, fill};
 use e2e::{ColorScheme, Key, Page};
 use serde_json::json;
 
@@ -31,6 +32,13 @@ fn open(link: &str) -> Page {
 fn wait_in_editor(page: &Page, css: &str, text: &str) {
     let all = format!("[...{EDITOR}?.querySelectorAll('{css}') ?? []]");
     page.wait_until(text, &format!("{all}.some(it => it.textContent.includes({}))", json!(text)));
+}
+
+/// Returns the code in the editor, once it is there.
+pub fn code(page: &Page) -> String {
+    wait_code(page, "");
+    let code = page.exec(&format!("return {EDITOR}.querySelector('.cm-content').textContent"));
+    code.as_str().expect("text").to_string()
 }
 
 pub fn wait_code(page: &Page, text: &str) {
@@ -209,6 +217,7 @@ fn a_scene_waits_neither_for_a_frame_nor_for_the_editor() {
 #[test]
 fn the_worksheet_builder_offers_every_challenge() {
     let page = Page::open("#/worksheet");
+    answer_own(&page);
     page.type_keys("[data-test=pattern]", "Write");
     page.wait_count("[data-test=add-challenge]", 12);
     page.click_text("Quorum register");
@@ -244,6 +253,19 @@ fn a_draft_survives_a_reload_a_shared_link_and_another_tab() {
 }
 
 #[test]
+fn a_passed_challenge_says_so_after_a_reload() {
+    let page = open(OPEN);
+    write(&page, REFERENCE);
+    page.click(TEST);
+    wait_verdict(&page, "Passed 1,000 runs");
+    page.reload();
+    page.wait_text("[data-test=passed-before]", "Passed");
+    page.wait_text(".write-go", "Passed with this code");
+    write(&page, STARTER);
+    page.wait_gone(".write-go .write-passed");
+}
+
+#[test]
 fn only_webkit_is_warned_that_it_deletes_drafts() {
     const WARNING: &str = "[data-test=eviction]";
     assert_eq!(open(OPEN).count(WARNING), 0);
@@ -261,11 +283,7 @@ fn only_webkit_is_warned_that_it_deletes_drafts() {
 #[test]
 fn a_draft_survives_a_full_storage() {
     let page = open(OPEN);
-    page.exec(
-        "for (let size = 1 << 22, count = 0; size >= 1; ) {
-           try { localStorage.setItem(count++, 'x'.repeat(size)); } catch { size >>= 1; }
-         }",
-    );
+    fill(&page, "localStorage");
     write(&page, &format!("// Unsaved.\n{STARTER}"));
     page.wait_for("[data-test=unsaved]");
     page.reload();

@@ -1,6 +1,7 @@
 //! Tests that code is loaded on demand, that a failed load can be retried, and that a first visit
 //! stays small.
 
+use crate::kept_work::answer_own;
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -182,6 +183,7 @@ fn a_text_lesson_loads_the_pattern_of_its_part_and_retries() {
 fn the_builder_loads_an_engine_only_to_list_its_chapters() {
     let site = Site::start("worksheet");
     site.visit("#/worksheet");
+    answer_own(&site.page);
     site.page.click("[data-test=open-ready]");
     site.page.wait_for("[data-item]");
     assert_eq!(site.loaded(), "common guide later narration worksheet");
@@ -206,6 +208,7 @@ fn a_text_lesson_retries_when_the_connection_returns() {
 fn the_builder_loads_the_code_of_a_pasted_link() {
     let site = Site::start("pasted");
     site.visit("#/worksheet");
+    answer_own(&site.page);
     let links = [
         "quorum?workload=empty&live=on&do=100ms.traffic.on&at=1.5s",
         "two-phase-commit?live=on&do=29.544ms.crash.C&at=128.271ms",
@@ -226,6 +229,7 @@ fn marking_waits_for_the_code_of_an_exercise_in_free_play() {
     let chunk = site.chunk_path("quorum-live");
     fs::rename(&chunk, hidden_path(&chunk)).expect("a file to move");
     site.visit("#/mark-hand-ins");
+    answer_own(&site.page);
     let link = "quorum?live=on&goal=break.fresh&may=read.1";
     site.page.type_keys("[data-test=mark-exercise]", link);
     site.page.type_keys("[data-test=mark-list]", link);

@@ -1,6 +1,8 @@
 //! Tests a challenge's way from a worksheet to **Mark hand-ins**.
 
-use crate::grading::paste;
+use crate::grading::{self, paste};
+use crate::kept_work::answer_own;
+use crate::worksheets::open_builder;
 use e2e::Page;
 use serde_json::json;
 
@@ -18,6 +20,7 @@ fn copy_link(page: &Page) -> String {
 /// Passes the challenge of the worksheet at `sheet`, and returns the hand-in.
 fn solve(sheet: &str) -> String {
     let page = Page::open(&sheet[sheet.find('#').expect("a fragment")..]);
+    answer_own(&page);
     page.type_keys("[data-test=student-id]", "ada\n");
     page.click("[data-item='1'] a[href*=write]");
     let editor = "document.querySelector('[data-test=editor]')?.shadowRoot";
@@ -43,7 +46,7 @@ fn solve(sheet: &str) -> String {
 
 #[test]
 fn passing_code_is_handed_in_and_graded_with_the_students_verdict() {
-    let builder = Page::open("#/worksheet");
+    let builder = open_builder();
     builder.type_keys("[data-test=title]", "Lab 1");
     paste(&builder, "item-link", TASK);
     builder.click("[data-test=add-link]");
@@ -55,8 +58,7 @@ fn passing_code_is_handed_in_and_graded_with_the_students_verdict() {
 
     let mut failing = FAILING.lines();
     let list = format!("ada {hand_in}\nbob {}\n", failing.next().expect("a link"));
-    let page = Page::open("#/mark-hand-ins");
-    page.wait_for("[data-test=mark]");
+    let page = grading::open();
     paste(&page, "mark-exercise", &sheet);
     paste(&page, "mark-list", &list);
     page.click("[data-test=mark]");

@@ -271,7 +271,7 @@ fn a_custom_exercise_is_created_solved_and_graded() {
 
 #[test]
 fn hand_ins_are_graded_in_the_page() {
-    let page = open("#/mark-hand-ins");
+    let page = crate::grading::open();
     page.type_keys("[data-test=mark-exercise]", "quorum?exercise=stale-read");
     page.type_keys(
         "[data-test=mark-list]",

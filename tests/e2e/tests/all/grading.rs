@@ -1,14 +1,16 @@
 //! Tests the grading page, which reads lists and files and exports a gradebook and `results.json`.
 
 use crate::exercises::patternscope;
+use crate::kept_work::answer_own;
 use e2e::Page;
 use serde_json::{Value, json};
 
-const STALE: &str = "quorum?exercise=stale-read";
-const SHEET: &str = "worksheet 1\ntitle Quorums\nquestion Why do majorities work?\npoints 2\n";
+pub const STALE: &str = "quorum?exercise=stale-read";
+pub const SHEET: &str = "worksheet 1\ntitle Quorums\nquestion Why do majorities work?\npoints 2\n";
 
-fn open() -> Page {
+pub fn open() -> Page {
     let page = Page::open("#/mark-hand-ins");
+    answer_own(&page);
     page.wait_for("[data-test=mark]");
     capture_downloads(&page);
     page
@@ -35,7 +37,7 @@ pub fn paste(page: &Page, field: &str, text: &str) {
     ));
 }
 
-fn drop_files(page: &Page, files: &[(&str, &str)]) {
+pub fn drop_files(page: &Page, files: &[(&str, &str)]) {
     page.exec(&format!(
         "const dataTransfer = new DataTransfer();
         for (const [name, text] of {}) dataTransfer.items.add(new File([text], name));
@@ -60,7 +62,7 @@ fn the_page_grades_two_patterns_as_the_command_does() {
          <b>Ada</b>,ada@example.edu,{STALE}.7&do=90ms.read.D\n\
          <b>Ada</b>,ada@example.edu,2pc?exercise=half-a-transfer&do=25ms.crash.N2\n\
          Bo,bo@example.edu,2pc?exercise=half-a-transfer&do=25.001ms.crash.N2\n\
-         Bo,bo@example.edu,2pc?exercise=half-a-transfer\n"
+         Bo,bo@example.edu,2pc?exercise=half-a-transfer&do=900ms.crash.N2\n"
     );
     let page = open();
     paste(&page, "mark-exercise", &tasks);
@@ -150,7 +152,8 @@ fn an_excused_student_gets_no_zero_in_the_import_or_the_feedback() {
     paste(&page, "mark-exercise", STALE);
     paste(&page, "mark-list", list);
     page.click("[data-test=mark]");
-    page.wait_text("[data-test=import-warning]", "Bo Ott");
+    page.click("[data-test=mark-zero-missing]");
+    page.wait_text("[data-test=import-warning]", "grade is 0 for “Bo Ott”");
     let import = save(&page, "save-import");
     assert!(import.contains("Bo Ott,102,s2,A,0") && !import.contains("Ada"), "{import}");
     let feedback = save(&page, "save-all-feedback");

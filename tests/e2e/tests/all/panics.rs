@@ -1,5 +1,6 @@
 //! Tests input that refers to a run that is gone, and the ways out of a panic or a trap.
 
+use crate::kept_work::answer_own;
 use e2e::Page;
 use serde_json::json;
 
@@ -119,6 +120,7 @@ fn a_trap_shows_the_dialog() {
 fn saved_marking_does_not_break_the_page_again_and_is_kept() {
     const GRADE: &str = "[data-test=mark]";
     let page = Page::open("#/mark-hand-ins");
+    answer_own(&page);
     page.type_keys("[data-test=mark-exercise]", "quorum?exercise=stale-read");
     page.type_keys("[data-test=mark-list]", "quorum?exercise=stale-read&do=40ms.read.B");
     trap_after_click(&page, GRADE);
@@ -131,6 +133,7 @@ fn saved_marking_does_not_break_the_page_again_and_is_kept() {
 #[test]
 fn a_page_that_breaks_twice_opens_without_saved_work_and_keeps_it() {
     let page = Page::open("#/worksheet");
+    answer_own(&page);
     page.click("[data-test=add-text]");
     for way_out in ["Reload", "Open without saved work"] {
         page.wait_count("[data-item]", 1);
@@ -138,6 +141,7 @@ fn a_page_that_breaks_twice_opens_without_saved_work_and_keeps_it() {
         page.click_text(way_out);
         page.wait_gone(BREAKDOWN);
     }
+    answer_own(&page);
     page.wait_for("[data-test=add-text]");
     assert_eq!(page.count("[data-item]"), 0);
     page.exec("location.reload()");

@@ -292,7 +292,7 @@ fn a_refused_clipboard_write_selects_the_text_instead() {
     let page = Page::open("#/quorum?at=4");
     page.wait_event(4);
     page.exec(CAPTURE_OUTPUT);
-    page.exec("window.refusing = true");
+    page.exec("window.refusing = true; document.execCommand = () => false");
     for (button, field, part) in [
         ("share", "shared-link", "at=4"),
         ("at-moment", "shared-link", "#/quorum?run="),

@@ -1,5 +1,6 @@
 //! Tests that each file chooser reports a file that the browser cannot read, such as a folder.
 
+use crate::kept_work::answer_own;
 use e2e::Page;
 
 /// Chooses `gone.txt`, which fails to load. An input that accepts several files also gets
@@ -22,6 +23,7 @@ fn choose_unreadable(page: &Page, input: &str) {
 #[test]
 fn the_grader_names_the_unreadable_file_and_keeps_the_others() {
     let page = Page::open("#/mark-hand-ins");
+    answer_own(&page);
     choose_unreadable(&page, "mark-file");
     page.wait_text("[data-test=mark-attached]", "other.txt");
     page.wait_text("[data-test=mark-error]", "gone.txt");
@@ -45,6 +47,7 @@ fn importing_progress_names_the_unreadable_file() {
 #[test]
 fn the_worksheet_builder_names_the_unreadable_file() {
     let page = Page::open("#/worksheet");
+    answer_own(&page);
     choose_unreadable(&page, "sheet-file");
     page.wait_text("[data-test=open-error]", "gone.txt");
 }

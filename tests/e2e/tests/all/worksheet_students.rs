@@ -1,6 +1,7 @@
 //! Tests that work in a worksheet belongs to one student, in a browser that several of them use.
 
 use crate::challenges::{wait_code, write};
+use crate::kept_work::answer_own;
 use crate::worksheets::{
     CUSTOM_EXERCISE, by_test_id, choose_file, copy_link, go, item, open_builder, save_run,
 };
@@ -36,6 +37,7 @@ fn click(page: &Page, name: &str) {
 
 /// Replaces the text in the ID's field, and submits it.
 fn submit_id(page: &Page, id: &str) {
+    answer_own(page);
     click(page, "student-id");
     page.press_with(Key::Control, 'a');
     id.chars().for_each(|key| page.press(key));
@@ -46,13 +48,6 @@ fn submit_id(page: &Page, id: &str) {
 fn switch_to(page: &Page, id: &str) {
     click(page, "sign-out");
     submit_id(page, id);
-}
-
-/// Loads `link` without the tab's storage, as a new tab does.
-fn open_in_new_tab(page: &Page, link: &str) {
-    page.visit("#/glossary");
-    page.exec("sessionStorage.clear()");
-    page.visit(&format!("#/{link}"));
 }
 
 /// Opens the challenge from the worksheet, and waits for the first line of `code`.
@@ -69,6 +64,10 @@ fn delete_answers(page: &Page) {
     page.click_text("On a shared computer");
     click(page, "clear-practice");
     click(page, "clear");
+    if page.count(&by_test_id("clear-anyway")) > 0 {
+        click(page, "clear-anyway");
+    }
+    page.wait_gone(&by_test_id("own-id"));
 }
 
 fn stored(page: &Page) -> String {
@@ -198,7 +197,7 @@ fn a_new_tab_asks_who_is_there_and_delete_is_in_view_after_handing_in() {
     go(&page, &link);
     submit_id(&page, "s1002");
     page.type_keys(&item(3, "textarea"), "Mine");
-    open_in_new_tab(&page, &link);
+    page.replace_tab(&format!("#/{link}"));
     page.wait_for(&by_test_id("student-id"));
     assert!(!page.text(&by_test_id("worksheet")).contains("s1002"));
     assert_eq!(page.prop(&item(3, "textarea"), "value").as_deref(), Some(""));

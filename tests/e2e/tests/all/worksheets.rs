@@ -1,7 +1,8 @@
 //! Tests building, answering, handing in and grading worksheets.
 
 use crate::exercises::patternscope;
-use crate::grading::{capture_downloads, paste, save};
+use crate::grading::{self, capture_downloads, paste, save};
+use crate::kept_work::answer_own;
 use e2e::{ColorScheme, Key, Page};
 use serde_json::json;
 
@@ -19,7 +20,7 @@ pub fn item(number: usize, css: &str) -> String {
     format!("[data-item='{number}'] {css}")
 }
 
-fn select(page: &Page, css: &str, value: &str) {
+pub fn select(page: &Page, css: &str, value: &str) {
     page.wait_for(css);
     page.exec(&format!(
         "const field = document.querySelector({css:?});
@@ -47,7 +48,8 @@ pub fn choose_file(page: &Page, input: &str, text: &str) {
 
 pub fn open_builder() -> Page {
     let page = Page::open("#/worksheet");
-    page.wait_for(&by_test_id("builder"));
+    answer_own(&page);
+    page.wait_for(&by_test_id("title"));
     page
 }
 
@@ -56,6 +58,7 @@ pub fn open_builder() -> Page {
 fn build() -> (String, String) {
     let page = Page::open("#/exercises");
     page.click_text("Build a worksheet");
+    answer_own(&page);
     page.type_keys(&by_test_id("title"), "Week <i>3</i>");
     select(&page, &by_test_id("pattern"), "quorum");
     page.click_text("Choose R and W while clinics are down");
@@ -94,6 +97,7 @@ fn build() -> (String, String) {
 fn start(link: &str, id: &str, name: &str) -> Page {
     let page = Page::open(link);
     page.wait_text("h1", "Week <i>3</i>");
+    answer_own(&page);
     page.type_keys(&by_test_id("student-id"), &format!("{id}\n"));
     page.type_keys(&by_test_id("student-name"), name);
     page
@@ -190,9 +194,7 @@ fn a_worksheet_is_built_solved_by_three_students_and_graded_alike_in_the_page_an
     let forged = forge_the_goal(&link);
     let list = format!("Student ID,Link\ns1001,{honest}\ns1002,{copied}\ns1003,{forged}\n");
 
-    let page = Page::open("#/mark-hand-ins");
-    page.wait_for(&by_test_id("mark"));
-    capture_downloads(&page);
+    let page = grading::open();
     choose_file(&page, "mark-sheet", &file);
     let has_file = "document.querySelector('[data-test=mark-exercise]').value.includes('Overlap')";
     page.wait_until("the worksheet", has_file);
@@ -244,11 +246,11 @@ fn the_builder_loses_nothing_to_bad_input_or_a_replaced_draft() {
     assert_eq!(page.prop(&by_test_id("title"), "value"), Some("x".repeat(121)));
     page.click(&by_test_id("remove"));
     page.wait_gone("[data-item]");
-    page.click(&by_test_id("undo"));
+    page.click(&by_test_id("restore-item"));
     page.wait_text("[data-item]", "Why?");
     page.wait_text(&by_test_id("storage-warning"), "7 days");
-    page.click_text("On a shared computer");
     page.click(&by_test_id("delete-draft"));
+    page.click(&by_test_id("draft-confirm"));
     page.wait_gone("[data-item]");
     assert_eq!(page.exec("return JSON.stringify(localStorage).includes('question')"), false);
     page.assert_no_console_errors();
@@ -311,7 +313,8 @@ fn the_lecturer_labels_the_id_and_is_warned_of_a_question_without_a_right_option
     let page = Page::open("#/");
     page.wait_for("[data-test=for-teachers] [href='#/mark-hand-ins']");
     page.click("[data-test=for-teachers] [href='#/worksheet']");
-    page.wait_for(&by_test_id("builder"));
+    answer_own(&page);
+    page.wait_for(&by_test_id("title"));
     let file = "worksheet 1\ntitle A\nchoice How many?\noption Two\noption Three\n\
         exercise quorum?exercise=stale-read.assigned\ntitle B";
     choose_file(&page, "sheet-file", file);
@@ -361,7 +364,8 @@ fn an_exercise_shows_its_task_on_a_phone_and_start_again_on_a_laptop() {
     let page = Page::open_sized("#/quorum?exercise=stale-read.id.s1", 390, 750);
     assert_visible(&page, "task");
     page.visit("#/worksheet");
-    page.wait_for(&by_test_id("builder"));
+    answer_own(&page);
+    page.wait_for(&by_test_id("title"));
     let file = "worksheet 1\ntitle A\nexercise quorum?exercise=stale-read.assigned\ntitle B";
     choose_file(&page, "sheet-file", file);
     page.click(&by_test_id("preview"));
@@ -386,6 +390,8 @@ fn every_view_passes_axe_and_fits_a_desktop_and_a_phone() {
             let scrolled = page.exec("return document.documentElement.scrollWidth");
             assert!(scrolled.as_u64() <= Some(width.into()), "{view} is {scrolled} px wide");
         };
+        check(&by_test_id("ask-computer"));
+        answer_own(&page);
         select(&page, &by_test_id("ready"), "Quorum reads and writes");
         page.click(&by_test_id("open-ready"));
         select(&page, &by_test_id("pattern"), "quorum");

@@ -93,7 +93,8 @@ fn chapters(lesson: &dyn AnyLesson) -> Vec<Link> {
 
 /// Returns a sample of changed chapters, experiments and chapters with random interventions.
 fn other_runs(lesson: &dyn AnyLesson) -> Vec<Link> {
-    let experiments = lesson.experiments().iter().map(|it| it.opening_link(lesson.about().name));
+    let experiments =
+        lesson.tables().experiments.iter().map(|it| it.opening_link(lesson.about().name));
     let mut all = effort::sample(10, changed_links(lesson));
     all.extend(effort::sample(10, experiments));
     let mut rng = seeded_rng(1, 0);

@@ -33,7 +33,7 @@ fn an_embed_and_an_exercise_keep_the_rules_of_speed_and_reading_time() {
         let name = lesson.about().name;
         let embed = Link::parse(&format!("{name}?embed=1"));
         let mut all = faults(ViewOptions { shows_events: true, ..LAPTOP }, &embed);
-        for exercise in effort::thin(1, exercise::parse_all(name, lesson.exercises())) {
+        for exercise in effort::thin(1, exercise::parse_all(name, lesson.tables().exercises)) {
             let link = Link { exercise: Some(exercise.id), ..Link::of(name) };
             all.extend(faults(LAPTOP, &link));
         }

@@ -5,8 +5,7 @@ use super::entry::{Attempt, Task};
 use super::{Grade, Grader, Status};
 use crate::catalog::Catalog;
 use crate::challenge::{self, Tested};
-use crate::exercise::AlteredParts;
-use crate::exercise::hand_in::{HandIn, Judgment, Row};
+use crate::exercise::hand_in::{HandIn, Judgment};
 use crate::worksheet::{Answer, Submission};
 use lesson::link::Link;
 use sim::sorted::SortedMap;
@@ -60,22 +59,16 @@ impl Task {
             (Some(_), None) => (Status::Manual, "The code has not been tested."),
             (None, None) => (Status::Wrong, "There is no link with code for this challenge."),
         };
-        let row = Row {
-            line: hand_in.line,
-            name: hand_in.name.clone(),
-            solved: status == Status::Right,
-            interventions: None,
-            reason: verdict.to_string(),
-            duplicate_of_line: None,
-            link: link.map(address).unwrap_or_default(),
-        };
+        let mut judgment = Judgment::without_run(hand_in, verdict);
+        judgment.row.solved = status == Status::Right;
+        judgment.row.link = link.map(address).unwrap_or_default();
         let reason = format!("{verdict} {}", tested.map_or("", |it| &it.costs));
         let shown = tested.and_then(|it| it.failure.as_ref()).or(link);
         let grade = Grade {
             link: shown.map(address).unwrap_or_default(),
             ..Grade::new(status, &self.item, hand_in.line, reason.trim_end())
         };
-        (grade, Judgment { row, altered: AlteredParts::default(), made_for: None, solution: None })
+        (if status == Status::Manual { grade.held(&self.item, verdict) } else { grade }, judgment)
     }
 
     fn tested(&self, attempt: &Attempt) -> Option<&Tested> {

@@ -51,8 +51,8 @@ impl Gradebook {
     fn record(&self, student: &Student) -> Vec<String> {
         let grades = || self.items.iter().zip(&student.grades);
         let mut cells = student.class_list_cells.clone();
-        cells
-            .extend(student.grades.iter().map(|it| it.points.map(points_text).unwrap_or_default()));
+        let points = student.grades.iter().map(|it| it.points.filter(|_| !student.is_left_out()));
+        cells.extend(points.map(|it| it.map(points_text).unwrap_or_default()));
         cells.extend([
             student.total_text().unwrap_or_default(),
             self.max_points().to_string(),
@@ -114,7 +114,8 @@ impl Grader {
                     row.duplicate_of_line.or(entry.copy_of.filter(|line| *line < row.line));
                 let derived = entry.identity.id.clone().filter(|_| self.checks_ids);
                 let mut cells = Row { duplicate_of_line, ..row.clone() }.cells();
-                let is_held = attempt.grade.status == Status::Missing && !entry.held.is_empty();
+                let is_held =
+                    attempt.grade.status == Status::Missing && entry.first_hold().is_some();
                 if is_held || attempt.grade.is_stuck() {
                     // The column `solved`.
                     cells[2].clear();

@@ -62,7 +62,7 @@ impl Gradebook {
                 if notice.is_none() { points_line(grade, item) } else { String::new() },
                 labeled("Your answer", &grade.answer),
             ];
-            if names_id(grade) {
+            if grade.names_id {
                 let reason = "The hand-in could not be tied to your student ID.".to_string();
                 lines.push(Grade { reason, ..grade.clone() }.explanation());
             } else if grade.status != Status::Manual {
@@ -100,14 +100,8 @@ impl Grade {
     pub fn has_failing_run(&self) -> bool {
         let link = Link::parse(&self.link);
         let is_run = challenge::hand_in(&link).is_some_and(|code_only| code_only != link);
-        is_run && self.status == Status::Wrong && !names_id(self)
+        is_run && self.status == Status::Wrong && !self.names_id
     }
-}
-
-/// Whether the points were refused because of a student ID, which may be a classmate's.
-fn names_id(grade: &Grade) -> bool {
-    const PHRASES: [&str; 3] = ["for the ID", "student ID", "this ID"];
-    grade.status == Status::Wrong && PHRASES.iter().any(|it| grade.reason.contains(it))
 }
 
 fn points_line(grade: &Grade, item: &Item) -> String {

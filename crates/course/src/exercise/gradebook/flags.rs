@@ -2,23 +2,23 @@
 //! for another student's ID, or look copied. `copied_code.rs`, `copied_solutions.rs` and
 //! `copied_texts.rs` detect the copies.
 //!
-//! Flagging does not change any points. The points are awarded earlier, in `points.rs`.
+//! Flagging does not change any points. The points are awarded earlier, in `entry.rs`.
 
 use super::Grader;
 use super::id_owners::Ownership;
 use crate::exercise::hand_in::identity::comparable_id;
+use crate::exercise::hand_in::people::Double;
 use crate::worksheet::Kind;
 use sim::sorted::SortedMap;
 
 impl Grader {
     /// Flags hand-ins that altered their exercise, or that were made for another student's ID.
     pub(super) fn flag_ids(&mut self) {
+        // If the list of hand-ins has no student IDs, an ID belongs to the first student whose
+        // hand-in states it.
         let mut owners: SortedMap<String, usize> = SortedMap::new();
         for (at, entry) in self.entries.iter().enumerate() {
-            // If the list of hand-ins has no student IDs, an ID belongs to the first student whose
-            // hand-in states it.
-            let id = if self.checks_ids { &entry.identity.id } else { &entry.claim };
-            if let Some(id) = id {
+            if let Some(id) = entry.claim.as_ref().filter(|_| !self.checks_ids) {
                 owners.entry(comparable_id(id).to_string()).or_insert(at);
             }
         }
@@ -33,20 +33,15 @@ impl Grader {
                     &format!("The hand-in altered the exercise's {parts}."),
                 ))
             });
-            let mut flags = self.list.hand_ins[at].flags.clone();
+            let mut flags = Vec::from_iter(self.double_flag(at));
             flags.extend(altered);
             let mut source = None;
-            // A file whose ID is contested has its flag, and the list cannot say whose ID it is.
-            let hand_in = &self.list.hand_ins[at];
-            let claim =
-                entry.claim.iter().filter(|_| hand_in.file.is_none() || !hand_in.is_id_contested);
-            let author = hand_in.file.as_ref().and_then(|it| it.author.as_ref());
-            for id in judgments().filter_map(|(_, it)| it.made_for.as_ref()).chain(claim) {
+            for id in judgments().filter_map(|(_, it)| it.made_for.as_ref()).chain(&entry.claim) {
                 let ownership = match owners.get(comparable_id(id)) {
                     Some(owner) if self.entries[*owner].student == entry.student => Ownership::Own,
-                    _ if author == Some(id) => Ownership::Own,
+                    Some(owner) if self.is_same_file(at, *owner) => Ownership::Own,
                     Some(owner) => Ownership::Foreign(*owner),
-                    None => self.owners.ownership(id, &entry.identity.key),
+                    None => self.ownership(at, id),
                 };
                 match &ownership {
                     Ownership::Own => {}
@@ -68,6 +63,23 @@ impl Grader {
             }
             (self.entries[at].flags, self.entries[at].copy_of) = (flags, source);
         }
+    }
+
+    /// Returns the flag of an entry that has the ID or name of another, but differs from it.
+    fn double_flag(&self, at: usize) -> Option<String> {
+        let own = &self.list.hand_ins[at];
+        let (line, double) = own.double.as_ref()?;
+        let other = self.place_as_subject(*line);
+        Some(match double {
+            Double::Separate(id) => format!(
+                "{other} also has “{id}”, but seems to be another student's, so the rows were not \
+                 merged."
+            ),
+            Double::Merged(id) => format!(
+                "{other} and {} have “{id}” and similar names, so they were merged.",
+                self.hand_in_location(own.line)
+            ),
+        })
     }
 
     /// Flags the answers to one task that resemble another student's.

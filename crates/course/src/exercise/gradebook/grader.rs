@@ -8,7 +8,7 @@ use super::id_owners::Owners;
 use super::other_variants::VariantSearch;
 use super::places::Source;
 use super::uploads::{Challenges, UNREAD_FILE, is_web_page};
-use super::{BYTES_MAX, Plan};
+use super::{BYTES_MAX, Plan, Policy};
 use crate::catalog::Catalog;
 use crate::challenge;
 use crate::exercise::assignment::{base_name, is_assignment, normalize_id, practice_reason};
@@ -50,7 +50,7 @@ pub enum Ids {
 #[derive(Copy, Clone)]
 enum Phase {
     Reading,
-    /// Finding the student for whom each worksheet hand-in was made.
+    /// Finding the student for whom each hand-in was made.
     Matching,
     Judging,
     /// Looking for copies among the answers to the task with this index.
@@ -61,6 +61,8 @@ enum Phase {
 
 /// A grading pass over one list of hand-ins.
 pub struct Grader {
+    /// The lecturer's requests. A change applies from the next [`Grader::gradebook`] on.
+    pub policy: Policy,
     pub(super) plan: Plan,
     pub(super) tasks: Vec<Task>,
     pub(super) list: List,
@@ -133,13 +135,6 @@ impl Grader {
                         .to_string();
             }
             warnings.extend(task_warning(catalog, &task));
-            if plan.fingerprint.is_none() && item.link().is_some_and(challenge::lacks_test) {
-                warnings.push(format!(
-                    "“{}” is graded with the test of version 0.4.0. For the stricter test that \
-                     students now see, add &test=2 to its link.",
-                    task.item.title
-                ));
-            }
             tasks.push(task);
         }
         if tasks.is_empty() {
@@ -147,6 +142,7 @@ impl Grader {
         }
         let has_challenge = tasks.iter().any(|task| task.challenge().is_some());
         Ok(Grader {
+            policy: Policy::default(),
             plan,
             tasks,
             list: List::default(),
@@ -293,8 +289,7 @@ impl Grader {
         if self.text.is_none() && self.files.is_empty() {
             self.identify()?;
             self.find_untested();
-            let needs_owners = self.checks_ids && self.plan.fingerprint.is_some();
-            self.phase = if needs_owners { Phase::Matching } else { Phase::Judging };
+            self.phase = Phase::Matching;
         }
         Ok(())
     }
@@ -332,12 +327,14 @@ impl Grader {
             let files = self.list.join(files, &self.strays, &claimed_student_id);
             self.list.add_files(files, self.id_column, &claimed_student_id);
         }
+        self.list.read_standings();
         self.result_columns = self.find_result_columns();
         self.warnings.append(&mut self.list.warnings);
         let agrees = |hand_in: &HandIn| {
             let (identity, claim) =
                 (hand_in.identity(&claimed_student_id), hand_in.claim(&claimed_student_id)?);
-            Some(identity.id.is_some_and(|id| is_same_id(&id, &claim)))
+            let is_listed = hand_in.file.as_ref().is_some_and(|file| file.is_id_listed);
+            Some(is_listed || identity.id.is_some_and(|id| is_same_id(&id, &claim)))
         };
         let sample: Vec<bool> = self.list.hand_ins.iter().take(SAMPLE).filter_map(agrees).collect();
         let has_variants = self.tasks.iter().any(|task| task.item.is_per_student());
@@ -366,7 +363,7 @@ pub fn check_is_plain_text(name: &str, text: &str) -> Result<(), String> {
     if ["PK\u{3}\u{4}", "%PDF-"].iter().any(|magic| text.starts_with(magic)) {
         return Err(format!("the file {name} is not text; export it as CSV, or unpack it first"));
     }
-    Ok(())
+    export::encoding::check_is_text(name, text)
 }
 
 /// Returns a warning for the lecturer if `task` has no answer key, or is an assignment that is
@@ -380,7 +377,7 @@ fn task_warning(catalog: &Catalog, task: &Task) -> Option<String> {
         ));
     }
     let exercise = &task.judge.as_ref()?.exercise;
-    let text = catalog.get(&exercise.start.pattern)?.exercises();
+    let text = catalog.get(&exercise.start.pattern)?.tables().exercises;
     let why =
         practice_reason(text, base_name(&exercise.id)).filter(|_| is_assignment(&exercise.id))?;
     Some(format!("Item {number} is meant for practice only. {why}"))

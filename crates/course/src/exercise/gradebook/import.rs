@@ -1,86 +1,35 @@
 //! Writes totals and feedback into the class list's own columns, so that the learning platform that
-//! exported the list can import it again. A platform imports every cell that differs from its own,
-//! so a cell without a new result is either written as it was read or left out. For Canvas and
-//! Moodle, a row without a result is left out, because its blank could erase a newer grade.
+//! exported the list can import it again.
+//!
+//! An import holds only what was judged, and replaces nothing that the lecturer entered, unless the
+//! [`Policy`] says otherwise. A platform imports every cell that differs from its own, so a row
+//! without a result is left out: its blank could erase a newer grade.
 
+pub(super) mod cells;
+mod columns;
 mod notices;
-mod warnings;
+mod report;
+mod scale;
 
-use super::{Grade, Gradebook, Grader, Student, points_text};
+use super::{Gradebook, Grader, Policy, Student};
 use crate::exercise::hand_in::HandIn;
 use crate::exercise::hand_in::roster::Platform;
+use crate::exercise::hand_in::standing::Standing;
 use crate::exercise::hand_in::table::Table;
+use cells::{earlier, is_excuse, is_pending, number};
+pub use columns::TargetColumns;
 use export::csv::{escape_formulas_in_html, format_file, normalize_bullets};
+pub use report::ImportReport;
+use scale::Scale;
 use sim::sorted::sort_by_key;
-
-/// Grades that excuse a student from an assignment.
-const EXCUSES: [&str; 3] = ["EX", "Excused", "Exempt"];
-
-/// Moodle's heading for the points, in several languages.
-const TOTAL_HEADINGS: [&str; 9] = [
-    "Grade",
-    "Bewertung",
-    "Note",
-    "Calificación",
-    "Nota",
-    "Valutazione",
-    "Cijfer",
-    "Ocena",
-    "Оценка",
-];
-
-/// The headings of the columns to fill in.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct TargetColumns {
-    pub total: Option<String>,
-    pub feedback: Option<String>,
-}
 
 /// A class list with results in it.
 pub struct FilledClassList {
     pub csv: String,
-    /// Sentences about the results that the file lacks, and about those that it replaces.
-    pub warnings: Vec<String>,
+    pub report: ImportReport,
 }
 
 impl Grader {
-    /// Returns the headings of the list's columns that are worth offering for results.
-    pub fn target_headings(&self) -> impl Iterator<Item = &str> {
-        self.result_columns.iter().map(|at| self.list.columns[*at].heading.as_str())
-    }
-
-    pub(super) fn find_result_columns(&self) -> Vec<usize> {
-        let descriptive: Vec<usize> =
-            Table::all(&self.list).iter().flat_map(Table::descriptive_columns).collect();
-        let all = 0..self.list.columns.len();
-        all.filter(|at| self.is_target(*at) && !descriptive.contains(at)).collect()
-    }
-
-    fn is_target(&self, at: usize) -> bool {
-        let column = &self.list.columns[at];
-        let is_needed = column.is_identifying() || self.id_column == Some(at);
-        !is_needed && !column.is_added && !column.heading.is_empty()
-    }
-
-    /// Returns the columns of Moodle's grading worksheet, as far as the list has them.
-    pub fn moodle_targets(&self) -> TargetColumns {
-        let total = self.target_headings().find(|it| TOTAL_HEADINGS.contains(it));
-        let feedback = self.target_headings().find(|it| it.starts_with("Feedback"));
-        TargetColumns { total: total.map(str::to_string), feedback: feedback.map(str::to_string) }
-    }
-
-    fn target(&self, heading: Option<&str>) -> Result<Option<usize>, String> {
-        let Some(heading) = heading else { return Ok(None) };
-        let at = self.list.column_named(heading)?;
-        let needs_column = |table: &Table| {
-            table.platform == Some(Platform::Canvas) && table.is_canvas_identity(at)
-        };
-        if !self.is_target(at) || Table::all(&self.list).iter().any(needs_column) {
-            return Err(format!("the column “{heading}” cannot take results, so choose another"));
-        }
-        Ok(Some(at))
-    }
-
     /// Returns the table of the list that has the `targets`, with the results from `book` in them.
     /// `feedback` returns the text for the student with an index. The error is a message for the
     /// user.
@@ -91,21 +40,17 @@ impl Grader {
         feedback: &dyn Fn(usize) -> String,
     ) -> Result<FilledClassList, String> {
         let import = self.import(book, targets, feedback)?;
-        Ok(FilledClassList { csv: import.csv(), warnings: import.warnings() })
+        Ok(FilledClassList { csv: import.csv(), report: import.report(self.is_for_page) })
     }
 
-    /// Returns the warnings of [`Grader::filled_list`], without writing the table. Without valid
-    /// `targets`, returns [`Gradebook::missing_work_warning`].
-    pub fn import_warnings(
+    /// Like [`Grader::filled_list`], without writing the table.
+    pub fn import_report(
         &self,
         book: &Gradebook,
         targets: &TargetColumns,
         feedback: &dyn Fn(usize) -> String,
-    ) -> Vec<String> {
-        match self.import(book, targets, feedback) {
-            Ok(import) => import.warnings(),
-            Err(_) => book.missing_work_warning().into_iter().collect(),
-        }
+    ) -> Result<ImportReport, String> {
+        Ok(self.import(book, targets, feedback)?.report(self.is_for_page))
     }
 
     fn import<'g>(
@@ -120,7 +65,7 @@ impl Grader {
             return Err("choose one column for the totals, and another for the feedback".into());
         }
         let wanted: Vec<usize> = total_column.into_iter().chain(feedback_column).collect();
-        let has_targets = |columns: &Vec<usize>| wanted.iter().all(|it| columns.contains(it));
+        let has_targets = |columns: &[usize]| wanted.iter().all(|it| columns.contains(it));
         let columns = self.list.tables.iter().find(|it| has_targets(it));
         let columns = columns.ok_or("the two columns are not in the same class list")?;
         let table = Table::new(&self.list, columns);
@@ -132,42 +77,67 @@ impl Grader {
         };
         let usual = self.moodle_targets();
         let usual_column = |heading: Option<String>| self.list.column_named(&heading?).ok();
+        let grade_column = total_column.or(usual_column(usual.total));
+        let scale = grade_column.map(|at| Scale::new(&table, at, book.max_points())).transpose();
         let mut import = Import {
             book,
             feedback,
+            policy: self.policy,
             columns: columns.iter().copied().filter(is_kept).collect(),
+            scale: if total_column.is_some() { scale? } else { scale.unwrap_or_default() },
             table,
             total_column,
             feedback_column,
-            grade_column: total_column.or(usual_column(usual.total)),
+            grade_column,
             comment_column: feedback_column.or(usual_column(usual.feedback)),
             rows: Vec::new(),
             unlisted: Vec::new(),
         };
+        // An export has other columns than last week's if it has gained an assignment.
+        let has_result =
+            |row: &&HandIn| row.table.is_some_and(|at| has_targets(&self.list.tables[at]));
         for (index, entries) in self.entries_by_student().iter().enumerate() {
-            import.add_student(index, entries.iter().map(|at| &self.list.hand_ins[*at]));
+            let rows = entries.iter().map(|at| &self.list.hand_ins[*at]).filter(has_result);
+            let rows: Vec<&HandIn> = rows.collect();
+            if let Some([one, other]) = import.repeated_rows(&rows) {
+                return Err(format!(
+                    "“{}” is listed twice, in {} and in {}. Keep only the newest class list",
+                    book.students[index].label(),
+                    self.hand_in_location(one.line),
+                    self.hand_in_location(other.line)
+                ));
+            }
+            import.add_student(index, &rows);
         }
         sort_by_key(&mut import.rows, |row| row.listed.line);
         Ok(import)
     }
 }
 
-/// A reason to leave a row as it is.
+/// A reason to leave a row out.
 #[derive(Copy, Clone, PartialEq, Eq)]
 enum Skip {
-    Ungraded,
-    /// The student has no work yet, but an extension.
-    Extension,
     /// The platform does not let the grade be changed.
     Locked,
-    /// The student is excused, but has handed in work.
-    Excused,
+    /// Another row with work has the same ID or name, so the platform cannot tell them apart.
+    SharedId,
+    /// The student has an extension, and lacks full marks.
+    Extension,
+    Ungraded,
     /// The student has no work here, but a grade or a comment in the list.
     GradedBefore,
     /// The student has no work here, although their status says otherwise.
     Submitted,
+    /// The student has no work, and the lecturer has not asked for zeros.
+    NoWork,
+    /// The student is excused, but has handed in work.
+    Excused,
+    /// The work is only a draft, and lacks full marks.
+    Draft,
     /// The points may be for a link in the lecturer's own comment.
     LinkInComment,
+    /// The list has another grade or comment.
+    Differs,
 }
 
 struct Row<'g> {
@@ -178,10 +148,11 @@ struct Row<'g> {
     skip: Option<Skip>,
 }
 
-/// A class list, with the decision for each of its rows.
+/// A class list, with the decision for each of its students.
 struct Import<'g> {
     book: &'g Gradebook,
     feedback: &'g dyn Fn(usize) -> String,
+    policy: Policy,
     table: Table<'g>,
     /// The columns that are written.
     columns: Vec<usize>,
@@ -189,49 +160,103 @@ struct Import<'g> {
     feedback_column: Option<usize>,
     /// The column with the earlier grades, even if it gets no totals.
     grade_column: Option<usize>,
+    /// The scale of `grade_column`, if that takes points.
+    scale: Option<Scale>,
     /// The column with the earlier comments, even if it gets no feedback.
     comment_column: Option<usize>,
+    /// One row for each listed student.
     rows: Vec<Row<'g>>,
     /// The labels of the students without a row.
     unlisted: Vec<String>,
 }
 
 impl<'g> Import<'g> {
-    fn add_student(&mut self, index: usize, entries: impl Iterator<Item = &'g HandIn>) {
-        let student = &self.book.students[index];
-        let rows: Vec<&HandIn> = entries.filter(|it| self.table.contains(it)).collect();
-        if rows.is_empty() {
-            self.unlisted.push(student.label());
-        }
-        // A student with several rows must not get a result in only some of them.
-        let skip = rows.iter().find_map(|listed| self.skip(listed, student));
-        self.rows.extend(rows.into_iter().map(|listed| Row { listed, student, index, skip }));
+    /// Returns two of a student's `rows` that come from different exports of the class. A form's
+    /// export has a row for each hand-in instead.
+    fn repeated_rows(&self, rows: &[&'g HandIn]) -> Option<[&'g HandIn; 2]> {
+        let is_repeated = |one: &HandIn, other: &HandIn| {
+            self.table.platform.is_some()
+                || one.table != other.table && one.links.is_empty() && other.links.is_empty()
+        };
+        rows.windows(2).map(|two| [two[0], two[1]]).find(|[one, other]| is_repeated(one, other))
     }
 
-    fn skip(&self, listed: &HandIn, student: &Student) -> Option<Skip> {
+    fn add_student(&mut self, index: usize, rows: &[&'g HandIn]) {
+        let student = &self.book.students[index];
+        let row = |listed: &&'g HandIn| Row { listed, student, index, skip: None };
+        let skipped =
+            rows.iter().map(row).find_map(|it| Some(Row { skip: Some(self.skip(&it)?), ..it }));
+        let rank = |listed: &&&HandIn| {
+            let counts = student.grades.iter().any(|it| it.hand_in_line == listed.line);
+            (earlier(listed, self.grade_column).is_some(), counts)
+        };
+        let own = rows.iter().filter(|it| self.table.contains(it));
+        match skipped.or_else(|| own.max_by_key(rank).map(row)) {
+            Some(row) => self.rows.push(row),
+            None => self.unlisted.push(student.label()),
+        }
+    }
+
+    fn skip(&self, row: &Row) -> Option<Skip> {
+        let Row { listed, student, .. } = row;
         let grade = earlier(listed, self.grade_column);
+        let may_improve = student.may_improve(self.book.max_points());
         if self.table.is_locked(listed) {
             return Some(Skip::Locked);
         }
-        if student.grades.iter().any(Grade::is_extended) {
+        if listed.is_id_contested {
+            return Some(Skip::SharedId);
+        }
+        if student.standing == Standing::Extension && may_improve {
             return Some(Skip::Extension);
         }
         if student.ungraded_count() > 0 {
             return Some(Skip::Ungraded);
         }
         if !student.has_work() {
-            if grade.is_some() || earlier(listed, self.comment_column).is_some() {
-                return Some(Skip::GradedBefore);
-            }
-            return self.table.is_submitted(listed).then_some(Skip::Submitted);
+            let is_waiting = self.grade_column.is_some_and(|at| is_pending(listed.cell(at)));
+            return if grade.is_some() || earlier(listed, self.comment_column).is_some() {
+                Some(Skip::GradedBefore)
+            } else if student.standing >= Standing::Submitted || is_waiting {
+                Some(Skip::Submitted)
+            } else {
+                (!self.policy.zeroes_missing).then_some(Skip::NoWork)
+            };
         }
         if grade.is_some_and(is_excuse) {
             return Some(Skip::Excused);
         }
+        if student.standing == Standing::Draft && may_improve && !self.policy.zeroes_missing {
+            return Some(Skip::Draft);
+        }
         let mut link_columns = listed.links.iter().filter_map(|link| link.column);
         let counts = student.grades.iter().any(|it| it.hand_in_line == listed.line);
-        let has_link = link_columns.any(|at| Some(at) == self.feedback_column);
-        (counts && has_link).then_some(Skip::LinkInComment)
+        if counts && link_columns.any(|at| Some(at) == self.feedback_column) {
+            return Some(Skip::LinkInComment);
+        }
+        let may_replace =
+            self.policy.replaces_grades || student.grades.iter().any(|it| it.overrules_list);
+        let differs = self.other_grade(row).is_some() || self.has_other_comment(row);
+        (differs && !may_replace).then_some(Skip::Differs)
+    }
+
+    /// Returns the student's total as the column of grades takes it.
+    fn total(&self, row: &Row) -> Option<String> {
+        Some(self.scale?.cell(row.student.total()))
+    }
+
+    /// Returns the grade in the list, if it is not the student's total.
+    fn other_grade<'r>(&self, row: &Row<'r>) -> Option<&'r str> {
+        let old = earlier(row.listed, self.grade_column)?;
+        let new = self.total(row).and_then(|it| number(&it));
+        (new.is_none() || new != number(old)).then_some(old)
+    }
+
+    fn has_other_comment(&self, row: &Row) -> bool {
+        let differs = |at: usize| {
+            earlier(row.listed, Some(at)).is_some_and(|old| old != self.cell(row, at).trim())
+        };
+        self.feedback_column.is_some_and(differs)
     }
 
     /// Whether the platform displays the cells of `column` as HTML.
@@ -239,41 +264,41 @@ impl<'g> Import<'g> {
         self.table.platform == Some(Platform::Moodle) && Some(column) == self.comment_column
     }
 
-    fn gets_result(&self, row: &Row, column: usize) -> bool {
-        row.skip.is_none() && [self.total_column, self.feedback_column].contains(&Some(column))
+    fn gets_results(&self, column: usize) -> bool {
+        [self.total_column, self.feedback_column].contains(&Some(column))
     }
 
     fn cell(&self, row: &Row, column: usize) -> String {
-        let text = if !self.gets_result(row, column) {
+        let text = if !self.gets_results(column) {
             row.listed.original_cell(column).to_string()
         } else if Some(column) == self.total_column {
-            points_text(row.student.total())
+            self.total(row).unwrap_or_default()
         } else if self.is_html(column) {
-            html(&(self.feedback)(row.index))
+            html(&self.feedback_for(row))
         } else {
-            normalize_bullets(&(self.feedback)(row.index))
+            normalize_bullets(&self.feedback_for(row))
         };
         if self.is_html(column) { escape_formulas_in_html(&text) } else { text }
     }
 
-    fn written_rows(&self) -> impl Iterator<Item = &Row<'g>> {
-        self.rows.iter().filter(|row| row.skip.is_none() || self.table.platform.is_none())
+    fn feedback_for(&self, row: &Row) -> String {
+        let text = (self.feedback)(row.index);
+        match self.scale.and_then(|it| it.feedback_line(row.student.total())) {
+            Some(line) => format!("{}\n\n{line}", text.trim_end()),
+            None => text,
+        }
+    }
+
+    /// Returns the rows that are left out for this reason, or those that are written.
+    fn rows_with(&self, skip: Option<Skip>) -> impl Iterator<Item = &Row<'g>> {
+        self.rows.iter().filter(move |row| row.skip == skip)
     }
 
     fn csv(&self) -> String {
         let head = self.columns.iter().map(|at| self.table.heading(*at).to_string()).collect();
         let record = |row| self.columns.iter().map(|at| self.cell(row, *at)).collect();
-        format_file(std::iter::once(head).chain(self.written_rows().map(record)))
+        format_file(std::iter::once(head).chain(self.rows_with(None).map(record)))
     }
-}
-
-/// Returns the grade or the comment that the list has in `column`. A dash stands for none.
-fn earlier(listed: &HandIn, column: Option<usize>) -> Option<&str> {
-    Some(listed.original_cell(column?).trim()).filter(|cell| !matches!(*cell, "" | "-"))
-}
-
-fn is_excuse(grade: &str) -> bool {
-    EXCUSES.iter().any(|it| it.eq_ignore_ascii_case(grade))
 }
 
 /// Returns HTML that displays `text` with its line breaks.

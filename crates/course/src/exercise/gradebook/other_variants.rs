@@ -48,7 +48,8 @@ impl VariantSearch {
         let Some(judge) = own.judge.as_ref().filter(|_| own.item.is_per_student()) else {
             return search;
         };
-        let text = catalog.get(&judge.exercise.start.pattern).map_or("", |it| it.exercises());
+        let text =
+            catalog.get(&judge.exercise.start.pattern).map_or("", |it| it.tables().exercises);
         let variant = |entry: usize, id: &str| {
             let index = variant_index(text, &variant_id(&judge.exercise.id, id))?;
             Some(Variant { entry, id: id.to_string(), index })
@@ -66,7 +67,7 @@ impl VariantSearch {
                 let is_empty = work.interventions.is_empty() && work.params.is_empty();
                 if is_solved {
                     search.solvers.entry(work.to_string()).or_insert(at);
-                } else if !is_empty && !grader.list.hand_ins[at].is_id_contested {
+                } else if !is_empty {
                     let own = id.as_deref().and_then(|id| variant(at, id));
                     search.failures.extend(own.map(|own| Failure { own, work, tried: 0 }));
                 }
@@ -88,10 +89,10 @@ impl VariantSearch {
         if let (Some(variant), Some(judge)) = (next, &mut grader.tasks[task].judge) {
             self.replays += 1;
             if self.replays > REPLAYS_MAX {
+                let place = grader.hand_in_location(grader.list.hand_ins[at].line);
                 grader.warnings.extend((self.replays == REPLAYS_MAX + 1).then(|| {
-                    let line = grader.list.hand_ins[at].line;
                     format!(
-                        "From line {line} on, failed hand-ins were compared with the classmates' \
+                        "From {place} on, failed hand-ins were compared with the classmates' \
                          solutions, but not tried on their variants."
                     )
                 }));

@@ -1,6 +1,7 @@
 //! Parses what the lecturer asks to grade: either a worksheet or a list of up to 63 exercises. A
 //! mix of the two is rejected, and so is a student's hand-in. Each listed exercise is worth the
 //! default points from `crates/course/src/worksheet/item.rs`. The limit is in `hand_in/links.rs`.
+//! A challenge's link has the test that students see, unless it names another.
 
 use crate::catalog::Catalog;
 use crate::challenge;
@@ -48,18 +49,14 @@ impl Plan {
                     "the link is a student's hand-in, but grading needs the worksheet".into()
                 );
             }
-            // If there is at most one link, parse the whole text, because `Link::parse` repairs
-            // spaces and line breaks within a link.
-            match find_all(text).as_slice() {
-                [] | [_] => links.push(Link::parse(text)),
-                spans => links.extend(spans.iter().map(|span| Link::parse(&text[span.clone()]))),
-            }
+            links.extend(links_in(text));
         }
         if links.len() >= LINKS_MAX {
             return Err(format!("at most {} exercises can be graded at once", LINKS_MAX - 1));
         }
         let mut items: Vec<Item> = Vec::new();
-        for item in links.into_iter().map(|link| Item::new("", Kind::Exercise(link))) {
+        for link in links {
+            let item = Item::new("", Kind::Exercise(link)).with_latest_test();
             if !items.contains(&item) {
                 items.push(item);
             }
@@ -113,4 +110,25 @@ impl Plan {
     pub(super) fn is_single(&self) -> bool {
         self.fingerprint.is_none() && self.sheet.items.len() == 1
     }
+}
+
+fn links_in(text: &str) -> Vec<Link> {
+    // If there is at most one link, parse the whole text, because `Link::parse` repairs spaces and
+    // line breaks within a link.
+    match find_all(text).as_slice() {
+        [] | [_] => vec![Link::parse(text)],
+        spans => spans.iter().map(|span| Link::parse(&text[span.clone()])).collect(),
+    }
+}
+
+/// Returns the links in `text` with the first test for each challenge that names none, or `None` if
+/// there is no such challenge.
+pub(super) fn with_first_test(text: &str) -> Option<String> {
+    if Worksheet::is_file(text) || Worksheet::is_link(text) {
+        return None;
+    }
+    let links = links_in(text);
+    let pinned = |link: &Link| challenge::with_stated_test(link.clone()).to_url_safe();
+    let lines: Vec<String> = links.iter().map(|link| format!("#{}", pinned(link))).collect();
+    links.iter().any(challenge::lacks_test).then(|| lines.join("\n"))
 }

@@ -3,11 +3,7 @@
 //! overrule any grade. Points are displayed with at most two decimals.
 
 use super::entry::Task;
-use crate::catalog::Catalog;
-use crate::exercise::hand_in::{HandIn, Judgment};
 use crate::worksheet::{Answer, Item, Kind};
-use lesson::link::Link;
-use lesson::text::capitalize;
 
 /// One student's result for one item.
 #[derive(Clone, Debug, PartialEq)]
@@ -27,6 +23,14 @@ pub struct Grade {
     pub link: String,
     /// The automatic points, if the lecturer has replaced them.
     pub overridden_auto_points: Option<f64>,
+    /// Whether the lecturer has typed the points, even if they equal the automatic ones.
+    pub is_typed: bool,
+    /// Whether they were typed while the list had its present grades and comments for the student.
+    pub(super) overrules_list: bool,
+    /// The sentence that says why the grader has left this to the lecturer.
+    pub(super) hold: Option<String>,
+    /// Whether `reason` is about a student ID, which may be a classmate's.
+    pub(super) names_id: bool,
 }
 
 /// The kind of a [`Grade`].
@@ -58,12 +62,17 @@ impl Grade {
             answer,
             link,
             overridden_auto_points: None,
+            is_typed: false,
+            overrules_list: false,
+            hold: None,
+            names_id: false,
         }
     }
 
     /// Sets the points that the lecturer gives. `None` restores the automatic points. If the answer
     /// can only be graded by hand, `None` makes it ungraded again.
     pub fn set_manual_points(&mut self, points: Option<f64>) {
+        self.is_typed = points.is_some();
         if self.status == Status::Manual {
             self.points = points;
             return;
@@ -87,52 +96,6 @@ impl Task {
     /// Returns the grade of a student who has not answered.
     pub(super) fn missing_grade(&self) -> Grade {
         Grade::new(Status::Missing, &self.item, 0, "Nothing was handed in.")
-    }
-
-    /// Removes the points from `grade`. The answer and the link stay, so that the lecturer can
-    /// check them and overrule the decision.
-    pub(super) fn refuse(&self, grade: Grade, line: u32, why: &str) -> Grade {
-        let Grade { answer, link, .. } = grade;
-        Grade { answer, link, ..Grade::new(Status::Wrong, &self.item, line, why) }
-    }
-
-    /// Grades a solution to an exercise.
-    pub(super) fn grade_solution(
-        &mut self,
-        catalog: &Catalog,
-        hand_in: &HandIn,
-        links: Vec<Link>,
-        student: Option<&str>,
-    ) -> (Grade, Option<Judgment>) {
-        if self.challenge().is_some() {
-            let (grade, judgment) = self.grade_code(hand_in, &links);
-            return (grade, Some(judgment));
-        }
-        let Some(judge) = &mut self.judge else { return (self.missing_grade(), None) };
-        let mut judgment = judge.grade(catalog, hand_in, links, student);
-        let row = &mut judgment.row;
-        let (status, verdict) = match row.interventions.filter(|_| row.solved) {
-            Some(_) if hand_in.is_id_contested && self.item.is_per_student() => {
-                row.solved = false;
-                row.reason = "two students handed in work for the variant of this ID".to_string();
-                (Status::Wrong, format!("No points: {}. The hand-in solves it.", row.reason))
-            }
-            Some(1) => (Status::Right, "Solved with 1 intervention.".to_string()),
-            Some(count) => (Status::Right, format!("Solved with {count} interventions.")),
-            None => (
-                Status::Wrong,
-                format!("Not solved. {}.", capitalize(row.reason.trim_end_matches('.'))),
-            ),
-        };
-        let reason = match judgment.altered.describe() {
-            Some(parts) => format!(
-                "The hand-in altered the exercise's {parts}, so it was judged by the original. \
-                 {verdict}"
-            ),
-            None => verdict,
-        };
-        let grade = Grade::new(status, &self.item, hand_in.line, &reason);
-        (Grade { link: judgment.row.link.clone(), ..grade }, Some(judgment))
     }
 
     /// Grades the answer to a question.

@@ -1,9 +1,10 @@
 //! Merges each student's hand-ins into one gradebook row, with a name, an ID, total points and a
-//! Gradescope folder name. Of repeated worksheet hand-ins, only one counts. Warns if there are no
-//! hand-ins, or if a student is identified only by the ID in their link.
+//! Gradescope folder name. Warns if there are no hand-ins, or if a student is identified only by
+//! the ID in their link.
 
-use super::entry::Attempt;
+use super::import::cells::is_excuse;
 use super::{Grade, Gradebook, Grader, Ids, Repeats, Status, points_text};
+use crate::exercise::hand_in::standing::Standing;
 
 /// The grades of one student.
 #[derive(Clone, Debug, PartialEq)]
@@ -22,6 +23,9 @@ pub struct Student {
     pub remarks: Vec<String>,
     /// Sentences about signs of copying or forgery. They are hints, not proof.
     pub cheating_flags: Vec<String>,
+    pub(super) standing: Standing,
+    /// Whether the total is 0 if the student has no work.
+    pub(super) gets_zero: bool,
 }
 
 impl Student {
@@ -30,11 +34,12 @@ impl Student {
         self.grades.iter().filter_map(|grade| grade.points).fold(0.0, |sum, points| sum + points)
     }
 
-    /// Returns the total as text, or `None` in place of a 0 that is due to work left ungraded.
+    /// Returns the total as text. There is none while the grader has left an answer ungraded, and
+    /// no 0 for work that is missing or unread.
     pub fn total_text(&self) -> Option<String> {
-        let is_unknown = self.total() == 0.0
-            && self.grades.iter().any(|it| it.is_stuck() && it.points.is_none());
-        (!is_unknown).then(|| points_text(self.total()))
+        let is_open = self.grades.iter().any(|it| it.is_stuck() && it.points.is_none())
+            || self.total() == 0.0 && self.ungraded_count() > 0;
+        (!is_open && !self.is_left_out()).then(|| points_text(self.total()))
     }
 
     /// Returns the number of answers that still need points from the lecturer.
@@ -44,9 +49,18 @@ impl Student {
 
     /// Whether the student has an answer to any item, or points from the lecturer.
     pub fn has_work(&self) -> bool {
-        let is_answered =
-            |it: &Grade| it.status != Status::Missing || it.overridden_auto_points.is_some();
-        self.grades.iter().any(is_answered) && !self.grades.iter().any(Grade::is_awaited)
+        self.grades.iter().any(|it| it.status != Status::Missing || it.is_typed)
+    }
+
+    /// Whether the student has neither work nor a 0 for it.
+    pub fn is_left_out(&self) -> bool {
+        !self.has_work() && !self.gets_zero
+    }
+
+    /// Whether more time could raise the total to `possible`, and the lecturer has not settled it.
+    pub(super) fn may_improve(&self, possible: u32) -> bool {
+        let is_overruled = self.grades.iter().any(|it| it.is_typed && !it.is_written());
+        (self.total() < f64::from(possible) || !self.has_work()) && !is_overruled
     }
 
     /// Returns a label for the student: the name, or else the ID, or else the line number.
@@ -153,7 +167,12 @@ impl Grader {
         let first = &self.list.hand_ins[indexes[0]];
         let claim = entries().find_map(|entry| entry.claim.clone()).filter(|_| !self.checks_ids);
         let derived = self.entries[indexes[0]].identity.id.clone().filter(|_| self.checks_ids);
+        let standing = hand_ins().map(|it| it.standing).max().unwrap_or_default();
+        let is_spared =
+            standing >= Standing::Submitted || self.listed_results(indexes).any(is_excuse);
         Student {
+            standing,
+            gets_zero: self.policy.zeroes_missing && !is_spared,
             line: first.line,
             name: entries().map(|it| it.name.clone()).find(|it| !it.is_empty()).unwrap_or_default(),
             id: first.id.clone().or(derived).or(claim).unwrap_or_default(),
@@ -162,36 +181,6 @@ impl Grader {
             remarks,
             cheating_flags: distinct(entries().flat_map(|entry| &entry.flags)),
         }
-    }
-
-    /// Returns the grade that counts for each task, and the largest number of hand-ins that the
-    /// student made for any one task.
-    fn grades(&self, indexes: &[usize], repeats: Repeats) -> (Vec<Grade>, usize) {
-        let attempts = |at: &usize| self.entries[*at].attempts.as_slice();
-        let points = |attempt: &&Attempt| attempt.grade.points.unwrap_or_default();
-        // Pick one worksheet hand-in as a whole, not the best answer to each question. Otherwise a
-        // student could get any multiple-choice question right by handing in once per option.
-        let hand_ins = || {
-            indexes.iter().flat_map(|at| attempts(at).chunk_by(|a, b| a.submission == b.submission))
-        };
-        let sheets = || hand_ins().filter(|all| all[0].submission.is_some());
-        let sheet = repeats.pick(sheets(), |all| all.iter().map(|it| points(&it)).sum());
-        let counts = |all: &&[Attempt]| {
-            all[0].submission.is_none() || sheet.is_some_and(|sheet| std::ptr::eq(sheet, *all))
-        };
-        let (mut grades, mut most) = (Vec::new(), sheets().count());
-        for (at, task) in self.tasks.iter().enumerate() {
-            let is_answer = |it: &&Attempt| it.task == at && it.grade.status != Status::Missing;
-            let answers: Vec<&Attempt> =
-                hand_ins().filter(counts).flatten().filter(is_answer).collect();
-            most = most.max(answers.len());
-            // An answer that could not be graded may be better than a wrong one.
-            let rank = |it: &&Attempt| if it.grade.is_stuck() { 0.5 } else { points(it) };
-            let picked = repeats.pick(answers.into_iter(), rank).map(|it| it.grade.clone());
-            let entries = indexes.iter().map(|at| &self.entries[*at]);
-            grades.push(picked.unwrap_or_else(|| task.unanswered_grade(at, entries)));
-        }
-        (grades, most)
     }
 }
 

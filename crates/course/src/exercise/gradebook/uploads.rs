@@ -2,22 +2,27 @@
 //! that cannot be tied to one student, or code that cannot be tied to one challenge, is reported.
 
 mod content;
+mod gradescope;
+mod listed_files;
 mod paths;
 mod personal_folders;
+mod strays;
+mod student_files;
+mod yaml;
 
-use super::entry::{Task, claimed_student_id};
+use super::entry::claimed_student_id;
 use super::grader::check_is_plain_text;
 use super::{Grader, Ids, Plan};
-use crate::challenge;
-use crate::exercise::hand_in::links::{FoundLink, find_all};
-use crate::exercise::hand_in::roster::Sender;
-use crate::exercise::hand_in::uploaded::{Held, Uploaded};
+use crate::exercise::hand_in::links::find_all;
+use crate::exercise::hand_in::list::List;
+use crate::exercise::hand_in::roster::{Roster, Sender};
 use crate::worksheet::Submission;
-pub(super) use content::is_web_page;
-use content::{Content, FILE_MAX, has_handler, is_binary, is_html};
+use content::{Content, Rest, is_html};
+pub(super) use content::{is_binary, is_web_page};
+use gradescope::{Submitter, is_metadata};
 pub(super) use paths::Challenges;
 use paths::{folders, in_file_name, in_folder_name, is_plain_id, without_challenges};
-use sim::sorted::{SortedMap, sort_by_key};
+use sim::sorted::{SortedMap, SortedSet, sort_by_key};
 
 /// Names of files and folders that systems and tools leave behind, besides those with a dot first.
 const IGNORED: [&str; 5] = ["__MACOSX", "Thumbs.db", "desktop.ini", "node_modules", "Icon\r"];
@@ -45,19 +50,24 @@ impl Upload {
     fn is_litter(name: &str) -> bool {
         name.starts_with('.') && !matches!(name, "." | "..")
             || name.starts_with("~$")
-            || IGNORED.contains(&name)
+            || IGNORED.iter().any(|it| it.eq_ignore_ascii_case(name))
             // Moodle's folder for the lecturer's own feedback.
             || name.contains("_assignfeedback_")
     }
 
     /// Whether the file is neither code, a web page, nor a student's file from a learning platform.
     pub fn is_list(&self) -> bool {
-        let content = Content::of(&self.path, &self.text);
+        let (content, _) = Content::of(&self.path, self.text.as_deref().map_err(String::as_str));
         let is_own = paths::on_platform(&self.path, !0).is_some()
             && !is_table(&self.path)
             && !has_rows(&self.path, self.text.as_deref().unwrap_or_default());
         let is_html = is_html(&self.path, self.text.as_deref().unwrap_or_default());
         !content.is_code() && !is_html && !is_own
+    }
+
+    /// Whether the file was read, and is not binary.
+    pub fn is_text(&self) -> bool {
+        self.text.as_ref().is_ok_and(|text| !is_binary(text))
     }
 
     /// Frees the memory of a file that is not text.
@@ -84,12 +94,26 @@ struct File<'u> {
     path: &'u str,
     text: &'u str,
     content: Content,
+    rest: Option<Rest>,
     owner: Option<Sender>,
+    /// All its students, if it is from Gradescope. The first is `owner`.
+    submitters: Vec<Submitter>,
     /// The part of the path that may name a challenge.
     own_part: String,
 }
 
-impl File<'_> {
+impl<'u> File<'u> {
+    fn new(path: &'u str, text: Result<&'u str, &str>) -> File<'u> {
+        let (content, rest) = Content::of(path, text);
+        let (text, (owner, submitters, own_part)) = (text.unwrap_or_default(), Default::default());
+        File { path, text, content, rest, owner, submitters, own_part }
+    }
+
+    /// Whether the file, or a part of it, may hold work that cannot be judged.
+    fn has_unread_part(&self) -> bool {
+        self.rest.is_some() || matches!(self.content, Content::Unread(_) | Content::Binary)
+    }
+
     fn claims(&self) -> impl Iterator<Item = String> {
         let sheets = self.content.links().iter().filter(|link| Submission::is_link(&link.text));
         sheets.filter_map(|link| claimed_student_id(&link.text))
@@ -120,7 +144,12 @@ impl Grader {
         {
             check_is_plain_text(path, text)?;
         }
-        let mut files = read(uploads);
+        let (metadata, uploads): (Vec<&Upload>, Vec<&Upload>) =
+            without_litter(uploads).partition(|it| is_metadata(&it.path));
+        let mut files: Vec<File> = (uploads.iter())
+            .map(|it| File::new(&it.path, it.text.as_deref().map_err(String::as_str)))
+            .collect();
+        let shared = shared_folders(&files);
         if matches!(self.ids, Ids::Student(_)) {
             for file in files.iter_mut().filter(|file| file.needs_owner()) {
                 let serial = paths::on_platform(file.path, 0).map_or(0, |it| it.0.serial);
@@ -128,24 +157,34 @@ impl Grader {
                 file.own_part = file.path.to_string();
             }
         } else {
-            self.find_owners(&mut files);
+            self.find_owners(&mut files, shared);
+            let submissions = self.read_metadata(&metadata);
+            self.find_submitters(&mut files, submissions);
+        }
+        let has_loose_files = files.iter().any(|it| it.owner.is_none() && !it.is_class_list());
+        let list = if has_loose_files { self.class_list(files.iter()) } else { List::default() };
+        let rows: Vec<usize> = (list.preamble..list.hand_ins.len()).collect();
+        let roster = Roster::new(&list, &rows, &claimed_student_id);
+        if !matches!(self.ids, Ids::Student(_)) {
+            self.find_listed_files(&mut files, &roster, shared);
         }
         let has_own_files = files.iter().any(|it| it.owner.is_some() || it.content.is_code());
+        let has_roster = list.hand_ins.iter().any(|it| it.table.is_some() && it.links.is_empty());
         let (mut owned, others): (Vec<File>, Vec<File>) =
             files.into_iter().partition(|file| file.owner.is_some());
-        let mut lists = Vec::new();
+        let (mut lists, mut strays) = (Vec::new(), Vec::new());
         for file in &others {
             // A long text without links would count against the limit on a list's rows.
             let is_stray = match self.ids {
                 Ids::Student(_) => file.text.lines().nth(1_000).is_some(),
-                _ => has_own_files && !file.is_class_list(),
+                _ => (has_own_files || has_roster) && !file.is_class_list(),
             };
             let may_be_list = !file.is_html() && !file.text.trim().is_empty();
             match &file.content {
                 Content::Text(links) if may_be_list && (!links.is_empty() || !is_stray) => {
                     lists.push(file);
                 }
-                _ => self.skip(file),
+                _ => strays.push(file),
             }
         }
         self.load_lists(&lists)?;
@@ -157,24 +196,8 @@ impl Grader {
         for files in owned.chunk_by(|one, other| key(one) == key(other)) {
             self.load_student(files, pack);
         }
+        self.load_strays(&lists, &strays, &roster, shared);
         Ok(self.reports.clone())
-    }
-
-    /// Reports a file that is neither a list nor tied to a student.
-    fn skip(&mut self, file: &File) {
-        self.reports.push(if file.needs_owner() {
-            format!(
-                "The file {} was not graded: it is not clear whose it is. Name it after the \
-                 student's ID, or put it into a folder with that name.",
-                file.path
-            )
-        } else {
-            skipped(file)
-        });
-        let folder = folders(file.path).pop().and_then(|it| in_folder_name(it, self.challenges));
-        let names = folder.into_iter().chain(in_file_name(file.path, self.challenges));
-        self.strays.senders.extend(names.map(|name| Sender::called(&name, &[])));
-        self.strays.have_work |= file.needs_owner();
     }
 
     fn load_lists(&mut self, lists: &[&File]) -> Result<(), String> {
@@ -196,8 +219,7 @@ impl Grader {
     }
 
     /// Ties each file to a student, unless it is a list or its path is not clear.
-    fn find_owners(&self, files: &mut [File]) {
-        let shared = shared_folders(files);
+    fn find_owners(&self, files: &mut [File], shared: usize) {
         let on_platform = self.platform_owners(files, shared);
         let has_platform =
             files.iter().zip(&on_platform).any(|(file, it)| it.is_some() && !is_table(file.path));
@@ -303,116 +325,38 @@ impl Grader {
             name.filter(|it| is_plain_id(it) && work.iter().all(|it| folders(it.path) == folder));
         let is_alone = work.len() == 1 && !files.iter().any(File::is_class_list);
         if let Some(name) = name.or(is_alone.then(String::new)) {
-            for file in files.iter_mut().filter(|it| it.needs_owner()) {
+            let is_beside =
+                |it: &File| it.has_unread_part() && folders(it.path).starts_with(&folder);
+            let is_own = |it: &&mut File| {
+                it.needs_owner() || it.owner.is_none() && !it.is_class_list() && is_beside(it)
+            };
+            for file in files.iter_mut().filter(is_own) {
                 file.owner = Some(Sender::called(&name, &[]));
             }
         }
     }
-
-    /// Adds an entry for each of a student's `files` that has work, or else one without links.
-    fn load_student(&mut self, files: &[File], pack: Pack) {
-        let Some(owner) = &files[0].owner else { return };
-        let entry = |file: &File, links| Uploaded {
-            sender: owner.clone(),
-            key: owner.key.clone(),
-            id: owner.id.clone(),
-            path: file.path.to_string(),
-            links,
-            ..Uploaded::default()
-        };
-        let (mut entries, mut remarks, mut held) = (Vec::new(), Vec::new(), Vec::new());
-        // Tests and notes must not count as a later hand-in.
-        let is_program = |file: &File| {
-            matches!(&file.content, Content::Code(code) if has_handler(code))
-                && !paths::split_extension(file.path).0.to_lowercase().contains("readme")
-        };
-        let program = files.iter().rfind(|it| is_program(it));
-        for file in files {
-            let is_extra = matches!(file.content, Content::Code(_)) && !is_program(file);
-            if let Some(File { path, .. }) = program.filter(|_| is_extra) {
-                let extra = file.path;
-                remarks.push(format!("The file {extra} was skipped in favor of {path}."));
-                continue;
-            }
-            match self.work_in(file, pack) {
-                Ok(links) => entries.push(entry(file, links)),
-                Err((report, tasks)) => {
-                    remarks.push(report);
-                    held.extend(tasks);
-                }
-            }
-        }
-        if entries.is_empty() {
-            entries.push(entry(&files[0], Vec::new()));
-            if held.is_empty() {
-                held.extend(0..self.tasks.len());
-            }
-        }
-        let held = held.into_iter().map(|task| Held { task, reason: UNREAD_FILE }).collect();
-        self.reports.extend(remarks.iter().cloned());
-        (entries[0].remarks, entries[0].held) = (remarks, held);
-        self.uploaded.append(&mut entries);
-    }
-
-    /// Returns the links for a student's file. The error has a report, and the indexes of the
-    /// tasks that the file may answer.
-    fn work_in(&self, file: &File, pack: Pack) -> Result<Vec<FoundLink>, (String, Vec<usize>)> {
-        let report = |why: &str| format!("The file {} was not graded: {why}.", file.path);
-        let tasks = |may_answer: &dyn Fn(&Task) -> bool| -> Vec<usize> {
-            (0..self.tasks.len()).filter(|at| may_answer(&self.tasks[*at])).collect()
-        };
-        let code = match &file.content {
-            Content::Text(_) if file.text.len() > FILE_MAX => {
-                return Err((report("it is larger than 1 MB"), tasks(&|_| true)));
-            }
-            Content::Text(links) if links.is_empty() => return Err((skipped(file), Vec::new())),
-            Content::Text(links) => return Ok(links.clone()),
-            Content::Unread(_) | Content::Binary => return Err((skipped(file), tasks(&|_| true))),
-            Content::BadCode(why) => Err(*why),
-            Content::Code(code) => Ok(code),
-        };
-        // The file's name counts before that of its folder.
-        let mut named =
-            file.own_part.rsplit('/').map(|it| without_challenges(it, self.challenges).1);
-        let named = named.find(|names| !names.is_empty()).unwrap_or_default();
-        let fitting = tasks(&|task| {
-            task.challenge().is_some_and(|name| named.is_empty() || named.contains(&name))
-        });
-        let names = || fitting.iter().filter_map(|at| self.tasks[*at].challenge());
-        let why = match (names().next(), code) {
-            (None, _) if named.is_empty() => "it is code, but no challenge is being graded".into(),
-            (None, _) => format!("the challenge “{}” is not being graded", named[0]),
-            (_, Err(why)) => why.to_string(),
-            (Some(name), _) if named.len() > 1 || count_distinct(names()) > 1 => format!(
-                "it is not clear which challenge it is for. Put one challenge's name into the \
-                 file's, as in {name}.js"
-            ),
-            (Some(name), Ok(code)) => match pack(code) {
-                Some(code) => {
-                    return Ok(vec![FoundLink::new(&challenge::address(name, &code), "", None)]);
-                }
-                None => "the code is longer than 16 KB".to_string(),
-            },
-        };
-        Err((report(&why), fitting))
-    }
 }
 
 /// Returns the files that are not ignored. A folder that all of them share is never ignored.
-fn read(uploads: &[Upload]) -> Vec<File<'_>> {
+fn without_litter(uploads: &[Upload]) -> impl Iterator<Item = &Upload> {
     let shared = common_length(uploads.iter().map(|it| folders(&it.path)));
-    let is_kept = |upload: &&Upload| {
+    uploads.iter().filter(move |upload| {
         let name = upload.path.rsplit('/').next();
         !folders(&upload.path).into_iter().skip(shared).chain(name).any(Upload::is_litter)
-    };
-    let files = uploads.iter().filter(is_kept).map(|Upload { path, text }| File {
-        path,
-        text: text.as_deref().unwrap_or_default(),
-        content: Content::of(path, text),
-        owner: None,
-        own_part: String::new(),
+    })
+}
+
+/// Whether two files with the same `path` are different students' work. They are if the path names
+/// nobody, as a loose `hand-in.txt` does, and their links were made for different IDs.
+pub(super) fn are_of_different_students(path: &str, texts: [&str; 2]) -> bool {
+    if path.contains('/') || in_file_name(path, &[]).is_some() {
+        return false;
+    }
+    let [one, other]: [SortedSet<String>; 2] = texts.map(|text| {
+        let (content, _) = Content::of(path, Ok(text));
+        content.links().iter().filter_map(|link| claimed_student_id(&link.text)).collect()
     });
-    files.collect()
+    !one.is_empty() && !other.is_empty() && !one.iter().any(|id| other.contains(id))
 }
 
 /// Returns the number of folders that are around the whole class's files. Lists and other files
@@ -441,6 +385,13 @@ fn count_distinct<T: Ord>(items: impl Iterator<Item = T>) -> usize {
 fn skipped(File { path, content, .. }: &File) -> String {
     match content {
         Content::Unread(why) => format!("The file {path} was skipped: {why}."),
+        Content::Lecturers => {
+            format!("The file {path} was skipped: it is a worksheet or a marking, not a hand-in.")
+        }
+        Content::Binary if path.ends_with(".txt") || is_table(path) => format!(
+            "The file {path} could not be read as text, so it was skipped. It is {}.",
+            export::encoding::NOT_TEXT
+        ),
         Content::Binary => format!("The file {path} could not be read as text, so it was skipped."),
         _ => format!("The file {path} was skipped: no code or hand-in was found in it."),
     }

@@ -150,6 +150,11 @@ pub(super) fn is_answer_heading(heading: &str) -> bool {
         && words.iter().all(|word| is_heading(word) || is_among(word, &[ANSWER_WORDS]))
 }
 
+/// Whether the heading is an answer's, and has a word such as "Link" or "Solution".
+pub(super) fn asks_for_work(heading: &str) -> bool {
+    is_answer_heading(heading) && has(heading, ANSWER_WORDS)
+}
+
 /// Whether the heading says that the lecturer wrote the column. `next` is the heading to its right.
 pub(super) fn is_lecturers(heading: &str, next: &str) -> bool {
     let ((own, numbers), (others, next_numbers)) =

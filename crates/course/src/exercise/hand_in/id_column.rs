@@ -2,7 +2,9 @@
 //! warns if the choice is a guess. A placeholder such as "anonymous" is not an ID, and neither is a
 //! number that a spreadsheet has rounded. Drops summary rows such as "Points Possible".
 
-use super::headings::{IdKind, comparable_heading, has, id_kind, is_about_others, is_heading};
+use super::headings::{
+    IdKind, comparable_heading, has, id_kind, is_about_others, is_heading, words,
+};
 use super::identity::{ClaimFn, is_same_id, is_time};
 use super::list::{HandIn, List};
 use super::roster::Platform;
@@ -19,7 +21,7 @@ const PLACEHOLDERS: &str = "anonymous anonym anonyme anónimo anônimo anonimo a
     unknown none null n/a #n/a";
 
 /// Words in the label of a row that holds the maximum of each column.
-pub(super) const POSSIBLE_WORDS: &str =
+const POSSIBLE_WORDS: &str =
     "possible possibles posibles possíveis possibili mögliche möglich mogelijke möjliga";
 
 /// Words in the label of a row that holds the average of each column.
@@ -80,7 +82,8 @@ impl List {
         let typed = comparable_heading(heading);
         let found =
             exact.or_else(|| headings.iter().position(|it| comparable_heading(it) == typed));
-        found.ok_or_else(|| match headings.as_slice() {
+        let listed = self.columns.iter().filter(|it| !it.is_added).count();
+        found.ok_or_else(|| match &headings[..listed] {
             [] => format!("the list has no header row, so it has no column “{heading}”"),
             all => format!("the list has no column “{heading}”; it has {}", all.join(", ")),
         })
@@ -202,7 +205,7 @@ impl List {
     fn drop_summary_rows(&mut self) {
         let names: Vec<usize> =
             (0..self.columns.len()).filter(|at| self.columns[*at].is_name()).collect();
-        let is_summary_label = |text: &str| has(text, POSSIBLE_WORDS) || has(text, AVERAGE_WORDS);
+        let is_summary_label = |text: &str| labels_maximums(text) || has(text, AVERAGE_WORDS);
         self.hand_ins.retain(|row| {
             let is_unknown = row.id.is_none() && row.links.is_empty() && !row.cells.is_empty();
             let is_nameless =
@@ -233,6 +236,13 @@ impl List {
             self.summary_rows.iter().filter(|row| !is_expected(row)).map(warning).collect();
         self.warnings.extend(warnings);
     }
+}
+
+/// Whether `name` is that of a row such as “Points Possible” or “Max points”, but not of Max.
+pub(super) fn labels_maximums(name: &str) -> bool {
+    let label = words(name).collect::<Vec<_>>().join(" ");
+    let others = ["out of", "maximum", "max points", "max score", "max grade", "max marks"];
+    has(name, POSSIBLE_WORDS) || label.starts_with("maximum ") || others.contains(&label.as_str())
 }
 
 /// Splits a platform's number such as “101” or “Teilnehmer/in4711” into its label and its digits.

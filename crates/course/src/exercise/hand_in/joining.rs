@@ -1,74 +1,21 @@
 //! Joins hand-ins to the students of a class list, and warns of each one that does not join. A
-//! student who may be behind such a hand-in, or who has an extension and no work, is left ungraded
-//! instead of getting 0.
+//! student who may be behind such a hand-in is left ungraded.
 
-use super::due_dates::{Comparison, Due};
 use super::identity::{ClaimFn, is_same_id};
 use super::list::{HandIn, List};
 use super::roster::{Match, Roster, Sender};
-use super::table::Table;
 use super::uploaded::Uploaded;
-use crate::worksheet::Submission;
-use sim::sorted::{SortedMap, SortedSet};
+use sim::sorted::SortedSet;
 
 const DOUBT: &str = "A hand-in that was not matched to the class list may be this student's.";
-pub(crate) const EXTENSION: &str = "No work was found, but an extension was granted.";
-pub(crate) const UNCLEAR_DUE_DATE: &str = "No work was found, but the due date is unclear.";
 
 /// The files that were skipped without being tied to a student.
 #[derive(Default)]
 pub(crate) struct Strays {
     /// The names and IDs in their paths.
     pub(crate) senders: Vec<Sender>,
-    /// Whether any of them has code or links.
+    /// Whether any of them may have the work of any student.
     pub(crate) have_work: bool,
-}
-
-/// The rows of a list whose work may be still to come.
-#[derive(Default)]
-struct Holds {
-    /// The reason for each row, by its line.
-    reasons: SortedMap<u32, &'static str>,
-    warnings: Vec<String>,
-}
-
-impl Holds {
-    fn new(list: &List) -> Holds {
-        let mut holds = Holds::default();
-        for table in Table::all(list) {
-            let mut later_but_passed = SortedSet::new();
-            if let Some(column) = table.due_date {
-                let dates = Comparison::new(&table, column, &table.overdue_lines());
-                let warning = dates.warning(table.heading(column));
-                holds.add_dated(dates.lines(Due::Unclear), UNCLEAR_DUE_DATE, &warning);
-                holds.add_dated(dates.lines(Due::Later), EXTENSION, &warning);
-                later_but_passed.extend(dates.lines(Due::LaterButPassed));
-            }
-            if let Some(column) = table.cut_off_date {
-                let dates = Comparison::new(&table, column, &SortedSet::new());
-                let mut later = dates.lines(Due::Later);
-                // A later due date brings a later cut-off date, which is no further extension.
-                later.retain(|line| !later_but_passed.contains(line));
-                holds.add_dated(later, EXTENSION, &dates.warning(table.heading(column)));
-            }
-            holds.add(table.extended_lines(), EXTENSION);
-        }
-        holds
-    }
-
-    /// Like [`Holds::add`], and adds the `warning` about their column if there are any `lines`.
-    fn add_dated(&mut self, lines: Vec<u32>, reason: &'static str, warning: &str) {
-        if !lines.is_empty() && self.warnings.iter().all(|it| it != warning) {
-            self.warnings.push(warning.to_string());
-        }
-        self.add(lines, reason);
-    }
-
-    fn add(&mut self, lines: Vec<u32>, reason: &'static str) {
-        for line in lines {
-            self.reasons.insert(line, reason);
-        }
-    }
 }
 
 impl List {
@@ -87,27 +34,17 @@ impl List {
         files
     }
 
-    /// Leaves the students without work ungraded, if it may be elsewhere or still to come.
+    /// Leaves the students without work ungraded, if it may be among the work that did not join.
     fn hold_missing_work(&mut self, files: &[Uploaded], claim: ClaimFn<'_>) {
-        let holds = Holds::new(self);
-        if !self.has_unknown_work && holds.reasons.is_empty() {
+        if !self.has_unknown_work {
             return;
         }
         let key = |row: &HandIn| row.identity(claim).key;
         let with_links = self.hand_ins.iter().filter(|it| !it.links.is_empty()).map(key);
         let active: SortedSet<String> =
             with_links.chain(files.iter().map(|it| it.key.clone())).collect();
-        let mut is_work_missing = false;
         for row in self.hand_ins.iter_mut().filter(|row| !active.contains(&key(row))) {
-            is_work_missing = true;
-            if self.has_unknown_work {
-                row.doubt = Some(DOUBT);
-            } else if !row.has_other_url {
-                row.doubt = row.doubt.or(holds.reasons.get(&row.line).copied());
-            }
-        }
-        if is_work_missing {
-            self.warnings.extend(holds.warnings);
+            row.doubt = Some(DOUBT);
         }
     }
 
@@ -244,15 +181,11 @@ impl List {
             _ => return None,
         };
         let listed_id = self.hand_ins[student].identity(claim).id.unwrap_or_default();
-        // Only a worksheet's hand-in may be made for another of the student's IDs.
-        let is_sheet = row.links.iter().all(|link| Submission::is_link(&link.text));
-        let is_own = |id: String| {
-            is_same_id(&id, &listed_id) || is_sheet && roster.with_id(&id) == [student]
-        };
-        (row.flags.is_empty() && row.claim(claim).is_none_or(is_own)).then_some(student)
+        let is_own = |id: String| is_same_id(&id, &listed_id) || roster.with_id(&id) == [student];
+        (row.double.is_none() && row.claim(claim).is_none_or(is_own)).then_some(student)
     }
 
-    /// Leaves the unanswered items of the students whom `found` names ungraded.
+    /// Leaves the students whom `found` names ungraded, unless they have full marks.
     fn doubt(&mut self, found: Match) {
         for student in found.students() {
             self.hand_ins[student].doubt = Some(DOUBT);

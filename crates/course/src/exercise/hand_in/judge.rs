@@ -1,13 +1,13 @@
 //! Judges a submitted link by replaying it against the lecturer's exercise, or the student's
-//! variant of it. If a row has several links, picks the one that counts. Also finds identical
-//! solutions (`same_as`). The rejection messages are here, such as "no link found", "another
-//! exercise" and "made for the practice exercise".
+//! variant of it. Also finds identical solutions (`same_as`). The rejection messages are here, such
+//! as "no link found", "another exercise" and "made for the practice exercise".
 
 use super::identity::is_same_id;
 use super::solution::{Solution, event_times};
 use super::{HandIn, Row};
 use crate::catalog::Catalog;
 use crate::exercise::assignment::{base_name, is_assignment, normalize_id, student_of, variant_id};
+use crate::exercise::attempt::reached_limit;
 use crate::exercise::{AlteredParts, Exercise, Vocabulary};
 use lesson::AnyLesson;
 use lesson::link::intervention::canonicalize;
@@ -21,15 +21,53 @@ use std::rc::Rc;
 /// per-student variants.
 const CAST_SAMPLES: u32 = 12;
 
+pub(crate) const NO_LINK: &str = "no link found";
+
 /// The result for one link.
 #[derive(Clone, Debug)]
 pub(crate) struct Judgment {
     pub(crate) row: Row,
+    /// Whether `row` has a verdict, as opposed to the reason why there is none.
+    pub(crate) is_judged: bool,
     pub(crate) altered: AlteredParts,
     /// The student ID in the link, if it is not the ID of the student who handed the link in.
     pub(crate) made_for: Option<String>,
     /// The student's choices, if the link could be run.
     pub(crate) solution: Option<Rc<Solution>>,
+}
+
+impl Judgment {
+    /// Returns the result for an entry that was not run, for this `reason`.
+    pub(crate) fn without_run(hand_in: &HandIn, reason: &str) -> Judgment {
+        let row = Row {
+            line: hand_in.line,
+            name: hand_in.name.clone(),
+            solved: false,
+            interventions: None,
+            reason: reason.to_string(),
+            duplicate_of_line: None,
+            link: String::new(),
+        };
+        let altered = AlteredParts::default();
+        Judgment { row, is_judged: false, altered, made_for: None, solution: None }
+    }
+}
+
+/// The reason that a link is not run.
+struct Refusal {
+    reason: String,
+    /// Whether the link is certainly no solution, as opposed to damaged or of unknown origin.
+    is_judged: bool,
+}
+
+impl Refusal {
+    fn certain(reason: String) -> Refusal {
+        Refusal { reason, is_judged: true }
+    }
+
+    fn uncertain(reason: impl Into<String>) -> Refusal {
+        Refusal { reason: reason.into(), is_judged: false }
+    }
 }
 
 /// The result of one run.
@@ -39,6 +77,8 @@ struct Outcome {
     count: u32,
     /// The reason that the run is not a solution.
     failure: Option<String>,
+    /// Whether the link has no errors, and the run reached no limit.
+    is_judged: bool,
     solution: Option<Rc<Solution>>,
 }
 
@@ -158,52 +198,48 @@ impl Judge {
         signals.into_iter().filter(|it| *it).count()
     }
 
-    /// Returns a sort key for picking the solution among an entry's links; greater is better. An
-    /// entry can have several links, because a quiz export has one per question, and a student may
-    /// quote the task's link before the solution.
-    fn relevance(&self, link: &Link) -> [bool; 4] {
-        let start = &self.exercise.start;
-        let is_changed = link.params.iter().any(|pair| !start.params.contains(pair));
-        [
-            link.pattern == start.pattern,
-            self.accepts(link),
-            !link.interventions.is_empty() || is_changed,
-            link.exercise.is_some(),
-        ]
+    /// Whether `link` may be the start of a link to this exercise, with a part of its name.
+    pub(crate) fn starts_with(&self, link: &Link) -> bool {
+        let Exercise { id, start, .. } = &self.exercise;
+        match &link.exercise {
+            Some(part) => link.pattern == start.pattern && id.starts_with(part.as_str()),
+            None => !link.pattern.is_empty() && start.pattern.starts_with(&link.pattern),
+        }
     }
 
-    /// Grades the most relevant of an entry's `links`. `student` is the student ID that the list of
-    /// hand-ins has for this entry.
+    /// Whether `link` has an intervention or a changed setting, unlike the task's own link.
+    pub(crate) fn has_choices(&self, link: &Link) -> bool {
+        !link.interventions.is_empty()
+            || link.params.iter().any(|pair| !self.exercise.start.params.contains(pair))
+    }
+
+    /// Returns those of an entry's `links` that may be its solution, the likeliest first. A quiz
+    /// export has a link for each question, and a student may quote the task's link.
+    pub(crate) fn candidates(&self, mut links: Vec<Link>) -> Vec<Link> {
+        let relevance = |link: &Link| {
+            let has_pattern = link.pattern == self.exercise.start.pattern;
+            [has_pattern, self.accepts(link), self.has_choices(link)]
+        };
+        let best = links.iter().map(relevance).max();
+        links.retain(|link| Some(relevance(link)) == best);
+        sort_by_key(&mut links, |link| link.exercise.is_none());
+        links
+    }
+
+    /// Grades the link `typed` of an entry. `student` is the ID whose variant it has to solve.
     pub(crate) fn grade(
         &mut self,
         catalog: &Catalog,
         hand_in: &HandIn,
-        links: Vec<Link>,
+        typed: Link,
         student: Option<&str>,
     ) -> Judgment {
-        let row = Row {
-            line: hand_in.line,
-            name: hand_in.name.clone(),
-            solved: false,
-            interventions: None,
-            reason: "no link found".to_string(),
-            duplicate_of_line: None,
-            link: String::new(),
-        };
-        let mut judgment =
-            Judgment { row, altered: AlteredParts::default(), made_for: None, solution: None };
-        // Reversed so that the first link wins a tie, because `max_by_key` returns the last
-        // maximum.
-        let Some(typed) = links.into_iter().rev().max_by_key(|link| self.relevance(link)) else {
-            return judgment;
-        };
+        let mut judgment = Judgment::without_run(hand_in, "");
         match self.variant(catalog, &typed, student) {
             Ok(exercise) => self.judge(&exercise, typed, &mut judgment),
-            Err(reason) => {
-                judgment.row.reason = reason;
+            Err(refusal) => {
+                (judgment.row.reason, judgment.is_judged) = (refusal.reason, refusal.is_judged);
                 if self.accepts(&typed) && is_assignment(&self.exercise.id) {
-                    let claim = typed.exercise.as_deref().and_then(student_of);
-                    judgment.made_for = claim.and_then(|id| normalize_id(id).ok());
                     judgment.row.link = typed.to_url_safe().trim_start_matches('/').to_string();
                 }
             }
@@ -215,34 +251,34 @@ impl Judge {
         catalog.exercise(&Link { exercise: Some(id), ..Link::of(&self.exercise.start.pattern) })
     }
 
-    /// Returns the exercise or variant against which the student's link `typed` is judged. The
-    /// error says why the link is not judged.
+    /// Returns the exercise or variant against which the student's link `typed` is judged.
     fn variant(
         &self,
         catalog: &Catalog,
         typed: &Link,
         student: Option<&str>,
-    ) -> Result<Exercise, String> {
+    ) -> Result<Exercise, Refusal> {
         if typed.param(TOO_LONG_PARAM).is_some() {
-            return Err(format!("the link is longer than {} KB", LENGTH_MAX / 1_024));
+            let limit = LENGTH_MAX / 1_024;
+            return Err(Refusal::uncertain(format!("the link is longer than {limit} KB")));
         }
         // Look up only the other pattern's title, because its engine may not be loaded.
         if typed.pattern != self.exercise.start.pattern {
             let listed = catalog.listed().iter().find(|it| it.about.name == typed.pattern);
-            let title = listed.ok_or("no link found")?.about.title;
-            return Err(format!("another pattern: {title}"));
+            let title = listed.ok_or_else(|| Refusal::uncertain(NO_LINK))?.about.title;
+            return Err(Refusal::certain(format!("another pattern: {title}")));
         }
         let (own, named) = (&self.exercise.id, typed.exercise.as_deref());
         let id = match named {
             Some(id) if !self.covers(id) => {
-                return Err(format!("another exercise: {}", truncated(id)));
+                return Err(Refusal::certain(format!("another exercise: {}", truncated(id))));
             }
             _ if is_assignment(own) => assigned_variant_id(own, named, student)?,
             Some(id) if id != own && !is_assignment(id) => id.to_string(),
             _ => return Ok(self.exercise.clone()),
         };
         let unknown = format!("the exercise has no variant “{}”", truncated(&id));
-        self.exercise_by_id(catalog, id).ok_or(unknown)
+        self.exercise_by_id(catalog, id).ok_or(Refusal::uncertain(unknown))
     }
 
     /// Replays the student's link `typed` against `exercise`, and writes the result to `judgment`.
@@ -250,6 +286,7 @@ impl Judge {
         if typed.interventions.len().max(typed.given_interventions.len()) > INTERVENTIONS_MAX {
             judgment.row.interventions = u32::try_from(typed.interventions.len()).ok();
             judgment.row.reason = format!("more than {INTERVENTIONS_MAX} interventions");
+            judgment.is_judged = true;
             return;
         }
         typed.given_interventions =
@@ -277,8 +314,9 @@ impl Judge {
         row.solved = outcome.failure.is_none();
         row.interventions = Some(outcome.count);
         row.reason = outcome.failure.unwrap_or_default();
-        row.duplicate_of_line = first.filter(|_| outcome.count > 0);
+        row.duplicate_of_line = first.filter(|line| outcome.count > 0 && *line != row.line);
         row.link = exercise.hand_in_link(&run).to_url_safe().trim_start_matches('/').to_string();
+        judgment.is_judged = outcome.is_judged;
         (judgment.altered, judgment.solution) = (altered, outcome.solution);
     }
 
@@ -290,8 +328,10 @@ impl Judge {
         let vocabulary = Vocabulary { params: &params, commands: &commands, cast: &start.cast };
         let spent = exercise.budget_used(link, &vocabulary);
         let complaint = start.complaints.first().map(|it| format!("not understood: {it}"));
+        let is_judged = complaint.is_none();
         if let Some(reason) = complaint.or(spent.violations.into_iter().next()) {
-            return Outcome { count: spent.count, failure: Some(reason), solution: None };
+            let failure = Some(reason);
+            return Outcome { count: spent.count, failure, is_judged, solution: None };
         }
         let baseline = self.baseline(exercise, &vocabulary);
         let trace = self.lesson.run(link);
@@ -312,7 +352,9 @@ impl Judge {
         let link = Link { interventions, ..link.clone() };
         let solution = Solution::new(&link, &trace, &exercise.start, &baseline.event_times);
         let solution = Solution { is_solved: missing.is_none(), ..solution };
-        Outcome { count: spent.count, failure: missing, solution: Some(Rc::new(solution)) }
+        let is_judged = trace.complaints.is_empty() && reached_limit(trace.end_reason).is_none();
+        let solution = Some(Rc::new(solution));
+        Outcome { count: spent.count, failure: missing, is_judged, solution }
     }
 
     fn baseline(&mut self, exercise: &Exercise, vocabulary: &Vocabulary<'_>) -> Rc<Baseline> {
@@ -335,24 +377,25 @@ fn assigned_variant_id(
     assignment: &str,
     named: Option<&str>,
     student: Option<&str>,
-) -> Result<String, String> {
-    let student = student.ok_or("the list has no valid student ID in this row")?;
+) -> Result<String, Refusal> {
+    let student = student
+        .ok_or_else(|| Refusal::uncertain("the list has no valid student ID in this row"))?;
     let Some(named) = named.filter(|id| !is_assignment(id)) else {
         return Ok(variant_id(assignment, student));
     };
     let Some(claim) = student_of(named) else {
-        return Err(format!(
+        return Err(Refusal::certain(format!(
             "the hand-in was made for the practice exercise, not for the variant of “{student}”"
-        ));
+        )));
     };
     match normalize_id(claim) {
         // Use the ID as the link spells it, because a spreadsheet may have dropped its leading
         // zeros in the list.
         Ok(id) if is_same_id(&id, student) => Ok(variant_id(assignment, &id)),
-        _ => Err(format!(
+        _ => Err(Refusal::uncertain(format!(
             "the hand-in was made for the ID “{}”, not for “{student}”",
             truncated(claim)
-        )),
+        ))),
     }
 }
 

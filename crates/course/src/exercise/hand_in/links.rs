@@ -12,8 +12,9 @@
 //! the groups `A,B` and `C`. The CSV reader returns `B.C` as a third field, and this module appends
 //! it to the link.
 
-use super::{redirects, wrapped};
+use super::{html, redirects, wrapped};
 use crate::catalog::Catalog;
+use crate::worksheet::Submission;
 use export::csv::Field;
 use lesson::link::intervention::split_time;
 use lesson::link::{LENGTH_MAX, Link};
@@ -27,8 +28,6 @@ pub(crate) const LINKS_MAX: usize = 64;
 const CANDIDATES_MAX: usize = 16;
 /// Maximum number of fields that are tested one by one with `fit` and appended to a link.
 const PIECES_MAX: usize = 256;
-/// HTML entities that stand for a character that ends a link.
-const ENTITY_BREAKS: [&str; 6] = ["&nbsp;", "&#160;", "&#xa0;", "&lt;", "&gt;", "&quot;"];
 
 /// Texts that show that a URL is a link to a run.
 const RUN_MARKERS: [&str; 4] = ["#/", "%23", "exercise", "do="];
@@ -42,17 +41,28 @@ pub(crate) struct FoundLink {
     pub(crate) text: String,
     /// The index in `List::columns` of the column that has the link.
     pub(crate) column: Option<usize>,
-    /// The next line, if it may be the link's end.
+    /// The next line, or the text after an inline tag, if it may be the link's end.
     tail: Option<String>,
 }
 
 impl FoundLink {
     /// Creates the link `text`, which the text `after` follows.
     pub(crate) fn new(text: &str, after: &str, column: Option<usize>) -> FoundLink {
-        let text = without_markdown(text);
+        let mut text = html::decode_entities(text);
+        // In a cell of HTML, tags such as `<b>` may split the link.
+        let rest = html::rest_of_word(&after[..after.floor_char_boundary(3 * LENGTH_MAX)]);
+        let mut rest = token(&rest);
+        let is_damaged = || Submission::is_link(&text) && Submission::from_link(&text).is_err();
+        if rest.contains("://") || starts_next_link(&text, rest, true) {
+            rest = "";
+        } else if !rest.is_empty() && (rest.contains(['=', '~', '%']) || is_damaged()) {
+            text.push_str(std::mem::take(&mut rest));
+        }
+        let text = without_markdown(text.split(is_break).next().unwrap_or_default());
+        let tail = if rest.is_empty() { wrapped::tail(after) } else { Some(rest.to_string()) };
         match redirects::target(text) {
             Some(text) => FoundLink { text, column, tail: None },
-            None => FoundLink { text: text.to_string(), column, tail: wrapped::tail(after) },
+            None => FoundLink { text: text.to_string(), column, tail },
         }
     }
 
@@ -64,10 +74,18 @@ impl FoundLink {
     }
 
     /// Parses a link to an exercise. Its tail is included if the result `is_valid`, unless the link
-    /// is valid without it and the tail could be a word or a number of its own.
+    /// is valid without it and the tail could be a word or a number of its own. A sign such as a
+    /// dash or an arrow ends the link if only that makes it valid.
     pub(crate) fn parse(&self, catalog: &Catalog, is_valid: impl Fn(&Link) -> bool) -> Link {
         let parse = |text: &str| catalog.resolve_alias(Link::parse(text));
         let plain = parse(&self.text);
+        let last = self.text.rfind(['=', '~']).unwrap_or_default();
+        // An ellipsis may show that the link was cut off.
+        let sign = self.text[last..].find(|c: char| !c.is_ascii() && c != '…');
+        let before_sign = sign.map(|at| parse(&self.text[..last + at]));
+        if let Some(link) = before_sign.filter(|it| !is_valid(&plain) && is_valid(it)) {
+            return link;
+        }
         let Some(tail) = &self.tail else { return plain };
         let is_word = tail.starts_with(char::is_alphabetic) || tail.parse::<u64>().is_ok();
         let stands_alone = is_word && !self.text.ends_with(['.', '-']);
@@ -136,9 +154,7 @@ fn has_run_marker(url: &str) -> bool {
 /// the next link.
 fn token(text: &str) -> &str {
     let breaks = |(at, c): &(usize, char)| {
-        c.is_whitespace()
-            || matches!(c, '<' | '>' | '"' | '“' | '”')
-            || ENTITY_BREAKS.iter().any(|entity| text[*at..].starts_with(entity))
+        is_break(*c) || *c == '&' && starts_with_escaped_break(&text[*at..])
     };
     let mut has_route = false;
     let ends = |(at, c): &(usize, char)| {
@@ -148,6 +164,17 @@ fn token(text: &str) -> &str {
     };
     let end = text.char_indices().find(ends).map_or(text.len(), |(at, _)| at);
     text[..end].trim_end_matches(SEPARATORS)
+}
+
+fn is_break(c: char) -> bool {
+    c.is_whitespace() || matches!(c, '<' | '>' | '"' | '“' | '”')
+}
+
+/// Whether `text` starts with a whole entity for a character that ends a link, such as `&ensp;`.
+fn starts_with_escaped_break(text: &str) -> bool {
+    html::entity(text).is_some_and(|(decoded, rest)| {
+        decoded.starts_with(is_break) && text[..text.len() - rest.len()].ends_with(';')
+    })
 }
 
 fn has_route_at(text: &str) -> bool {

@@ -3,9 +3,11 @@
 //! a name, the number of columns and the number of lines before the header.
 
 use super::header::{DELIMITERS, Header};
-use super::headings::{IdKind, id_kind, is_name_heading};
+use super::headings::{IdKind, asks_for_work, id_kind, is_name_heading};
 use super::links::{self, FoundLink, LINKS_MAX};
+use super::people::Double;
 use super::roster::Sender;
+use super::standing::Standing;
 use super::uploaded::Uploaded;
 use export::csv::{Field, Reader, unescape_formula};
 use lesson::run::trace::NodeInfo;
@@ -40,8 +42,8 @@ pub struct HandIn {
     pub(super) namesake: usize,
     /// Whether another person has handed in work under the same ID.
     pub(crate) is_id_contested: bool,
-    /// Sentences about doubts as to whose entry this is.
-    pub(crate) flags: Vec<String>,
+    /// Another entry that has this one's ID or name, by its line.
+    pub(crate) double: Option<(u32, Double)>,
     /// The student's own file, if the entry is one and not a row of a list.
     pub(crate) file: Option<Box<Uploaded>>,
     /// The index in [`List::tables`], if the entry is a row of a table with a header.
@@ -50,6 +52,7 @@ pub struct HandIn {
     pub(crate) sender: Option<Sender>,
     /// A sentence that says why the student may have work that was not graded.
     pub(crate) doubt: Option<&'static str>,
+    pub(crate) standing: Standing,
 }
 
 impl HandIn {
@@ -65,11 +68,12 @@ impl HandIn {
             id: None,
             namesake: 0,
             is_id_contested: false,
-            flags: Vec::new(),
+            double: None,
             file: None,
             table: None,
             sender: None,
             doubt: None,
+            standing: Standing::Unknown,
         }
     }
 
@@ -109,6 +113,11 @@ impl Column {
     pub(crate) fn is_about_student(&self) -> bool {
         let is_unused = self.heading.is_empty() && self.texts == 0;
         !is_unused && (self.links == 0 || self.links < self.texts && self.is_identifying())
+    }
+
+    /// Whether students hand in their work in this column, or are asked to.
+    pub(crate) fn is_for_work(&self) -> bool {
+        !self.is_about_student() || asks_for_work(&self.heading)
     }
 
     /// Whether the heading says that the column holds student names or IDs.

@@ -17,6 +17,13 @@ pub(super) const COMPARED_MAX: usize = 50;
 /// Maximum number of IDs or names that one warning lists.
 const LISTED_MAX: usize = 10;
 
+/// The decision about two entries with this ID or name, whose other facts differ.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Double {
+    Separate(String),
+    Merged(String),
+}
+
 /// The facts in a row that tell its student from others with the same ID.
 struct Person {
     name: Name,
@@ -186,7 +193,6 @@ impl List {
         for (key, groups) in self.groups(id_column, claim).iter() {
             let first = &self.hand_ins[groups[0].rows[0]];
             let name = first.id.clone().unwrap_or(key.clone());
-            let shown = format!("“{name}”");
             let is_name = first.id.is_none()
                 && (key.contains(' ') || !key.contains(|c: char| c == '@' || c.is_numeric()));
             anonymous += usize::from(key.starts_with('\n'));
@@ -202,20 +208,14 @@ impl List {
                     for at in &group.rows {
                         let row = &mut self.hand_ins[*at];
                         (row.namesake, row.is_id_contested) = (number, is_contested);
-                        row.flags.push(format!(
-                            "Line {other} also has {shown}, but seems to be another student's, so \
-                             the rows were not merged."
-                        ));
+                        row.double = Some((other, Double::Separate(name.clone())));
                     }
                 }
                 shared.push(name.clone());
             }
             for (first, at) in groups.iter().filter_map(|it| Some((it.rows[0], it.renamed?))) {
-                let lines = (self.hand_ins[first].line, self.hand_ins[at].line);
-                self.hand_ins[at].flags.push(format!(
-                    "Lines {} and {} have {shown} and similar names, so they were merged.",
-                    lines.0, lines.1
-                ));
+                let line = self.hand_ins[first].line;
+                self.hand_ins[at].double = Some((line, Double::Merged(name.clone())));
                 renamed.push(name.clone());
             }
         }

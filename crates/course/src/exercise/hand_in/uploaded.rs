@@ -1,16 +1,17 @@
 //! Adds the students' own files to the list, each as one line. The file's path says whose it is.
 //!
-//! A platform's number is rarely the ID that students enter in the lab. Unless most hand-ins agree
-//! with their paths, the ID in a hand-in is trusted, and an ID that two students state is flagged.
+//! A platform's number is rarely the ID that students enter in the lab. If most hand-ins have IDs
+//! that neither their paths nor the class list has, an ID that is nobody else's is trusted.
 
 use super::identity::{ClaimFn, Identity, comparable_id, is_same_id};
 use super::links::FoundLink;
 use super::list::{Column, HandIn, List};
+use super::names::Name;
 use super::roster::Sender;
 use crate::exercise::assignment::normalize_id;
-use sim::sorted::SortedMap;
+use sim::sorted::SortedSet;
 
-/// A task that is left to the lecturer unless the student has another answer to it.
+/// A task that is left to the lecturer unless the student already has its full points.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Held {
     pub(crate) task: usize,
@@ -23,6 +24,8 @@ pub(crate) struct Uploaded {
     pub(crate) sender: Sender,
     /// Whether the file has joined a row of the class list.
     pub(crate) is_listed: bool,
+    /// Whether any cell of the class list has the ID in the hand-in.
+    pub(crate) is_id_listed: bool,
     /// The student's `Identity::key`.
     pub(crate) key: String,
     pub(crate) id: Option<String>,
@@ -35,10 +38,44 @@ pub(crate) struct Uploaded {
     pub(crate) entered_id: Option<String>,
     /// The ID in the hand-in, if it is that of the student or of a member of their group.
     pub(crate) author: Option<String>,
+    /// All IDs that the platform has for the student and the members of their group.
+    pub(crate) known_ids: Vec<String>,
+}
+
+/// The IDs and names of senders, in any spelling.
+pub(crate) struct SenderSet(SortedSet<String>);
+
+impl SenderSet {
+    pub(crate) fn new(senders: &[Sender]) -> SenderSet {
+        let keys = |it: &Sender| Name::new(&it.name).keys().chain(id_key(it)).collect::<Vec<_>>();
+        SenderSet(senders.iter().flat_map(keys).filter(|it| !it.is_empty()).collect())
+    }
+
+    pub(crate) fn contains(&self, sender: &Sender) -> bool {
+        id_key(sender)
+            .into_iter()
+            .chain([Name::new(&sender.name).key()])
+            .any(|it| self.0.contains(&it))
+    }
+}
+
+fn id_key(sender: &Sender) -> Option<String> {
+    Some(comparable_id(&normalize_id(sender.id.as_ref()?).ok()?).to_string())
 }
 
 impl Uploaded {
-    fn own_id(&self) -> Option<String> {
+    /// Returns this file as that of `sender`, whose group has the `known_ids`.
+    pub(crate) fn of_member(&self, sender: &Sender, known_ids: &[String]) -> Uploaded {
+        Uploaded {
+            key: id_key(sender).unwrap_or_else(|| sender.key.clone()),
+            id: sender.id.clone(),
+            sender: sender.clone(),
+            known_ids: known_ids.iter().filter_map(|id| normalize_id(id).ok()).collect(),
+            ..self.clone()
+        }
+    }
+
+    pub(crate) fn own_id(&self) -> Option<String> {
         normalize_id(self.author.as_ref().or(self.id.as_ref()).unwrap_or(&self.sender.name)).ok()
     }
 
@@ -63,21 +100,32 @@ impl List {
         if files.is_empty() {
             return;
         }
+        for file in files.iter_mut().filter(|it| it.author.is_none() && !it.known_ids.is_empty()) {
+            let is_known = |id: &String| file.known_ids.iter().any(|it| is_same_id(it, id));
+            file.author = file.claim(claim).filter(is_known);
+        }
+        let known = files.iter().flat_map(|file| &file.known_ids);
+        let known: SortedSet<String> = known.map(|id| comparable_id(id).to_string()).collect();
+        let cells = self.hand_ins.iter().flat_map(|row| &row.cells);
+        let listed: SortedSet<String> = (cells.filter_map(|cell| normalize_id(cell).ok()))
+            .map(|id| comparable_id(&id).to_string())
+            .collect();
+        for file in &mut files {
+            let claimed = file.claim(claim);
+            file.is_id_listed = claimed.is_some_and(|id| listed.contains(comparable_id(&id)));
+        }
         let agreements = files.iter().filter_map(|file| {
             let claim = file.claim(claim)?;
-            Some(file.own_id().is_some_and(|id| is_same_id(&id, &claim)))
+            Some(file.is_id_listed || file.own_id().is_some_and(|id| is_same_id(&id, &claim)))
         });
         let balance: isize = agreements.map(|agrees| if agrees { 1 } else { -1 }).sum();
-        let mut claimants: SortedMap<String, Vec<(String, String)>> = SortedMap::new();
-        for file in files.iter_mut().filter(|_| balance <= 0) {
-            file.entered_id = file.claim(claim);
-            if let Some(id) = &file.entered_id {
-                let all = claimants.entry(comparable_id(id).to_string()).or_default();
-                all.push((file.key.clone(), file.path.clone()));
-            }
+        for file in files.iter_mut().filter(|_| balance < 0) {
+            // The platform says whose a known ID is.
+            file.entered_id = file.claim(claim).filter(|id| !known.contains(comparable_id(id)));
         }
         let name_column = self.columns.iter().position(Column::is_name);
-        let entered_column = (!claimants.is_empty()).then(|| self.add_column("entered_id"));
+        let has_entered_ids = files.iter().any(|file| file.entered_id.is_some());
+        let entered_column = has_entered_ids.then(|| self.add_column("entered_id"));
         let file_column = Some(self.add_column("file"));
         for file in files {
             let mut cells = vec![String::new(); self.columns.len()];
@@ -91,15 +139,9 @@ impl List {
                     cells[column].clone_from(text);
                 }
             }
-            let flag = file.entered_id.as_ref().and_then(|id| {
-                let mut others = claimants.get(comparable_id(id))?.iter();
-                let (_, path) = others.find(|it| it.0 != file.key && it.1 != file.path)?;
-                Some(format!("The hand-in was made for the ID “{id}”, as was that in {path}."))
-            });
             self.push_file(file);
             if let Some(hand_in) = self.hand_ins.last_mut() {
-                (hand_in.cells, hand_in.is_id_contested) = (cells, flag.is_some());
-                hand_in.flags.extend(flag);
+                hand_in.cells = cells;
             }
         }
     }

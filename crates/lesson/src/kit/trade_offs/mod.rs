@@ -85,7 +85,7 @@ pub struct BadEvent {
     pub absent_text: &'static str,
 }
 
-/// Whether a node reports the [fact](crate::lesson::Lesson::fact) `id` at `event`.
+/// Whether a node reports the [fact](crate::NoteKind::fact) `id` at `event`.
 pub fn has_fact(trace: &Trace, event: u32, id: &str) -> bool {
     trace.record(event).notes.iter().any(|note| note.fact_id == id)
 }

@@ -72,17 +72,16 @@ pub fn expand_abbreviation<'w>(
 
 /// Returns the word in `words` of which `text` is most likely a typo.
 pub fn correct_typo<'w>(text: &str, words: impl IntoIterator<Item = &'w str>) -> Option<&'w str> {
-    let folded: Vec<char> =
-        Some(text).filter(|text| text.len() <= WORD_MAX).map(comparison_key)?.chars().collect();
+    let folded = Some(text).filter(|text| text.len() <= WORD_MAX).map(comparison_key)?;
     let edits = |word: &'w str| {
-        let other: Vec<char> = comparison_key(word).chars().collect();
-        let allowed = match folded.len().min(other.len()) {
+        let other = comparison_key(word);
+        let allowed = match folded.chars().count().min(other.chars().count()) {
             0..=2 => 0,
             3..=4 => 1,
             5..=8 => 2,
             _ => 3,
         };
-        let edits = edit_distance(&folded, &other);
+        let edits = strsim::osa_distance(&folded, &other);
         (edits <= allowed).then_some((edits, word))
     };
     words.into_iter().filter_map(edits).min_by_key(|(edits, _)| *edits).map(|(_, word)| word)
@@ -96,26 +95,6 @@ pub fn did_you_mean<'w>(text: &str, words: impl IntoIterator<Item = &'w str>) ->
         .or_else(|| search(correct_typo))
         .or_else(|| search(expand_abbreviation));
     word.map(|word| format!(" (did you mean {word}?)")).unwrap_or_default()
-}
-
-/// Returns the edit distance, counting substitutions, insertions, deletions and adjacent
-/// transpositions.
-fn edit_distance(a: &[char], b: &[char]) -> usize {
-    let mut before: Vec<usize> = Vec::new();
-    let mut last: Vec<usize> = (0..=b.len()).collect();
-    for i in 1..=a.len() {
-        let mut row = vec![i];
-        for j in 1..=b.len() {
-            let substitution = last[j - 1] + usize::from(a[i - 1] != b[j - 1]);
-            let mut least = substitution.min(last[j] + 1).min(row[j - 1] + 1);
-            if i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1] {
-                least = least.min(before[j - 2] + 1);
-            }
-            row.push(least);
-        }
-        before = std::mem::replace(&mut last, row);
-    }
-    last[b.len()]
 }
 
 #[cfg(test)]

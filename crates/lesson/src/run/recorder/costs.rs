@@ -4,6 +4,7 @@
 
 use super::step_summary::StepSummary;
 use crate::lesson::Lesson;
+use crate::lesson::message_bytes;
 use crate::lesson::metric::{Costs, Milestone};
 use crate::lesson::story::Moment;
 use sim::protocol::{Effect, OpId};
@@ -38,11 +39,11 @@ impl CostCounter {
             match effect {
                 Effect::Send { message, .. } => {
                     self.costs.messages += 1;
-                    self.costs.bytes += L::bytes(message);
+                    self.costs.bytes += message_bytes::<L>(message);
                 }
                 Effect::Fsync(_) => self.costs.forced_writes += 1,
                 Effect::Note(note) => {
-                    if let Some(milestone) = lesson.milestone(note) {
+                    if let Some(milestone) = lesson.note_kind(note).milestone {
                         self.record_milestone(milestone, &step);
                     }
                 }

@@ -9,6 +9,7 @@ use super::{Recorder, Replay};
 use crate::lesson::Lesson;
 use crate::lesson::story::Moment;
 use crate::lesson::text;
+use crate::lesson::{MessageKind, NoteKind};
 use crate::run::titles::Titles;
 use crate::run::trace::{EventNote, Message, MessageOutcome};
 use sim::fingerprint::fingerprint;
@@ -35,14 +36,17 @@ impl<L: Lesson> Recorder<'_, L> {
         let badge = up.map(|id| lesson.badge(world, id));
         let stepped =
             node.filter(|_| step.outcome == Outcome::TookEffect && kind.runs_protocol_code());
-        let clock = stepped.and_then(|node| lesson.clock(world, node));
+        let clock =
+            stepped.and_then(|node| (const { L::DIAGRAM.vector_clock })(lesson, world, node));
         let title = || match &moment.step.event {
-            Some(Event::Deliver { message, .. }) => lesson.message_title(world, message),
+            Some(Event::Deliver { message, .. }) => {
+                (const { L::WORDING.message_title })(lesson, world, message)
+            }
             _ => None,
         };
         let cast = &self.builder.cast;
         let cuts = world.cut_links().as_slice();
-        let caption = lesson.caption(moment).unwrap_or_else(|| {
+        let caption = (const { L::WORDING.caption })(moment).unwrap_or_else(|| {
             step.default_caption(cast, L::devices_by_node_kind(), cuts, title())
         });
         let crash = step.crashed.map(|id| {
@@ -53,25 +57,24 @@ impl<L: Lesson> Recorder<'_, L> {
                 &recipients,
             )
         });
-        for symbol in moment.notes().flat_map(|(_, note)| lesson.symbols(note)) {
-            if !self.builder.symbols.contains(symbol) {
-                self.builder.symbols.push(*symbol);
+        let mut notes = Vec::new();
+        for (node, note) in moment.notes() {
+            let NoteKind { fact, flag, tone, sending_verbs, symbols, .. } = lesson.note_kind(note);
+            for symbol in symbols {
+                if !self.builder.symbols.contains(symbol) {
+                    self.builder.symbols.push(*symbol);
+                }
             }
+            let text = (const { L::WORDING.note_text })(lesson, world, note);
+            let text = text::as_intention(text, if crash.is_some() { sending_verbs } else { &[] });
+            let flag_label = flag.map(String::from);
+            notes.push(EventNote { node, fact_id: fact, text, flag_label, tone });
         }
-        let verbs = |note| if crash.is_some() { L::sending_verbs(note) } else { &[] };
-        let notes = moment.notes().map(|(node, note)| EventNote {
-            node,
-            fact_id: lesson.fact(note),
-            text: text::as_intention(lesson.note_text(world, note), verbs(note)),
-            flag_label: lesson.flag(note),
-            tone: lesson.flag_tone(note),
-        });
         let changed = world
             .nodes()
             .filter(|(id, _)| step.index == 0 || node == Some(*id) || step.crashed == Some(*id));
         let states = changed.map(|(_, state)| L::fingerprint(state));
         let states = states.fold(0, |all, state| fingerprint(&(all, state)));
-        let notes = notes.collect();
         StepDetails { caption, crash, notes, badge, clock, states }
     }
 }
@@ -83,7 +86,9 @@ pub(super) fn titles<L: Lesson>(
     envelopes: Vec<Envelope<L>>,
 ) -> Titles {
     let count = envelopes.len();
-    let write = move |id: usize| replay.lesson.message_title(&world, &envelopes[id].message);
+    let write = move |id: usize| {
+        (const { L::WORDING.message_title })(&replay.lesson, &world, &envelopes[id].message)
+    };
     Titles::new(count, Box::new(write))
 }
 
@@ -100,11 +105,12 @@ pub(super) fn messages<L: Lesson>(
 }
 
 fn to_message<L: Lesson>(envelope: &Envelope<L>) -> Message {
+    let MessageKind { role, is_routine, .. } = L::message_kind(&envelope.message);
     Message {
         name: envelope.name,
         label: envelope.message.to_string(),
-        role: L::role(&envelope.message),
-        is_routine: L::is_routine(&envelope.message),
+        role,
+        is_routine,
         send_event: envelope.sent_in_step,
         sent_at: envelope.sent_at,
         held_at: envelope.first_held_at,

@@ -126,7 +126,7 @@ impl<'l, L: Lesson> GuaranteeMonitor<'l, L> {
             let mut is_decided_at_end = guarantee.when == When::Finally;
             if end.is_final()
                 && verdict.status == VerdictStatus::Held
-                && let Some(why) = self.lesson.violation_at_end(world, guarantee.name)
+                && let Some(why) = (const { L::CHECKS.violation_at_end })(world, guarantee.name)
             {
                 verdict.status = VerdictStatus::Broken(last, why);
                 is_decided_at_end = true;
@@ -185,7 +185,7 @@ fn initial_verdict<L: Lesson>(lesson: &L, guarantee: &GuaranteeCheck<L>) -> Verd
             ("finally", VerdictStatus::Unjudged("the run did not fall quiet".to_string()))
         }
     };
-    let (name, phrases) = (guarantee.name, L::phrases());
+    let (name, phrases) = (guarantee.name, const { L::TABLES.phrases });
     let (id, export_name) = phrases.export(name);
     let (title, description) = match find(name, phrases.guarantees) {
         Some(phrase) => (phrase.title, phrase.text),

@@ -87,7 +87,7 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
     pub(super) async fn advance(&mut self, until: Time, report: &dyn Fn(Time)) {
         while self.limit.is_none() {
             let due = self.schedule.next_time().filter(|time| *time <= until);
-            if self.recorder.lesson.is_slow() {
+            if (const { L::SIMULATION.is_slow })(self.recorder.lesson) {
                 retry_until_complete(|| self.simulation.dry_run_next_step()).await;
             }
             match (self.simulation.step_until(due.unwrap_or(until)), due) {
@@ -168,7 +168,7 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
                 && !self.journal.has_incident()
             {
                 let sentence = |text: &str| format!("{}.", capitalize(text.trim_end_matches('.')));
-                let headline = L::statements().violation_headline(verdict);
+                let headline = const { L::TABLES.statements }.violation_headline(verdict);
                 return self.journal.add_incident(&sentence(&headline), &sentence(why));
             }
         }

@@ -43,7 +43,7 @@ pub fn measure_each<L: Lesson>(
 ) {
     let (mut values, _) = link_params::<L>().resolve(&link.params);
     // If the pattern's setup depends on the seed, each seed needs its own runner.
-    let extra_seeds = if L::looks_at_seed() { 0 } else { usize::MAX };
+    let extra_seeds = if const { L::SIMULATION.reads_seed } { 0 } else { usize::MAX };
     while let Some(first) = seeds.next() {
         values.set(SEED, Value::Number(first.into()));
         let lesson = L::new(&values);
@@ -145,7 +145,7 @@ impl<'l, L: Lesson> SeedRunner<'l, L> {
             self.run_without(seed, &omitted).await;
             self.withdraw_refuted(&doubted, verdicts);
         }
-        if L::doubts_each_fault() && self.lesson.switched_off() != Lines::NONE {
+        if const { L::CHECKS.tests_each_fault } && self.lesson.switched_off() != Lines::NONE {
             self.test_each_fault(seed, excused, verdicts).await;
         }
     }
@@ -187,7 +187,7 @@ impl<'l, L: Lesson> SeedRunner<'l, L> {
         monitor.restart(&self.initial_verdicts);
         let mut last = 0;
         let end = loop {
-            if lesson.is_slow() {
+            if (const { L::SIMULATION.is_slow })(lesson) {
                 retry_until_complete(|| simulation.dry_run_next_step()).await;
             }
             let step = match simulation.step() {

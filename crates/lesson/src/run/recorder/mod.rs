@@ -107,7 +107,7 @@ async fn record_run<L: Lesson>(
         .max()
         .unwrap_or(Time(0));
     let end = loop {
-        if lesson.is_slow() {
+        if (const { L::SIMULATION.is_slow })(&lesson) {
             retry_until_complete(|| simulation.dry_run_next_step()).await;
             yield_now().await;
         }
@@ -120,9 +120,9 @@ async fn record_run<L: Lesson>(
             Err(end) => break end,
         }
         // Estimate the progress. Assume that the run continues until the last planned intervention,
-        // and then for the time that `Lesson::settle` allows.
+        // and then for the time that `SimOptions::settle` allows.
         let now = simulation.now();
-        let rest = last_planned.since(now).0 + lesson.settle().0.max(1);
+        let rest = last_planned.since(now).0 + (const { L::SIMULATION.settle })(&lesson).0.max(1);
         progress.set(now.0 as f64 / (now.0 + rest) as f64);
         yield_now().await;
     };
@@ -144,7 +144,7 @@ fn new_simulation<'l, L: Lesson>(lesson: &'l L, values: &Values, events: u32) ->
     network.loss_ppm = values.count("loss") * 1_000;
     network.duplication_ppm = values.count("dup") * 1_000;
     let seed = values.number(SEED).unsigned_abs();
-    let limits = limits_with_max_events(lesson.settle(), events);
+    let limits = limits_with_max_events((const { L::SIMULATION.settle })(lesson), events);
     let mut simulation = Simulation::new(lesson, network, seed, limits);
     simulation.enable_lookahead();
     simulation
@@ -181,12 +181,14 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         }
     }
 
-    /// Notes the first step that [begins the story](Lesson::begins_story).
+    /// Notes the first step that [begins the story](crate::Stage::opens_at).
     fn find_opening(&mut self, step: &Step<L>, simulation: &Simulation<'_, L>) {
         let world = simulation.world();
         let moment =
             Moment { protocol: self.lesson, world, step, envelopes: simulation.envelopes() };
-        if self.builder.opening.is_none() && self.lesson.begins_story(&moment) {
+        if self.builder.opening.is_none()
+            && const { L::STAGE.opens_at }.is_some_and(|opens_at| opens_at(&moment))
+        {
             self.builder.opening = Some(step.index);
         }
     }
@@ -208,8 +210,12 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         };
         for node in nodes {
             let now = (step.index, step.time);
-            self.builder.state_intervals.update(self.lesson.node_states(world, node), node, now);
-            let timer = self.lesson.awaits(world, node);
+            self.builder.state_intervals.update(
+                (const { L::DIAGRAM.node_states })(self.lesson, world, node),
+                node,
+                now,
+            );
+            let timer = (const { L::STAGE.countdown })(world, node);
             let countdown = timer.and_then(|timer| {
                 let (start, due) = simulation.armed_and_due_times(node, timer)?;
                 Some(Countdown { timer_text: timer.to_string(), start, due })
@@ -226,8 +232,8 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         }
         self.monitor.record_fault(&step);
         self.cost_counter.count(self.lesson, &moment);
-        if self.lesson.is_corrected(&moment) {
-            self.builder.corrections.events.push((step.index, self.lesson.corrected_in(&moment)));
+        if let Some(release) = self.lesson.correction(&moment) {
+            self.builder.corrections.events.push((step.index, release));
         }
         self.builder.record_step(&summary, details);
         self.builder.update_planned_cut(&summary, world.cut_links().as_slice());
@@ -290,18 +296,21 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         let run = Run { world, envelopes: simulation.envelopes(), event_times, costs };
         let metrics = self.lesson.metrics(&run);
         let ids = || world.nodes().map(|(id, _)| id);
-        self.builder
-            .clock_history
-            .set_timekeepers(ids().filter(|id| self.lesson.keeps_time(*id)).collect());
-        let vector_clock_nodes =
-            ids().filter(|id| self.lesson.clock(world, *id).is_some()).collect();
-        let joins_later = ids().map(|id| self.lesson.joins_later(id)).collect();
+        self.builder.clock_history.set_timekeepers(
+            ids().filter(|id| (const { L::DIAGRAM.uses_clock })(self.lesson, *id)).collect(),
+        );
+        let vector_clock_nodes = ids()
+            .filter(|id| (const { L::DIAGRAM.vector_clock })(self.lesson, world, *id).is_some())
+            .collect();
+        let joins_later =
+            ids().map(|id| (const { L::STAGE.joins_later })(self.lesson, id)).collect();
         let messages = messages(simulation.envelopes(), past);
         let replay = Rc::new(self.replay);
         let titles = titles(replay.clone(), world.clone(), simulation.into_envelopes());
         let allowed = topology::allowed(self.lesson, self.builder.cast.len());
-        let (tree, estimated) = (self.lesson.tree_name(), self.lesson.estimated());
-        let (pattern, charts) = (L::about().name, self.lesson.charts());
+        let (tree, estimated) =
+            (const { L::QUERY_PLAN.title }, const { L::QUERY_PLAN.cost_metrics });
+        let (pattern, charts) = (L::about().name, (const { L::CHARTS.list })(self.lesson));
         let algorithm = self.lesson.algorithm();
         let verdicts = self.monitor.verdicts;
         let details = FinalDetails {
@@ -319,9 +328,9 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             end,
             vector_clock_nodes,
             joins_later,
-            opens_with_story: self.lesson.opens_with_story(),
+            opens_with_story: const { L::STAGE.opens_at.is_some() },
             devices: L::devices_by_node_kind(),
-            statements: L::statements(),
+            statements: const { L::TABLES.statements },
             story: story.unwrap_or_default(),
         };
         (self.builder.build(details, replay.clone()), replay)

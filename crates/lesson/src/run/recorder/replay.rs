@@ -268,15 +268,15 @@ impl<L: Lesson> ReplayCursor for Walker<'_, L> {
     }
 
     fn sample(&self, chart: &str, line: usize, now: Time) -> Option<f64> {
-        self.replay.lesson.sample(chart, line, &self.world, now)
+        (const { L::CHARTS.sample })(&self.replay.lesson, chart, line, &self.world, now)
     }
 
     fn may_jump_next(&self, chart: &str, line: usize) -> bool {
-        self.next().is_some_and(|event| self.replay.lesson.jumps(chart, line, event))
+        self.next().is_some_and(|event| (const { L::CHARTS.may_jump })(chart, line, event))
     }
 
     fn next_tick_line(&self, chart: &str) -> Option<usize> {
-        self.replay.lesson.tick(chart, self.next()?)
+        (const { L::CHARTS.tick })(chart, self.next()?)
     }
 }
 
@@ -291,7 +291,10 @@ impl<L: Lesson> StateQueries for Replay<L> {
     fn brief_cards(&self, at: u32) -> Vec<Card> {
         self.after(at, |world| {
             let ids = world.nodes().map(|(id, _)| id);
-            ids.map(|id| self.with_badge(world, id, self.lesson.glance(world, id))).collect()
+            ids.map(|id| {
+                self.with_badge(world, id, (const { L::STAGE.brief_card })(&self.lesson, world, id))
+            })
+            .collect()
         })
     }
 
@@ -300,11 +303,11 @@ impl<L: Lesson> StateQueries for Replay<L> {
     }
 
     fn node_states(&self, at: u32, node: NodeId) -> Vec<NodeState> {
-        self.after(at, |world| self.lesson.node_states(world, node))
+        self.after(at, |world| (const { L::DIAGRAM.node_states })(&self.lesson, world, node))
     }
 
     fn max_command_argument(&self, at: u32, node: NodeId, verb: &str) -> Option<i64> {
-        self.after(at, |world| self.lesson.largest_number(world, node, verb))
+        self.after(at, |world| (const { L::CONTROLS.max_number })(&self.lesson, world, node, verb))
     }
 
     fn statuses(&self, at: u32) -> Vec<Status> {
@@ -325,7 +328,7 @@ impl<L: Lesson> StateQueries for Replay<L> {
     }
 
     fn node_group_outlines(&self, at: u32) -> Vec<NodeGroupOutline> {
-        self.after(at, |world| self.lesson.outlines(world))
+        self.after(at, |world| (const { L::STAGE.outlines })(&self.lesson, world))
     }
 
     fn digest(&self, at: u32) -> u64 {
@@ -334,22 +337,28 @@ impl<L: Lesson> StateQueries for Replay<L> {
 
     fn chart_values(&self, chart: &Chart, at: u32, now: Time) -> Vec<Option<f64>> {
         let lines = 0..chart.series.len();
-        let value = |world: &World<L>, line| self.lesson.sample(chart.name, line, world, now);
+        let value = |world: &World<L>, line| {
+            (const { L::CHARTS.sample })(&self.lesson, chart.name, line, world, now)
+        };
         self.after(at, |world| lines.map(|line| value(world, line)).collect())
     }
 
     fn distribution(&self, line: (&str, usize), at: u32, now: Time) -> Option<Distribution> {
-        self.after(at, |world| self.lesson.distribution(line.0, line.1, world, now))
+        self.after(at, |world| {
+            (const { L::CHARTS.distribution })(&self.lesson, line.0, line.1, world, now)
+        })
     }
 
     fn tree(&self, at: u32) -> Tree {
         let now = self.time(at);
-        self.after(at, |world| self.lesson.tree(world, now))
+        self.after(at, |world| (const { L::QUERY_PLAN.tree })(&self.lesson, world, now))
     }
 
     fn operator_detail(&self, at: u32, operator: usize) -> OperatorDetail {
         let now = self.time(at);
-        self.after(at, |world| self.lesson.operator(operator, world, now))
+        self.after(at, |world| {
+            (const { L::QUERY_PLAN.operator })(&self.lesson, operator, world, now)
+        })
     }
 
     fn scene(&self, trace: &Trace, at: u32, room: Room, direction: &SceneOptions) -> Option<Scene> {
@@ -375,7 +384,9 @@ impl<L: Lesson> StateQueries for Replay<L> {
         scene: &Scene,
         direction: &SceneOptions,
     ) -> Vec<DraggableSettingLine> {
-        self.with_shot(trace, at, direction, |shot| self.lesson.setting_lines(shot, scene))
+        self.with_shot(trace, at, direction, |shot| {
+            (const { L::STAGE.setting_lines })(&self.lesson, shot, scene)
+        })
     }
 
     fn poster(&self, trace: &Trace, at: u32) -> Vec<Item> {
@@ -384,7 +395,9 @@ impl<L: Lesson> StateQueries for Replay<L> {
 
     fn deciding_events(&self, trace: &Trace) -> Vec<(u32, Phrase)> {
         let direction = SceneOptions::default();
-        self.with_shot(trace, trace.last(), &direction, |end| self.lesson.deciding_events(end))
+        self.with_shot(trace, trace.last(), &direction, |end| {
+            (const { L::NARRATOR.deciding_events })(&self.lesson, end)
+        })
     }
 
     fn narration_table_text(&self) -> &'static str {
@@ -407,7 +420,9 @@ impl<L: Lesson> StateQueries for Replay<L> {
 
     fn failed_outcomes(&self, trace: &Trace) -> Vec<(u32, String)> {
         let direction = SceneOptions::default();
-        self.with_shot(trace, trace.last(), &direction, |end| self.lesson.failed_outcomes(end))
+        self.with_shot(trace, trace.last(), &direction, |end| {
+            (const { L::NARRATOR.failed_outcomes })(&self.lesson, end)
+        })
     }
 
     fn as_any(&self) -> Option<&dyn Any> {

@@ -76,10 +76,11 @@ struct Telling {
 
 impl<L: Lesson> Storyteller<L> {
     fn new(lesson: &L) -> Self {
-        let (mut beats, mut narration) = (lesson.beats(), lesson.narration());
-        let mut story = Story { phrases: L::phrases(), ..Story::default() };
+        let (mut beats, mut narration) =
+            (lesson.beats(), (const { L::NARRATOR.narration })(lesson));
+        let mut story = Story { phrases: const { L::TABLES.phrases }, ..Story::default() };
         story.details.declared = beats.len() as u32;
-        story.details.experiment_stops = L::experiment_stops();
+        story.details.experiment_stops = const { L::NARRATOR.stops };
         beats.append(&mut narration.parts);
         for beat in &beats {
             story.declare(beat.title, beat.text_if_absent);
@@ -101,7 +102,7 @@ impl<L: Lesson> Narrate<L> for Storyteller<L> {
             }
             let Some(text) = (beat.when)(moment) else { continue };
             let told = Telling { beat: index, text, outcome };
-            if L::sending_parts().contains(&beat.title)
+            if const { L::NARRATOR.sending_parts }.contains(&beat.title)
                 && let Some(text) = details.interruption()
             {
                 all.told.push(Telling { text, ..told });
@@ -149,7 +150,7 @@ impl<L: Lesson> Narrate<L> for Storyteller<L> {
             epilogue.failures.extend(
                 self.story.missed_requests(&run.protocol.cast(), L::devices_by_node_kind()),
             );
-            self.story.end((title, last), epilogue, verdicts, L::statements());
+            self.story.end((title, last), epilogue, verdicts, const { L::TABLES.statements });
         }
         self.story
     }

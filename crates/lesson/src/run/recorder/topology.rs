@@ -12,7 +12,7 @@ const FULL_MESH_MAX: usize = 9;
 /// Returns each pair of nodes that may communicate, lower id first. Empty for a large cluster.
 pub(super) fn allowed<L: Lesson>(lesson: &L, count: usize) -> Vec<(NodeId, NodeId)> {
     let mut pairs = pairs(if count <= FULL_MESH_MAX { count } else { 0 });
-    pairs.retain(|(a, b)| lesson.linked(*a, *b));
+    pairs.retain(|(a, b)| (const { L::STAGE.is_linked })(lesson, *a, *b));
     pairs
 }
 

@@ -5,6 +5,7 @@ use super::guarantees::GuaranteeMonitor;
 use super::interventions::{PendingCue, take_triggered};
 use super::measure::Plan;
 use super::{SEED, cast, new_simulation};
+use crate::lesson::message_bytes;
 use crate::lesson::story::Moment;
 use crate::lesson::telling::link_params;
 use crate::lesson::{Lesson, intervention};
@@ -70,7 +71,7 @@ impl<L: Lesson> TrialRunner for TypedTrial<'_, L> {
     }
 
     fn reads_wall_clock(&self, node: NodeId) -> bool {
-        self.lesson.keeps_time(node)
+        (const { L::DIAGRAM.uses_clock })(self.lesson, node)
     }
 
     fn limit_checks_to(&mut self, guarantees: &[&str]) {
@@ -130,7 +131,7 @@ impl<L: Lesson> TrialRunner for TypedTrial<'_, L> {
         RunSize {
             events: self.simulation.simulated_events(),
             messages: envelopes.len() as u64,
-            bytes: envelopes.iter().map(|it| L::bytes(&it.message)).sum(),
+            bytes: envelopes.iter().map(|it| message_bytes::<L>(&it.message)).sum(),
             state_values: count_values(&world.slots()),
             history_values: count_values(world.history()),
         }

@@ -1,6 +1,7 @@
 //! The experiments: prepared runs, each of which shows one claim of `text/about.rs` or a broken
 //! rule.
 
+use lesson::StudyDefaults;
 use pieces::{Experiment, Experiments, experiments};
 
 pub(crate) const EXPERIMENTS: Experiments = experiments![
@@ -54,3 +55,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         "leases=on&skip=all&do=100ms.read.A~150ms.crash.A~200ms.read.B",
     ),
 ];
+
+/// The defaults for **Compare settings** and **Many runs**.
+pub(crate) const STUDY: StudyDefaults =
+    StudyDefaults { compared_setting: Some("on_write"), many_runs_query: "" };

@@ -3,3 +3,9 @@
 pub(crate) mod experiments;
 pub(crate) mod free_play;
 pub(crate) mod trade_offs;
+
+use crate::Caching;
+use lesson::Controls;
+
+pub(crate) const CONTROLS: Controls<Caching> =
+    Controls { bulk_commands: &["rush", "browse"], ..Controls::DEFAULT };

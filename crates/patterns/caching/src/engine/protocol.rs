@@ -8,9 +8,13 @@ use super::server::Server;
 use crate::Caching;
 use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::History;
+use lesson::SimOptions;
 use sim::fault::AppliedMessageFault;
 use sim::fingerprint::fingerprint;
 use sim::{Context, Fault, Input, Lines, NodeId, Protocol, Role, Status, Time, World};
+
+pub(crate) const SIMULATION: SimOptions<Caching> =
+    SimOptions { reads_seed: false, ..SimOptions::DEFAULT };
 
 pub(crate) const SERVER_A: NodeId = NodeId(0);
 pub(crate) const SERVER_B: NodeId = NodeId(1);

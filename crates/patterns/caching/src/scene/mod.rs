@@ -11,13 +11,21 @@ mod timeline;
 use crate::Caching;
 use crate::checks::history::Tally;
 use crate::engine::message::{Message, Note};
+use crate::engine::protocol;
 use crate::engine::protocol::{CACHE, DATABASE, SERVER_A, SERVER_B, cache, database};
+use crate::text::cards;
 use layout::Layout;
 use lesson::draw::things::{self, Mood, Outfit, Tail};
 use lesson::draw::{CapsuleContent, Color, Item, POSTER, Point, Room, Scene};
-use lesson::{Shot, pluralize};
+use lesson::{Shot, Stage, pluralize};
 use pieces::scene::Connection;
 use sim::{Span, Status};
+
+pub(crate) const STAGE: Stage<Caching> = Stage {
+    is_linked: |_, a, b| protocol::is_server(a) != protocol::is_server(b),
+    countdown: cards::awaits,
+    ..Stage::DEFAULT
+};
 
 pub(crate) const ANA_COLOR: Color = Color::Id(3);
 pub(crate) const BEN_COLOR: Color = Color::Id(1);

@@ -12,4 +12,14 @@ mod no_cache;
 mod outcomes;
 pub(crate) mod script;
 
+use crate::Caching;
+use crate::text::failures;
+use lesson::Narrator;
+
+pub(crate) const NARRATOR: Narrator<Caching> = Narrator {
+    failed_outcomes: |_, end| failures::sentences(end),
+    stops: include_str!("../activities/stops.txt"),
+    ..Narrator::DEFAULT
+};
+
 type Run<'r> = lesson::telling::Run<'r, crate::Caching>;

@@ -5,10 +5,13 @@
 //! this, wrongly, after its clock was set, and after a confirmation had moved a suspicion's
 //! deadline into the past.
 
+use super::message;
 use crate::FailureDetector;
 use crate::engine::message::Note::Swim;
+use crate::engine::monitor_pause;
 use crate::engine::protocol::Node;
 use crate::engine::swim::{Member, Note};
+use crate::settings::Detector;
 use lesson::Moment;
 use sim::{Event, Fault, LocalTime, NodeId, Outcome, Span};
 
@@ -16,6 +19,18 @@ type Now<'m> = Moment<'m, FailureDetector>;
 
 /// Whether a bug fix makes this step behave differently than in an earlier release.
 pub(crate) fn is_corrected(now: &Now<'_>) -> bool {
+    match now.protocol.detector {
+        // Released versions noticed a forward clock jump only if a timer was overdue, so a step
+        // that reports such a jump may have gone differently in those versions.
+        Detector::Phi => {
+            now.notes().any(|(_, note)| matches!(note, message::Note::SetForward { .. }))
+                || monitor_pause::reads_backlog(now)
+        }
+        Detector::Swim => is_swim_corrected(now),
+    }
+}
+
+fn is_swim_corrected(now: &Now<'_>) -> bool {
     let (
         Some(
             Event::Deliver { to: id, .. }

@@ -1,10 +1,9 @@
-//! The messages, timers, commands and notes of the heartbeat-based detector. Also defines the
-//! message sizes in bytes, the node ids, and service names such as "Service 1" and "S1". The text
-//! of the events is in `text/captions.rs` and `text/notes.rs`.
+//! The messages, timers, commands and notes of the heartbeat-based detector. Also defines the node
+//! ids and service names such as "Service 1" and "S1". The text of the events is in
+//! `text/captions.rs` and `text/notes.rs`.
 
 use super::gaps::Gaps;
 use super::swim;
-use lesson::MessageRole;
 use sim::{NodeId, Span};
 
 /// The condition of a service's network connection. Messages carry it only so that the simulated
@@ -208,61 +207,4 @@ pub fn code(service: NodeId) -> String {
 /// Returns a service's display name, such as "Service 1".
 pub fn name(service: NodeId) -> String {
     format!("Service {}", service.0 + 1 - FIRST)
-}
-
-/// Returns the display style of a message.
-pub(crate) fn role(message: &Message) -> MessageRole {
-    match message {
-        Message::Heartbeat { .. } => MessageRole::Question,
-        Message::Swim(message) => swim::message_role(message),
-        Message::Route { .. }
-        | Message::Serve { .. }
-        | Message::Replace { .. }
-        | Message::Start { .. } => MessageRole::Request,
-        Message::Routed { .. } | Message::Ready { .. } | Message::Started { .. } => {
-            MessageRole::Answer
-        }
-    }
-}
-
-/// Returns a message's size: a 24-byte header (from, to, kind, service), plus 4 bytes for each
-/// sequence, instance or order number. SWIM messages have their own formula.
-pub(crate) fn bytes(message: &Message) -> u64 {
-    match message {
-        Message::Heartbeat { .. } => 24 + 8,
-        Message::Swim(message) => swim::bytes(message),
-        _ => 24 + 4,
-    }
-}
-
-/// Returns the stable id of a note.
-pub(crate) fn fact(note: &Note) -> &'static str {
-    match note {
-        Note::Wanted { .. } => "wants-services",
-        Note::Started { .. } => "runs",
-        Note::Starting { .. } => "starts",
-        Note::Stopped => "crashes",
-        Note::Collecting { .. } => "pauses",
-        Note::Awake => "resumes",
-        Note::Link { weather: LinkQuality::Calm } => "connection-normal",
-        Note::Link { weather: LinkQuality::Slow } => "connection-slow",
-        Note::Link { weather: LinkQuality::Jittery } => "connection-jittery",
-        Note::Idle => "no-effect",
-        Note::Heard { learning: GapHandling::Invents, .. } => "heard-first",
-        Note::Heard { learning: GapHandling::Outage, .. } => "heard-after-outage",
-        Note::Heard { learning: GapHandling::Asleep, .. } => "heard-after-pause",
-        Note::Heard { learning: GapHandling::Learns, was: Level::Trusted, .. } => "heard",
-        Note::Heard { learning: GapHandling::Learns, .. } => "heard-late",
-        Note::Alerted { .. } => "alerts",
-        Note::Suspected { .. } => "suspects",
-        Note::Slept { .. } => "was-paused",
-        Note::SetBack { .. } | Note::SetForward { .. } => "clock-was-set",
-        Note::Orders { to: Site::Standby, .. } => "orders-failover",
-        Note::Orders { to: Site::Own, .. } => "orders-failback",
-        Note::Ready { .. } => "standby-ready",
-        Note::Moved { to: Site::Standby, .. } => "failover",
-        Note::Moved { to: Site::Own, .. } => "failback",
-        Note::Wants { .. } => "wants-instance",
-        Note::Swim(note) => swim::fact(note),
-    }
 }

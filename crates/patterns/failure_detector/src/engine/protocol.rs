@@ -4,22 +4,34 @@
 
 use super::algorithm::{Line, switched_off};
 use super::dispatcher::{self, Gateway, Orchestrator};
+use super::gaps::Gaps;
 use super::message::{
     self, Command, FIRST, GATEWAY, MONITOR, Message, Note, ORCHESTRATOR, STANDBY, Timer,
 };
 use super::monitor::Monitor;
 use super::service::Service;
 use super::swim;
-use crate::Detector;
 use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::History;
 use crate::checks::swim::guarantees::SOON;
+use crate::{Detector, Workload};
+use lesson::SimOptions;
 use sim::fingerprint::fingerprint;
 use sim::{
     Context, Fault, Input, Lines, NodeId, PendingActivity, Protocol, Role, Span, Time, World,
 };
 
 pub use crate::FailureDetector;
+
+pub(crate) const SIMULATION: SimOptions<FailureDetector> =
+    SimOptions { settle, reads_seed: false, ..SimOptions::DEFAULT };
+
+fn settle(lesson: &FailureDetector) -> Span {
+    match lesson.detector {
+        Detector::Phi => lesson.settling_time(),
+        Detector::Swim => swim::settling_time(lesson),
+    }
+}
 
 /// The state of a node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -201,5 +213,29 @@ impl Node {
             Node::Service(service) => Some(service),
             _ => None,
         }
+    }
+}
+
+impl FailureDetector {
+    /// Returns how long to keep running after the last intervention: long enough to detect a
+    /// failure, restart the service and receive its heartbeat.
+    ///
+    /// The detection time is estimated from the monitor's initial gaps, plus 50%. The `probe`
+    /// workload also waits for its timed crash.
+    pub(crate) fn settling_time(&self) -> Span {
+        let bootstrap = Gaps::around(self.heartbeat);
+        let detection_us = self.crossing(&bootstrap, self.threshold()).0;
+        let probe = if self.workload == Workload::Probe { self.after.0 } else { 0 };
+        Span(probe + detection_us * 3 / 2 + self.time_to_replace().0)
+    }
+
+    /// Returns how long it takes to start an instance and to hear from it.
+    pub(crate) fn time_to_replace(&self) -> Span {
+        Span(self.start.0 + self.time_to_hear().0)
+    }
+
+    /// Returns how long it takes the monitor to hear from a service and to route its clients.
+    pub(crate) fn time_to_hear(&self) -> Span {
+        Span(self.heartbeat.0 * 2 + self.delay.0 * 10)
     }
 }

@@ -6,11 +6,27 @@ use crate::engine::gaps::Gaps;
 use crate::engine::message::{FIRST, MONITOR, Message, name};
 use crate::engine::phi;
 use crate::engine::watch::Watch;
+use crate::settings::Detector;
 use crate::text::{card, chart as words};
 use crate::{FailureDetector, Model};
 use lesson::chart::{ChartThreshold, ShadedState};
-use lesson::{Chart, ChartSeries, Distribution, Tone};
+use lesson::{Chart, ChartSeries, Charts, Distribution, Tone};
 use sim::{Event, NodeId, Span, Time, World};
+
+pub(crate) const CHARTS: Charts<FailureDetector> = Charts {
+    list,
+    sample: |lesson, _, line, world, now| sample(lesson, line, world, now),
+    may_jump: |_, line, event| jumps(line, event),
+    tick: |_, event| tick(event),
+    distribution: |lesson, _, line, world, now| distribution(lesson, line, world, now),
+};
+
+fn list(lesson: &FailureDetector) -> Vec<Chart> {
+    match lesson.detector {
+        Detector::Phi => charts(lesson),
+        Detector::Swim => Vec::new(),
+    }
+}
 
 const PHI: &str = "phi";
 /// The limits of the φ axis's maximum. The highest possible threshold is 16.

@@ -22,10 +22,12 @@ mod threshold_lines;
 mod traffic;
 
 use super::{Detector, FailureDetector};
-use lesson::Shot;
+use crate::engine::message::{FIRST, MONITOR};
+use crate::text::{cards, swim};
 use lesson::draw::{Color, Room, Scene, Sign};
 use lesson::run::trace::FaultIntervalKind;
-use sim::NodeId;
+use lesson::{Card, Shot, Stage};
+use sim::{NodeId, World};
 
 pub(super) use fleet::shown_gaps;
 pub(super) use labels::seconds;
@@ -33,6 +35,25 @@ pub(super) use monitor::phi_at;
 pub(super) use poster::poster;
 pub(super) use threshold_lines::threshold_lines;
 pub(super) use traffic::MIN_SHOWN_DOWNTIME;
+
+pub(crate) const STAGE: Stage<FailureDetector> = Stage {
+    is_linked: FailureDetector::is_linked,
+    brief_card,
+    setting_lines: |lesson, shot, scene| threshold_lines(lesson, shot, scene).unwrap_or_default(),
+    // The story begins with only the services and their monitor. The gateway, the orchestrator and
+    // the standby appear when they are first involved.
+    joins_later: |lesson, node| {
+        lesson.detector == Detector::Phi && node > MONITOR && node.0 < FIRST
+    },
+    ..Stage::DEFAULT
+};
+
+fn brief_card(lesson: &FailureDetector, world: &World<FailureDetector>, node: NodeId) -> Card {
+    match lesson.detector {
+        Detector::Phi => cards::glance(lesson, world, node),
+        Detector::Swim => swim::cards::glance(world, node),
+    }
+}
 
 /// Cues: names with which a chapter of the story asks the scene to show something extra.
 ///

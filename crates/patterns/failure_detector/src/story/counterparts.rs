@@ -7,7 +7,7 @@ use lesson::live::{AnyIntervention, Target};
 use lesson::{Arg, Values};
 use sim::{NodeId, Span};
 
-/// Implements [`Lesson::adapt_intervention`](lesson::Lesson::adapt_intervention).
+/// Implements [`Controls::adapt_intervention`](lesson::Controls::adapt_intervention).
 pub(crate) fn adapt(
     old: &AnyIntervention,
     same: Option<AnyIntervention>,
@@ -20,7 +20,7 @@ pub(crate) fn adapt(
     }
 }
 
-/// Implements [`Lesson::duration_of`](lesson::Lesson::duration_of).
+/// Implements [`Controls::fault_duration`](lesson::Controls::fault_duration).
 pub(crate) fn duration(intervention: &AnyIntervention) -> Option<Span> {
     let AnyIntervention::Command(_, "gc", args) = intervention else { return None };
     let [Arg::Number(ms)] = args[..] else { return None };

@@ -17,3 +17,22 @@ mod phrases;
 pub(crate) mod script;
 mod swim;
 pub(crate) mod swim_script;
+
+use crate::FailureDetector;
+use crate::settings::Detector;
+use lesson::Narrator;
+use lesson::narration::Narration;
+
+pub(crate) const NARRATOR: Narrator<FailureDetector> = Narrator {
+    narration,
+    sending_parts: adaptive::wording::SENDING_PARTS,
+    stops: include_str!("../activities/stops.txt"),
+    ..Narrator::DEFAULT
+};
+
+fn narration(lesson: &FailureDetector) -> Narration<FailureDetector> {
+    match lesson.detector {
+        Detector::Phi => adaptive::narration(),
+        Detector::Swim => adaptive::swim::narration(),
+    }
+}

@@ -38,7 +38,7 @@ fn nothing_is_asked_if_another_service_crashes_first_or_the_monitor_is_disturbed
 /// The page offers a sweep below each experiment whose hint has that sweep's title.
 #[test]
 fn the_experiments_on_unlike_connections_name_their_sweep() {
-    let sweep = lesson().sweeps().iter().find(|it| it.name == "uneven").expect("a sweep");
+    let sweep = lesson().tables().sweeps.iter().find(|it| it.name == "uneven").expect("a sweep");
     for id in ["unlike-connections", "calm-crash", "jittery-crash"] {
         assert!(lesson().experiment(id).expect("an experiment").watch.contains(sweep.title));
     }

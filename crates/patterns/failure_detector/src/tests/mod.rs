@@ -317,7 +317,7 @@ fn measured_detection_time_matches_theory() {
             .map(|(name, value)| (name.to_string(), value.to_string()))
             .collect();
         let detector = FailureDetector::new(&FailureDetector::params().resolve(&typed).0);
-        let expected = detector.theory()[0].mean;
+        let expected = (FailureDetector::CHECKS.theory)(&detector)[0].mean;
         let measured = mean(&query, "detection_ms", effort::cases(200));
         // The crash time is uniform within a heartbeat interval of 1000 ms. Allow three standard
         // errors over 200 seeds: 3 · 1000 / √12 / √200 = 61 ms.

@@ -59,7 +59,7 @@ fn claim_13_failover_to_a_standby_saves_the_startup_time() {
 
 /// Returns the link of one point of the sweep `uneven`.
 fn uneven(line: &str, jitter: &str) -> Link {
-    let sweep = crate::tests::lesson().sweeps().iter().find(|it| it.name == "uneven");
+    let sweep = crate::tests::lesson().tables().sweeps.iter().find(|it| it.name == "uneven");
     let sweep = sweep.expect("a sweep");
     let line = sweep.declared_series.iter().find(|it| it.name == line).expect("a line");
     assert!(sweep.values.contains(&jitter));

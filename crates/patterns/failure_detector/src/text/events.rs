@@ -1,12 +1,12 @@
 //! The wording of the heartbeat monitor's messages, timers and commands, such as "Slow its
-//! connection". Also has the flags, which are short labels on events in the diagram, and formats
-//! the suspicion level φ and its odds. SWIM's wording is in `swim/`.
+//! connection". Also formats the suspicion level φ and its odds. SWIM's wording is in `swim/`.
 
-use super::{card, swim};
+use super::swim;
 use crate::engine::message::{
-    Command, LinkQuality, Message, Note, SilenceStart, Site, Timer, code, name,
+    Command, LinkQuality, Message, SilenceStart, Site, Timer, code, name,
 };
 use lesson::group_digits;
+use pieces::{MessageKind, answer, describe, question, request};
 use sim::{NodeId, Span};
 use std::fmt;
 
@@ -28,19 +28,6 @@ pub(crate) const NEEDS_MONITOR: &str =
 
 pub(crate) fn no_command(verb: &str) -> String {
     format!("“{verb}” is not understood")
-}
-
-// Flags on the diagram.
-
-pub(crate) fn flag(note: &Note) -> Option<String> {
-    match note {
-        Note::Alerted { service, .. } => Some(format!("{} late", name(*service))),
-        Note::Suspected { service, .. } => Some(card::suspected(*service)),
-        Note::Slept { .. } => Some("was paused".to_string()),
-        Note::Moved { service, to: Site::Standby } => Some(card::moved(*service)),
-        Note::Moved { service, to: Site::Own } => Some(format!("{} is back", name(*service))),
-        _ => None,
-    }
 }
 
 // Events.
@@ -73,24 +60,21 @@ pub(crate) fn message_title(message: &Message) -> String {
     }
 }
 
-impl fmt::Display for Message {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Message::Heartbeat { number, .. } => write!(f, "♥ {number}"),
-            Message::Route { service, to: Site::Standby, .. } => {
-                write!(f, "FAIL OVER {}", code(*service))
-            }
-            Message::Route { service, to: Site::Own, .. } => {
-                write!(f, "FAIL BACK {}", code(*service))
-            }
-            Message::Routed { service, .. } => write!(f, "MOVED {}", code(*service)),
-            Message::Serve { service, .. } => write!(f, "SERVE {}", code(*service)),
-            Message::Ready { service, .. } => write!(f, "READY {}", code(*service)),
-            Message::Replace { service, .. } => write!(f, "REPLACE {}", code(*service)),
-            Message::Start { .. } => f.write_str("START"),
-            Message::Started { .. } => f.write_str("STARTED"),
-            Message::Swim(message) => message.fmt(f),
-        }
+// A payload has 4 bytes for each sequence, instance or order number.
+describe! {
+    impl Message as MessageKind {
+        Message::Heartbeat { number, .. } => question("Heartbeat", 8), "♥ {number}";
+        Message::Route { service, to: Site::Standby, .. } => request("Route", 4),
+            "FAIL OVER {}", code(service);
+        Message::Route { service, to: Site::Own, .. } => request("Route", 4),
+            "FAIL BACK {}", code(service);
+        Message::Routed { service, .. } => answer("Routed", 4), "MOVED {}", code(service);
+        Message::Serve { service, .. } => request("Serve", 4), "SERVE {}", code(service);
+        Message::Ready { service, .. } => answer("Ready", 4), "READY {}", code(service);
+        Message::Replace { service, .. } => request("Replace", 4), "REPLACE {}", code(service);
+        Message::Start { .. } => request("Start", 4), "START";
+        Message::Started { .. } => answer("Started", 4), "STARTED";
+        Message::Swim(ref message) => message.describe(), "{message}";
     }
 }
 

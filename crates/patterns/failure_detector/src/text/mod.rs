@@ -21,5 +21,14 @@ pub(crate) use captions::caption;
 pub(crate) use cards::wording::{card, chart};
 pub(crate) use events::*;
 pub(crate) use metrics::*;
-pub(crate) use notes::{note, sending_verbs};
+pub(crate) use notes::note;
 pub(crate) use settings::*;
+
+use crate::FailureDetector;
+use lesson::Wording;
+
+pub(crate) const WORDING: Wording<FailureDetector> = Wording {
+    caption,
+    note_text: note,
+    message_title: |_, _, message| Some(message_title(message)),
+};

@@ -1,15 +1,16 @@
-//! The sentences of the notes of the monitor and its services, which follow an event's caption
-//! (`captions.rs`). `Display` gives what a note says alone, and `note` adds what depends on the
-//! settings and the monitor's state.
+//! The ids, flags and sentences of the notes of the monitor and its services. A sentence follows an
+//! event's caption (`captions.rs`). `Display` gives what a note says alone, and `note` adds what
+//! depends on the settings and the monitor's state.
 
-use super::swim;
 use crate::engine::message::{GapHandling, Level, LinkQuality, MONITOR, Note, Site, name};
 use crate::engine::monitor::Recovered;
 use crate::scene::seconds;
+use crate::text::card;
 use crate::{FailureDetector, Model};
+use lesson::Tone;
 use lesson::kit::words::pluralize;
+use pieces::{NoteKind, describe, fact};
 use sim::World;
-use std::fmt;
 
 /// Returns the sentence for a note. `world` is the state after its step.
 pub(crate) fn note(
@@ -54,71 +55,61 @@ fn heartbeat(
     Some(pieces.concat())
 }
 
-impl fmt::Display for Note {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let pieces: &[&str] = match self {
-            Note::Wanted { services } => {
-                &["The orchestrator keeps ", &pluralize(*services, "service"), " running."]
-            }
-            Note::Started { generation } => {
-                &["It now runs as instance ", &generation.to_string(), "."]
-            }
-            Note::Starting { .. } => {
-                &["A fresh copy (a new instance) is starting and cannot answer clients yet."]
-            }
-            Note::Stopped => &["It sends no heartbeats and answers no requests."],
-            Note::Collecting { span } => &["It does nothing else for ", &span.to_string(), "."],
-            Note::Awake => &["It is running again."],
-            Note::Link { weather: LinkQuality::Calm } => &["Its heartbeats take as long as usual."],
-            Note::Link { weather: LinkQuality::Slow } => &["Its heartbeats take longer to arrive."],
-            Note::Link { weather: LinkQuality::Jittery } => {
-                &["Some of its heartbeats take much longer to arrive."]
-            }
-            Note::Idle => &["That changes nothing."],
-            Note::Heard { service, .. } => &[&name(*service), "'s silence ends."],
-            Note::Alerted { service, .. } => {
-                &[&name(*service), "'s silence triggers the monitor's alert."]
-            }
-            Note::Suspected { service, .. } => &[&name(*service), " counts as dead."],
-            Note::Slept { span } => &[
-                "A timer is late, so the monitor was paused. It discounts ",
-                &span.to_string(),
-                " of silence.",
-            ],
-            Note::SetBack { span } => {
-                &["It corrects for its clock, which was set back by ", &span.to_string(), "."]
-            }
-            Note::SetForward { span } => {
-                &["It corrects for its clock, which was set forward by ", &span.to_string(), "."]
-            }
-            Note::Orders { to: Site::Standby, .. } => {
-                &["The monitor orders both failover and restart."]
-            }
-            Note::Orders { service, to: Site::Own, .. } => {
-                &["It orders the clients back to ", &name(*service), "."]
-            }
-            Note::Ready { service } => {
-                &["It replies that it is ready for the clients of ", &name(*service), "."]
-            }
-            Note::Moved { service, to: Site::Standby } => {
-                &["It now routes the clients of ", &name(*service), " to the standby."]
-            }
-            Note::Moved { service, to: Site::Own } => {
-                &["It routes the clients back to ", &name(*service), "."]
-            }
-            Note::Wants { .. } => &["That asks for a fresh copy of the service."],
-            Note::Swim(note) => return note.fmt(f),
-        };
-        pieces.iter().try_for_each(|piece| f.write_str(piece))
+describe! {
+    impl Note as NoteKind {
+        Note::Wanted { services } => fact("wants-services"),
+            "The orchestrator keeps {} running.", pluralize(services, "service");
+        Note::Started { generation } => fact("runs"), "It now runs as instance {generation}.";
+        Note::Starting { .. } => fact("starts"),
+            "A fresh copy (a new instance) is starting and cannot answer clients yet.";
+        Note::Stopped => fact("crashes"), "It sends no heartbeats and answers no requests.";
+        Note::Collecting { span } => fact("pauses"), "It does nothing else for {span}.";
+        Note::Awake => fact("resumes"), "It is running again.";
+        Note::Link { weather: LinkQuality::Calm } => fact("connection-normal"),
+            "Its heartbeats take as long as usual.";
+        Note::Link { weather: LinkQuality::Slow } => fact("connection-slow"),
+            "Its heartbeats take longer to arrive.";
+        Note::Link { weather: LinkQuality::Jittery } => fact("connection-jittery"),
+            "Some of its heartbeats take much longer to arrive.";
+        Note::Idle => fact("no-effect"), "That changes nothing.";
+        Note::Heard { service, learning, was, .. } => fact(heard_id(learning, was)),
+            "{}'s silence ends.", name(service);
+        Note::Alerted { service, .. } =>
+            fact("alerts").flag(format!("{} late", name(service)), Tone::Plain),
+            "{}'s silence triggers the monitor's alert.", name(service);
+        Note::Suspected { service, .. } =>
+            fact("suspects").flag(card::suspected(service), Tone::Plain),
+            "{} counts as dead.", name(service);
+        Note::Slept { span } => fact("was-paused").flag("was paused", Tone::Plain),
+            "A timer is late, so the monitor was paused. It discounts {span} of silence.";
+        Note::SetBack { span } => fact("clock-was-set"),
+            "It corrects for its clock, which was set back by {span}.";
+        Note::SetForward { span } => fact("clock-was-set"),
+            "It corrects for its clock, which was set forward by {span}.";
+        Note::Orders { to: Site::Standby, .. } => fact("orders-failover").sending(&["orders"]),
+            "The monitor orders both failover and restart.";
+        Note::Orders { service, to: Site::Own, .. } => fact("orders-failback").sending(&["orders"]),
+            "It orders the clients back to {}.", name(service);
+        Note::Ready { service } => fact("standby-ready").sending(&["replies"]),
+            "It replies that it is ready for the clients of {}.", name(service);
+        Note::Moved { service, to: Site::Standby } =>
+            fact("failover").flag(card::moved(service), Tone::Plain),
+            "It now routes the clients of {} to the standby.", name(service);
+        Note::Moved { service, to: Site::Own } =>
+            fact("failback").flag(format!("{} is back", name(service)), Tone::Plain),
+            "It routes the clients back to {}.", name(service);
+        Note::Wants { .. } => fact("wants-instance"), "That asks for a fresh copy of the service.";
+        Note::Swim(ref note) => note.describe(), "{note}";
     }
 }
 
-/// Returns the verbs with which the sentence for a note says that a message is sent.
-pub(crate) fn sending_verbs(note: &Note) -> &'static [&'static str] {
-    match note {
-        Note::Orders { .. } => &["orders"],
-        Note::Ready { .. } => &["replies"],
-        Note::Swim(note) => swim::sending_verbs(note),
-        _ => &[],
+/// Returns the id of a heartbeat's arrival at a service that was at the level `was`.
+fn heard_id(learning: GapHandling, was: Level) -> &'static str {
+    match (learning, was) {
+        (GapHandling::Invents, _) => "heard-first",
+        (GapHandling::Outage, _) => "heard-after-outage",
+        (GapHandling::Asleep, _) => "heard-after-pause",
+        (GapHandling::Learns, Level::Trusted) => "heard",
+        (GapHandling::Learns, _) => "heard-late",
     }
 }

@@ -6,3 +6,14 @@ pub(crate) mod measures;
 pub(crate) mod model_checks;
 pub(crate) mod oracle;
 pub(crate) mod violations;
+
+use crate::Federation;
+use lesson::Checks;
+use lesson::check::start_maybe_timed_check;
+
+pub(crate) const CHECKS: Checks<Federation> = Checks {
+    start: start_maybe_timed_check::<Federation>,
+    depends_on_time: true,
+    theory: measures::theory,
+    ..Checks::DEFAULT
+};

@@ -1,11 +1,9 @@
-//! The protocol's messages, timers, commands and notes. Each message has a size in bytes, and is
-//! drawn as a question, a request or an answer. Each note has a stable id. The wording is in the
-//! `text` module.
+//! The protocol's messages, timers, commands and notes. `text/events.rs` describes each message and
+//! note.
 
 use super::answer::Answer;
 use super::relation::Relation;
 use super::split::Request;
-use lesson::MessageRole;
 use sim::{LocalTime, NodeId, OpId, Span};
 use std::rc::Rc;
 
@@ -191,77 +189,4 @@ pub enum Note {
     GaveUp { number: u32 },
     /// The manager keeps the result of the later query `number`, because it has newer prices.
     KeepsNewer { number: u32 },
-}
-
-impl Note {
-    /// Returns the stable id of this kind of note.
-    pub(crate) fn fact(&self) -> &'static str {
-        match self {
-            Note::Asked { .. } => "asks",
-            Note::Planned { .. } => "plans",
-            Note::Sent { why: Why::First, .. } => "sends",
-            Note::Sent { why: Why::Rejected, .. } => "asks-for-newer",
-            Note::Sent { why: Why::TimedOut, .. } => "asks-next",
-            Note::Sent { why: Why::Hedged, .. } => "hedges",
-            Note::RowsReceived { .. } => "gets-rows",
-            Note::Ignored { .. } => "ignores-rows",
-            Note::CountedTwice { .. } => "counts-twice",
-            Note::CacheHit { .. } => "uses-cache",
-            Note::Missing { .. } => "misses-source",
-            Note::Answered { .. } => "has-result",
-            Note::Received { .. } => "receives-result",
-            Note::TooOld { .. } => "rejects",
-            Note::Ticked { .. } => "has-new-prices",
-            Note::Sells { .. } => "sells",
-            Note::Sold { .. } => "sold",
-            Note::NothingToSell => "nothing-to-sell",
-            Note::NoFeed => "no-own-prices",
-            Note::QueryLimitReached { .. } => "sends-no-more",
-            Note::CopyLimitReached => "copies-no-more",
-            Note::Speed(_) => "changes-speed",
-            Note::Copied { .. } => "copied",
-            Note::ServedStale { .. } => "reads-old-data",
-            Note::Regressed { .. } => "goes-back",
-            Note::SoldAgain { .. } => "sells-again",
-            Note::TickLimitReached { .. } => "updates-no-more",
-            Note::GaveUp { .. } => "gives-up",
-            Note::KeepsNewer { .. } => "keeps-newer",
-        }
-    }
-}
-
-/// Returns the display style of a message.
-pub(crate) fn role(message: &Message) -> MessageRole {
-    match message {
-        Message::Ask { .. } | Message::Query { .. } => MessageRole::Question,
-        Message::Sell { .. } | Message::Replicate { .. } => MessageRole::Request,
-        Message::Rows { .. }
-        | Message::TooOld { .. }
-        | Message::Answer(_)
-        | Message::Sold { .. } => MessageRole::Answer,
-    }
-}
-
-/// Returns the modeled size of a message: a 20-byte header, plus its payload.
-///
-/// - `Ask` has no payload.
-/// - `Query` takes the length of its SQL, including any join keys.
-/// - `Rows` takes the size of its rows, plus 12 bytes.
-/// - `TooOld` and `Sold` take 8 bytes.
-/// - `Answer` takes the size of its rows. Provenance adds 16 bytes per read and 4 per row origin.
-/// - `Replicate` takes 20 bytes, as if it carried only the latest change.
-/// - `Sell` takes the length of its symbol, plus 16 bytes.
-pub(crate) fn bytes(message: &Message) -> u64 {
-    20 + match message {
-        Message::Ask { .. } => 0,
-        Message::Query { query, .. } => query.text.len() as u64,
-        Message::Rows { rows, .. } => 12 + rows.bytes(),
-        Message::TooOld { .. } | Message::Sold { .. } => 8,
-        Message::Answer(answer) => {
-            let (reads, rows) = (answer.reads.len() as u64, answer.origins.len() as u64);
-            answer.rows.bytes() + 16 * reads + 4 * rows
-        }
-        Message::Replicate { .. } => 20,
-        Message::Sell { symbol, .. } => symbol.len() as u64 + 16,
-    }
 }

@@ -11,9 +11,20 @@ use crate::Federation;
 use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::{History, INITIAL_TICK};
 use crate::text;
+use lesson::SimOptions;
 use sim::fingerprint::fingerprint;
-use sim::{Context, Fault, Lines, NodeId, PendingActivity, Protocol, Role, Time};
+use sim::{Context, Fault, Lines, NodeId, PendingActivity, Protocol, Role, Span, Time};
 use std::rc::Rc;
+
+/// With at least this many rows per source, a query can take longer than one animation frame.
+const SLOW_ROWS: u32 = 1_000;
+
+pub(crate) const SIMULATION: SimOptions<Federation> = SimOptions {
+    settle: |lesson| Span(lesson.tick.0 + lesson.lag.0 + lesson.delay.0 * 4),
+    is_slow: |lesson| lesson.rows >= SLOW_ROWS,
+    header_bytes: 20,
+    ..SimOptions::DEFAULT
+};
 
 impl Protocol for Federation {
     type Node = Node;

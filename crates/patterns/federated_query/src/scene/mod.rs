@@ -37,12 +37,33 @@ use crate::engine::manager::Manager;
 use crate::engine::message::Message;
 use crate::engine::query_engine::Engine;
 use crate::engine::source::Source;
+use crate::story::adaptive;
 use layout::Layout;
 use lesson::draw::{Color, Item, Room, Scene, SceneMessage};
-use lesson::{SentMessage, Shot, Switch};
+use lesson::{SentMessage, Shot, Stage, Switch};
 use result::ShownResult;
 use sim::{LocalTime, NodeId, Status};
 use timeline::Timeline;
+
+pub(crate) const STAGE: Stage<Federation> = Stage {
+    is_linked,
+    // The page opens at the first story part, to skip the price updates that precede the first
+    // query.
+    opens_at: Some(adaptive::begins),
+    ..Stage::DEFAULT
+};
+
+/// The engine is linked to every node, and each primary to its replicas. The manager is also
+/// linked to the feeds' primaries, which execute her sell orders.
+fn is_linked(lesson: &Federation, a: NodeId, b: NodeId) -> bool {
+    let (low, high) = (a.min(b), a.max(b));
+    let exchange = || lesson.feed_of(high).is_some() && lesson.replica_of(high) == 0;
+    match low {
+        ENGINE => true,
+        MANAGER => high == ENGINE || exchange(),
+        _ => lesson.source_of(low) == lesson.source_of(high) && lesson.replica_of(low) == 0,
+    }
+}
 
 /// The cues that a chapter uses to select what is shown.
 pub(super) mod cue {

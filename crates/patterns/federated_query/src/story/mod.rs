@@ -14,4 +14,14 @@ mod meaning;
 mod outcomes;
 pub(crate) mod script;
 
+use crate::Federation;
+use lesson::Narrator;
+
+pub(crate) const NARRATOR: Narrator<Federation> = Narrator {
+    narration: |_| adaptive::narration(),
+    sending_parts: adaptive::SENDING_PARTS,
+    stops: include_str!("../activities/stops.txt"),
+    ..Narrator::DEFAULT
+};
+
 type Run<'r> = lesson::telling::Run<'r, crate::Federation>;

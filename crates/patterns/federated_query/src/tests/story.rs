@@ -172,7 +172,9 @@ fn a_replica_says_why_it_rejects_a_sub_query() {
 fn no_text_is_too_long() {
     let mut lengths = testing::lengths::Lengths::of::<Federation>(text::SETTINGS, 60);
     let others = ["query=limits", "query=sectors&freshness=1s", "centralised=on&query=movers"];
-    for link in Federation::experiments().iter().map(|experiment| experiment.query).chain(others) {
+    for link in
+        Federation::TABLES.experiments.iter().map(|experiment| experiment.query).chain(others)
+    {
         lengths.check_story(&run(link));
     }
     lengths.assert_all_fit();
@@ -250,7 +252,7 @@ fn a_false_snapshot_claim_is_detected() {
 #[test]
 fn the_story_says_when_a_missing_rule_does_harm() {
     let broken =
-        Federation::experiments().iter().filter(|it| it.purpose == ExperimentPurpose::Mistake);
+        Federation::TABLES.experiments.iter().filter(|it| it.purpose == ExperimentPurpose::Mistake);
     for it in broken {
         let trace = run(it.query);
         let at =

@@ -9,8 +9,9 @@ use crate::engine::answer::{Answer, Consistency};
 use crate::engine::formats::Formats;
 use crate::engine::message::{Bound, Command, Message, Note, SubId, Timer, Why};
 use crate::{Execution, Federation};
-use lesson::Switch;
 use lesson::kit::words::{english_list, pluralize};
+use lesson::{Switch, Tone};
+use pieces::{MessageKind, NoteKind, answer, describe, fact, question, request};
 use sim::{Span, World};
 use std::fmt;
 
@@ -21,25 +22,29 @@ impl fmt::Display for SubId {
     }
 }
 
-impl fmt::Display for Message {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Message::Ask { number } => write!(f, "ASK {number}"),
-            Message::Query { id, .. } => write!(f, "QUERY {id}"),
-            Message::Rows { id, rows, .. } => match rows.rows().len() {
-                1 => write!(f, "1 ROW FOR {id}"),
-                count => write!(f, "{count} ROWS FOR {id}"),
-            },
-            Message::TooOld { id, .. } => write!(f, "TOO OLD {id}"),
-            Message::Answer(answer) if answer.missing.is_empty() => {
-                write!(f, "ANSWER {}", answer.number)
-            }
-            Message::Answer(answer) => write!(f, "PARTIAL {}", answer.number),
-            Message::Replicate { as_of, .. } => write!(f, "UPDATE UP TO {as_of}"),
-            Message::Sell { symbol, .. } => write!(f, "SELL {symbol}"),
-            Message::Sold { paid, .. } => write!(f, "SOLD {}", money(*paid)),
-        }
+// The SQL of a `Query` includes any join keys. `Replicate` is sized as if it carried only the
+// latest change.
+describe! {
+    impl Message as MessageKind {
+        Message::Ask { number } => question("Ask", 0), "ASK {number}";
+        Message::Query { id, ref query, .. } => question("Query", query.text.len() as u64),
+            "QUERY {id}";
+        Message::Rows { id, ref rows, .. } => answer("Rows", 12 + rows.bytes()),
+            "{} {} FOR {id}", rows.rows().len(),
+            if rows.rows().len() == 1 { "ROW" } else { "ROWS" };
+        Message::TooOld { id, .. } => answer("TooOld", 8), "TOO OLD {id}";
+        Message::Answer(ref result) => answer("Answer", answer_bytes(result)),
+            "{} {}", if result.missing.is_empty() { "ANSWER" } else { "PARTIAL" }, result.number;
+        Message::Replicate { as_of, .. } => request("Replicate", 20), "UPDATE UP TO {as_of}";
+        Message::Sell { ref symbol, .. } => request("Sell", symbol.len() as u64 + 16),
+            "SELL {symbol}";
+        Message::Sold { paid, .. } => answer("Sold", 8), "SOLD {}", money(paid);
     }
+}
+
+/// Returns the size of a result's rows. Provenance adds 16 bytes per read and 4 per row origin.
+fn answer_bytes(answer: &Answer) -> u64 {
+    answer.rows.bytes() + 16 * answer.reads.len() as u64 + 4 * answer.origins.len() as u64
 }
 
 impl fmt::Display for Timer {
@@ -111,109 +116,110 @@ impl Answer {
     }
 }
 
-impl fmt::Display for Note {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Note::Asked { op } => write!(f, "This is query {}.", op.number),
-            Note::Planned { number, queried, pruned } => {
-                let only = if pruned.is_empty() { "" } else { "only " };
-                let needs = pluralize(queried.len() as u64, "source");
-                write!(f, "Query {number} needs {only}{needs}.")
-            }
-            Note::Sent { id, .. } => write!(f, "It sends sub-query {id}."),
-            Note::RowsReceived { id, age, .. } | Note::CacheHit { id, age, .. } => {
-                write!(f, "Sub-query {id} has its rows, {} old.", short_duration(*age))
-            }
-            Note::Ignored { had_rows: true, .. } => {
-                f.write_str("It already has rows for that request, so it ignores these.")
-            }
-            Note::Ignored { .. } => {
-                f.write_str("It has given up on that request, so it ignores the reply.")
-            }
-            Note::CountedTwice { .. } => {
-                f.write_str("It already has rows for that request, but counts these as well.")
-            }
-            Note::Missing { id, .. } => write!(f, "It gives up on sub-query {id}."),
-            Note::Answered { answer } | Note::Received { answer, .. } => answer.fmt(f),
-            Note::TooOld { bound: Bound { at: Some(_), .. }, .. } => f.write_str(
-                "It rejects the sub-query, because it has no data from the requested moment yet.",
-            ),
-            Note::TooOld { age, .. } => {
-                write!(
-                    f,
-                    "It rejects the sub-query, because its data is {} old.",
-                    short_duration(*age)
-                )
-            }
-            Note::Ticked { .. } => f.write_str("It has new prices."),
-            Note::Sells { shares, symbol, expected } => {
-                let shares = pluralize(shares.unsigned_abs(), "share");
-                write!(
-                    f,
-                    "She orders a sale of {shares} of {symbol}, expecting {} each.",
-                    money(*expected)
-                )
-            }
-            Note::Sold { shares, symbol, expected, paid, .. } => {
-                let loss = (expected - paid) * shares;
-                match shares {
-                    1 => write!(f, "1 share of {symbol} is sold at {}", money(*paid))?,
-                    _ => {
-                        write!(f, "{shares} shares of {symbol} are sold at {} each", money(*paid))?
-                    }
-                }
-                match loss {
-                    0 => f.write_str(", as expected."),
-                    1.. => write!(f, ", {} less in all than expected.", money(loss)),
-                    _ => write!(f, ", {} more in all than expected.", money(-loss)),
-                }
-            }
-            Note::NothingToSell => {
-                f.write_str("No result shows a price for shares of this feed, so nothing is sold.")
-            }
-            Note::NoFeed => {
-                f.write_str("Only the primary of a feed has new prices, so nothing changes.")
-            }
-            Note::QueryLimitReached { limit } => write!(
-                f,
-                "With this many rows the limit for queries is {limit}, so this one is not sent."
-            ),
-            Note::TickLimitReached { limit } => write!(
-                f,
-                "With this many rows the limit for price updates is {limit}, so no price changes."
-            ),
-            Note::GaveUp { number } => {
-                write!(f, "No attempt has brought a result, so she gives up on query {number}.")
-            }
-            Note::KeepsNewer { number } => {
-                write!(f, "Her screen keeps result {number}, which has newer prices.")
-            }
-            Note::CopyLimitReached => f.write_str(
-                "The limit for copied rows is reached, so this copy is not updated any more.",
-            ),
-            Note::Speed(percent) => write!(f, "From now on it works at {percent}% of its speed."),
-            Note::Copied { bytes: count, missing } => {
-                write!(f, "The copy is done: {}", bytes(*count))?;
-                match missing.len() as u64 {
-                    0 => f.write_str("."),
-                    some => write!(f, ", but not all tables of {}.", pluralize(some, "source")),
-                }
-            }
-            Note::ServedStale { age, .. } => {
-                write!(
-                    f,
-                    "Its data is {} old, and it works on the sub-query anyway.",
-                    short_duration(*age)
-                )
-            }
-            Note::Regressed { from, to } => {
-                write!(f, "Its data goes back in time, from {from} to {to}.")
-            }
-            Note::SoldAgain { symbol, paid } => {
-                let paid = money(*paid);
-                write!(f, "It has sold {symbol} for this order before, and sells again at {paid}.")
-            }
-        }
+describe! {
+    impl Note as NoteKind {
+        Note::Asked { op } => fact("asks").begins(op), "This is query {}.", op.number;
+        Note::Planned { number, ref queried, ref pruned } => fact("plans"),
+            "Query {number} needs {}{}.", if pruned.is_empty() { "" } else { "only " },
+            pluralize(queried.len() as u64, "source");
+        Note::Sent { id, why, .. } => fact(sent_id(why)).sending(&["asks", "requests", "retries"]),
+            "It sends sub-query {id}.";
+        Note::RowsReceived { id, age, .. } => fact("gets-rows"),
+            "Sub-query {id} has its rows, {} old.", short_duration(age);
+        Note::Ignored { had_rows: true, .. } => fact("ignores-rows"),
+            "It already has rows for that request, so it ignores these.";
+        Note::Ignored { .. } => fact("ignores-rows"),
+            "It has given up on that request, so it ignores the reply.";
+        Note::CountedTwice { .. } => fact("counts-twice").flag("counted twice", Tone::Plain),
+            "It already has rows for that request, but counts these as well.";
+        Note::CacheHit { id, age, .. } => fact("uses-cache"),
+            "Sub-query {id} has its rows, {} old.", short_duration(age);
+        Note::Missing { id, .. } => fact("misses-source").flag("missing", Tone::Plain),
+            "It gives up on sub-query {id}.";
+        Note::Answered { ref answer } =>
+            fact("has-result").sending(&["returns"]).flag(answer_flag(answer), Tone::Plain),
+            "{answer}";
+        Note::Received { op, ref answer } => fact("receives-result").completes(op), "{answer}";
+        Note::TooOld { bound: Bound { at: Some(_), .. }, .. } =>
+            fact("rejects").flag("too old", Tone::Plain),
+            "It rejects the sub-query, because it has no data from the requested moment yet.";
+        Note::TooOld { age, .. } => fact("rejects").flag("too old", Tone::Plain),
+            "It rejects the sub-query, because its data is {} old.", short_duration(age);
+        Note::Ticked { jump, .. } => tick_kind(jump.into()), "It has new prices.";
+        Note::Sells { shares, ref symbol, expected } => fact("sells").sending(&["orders"]),
+            "She orders a sale of {} of {symbol}, expecting {} each.",
+            pluralize(shares.unsigned_abs(), "share"), money(expected);
+        Note::Sold { shares, ref symbol, expected, paid, .. } =>
+            fact("sold").flag(money((paid - expected) * shares), Tone::Plain),
+            "{}", sale(shares, symbol, expected, paid);
+        Note::NothingToSell => fact("nothing-to-sell"),
+            "No result shows a price for shares of this feed, so nothing is sold.";
+        Note::NoFeed => fact("no-own-prices"),
+            "Only the primary of a feed has new prices, so nothing changes.";
+        Note::QueryLimitReached { limit } => fact("sends-no-more"),
+            "With this many rows the limit for queries is {limit}, so this one is not sent.";
+        Note::CopyLimitReached => fact("copies-no-more"),
+            "The limit for copied rows is reached, so this copy is not updated any more.";
+        Note::Speed(percent) => fact("changes-speed"),
+            "From now on it works at {percent}% of its speed.";
+        Note::Copied { bytes: count, ref missing } if missing.is_empty() => fact("copied"),
+            "The copy is done: {}.", bytes(count);
+        Note::Copied { bytes: count, ref missing } => fact("copied"),
+            "The copy is done: {}, but not all tables of {}.", bytes(count),
+            pluralize(missing.len() as u64, "source");
+        Note::ServedStale { age, .. } => fact("reads-old-data"),
+            "Its data is {} old, and it works on the sub-query anyway.", short_duration(age);
+        Note::Regressed { from, to } => fact("goes-back").flag("goes back", Tone::Plain),
+            "Its data goes back in time, from {from} to {to}.";
+        Note::SoldAgain { ref symbol, paid } => fact("sells-again").flag("sold twice", Tone::Plain),
+            "It has sold {symbol} for this order before, and sells again at {}.", money(paid);
+        Note::TickLimitReached { limit } => fact("updates-no-more"),
+            "With this many rows the limit for price updates is {limit}, so no price changes.";
+        Note::GaveUp { number } => fact("gives-up"),
+            "No attempt has brought a result, so she gives up on query {number}.";
+        Note::KeepsNewer { number } => fact("keeps-newer"),
+            "Her screen keeps result {number}, which has newer prices.";
+    }
+}
+
+fn sent_id(why: Why) -> &'static str {
+    match why {
+        Why::First => "sends",
+        Why::Rejected => "asks-for-newer",
+        Why::TimedOut => "asks-next",
+        Why::Hedged => "hedges",
+    }
+}
+
+fn answer_flag(answer: &Answer) -> String {
+    if !answer.missing.is_empty() {
+        PARTIAL_FLAG.to_string()
+    } else if !answer.stale.is_empty() {
+        STALE_FLAG.to_string()
+    } else {
+        answer.total.map_or_else(|| format!("result {}", answer.number), money)
+    }
+}
+
+/// Describes a price update. Only a jump, given in percent, gets a flag.
+fn tick_kind(jump: i64) -> NoteKind {
+    let kind = fact("has-new-prices");
+    match jump {
+        0 => kind,
+        1.. => kind.flag(format!("+{jump}%"), Tone::Plain),
+        _ => kind.flag(format!("−{}%", jump.unsigned_abs()), Tone::Plain),
+    }
+}
+
+fn sale(shares: i64, symbol: &str, expected: i64, paid: i64) -> String {
+    let sold = match shares {
+        1 => format!("1 share of {symbol} is sold at {}", money(paid)),
+        _ => format!("{shares} shares of {symbol} are sold at {} each", money(paid)),
+    };
+    match (expected - paid) * shares {
+        0 => format!("{sold}, as expected."),
+        loss @ 1.. => format!("{sold}, {} less in all than expected.", money(loss)),
+        loss => format!("{sold}, {} more in all than expected.", money(-loss)),
     }
 }
 
@@ -317,26 +323,6 @@ pub(super) fn for_query(world: &World<Federation>, id: SubId) -> String {
 pub(crate) const PARTIAL_FLAG: &str = "partial";
 pub(crate) const STALE_FLAG: &str = "stale";
 
-/// Returns the short label for a note's flag in the diagram.
-pub(crate) fn flag(note: &Note) -> Option<String> {
-    match note {
-        Note::Answered { answer } if !answer.missing.is_empty() => Some(PARTIAL_FLAG.to_string()),
-        Note::Answered { answer } if !answer.stale.is_empty() => Some(STALE_FLAG.to_string()),
-        Note::Answered { answer } => {
-            Some(answer.total.map_or_else(|| format!("result {}", answer.number), money))
-        }
-        Note::Ticked { jump: jump @ 1.., .. } => Some(format!("+{jump}%")),
-        Note::Ticked { jump: jump @ ..=-1, .. } => Some(format!("−{}%", jump.unsigned_abs())),
-        Note::TooOld { .. } => Some("too old".to_string()),
-        Note::Missing { .. } => Some("missing".to_string()),
-        Note::CountedTwice { .. } => Some("counted twice".to_string()),
-        Note::Sold { shares, expected, paid, .. } => Some(money((paid - expected) * shares)),
-        Note::Regressed { .. } => Some("goes back".to_string()),
-        Note::SoldAgain { .. } => Some("sold twice".to_string()),
-        _ => None,
-    }
-}
-
 // User commands.
 
 pub(crate) const PERCENT: &str = "percent";
@@ -348,14 +334,4 @@ pub(crate) const CHANGE_SPEED: &str = "Change the speed";
 
 pub(crate) fn no_command(verb: &str) -> String {
     format!("“{verb}” is not understood")
-}
-
-/// Returns the verbs with which the sentence for a note says that a message is sent.
-pub(crate) fn sending_verbs(note: &Note) -> &'static [&'static str] {
-    match note {
-        Note::Sent { .. } => &["asks", "requests", "retries"],
-        Note::Sells { .. } => &["orders"],
-        Note::Answered { .. } => &["returns"],
-        _ => &[],
-    }
 }

@@ -25,7 +25,14 @@ pub(crate) use metrics::*;
 pub(crate) use plan::{alternative_label, question_text};
 pub(crate) use settings::*;
 
-use lesson::Switch;
+use crate::Federation;
+use lesson::{Switch, Wording};
+
+pub(crate) const WORDING: Wording<Federation> = Wording {
+    caption,
+    note_text: note,
+    message_title: |lesson, _, message| Some(message_title(lesson, message)),
+};
 
 /// The title of the plan tree.
 pub(crate) const PLAN: &str = "Plan";

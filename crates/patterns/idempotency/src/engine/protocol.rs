@@ -8,8 +8,16 @@ use super::warehouse::Warehouse;
 use crate::Idempotency;
 use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::History;
+use lesson::SimOptions;
 use sim::fingerprint::fingerprint;
 use sim::{Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Span, Time, World};
+
+pub(crate) const SIMULATION: SimOptions<Idempotency> = SimOptions {
+    // In effect, forever: `Protocol::settle_time` ends the run once resending can change nothing.
+    settle: |_| Span::seconds(86_400),
+    reads_seed: false,
+    ..SimOptions::DEFAULT
+};
 
 /// Ana's phone.
 pub(crate) const ANA: NodeId = NodeId(0);

@@ -26,10 +26,16 @@ use crate::engine::service::Service;
 use exchanges::Exchange;
 use layout::Layout;
 use lesson::draw::{Color, Item, Room, Scene};
-use lesson::{Shot, pluralize};
+use lesson::{Shot, Stage, pluralize};
 use sim::{NodeId, Span, Status, Time};
 
 pub(super) use warehouse::PARCELS_MAX;
+
+pub(crate) const STAGE: Stage<Idempotency> = Stage {
+    is_linked: |_, a, b| a == SERVICE || b == SERVICE,
+    countdown: |world, node| world.slot(node).timers.last().copied().filter(|_| node == ANA),
+    ..Stage::DEFAULT
+};
 
 /// Cue: show only the charges in the service, and no ACKs.
 pub(super) const ONLY_CHARGES: &str = "only-charges";

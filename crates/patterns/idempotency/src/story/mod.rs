@@ -15,4 +15,14 @@ mod outcomes;
 pub(crate) mod script;
 mod second_charge;
 
+use crate::Idempotency;
+use lesson::Narrator;
+
+pub(crate) const NARRATOR: Narrator<Idempotency> = Narrator {
+    narration: |_| adaptive::narration(),
+    sending_parts: adaptive::wording::SENDING_PARTS,
+    stops: include_str!("../activities/stops.txt"),
+    ..Narrator::DEFAULT
+};
+
 type Run<'r> = lesson::telling::Run<'r, crate::Idempotency>;

@@ -2,7 +2,6 @@
 
 use super::Idempotency;
 use claims::Claim;
-use lesson::Lesson;
 
 /// For each part in order, words that its picture must show, and words that it must not show yet.
 const SHOWN: &[(&[&str], &[&str])] = &[
@@ -34,7 +33,7 @@ const SHOWN: &[(&[&str], &[&str])] = &[
 
 #[test]
 fn every_part_shows_what_it_says_and_nothing_ahead() {
-    let chapters = Idempotency::storyboard().expect("a storyboard").chapters;
+    let chapters = crate::tests::lesson().storyboard().expect("a storyboard").chapters;
     let parts: Vec<_> = chapters.iter().flat_map(|chapter| chapter.parts).collect();
     assert_eq!(parts.len(), SHOWN.len());
     for (part, (present, absent)) in parts.iter().zip(SHOWN) {

@@ -31,7 +31,7 @@ fn every_experiment_ends_with_its_tally_and_breaks_only_its_guarantee() {
         ("two-parcels", [1, 1, 2], &["one_parcel"]),
         ("outbox-crash", [2, 1, 1], &[]),
     ];
-    assert_eq!(all.len(), Idempotency::experiments().len());
+    assert_eq!(all.len(), Idempotency::TABLES.experiments.len());
     for (id, [requests, charges, parcels], guarantees) in all {
         Claim::experiment::<Idempotency>(id)
             .metrics(&[("requests", requests), ("charges", charges), ("parcels", parcels)])
@@ -59,13 +59,17 @@ fn experiments_name_the_right_times() {
 
 #[test]
 fn every_button_of_a_part_opens_its_further_run_or_an_experiment() {
-    let parts =
-        Idempotency::storyboard().expect("chapters").chapters.iter().flat_map(|it| it.parts);
+    let parts = crate::tests::lesson()
+        .storyboard()
+        .expect("chapters")
+        .chapters
+        .iter()
+        .flat_map(|it| it.parts);
     for part in parts {
         for (index, (label, query)) in part.run_buttons.iter().enumerate() {
             let is_further_run = index == 0 && part.further_run("idempotency").is_some();
             let is_experiment =
-                Idempotency::experiments().iter().any(|experiment| experiment.query == *query);
+                Idempotency::TABLES.experiments.iter().any(|experiment| experiment.query == *query);
             assert!(is_further_run || is_experiment, "{label}");
         }
     }

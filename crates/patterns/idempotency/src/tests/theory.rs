@@ -8,7 +8,7 @@ use testing::mean;
 #[test]
 fn every_mean_with_a_closed_form_is_within_its_interval() {
     let lesson = crate::tests::lesson();
-    let compared = Idempotency::sweeps().iter().map(|sweep| {
+    let compared = Idempotency::TABLES.sweeps.iter().map(|sweep| {
         let (mut survey, mut compared) = (Survey::from_sweep(lesson, sweep), 0);
         while survey.advance(lesson) {}
         for (row, plot) in survey.rows().flat_map(|row| sweep.plots.iter().map(move |it| (row, it)))

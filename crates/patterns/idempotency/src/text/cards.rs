@@ -6,9 +6,12 @@ use crate::engine::algorithm::Line;
 use crate::engine::phone::{Phase, Phone};
 use crate::engine::protocol::{ANA, Node};
 use crate::engine::service::Service;
-use lesson::{Card, NodeState, Row, Tone, pluralize};
+use lesson::{Card, Diagram, NodeState, Row, Tone, pluralize};
 use pieces::cards::{LISTED_MAX, recent};
 use sim::{NodeId, Status, World};
+
+pub(crate) const DIAGRAM: Diagram<Idempotency> =
+    Diagram { node_states: |_, world, node| node_states(world, node), ..Diagram::DEFAULT };
 
 fn phase_label(phase: Phase) -> (&'static str, Tone) {
     match phase {

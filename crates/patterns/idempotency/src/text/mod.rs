@@ -9,3 +9,12 @@ mod network;
 pub(crate) mod notes;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;
+
+use crate::Idempotency;
+use lesson::Wording;
+
+pub(crate) const WORDING: Wording<Idempotency> = Wording {
+    caption: captions::caption,
+    note_text: notes::sentence,
+    message_title: |lesson, _, message| Some(message.full_title(lesson)),
+};

@@ -1,6 +1,7 @@
 //! The experiments: prepared runs, each of which shows one claim of `text/about.rs`.
 
 use crate::engine::algorithm::{HOLDER_CRASHES, OPPOSITE_ORDERS};
+use lesson::StudyDefaults;
 use pieces::{Experiment, Experiments, experiments};
 
 pub(crate) const EXPERIMENTS: Experiments = experiments![
@@ -57,3 +58,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
          ~300ms.add.C.kids.1~400ms.commit.C~500ms.add.B.adults.1~600ms.commit.B~700ms.commit.A",
     ),
 ];
+
+/// The defaults for **Compare settings** and **Many runs**.
+pub(crate) const STUDY: StudyDefaults =
+    StudyDefaults { compared_setting: Some("level"), many_runs_query: "" };

@@ -7,3 +7,12 @@ pub(crate) mod history;
 pub(crate) mod measures;
 pub(crate) mod requests;
 pub(crate) mod versions;
+
+use crate::Isolation;
+use lesson::Checks;
+
+pub(crate) const CHECKS: Checks<Isolation> = Checks {
+    depends_on_time: true,
+    violation_at_end: guarantees::violation_at_end,
+    ..Checks::DEFAULT
+};

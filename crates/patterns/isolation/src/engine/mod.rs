@@ -24,6 +24,7 @@ pub(crate) mod algorithm;
 pub(crate) mod clerk;
 pub(crate) mod commands;
 pub(crate) mod conflicts;
+pub(crate) mod corrections;
 pub(crate) mod database;
 mod fingerprint;
 pub(crate) mod locks;

@@ -8,8 +8,12 @@ use super::note::Note;
 use crate::Isolation;
 use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::History;
+use lesson::SimOptions;
 use sim::fingerprint::fingerprint;
 use sim::{Context, Input, Lines, NodeId, Protocol, Role, Status, Time, World};
+
+pub(crate) const SIMULATION: SimOptions<Isolation> =
+    SimOptions { reads_seed: false, ..SimOptions::DEFAULT };
 
 pub(crate) const ANA: NodeId = NodeId(0);
 pub(crate) const BEN: NodeId = NodeId(1);

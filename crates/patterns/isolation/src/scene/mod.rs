@@ -30,11 +30,14 @@ use entry::Entry;
 use layout::Layout;
 use lesson::draw::things::{self, Tail};
 use lesson::draw::{CapsuleContent, Color, Item, POSTER, Point, Room, Scene};
-use lesson::{Shot, pluralize};
+use lesson::{Shot, Stage, pluralize};
 use order::Order;
 use pieces::scene::Connection;
 use sim::NodeId;
 use transcript::Transcript;
+
+pub(crate) const STAGE: Stage<Isolation> =
+    Stage { is_linked: |_, a, b| (a == DATABASE) != (b == DATABASE), ..Stage::DEFAULT };
 
 pub(crate) const fn color_of(clerk: NodeId) -> Color {
     match clerk {

@@ -15,4 +15,14 @@ pub(crate) mod script;
 mod two_reads;
 mod two_sales;
 
+use crate::Isolation;
+use crate::text::failures;
+use lesson::Narrator;
+
+pub(crate) const NARRATOR: Narrator<Isolation> = Narrator {
+    failed_outcomes: |_, end| failures::sentences(end),
+    stops: include_str!("../activities/stops.txt"),
+    ..Narrator::DEFAULT
+};
+
 type Run<'r> = lesson::telling::Run<'r, crate::Isolation>;

@@ -9,3 +9,12 @@ mod network;
 pub(crate) mod notes;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;
+
+use crate::Isolation;
+use lesson::Wording;
+
+pub(crate) const WORDING: Wording<Isolation> = Wording {
+    caption: captions::caption,
+    note_text: |_, world, note| notes::sentence(world, note),
+    ..Wording::DEFAULT
+};

@@ -153,11 +153,9 @@ pub(crate) const SWEEPS: &[Sweep] = &[
     },
 ];
 
-/// Returns the defaults of **Measure**: the setting to compare, and the settings under which to
+/// The defaults of **Measure**: the setting to compare, and the settings under which to
 /// measure.
-pub(crate) fn study() -> StudyDefaults {
-    StudyDefaults {
-        compared_setting: Some("replication"),
-        many_runs_query: "workload=reload&latency=exponential",
-    }
-}
+pub(crate) const STUDY: StudyDefaults = StudyDefaults {
+    compared_setting: Some("replication"),
+    many_runs_query: "workload=reload&latency=exponential",
+};

@@ -5,3 +5,9 @@ pub(crate) mod history;
 pub(crate) mod measures;
 pub(crate) mod missed_save;
 pub(crate) mod model_checks;
+
+use crate::LeaderFollower;
+use lesson::Checks;
+
+pub(crate) const CHECKS: Checks<LeaderFollower> =
+    Checks { theory: measures::theory, ..Checks::DEFAULT };

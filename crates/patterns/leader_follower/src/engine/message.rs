@@ -1,9 +1,8 @@
-//! The inputs of a node: messages with their sizes in bytes, timers and commands. The commands are
-//! parsed in `commands.rs`. The names and captions are in `text/events.rs`.
+//! The inputs of a node: messages, timers and commands. The commands are parsed in `commands.rs`.
+//! The names and sizes are in `text/events.rs`.
 
 use super::address::Address;
 use super::position::Position;
-use lesson::MessageRole;
 use sim::{NodeId, SortedMap};
 
 /// For each user, the request number of the last write in a log.
@@ -48,31 +47,6 @@ pub enum Message {
 pub enum Attempt {
     First,
     Resend,
-}
-
-impl Message {
-    pub(crate) fn role(&self) -> MessageRole {
-        use Message::*;
-        match self {
-            Write { .. } | Replicate { .. } | Promote { .. } | NewLeader { .. } => {
-                MessageRole::Request
-            }
-            Read { .. } | NewEpoch { .. } | WhoLeads => MessageRole::Question,
-            Saved { .. } | Value { .. } | Ack { .. } | Fenced { .. } | Report { .. } => {
-                MessageRole::Answer
-            }
-        }
-    }
-
-    /// Returns the nominal size: 32 bytes for the header and numbers, and 32 for each address.
-    pub(crate) fn bytes(&self) -> u64 {
-        let addresses = match self {
-            Message::Write { .. } | Message::Value { .. } => 1,
-            Message::Replicate { log, .. } => log.len() as u64,
-            _ => 0,
-        };
-        32 + 32 * addresses
-    }
 }
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

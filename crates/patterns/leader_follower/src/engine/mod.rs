@@ -28,6 +28,7 @@ pub(crate) mod address;
 pub(crate) mod algorithm;
 pub(crate) mod cast;
 pub(crate) mod commands;
+pub(crate) mod corrections;
 pub(crate) mod fingerprint;
 pub(crate) mod manager;
 pub(crate) mod message;

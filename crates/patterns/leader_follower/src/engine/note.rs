@@ -6,7 +6,6 @@
 
 use super::address::Address;
 use super::position::Position;
-use lesson::Milestone;
 use sim::{NodeId, OpId};
 
 /// A fact that a node reports. Its `Display` text is appended to the caption of the event.
@@ -37,55 +36,4 @@ pub enum Note {
     Chose { replica: NodeId, end: Position },
     Interrupted { epoch: u32 },
     NamesNoLeader { epoch: u32 },
-}
-
-impl Note {
-    /// Returns the stable id by which exports, exercises and the guide refer to the note.
-    pub(crate) fn fact(&self) -> &'static str {
-        match self {
-            Note::Saving { .. } => "saves",
-            Note::Saved { .. } => "confirmed",
-            Note::Reloading { .. } => "reloads",
-            Note::Shown { .. } => "shown",
-            Note::SaveTimedOut { .. } => "save-times-out",
-            Note::ReloadTimedOut => "reload-times-out",
-            Note::KeepsNewer { .. } => "keeps-newer",
-            Note::Duplicate(_) => "ignores-duplicate",
-            Note::Overtaken(_) => "ignores-late-write",
-            Note::Interrupted { .. } => "failover-interrupted",
-            Note::NamesNoLeader { .. } => "names-no-leader",
-            Note::Appended { .. } => "appends",
-            Note::IgnoredWrite => "ignores-write",
-            Note::IgnoredRead => "ignores-read",
-            Note::Applied { .. } => "applies",
-            Note::Discarded { .. } => "discards",
-            Note::HoldsRead { .. } => "holds-read",
-            Note::Fenced { .. } => "fences",
-            Note::SteppedDown { .. } => "steps-down",
-            Note::Promoted { .. } => "leads",
-            Note::StartedEpoch { .. } => "starts-epoch",
-            Note::Chose { .. } => "chooses",
-        }
-    }
-
-    /// Returns the word that marks the note's event in the diagram.
-    pub(crate) fn flag(&self) -> Option<&'static str> {
-        match self {
-            Note::Saved { .. } => Some("saved"),
-            Note::SaveTimedOut { .. } | Note::ReloadTimedOut => Some("no answer"),
-            Note::Discarded { .. } => Some("discards"),
-            Note::Fenced { .. } => Some("rejects"),
-            _ => None,
-        }
-    }
-
-    pub(crate) fn milestone(&self) -> Option<Milestone> {
-        match self {
-            Note::Saving { op, .. } | Note::Reloading { op, .. } => Some(Milestone::Begins(*op)),
-            Note::Saved { op, .. }
-            | Note::Shown { op, .. }
-            | Note::KeepsNewer { reload: Some(op), .. } => Some(Milestone::Completes(*op)),
-            _ => None,
-        }
-    }
 }

@@ -11,8 +11,17 @@ use super::user::User;
 use crate::LeaderFollower;
 use crate::checks::guarantees;
 use crate::checks::history::History;
+use lesson::SimOptions;
 use sim::fingerprint::fingerprint;
 use sim::{Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Span, Time, World};
+
+pub(crate) const SIMULATION: SimOptions<LeaderFollower> = SimOptions {
+    // Lets a run continue for up to a day after its last intervention. No tighter limit is needed,
+    // because `Protocol::settle_time` ends the run as soon as resending can change nothing more.
+    settle: |_| Span::seconds(86_400),
+    header_bytes: 32,
+    ..SimOptions::DEFAULT
+};
 
 pub(crate) type Io<'a> = Context<'a, LeaderFollower>;
 pub(crate) type Cluster = World<LeaderFollower>;

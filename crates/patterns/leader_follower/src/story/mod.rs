@@ -15,4 +15,13 @@ mod pages;
 mod phrases;
 pub(crate) mod script;
 
+use crate::LeaderFollower;
+use lesson::Narrator;
+
+pub(crate) const NARRATOR: Narrator<LeaderFollower> = Narrator {
+    narration: |_| adaptive::narration(),
+    stops: include_str!("../activities/stops.txt"),
+    ..Narrator::DEFAULT
+};
+
 type Run<'r> = lesson::telling::Run<'r, crate::LeaderFollower>;

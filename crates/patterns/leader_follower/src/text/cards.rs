@@ -10,8 +10,11 @@ use crate::engine::protocol::{Cluster, Node};
 use crate::engine::replica::{PendingRequest, Replica};
 use crate::engine::user::User;
 use lesson::kit::cards::adjust_for_node_status;
-use lesson::{Card, NodeState, Row, Tone};
+use lesson::{Card, Diagram, NodeState, Row, Tone};
 use sim::{NodeId, Status};
+
+pub(crate) const DIAGRAM: Diagram<LeaderFollower> =
+    Diagram { node_states: |_, world, node| node_states(world, node), ..Diagram::DEFAULT };
 
 /// Maximum number of log entries that the inspector lists.
 const ENTRIES_LISTED: usize = 8;

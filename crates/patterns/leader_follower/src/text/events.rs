@@ -3,25 +3,26 @@
 use crate::engine::cast::name;
 use crate::engine::message::{Command, Message, Timer};
 use crate::engine::position::Position;
+use pieces::{MessageKind, answer, describe, question, request};
 use std::fmt;
 
-impl fmt::Display for Message {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Message::Write { address, .. } => write!(f, "Write({address})"),
-            Message::Saved { position, .. } => write!(f, "Saved({position})"),
-            Message::Read { session: Position::START, .. } => f.write_str("Read"),
-            Message::Read { session, .. } => write!(f, "Read({session})"),
-            Message::Value { address, .. } => write!(f, "Value({address})"),
-            Message::Replicate { end, .. } => write!(f, "Replicate({end})"),
-            Message::Ack { end } => write!(f, "Ack({end})"),
-            Message::Fenced { epoch } => write!(f, "Fenced(epoch {epoch})"),
-            Message::NewEpoch { epoch } => write!(f, "NewEpoch({epoch})"),
-            Message::Report { end, .. } => write!(f, "Report({end})"),
-            Message::Promote { epoch } => write!(f, "Promote(epoch {epoch})"),
-            Message::NewLeader { leader, .. } => write!(f, "NewLeader({})", name(*leader)),
-            Message::WhoLeads => f.write_str("WhoLeads"),
-        }
+// The header includes all numbers, so a payload has only its addresses, at 32 bytes each.
+describe! {
+    impl Message as MessageKind {
+        Message::Write { ref address, .. } => request("Write", 32), "Write({address})";
+        Message::Saved { position, .. } => answer("Saved", 0), "Saved({position})";
+        Message::Read { session: Position::START, .. } => question("Read", 0), "Read";
+        Message::Read { session, .. } => question("Read", 0), "Read({session})";
+        Message::Value { ref address, .. } => answer("Value", 32), "Value({address})";
+        Message::Replicate { end, ref log, .. } => request("Replicate", 32 * log.len() as u64),
+            "Replicate({end})";
+        Message::Ack { end } => answer("Ack", 0), "Ack({end})";
+        Message::Fenced { epoch } => answer("Fenced", 0), "Fenced(epoch {epoch})";
+        Message::NewEpoch { epoch } => question("NewEpoch", 0), "NewEpoch({epoch})";
+        Message::Report { end, .. } => answer("Report", 0), "Report({end})";
+        Message::Promote { epoch } => request("Promote", 0), "Promote(epoch {epoch})";
+        Message::NewLeader { leader, .. } => request("NewLeader", 0), "NewLeader({})", name(leader);
+        Message::WhoLeads => question("WhoLeads", 0), "WhoLeads";
     }
 }
 

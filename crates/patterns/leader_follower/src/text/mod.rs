@@ -12,5 +12,11 @@ pub(crate) mod rules_off;
 mod settings;
 
 pub(super) use captions::caption;
-pub(super) use notes::{note, sending_verbs};
+pub(super) use notes::note;
 pub(super) use settings::*;
+
+use crate::LeaderFollower;
+use lesson::Wording;
+
+pub(crate) const WORDING: Wording<LeaderFollower> =
+    Wording { caption, note_text: note, ..Wording::DEFAULT };

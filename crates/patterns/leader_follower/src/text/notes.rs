@@ -1,4 +1,5 @@
-//! The sentences of notes, which follow an event's caption and give its effect.
+//! The ids, flags and sentences of notes. The sentences follow an event's caption and give its
+//! effect.
 
 use super::captions::title;
 use crate::LeaderFollower;
@@ -9,9 +10,10 @@ use crate::engine::note::Note;
 use crate::engine::position::Position;
 use crate::engine::protocol::user;
 use crate::settings::Reads;
+use lesson::Tone;
 use lesson::kit::words::{english_list, pluralize};
+use pieces::{NoteKind, describe, fact};
 use sim::World;
-use std::fmt;
 
 /// Returns the sentence for a note: its `Display` text, with the scene's names of the nodes and
 /// with what the settings and the state add.
@@ -58,77 +60,60 @@ fn confirmation(config: &LeaderFollower) -> String {
     format!("waits for {}", pluralize(config.acks_needed(), "ACK"))
 }
 
-impl fmt::Display for Note {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&match self {
-            Note::Saving { leader, .. } => {
-                format!("The app sends the change to {}.", name(*leader))
-            }
-            Note::Saved { address, .. } => format!("The app reports that {address} is saved."),
-            Note::Reloading { replica, .. } => {
-                format!("The app sends a read to {}.", name(*replica))
-            }
-            Note::Shown { address, .. } => format!("The app shows {address}."),
-            Note::SaveTimedOut { address } => format!("{address} may or may not be saved."),
-            Note::ReloadTimedOut => "The page does not load.".to_string(),
-            Note::KeepsNewer { address, .. } => {
-                format!("The app keeps showing {address}, which is newer.")
-            }
-            Note::Duplicate(address) => {
-                format!("It has this save already, so it does not append {address} again.")
-            }
-            Note::Overtaken(address) => {
-                format!("Its log has a later save from this user, so it ignores {address}.")
-            }
-            Note::Interrupted { epoch } => format!(
-                "The crash interrupted the failover to epoch {epoch}, which it does not resume."
-            ),
-            Note::NamesNoLeader { epoch } => format!(
-                "A crash kept it from choosing a leader for epoch {epoch}, so it names none."
-            ),
-            Note::Appended { address, .. } => format!("It appends {address} to its log."),
-            Note::IgnoredWrite => "It is not the leader, so it ignores the save.".to_string(),
-            Note::IgnoredRead => "It is not the leader, so it ignores the read.".to_string(),
-            Note::Applied { address, .. } => {
-                format!("Its log now ends with {address}.")
-            }
-            Note::Discarded { addresses } => match &addresses[..] {
-                [_] | [_, _] => {
-                    let names: Vec<String> = addresses.iter().map(Address::to_string).collect();
-                    format!("It discards {}.", english_list(&names))
-                }
-                _ => format!("It discards {} entries.", addresses.len()),
-            },
-            Note::HoldsRead { needs, has, .. } => {
-                format!("It is at {has}, so it holds the read until it reaches {needs}.")
-            }
-            Note::Fenced { old_epoch } => {
-                format!("It rejects the log, because epoch {old_epoch} is over.")
-            }
-            Note::SteppedDown { epoch } => format!("Epoch {epoch} ends its leadership."),
-            Note::Promoted { epoch, .. } => {
-                format!("It becomes the leader of epoch {epoch} and sends its log to the others.")
-            }
-            Note::StartedEpoch { epoch } => {
-                format!(
-                    "It announces epoch {epoch}, the next leader’s number, and asks every node for \
-                 its position."
-                )
-            }
-            Note::Chose { replica, end } => {
-                format!("It has enough reports and promotes {}, which is at {end}.", name(*replica))
-            }
-        })
+describe! {
+    impl Note as NoteKind {
+        Note::Saving { op, leader, .. } => fact("saves").begins(op).sending(&["sends"]),
+            "The app sends the change to {}.", name(leader);
+        Note::Saved { op, ref address, .. } =>
+            fact("confirmed").completes(op).flag("saved", Tone::Plain),
+            "The app reports that {address} is saved.";
+        Note::Reloading { op, replica } => fact("reloads").begins(op).sending(&["sends"]),
+            "The app sends a read to {}.", name(replica);
+        Note::Shown { op, ref address, .. } => fact("shown").completes(op),
+            "The app shows {address}.";
+        Note::SaveTimedOut { ref address } => fact("save-times-out").flag("no answer", Tone::Plain),
+            "{address} may or may not be saved.";
+        Note::ReloadTimedOut => fact("reload-times-out").flag("no answer", Tone::Plain),
+            "The page does not load.";
+        Note::KeepsNewer { reload: Some(op), ref address } => fact("keeps-newer").completes(op),
+            "The app keeps showing {address}, which is newer.";
+        Note::KeepsNewer { ref address, .. } => fact("keeps-newer"),
+            "The app keeps showing {address}, which is newer.";
+        Note::Appended { ref address, .. } => fact("appends").sending(&["sends", "confirms"]),
+            "It appends {address} to its log.";
+        Note::IgnoredWrite => fact("ignores-write"),
+            "It is not the leader, so it ignores the save.";
+        Note::IgnoredRead => fact("ignores-read"), "It is not the leader, so it ignores the read.";
+        Note::Duplicate(ref address) => fact("ignores-duplicate"),
+            "It has this save already, so it does not append {address} again.";
+        Note::Overtaken(ref address) => fact("ignores-late-write"),
+            "Its log has a later save from this user, so it ignores {address}.";
+        Note::Applied { ref address, .. } => fact("applies"), "Its log now ends with {address}.";
+        Note::Discarded { ref addresses } => fact("discards").flag("discards", Tone::Plain),
+            "It discards {}.", discarded(addresses);
+        Note::HoldsRead { needs, has, .. } => fact("holds-read"),
+            "It is at {has}, so it holds the read until it reaches {needs}.";
+        Note::Fenced { old_epoch } => fact("fences").flag("rejects", Tone::Plain),
+            "It rejects the log, because epoch {old_epoch} is over.";
+        Note::SteppedDown { epoch } => fact("steps-down"), "Epoch {epoch} ends its leadership.";
+        Note::Promoted { epoch, .. } => fact("leads").sending(&["sends"]),
+            "It becomes the leader of epoch {epoch} and sends its log to the others.";
+        Note::StartedEpoch { epoch } => fact("starts-epoch").sending(&["announces", "asks"]),
+            "It announces epoch {epoch}, the next leader’s number, and asks every node for its \
+             position.";
+        Note::Chose { replica, end } => fact("chooses").sending(&["promotes"]),
+            "It has enough reports and promotes {}, which is at {end}.", name(replica);
+        Note::Interrupted { epoch } => fact("failover-interrupted"),
+            "The crash interrupted the failover to epoch {epoch}, which it does not resume.";
+        Note::NamesNoLeader { epoch } => fact("names-no-leader"),
+            "A crash kept it from choosing a leader for epoch {epoch}, so it names none.";
     }
 }
 
-/// Returns the verbs with which the sentence for a note says that a message is sent.
-pub(crate) fn sending_verbs(note: &Note) -> &'static [&'static str] {
-    match note {
-        Note::Saving { .. } | Note::Reloading { .. } | Note::Promoted { .. } => &["sends"],
-        Note::Appended { .. } => &["sends", "confirms"],
-        Note::StartedEpoch { .. } => &["announces", "asks"],
-        Note::Chose { .. } => &["promotes"],
-        _ => &[],
+/// Lists one or two discarded addresses, and counts any more.
+fn discarded(addresses: &[Address]) -> String {
+    match addresses {
+        [_] | [_, _] => english_list(&addresses.iter().map(Address::to_string).collect::<Vec<_>>()),
+        _ => format!("{} entries", addresses.len()),
     }
 }

@@ -1,9 +1,8 @@
-//! The inputs of a node: messages with their sizes in bytes, timers and commands. The number of
-//! shares per trade is here too. The wording is in the `text` folder.
+//! The inputs of a node: messages, timers and commands. The number of shares per trade is here too.
+//! The wording and the sizes are in the `text` folder.
 //!
 //! A node's reports about its own steps are in `note.rs`.
 
-use lesson::MessageRole;
 use sim::{LocalTime, NodeId};
 
 pub(crate) use super::note::{Loss, Note, Tenure};
@@ -95,52 +94,4 @@ pub enum Why {
     Over,
     /// The coordinator lost its state in a crash and is waiting for any earlier lease to expire.
     Waiting,
-}
-
-impl Message {
-    /// Returns whether this message is drawn as a request, a question or an answer.
-    pub(crate) fn role(&self) -> MessageRole {
-        match self {
-            Message::Acquire { .. }
-            | Message::Renew { .. }
-            | Message::Confirm { .. }
-            | Message::Release { .. }
-            | Message::Write { .. } => MessageRole::Request,
-            Message::Promise { .. }
-            | Message::Grant { .. }
-            | Message::Refuse { .. }
-            | Message::Free
-            | Message::Loaded { .. }
-            | Message::Wrote { .. }
-            | Message::Reject { .. }
-            | Message::Fetched { .. }
-            | Message::Price { .. } => MessageRole::Answer,
-            Message::Load { .. } | Message::Ask { .. } | Message::Fetch { .. } => {
-                MessageRole::Question
-            }
-        }
-    }
-
-    /// Returns the size in bytes: a 20-byte header (sender, receiver, kind and number), plus 8 per
-    /// price or time, 4 per token and 2 per node id.
-    pub(crate) fn bytes(&self) -> u64 {
-        20 + match self {
-            Message::Acquire { .. }
-            | Message::Release { .. }
-            | Message::Free
-            | Message::Wrote { .. }
-            | Message::Ask { .. } => 0,
-            Message::Renew { .. }
-            | Message::Promise { .. }
-            | Message::Confirm { .. }
-            | Message::Load { .. }
-            | Message::Grant { until: None, .. } => 4,
-            Message::Grant { until: Some(_), .. }
-            | Message::Loaded { .. }
-            | Message::Write { .. } => 12,
-            Message::Reject { .. } | Message::Price { .. } => 8,
-            Message::Refuse { .. } | Message::Fetch { .. } => 2,
-            Message::Fetched { .. } => 10,
-        }
-    }
 }

@@ -1,8 +1,7 @@
-//! Defines `Note`, a fact that a node reports during a step. Each note has a stable id, and a color
-//! for its flag in the diagram. The wording is in `text/events.rs`.
+//! Defines `Note`, a fact that a node reports during a step. Its id, flag and wording are in
+//! `text/events.rs`.
 
 use super::message::Why;
-use lesson::{Milestone, Tone};
 use sim::{NodeId, OpId, Span};
 
 /// The reason why a node stopped holding the lease.
@@ -97,67 +96,4 @@ pub enum Note {
     Unanswered { op: OpId },
     /// In the crash workload: a node reports a fatal error, upon which the script crashes it.
     Fails,
-}
-
-impl Note {
-    /// Returns the operation that this note begins or completes. An update completes when its node
-    /// learns that the price is set. A read completes with the trade.
-    pub(crate) fn milestone(&self) -> Option<Milestone> {
-        match self {
-            Note::Checked { op, .. } | Note::Unchecked { op, .. } | Note::Asked { op, .. } => {
-                Some(Milestone::Begins(*op))
-            }
-            Note::Changed { op, .. } | Note::Updated { op, .. } | Note::Traded { op, .. } => {
-                Some(Milestone::Completes(*op))
-            }
-            _ => None,
-        }
-    }
-
-    /// Returns the stable id of the fact that this note reports.
-    pub(crate) fn fact(&self) -> &'static str {
-        match self {
-            Note::Holds { tenure: Tenure::New, .. } => "holds",
-            Note::Holds { tenure: Tenure::Renewed, .. } => "is-renewed",
-            Note::TooLate { .. } => "granted-too-late",
-            Note::Lost { .. } => "stops",
-            Note::Denied { .. } => "denied",
-            Note::Renewing { .. } => "asks-to-renew",
-            Note::Granted { .. } => "grants",
-            Note::Extended { .. } => "renews",
-            Note::Promised { .. } => "promises",
-            Note::Refused { .. } => "rejects-request",
-            Note::RanOut { .. } => "expired",
-            Note::Freed { .. } => "given-back",
-            Note::Back { .. } => "restarts",
-            Note::Checked { .. } => "starts-update",
-            Note::Unchecked { .. } => "starts-unchecked",
-            Note::NotHolder { .. } => "has-no-lease",
-            Note::NothingToRelease => "nothing-to-give-back",
-            Note::Finishes => "finishes-first",
-            Note::Dropped { .. } => "drops-update",
-            Note::Writing { .. } => "writes",
-            Note::Changed { .. } => "changes-copy",
-            Note::Accepted { .. } | Note::Stored { .. } => "accepts",
-            Note::Rejected { .. } => "rejects-write",
-            Note::Fenced { .. } => "learns-token",
-            Note::Updated { .. } => "confirmed",
-            Note::Failed { .. } => "write-fails",
-            Note::Unknown { .. } => "outcome-unknown",
-            Note::Shown { .. } => "shows-copy",
-            Note::Asked { .. } => "asks-for-price",
-            Note::Traded { .. } => "trades",
-            Note::Unanswered { .. } => "unanswered",
-            Note::Fails => "fails",
-        }
-    }
-
-    /// Returns the tone of this note's flag in the diagram.
-    pub(crate) fn flag_tone(&self) -> Tone {
-        match self {
-            Note::Rejected { .. } => Tone::Bad,
-            Note::NotHolder { .. } | Note::Lost { .. } => Tone::Warn,
-            _ => Tone::Plain,
-        }
-    }
 }

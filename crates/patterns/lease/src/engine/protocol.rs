@@ -13,12 +13,27 @@ use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::History;
 use crate::text::role;
 use crate::{Coordination, Lease};
+use lesson::SimOptions;
 use lesson::kit::names::letter;
 use sim::fingerprint::fingerprint;
 use sim::sorted::SortedMap;
 use sim::{
-    Clock, Context, Fault, Input, Lines, NodeId, PendingActivity, Protocol, Role, Time, World,
+    Clock, Context, Fault, Input, Lines, NodeId, PendingActivity, Protocol, Role, Span, Time, World,
 };
+
+pub(crate) const SIMULATION: SimOptions<Lease> =
+    SimOptions { settle, reads_seed: false, header_bytes: 20, ..SimOptions::DEFAULT };
+
+/// Returns how long a run continues after the last intervention. This leaves time for a lease
+/// to expire, or for a restarted coordinator to finish waiting. It also leaves time for a
+/// takeover afterward.
+fn settle(lesson: &Lease) -> Span {
+    let reply_time = lesson.delay.0 * 10;
+    match lesson.coordination {
+        Coordination::Lease => Span(lesson.lease.0 + lesson.renew.0 + reply_time),
+        Coordination::None => Span(reply_time),
+    }
+}
 
 impl Protocol for Lease {
     type Node = Node;

@@ -36,13 +36,27 @@ use crate::engine::client::Client;
 use crate::engine::message::Note;
 use crate::engine::roles::Node;
 use crate::engine::store::Store;
+use crate::text::cards;
 use crate::text::cards::harmful_write;
 use layout::Layout;
-use lesson::Shot;
 use lesson::draw::{Color, Room, Scene};
 use lesson::run::trace::FaultIntervalKind;
+use lesson::{Shot, Stage};
 use sim::{NodeId, Span, Status, Time};
 use trades::Trade;
+
+pub(crate) const STAGE: Stage<Lease> = Stage {
+    is_linked,
+    // The remaining lease at a holder or a coordinator.
+    countdown: cards::awaits,
+    ..Stage::DEFAULT
+};
+
+/// Connections are drawn only between a client and a coordinator, the store or a trader.
+fn is_linked(lesson: &Lease, a: NodeId, b: NodeId) -> bool {
+    let is_client = |id: NodeId| id.0 < lesson.nodes;
+    is_client(a) != is_client(b)
+}
 
 /// How long the label for a note stays in free play.
 const LIVE_NOTE_SPAN: Span = Span::seconds(1);

@@ -15,4 +15,14 @@ pub(crate) mod script;
 mod takeover;
 mod wording;
 
+use crate::Lease;
+use lesson::Narrator;
+
+pub(crate) const NARRATOR: Narrator<Lease> = Narrator {
+    narration: |_| adaptive::narration(),
+    sending_parts: adaptive::wording::SENDING_PARTS,
+    stops: include_str!("../activities/stops.txt"),
+    ..Narrator::DEFAULT
+};
+
 type Run<'r> = lesson::telling::Run<'r, crate::Lease>;

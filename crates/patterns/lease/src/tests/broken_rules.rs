@@ -33,7 +33,7 @@ fn there_is_an_experiment_for_every_mistake() {
     for mistake in Mistake::ALL.iter().filter(|mistake| **mistake != Mistake::None) {
         let word = format!("mistake={}", mistake.word());
         assert!(
-            Lease::experiments().iter().any(|experiment| experiment.query.contains(&word)),
+            Lease::TABLES.experiments.iter().any(|experiment| experiment.query.contains(&word)),
             "{word}"
         );
     }

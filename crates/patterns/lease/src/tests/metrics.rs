@@ -38,7 +38,7 @@ fn measurements_match_the_theory() {
     ] {
         let link = Link::parse(&format!("lease?{query}"));
         let lesson = Lease::new(&Lease::params().resolve(&link.params).0);
-        let theory = lesson.theory();
+        let theory = (Lease::CHECKS.theory)(&lesson);
         assert_eq!(theory.len(), 2, "{query}");
         for expected in theory {
             let measured = mean::<Lease>(query, expected.metric, 4 * SEEDS);

@@ -71,7 +71,7 @@ fn every_part_occurs_in_some_run_and_no_text_is_too_long() {
     }
     lengths.assert_all_fit();
     let untold =
-        Lease::phrases().parts.iter().map(|part| part.id).filter(|id| !occurred.contains(id));
+        Lease::TABLES.phrases.parts.iter().map(|part| part.id).filter(|id| !occurred.contains(id));
     assert_eq!(untold.collect::<Vec<&str>>(), [""; 0], "never told");
 }
 

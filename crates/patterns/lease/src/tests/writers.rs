@@ -146,7 +146,7 @@ fn claim_13_a_node_that_is_never_told_cannot_take_over() {
 fn the_chapters_and_the_other_experiments_do_not_tell_these_parts() {
     let chapters = crate::story::chapters::STORY.storyboard().chapters.iter().map(|it| it.query);
     let own = ["two-writers", "one-writer", "never-told"].map(testing::experiment::<Lease>);
-    let others = Lease::experiments().iter().map(|it| it.query).filter(|it| !own.contains(it));
+    let others = Lease::TABLES.experiments.iter().map(|it| it.query).filter(|it| !own.contains(it));
     for query in chapters.chain(others) {
         for part in &run(query).parts {
             let is_own = ["race", "reordered", "untold", "unheard-grant"].contains(&part.name);

@@ -5,23 +5,10 @@
 use super::cards::wording;
 use super::names::{comparison, node, price};
 use crate::engine::message::{Command, Loss, Message, Note, SHARES, Tenure, Timer, Why};
+use lesson::Tone;
+use pieces::{MessageKind, NoteKind, answer, describe, fact, question, request};
 use sim::LocalTime;
 use std::fmt;
-
-/// Returns a short flag (a token, a price or a few words) for the few notes that have one.
-pub(crate) fn flag(note: &Note) -> Option<String> {
-    match note {
-        Note::Holds { token, tenure: Tenure::New, .. } => Some(wording::token(*token)),
-        Note::Lost { .. } => Some("stops using it".to_string()),
-        Note::Rejected { token, highest, .. } => Some(comparison(*token, *highest)),
-        Note::Accepted { price: to, .. }
-        | Note::Changed { price: to, .. }
-        | Note::Traded { price: to, .. } => Some(price(*to)),
-        Note::NotHolder { .. } => Some("no lease".to_string()),
-        Note::RanOut { .. } => Some("expired".to_string()),
-        _ => None,
-    }
-}
 
 /// Formats the reason for a rejected token: "#33 < #34".
 fn compared(token: u32, highest: u32) -> String {
@@ -31,37 +18,34 @@ fn compared(token: u32, highest: u32) -> String {
     }
 }
 
-impl fmt::Display for Message {
-    /// Formats the message for exports and for the model checker's paths. A number after `#` is a
-    /// token. Times are truncated to milliseconds.
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Message::Acquire { .. } => f.write_str("ACQUIRE"),
-            Message::Renew { token, .. } => write!(f, "RENEW #{token}"),
-            Message::Promise { highest, .. } => write!(f, "PROMISE #{highest}"),
-            Message::Confirm { token, .. } => write!(f, "CONFIRM #{token}"),
-            Message::Grant { token, until: None, .. } => write!(f, "GRANT #{token}"),
-            Message::Grant { token, until: Some(LocalTime(us)), .. } => {
-                let until = LocalTime(us - us.rem_euclid(1_000));
-                write!(f, "GRANT #{token} until {until}")
-            }
-            Message::Refuse { .. } => f.write_str("REJECT"),
-            Message::Release { .. } => f.write_str("RELEASE"),
-            Message::Free => f.write_str("FREE"),
-            Message::Load { token: 0 } => f.write_str("LOAD"),
-            Message::Load { token } => write!(f, "LOAD #{token}"),
-            Message::Loaded { price: is, .. } => write!(f, "LOADED {}", price(*is)),
-            Message::Write { token: 0, price: to, .. } => write!(f, "WRITE {}", price(*to)),
-            Message::Write { token, price: to, .. } => write!(f, "WRITE {} #{token}", price(*to)),
-            Message::Wrote { .. } => f.write_str("WROTE"),
-            Message::Reject { token, highest, .. } => {
-                write!(f, "REJECT {}", compared(*token, *highest))
-            }
-            Message::Ask { .. } => f.write_str("PRICE?"),
-            Message::Fetch { .. } => f.write_str("FETCH"),
-            Message::Fetched { price: is, .. } => write!(f, "FETCHED {}", price(*is)),
-            Message::Price { price: is, .. } => write!(f, "{}", price(*is)),
-        }
+// The labels for exports and for the model checker's paths. A number after `#` is a token. Times
+// are truncated to milliseconds. A payload has 8 bytes per price or time, 4 per token and 2 per
+// node id.
+describe! {
+    impl Message as MessageKind {
+        Message::Acquire { .. } => request("Acquire", 0), "ACQUIRE";
+        Message::Renew { token, .. } => request("Renew", 4), "RENEW #{token}";
+        Message::Promise { highest, .. } => answer("Promise", 4), "PROMISE #{highest}";
+        Message::Confirm { token, .. } => request("Confirm", 4), "CONFIRM #{token}";
+        Message::Grant { token, until: None, .. } => answer("Grant", 4), "GRANT #{token}";
+        Message::Grant { token, until: Some(LocalTime(us)), .. } => answer("Grant", 12),
+            "GRANT #{token} until {}", LocalTime(us - us.rem_euclid(1_000));
+        Message::Refuse { .. } => answer("Refuse", 2), "REJECT";
+        Message::Release { .. } => request("Release", 0), "RELEASE";
+        Message::Free => answer("Free", 0), "FREE";
+        Message::Load { token: 0 } => question("Load", 4), "LOAD";
+        Message::Load { token } => question("Load", 4), "LOAD #{token}";
+        Message::Loaded { price: is, .. } => answer("Loaded", 12), "LOADED {}", price(is);
+        Message::Write { token: 0, price: to, .. } => request("Write", 12), "WRITE {}", price(to);
+        Message::Write { token, price: to, .. } => request("Write", 12),
+            "WRITE {} #{token}", price(to);
+        Message::Wrote { .. } => answer("Wrote", 0), "WROTE";
+        Message::Reject { token, highest, .. } => answer("Reject", 8),
+            "REJECT {}", compared(token, highest);
+        Message::Ask { .. } => question("Ask", 0), "PRICE?";
+        Message::Fetch { .. } => question("Fetch", 2), "FETCH";
+        Message::Fetched { price: is, .. } => answer("Fetched", 10), "FETCHED {}", price(is);
+        Message::Price { price: is, .. } => answer("Price", 8), "{}", price(is);
     }
 }
 
@@ -112,120 +96,83 @@ impl fmt::Display for Loss {
     }
 }
 
-impl fmt::Display for Note {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Note::Holds { token, tenure: Tenure::New, left } => {
-                write!(f, "It holds the lease, token {token}, with {left} left on its own clock.")
-            }
-            Note::Holds { token, tenure: Tenure::Renewed, left } => {
-                write!(f, "Its lease, token {token}, is renewed: {left} left on its own clock.")
-            }
-            Note::TooLate { .. } => f.write_str(
-                "The grant is too late: by its own clock, the lease has already expired.",
-            ),
-            Note::Lost { token, why } => write!(f, "It stops using token {token}, because {why}."),
-            Note::Denied { why: Why::Held(who) } => {
-                write!(f, "It does not get the lease, because {} holds it.", node(*who))
-            }
-            Note::Denied { why } => write!(f, "It does not get the lease, because {why}."),
-            Note::Renewing { token } => write!(f, "It asks to renew its lease, token {token}."),
-            Note::Granted { to, token } => {
-                write!(f, "It grants the lease to {}, with token {token}.", node(*to))
-            }
-            Note::Extended { to, token } => {
-                write!(
-                    f,
-                    "It renews {}'s lease, token {token}, and restarts the countdown.",
-                    node(*to)
-                )
-            }
-            Note::Promised { to } => write!(f, "It promises the lease to {}.", node(*to)),
-            Note::Refused { why, .. } => write!(f, "It denies that, because {why}."),
-            Note::RanOut { of } => write!(f, "{}'s lease has expired.", node(*of)),
-            Note::Freed { by } => write!(f, "It frees {}'s lease.", node(*by)),
-            Note::Back { holder: Some(holder), .. } => {
-                write!(f, "It reads from its disk that {} holds the lease.", node(*holder))
-            }
-            Note::Back { holder: None, waits: Some(span) } => write!(
-                f,
-                "It no longer knows which node holds the lease, so it grants nothing for {span}."
-            ),
-            Note::Back { holder: None, waits: None } => {
-                f.write_str("It assumes that the lease is free.")
-            }
-            Note::Checked { token, .. } => {
-                write!(f, "It checks its lease, token {token}, and starts to prepare the write.")
-            }
-            Note::Unchecked { .. } => {
-                f.write_str("It starts to prepare the write without checking its lease.")
-            }
-            Note::NotHolder { price: to, .. } => {
-                write!(f, "Without a lease, it rejects {}.", price(*to))
-            }
-            Note::NothingToRelease => f.write_str("It has no lease to release."),
-            Note::Finishes => {
-                f.write_str("It waits for its update to finish before it releases the lease.")
-            }
-            Note::Dropped { price: to, .. } => {
-                write!(f, "It drops its unsent write of {}.", price(*to))
-            }
-            Note::Writing { price: to, token: 0, .. } => {
-                write!(f, "It sends {} to the store, without a token.", price(*to))
-            }
-            Note::Writing { price: to, token, .. } => {
-                write!(f, "It sends {} with token {token} to the store.", price(*to))
-            }
-            Note::Changed { price: to, .. } => {
-                write!(f, "It sets its own copy to {} and sends that to the store.", price(*to))
-            }
-            Note::Accepted { price: to, token: 0, .. } | Note::Stored { price: to, .. } => {
-                write!(f, "Its price is now {}.", price(*to))
-            }
-            Note::Accepted { price: to, token, .. } => {
-                write!(f, "It accepts token {token}, so its price is now {}.", price(*to))
-            }
-            Note::Rejected { price: to, token: 0, .. } => {
-                write!(f, "It rejects {}, because it comes without a token.", price(*to))
-            }
-            Note::Rejected { price: to, token, highest, .. } => write!(
-                f,
-                "It rejects {}: it has seen token {highest}, and {token} is lower.",
-                price(*to)
-            ),
-            Note::Fenced { token } => {
-                write!(f, "It remembers {token} as the highest token it has seen.")
-            }
-            Note::Updated { price: to, .. } => {
-                write!(f, "Its write of {} is confirmed.", price(*to))
-            }
-            Note::Failed { price: to, .. } => {
-                write!(f, "Its write of {} was rejected.", price(*to))
-            }
-            Note::Unknown { price: to, .. } => {
-                write!(f, "It does not know whether the store has accepted {}.", price(*to))
-            }
-            Note::Shown { price: is } => {
-                write!(f, "It replies with {} from its own copy.", price(*is))
-            }
-            Note::Asked { at, .. } => write!(f, "The trader asks {} for the price.", node(*at)),
-            Note::Traded { price: paid, .. } => {
-                write!(f, "The trader buys {SHARES} shares at {}.", price(*paid))
-            }
-            Note::Unanswered { .. } => f.write_str("The trade does not take place."),
-            Note::Fails => f.write_str("It reports a fatal error."),
-        }
-    }
-}
-
-/// Returns the verbs with which the sentence for a note says that a message is sent.
-pub(crate) fn sending_verbs(note: &Note) -> &'static [&'static str] {
-    match note {
-        Note::Renewing { .. } | Note::Asked { .. } => &["asks"],
-        Note::Shown { .. } => &["replies"],
-        Note::Granted { .. } => &["grants"],
-        Note::Promised { .. } => &["promises"],
-        Note::Writing { .. } | Note::Changed { .. } => &["sends"],
-        _ => &[],
+describe! {
+    impl Note as NoteKind {
+        Note::Holds { token, tenure: Tenure::New, left } =>
+            fact("holds").flag(wording::token(token), Tone::Plain),
+            "It holds the lease, token {token}, with {left} left on its own clock.";
+        Note::Holds { token, tenure: Tenure::Renewed, left } => fact("is-renewed"),
+            "Its lease, token {token}, is renewed: {left} left on its own clock.";
+        Note::TooLate { .. } => fact("granted-too-late"),
+            "The grant is too late: by its own clock, the lease has already expired.";
+        Note::Lost { token, why } => fact("stops").flag("stops using it", Tone::Warn),
+            "It stops using token {token}, because {why}.";
+        Note::Denied { why: Why::Held(who) } => fact("denied"),
+            "It does not get the lease, because {} holds it.", node(who);
+        Note::Denied { why } => fact("denied"), "It does not get the lease, because {why}.";
+        Note::Renewing { token } => fact("asks-to-renew").sending(&["asks"]),
+            "It asks to renew its lease, token {token}.";
+        Note::Granted { to, token } => fact("grants").sending(&["grants"]),
+            "It grants the lease to {}, with token {token}.", node(to);
+        Note::Extended { to, token } => fact("renews"),
+            "It renews {}'s lease, token {token}, and restarts the countdown.", node(to);
+        Note::Promised { to } => fact("promises").sending(&["promises"]),
+            "It promises the lease to {}.", node(to);
+        Note::Refused { why, .. } => fact("rejects-request"), "It denies that, because {why}.";
+        Note::RanOut { of } => fact("expired").flag("expired", Tone::Plain),
+            "{}'s lease has expired.", node(of);
+        Note::Freed { by } => fact("given-back"), "It frees {}'s lease.", node(by);
+        Note::Back { holder: Some(holder), .. } => fact("restarts"),
+            "It reads from its disk that {} holds the lease.", node(holder);
+        Note::Back { holder: None, waits: Some(span) } => fact("restarts"),
+            "It no longer knows which node holds the lease, so it grants nothing for {span}.";
+        Note::Back { holder: None, waits: None } => fact("restarts"),
+            "It assumes that the lease is free.";
+        Note::Checked { op, token, .. } => fact("starts-update").begins(op),
+            "It checks its lease, token {token}, and starts to prepare the write.";
+        Note::Unchecked { op, .. } => fact("starts-unchecked").begins(op),
+            "It starts to prepare the write without checking its lease.";
+        Note::NotHolder { price: to, .. } => fact("has-no-lease").flag("no lease", Tone::Warn),
+            "Without a lease, it rejects {}.", price(to);
+        Note::NothingToRelease => fact("nothing-to-give-back"), "It has no lease to release.";
+        Note::Finishes => fact("finishes-first"),
+            "It waits for its update to finish before it releases the lease.";
+        Note::Dropped { price: to, .. } => fact("drops-update"),
+            "It drops its unsent write of {}.", price(to);
+        Note::Writing { price: to, token: 0, .. } => fact("writes").sending(&["sends"]),
+            "It sends {} to the store, without a token.", price(to);
+        Note::Writing { price: to, token, .. } => fact("writes").sending(&["sends"]),
+            "It sends {} with token {token} to the store.", price(to);
+        Note::Changed { op, price: to } =>
+            fact("changes-copy").completes(op).sending(&["sends"]).flag(price(to), Tone::Plain),
+            "It sets its own copy to {} and sends that to the store.", price(to);
+        Note::Accepted { price: to, token: 0, .. } => fact("accepts").flag(price(to), Tone::Plain),
+            "Its price is now {}.", price(to);
+        Note::Accepted { price: to, token, .. } => fact("accepts").flag(price(to), Tone::Plain),
+            "It accepts token {token}, so its price is now {}.", price(to);
+        Note::Stored { price: to, .. } => fact("accepts"), "Its price is now {}.", price(to);
+        Note::Rejected { price: to, token: token @ 0, highest, .. } =>
+            fact("rejects-write").flag(comparison(token, highest), Tone::Bad),
+            "It rejects {}, because it comes without a token.", price(to);
+        Note::Rejected { price: to, token, highest, .. } =>
+            fact("rejects-write").flag(comparison(token, highest), Tone::Bad),
+            "It rejects {}: it has seen token {highest}, and {token} is lower.", price(to);
+        Note::Fenced { token } => fact("learns-token"),
+            "It remembers {token} as the highest token it has seen.";
+        Note::Updated { op, price: to } => fact("confirmed").completes(op),
+            "Its write of {} is confirmed.", price(to);
+        Note::Failed { price: to, .. } => fact("write-fails"),
+            "Its write of {} was rejected.", price(to);
+        Note::Unknown { price: to, .. } => fact("outcome-unknown"),
+            "It does not know whether the store has accepted {}.", price(to);
+        Note::Shown { price: is } => fact("shows-copy").sending(&["replies"]),
+            "It replies with {} from its own copy.", price(is);
+        Note::Asked { op, at } => fact("asks-for-price").begins(op).sending(&["asks"]),
+            "The trader asks {} for the price.", node(at);
+        Note::Traded { op, price: paid, .. } =>
+            fact("trades").completes(op).flag(price(paid), Tone::Plain),
+            "The trader buys {SHARES} shares at {}.", price(paid);
+        Note::Unanswered { .. } => fact("unanswered"), "The trade does not take place.";
+        Note::Fails => fact("fails"), "It reports a fatal error.";
     }
 }

@@ -17,7 +17,15 @@ pub(crate) mod rules_off;
 mod settings;
 
 pub(super) use commands::*;
-pub(super) use events::*;
 pub(super) use metrics::*;
 pub(super) use names::*;
 pub(super) use settings::*;
+
+use crate::Lease;
+use lesson::Wording;
+
+pub(crate) const WORDING: Wording<Lease> = Wording {
+    caption: captions::caption,
+    message_title: |_, _, message| Some(message_title(message)),
+    ..Wording::DEFAULT
+};

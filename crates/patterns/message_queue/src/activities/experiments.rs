@@ -1,6 +1,7 @@
 //! The experiments, such as the zombie that moves the flag back. Each shows one claim of
 //! `text/about.rs` or a broken rule.
 
+use lesson::StudyDefaults;
 use pieces::{Experiment, Experiments, experiments};
 
 pub(crate) const EXPERIMENTS: Experiments = experiments![
@@ -51,3 +52,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         "off=dead-letter&skip=all&do=100ms.poison.S.Ana~200ms.rush.S.6",
     ),
 ];
+
+/// The defaults for **Compare settings** and **Many runs**.
+pub(crate) const STUDY: StudyDefaults =
+    StudyDefaults { compared_setting: Some("packers"), many_runs_query: "" };

@@ -3,3 +3,9 @@
 pub(crate) mod experiments;
 pub(crate) mod free_play;
 pub(crate) mod trade_offs;
+
+use crate::MessageQueue;
+use lesson::Controls;
+
+pub(crate) const CONTROLS: Controls<MessageQueue> =
+    Controls { bulk_commands: &["rush"], ..Controls::DEFAULT };

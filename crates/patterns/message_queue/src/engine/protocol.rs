@@ -13,10 +13,17 @@ use super::shop::Shop;
 use crate::MessageQueue;
 use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::History;
-use lesson::Lesson;
+use lesson::SimOptions;
 use sim::fingerprint::fingerprint;
 use sim::{
     Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Span, Status, Time, World,
+};
+
+pub(crate) const SIMULATION: SimOptions<MessageQueue> = SimOptions {
+    // In effect no limit, because `engine/progress.rs` ends a run that cannot get further.
+    settle: |_| Span::seconds(86_400),
+    reads_seed: false,
+    ..SimOptions::DEFAULT
 };
 
 pub(crate) const SHOP: NodeId = NodeId(0);
@@ -178,7 +185,7 @@ impl Protocol for MessageQueue {
     fn is_background(&self, routine: PendingActivity<'_, Self>) -> bool {
         match routine {
             PendingActivity::Timer(timer) => *timer != Timer::Pack,
-            PendingActivity::Message(message) => Self::is_routine(message),
+            PendingActivity::Message(message) => message.describe().is_routine,
         }
     }
 }

@@ -23,9 +23,12 @@ use crate::engine::protocol::Cluster;
 use crate::story::outcomes::lost;
 use dock::Place;
 use layout::Layout;
-use lesson::Shot;
 use lesson::draw::{Color, Item, Point, Rect, Room, Scene};
+use lesson::{Shot, Stage};
 use repeat::Repeat;
+
+pub(crate) const STAGE: Stage<MessageQueue> =
+    Stage { is_linked: MessageQueue::are_linked, ..Stage::DEFAULT };
 
 /// Cue: work out the partition of the latest order, in place of the lag.
 pub(crate) const KEY: &str = "key";

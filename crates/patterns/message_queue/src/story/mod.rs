@@ -16,4 +16,14 @@ mod poison;
 pub(crate) mod script;
 mod wording;
 
+use crate::MessageQueue;
+use crate::text::failures;
+use lesson::Narrator;
+
+pub(crate) const NARRATOR: Narrator<MessageQueue> = Narrator {
+    failed_outcomes: |_, end| failures::sentences(end),
+    stops: include_str!("../activities/stops.txt"),
+    ..Narrator::DEFAULT
+};
+
 type Run<'r> = lesson::telling::Run<'r, crate::MessageQueue>;

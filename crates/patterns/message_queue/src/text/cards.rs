@@ -6,9 +6,12 @@ use crate::engine::message::Customer;
 use crate::engine::packer::{Packer, Stage};
 use crate::engine::protocol::{Cluster, Node};
 use crate::engine::shop::Shop;
-use lesson::{Card, NodeState, Row, Tone, pluralize};
+use lesson::{Card, Diagram, NodeState, Row, Tone, pluralize};
 use pieces::cards::{self, recent};
 use sim::{NodeId, World};
+
+pub(crate) const DIAGRAM: Diagram<MessageQueue> =
+    Diagram { node_states: |_, world, node| node_states(world, node), ..Diagram::DEFAULT };
 
 fn list<T: ToString>(all: impl IntoIterator<Item = T>) -> String {
     recent(all.into_iter().map(|it| it.to_string()))

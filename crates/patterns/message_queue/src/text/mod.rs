@@ -8,3 +8,9 @@ mod network;
 pub(crate) mod notes;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;
+
+use crate::MessageQueue;
+use lesson::Wording;
+
+pub(crate) const WORDING: Wording<MessageQueue> =
+    Wording { caption: captions::caption, note_text: notes::sentence, ..Wording::DEFAULT };

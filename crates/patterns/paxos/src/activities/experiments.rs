@@ -2,6 +2,7 @@
 //! rule.
 
 use crate::engine::algorithm::{both, sharing_b};
+use lesson::StudyDefaults;
 use pieces::{Experiment, Experiments, experiments};
 
 /// Three ballots each reach one acceptor, so the next one hears of both colors.
@@ -60,3 +61,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         concat!("q1=3&q2=1&", both!("~145ms.crash.B~145ms.crash.C")),
     ),
 ];
+
+/// The defaults for **Compare settings** and **Many runs**.
+pub(crate) const STUDY: StudyDefaults =
+    StudyDefaults { compared_setting: Some("protocol"), many_runs_query: "" };

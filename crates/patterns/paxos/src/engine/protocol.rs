@@ -9,12 +9,16 @@ use super::{cast, symmetry};
 use crate::Paxos;
 use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::History;
+use lesson::SimOptions;
 use sim::fault::AppliedMessageFault;
 use sim::fingerprint::fingerprint;
 use sim::{
     Context, Delay, Input, Lines, Network, NodeId, Protocol, Role, Span, Status, Symmetry, Time,
     World,
 };
+
+pub(crate) const SIMULATION: SimOptions<Paxos> =
+    SimOptions { reads_seed: false, ..SimOptions::DEFAULT };
 
 const LATENCY: Delay = Delay::Constant(Span::ms(10));
 /// The latency of Promise and Accepted, which stands in for a disk write. A Reject is faster, and

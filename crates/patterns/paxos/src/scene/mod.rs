@@ -16,15 +16,19 @@ mod summary;
 use crate::Paxos;
 use crate::checks::history::CarHistory;
 use crate::engine::ballot::{Ballot, Car, FIRST_CAR, Paint, Vote};
+use crate::engine::cast;
 use crate::engine::cast::{MIA, ROBOTS, TOM};
 use crate::engine::protocol::{attempt, slot};
 use crate::settings::Settings;
 use crate::story::facts::round::Round;
 use layout::Layout;
-use lesson::Shot;
 use lesson::draw::things::{self, Mood};
 use lesson::draw::{Color, Item, Point, Room, Scene, Sign};
+use lesson::{Shot, Stage};
 use sim::{NodeId, Span};
+
+pub(crate) const STAGE: Stage<Paxos> =
+    Stage { is_linked: |_, a, b| cast::is_robot(a) != cast::is_robot(b), ..Stage::DEFAULT };
 
 /// The time after its Accept for which a robot still shows its promises, if no Accept arrives.
 const PROMISES_SHOWN: Span = Span::ms(100);

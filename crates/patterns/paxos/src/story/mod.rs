@@ -16,4 +16,15 @@ mod one_phase;
 mod outcomes;
 pub(crate) mod script;
 
+use crate::Paxos;
+use crate::text::{choices, failures};
+use lesson::Narrator;
+
+pub(crate) const NARRATOR: Narrator<Paxos> = Narrator {
+    deciding_events: |lesson, end| choices::deciding_accepts(&lesson.0, end),
+    failed_outcomes: |lesson, end| failures::sentences(&lesson.0, end),
+    stops: include_str!("../activities/stops.txt"),
+    ..Narrator::DEFAULT
+};
+
 type Run<'r> = lesson::telling::Run<'r, crate::Paxos>;

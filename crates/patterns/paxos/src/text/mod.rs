@@ -9,3 +9,12 @@ pub(crate) mod choices;
 pub(crate) mod failures;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;
+
+use crate::Paxos;
+use lesson::Wording;
+
+pub(crate) const WORDING: Wording<Paxos> = Wording {
+    caption: captions::caption,
+    note_text: |lesson, world, note| captions::note_text(&lesson.0, world, *note),
+    message_title: |lesson, _, message| captions::message_title(&lesson.0, *message),
+};

@@ -10,3 +10,8 @@ pub(crate) mod model_checks;
 pub(crate) mod symmetry;
 pub mod theory;
 pub(crate) mod violations;
+
+use crate::Quorum;
+use lesson::Checks;
+
+pub(crate) const CHECKS: Checks<Quorum> = Checks { theory: theory::expected, ..Checks::DEFAULT };

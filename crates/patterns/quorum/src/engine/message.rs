@@ -1,10 +1,9 @@
-//! Defines the messages, timers and commands of the quorum protocol, and the size of each message
-//! in bytes. `text/events.rs` has the text that learners see for messages, timers and commands.
+//! Defines the messages, timers and commands of the quorum protocol. `text/events.rs` has their
+//! text, and the size of each message.
 //!
 //! The notes, which are what a node reports during a step, are defined in `note.rs`.
 
 use super::record::{Copy, Version};
-use lesson::MessageRole;
 use sim::{NodeId, OpId};
 
 pub use super::note::Note;
@@ -68,35 +67,4 @@ pub enum OpKind {
     Read,
     /// A write.
     Write,
-}
-
-impl Message {
-    /// Returns whether this message is drawn as a request, a question or an answer.
-    pub(crate) fn role(&self) -> MessageRole {
-        match self {
-            Message::Write { .. }
-            | Message::Hint { .. }
-            | Message::Repair { .. }
-            | Message::Replay { .. } => MessageRole::Request,
-            Message::Ack { .. } | Message::Has { .. } | Message::Replayed { .. } => {
-                MessageRole::Answer
-            }
-            Message::Read { .. } | Message::Sync { .. } => MessageRole::Question,
-        }
-    }
-
-    /// Returns the size in bytes: a 24-byte header (sender, receiver, kind, operation) plus the
-    /// payload.
-    pub(crate) fn bytes(&self) -> u64 {
-        24 + match self {
-            Message::Write { copy, .. }
-            | Message::Has { copy, .. }
-            | Message::Repair { copy }
-            | Message::Replay { copy }
-            | Message::Sync { copy, .. } => copy.bytes(),
-            Message::Hint { copy, .. } => copy.bytes() + 2,
-            Message::Ack { .. } | Message::Replayed { .. } => 6,
-            Message::Read { .. } => 0,
-        }
-    }
 }

@@ -26,6 +26,7 @@ pub(crate) mod anti_entropy;
 pub(crate) mod chart;
 pub(crate) mod commands;
 pub(crate) mod coordinator;
+pub(crate) mod corrections;
 pub(crate) mod fingerprint;
 pub(crate) mod hinted_handoff;
 pub(crate) mod latency;

@@ -1,10 +1,8 @@
-//! The notes that a clinic reports, such as "a write is confirmed", with their stable ids. Decides
-//! which ones mark the start and the completion of a request. The wording is in `text/notes.rs`.
+//! The notes that a clinic reports, such as "a write is confirmed". `text/notes.rs` has their ids,
+//! flags and wording.
 
-use super::chart::is_chart;
 use super::message::OpKind;
 use super::record::{Copy, Version};
-use lesson::Milestone;
 use sim::{NodeId, OpId};
 
 /// An event that a clinic reports. `needs` is the number of replies that the operation requires.
@@ -47,40 +45,8 @@ pub enum Note {
 }
 
 impl Note {
-    /// Returns the operation that this note begins or completes.
-    pub(crate) fn milestone(&self) -> Option<Milestone> {
-        match self {
-            Note::Reading { op, .. } | Note::Asking { op, .. } | Note::Writing { op, .. } => {
-                Some(Milestone::Begins(*op))
-            }
-            Note::Saved { op, .. } | Note::Answered { op, .. } => Some(Milestone::Completes(*op)),
-            _ => None,
-        }
-    }
-
     /// Whether this note rejects an add because the chart is full.
     pub(crate) fn is_full_chart(&self) -> bool {
         matches!(self, Note::Refused { had, needs, sent: false, .. } if had >= needs)
-    }
-
-    /// Returns the stable id of the fact that this note reports.
-    pub(crate) fn fact(&self) -> &'static str {
-        match self {
-            Note::Reading { .. } => "reads",
-            Note::Asking { value, .. } if is_chart(value) => "adds",
-            Note::Writing { value, .. } if is_chart(value) => "writes-chart",
-            _ if self.is_full_chart() => "chart-full",
-            Note::Asking { .. } => "asks-first",
-            Note::Writing { .. } => "writes",
-            Note::WritingBack { needs: 0, .. } => "has-read-chart",
-            Note::WritingBack { .. } => "writes-back",
-            Note::Saved { .. } => "confirmed",
-            Note::Answered { .. } => "answered",
-            Note::Refused { ask: OpKind::Read, .. } => "read-fails",
-            Note::Refused { ask: OpKind::Write, .. } => "write-fails",
-            Note::Stale { .. } => "repairs",
-            Note::Hinted { .. } => "keeps-hint",
-            Note::HandedOver { .. } => "hint-delivered",
-        }
     }
 }

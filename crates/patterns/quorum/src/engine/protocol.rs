@@ -12,8 +12,20 @@ use super::replica::{Clinic, FALLBACK_NODES};
 use crate::checks::history::History;
 use crate::checks::{guarantees, symmetry};
 use crate::{Handoff, Quorum};
+use lesson::SimOptions;
 use sim::fingerprint::fingerprint;
-use sim::{Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Symmetry, Time};
+use sim::{Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Span, Symmetry, Time};
+
+pub(crate) const SIMULATION: SimOptions<Quorum> =
+    SimOptions { settle, reads_seed: false, ..SimOptions::DEFAULT };
+
+fn settle(lesson: &Quorum) -> Span {
+    let rounds = lesson.anti_entropy.map_or(Span(0), |period| period.times(30));
+    rounds.max(match lesson.handoff {
+        Handoff::Off => Span(0),
+        _ => lesson.hint_interval().times(8),
+    })
+}
 
 impl Protocol for Quorum {
     type Node = Clinic;

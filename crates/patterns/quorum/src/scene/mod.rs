@@ -32,13 +32,16 @@ mod tests;
 use super::Quorum;
 use crate::engine::message::OpKind;
 use crate::engine::record::Copy;
+use crate::text::cards;
 use cue::{NO_QUORUMS, REPAIR, SETUP, TRADE_OFF};
 use layout::Layout;
-use lesson::Shot;
 use lesson::draw::{Color, Room, Scene};
+use lesson::{Shot, Stage};
 pub(super) use poster::poster;
 use requests::Requests;
 use sim::NodeId;
+
+pub(crate) const STAGE: Stage<Quorum> = Stage { outlines: cards::outlines, ..Stage::DEFAULT };
 
 const WRITE: Color = Color::Id(0);
 const READ: Color = Color::Id(1);

@@ -488,7 +488,7 @@ fn story_texts_match_the_facts_of_the_run() {
     let mut known = stories(quorum);
     known.push(link(quorum, &outdated_add("write.A.latex", "")));
     let mut seen = BTreeMap::new();
-    let parts = Quorum::phrases().parts;
+    let parts = Quorum::TABLES.phrases.parts;
     let check = |number: u64| {
         let mut rng = seeded_rng(0x7411, number);
         let base = match known.get(number as usize) {

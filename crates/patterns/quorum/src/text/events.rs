@@ -3,13 +3,13 @@
 //! suggest.
 
 use super::names::{copy_label, value_text};
-use crate::Quorum;
 use crate::engine::chart::{ENTRIES_MAX, added, is_add};
-use crate::engine::message::{Command, Message, Note, Timer};
+use crate::engine::message::{Command, Message, Timer};
 use crate::engine::record::{Copy, clinic};
 use lesson::kit::names::letter;
 use lesson::kit::words::{english_list, pluralize};
 use lesson::text::capitalize;
+use pieces::{MessageKind, answer, describe, question, request};
 use sim::NodeId;
 use std::fmt;
 
@@ -58,20 +58,6 @@ pub(crate) fn no_command(verb: &str) -> String {
 }
 
 // Flags on the diagram.
-
-/// Returns the flag for a note that ends a request.
-pub(crate) fn flag(quorum: &Quorum, note: &Note) -> Option<String> {
-    match note {
-        Note::Saved { needs, .. } => Some(quorum_flag('W', *needs, quorum.w)),
-        Note::Answered { needs, .. } if quorum.write_back => {
-            Some(quorum_flag('W', *needs, quorum.w))
-        }
-        Note::Answered { needs, .. } => Some(quorum_flag('R', *needs, quorum.r)),
-        _ if note.is_full_chart() => Some("full".to_string()),
-        Note::Refused { had, needs, .. } => Some(shortfall_flag(*had, *needs)),
-        _ => None,
-    }
-}
 
 /// Returns the flag for a completed request, such as "W = 3". `quorum` is the letter R or W, and
 /// `size` is its value.
@@ -122,21 +108,20 @@ pub(crate) fn message_title(message: &Message) -> String {
     }
 }
 
-/// The labels that exports and the model checker use, as in earlier releases. The page shows
-/// `message_title` instead.
-impl fmt::Display for Message {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Message::Write { copy, .. } => write!(f, "WRITE {copy}"),
-            Message::Hint { copy, owner, .. } => write!(f, "HINT {copy} for {}", letter(owner.0)),
-            Message::Ack { version, .. } => write!(f, "ACK {version}"),
-            Message::Read { .. } => f.write_str("READ"),
-            Message::Has { copy, .. } => write!(f, "HAS {copy}"),
-            Message::Repair { copy } => write!(f, "REPAIR {copy}"),
-            Message::Replay { copy } => write!(f, "REPLAY {copy}"),
-            Message::Replayed { version, .. } => write!(f, "REPLAYED {version}"),
-            Message::Sync { copy, .. } => write!(f, "SYNC {copy}"),
-        }
+// The labels that exports and the model checker use, as in earlier releases. The page shows
+// `message_title` instead.
+describe! {
+    impl Message as MessageKind {
+        Message::Write { ref copy, .. } => request("Write", copy.bytes()), "WRITE {copy}";
+        Message::Hint { ref copy, owner, .. } => request("Hint", copy.bytes() + 2),
+            "HINT {copy} for {}", letter(owner.0);
+        Message::Ack { version, .. } => answer("Ack", 6), "ACK {version}";
+        Message::Read { .. } => question("Read", 0), "READ";
+        Message::Has { ref copy, .. } => answer("Has", copy.bytes()), "HAS {copy}";
+        Message::Repair { ref copy } => request("Repair", copy.bytes()), "REPAIR {copy}";
+        Message::Replay { ref copy } => request("Replay", copy.bytes()), "REPLAY {copy}";
+        Message::Replayed { version, .. } => answer("Replayed", 6), "REPLAYED {version}";
+        Message::Sync { ref copy, .. } => question("Sync", copy.bytes()), "SYNC {copy}";
     }
 }
 

@@ -17,5 +17,14 @@ mod settings;
 pub(super) use captions::caption;
 pub(super) use events::*;
 pub(super) use metrics::*;
-pub(super) use notes::{note_sentence, sending_verbs};
+pub(super) use notes::note_sentence;
 pub(super) use settings::*;
+
+use crate::Quorum;
+use lesson::Wording;
+
+pub(crate) const WORDING: Wording<Quorum> = Wording {
+    caption,
+    note_text: note_sentence,
+    message_title: |_, _, message| Some(message_title(message)),
+};

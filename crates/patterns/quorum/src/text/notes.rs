@@ -1,16 +1,18 @@
-//! The sentence of each note. It follows the event's caption, which `captions.rs` writes.
+//! The id, flag and sentence of each note. The sentence follows the event's caption, which
+//! `captions.rs` writes.
 
 use super::actors::doctor;
-use super::events::chart_is_full;
+use super::events::{chart_is_full, quorum_flag, shortfall_flag};
 use super::names::{brief_contents, copy_label, read_result, reply_count, version_label};
 use crate::Quorum;
 use crate::engine::algorithm::Line;
 use crate::engine::chart::is_chart;
 use crate::engine::message::{Note, OpKind};
 use crate::engine::record::{Copy, Version, clinic};
+use lesson::Tone;
 use lesson::kit::words::pluralize;
+use pieces::{NoteKind, describe, fact};
 use sim::World;
-use std::fmt;
 
 /// Returns the sentence of a note, with the name that the scene gives its doctor.
 pub(crate) fn note_sentence(quorum: &Quorum, world: &World<Quorum>, note: &Note) -> String {
@@ -32,45 +34,59 @@ pub(crate) fn note_sentence(quorum: &Quorum, world: &World<Quorum>, note: &Note)
     }
 }
 
-impl fmt::Display for Note {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&match self {
-            Note::Reading { needs, .. } => asking("The read", "the clinics' charts", *needs),
-            Note::Asking { value, needs, .. } => {
-                let wanted = if is_chart(value) { "the chart" } else { "the highest version" };
-                asking("First, the write", wanted, *needs)
-            }
-            Note::Writing { version, value, to, needs, .. } => {
-                writing(value, *version, *to, *needs)
-            }
-            Note::WritingBack { copy, needs: 0, .. } => format!("It read {}.", copy_label(copy)),
-            Note::WritingBack { copy, needs, .. } => format!(
-                "Before it answers, the read coordinator writes {} back and waits for {}.",
-                brief_contents(copy),
-                pluralize(*needs, "ACK")
-            ),
-            Note::Saved { version, needs, .. } => saved("the doctor", *version, *needs),
-            Note::Answered { copy, .. } => answered("The doctor", copy),
-            _ if self.is_full_chart() => chart_is_full(),
-            Note::Refused { ask, had, needs, sent, .. } => {
-                let needs = if *sent { pluralize(*needs, "ACK") } else { reply_count(*needs) };
-                let had = if *had == 0 { "none" } else { &format!("only {had}") };
-                let fails = match (ask, sent) {
-                    (OpKind::Read, _) => "read fails",
-                    (OpKind::Write, true) => "write fails. Nothing is undone",
-                    (OpKind::Write, false) => "write fails before it is sent",
-                };
-                format!("It needs {needs}, but {had} came in time, so the {fails}.")
-            }
-            Note::Stale { owner, .. } => clinic(*owner) + " is sent a repair.",
-            Note::Hinted { owner, version } => {
-                format!("It keeps {} as a hint for {}.", version_label(*version), clinic(*owner))
-            }
-            Note::HandedOver { version, .. } => {
-                format!("It has delivered {}, so it deletes that hint.", version_label(*version))
-            }
-        })
+describe! {
+    impl Note as NoteKind, quorum: &Quorum {
+        Note::Reading { op, needs } => fact("reads").begins(op).sending(&["asks"]),
+            "{}", asking("The read", "the clinics' charts", needs);
+        Note::Asking { op, ref value, needs } if is_chart(value) =>
+            fact("adds").begins(op).sending(&["asks"]),
+            "{}", asking("First, the write", "the chart", needs);
+        Note::Asking { op, needs, .. } => fact("asks-first").begins(op).sending(&["asks"]),
+            "{}", asking("First, the write", "the highest version", needs);
+        Note::Writing { op, version, ref value, to, needs } =>
+            fact(if is_chart(value) { "writes-chart" } else { "writes" }).begins(op)
+                .sending(&["sends"]), "{}", writing(value, version, to, needs);
+        Note::WritingBack { ref copy, needs: 0, .. } => fact("has-read-chart"),
+            "It read {}.", copy_label(copy);
+        Note::WritingBack { ref copy, needs, .. } => fact("writes-back").sending(&["writes"]),
+            "Before it answers, the read coordinator writes {} back and waits for {}.",
+            brief_contents(copy), pluralize(needs, "ACK");
+        Note::Saved { op, version, needs, .. } =>
+            fact("confirmed").completes(op).flag(quorum_flag('W', needs, quorum.w), Tone::Plain),
+            "{}", saved("the doctor", version, needs);
+        Note::Answered { op, ref copy, needs, .. } =>
+            fact("answered").completes(op).flag(read_flag(quorum, needs), Tone::Plain),
+            "{}", answered("The doctor", copy);
+        ref note @ Note::Refused { .. } if note.is_full_chart() =>
+            fact("chart-full").flag("full", Tone::Plain), "{}", chart_is_full();
+        Note::Refused { ask: OpKind::Read, had, needs, sent, .. } =>
+            fact("read-fails").flag(shortfall_flag(had, needs), Tone::Plain),
+            "{}, so the read fails.",
+            shortfall(had, if sent { pluralize(needs, "ACK") } else { reply_count(needs) });
+        Note::Refused { ask: OpKind::Write, had, needs, sent: true, .. } =>
+            fact("write-fails").flag(shortfall_flag(had, needs), Tone::Plain),
+            "{}, so the write fails. Nothing is undone.", shortfall(had, pluralize(needs, "ACK"));
+        Note::Refused { ask: OpKind::Write, had, needs, sent: false, .. } =>
+            fact("write-fails").flag(shortfall_flag(had, needs), Tone::Plain),
+            "{}, so the write fails before it is sent.", shortfall(had, reply_count(needs));
+        Note::Stale { owner, .. } => fact("repairs").sending(&["is sent"]),
+            "{} is sent a repair.", clinic(owner);
+        Note::Hinted { owner, version } => fact("keeps-hint"),
+            "It keeps {} as a hint for {}.", version_label(version), clinic(owner);
+        Note::HandedOver { version, .. } => fact("hint-delivered"),
+            "It has delivered {}, so it deletes that hint.", version_label(version);
     }
+}
+
+/// Returns the flag of an answered read, which with write-back ends at a write quorum.
+fn read_flag(quorum: &Quorum, received: u16) -> String {
+    let (letter, size) = if quorum.write_back { ('W', quorum.w) } else { ('R', quorum.r) };
+    quorum_flag(letter, received, size)
+}
+
+fn shortfall(had: u16, needs: String) -> String {
+    let had = if had == 0 { "none" } else { &format!("only {had}") };
+    format!("It needs {needs}, but {had} came in time")
 }
 
 fn asking(opening: &str, wanted: &str, needs: u16) -> String {
@@ -97,15 +113,4 @@ fn saved(doctor: &str, version: Version, needs: u16) -> String {
 
 fn answered(doctor: &str, copy: &Copy) -> String {
     format!("{doctor} sees {}.", read_result(copy))
-}
-
-/// Returns the verbs with which the sentence for a note says that a message is sent.
-pub(crate) fn sending_verbs(note: &Note) -> &'static [&'static str] {
-    match note {
-        Note::Reading { .. } | Note::Asking { .. } => &["asks"],
-        Note::Writing { .. } => &["sends"],
-        Note::WritingBack { needs: 1.., .. } => &["writes"],
-        Note::Stale { .. } => &["is sent"],
-        _ => &[],
-    }
 }

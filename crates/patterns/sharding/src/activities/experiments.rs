@@ -152,8 +152,7 @@ pub(crate) const SWEEPS: &[Sweep] = &[
     },
 ];
 
-/// Returns the defaults for **Compare settings** and **Many runs**: the setting to compare, and the
+/// The defaults for **Compare settings** and **Many runs**: the setting to compare, and the
 /// run to measure.
-pub(crate) fn study() -> StudyDefaults {
-    StudyDefaults { compared_setting: Some("placement"), many_runs_query: "carts=1000" }
-}
+pub(crate) const STUDY: StudyDefaults =
+    StudyDefaults { compared_setting: Some("placement"), many_runs_query: "carts=1000" };

@@ -4,3 +4,8 @@ pub(crate) mod guarantees;
 pub(crate) mod history;
 pub(crate) mod measures;
 pub(crate) mod model_checks;
+
+use crate::Sharding;
+use lesson::Checks;
+
+pub(crate) const CHECKS: Checks<Sharding> = Checks { theory: measures::theory, ..Checks::DEFAULT };

@@ -1,10 +1,9 @@
-//! The sharding protocol's messages, commands, timers and notes. Message sizes in bytes and the
-//! item that every cart starts with are set here. The captions are in `text/events.rs`.
+//! The sharding protocol's messages, commands, timers and notes. The item that every cart starts
+//! with is set here. Their wording and sizes are in `text/events.rs`.
 
-use super::placement::{APP, Key, Map};
+use super::placement::{Key, Map};
 use lesson::kit::words::pluralize;
-use lesson::{MessageRole, Milestone};
-use sim::{NodeId, OpId, SortedMap, SortedSet};
+use sim::{NodeId, SortedMap, SortedSet};
 use std::rc::Rc;
 
 /// The item that every cart holds at first.
@@ -69,33 +68,6 @@ impl Message {
             | Message::Cart { request, .. }
             | Message::Moved { request, .. } => Some(request),
             _ => None,
-        }
-    }
-
-    /// Returns the nominal size: a header, 4 bytes for each number, and the text of the items.
-    pub(crate) fn bytes(&self) -> u64 {
-        let size = |items: &Items| 4 + items.iter().map(String::len).sum::<usize>();
-        let payload = match self {
-            Message::Ask { request, .. } => 12 + request.item.as_ref().map_or(0, String::len),
-            Message::Cart { items, .. } => 4 + size(items),
-            Message::Moved { .. } => 16,
-            Message::NewMap(_) => 12,
-            Message::GetMap => 0,
-            Message::Done { .. } | Message::Ack { .. } => 4,
-            Message::Handoff { carts, .. } => 4 + carts.values().map(size).sum::<usize>(),
-        };
-        24 + payload as u64
-    }
-
-    /// Returns the message's role, which determines how it is drawn.
-    pub(crate) fn role(&self) -> MessageRole {
-        match self {
-            Message::Ask { request, .. } if request.item.is_none() => MessageRole::Question,
-            Message::GetMap => MessageRole::Question,
-            Message::Ask { .. } | Message::NewMap(_) | Message::Handoff { .. } => {
-                MessageRole::Request
-            }
-            _ => MessageRole::Answer,
         }
     }
 }
@@ -175,42 +147,6 @@ pub enum Note {
         key: Key,
         items: Items,
     },
-}
-
-impl Note {
-    /// Returns the stable id of what the note reports.
-    pub(crate) fn fact(&self) -> &'static str {
-        match self {
-            Note::Asked { .. } => "asks",
-            Note::Answered { request, .. } if request.item.is_some() => "confirmed",
-            Note::Answered { .. } => "answered",
-            Note::GaveUp(_) => "gives-up",
-            Note::Learned(_) => "learns-map",
-            Note::DoubtsMap(_) => "doubts-map",
-            Note::Rerouted { .. } => "reroutes",
-            Note::KeptChanges(_) => "keeps-changes",
-            Note::Postponed(_) => "postpones",
-            Note::Rejected(..) => "rejects",
-            Note::Published(_) => "new-map",
-            Note::Finished(_) => "move-done",
-            Note::Redirected { .. } => "redirects",
-            Note::Held { .. } => "waits",
-            Note::HandedOff { .. } => "hands-off",
-            Note::Imported(_) => "imports",
-            Note::Deleted(_) => "deletes",
-            Note::Cached { .. } => "cache-hit",
-        }
-    }
-
-    /// Returns the start or completion of an operation that the note reports, if any.
-    pub(crate) fn milestone(&self) -> Option<Milestone> {
-        let op = |number| OpId { node: APP, number };
-        match self {
-            Note::Asked { request, .. } => Some(Milestone::Begins(op(request.id))),
-            Note::Answered { request, .. } => Some(Milestone::Completes(op(request.id))),
-            _ => None,
-        }
-    }
 }
 
 /// Names one cart, and counts several: "cart 63", "84 carts".

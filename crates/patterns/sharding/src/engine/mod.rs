@@ -24,6 +24,7 @@ pub(crate) mod algorithm;
 pub(crate) mod app_server;
 pub(crate) mod commands;
 pub(crate) mod coordinator;
+pub(crate) mod corrections;
 pub(crate) mod fingerprint;
 pub(crate) mod message;
 pub(crate) mod placement;

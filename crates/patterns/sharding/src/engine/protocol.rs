@@ -13,10 +13,17 @@ use super::shard::Shard;
 use crate::checks::guarantees;
 use crate::checks::history::History;
 use crate::{Io, Sharding};
-use lesson::pluralize;
+use lesson::{SimOptions, pluralize};
 use sim::fingerprint::fingerprint;
 use sim::{
     Input, Lines, NodeId, PendingActivity, Protocol, Role, SortedSet, Span, Status, Time, World,
+};
+
+pub(crate) const SIMULATION: SimOptions<Sharding> = SimOptions {
+    // Lets a run continue long enough for carts to reach their new owners, even if half of all
+    // messages are lost.
+    settle: |_| Span::seconds(600),
+    ..SimOptions::DEFAULT
 };
 
 pub(crate) const APP_KIND: &str = "app server";

@@ -3,11 +3,9 @@
 
 use super::load::Load;
 use super::{EVEN, NO_MOVE, SHOW_ANSWER, View};
-use crate::Sharding;
 use crate::engine::message::{Message, contents, describe_carts, keys};
 use crate::engine::placement::{APP, COORDINATOR, letter};
 use crate::engine::protocol::{coordinator, shards};
-use lesson::Lesson;
 use lesson::draw::{CapsuleContent, Color, DeliveryProgress, Scene};
 use lesson::kit::words::capitalize;
 use sim::NodeId;
@@ -101,7 +99,7 @@ fn add_tracks(view: &View<'_>, scene: &mut Scene) {
 
 fn capsule_content(view: &View<'_>, message: &Message) -> CapsuleContent {
     match message {
-        _ if Sharding::is_routine(message) => CapsuleContent::default(),
+        _ if message.describe().is_routine => CapsuleContent::default(),
         Message::Ask { request, .. } => match &request.item {
             Some(item) => CapsuleContent::new(format!("Add {item}"), "Add"),
             None => CapsuleContent::new(format!("Get cart {}", request.key), "Get"),

@@ -137,7 +137,9 @@ fn the_hot_share_on_a_ring_meets_its_closed_form() {
 #[test]
 fn more_points_never_fail_the_exercise_that_fewer_points_solve() {
     for (nodes, most, enough) in [(3, 330, 8), (4, 310, 4)] {
-        assert!(Sharding::exercises().contains(&format!("most.moved.{most}~most.fullest.{most}")));
+        assert!(
+            Sharding::TABLES.exercises.contains(&format!("most.moved.{most}~most.fullest.{most}"))
+        );
         for vnodes in 1..=256 {
             let link = format!("sharding?nodes={nodes}&vnodes={vnodes}&carts=1000");
             let store = Sharding::new(&Sharding::params().resolve(&Link::parse(&link).params).0);

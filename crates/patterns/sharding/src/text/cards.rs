@@ -7,8 +7,11 @@ use crate::engine::placement::{Key, Map, NodeSet, letter, name};
 use crate::engine::protocol::Node;
 use crate::engine::shard::Shard;
 use lesson::kit::cards::adjust_for_node_status;
-use lesson::{Card, NodeState, Row, Tone, pluralize};
+use lesson::{Card, Diagram, NodeState, Row, Tone, pluralize};
 use sim::{NodeId, Status, World};
+
+pub(crate) const DIAGRAM: Diagram<Sharding> =
+    Diagram { node_states: |_, world, node| node_states(world, node), ..Diagram::DEFAULT };
 
 /// Maximum number of carts whose contents a card lists.
 const CARTS_LISTED: usize = 12;

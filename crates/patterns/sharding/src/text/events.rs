@@ -1,9 +1,11 @@
 //! The names of messages, timers and commands, and the sentences of notes.
 
-use crate::engine::message::{Change, Command, Message, Note, Request, Timer};
+use crate::engine::message::{Change, Command, Items, Message, Note, Origin, Request, Timer};
 use crate::engine::message::{contents, describe_carts, keys};
-use crate::engine::placement::name;
+use crate::engine::placement::{APP, name};
 use lesson::kit::words::{english_list, pluralize};
+use pieces::{MessageKind, NoteKind, answer, describe, fact, question, request};
+use sim::OpId;
 use std::fmt::{self, Display, Formatter};
 
 impl Display for Request {
@@ -15,23 +17,34 @@ impl Display for Request {
     }
 }
 
-impl Display for Message {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        match self {
-            Message::Ask { request, .. } => request.fmt(f),
-            Message::Cart { request, items } => {
-                write!(f, "Cart {}: {}", request.key, contents(items))
-            }
-            Message::Moved { request, .. } => write!(f, "Moved (cart {})", request.key),
-            Message::NewMap(map) => write!(f, "NewMap (version {})", map.version),
-            Message::GetMap => f.write_str("GetMap"),
-            Message::Done { version } => write!(f, "Done (version {version})"),
-            Message::Handoff { carts: all, .. } => {
-                write!(f, "Handoff ({})", describe_carts(&keys(all)))
-            }
-            Message::Ack { version } => write!(f, "ACK (version {version})"),
-        }
+// A payload has 4 bytes for each number, and the text of the items.
+describe! {
+    impl Message as MessageKind {
+        Message::Ask { request: ref ask @ Request { item: Some(ref item), .. }, .. } =>
+            routine_if_traffic(ask, request("Ask", 12 + item.len() as u64)), "{ask}";
+        Message::Ask { ref request, .. } => routine_if_traffic(request, question("Ask", 12)),
+            "{request}";
+        Message::Cart { ref request, ref items } =>
+            routine_if_traffic(request, answer("Cart", 4 + size(items))),
+            "Cart {}: {}", request.key, contents(items);
+        Message::Moved { ref request, .. } => routine_if_traffic(request, answer("Moved", 16)),
+            "Moved (cart {})", request.key;
+        Message::NewMap(map) => request("NewMap", 12), "NewMap (version {})", map.version;
+        Message::Done { version } => answer("Done", 4), "Done (version {version})";
+        Message::Handoff { ref carts, .. } =>
+            request("Handoff", 4 + carts.values().map(size).sum::<u64>()),
+            "Handoff ({})", describe_carts(&keys(carts));
+        Message::Ack { version } => answer("Ack", 4), "ACK (version {version})";
+        Message::GetMap => question("GetMap", 0), "GetMap";
     }
+}
+
+fn size(items: &Items) -> u64 {
+    4 + items.iter().map(String::len).sum::<usize>() as u64
+}
+
+fn routine_if_traffic(request: &Request, kind: MessageKind) -> MessageKind {
+    if request.origin == Origin::Traffic { kind.routine() } else { kind }
 }
 
 impl Display for Change {
@@ -65,75 +78,52 @@ impl Display for Timer {
     }
 }
 
-impl Display for Note {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        f.write_str(&match self {
-            Note::Asked { to, .. } => {
-                format!(
-                    "Going by the cart's hash, the app server sends the request to {}.",
-                    name(*to)
-                )
-            }
-            Note::Answered { request: Request { key, item: Some(item), .. }, .. } => {
-                format!("It confirms that “{item}” is in cart {key}.")
-            }
-            Note::Answered { items, .. } if items.is_empty() => {
-                "The shopper sees an empty cart.".to_string()
-            }
-            Note::Answered { items, .. } => {
-                let quoted: Vec<String> = items.iter().map(|item| format!("“{item}”")).collect();
-                format!("The shopper sees {}.", english_list(&quoted))
-            }
-            Note::Cached { key, .. } => {
-                format!("The app server shows cart {key} from its cache, without asking a node.")
-            }
-            Note::GaveUp(request) => {
-                format!("The shopper gets no answer for cart {}.", request.key)
-            }
-            Note::Learned(map) => {
-                format!("It now routes by the map of {}.", pluralize(map.nodes.len(), "node"))
-            }
-            Note::DoubtsMap(node) => {
-                format!(
-                    "{} stays silent, so it asks the coordinator for the latest map.",
-                    name(*node)
-                )
-            }
-            Note::Rerouted { key, owner } => {
-                format!("It asks {} for cart {key}.", name(*owner))
-            }
-            Note::KeptChanges(count) => {
-                format!("It finds {} on its disk.", pluralize(*count, "postponed change"))
-            }
-            Note::Postponed(change) => format!("It will {change} when the current move is done."),
-            Note::Rejected(change, why) => format!("It does not {change}, because {why}."),
-            Note::Published(map) => {
-                let nodes = pluralize(map.nodes.len(), "node");
-                format!("It sends out a new map, which lists {nodes}.")
-            }
-            Note::Finished(_) => "Every node is done, so the change is complete.".to_string(),
-            Note::Redirected { key, owner } => {
-                format!("Its map puts cart {key} on {}, so it replies Moved.", name(*owner))
-            }
-            Note::Held { key, from } => {
-                format!("The request for cart {key} waits for the handoff from {}.", name(*from))
-            }
-            Note::HandedOff { to, keys, .. } => {
-                format!("It hands {} to {}.", describe_carts(keys), name(*to))
-            }
-            Note::Imported(keys) => format!("It stores {} and sends an ACK.", describe_carts(keys)),
-            Note::Deleted(keys) => format!("It deletes its copy of {}.", describe_carts(keys)),
-        })
+describe! {
+    impl Note as NoteKind {
+        Note::Asked { ref request, to } => fact("asks").begins(op(request.id)).sending(&["sends"]),
+            "Going by the cart's hash, the app server sends the request to {}.", name(to);
+        Note::Answered { request: Request { id, key, item: Some(ref item), .. }, .. } =>
+            fact("confirmed").completes(op(id)), "It confirms that “{item}” is in cart {key}.";
+        Note::Answered { ref request, ref items, .. } => fact("answered").completes(op(request.id)),
+            "The shopper sees {}.", shown(items);
+        Note::GaveUp(ref request) => fact("gives-up"),
+            "The shopper gets no answer for cart {}.", request.key;
+        Note::Learned(map) => fact("learns-map"),
+            "It now routes by the map of {}.", pluralize(map.nodes.len(), "node");
+        Note::DoubtsMap(node) => fact("doubts-map").sending(&["asks"]),
+            "{} stays silent, so it asks the coordinator for the latest map.", name(node);
+        Note::Rerouted { key, owner } => fact("reroutes").sending(&["asks"]),
+            "It asks {} for cart {key}.", name(owner);
+        Note::KeptChanges(count) => fact("keeps-changes"),
+            "It finds {} on its disk.", pluralize(count, "postponed change");
+        Note::Postponed(change) => fact("postpones"),
+            "It will {change} when the current move is done.";
+        Note::Rejected(change, why) => fact("rejects"), "It does not {change}, because {why}.";
+        Note::Published(map) => fact("new-map").sending(&["sends"]),
+            "It sends out a new map, which lists {}.", pluralize(map.nodes.len(), "node");
+        Note::Finished(_) => fact("move-done"), "Every node is done, so the change is complete.";
+        Note::Redirected { key, owner } => fact("redirects").sending(&["replies"]),
+            "Its map puts cart {key} on {}, so it replies Moved.", name(owner);
+        Note::Held { key, from } => fact("waits"),
+            "The request for cart {key} waits for the handoff from {}.", name(from);
+        Note::HandedOff { to, ref keys, .. } => fact("hands-off").sending(&["hands"]),
+            "It hands {} to {}.", describe_carts(keys), name(to);
+        Note::Imported(ref keys) => fact("imports").sending(&["sends"]),
+            "It stores {} and sends an ACK.", describe_carts(keys);
+        Note::Deleted(ref keys) => fact("deletes"),
+            "It deletes its copy of {}.", describe_carts(keys);
+        Note::Cached { key, .. } => fact("cache-hit"),
+            "The app server shows cart {key} from its cache, without asking a node.";
     }
 }
 
-/// Returns the verbs with which the sentence for a note says that a message is sent.
-pub(crate) fn sending_verbs(note: &Note) -> &'static [&'static str] {
-    match note {
-        Note::Asked { .. } | Note::Published(_) | Note::Imported(_) => &["sends"],
-        Note::DoubtsMap(_) | Note::Rerouted { .. } => &["asks"],
-        Note::Redirected { .. } => &["replies"],
-        Note::HandedOff { .. } => &["hands"],
-        _ => &[],
+fn op(number: u32) -> OpId {
+    OpId { node: APP, number }
+}
+
+fn shown(items: &Items) -> String {
+    if items.is_empty() {
+        return "an empty cart".to_string();
     }
+    english_list(&items.iter().map(|item| format!("“{item}”")).collect::<Vec<_>>())
 }

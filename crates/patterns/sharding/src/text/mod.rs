@@ -10,5 +10,9 @@ pub(crate) mod rules_off;
 mod settings;
 
 pub(super) use captions::caption;
-pub(super) use events::*;
 pub(super) use settings::*;
+
+use crate::Sharding;
+use lesson::Wording;
+
+pub(crate) const WORDING: Wording<Sharding> = Wording { caption, ..Wording::DEFAULT };

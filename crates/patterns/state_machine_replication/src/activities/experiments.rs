@@ -442,10 +442,9 @@ pub(crate) const TOPICS: &[Phrase] = &[
     ),
 ];
 
-/// Returns the setting to compare and the run to measure by default.
-pub(crate) fn study() -> StudyDefaults {
-    StudyDefaults { compared_setting: Some("replication"), many_runs_query: "workload=election" }
-}
+/// The setting to compare and the run to measure by default.
+pub(crate) const STUDY: StudyDefaults =
+    StudyDefaults { compared_setting: Some("replication"), many_runs_query: "workload=election" };
 
 /// Sweeps over many seeds: elections compared with theory, and the cost of consensus.
 pub(crate) const SWEEPS: &[Sweep] = &[

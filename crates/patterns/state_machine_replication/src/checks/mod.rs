@@ -17,3 +17,14 @@ pub(crate) mod model_checks;
 pub(crate) mod paper;
 pub(crate) mod timings;
 pub(crate) mod violations;
+
+use crate::Raft;
+use lesson::Checks;
+
+pub(crate) const CHECKS: Checks<Raft> = Checks {
+    // Clocks stand still in a model check, but nodes act on the time since they last heard from
+    // a leader. So a check does not cover every possible run, whatever the guarantee.
+    covers: |_, _| false,
+    theory: measures::expected,
+    ..Checks::DEFAULT
+};

@@ -1,13 +1,11 @@
-//! Raft's messages, timers, commands and notes. Sets each message's size in bytes, and whether it
-//! is drawn as a request, an answer or a question. Gives each note a stable id. The text that
-//! learners see is in `text/events.rs` and `text/names.rs`.
+//! Raft's messages, timers, commands and notes. `text/events.rs` describes each message and note,
+//! and `text/names.rs` names the messages on the page.
 
 use super::log::{Entry, Position};
 use super::machine::{Action, Machine, Occurrence, Request, Status, Transition, View};
 use super::rules::{Answer, Refusal, Round};
 use super::state::{Health, Subscription};
 use super::voters::{Change, Voters};
-use lesson::MessageRole;
 use sim::{NodeId, OpId, Span};
 use std::rc::Rc;
 
@@ -265,136 +263,4 @@ pub enum Note {
     Reconfigures { change: Change, course: ChangeStatus },
     /// A node starts to use this set of voters for its majorities.
     Counts { voters: Voters },
-}
-
-impl Note {
-    /// Returns the stable name used in exports and tests.
-    pub(crate) fn fact(&self) -> &'static str {
-        match self {
-            Note::Stands { round: Round::Pre, .. } => "asks-first",
-            Note::Stands { round: Round::Real, .. } => "stands",
-            Note::Votes { .. } => "votes",
-            Note::WouldVote { .. } => "would-vote",
-            Note::Refuses { .. } => "rejects-vote",
-            Note::Leads { .. } => "leads",
-            Note::Follows { .. } => "follows",
-            Note::StepsDown { .. } => "steps-down",
-            Note::SplitVote { .. } => "wins-nothing",
-            Note::Logged { .. } => "appends",
-            Note::Cut { .. } => "cuts",
-            Note::Saved { .. } => "saves",
-            Note::Mismatch { .. } => "lacks-entry",
-            Note::Committed { .. } => "commits",
-            Note::Applied { turn: Occurrence::First, .. } => "applies",
-            Note::Applied { turn: Occurrence::Again, .. } => "skips",
-            Note::Machine { status: Status::Running, .. } => "machine-runs",
-            Note::Machine { status: Status::Slowed, .. } => "machine-slows",
-            Note::Machine { status: Status::ShutDown, .. } => "machine-stops",
-            Note::Snapshot { .. } => "takes-snapshot",
-            Note::Installed { .. } => "installs-snapshot",
-            Note::Back { .. } => "restarts",
-            Note::Unreadable { .. } => "cannot-read-log",
-            Note::Damaged => "disk-breaks",
-            Note::Repaired { .. } => "repaired",
-            Note::Restored { .. } => "log-is-complete",
-            Note::Fails => "fails",
-            Note::Asked { ask, .. } => match ask {
-                Action::Reading(..) => "sends-reading",
-                Action::Alert => "sends-alert",
-                Action::Reset => "sends-reset",
-                Action::Read => "sends-read",
-            },
-            Note::AsksAgain { .. } => "asks-again",
-            Note::Redirected { .. } => "redirected",
-            Note::TakesUp { .. } => "takes-request",
-            Note::Duplicate { .. } => "has-request",
-            Note::Replies { source: Source::Applied, .. } => "answers",
-            Note::Replies { source: Source::Session, .. } => "answers-again",
-            Note::Reads { .. } => "takes-read",
-            Note::ReadReplies { .. } => "answers-read",
-            Note::ReadsAlone { .. } => "answers-alone",
-            Note::Answered { ask, .. } => match ask {
-                Action::Reading(..) => "reading-answered",
-                Action::Alert => "alert-answered",
-                Action::Reset => "reset-answered",
-                Action::Read => "read-answered",
-            },
-            Note::Contradicted { .. } => "answered-otherwise",
-            Note::Published { item: Item::Transition(_), .. } => "publishes",
-            Note::Published { item: Item::Unreadable(_), .. } => "publishes-lost-log",
-            Note::Subscribed { .. } => "subscribes",
-            Note::Unsubscribed { .. } => "unsubscribes",
-            Note::Took { .. } => "takes-event",
-            Note::Counts { .. } => "changes-voters",
-            Note::Reconfigures { course, .. } => match course {
-                ChangeStatus::PassedOn(_) => "passes-change-on",
-                ChangeStatus::NoVotes => "has-no-votes",
-                ChangeStatus::NoLeader => "knows-no-leader",
-                ChangeStatus::NotNeeded => "needs-no-change",
-                ChangeStatus::LastVoter => "keeps-last-voter",
-                ChangeStatus::CopiesFirst => "sends-log-first",
-                ChangeStatus::AfterOwnCommit => "waits-for-own-commit",
-                ChangeStatus::AfterLastChange => "waits-for-last-change",
-                ChangeStatus::NoProgress => "gives-up-change",
-                ChangeStatus::Dropped => "drops-change",
-            },
-        }
-    }
-}
-
-impl Message {
-    /// Returns whether the message is drawn as a request, an answer or a question.
-    pub(crate) fn role(&self) -> MessageRole {
-        match self {
-            Message::Append { .. }
-            | Message::Install { .. }
-            | Message::Request { .. }
-            | Message::Publish { .. }
-            | Message::Report { .. }
-            | Message::Reconfigure { .. }
-            | Message::Event { .. } => MessageRole::Request,
-            Message::Voted { .. }
-            | Message::Accepted { .. }
-            | Message::Rejected { .. }
-            | Message::Reply { .. }
-            | Message::Redirect { .. }
-            | Message::Published { .. }
-            | Message::Reported { .. }
-            | Message::Taken { .. }
-            | Message::Noted { .. } => MessageRole::Answer,
-            Message::Vote { .. } | Message::Subscribe { .. } | Message::Unsubscribe => {
-                MessageRole::Question
-            }
-        }
-    }
-
-    /// Returns the message size: 20 bytes of header (from, to, kind, term), 4 per index, term or
-    /// number, 16 per entry, 20 for the machine's view, 24 per session, 5 per transition, and 2 for
-    /// a configuration.
-    pub(crate) fn bytes(&self) -> u64 {
-        20 + match self {
-            Message::Vote { .. } => 8,
-            Message::Voted { .. } | Message::Unsubscribe | Message::Noted { .. } => 1,
-            Message::Reconfigure { .. } => 3,
-            Message::Append { entries, .. } => 16 + 16 * entries.len() as u64,
-            Message::Accepted { .. } => 8,
-            Message::Rejected { .. } => 16,
-            Message::Install { snapshot, .. } => {
-                let machine = &snapshot.machine;
-                let sessions = 24 * machine.sessions.len() as u64;
-                let voters = if machine.voters.0.is_some() { 2 } else { 0 };
-                32 + sessions + 5 * machine.transitions.len() as u64 + voters
-            }
-            Message::Request { .. } => 9,
-            Message::Reply { .. } => 24,
-            Message::Redirect { .. } => 6,
-            Message::Publish { transitions, .. } => 4 + 5 * transitions.len() as u64,
-            Message::Published { .. }
-            | Message::Report { .. }
-            | Message::Reported { .. }
-            | Message::Subscribe { .. }
-            | Message::Taken { .. } => 4,
-            Message::Event { .. } => 9,
-        }
-    }
 }

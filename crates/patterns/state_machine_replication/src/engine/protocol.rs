@@ -11,6 +11,7 @@ use super::message::{Command, Message, Note, Timer};
 use super::state::{Client, Node, Operators, Stream, Subscriber, Subscription};
 use crate::checks::guarantees::{self, GUARANTEES};
 use crate::checks::history::History;
+use lesson::SimOptions;
 use sim::fingerprint::fingerprint;
 use sim::{
     Context, Fault, GuaranteeCheck, Input, Lines, NodeId, PendingActivity, Protocol, Role, Span,
@@ -18,6 +19,15 @@ use sim::{
 };
 
 pub use crate::Raft;
+
+pub(crate) const SIMULATION: SimOptions<Raft> = SimOptions {
+    // An upper bound on how long a run continues after the last intervention.
+    // `Protocol::settle_time` ends most runs much sooner.
+    settle: Raft::longest_wait,
+    reads_seed: false,
+    header_bytes: 20,
+    ..SimOptions::DEFAULT
+};
 
 impl Protocol for Raft {
     type Node = Node;

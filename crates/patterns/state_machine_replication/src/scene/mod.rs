@@ -25,13 +25,34 @@ use super::{Raft, Replication, text};
 use crate::engine::log::Log;
 use crate::engine::state::{Role, Server};
 use crate::engine::voters::Voters;
+use crate::text::cards;
 use factory_state::{Condition, FactoryState};
 use layout::Layout;
-use lesson::Shot;
 use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Color, Item, Point, Rect, Room, Scene, Shape};
+use lesson::{Shot, Stage};
 pub(super) use remarks::cue;
 use sim::{NodeId, Status};
+
+pub(crate) const STAGE: Stage<Raft> = Stage {
+    is_linked,
+    countdown: cards::awaits,
+    brief_card: cards::summary_card,
+    // Only the servers and the first sensor are shown from the start.
+    joins_later: |lesson, node| node.0 > lesson.nodes,
+    ..Stage::DEFAULT
+};
+
+/// Whether two participants are linked. A server is linked to every participant except the
+/// database. The event stream is linked to every participant except the sensors.
+fn is_linked(lesson: &Raft, a: NodeId, b: NodeId) -> bool {
+    let (a, b) = (a.min(b), a.max(b));
+    let stream = lesson.stream();
+    match (a.0 < lesson.nodes, b == lesson.database()) {
+        (true, at_database) => !at_database,
+        (false, _) => a == stream && b > stream,
+    }
+}
 
 /// A cue with which a chapter simplifies the scene. Messages that the chapter does not explain
 /// become dots. The operator, the event stream and the database are hidden until a fault hits

@@ -18,4 +18,14 @@ mod replication;
 pub(crate) mod script;
 mod wording;
 
+use crate::Raft;
+use lesson::Narrator;
+
+pub(crate) const NARRATOR: Narrator<Raft> = Narrator {
+    narration: |_| adaptive::narration(),
+    sending_parts: adaptive::SENDING_PARTS,
+    stops: include_str!("../activities/stops.txt"),
+    ..Narrator::DEFAULT
+};
+
 type Run<'r> = lesson::telling::Run<'r, crate::Raft>;

@@ -95,7 +95,7 @@ fn a_log_that_is_lost_and_a_node_that_is_repaired() {
 /// `tests/runs/checks.rs` has the counterexample without that rule.
 #[test]
 fn no_committed_entry_is_lost_from_figure_8b_on() {
-    let check = Raft::checks().iter().find(|check| check.params.contains("old-terms"));
+    let check = Raft::TABLES.checks.iter().find(|check| check.params.contains("old-terms"));
     let opening_moves = check.expect("a check of the mistake").bounds.opening_moves;
     let base_checker = checker("force=off&batch=1", 2, Vec::new());
     proves_only(&Checker { opening_moves, ..base_checker }, &[COMPLETE, SAME], 711_802);

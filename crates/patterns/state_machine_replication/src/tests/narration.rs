@@ -302,7 +302,7 @@ fn the_story_uses_every_raft_term() {
 #[test]
 fn every_sentence_of_an_experiment_is_true() {
     let (mut combined, mut failures) = (Vec::new(), Vec::new());
-    for experiment in Raft::experiments() {
+    for experiment in Raft::TABLES.experiments {
         check_sentences(experiment.query, &mut failures);
         if !experiment.query.contains("mistake") && !experiment.query.contains("replication") {
             combined

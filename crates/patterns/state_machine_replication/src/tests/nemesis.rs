@@ -67,7 +67,8 @@ impl NemesisRun {
         let mut network = raft.network();
         network.loss_ppm = pick(&mut rng, &[0, 0, 0, 30_000]);
         network.duplication_ppm = pick(&mut rng, &[0, 0, 0, 100_000]);
-        let mut simulation = Simulation::new(raft, network, self.number, limits(raft.settle()));
+        let mut simulation =
+            Simulation::new(raft, network, self.number, limits((Raft::SIMULATION.settle)(raft)));
         let mut nemesis = Nemesis::new(raft, rng);
         loop {
             for (time, intervention) in nemesis.plan.drain(..) {

@@ -30,7 +30,7 @@ impl Script {
     /// those of the story. The seed is always 1.
     pub(super) fn play(&self) -> Stepper<'_> {
         let raft = &self.raft;
-        let bounds = limits(raft.settle());
+        let bounds = limits((Raft::SIMULATION.settle)(raft));
         let mut simulation = Simulation::new(raft, raft.network(), 1, bounds);
         let actor =
             |role: sim::Role| NodeInfo { code: role.code, name: role.name, kind: role.kind };

@@ -169,7 +169,7 @@ fn the_third_chapter_cuts_off_the_leader_of_any_cluster() {
 fn no_text_is_too_long() {
     let mut lengths = testing::lengths::Lengths::of::<Raft>(text::SETTINGS, 60);
     ALL_RULES.iter().for_each(|rule| lengths.check(rule.line, rule.purpose, 190));
-    let links = Raft::experiments().iter().map(|experiment| experiment.query);
+    let links = Raft::TABLES.experiments.iter().map(|experiment| experiment.query);
     for link in links.chain(["", "replication=none", "snapshot=2", "nodes=1", "prevote=off"]) {
         lengths.check_story(&run::<Raft>(link));
     }

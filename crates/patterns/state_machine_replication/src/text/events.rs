@@ -7,11 +7,15 @@ use super::names::{self, nodes};
 use super::{entries, letter, letters, node};
 use crate::engine::log::Payload;
 use crate::engine::machine::{Action, Occurrence, Status};
-use crate::engine::message::{ChangeStatus, Command, Item, Message, Note, Source, Timer, Why};
+use crate::engine::message::{
+    ChangeStatus, Command, Item, Message, Note, Snapshot, Source, Timer, Why,
+};
 use crate::engine::rules::{Answer, Refusal, Round};
 use crate::engine::state::{Health, Subscription};
 use crate::engine::voters::Change;
+use lesson::Tone;
 use lesson::kit::words::{english_list, pluralize};
+use pieces::{MessageKind, NoteKind, answer, describe, fact, question, request};
 use std::fmt;
 
 /// Requests that a node kept only in memory when it crashed.
@@ -61,80 +65,67 @@ pub(crate) fn unheard_request(number: u32) -> String {
     format!("No node listens to it, so request #{number} is not sent.")
 }
 
-/// Returns a short label for `note` in the diagram, or `None` if the note gets no label.
-pub(crate) fn flag(note: &Note) -> Option<String> {
-    match note {
-        Note::Leads { term } => Some(format!("leads term {term}")),
-        Note::StepsDown { .. } => Some("steps down".to_string()),
-        Note::Machine { status, .. } => Some(status.to_string()),
-        Note::Counts { voters } => Some(letters(*voters)),
-        _ => None,
+// The labels in exports, where T2 means term 2, and 3@T2 means the entry of term
+// 2 at index 3. The page shows `names::title` instead.
+//
+// A payload has 4 bytes per index, term or number, 16 per entry, 20 for the machine's view, 24 per
+// session, 5 per transition, and 2 for a configuration.
+describe! {
+    impl Message as MessageKind {
+        Message::Vote { term, last, round: Round::Pre } => question("Vote", 8),
+            "PREVOTE? T{term}, log {last}";
+        Message::Vote { term, last, round: Round::Real } => question("Vote", 8),
+            "VOTE? T{term}, log {last}";
+        Message::Voted { term, answer: vote, round } => answer("Voted", 1),
+            "{} T{term} {}", if round == Round::Pre { "PREVOTE" } else { "VOTE" },
+            if vote == Answer::Yes { "yes" } else { "no" };
+        Message::Append { term, prev, ref entries, commit, .. } if entries.is_empty() =>
+            request("Heartbeat", 16).routine(), "HEARTBEAT T{term} after {prev}, commit {commit}";
+        Message::Append { term, prev, ref entries, commit, .. } =>
+            request("Append", 16 + 16 * entries.len() as u64),
+            "APPEND T{term}: {} after {prev}, commit {commit}",
+            numbers(prev.index + 1, entries.len());
+        Message::Accepted { term, matched, .. } => answer("Accepted", 8), "HAVE T{term}: {matched}";
+        Message::Rejected { term, at, hint, .. } => answer("Rejected", 16),
+            "REJECT T{term}: {at}, try {hint}";
+        Message::Install { term, ref snapshot, .. } => request("Install", snapshot_bytes(snapshot)),
+            "SNAPSHOT T{term}: to {}", snapshot.last;
+        Message::Request { sequence, ask } => request("Request", 9), "#{sequence} {ask}";
+        Message::Reply { sequence, view } => answer("Reply", 24),
+            "#{sequence} state: {}", view.status;
+        Message::Redirect { sequence, leader: Some(leader) } => answer("Redirect", 6),
+            "#{sequence}: ask {}", node(leader);
+        Message::Redirect { sequence, leader: None } => answer("Redirect", 6),
+            "#{sequence}: no leader";
+        Message::Publish { first, ref transitions } if transitions.is_empty() =>
+            request("Publish", 4), "PUBLISH {first}?";
+        Message::Publish { first, ref transitions } =>
+            request("Publish", 4 + 5 * transitions.len() as u64),
+            "PUBLISH {}", numbers(first, transitions.len());
+        Message::Published { next } => answer("Published", 4), "NEXT {next}";
+        Message::Report { .. } => request("Report", 4), "LOG UNREADABLE";
+        Message::Reported { .. } => answer("Reported", 4), "REPORTED";
+        Message::Subscribe { next } => question("Subscribe", 4), "SUBSCRIBE {next}";
+        Message::Unsubscribe => question("Unsubscribe", 1), "UNSUBSCRIBE";
+        Message::Event { number, item } => request("Event", 9), "EVENT {number}: {item}";
+        Message::Taken { next } => answer("Taken", 4), "NEXT {next}";
+        Message::Noted { wants: Subscription::Events } => answer("Noted", 1), "SUBSCRIBED";
+        Message::Noted { wants: Subscription::Nothing } => answer("Noted", 1), "UNSUBSCRIBED";
+        Message::Reconfigure { change: Change::Add(id) } => request("Reconfigure", 3),
+            "ADD {}", letter(id);
+        Message::Reconfigure { change: Change::Remove(id) } => request("Reconfigure", 3),
+            "REMOVE {}", letter(id);
     }
 }
 
-/// Formats the message's label in exports, where T2 means term 2, and 3@T2 means the entry of term
-/// 2 at index 3. The page shows `names::title` instead.
-impl fmt::Display for Message {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Message::Vote { term, last, round: Round::Pre } => {
-                write!(f, "PREVOTE? T{term}, log {last}")
-            }
-            Message::Vote { term, last, round: Round::Real } => {
-                write!(f, "VOTE? T{term}, log {last}")
-            }
-            Message::Voted { term, answer, round } => {
-                let what = if *round == Round::Pre { "PREVOTE" } else { "VOTE" };
-                let answer = if *answer == Answer::Yes { "yes" } else { "no" };
-                write!(f, "{what} T{term} {answer}")
-            }
-            Message::Append { term, prev, entries, commit, .. } if entries.is_empty() => {
-                write!(f, "HEARTBEAT T{term} after {prev}, commit {commit}")
-            }
-            Message::Append { term, prev, entries, commit, .. } => {
-                write!(f, "APPEND T{term}: {}", prev.index + 1)?;
-                if entries.len() > 1 {
-                    write!(f, "–{}", prev.index + entries.len() as u32)?;
-                }
-                write!(f, " after {prev}, commit {commit}")
-            }
-            Message::Accepted { term, matched, .. } => write!(f, "HAVE T{term}: {matched}"),
-            Message::Rejected { term, at, hint, .. } => {
-                write!(f, "REJECT T{term}: {at}, try {hint}")
-            }
-            Message::Install { term, snapshot, .. } => {
-                write!(f, "SNAPSHOT T{term}: to {}", snapshot.last)
-            }
-            Message::Request { sequence, ask } => write!(f, "#{sequence} {ask}"),
-            Message::Reply { sequence, view } => write!(f, "#{sequence} state: {}", view.status),
-            Message::Redirect { sequence, leader: Some(leader) } => {
-                write!(f, "#{sequence}: ask {}", node(*leader))
-            }
-            Message::Redirect { sequence, leader: None } => write!(f, "#{sequence}: no leader"),
-            Message::Publish { first, transitions } if transitions.is_empty() => {
-                write!(f, "PUBLISH {first}?")
-            }
-            Message::Publish { first, transitions } => {
-                write!(f, "PUBLISH {first}")?;
-                if transitions.len() > 1 {
-                    write!(f, "–{}", *first + transitions.len() as u32 - 1)?;
-                }
-                Ok(())
-            }
-            Message::Published { next } | Message::Taken { next } => write!(f, "NEXT {next}"),
-            Message::Report { .. } => f.write_str("LOG UNREADABLE"),
-            Message::Reported { .. } => f.write_str("REPORTED"),
-            Message::Subscribe { next } => write!(f, "SUBSCRIBE {next}"),
-            Message::Unsubscribe => f.write_str("UNSUBSCRIBE"),
-            Message::Event { number, item } => write!(f, "EVENT {number}: {item}"),
-            Message::Noted { wants: Subscription::Events } => f.write_str("SUBSCRIBED"),
-            Message::Noted { wants: Subscription::Nothing } => f.write_str("UNSUBSCRIBED"),
-            Message::Reconfigure { change: Change::Add(id) } => write!(f, "ADD {}", letter(*id)),
-            Message::Reconfigure { change: Change::Remove(id) } => {
-                write!(f, "REMOVE {}", letter(*id))
-            }
-        }
-    }
+/// Formats `count` consecutive numbers as `3` or `3–5`.
+fn numbers(first: u32, count: usize) -> String {
+    if count > 1 { format!("{first}–{}", first + count as u32 - 1) } else { first.to_string() }
+}
+
+fn snapshot_bytes(Snapshot { machine, .. }: &Snapshot) -> u64 {
+    let voters = if machine.voters.0.is_some() { 2 } else { 0 };
+    32 + 24 * machine.sessions.len() as u64 + 5 * machine.transitions.len() as u64 + voters
 }
 
 impl fmt::Display for Item {
@@ -269,249 +260,155 @@ fn change_status(change: Change, status: ChangeStatus) -> String {
     }
 }
 
-/// Formats a sentence, usually with the announcing node as its subject.
-impl fmt::Display for Note {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Note::Stands { .. }
-            | Note::Votes { .. }
-            | Note::WouldVote { .. }
-            | Note::Refuses { .. }
-            | Note::Leads { .. }
-            | Note::Follows { .. }
-            | Note::StepsDown { .. }
-            | Note::SplitVote { .. } => self.fmt_election(f),
-            Note::Logged { .. }
-            | Note::Cut { .. }
-            | Note::Saved { .. }
-            | Note::Mismatch { .. }
-            | Note::Committed { .. }
-            | Note::Applied { .. }
-            | Note::Machine { .. }
-            | Note::Snapshot { .. }
-            | Note::Installed { .. } => self.fmt_log(f),
-            Note::Back { .. }
-            | Note::Unreadable { .. }
-            | Note::Damaged
-            | Note::Repaired { .. }
-            | Note::Restored { .. }
-            | Note::Fails => self.fmt_recovery(f),
-            Note::Asked { .. }
-            | Note::AsksAgain { .. }
-            | Note::Redirected { .. }
-            | Note::Answered { .. }
-            | Note::Contradicted { .. } => self.fmt_client(f),
-            Note::Counts { voters } => match voters.count() {
-                1 => write!(f, "Its only voter is Node {}.", letters(*voters)),
-                _ => write!(f, "Its voters are {}.", nodes(*voters)),
-            },
-            Note::Reconfigures { change, course } => f.write_str(&change_status(*change, *course)),
-            _ => self.fmt_service(f),
-        }
+// A sentence usually has the announcing node as its subject.
+describe! {
+    impl Note as NoteKind {
+        Note::Stands { term, round: Round::Pre } => fact("asks-first").sending(&["checks"]),
+            "It first checks whether a majority would vote for it in term {term}.";
+        Note::Stands { term, round: Round::Real } => fact("stands"),
+            "It becomes a candidate in term {term}.";
+        Note::Votes { term, candidate } => fact("votes"),
+            "It votes for {} in term {term}.", node(candidate);
+        Note::WouldVote { term, candidate } => fact("would-vote"),
+            "It would vote for {} in term {term}.", node(candidate);
+        Note::Refuses { why, .. } => fact("rejects-vote"), "It rejects that: {why}.";
+        Note::Leads { term } => fact("leads").flag(format!("leads term {term}"), Tone::Plain),
+            "It now leads term {term}.";
+        Note::Follows { leader, .. } => fact("follows"), "It now follows {}.", node(leader);
+        Note::StepsDown { term, why } => fact("steps-down").flag("steps down", Tone::Plain),
+            "It steps down from term {term}: {why}.";
+        Note::SplitVote { term } => fact("wins-nothing"), "It has not won term {term}.";
+        Note::Logged { prev, ref entries }
+            if entries.len() == 1 && entries[0].what == Payload::Noop => fact("appends"),
+            "It appends entry {}, which is empty.", prev.index + 1;
+        Note::Logged { prev, ref entries } => fact("appends"),
+            "It appends {}.", range(prev.index + 1, entries.len());
+        Note::Cut { from, ref entries } => fact("cuts"),
+            "It removes {}.", range(from, entries.len());
+        Note::Saved { term, last, health: Health::Sound } if last.index == 0 => fact("saves"),
+            "It has saved term {term}.";
+        Note::Saved { term, last, health: Health::Sound } => fact("saves"),
+            "It has saved term {term} and {}.", range(1, last.index as usize);
+        Note::Saved { term, health: Health::Damaged, .. } => fact("saves"),
+            "It has saved term {term}, but its log's disk is damaged.";
+        Note::Mismatch { at, .. } => fact("lacks-entry"),
+            "It rejects that, because it lacks entry {} of term {}.", at.index, at.term;
+        Note::Committed { index, ref entries, .. } => fact("commits"),
+            "It commits {}.", range(index + 1 - entries.len().max(1) as u32, entries.len().max(1));
+        Note::Applied { request, turn: Occurrence::First, .. } => fact("applies"),
+            "It applies {}.", captions::request(request.ask);
+        Note::Applied { index, turn: Occurrence::Again, .. } => fact("skips"),
+            "It skips entry {index}, a repeat.";
+        Note::Machine { status: status @ Status::Running, .. } =>
+            fact("machine-runs").flag(status.to_string(), Tone::Plain), "It says “running”.";
+        Note::Machine { status: status @ Status::Slowed, .. } =>
+            fact("machine-slows").flag(status.to_string(), Tone::Plain), "It says “slowed”.";
+        Note::Machine { status: status @ Status::ShutDown, .. } =>
+            fact("machine-stops").flag(status.to_string(), Tone::Plain), "It says “shut down”.";
+        Note::Snapshot { last } => fact("takes-snapshot"),
+            "A snapshot replaces {}.", range(1, last.index as usize);
+        Note::Installed { last } => fact("installs-snapshot"),
+            "It installs the state as of entry {}.", last.index;
+        Note::Back { term, entries: count } => fact("restarts"),
+            "It is in term {term}, and finds {} on its disk.", entries(count as usize);
+        Note::Unreadable { lost } if lost.index == 0 => fact("cannot-read-log"),
+            "It cannot read its log. It waits for repair.";
+        Note::Unreadable { lost } => fact("cannot-read-log"),
+            "It cannot read its log, which ended at entry {}. It waits for repair.", lost.index;
+        Note::Damaged => fact("disk-breaks"), "A node notices that only when it starts.";
+        Note::Repaired { lost } if lost.index == 0 => fact("repaired"), "It takes part again.";
+        Note::Repaired { lost } => fact("repaired"),
+            "It rejoins, but may not lead until it has made up for {}.",
+            range(1, lost.index as usize);
+        Note::Restored { last } if last.index == 0 => fact("log-is-complete"),
+            "The log that it lost was empty, so it lacks nothing.";
+        Note::Restored { last } => fact("log-is-complete"),
+            "It has its log up to entry {} again.", last.index;
+        Note::Asked { op, ask } => fact(asked_id(ask)).begins(op).sending(&["sends"]),
+            "It sends request #{}: “{ask}”.", op.number;
+        Note::AsksAgain { op, node: to } => fact("asks-again").sending(&["sends"]),
+            "It sends request #{} again, to {}.", op.number, node(to);
+        Note::Redirected { op, leader: Some(leader) } => fact("redirected").sending(&["is sent"]),
+            "The reply names {} as the leader, so request #{} is sent there.", node(leader),
+            op.number;
+        Note::Redirected { op, leader: None } => fact("redirected"),
+            "That node knows no leader, so request #{} has to wait.", op.number;
+        Note::TakesUp { request, index } => fact("takes-request"),
+            "It appends {} as entry {index}.", captions::request(request.ask);
+        Note::Duplicate { request } => fact("has-request"),
+            "It has already taken request #{}, so it appends nothing.", request.sequence;
+        // The preceding note already named the applied request.
+        Note::Replies { source: Source::Applied, .. } => fact("answers").sending(&["answers"]),
+            "It answers the client.";
+        Note::Replies { request, source: Source::Session } =>
+            fact("answers-again").sending(&["answers"]),
+            "It answers that {} was applied before.", captions::request(request.ask);
+        Note::Reads { .. } => fact("takes-read"),
+            "It may answer the read only after a majority confirms that it leads.";
+        Note::ReadReplies { index: 0, .. } => fact("answers-read").sending(&["answers"]),
+            "It answers the read before it has applied any entry.";
+        Note::ReadReplies { index, .. } => fact("answers-read").sending(&["answers"]),
+            "It answers the read as of entry {index}.";
+        Note::ReadsAlone { left, .. } => fact("answers-alone").sending(&["answers"]),
+            "It answers at once, because its lease lasts another {left} by its clock.";
+        Note::Answered { op, ask: ask @ Action::Read, view } =>
+            fact(answered_id(ask)).completes(op),
+            "The reply says that the machine is {}.", view.status;
+        Note::Answered { op, ask, .. } => fact(answered_id(ask)).completes(op),
+            "The request, {}, is done.", captions::request(ask);
+        Note::Contradicted { first, view, .. } => fact("answered-otherwise"),
+            "This one says “{}”, which contradicts the first reply.",
+            view.describe_difference(&first);
+        Note::Published { number, item: Item::Unreadable(who) } => fact("publishes-lost-log"),
+            "Event {number}, for the operator: {}'s log is unreadable.", node(who);
+        Note::Published { number, item } => fact("publishes"),
+            "It publishes event {number}: “{item}”.";
+        Note::Subscribed { next, .. } => fact("subscribes").sending(&["sends"]),
+            "It sends the subscriber events from {next} on.";
+        Note::Unsubscribed { .. } => fact("unsubscribes"),
+            "It sends the subscriber no more events.";
+        Note::Took { number, item } => fact("takes-event"), "Event {number} says “{item}”.";
+        Note::Fails => fact("fails"),
+            "It is the first leader, whose failure starts the measurement.";
+        Note::Reconfigures { change, course } => change_kind(course),
+            "{}", change_status(change, course);
+        Note::Counts { voters } if voters.count() == 1 =>
+            fact("changes-voters").flag(letters(voters), Tone::Plain),
+            "Its only voter is Node {}.", letters(voters);
+        Note::Counts { voters } => fact("changes-voters").flag(letters(voters), Tone::Plain),
+            "Its voters are {}.", nodes(voters);
     }
 }
 
-impl Note {
-    fn fmt_election(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Note::Stands { term, round: Round::Pre } => {
-                write!(f, "It first checks whether a majority would vote for it in term {term}.")
-            }
-            Note::Stands { term, round: Round::Real } => {
-                write!(f, "It becomes a candidate in term {term}.")
-            }
-            Note::Votes { term, candidate } => {
-                write!(f, "It votes for {} in term {term}.", node(*candidate))
-            }
-            Note::WouldVote { term, candidate } => {
-                write!(f, "It would vote for {} in term {term}.", node(*candidate))
-            }
-            Note::Refuses { why, .. } => write!(f, "It rejects that: {why}."),
-            Note::Leads { term } => write!(f, "It now leads term {term}."),
-            Note::Follows { leader, .. } => write!(f, "It now follows {}.", node(*leader)),
-            Note::StepsDown { term, why } => write!(f, "It steps down from term {term}: {why}."),
-            Note::SplitVote { term } => {
-                write!(f, "It has not won term {term}.")
-            }
-            _ => Ok(()),
-        }
-    }
-
-    fn fmt_log(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Note::Logged { prev, entries }
-                if entries.len() == 1 && entries[0].what == Payload::Noop =>
-            {
-                write!(f, "It appends entry {}, which is empty.", prev.index + 1)
-            }
-            Note::Logged { prev, entries } => {
-                write!(f, "It appends {}.", range(prev.index + 1, entries.len()))
-            }
-            Note::Cut { from, entries } => {
-                write!(f, "It removes {}.", range(*from, entries.len()))
-            }
-            Note::Saved { term, last, health: Health::Sound } => match last.index {
-                0 => write!(f, "It has saved term {term}."),
-                index => write!(f, "It has saved term {term} and {}.", range(1, index as usize)),
-            },
-            Note::Saved { term, health: Health::Damaged, .. } => {
-                write!(f, "It has saved term {term}, but its log's disk is damaged.")
-            }
-            Note::Mismatch { at, .. } => {
-                write!(
-                    f,
-                    "It rejects that, because it lacks entry {} of term {}.",
-                    at.index, at.term
-                )
-            }
-            Note::Committed { index, entries, .. } => {
-                let count = entries.len().max(1);
-                write!(f, "It commits {}.", range(index + 1 - count as u32, count))
-            }
-            Note::Applied { request, turn: Occurrence::First, .. } => {
-                write!(f, "It applies {}.", captions::request(request.ask))
-            }
-            Note::Applied { index, turn: Occurrence::Again, .. } => {
-                write!(f, "It skips entry {index}, a repeat.")
-            }
-            Note::Machine { status, .. } => f.write_str(match status {
-                Status::Running => "It says “running”.",
-                Status::Slowed => "It says “slowed”.",
-                Status::ShutDown => "It says “shut down”.",
-            }),
-            Note::Snapshot { last } => {
-                write!(f, "A snapshot replaces {}.", range(1, last.index as usize))
-            }
-            Note::Installed { last } => {
-                write!(f, "It installs the state as of entry {}.", last.index)
-            }
-            _ => Ok(()),
-        }
-    }
-
-    fn fmt_recovery(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Note::Back { term, entries: count } => {
-                write!(
-                    f,
-                    "It is in term {term}, and finds {} on its disk.",
-                    entries(*count as usize)
-                )
-            }
-            Note::Unreadable { lost } => match lost.index {
-                0 => f.write_str("It cannot read its log. It waits for repair."),
-                index => write!(
-                    f,
-                    "It cannot read its log, which ended at entry {index}. It waits for repair."
-                ),
-            },
-            Note::Damaged => f.write_str("A node notices that only when it starts."),
-            Note::Repaired { lost } if lost.index == 0 => f.write_str("It takes part again."),
-            Note::Repaired { lost } => write!(
-                f,
-                "It rejoins, but may not lead until it has made up for {}.",
-                range(1, lost.index as usize)
-            ),
-            Note::Restored { last } if last.index == 0 => {
-                f.write_str("The log that it lost was empty, so it lacks nothing.")
-            }
-            Note::Restored { last } => {
-                write!(f, "It has its log up to entry {} again.", last.index)
-            }
-            Note::Fails => {
-                f.write_str("It is the first leader, whose failure starts the measurement.")
-            }
-            _ => Ok(()),
-        }
-    }
-
-    fn fmt_client(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Note::Asked { op, ask } => write!(f, "It sends request #{}: “{ask}”.", op.number),
-            Note::AsksAgain { op, node: to } => {
-                write!(f, "It sends request #{} again, to {}.", op.number, node(*to))
-            }
-            Note::Redirected { op, leader: Some(leader) } => write!(
-                f,
-                "The reply names {} as the leader, so request #{} is sent there.",
-                node(*leader),
-                op.number
-            ),
-            Note::Redirected { op, leader: None } => {
-                write!(f, "That node knows no leader, so request #{} has to wait.", op.number)
-            }
-            Note::Answered { ask: Action::Read, view, .. } => {
-                write!(f, "The reply says that the machine is {}.", view.status)
-            }
-            Note::Answered { ask, .. } => {
-                write!(f, "The request, {}, is done.", captions::request(*ask))
-            }
-            Note::Contradicted { first, view, .. } => write!(
-                f,
-                "This one says “{}”, which contradicts the first reply.",
-                view.describe_difference(first)
-            ),
-            _ => Ok(()),
-        }
-    }
-
-    fn fmt_service(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Note::TakesUp { request, index } => {
-                write!(f, "It appends {} as entry {index}.", captions::request(request.ask))
-            }
-            Note::Duplicate { request } => {
-                write!(
-                    f,
-                    "It has already taken request #{}, so it appends nothing.",
-                    request.sequence
-                )
-            }
-            // The preceding note already named the applied request.
-            Note::Replies { source: Source::Applied, .. } => f.write_str("It answers the client."),
-            Note::Replies { request, source: Source::Session } => {
-                write!(f, "It answers that {} was applied before.", captions::request(request.ask))
-            }
-            Note::Reads { .. } => {
-                f.write_str("It may answer the read only after a majority confirms that it leads.")
-            }
-            Note::ReadReplies { index: 0, .. } => {
-                f.write_str("It answers the read before it has applied any entry.")
-            }
-            Note::ReadReplies { index, .. } => {
-                write!(f, "It answers the read as of entry {index}.")
-            }
-            Note::ReadsAlone { left, .. } => {
-                write!(
-                    f,
-                    "It answers at once, because its lease lasts another {left} by its clock."
-                )
-            }
-            Note::Published { number, item: Item::Unreadable(who) } => {
-                write!(f, "Event {number}, for the operator: {}'s log is unreadable.", node(*who))
-            }
-            Note::Published { number, item } => write!(f, "It publishes event {number}: “{item}”."),
-            Note::Subscribed { next, .. } => {
-                write!(f, "It sends the subscriber events from {next} on.")
-            }
-            Note::Unsubscribed { .. } => f.write_str("It sends the subscriber no more events."),
-            Note::Took { number, item } => write!(f, "Event {number} says “{item}”."),
-            _ => Ok(()),
-        }
+fn asked_id(ask: Action) -> &'static str {
+    match ask {
+        Action::Reading(..) => "sends-reading",
+        Action::Alert => "sends-alert",
+        Action::Reset => "sends-reset",
+        Action::Read => "sends-read",
     }
 }
 
-/// Returns the verbs with which the sentence for a note says that a message is sent.
-pub(crate) fn sending_verbs(note: &Note) -> &'static [&'static str] {
-    match note {
-        Note::Stands { round: Round::Pre, .. } => &["checks"],
-        Note::Reconfigures { course: ChangeStatus::PassedOn(_), .. } => &["asks"],
-        Note::Asked { .. }
-        | Note::AsksAgain { .. }
-        | Note::Subscribed { .. }
-        | Note::Reconfigures { course: ChangeStatus::CopiesFirst, .. } => &["sends"],
-        Note::Redirected { leader: Some(_), .. } => &["is sent"],
-        Note::Replies { .. } | Note::ReadReplies { .. } | Note::ReadsAlone { .. } => &["answers"],
-        _ => &[],
+fn answered_id(ask: Action) -> &'static str {
+    match ask {
+        Action::Reading(..) => "reading-answered",
+        Action::Alert => "alert-answered",
+        Action::Reset => "reset-answered",
+        Action::Read => "read-answered",
+    }
+}
+
+fn change_kind(course: ChangeStatus) -> NoteKind {
+    match course {
+        ChangeStatus::PassedOn(_) => fact("passes-change-on").sending(&["asks"]),
+        ChangeStatus::NoVotes => fact("has-no-votes"),
+        ChangeStatus::NoLeader => fact("knows-no-leader"),
+        ChangeStatus::NotNeeded => fact("needs-no-change"),
+        ChangeStatus::LastVoter => fact("keeps-last-voter"),
+        ChangeStatus::CopiesFirst => fact("sends-log-first").sending(&["sends"]),
+        ChangeStatus::AfterOwnCommit => fact("waits-for-own-commit"),
+        ChangeStatus::AfterLastChange => fact("waits-for-last-change"),
+        ChangeStatus::NoProgress => fact("gives-up-change"),
+        ChangeStatus::Dropped => fact("drops-change"),
     }
 }

@@ -24,11 +24,18 @@ pub(crate) use commands::{
     TO_REMOVE, UNKNOWN_QUANTITY, UNSUBSCRIBE, VALUE, WHAT, command_caption, needs_no_repair,
     no_addressee, no_command,
 };
-pub(crate) use events::{
-    Forgotten, crashes_and_forgets, flag, forgets_in_step, sending_verbs, unheard_request,
-};
+pub(crate) use events::{Forgotten, crashes_and_forgets, forgets_in_step, unheard_request};
 pub(crate) use metrics::{COMMIT_TIME, ELECTION_TIME, METRICS, SPLIT_SHARE};
 pub(crate) use names::{alerts, entries, letter, letters, node};
 pub(crate) use obstacles::blocks_election;
 pub(crate) use obstacles::{because, obstacle, timeouts};
 pub(crate) use settings::{MISTAKE, READS, REPLICATION, SETTINGS, WORKLOAD, rule_off_effect};
+
+use crate::Raft;
+use lesson::Wording;
+
+pub(crate) const WORDING: Wording<Raft> = Wording {
+    caption: captions::caption,
+    note_text: captions::note,
+    message_title: |_, _, message| Some(names::title(message)),
+};

@@ -373,13 +373,11 @@ pub(crate) const TOPICS: &[Phrase] = &[
     ),
 ];
 
-/// Returns the defaults of **Compare settings** and **Many runs**.
-pub(crate) fn study() -> StudyDefaults {
-    StudyDefaults {
-        compared_setting: Some("protocol"),
-        many_runs_query: "latency=exponential&concurrent=2",
-    }
-}
+/// The defaults of **Compare settings** and **Many runs**.
+pub(crate) const STUDY: StudyDefaults = StudyDefaults {
+    compared_setting: Some("protocol"),
+    many_runs_query: "latency=exponential&concurrent=2",
+};
 
 const PARTICIPANTS: &[&str] = &["2", "3", "4", "5", "6"];
 

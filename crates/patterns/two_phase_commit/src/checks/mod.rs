@@ -13,3 +13,12 @@ pub(crate) mod symmetry;
 pub(crate) mod transit;
 pub(crate) mod violations;
 pub(crate) mod wait_times;
+
+use crate::TwoPhaseCommit;
+use lesson::Checks;
+
+pub(crate) const CHECKS: Checks<TwoPhaseCommit> = Checks {
+    covers: |lesson, guarantee| !lesson.is_restorable(guarantee),
+    theory: measures::expected,
+    ..Checks::DEFAULT
+};

@@ -1,12 +1,10 @@
-//! The messages, timers, commands and notes of all nodes. Sets each message's size in bytes and
-//! whether it is drawn as a request, an answer or a question. The text that learners see is in
-//! `text/captions.rs`, `text/notes.rs` and `text/names.rs`.
+//! The messages, timers, commands and notes of all nodes. `text/events.rs` describes each message,
+//! and `text/notes.rs` each note.
 //!
 //! In the comments below, a prefix such as "Three-phase:" or "Saga:" marks an enum variant that
 //! only the named protocol uses.
 
 use super::record::{Changes, Decision, Task, Tx};
-use lesson::MessageRole;
 use sim::{NodeId, Span};
 
 /// A message between nodes. `tx` is the transaction that it is about, and `change` is an amount in
@@ -226,85 +224,6 @@ impl Note {
             | Note::Released { tx }
             | Note::AsksBackups { tx } => Some(*tx),
             Note::Recovered { .. } | Note::Pointless { .. } => None,
-        }
-    }
-
-    /// Returns a short, stable id for this kind of note.
-    pub(crate) fn fact(&self) -> &'static str {
-        match self {
-            Note::Begun { task: Task::Transfer, .. } => "begins",
-            Note::Begun { task: Task::Audit, .. } => "begins-audit",
-            Note::Queued { .. } => "waits-for-lock",
-            Note::Preparing { .. } => "prepares",
-            Note::Voted { vote: Vote::Yes, .. } => "votes-yes",
-            Note::Voted { vote: Vote::No, .. } => "votes-no",
-            Note::Verdict { decision: Decision::Commit, .. } => "decides-commit",
-            Note::Verdict { decision: Decision::Abort, .. } => "decides-abort",
-            Note::Applied { decision: Decision::Commit, .. } => "commits",
-            Note::Applied { why: Why::OwnWill, .. } => "aborts-alone",
-            Note::Applied { decision: Decision::Abort, .. } => "aborts",
-            Note::InDoubt { .. } => "asks-for-decision",
-            Note::Pointless { .. } => "same-account",
-            Note::Blocked { .. } => "blocked",
-            Note::Precommitted { .. } => "ready-to-commit",
-            Note::TakesOver { .. } => "takes-over",
-            Note::Ended { .. } => "ends",
-            Note::Recovered { .. } => "restarts",
-            Note::Moved { change: ..=-1, .. } => "debits",
-            Note::Moved { change: 0, .. } => "reads",
-            Note::Moved { .. } => "credits",
-            Note::Denied { .. } => "debit-rejected",
-            Note::Audited { .. } => "adds-up",
-            Note::Pending { .. } => "pending",
-            Note::Compensated { change: 0, .. } => "cancels-step",
-            Note::Compensated { .. } => "compensates",
-            Note::Released { .. } => "releases",
-            Note::AsksBackups { .. } => "asks-backups",
-        }
-    }
-}
-
-impl Message {
-    /// Returns whether the message is drawn as a request, an answer or a question.
-    pub(crate) fn role(&self) -> MessageRole {
-        match self {
-            Message::Prepare { .. }
-            | Message::Commit { .. }
-            | Message::Abort { .. }
-            | Message::Precommit { .. }
-            | Message::Move { .. }
-            | Message::Compensate { .. }
-            | Message::Release { .. }
-            | Message::Accept { .. } => MessageRole::Request,
-            Message::Yes { .. }
-            | Message::No { .. }
-            | Message::Ack { .. }
-            | Message::Uncertain { .. }
-            | Message::Ready { .. }
-            | Message::Moved { .. }
-            | Message::Refused { .. }
-            | Message::Compensated { .. }
-            | Message::Released { .. }
-            | Message::Promise { .. }
-            | Message::Accepted { .. } => MessageRole::Answer,
-            Message::Ask { .. } | Message::Ballot { .. } => MessageRole::Question,
-        }
-    }
-
-    /// Returns the size of a message in bytes: 24 for the header (from, to, kind, transaction), 8
-    /// per amount and 2 per node id.
-    pub(crate) fn bytes(&self) -> u64 {
-        24 + match self {
-            Message::Prepare { peers, .. } => 8 + 2 * peers.len() as u64,
-            Message::Yes { .. }
-            | Message::Move { .. }
-            | Message::Moved { .. }
-            | Message::Compensate { .. } => 8,
-            // A ballot takes 2 bytes, and a decision takes 1 byte.
-            Message::Ballot { .. } | Message::Accepted { .. } => 2,
-            Message::Accept { .. } => 3,
-            Message::Promise { .. } => 5,
-            _ => 0,
         }
     }
 }

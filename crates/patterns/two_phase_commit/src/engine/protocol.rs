@@ -11,11 +11,20 @@ use super::replicas::Backup;
 use crate::checks::history::History;
 use crate::checks::{guarantees, symmetry, transit};
 use crate::{TwoPhaseCommit, Variant, text};
+use lesson::SimOptions;
 use sim::fingerprint::fingerprint;
 use sim::sorted::SortedMap;
 use sim::{
-    Context, Fault, GuaranteeCheck, Input, Lines, NodeId, PendingActivity, Protocol, Role,
+    Context, Fault, GuaranteeCheck, Input, Lines, NodeId, PendingActivity, Protocol, Role, Span,
     Symmetry, Time, World,
+};
+
+pub(crate) const SIMULATION: SimOptions<TwoPhaseCommit> = SimOptions {
+    // Keeps the run going after the last intervention for long enough that a participant can
+    // request a lost decision several times.
+    settle: |lesson| Span(lesson.vote_timeout.0 + lesson.retry.0 * 10),
+    reads_seed: false,
+    ..SimOptions::DEFAULT
 };
 
 impl Protocol for TwoPhaseCommit {

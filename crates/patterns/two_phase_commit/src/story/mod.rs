@@ -15,3 +15,13 @@ mod phrases;
 pub(crate) mod script;
 mod stepwise;
 mod waiting;
+
+use crate::TwoPhaseCommit;
+use lesson::Narrator;
+
+pub(crate) const NARRATOR: Narrator<TwoPhaseCommit> = Narrator {
+    narration: adaptive::narration,
+    sending_parts: adaptive::SENDING_PARTS,
+    stops: include_str!("../activities/stops.txt"),
+    ..Narrator::DEFAULT
+};

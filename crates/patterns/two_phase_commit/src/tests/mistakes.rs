@@ -32,7 +32,7 @@ fn every_mistake_breaks_a_promised_guarantee() {
 fn every_mistake_has_an_experiment() {
     for mistake in Mistake::ALL.iter().filter(|mistake| **mistake != Mistake::None) {
         let param = format!("mistake={}", mistake.word());
-        let mut experiments = TwoPhaseCommit::experiments().iter();
+        let mut experiments = TwoPhaseCommit::TABLES.experiments.iter();
         assert!(experiments.any(|experiment| experiment.query.contains(&param)), "{param}");
     }
 }

@@ -349,7 +349,9 @@ fn a_commit_applied_twice_survives_a_restart() {
     let query = "off=only-once&latency=constant&do=0.dup.C-N1.2";
     let commit_count = |query: &str| {
         let notes = notes::<TwoPhaseCommit>(query);
-        notes.iter().filter(|(_, who, note)| *who == N1 && note.fact() == "commits").count()
+        let commits =
+            |note: &Note| matches!(note, Note::Applied { decision: Decision::Commit, .. });
+        notes.iter().filter(|(_, who, note)| *who == N1 && commits(note)).count()
     };
     assert_eq!(commit_count(query), 2);
     for query in [query.to_string(), format!("{query}~200ms.crash.N1~300ms.restart.N1")] {

@@ -269,7 +269,8 @@ fn money_is_back_when_every_compensation_is_done() {
         assert_no_violations(&run(&query));
         let mut end = None;
         moments::<TwoPhaseCommit>(&query, |now| {
-            let undoes = |(_, note): (NodeId, &Note)| note.fact() == "compensates";
+            let undoes =
+                |(_, note): (NodeId, &Note)| note.describe(now.protocol).fact == "compensates";
             undone += u32::from(now.notes().any(undoes));
             let coordinator = now.world.node(COORDINATOR).coordinator().expect("the coordinator");
             let banks = now.protocol.banks().filter_map(|id| now.world.node(id).bank());

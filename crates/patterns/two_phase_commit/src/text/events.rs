@@ -1,69 +1,54 @@
-//! The diagram's flags, such as "blocked", the labels for exports and the model checker, and the
-//! reasons for a decision. The message labels on the page are in `names.rs`.
+//! The sizes of messages, their labels for exports and the model checker, and the reasons for a
+//! decision. The message labels on the page are in `names.rs`.
 
 use super::names::{Names, account, node, signed};
 use crate::engine::algorithm::Line;
-use crate::engine::message::{Command, Message, Note, Timer, Vote, Why};
+use crate::engine::message::{Command, Message, Timer, Why};
 use crate::engine::record::{Decision, money};
 use crate::{TwoPhaseCommit, Variant};
 use lesson::kit::words::pluralize;
+use pieces::{MessageKind, answer, describe, question, request};
 use sim::NodeId;
 use std::fmt;
 
-// Flags on the diagram.
-
-/// Returns a note's flag on the diagram, such as "COMMIT" or "no".
-pub(crate) fn flag(note: &Note) -> Option<String> {
-    match note {
-        Note::Verdict { decision, .. } => Some(decision.to_string()),
-        Note::Voted { vote: Vote::No, .. } => Some("no".to_string()),
-        Note::Blocked { .. } => Some("blocked".to_string()),
-        Note::TakesOver { .. } => Some("takes over".to_string()),
-        Note::Compensated { change, .. } if *change != 0 => Some("undone".to_string()),
-        Note::Audited { sum, .. } => Some(money(*sum)),
-        _ => None,
-    }
-}
-
 // Events.
 
-/// The message labels that exports and the model checker use. They keep the wording with which they
-/// were first released. The page shows `Names::message` instead.
-impl fmt::Display for Message {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Message::Prepare { tx, change: 0, .. } => write!(f, "PREPARE {tx} READ"),
-            Message::Prepare { tx, change, .. } => write!(f, "PREPARE {tx} {}", signed(*change)),
-            Message::Yes { tx, .. } => write!(f, "YES {tx}"),
-            Message::No { tx } => write!(f, "NO {tx}"),
-            Message::Commit { tx } => write!(f, "COMMIT {tx}"),
-            Message::Abort { tx } => write!(f, "ABORT {tx}"),
-            Message::Ack { tx, decision } => write!(f, "ACK {decision} {tx}"),
-            Message::Ask { tx } => write!(f, "DECISION {tx}?"),
-            Message::Uncertain { tx } => write!(f, "UNCERTAIN {tx}"),
-            Message::Precommit { tx } => write!(f, "PRECOMMIT {tx}"),
-            Message::Ready { tx } => write!(f, "READY {tx}"),
-            Message::Move { tx, change: 0 } => write!(f, "READ {tx}"),
-            Message::Move { tx, change: change @ ..0 } => {
-                write!(f, "DEBIT {tx} {}", money(-change))
-            }
-            Message::Move { tx, change } => write!(f, "CREDIT {tx} {}", money(*change)),
-            Message::Moved { tx, .. } => write!(f, "DONE {tx}"),
-            Message::Refused { tx } => write!(f, "REFUSED {tx}"),
-            Message::Compensate { tx, change } => {
-                write!(f, "COMPENSATE {tx} {}", signed(*change))
-            }
-            Message::Compensated { tx } => write!(f, "COMPENSATED {tx}"),
-            Message::Release { tx } => write!(f, "RELEASE {tx}"),
-            Message::Released { tx } => write!(f, "RELEASED {tx}"),
-            Message::Ballot { tx, ballot } => write!(f, "BALLOT {tx} #{ballot}"),
-            Message::Promise { tx, ballot, had: None } => write!(f, "PROMISE {tx} #{ballot}"),
-            Message::Promise { tx, ballot, had: Some((_, had)) } => {
-                write!(f, "PROMISE {tx} #{ballot}, had {had}")
-            }
-            Message::Accept { tx, decision, .. } => write!(f, "ACCEPT {decision} {tx}"),
-            Message::Accepted { tx, .. } => write!(f, "ACCEPTED {tx}"),
-        }
+// The message labels that exports and the model checker use. They keep the wording with which they
+// were first released. The page shows `Names::message` instead.
+// A payload has 8 bytes per amount, 2 per node id or ballot, and 1 per decision.
+describe! {
+    impl Message as MessageKind {
+        Message::Prepare { tx, change: 0, ref peers } =>
+            request("Prepare", 8 + 2 * peers.len() as u64), "PREPARE {tx} READ";
+        Message::Prepare { tx, change, ref peers } =>
+            request("Prepare", 8 + 2 * peers.len() as u64), "PREPARE {tx} {}", signed(change);
+        Message::Yes { tx, .. } => answer("Yes", 8), "YES {tx}";
+        Message::No { tx } => answer("No", 0), "NO {tx}";
+        Message::Commit { tx } => request("Commit", 0), "COMMIT {tx}";
+        Message::Abort { tx } => request("Abort", 0), "ABORT {tx}";
+        Message::Ack { tx, decision } => answer("Ack", 0), "ACK {decision} {tx}";
+        Message::Ask { tx } => question("Ask", 0), "DECISION {tx}?";
+        Message::Uncertain { tx } => answer("Uncertain", 0), "UNCERTAIN {tx}";
+        Message::Precommit { tx } => request("Precommit", 0), "PRECOMMIT {tx}";
+        Message::Ready { tx } => answer("Ready", 0), "READY {tx}";
+        Message::Move { tx, change: 0 } => request("Move", 8), "READ {tx}";
+        Message::Move { tx, change: change @ ..0 } => request("Move", 8),
+            "DEBIT {tx} {}", money(-change);
+        Message::Move { tx, change } => request("Move", 8), "CREDIT {tx} {}", money(change);
+        Message::Moved { tx, .. } => answer("Moved", 8), "DONE {tx}";
+        Message::Refused { tx } => answer("Refused", 0), "REFUSED {tx}";
+        Message::Compensate { tx, change } => request("Compensate", 8),
+            "COMPENSATE {tx} {}", signed(change);
+        Message::Compensated { tx } => answer("Compensated", 0), "COMPENSATED {tx}";
+        Message::Release { tx } => request("Release", 0), "RELEASE {tx}";
+        Message::Released { tx } => answer("Released", 0), "RELEASED {tx}";
+        Message::Ballot { tx, ballot } => question("Ballot", 2), "BALLOT {tx} #{ballot}";
+        Message::Promise { tx, ballot, had: None } => answer("Promise", 5),
+            "PROMISE {tx} #{ballot}";
+        Message::Promise { tx, ballot, had: Some((_, had)) } => answer("Promise", 5),
+            "PROMISE {tx} #{ballot}, had {had}";
+        Message::Accept { tx, decision, .. } => request("Accept", 3), "ACCEPT {decision} {tx}";
+        Message::Accepted { tx, .. } => answer("Accepted", 2), "ACCEPTED {tx}";
     }
 }
 

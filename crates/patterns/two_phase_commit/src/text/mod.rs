@@ -21,9 +21,20 @@ pub(super) use captions::caption;
 pub(super) use commands::{
     AMOUNT, AUDIT, COLLECT, FROM, NO_COLLECT, SHARE, TO, TRANSFER, no_command,
 };
-pub(super) use events::{flag, reason, took_over};
+pub(super) use events::{reason, took_over};
 pub(super) use metrics::{COUNT_FORMULA, METRICS, PARALLEL_FORMULA, SEQUENTIAL_FORMULA};
 pub(super) use names::{COORDINATOR, Names, TxName, tx_name};
 pub(crate) use names::{account, node, signed};
-pub(super) use notes::{note, sending_verbs};
+pub(super) use notes::note;
 pub(super) use settings::{MISTAKE, PROTOCOL, SETTINGS};
+
+use crate::TwoPhaseCommit;
+use lesson::Wording;
+
+pub(crate) const WORDING: Wording<TwoPhaseCommit> = Wording {
+    caption,
+    note_text: |lesson, world, it| note(it, Names::Words(lesson, world.history())),
+    message_title: |lesson, world, message| {
+        Some(Names::Words(lesson, world.history()).message(message))
+    },
+};

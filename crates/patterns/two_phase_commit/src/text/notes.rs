@@ -1,15 +1,70 @@
-//! The sentences of notes, which follow an event's caption (`captions.rs`).
+//! The ids, flags and sentences of notes. The sentences follow an event's caption (`captions.rs`).
 
 use super::events::decision_clause;
 use super::names::{Names, account, recipients, signed};
-use crate::Variant;
 use crate::engine::algorithm::{Line, switched_off};
 use crate::engine::message::{Note, Vote, Why};
+use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Changes, Decision, Task, Tx, money};
+use crate::{TwoPhaseCommit, Variant};
+use lesson::Tone;
 use lesson::kit::words::pluralize;
 use lesson::text::capitalize;
-use sim::NodeId;
+use pieces::{NoteKind, describe, fact};
+use sim::{NodeId, OpId};
 use std::fmt;
+
+// The sentences depend on how transactions are named, so `note` has them.
+describe! {
+    impl Note as NoteKind, lesson: &TwoPhaseCommit {
+        Note::Begun { tx, task: Task::Transfer, .. } =>
+            fact("begins").begins(op(tx)).sending(&["sends"]);
+        Note::Begun { tx, task: Task::Audit, .. } =>
+            fact("begins-audit").begins(op(tx)).sending(&["sends"]);
+        Note::Queued { .. } => fact("waits-for-lock");
+        Note::Preparing { .. } => fact("prepares");
+        Note::Voted { vote: Vote::Yes, .. } => fact("votes-yes").sending(&["votes"]);
+        Note::Voted { vote: Vote::No, .. } =>
+            fact("votes-no").sending(&["votes"]).flag("no", Tone::Plain);
+        Note::Verdict { tx, decision, .. } => verdict_kind(lesson, tx, decision);
+        Note::Applied { decision: Decision::Commit, .. } => fact("commits");
+        Note::Applied { why: Why::OwnWill, .. } => fact("aborts-alone");
+        Note::Applied { decision: Decision::Abort, .. } => fact("aborts");
+        Note::InDoubt { .. } => fact("asks-for-decision").sending(&["asks"]);
+        Note::Pointless { .. } => fact("same-account");
+        Note::Blocked { .. } => fact("blocked").flag("blocked", Tone::Plain);
+        Note::Precommitted { .. } => fact("ready-to-commit");
+        Note::TakesOver { .. } =>
+            fact("takes-over").sending(&["asks"]).flag("takes over", Tone::Plain);
+        Note::Ended { tx, .. } => fact("ends").completes(op(tx));
+        Note::Recovered { .. } => fact("restarts");
+        Note::Moved { change: ..=-1, .. } => fact("debits");
+        Note::Moved { change: 0, .. } => fact("reads");
+        Note::Moved { .. } => fact("credits");
+        Note::Denied { tx } => fact("debit-rejected").completes(op(tx));
+        Note::Audited { sum, .. } => fact("adds-up").flag(money(sum), Tone::Plain);
+        Note::Pending { .. } => fact("pending");
+        Note::Compensated { change: 0, .. } => fact("cancels-step");
+        Note::Compensated { .. } => fact("compensates").flag("undone", Tone::Plain);
+        Note::Released { .. } => fact("releases");
+        Note::AsksBackups { .. } => fact("asks-backups").sending(&["asks"]);
+    }
+}
+
+fn op(tx: Tx) -> OpId {
+    OpId { node: COORDINATOR, number: tx.0 }
+}
+
+/// Describes a decision. A transaction ends when the coordinator may forget it, so with presumed
+/// abort, an aborted one ends as soon as it is decided.
+fn verdict_kind(lesson: &TwoPhaseCommit, tx: Tx, decision: Decision) -> NoteKind {
+    let kind = match (decision, lesson.variant) {
+        (Decision::Commit, _) => fact("decides-commit"),
+        (Decision::Abort, Variant::PresumedAbort) => fact("decides-abort").completes(op(tx)),
+        (Decision::Abort, _) => fact("decides-abort"),
+    };
+    kind.sending(&["sends"]).flag(decision.to_string(), Tone::Plain)
+}
 
 impl fmt::Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -147,15 +202,5 @@ fn first_act_of_successor(names: Names<'_>) -> &'static str {
             " and asks the other coordinators to follow its lead (BALLOT)"
         }
         _ => " from the coordinator",
-    }
-}
-
-/// Returns the verbs with which the sentence for a note says that a message is sent.
-pub(crate) fn sending_verbs(note: &Note) -> &'static [&'static str] {
-    match note {
-        Note::Begun { .. } | Note::Verdict { .. } => &["sends"],
-        Note::Voted { .. } => &["votes"],
-        Note::InDoubt { .. } | Note::AsksBackups { .. } | Note::TakesOver { .. } => &["asks"],
-        _ => &[],
     }
 }

@@ -221,14 +221,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[Sweep {
     seeds: 60,
 }];
 
-/// Returns the defaults for **Compare settings** and **Many runs**: the setting to compare, and the
+/// The defaults for **Compare settings** and **Many runs**: the setting to compare, and the
 /// run to measure.
-pub(crate) fn study() -> StudyDefaults {
-    // These settings lose, delay and duplicate messages, so that the study measures the
-    // convergence time on an unreliable network.
-    StudyDefaults {
-        compared_setting: Some("merge"),
-        many_runs_query: "servers=4&users=5&topology=ring&gossip=200ms&latency=exponential&\
+/// These settings lose, delay and duplicate messages, so that the study measures the
+/// convergence time on an unreliable network.
+pub(crate) const STUDY: StudyDefaults = StudyDefaults {
+    compared_setting: Some("merge"),
+    many_runs_query: "servers=4&users=5&topology=ring&gossip=200ms&latency=exponential&\
                       delay=50ms&loss=20%&dup=10%",
-    }
-}
+};

@@ -1,6 +1,5 @@
-//! The servers' messages, timers, user commands and notes, and each message's size in bytes. A note
-//! reports what a server did. Chapters and exercises refer to notes by the names defined here. The
-//! text that learners see is in `text/events.rs` and `text/notes.rs`.
+//! The servers' messages, timers, user commands and notes. A note reports what a server did.
+//! `text/events.rs` describes each message, and `text/notes.rs` each note.
 //!
 //! This file's documentation uses three terms. A server's *copy* is its replica of a post in the
 //! social feed. The copy's *version* is its version vector, which counts likes and unlikes. The
@@ -11,7 +10,6 @@ use super::feed::{Comment, Feed, VersionOrder};
 use super::likes::Change;
 use super::slot::{PostClock, Slot};
 use crate::{Disk, Merge};
-use lesson::{MessageRole, Milestone};
 use sim::{LexicographicClock, NodeId, OpId, VectorClock};
 
 /// A message between servers. Every message carries its sender's vector clock.
@@ -59,27 +57,6 @@ impl Message {
     /// Whether the message is an acknowledgment.
     pub(crate) fn is_answer(&self) -> bool {
         matches!(self.body, Body::Have { .. })
-    }
-
-    /// Returns the total size in bytes: a 24-byte header (sender, receiver, message kind and post
-    /// id), the vector clock and the payload.
-    pub(crate) fn bytes(&self) -> u64 {
-        let carried = match &self.body {
-            Body::State { feed, .. } => {
-                6 + feed.post.clock.bytes() + feed.post.likes.bytes() + feed.thread.bytes()
-            }
-            Body::Have { .. } => 6,
-            Body::Comment(comment) => comment.bytes(),
-        };
-        24 + 12 * self.stamp.0.len() as u64 + carried
-    }
-
-    /// Returns the message's role, which determines how it is drawn.
-    pub(crate) fn role(&self) -> MessageRole {
-        match self.body {
-            Body::State { .. } | Body::Comment(_) => MessageRole::Request,
-            Body::Have { .. } => MessageRole::Answer,
-        }
     }
 }
 
@@ -131,33 +108,6 @@ pub enum Note {
     /// The server restarted with the version vector `clock`, and now counts likes in the entry
     /// `slot`. `disk` says whether its disk survived the crash.
     Booted { slot: Slot, clock: PostClock, disk: Disk },
-}
-
-impl Note {
-    /// Returns the name by which chapters and exercises refer to this kind of note.
-    pub(crate) fn fact(&self) -> &'static str {
-        match self {
-            Note::Liked(_) => "likes",
-            Note::Unliked(_) => "unlikes",
-            Note::NotLiked { .. } => "nothing-to-undo",
-            Note::Pushed { .. } => "sends",
-            Note::Compared(comparison) => comparison.found.fact(),
-            Note::Commented { comment, .. } if comment.answers.is_some() => "replies",
-            Note::Commented { .. } => "comments",
-            Note::Shown { early: Early::Yes, .. } => "shows-early",
-            Note::Shown { .. } => "shows",
-            Note::HeldBack { .. } => "holds-back",
-            Note::Booted { .. } => "restarts",
-        }
-    }
-
-    /// Returns the completion of an operation, if the note reports a like or an unlike.
-    pub(crate) fn milestone(&self) -> Option<Milestone> {
-        match self {
-            Note::Liked(counted) | Note::Unliked(counted) => Some(Milestone::Completes(counted.op)),
-            _ => None,
-        }
-    }
 }
 
 /// A like or an unlike (a "click") that a server has counted.

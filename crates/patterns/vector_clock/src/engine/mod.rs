@@ -25,6 +25,7 @@
 pub mod algorithm;
 pub(crate) mod causal_broadcast;
 pub(crate) mod commands;
+pub(crate) mod corrections;
 pub mod crdt;
 pub(crate) mod feed;
 mod fingerprint;

@@ -11,9 +11,20 @@ use super::slot::{Slot, code, server};
 use crate::checks::guarantees;
 use crate::checks::history::History;
 use crate::{Disk, VectorClocks};
+use lesson::SimOptions;
 use sim::fingerprint::fingerprint;
 use sim::sorted::{SortedMap, SortedSet};
-use sim::{Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Time, VectorClock};
+use sim::{
+    Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Span, Time, VectorClock,
+};
+
+pub(crate) const SIMULATION: SimOptions<VectorClocks> = SimOptions {
+    settle: |lesson| {
+        lesson.gossip_period().map_or(Span(0), |period| period.times(u64::from(lesson.rounds)))
+    },
+    reads_seed: false,
+    ..SimOptions::DEFAULT
+};
 
 impl Protocol for VectorClocks {
     type Node = Server;

@@ -37,10 +37,13 @@ use crate::text::cards::has_lost_disk;
 pub(super) use cells::fit_number;
 use clicks::Click;
 use layout::Layout;
-use lesson::Shot;
 use lesson::draw::{Color, Item, Room, Scene};
+use lesson::{Shot, Stage};
 pub(super) use poster::poster;
 use sim::{LocalTime, NodeId, Status, World};
+
+pub(crate) const STAGE: Stage<VectorClocks> =
+    Stage { is_linked: |lesson, a, b| lesson.neighbours(a).contains(&b), ..Stage::DEFAULT };
 
 /// The cues with which a chapter selects what is shown.
 pub(super) mod cue {

@@ -12,3 +12,13 @@ mod meaning;
 mod outcomes;
 mod phrases;
 pub(crate) mod script;
+
+use crate::VectorClocks;
+use lesson::Narrator;
+
+pub(crate) const NARRATOR: Narrator<VectorClocks> = Narrator {
+    narration: |_| adaptive::narration(),
+    sending_parts: adaptive::SENDING_PARTS,
+    stops: include_str!("../activities/stops.txt"),
+    ..Narrator::DEFAULT
+};

@@ -107,7 +107,7 @@ fn a_prediction_is_settled_by_what_it_asks_about() {
 #[test]
 fn experiments_settle_every_question_they_ask() {
     let mut open = Vec::new();
-    for experiment in VectorClocks::experiments() {
+    for experiment in VectorClocks::TABLES.experiments {
         let unanswered =
             questions_asked(&run(experiment.query)).into_iter().filter(|one| one.1.is_none());
         open.extend(unanswered.map(|(question, _)| (experiment.title, question)));

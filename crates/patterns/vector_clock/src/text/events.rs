@@ -5,30 +5,27 @@
 use super::names::{copy_summary, dotted, hides_clocks};
 use crate::VectorClocks;
 use crate::engine::crdt::Dot;
-use crate::engine::feed::{Comment, VersionOrder};
+use crate::engine::feed::{Comment, Feed, VersionOrder};
 use crate::engine::likes::Likes;
-use crate::engine::message::{Body, Command, Comparison, Early, Message, Note, Timer};
-use lesson::LegendSymbol;
+use crate::engine::message::{Body, Command, Comparison, Message, Note, Timer};
+use lesson::{LegendSymbol, Tone};
+use pieces::{MessageKind, NoteKind, answer, describe, fact, request};
+use sim::LexicographicClock;
 use std::fmt;
 
-/// Returns the diagram's short label for a note, such as `[0, 1] ∥ [1, 0]`. If the vectors have
-/// more than two entries, it just says "newer" or "concurrent". A received copy with nothing new
-/// gets no label.
-pub(crate) fn flag(note: &Note) -> Option<String> {
-    let comparison @ Comparison { found, mine, theirs, .. } = match note {
-        Note::Compared(comparison) => comparison,
-        Note::HeldBack { .. } => return Some("waits".to_string()),
-        Note::Shown { early: Early::Yes, .. } => return Some("too early".to_string()),
-        _ => return None,
+/// Describes a comparison. Its flag is like `[0, 1] ∥ [1, 0]`, or just says "newer" or "concurrent"
+/// if the vectors have more than two entries. A received copy with nothing new gets no flag.
+pub(super) fn comparison_kind(comparison: &Comparison) -> NoteKind {
+    let Comparison { found, mine, theirs, .. } = comparison;
+    let (kind, is_short) = (fact(found.fact()), fits_flag(comparison));
+    let label = match found {
+        VersionOrder::Same | VersionOrder::Older => return kind,
+        VersionOrder::Newer if is_short => format!("{mine} < {theirs}"),
+        VersionOrder::Concurrent if is_short => format!("{mine} ∥ {theirs}"),
+        VersionOrder::Newer => "newer".to_string(),
+        VersionOrder::Concurrent => "concurrent".to_string(),
     };
-    let is_short = fits_flag(comparison);
-    match found {
-        VersionOrder::Same | VersionOrder::Older => None,
-        VersionOrder::Newer if is_short => Some(format!("{mine} < {theirs}")),
-        VersionOrder::Concurrent if is_short => Some(format!("{mine} ∥ {theirs}")),
-        VersionOrder::Newer => Some("newer".to_string()),
-        VersionOrder::Concurrent => Some("concurrent".to_string()),
-    }
+    kind.flag(label, Tone::Plain)
 }
 
 /// Whether both versions are short enough to be written on a flag.
@@ -66,29 +63,34 @@ pub(crate) fn message_title(settings: &VectorClocks, message: &Message) -> Strin
     }
 }
 
-/// Formats a message's label for exports and the model checker. Earlier releases used the same
-/// label. The page shows `message_title` instead.
-impl fmt::Display for Message {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match &self.body {
-            Body::State { feed, .. } => {
-                let all = copy_summary(feed.post.likes.count(), feed.thread.len() as u32);
-                write!(f, "STATE {} {all}", feed.post.clock)
-            }
-            Body::Have { .. } => f.write_str("ACK"),
-            Body::Comment(Comment { dot, text, after, .. }) => {
-                write!(f, "COMMENT {} “{text}”", dotted(*dot))?;
-                let after: Vec<String> = after
-                    .0
-                    .entries()
-                    .map(|(participant, sequence_number)| {
-                        dotted(Dot { participant, sequence_number })
-                    })
-                    .collect();
-                if after.is_empty() { Ok(()) } else { write!(f, " after {}", after.join(", ")) }
-            }
-        }
+// The labels for exports and the model checker, as in earlier releases. The page shows
+// `message_title` instead.
+describe! {
+    impl Message as MessageKind {
+        Message { ref stamp, body: Body::State { ref feed, .. } } =>
+            request("State", stamp_bytes(stamp) + 6 + feed_bytes(feed)), "STATE {} {}",
+            feed.post.clock, copy_summary(feed.post.likes.count(), feed.thread.len() as u32);
+        Message { ref stamp, body: Body::Have { .. } } =>
+            answer("ACK", stamp_bytes(stamp) + 6), "ACK";
+        Message { ref stamp, body: Body::Comment(ref comment) } =>
+            request("Comment", stamp_bytes(stamp) + comment.bytes()),
+            "COMMENT {} “{}”{}", dotted(comment.dot), comment.text, predecessors(comment);
     }
+}
+
+fn stamp_bytes(stamp: &LexicographicClock) -> u64 {
+    12 * stamp.0.len() as u64
+}
+
+fn feed_bytes(feed: &Feed) -> u64 {
+    feed.post.clock.bytes() + feed.post.likes.bytes() + feed.thread.bytes()
+}
+
+/// Returns " after " with the comments that `comment` follows, or nothing if there are none.
+fn predecessors(comment: &Comment) -> String {
+    let name = |(participant, sequence_number)| dotted(Dot { participant, sequence_number });
+    let after: Vec<String> = comment.after.0.entries().map(name).collect();
+    if after.is_empty() { String::new() } else { format!(" after {}", after.join(", ")) }
 }
 
 impl fmt::Display for Timer {

@@ -21,8 +21,17 @@ pub(super) use captions::caption;
 pub(super) use commands::{
     COMMENT, COMMENTS, DOUBLE, LIKE, SYNC, UNLIKE, USER, WRITE_COMMENT, no_command,
 };
-pub(super) use events::{flag, message_title, symbols};
+pub(super) use events::{message_title, symbols};
 pub(super) use metrics::METRICS;
 pub(crate) use names::named;
-pub(super) use notes::{note_sentence, sending_verbs};
+pub(super) use notes::note_sentence;
 pub(super) use settings::{CAUSAL, DISK, MERGE, MISTAKE, SETTINGS, TOPOLOGY};
+
+use crate::VectorClocks;
+use lesson::Wording;
+
+pub(crate) const WORDING: Wording<VectorClocks> = Wording {
+    caption,
+    note_text: note_sentence,
+    message_title: |lesson, _, message| Some(message_title(lesson, message)),
+};

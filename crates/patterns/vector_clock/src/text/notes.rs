@@ -1,11 +1,15 @@
-//! The sentence of each note. It follows the event's caption, which `captions.rs` writes.
+//! The id, flag and sentence of each note. The sentence follows the event's caption, which
+//! `captions.rs` writes.
 
+use super::events::comparison_kind;
 use super::names::{copy_summary, hides_clocks, last_write, missing_comments, named, servers};
 use crate::engine::feed::VersionOrder;
 use crate::engine::message::{Comparison, CountedClick, Early, MergeAction, Note};
 use crate::engine::slot::{PostClock, likes, server};
 use crate::{Disk, Merge, VectorClocks};
+use lesson::Tone;
 use lesson::kit::words::pluralize;
+use pieces::{NoteKind, describe, fact};
 use sim::{NodeId, World};
 use std::fmt;
 
@@ -48,46 +52,38 @@ fn timed_click(world: &World<VectorClocks>, click: &CountedClick) -> String {
     }
 }
 
-impl fmt::Display for Note {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&match self {
-            Note::Liked(click) => counting("raises", click),
-            Note::Unliked(click) => counting("notes that in", click),
-            Note::NotLiked { user } => {
-                format!("The server has no like from User {user}, so there is nothing to undo.")
-            }
-            Note::Pushed { to, clock, comments: comments @ 1.., .. } if clock.sum() == 0 => {
-                sending("copy", to, &pluralize(*comments, "comment"))
-            }
-            Note::Pushed { to, clock, count, comments } => {
-                sending("copy", to, &(copy_summary(*count, *comments) + &with_clock(clock)))
-            }
-            Note::Compared(comparison) => comparison.to_string(),
-            Note::Commented { comment, to } => format!(
-                "{} shows it below {} and sends it on.",
-                server(comment.dot.participant.server),
-                to.as_deref().unwrap_or("the post")
-            ),
-            Note::Shown { comment, early: Early::No } => format!("It shows {}.", named(comment)),
-            Note::Shown { comment, early: Early::Yes } => format!(
-                "It shows {} although the comment it answers has not arrived.",
-                named(comment)
-            ),
-            Note::HeldBack { comment, lacks } => {
-                format!(
-                    "It holds back {} and waits for {}.",
-                    named(comment),
-                    missing_comments(lacks)
-                )
-            }
-            Note::Booted { clock, disk: Disk::Kept, .. } => {
-                format!("Its disk still has its copy{}.", with_clock(clock))
-            }
-            Note::Booted { slot, disk: Disk::Lost, .. } => {
-                let entry = if slot.generation > 0 { "a new" } else { "its old" };
-                format!("Its disk is empty, so it starts from 0 in {entry} entry, {slot}.")
-            }
-        })
+describe! {
+    impl Note as NoteKind {
+        Note::Liked(ref click) => fact("likes").completes(click.op),
+            "{}", counting("raises", click);
+        Note::Unliked(ref click) => fact("unlikes").completes(click.op),
+            "{}", counting("notes that in", click);
+        Note::NotLiked { ref user } => fact("nothing-to-undo"),
+            "The server has no like from User {user}, so there is nothing to undo.";
+        Note::Pushed { ref to, ref clock, comments: comments @ 1.., .. } if clock.sum() == 0 =>
+            fact("sends").sending(&["sends"]),
+            "{}", sending("copy", to, &pluralize(comments, "comment"));
+        Note::Pushed { ref to, ref clock, count, comments } =>
+            fact("sends").sending(&["sends"]),
+            "{}", sending("copy", to, &(copy_summary(count, comments) + &with_clock(clock)));
+        Note::Compared(ref comparison) => comparison_kind(comparison), "{comparison}";
+        Note::Commented { ref comment, ref to } =>
+            fact(if comment.answers.is_some() { "replies" } else { "comments" })
+                .sending(&["sends"]),
+            "{} shows it below {} and sends it on.", server(comment.dot.participant.server),
+            to.as_deref().unwrap_or("the post");
+        Note::Shown { ref comment, early: Early::No } => fact("shows"),
+            "It shows {}.", named(comment);
+        Note::Shown { ref comment, early: Early::Yes } =>
+            fact("shows-early").flag("too early", Tone::Plain),
+            "It shows {} although the comment it answers has not arrived.", named(comment);
+        Note::HeldBack { ref comment, ref lacks } => fact("holds-back").flag("waits", Tone::Plain),
+            "It holds back {} and waits for {}.", named(comment), missing_comments(lacks);
+        Note::Booted { ref clock, disk: Disk::Kept, .. } => fact("restarts"),
+            "Its disk still has its copy{}.", with_clock(clock);
+        Note::Booted { slot, disk: Disk::Lost, .. } => fact("restarts"),
+            "Its disk is empty, so it starts from 0 in {} entry, {slot}.",
+            if slot.generation > 0 { "a new" } else { "its old" };
     }
 }
 
@@ -159,13 +155,5 @@ fn consequence(comparison: &Comparison) -> &'static str {
         (_, MergeAction::By(Merge::Add)) => "so it adds the totals:",
         (VersionOrder::Concurrent, _) => "so it merges them:",
         (VersionOrder::Newer, _) => "so it catches up:",
-    }
-}
-
-/// Returns the verbs with which the sentence for a note says that a message is sent.
-pub(crate) fn sending_verbs(note: &Note) -> &'static [&'static str] {
-    match note {
-        Note::Pushed { .. } | Note::Commented { .. } => &["sends"],
-        _ => &[],
     }
 }

@@ -313,8 +313,7 @@ pub(crate) const SWEEPS: &[Sweep] = &[
     },
 ];
 
-/// Returns the study: the setting to compare, and the settings under which to measure.
-pub(crate) fn study() -> StudyDefaults {
-    // In the busy workload every warehouse writes, so the vectors grow to their full size.
-    StudyDefaults { compared_setting: Some("scheme"), many_runs_query: "workload=busy&sync=200ms" }
-}
+/// The study: the setting to compare, and the settings under which to measure.
+/// In the busy workload every warehouse writes, so the vectors grow to their full size.
+pub(crate) const STUDY: StudyDefaults =
+    StudyDefaults { compared_setting: Some("scheme"), many_runs_query: "workload=busy&sync=200ms" };

@@ -6,7 +6,7 @@ use crate::engine::message::{Message, ShownStock};
 use crate::{CausalContext, Mistake, Resolve, Scheme, VersionVectors, Workload, text};
 use lesson::statement::Unit::Count;
 use lesson::statement::{MetricStatement, metric_statement};
-use lesson::{Metric, Run, TheoreticalMean};
+use lesson::{Metric, Run, TheoreticalMean, message_bytes};
 use sim::{NodeId, Status, World};
 
 /// The sentences that report metrics in a run's verdict and in the goals of exercises.
@@ -65,7 +65,7 @@ pub(crate) fn metrics(lesson: &VersionVectors, run: &Run<'_, VersionVectors>) ->
         mean(up().map(|(_, one)| one.record.vector_bytes()).collect()),
         mean(sync().filter(has_record).map(Message::vector_bytes).collect()),
         number(sync().count() as u64),
-        number(sync().map(Message::bytes).sum()),
+        number(sync().map(message_bytes::<VersionVectors>).sum()),
     ];
     let named = text::METRICS.iter().zip(values);
     named.map(|((name, label), value)| Metric::new(name, label, value)).collect()

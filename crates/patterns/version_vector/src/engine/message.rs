@@ -1,5 +1,5 @@
-//! The messages and their sizes in bytes, the timers, the user commands, and the notes that nodes
-//! report. The text that learners see for them is in `text/events.rs`.
+//! The messages, the timers, the user commands, and the notes that nodes report. `text/events.rs`
+//! describes each message, and `text/notes.rs` each note.
 //!
 //! A *movement* is a delivery or a shipment. A *dot* is an id that identifies both a write and the
 //! version that the write creates. *Siblings* are conflicting versions that a record holds side by
@@ -8,7 +8,6 @@
 use super::record::{Record, Tag};
 use super::vectors::CausalOrder;
 use super::version::{Value, Vector, Version, Writer};
-use lesson::{MessageRole, Milestone};
 use sim::{Dot, NodeId, OpId};
 
 /// Identifies one state of a warehouse by its restart count and its change count.
@@ -56,35 +55,6 @@ impl Message {
     /// Whether the message is part of a sync between warehouses.
     pub(crate) fn is_sync(&self) -> bool {
         matches!(self, Message::Sync { .. } | Message::Back { .. } | Message::Have { .. })
-    }
-
-    /// Returns the total size in bytes: a 24-byte header (sender, receiver, message kind and item
-    /// id), 6 per revision or operation id, 12 for a `dot` field, 8 for a `delta` field, and the
-    /// size of any records, values and vectors.
-    pub(crate) fn bytes(&self) -> u64 {
-        let carried = match self {
-            Message::Sync { record, .. } => 6 + record.bytes(),
-            Message::Back { record, .. } => 12 + record.bytes(),
-            Message::Have { .. } | Message::Look { .. } => 6,
-            Message::Stock { versions, .. } => {
-                6 + self.vector_bytes() + versions.iter().map(Version::bytes).sum::<u64>()
-            }
-            Message::Book { base, .. } => 14 + self.vector_bytes() + base.bytes(),
-            Message::Booked { .. } => 18,
-        };
-        24 + carried
-    }
-
-    /// Returns the message's role, which determines how it is drawn.
-    pub(crate) fn role(&self) -> MessageRole {
-        match self {
-            Message::Sync { .. } | Message::Book { .. } => MessageRole::Request,
-            Message::Back { .. }
-            | Message::Have { .. }
-            | Message::Stock { .. }
-            | Message::Booked { .. } => MessageRole::Answer,
-            Message::Look { .. } => MessageRole::Question,
-        }
     }
 }
 
@@ -297,45 +267,4 @@ pub enum Note {
     Confirmed { op: OpId, dot: Dot },
     /// A clerk discarded its cached read.
     Forgot,
-}
-
-impl Note {
-    /// Returns the name of this note in exports and tests.
-    pub(crate) fn fact(&self) -> &'static str {
-        match self {
-            Note::Booked(StoredWrite { what, read, .. }) => match what {
-                WriteKind::Movement(_) if *read == Read::Nothing => "records-blind",
-                WriteKind::Movement(_) => "records",
-                WriteKind::Counted(_) => "records-count",
-                WriteKind::Merged => "merges-versions",
-                WriteKind::Picked(_) => "keeps-one-version",
-            },
-            Note::Again { .. } => "has-it-already",
-            Note::TooFew { .. } => "rejects",
-            Note::NoConflict { .. } => "nothing-to-decide",
-            Note::NoSuch { .. } => "no-such-version",
-            Note::Said { .. } => "shows",
-            Note::Pushed { .. } => "sends",
-            Note::Compared(comparison) => comparison.fact(),
-            Note::Pruned { .. } => "drops-entries",
-            Note::Booted { .. } => "restarts",
-            Note::HasRead { .. } => "has-read",
-            Note::Sends { .. } => "asks-to-record",
-            Note::Confirmed { .. } => "confirmed",
-            Note::Forgot => "forgets",
-        }
-    }
-
-    /// Returns the start or the completion of a write, if this note marks one. A warehouse's own
-    /// write completes immediately. A clerk's write completes when it is acknowledged.
-    pub(crate) fn milestone(&self, warehouses: u16) -> Option<Milestone> {
-        match self {
-            Note::Sends { op, .. } => Some(Milestone::Begins(*op)),
-            Note::Confirmed { op, .. } => Some(Milestone::Completes(*op)),
-            Note::Booked(write) if write.op.node.0 < warehouses => {
-                Some(Milestone::Completes(write.op))
-            }
-            _ => None,
-        }
-    }
 }

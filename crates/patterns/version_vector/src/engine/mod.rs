@@ -22,6 +22,7 @@
 pub mod algorithm;
 pub(crate) mod clerk;
 pub(crate) mod commands;
+pub(crate) mod corrections;
 pub(crate) mod dvvset;
 mod fingerprint;
 pub(crate) mod message;

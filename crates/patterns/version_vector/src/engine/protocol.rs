@@ -10,8 +10,17 @@ use super::warehouse::{Node, Round, Warehouse};
 use crate::VersionVectors;
 use crate::checks::guarantees;
 use crate::checks::history::History;
+use lesson::SimOptions;
 use sim::fingerprint::fingerprint;
-use sim::{Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, SortedMap, Time};
+use sim::{Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, SortedMap, Span, Time};
+
+pub(crate) const SIMULATION: SimOptions<VersionVectors> = SimOptions {
+    settle: |lesson| {
+        lesson.sync_period().map_or(Span(0), |period| period.times(u64::from(lesson.rounds)))
+    },
+    reads_seed: false,
+    ..SimOptions::DEFAULT
+};
 
 impl Protocol for VersionVectors {
     type Node = Node;

@@ -236,7 +236,7 @@ pub(crate) fn reject_shortage(
 
 /// Whether this step accepts a delivery that leaves the stock below zero. Earlier releases had a
 /// bug that rejected such a delivery as if it were a shipment. A run that was shared from those
-/// releases therefore diverges at this step (see `Lesson::is_corrected`).
+/// releases therefore diverges at this step (see `Lesson::correction`).
 pub(crate) fn delivers_into_deficit(now: &Moment<'_, VersionVectors>) -> bool {
     let mut sent = now.step.sent_envelopes.iter().map(|id| &now.envelopes[*id as usize].message);
     let by_clerk = sent.any(|message| {

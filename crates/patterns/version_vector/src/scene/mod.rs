@@ -33,9 +33,15 @@ use crate::engine::message::{Note, ShownStock, StoredWrite, WriteKind};
 use crate::engine::record::{Record, Tag};
 use crate::engine::version::{Writer, number, warehouse};
 use layout::Layout;
-use lesson::Shot;
 use lesson::draw::{Color, Room, Scene};
+use lesson::{Shot, Stage};
 use sim::NodeId;
+
+pub(crate) const STAGE: Stage<VersionVectors> = Stage {
+    // Clerks talk to warehouses, not to each other.
+    is_linked: |lesson, a, b| a.0 < lesson.warehouses || b.0 < lesson.warehouses,
+    ..Stage::DEFAULT
+};
 
 /// The cues with which a chapter selects what is shown.
 pub(super) mod cue {

@@ -14,4 +14,14 @@ mod outcomes;
 mod phrases;
 pub(crate) mod script;
 
+use crate::VersionVectors;
+use lesson::Narrator;
+
+pub(crate) const NARRATOR: Narrator<VersionVectors> = Narrator {
+    narration: |_| adaptive::narration(),
+    sending_parts: adaptive::SENDING_PARTS,
+    stops: include_str!("../activities/stops.txt"),
+    ..Narrator::DEFAULT
+};
+
 type Run<'r> = lesson::telling::Run<'r, crate::VersionVectors>;

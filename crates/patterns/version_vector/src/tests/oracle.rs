@@ -224,7 +224,12 @@ fn run_against_oracle(query: &str, number: u64, tally: &mut Tally) {
     let mut network = lesson.network();
     network.loss_ppm = draw(3) as u32 * 100_000;
     network.duplication_ppm = draw(3) as u32 * 100_000;
-    let mut simulation = Simulation::new(&lesson, network, number, limits(lesson.settle()));
+    let mut simulation = Simulation::new(
+        &lesson,
+        network,
+        number,
+        limits((VersionVectors::SIMULATION.settle)(&lesson)),
+    );
     for (at, (time, intervention)) in (0..).zip(random_interventions(&lesson, &mut draw)) {
         simulation.schedule_intervention((time, SameTimePriority::User), intervention, at, None);
     }

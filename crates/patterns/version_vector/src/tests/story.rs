@@ -119,7 +119,7 @@ fn predictions_are_settled_by_the_run() {
 #[test]
 fn experiments_settle_every_question_they_ask() {
     let mut open = Vec::new();
-    for experiment in VersionVectors::experiments() {
+    for experiment in VersionVectors::TABLES.experiments {
         let unanswered =
             questions_asked(&run(experiment.query)).into_iter().filter(|one| one.1.is_none());
         open.extend(unanswered.map(|(question, _)| (experiment.title, question)));

@@ -4,42 +4,27 @@
 
 use super::cards::wording::stocks;
 use super::names::{items, tag_label, vector_suffix};
-use crate::engine::message::{Command, CompareBy, Comparison, Message, Note, Timer, WriteKind};
+use crate::engine::message::{Command, CompareBy, Comparison, Message, Note, Timer};
 use crate::engine::record::{Kind, Record};
 use crate::engine::vectors::CausalOrder;
-use crate::engine::version::{Version, dotted, number, signed, warehouse};
-use lesson::LegendSymbol;
+use crate::engine::version::{Vector, Version, dotted, number, signed, warehouse};
+use crate::{Scheme, VersionVectors};
+use lesson::{LegendSymbol, Tone};
+use pieces::{MessageKind, NoteKind, answer, describe, fact, question, request};
 use std::fmt;
 
 // Flags: the short labels beside events in the diagram.
-
-/// Returns the diagram flag for a note. A comparison of records gives a flag such as
-/// `own ∥ [2, 0, 0]`, or just a word such as "conflict" if the vector is too long. A received
-/// record with nothing new gets no flag.
-pub(crate) fn flag(note: &Note) -> Option<String> {
-    match note {
-        Note::Compared(comparison) => comparison_flag(comparison),
-        Note::Booked(write) => Some(match write.what {
-            WriteKind::Movement(delta) => signed(delta),
-            WriteKind::Counted(_) => "counted".to_string(),
-            WriteKind::Merged => "merged".to_string(),
-            WriteKind::Picked(_) => "picked".to_string(),
-        }),
-        Note::TooFew { .. } => Some("rejected".to_string()),
-        Note::Pruned { .. } => Some("pruned".to_string()),
-        _ => None,
-    }
-}
 
 /// Returns whether the received record's tag (its vector or timestamp) is short enough for a flag.
 fn fits_flag(comparison: &Comparison) -> bool {
     tag_label(comparison.theirs.as_ref()).chars().count() <= 10
 }
 
-/// Returns the symbols that the legend must explain for `note`. They always include the vector
-/// notation, which the nodes' badges use. Call this only if the scheme has vectors.
-pub(crate) fn symbols(note: &Note) -> &'static [LegendSymbol] {
+/// Returns the symbols that the legend must explain for `note`. If the scheme has vectors, they
+/// always include the vector notation, which the nodes' badges use.
+pub(crate) fn symbols(lesson: &VersionVectors, note: &Note) -> &'static [LegendSymbol] {
     match note {
+        _ if lesson.scheme == Scheme::LastWriterWins => &[],
         Note::Compared(comparison) if fits_flag(comparison) => match comparison.found {
             CausalOrder::After => &[LegendSymbol::Vector, LegendSymbol::Older],
             CausalOrder::Concurrent => &[LegendSymbol::Vector, LegendSymbol::Concurrent],
@@ -49,19 +34,22 @@ pub(crate) fn symbols(note: &Note) -> &'static [LegendSymbol] {
     }
 }
 
-fn comparison_flag(comparison: &Comparison) -> Option<String> {
+/// Describes a comparison of records. Its flag is like `own ∥ [2, 0, 0]`, or just a word such as
+/// "conflict" if the vector is too long. A received record with nothing new gets no flag.
+pub(super) fn comparison_kind(comparison: &Comparison) -> NoteKind {
     let Comparison { found, by, theirs, .. } = comparison;
-    let theirs = tag_label(theirs.as_ref());
-    let is_short = fits_flag(comparison);
-    match (found, by) {
-        (CausalOrder::Concurrent, _) if is_short => Some(format!("own ∥ {theirs}")),
-        (CausalOrder::Concurrent, _) => Some("conflict".to_string()),
-        (CausalOrder::After, CompareBy::Time) => Some("later".to_string()),
-        (CausalOrder::After, _) if is_short => Some(format!("own < {theirs}")),
-        (CausalOrder::After, _) => Some("newer".to_string()),
-        _ if comparison.is_conflict() => Some("conflict".to_string()),
-        _ => None,
-    }
+    let theirs = || tag_label(theirs.as_ref());
+    let (kind, is_short) = (fact(comparison.fact()), fits_flag(comparison));
+    let label = match (found, by) {
+        (CausalOrder::Concurrent, _) if is_short => format!("own ∥ {}", theirs()),
+        (CausalOrder::Concurrent, _) => "conflict".to_string(),
+        (CausalOrder::After, CompareBy::Time) => "later".to_string(),
+        (CausalOrder::After, _) if is_short => format!("own < {}", theirs()),
+        (CausalOrder::After, _) => "newer".to_string(),
+        _ if comparison.is_conflict() => "conflict".to_string(),
+        _ => return kind,
+    };
+    kind.flag(label, Tone::Plain)
 }
 
 // Messages.
@@ -88,29 +76,35 @@ fn describe_record(record: &Record) -> String {
     }
 }
 
-impl fmt::Display for Message {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Message::Sync { record, .. } => write!(f, "RECORD {}", describe_record(record)),
-            Message::Back { record, .. } => write!(f, "MERGED {}", describe_record(record)),
-            Message::Have { .. } => f.write_str("ACK"),
-            Message::Look { .. } => f.write_str("LOOK"),
-            Message::Stock { versions, .. } if versions.is_empty() => {
-                f.write_str("STOCK as at the start")
-            }
-            Message::Stock { versions, context, .. } => {
-                let stocks: Vec<String> =
-                    versions.iter().map(|version| number(version.value.stock)).collect();
-                write!(f, "STOCK {}{}", stocks.join(" | "), vector_suffix(context))
-            }
-            Message::Book { delta, context, .. } => match context {
-                Some(context) if context.warehouses == 0 => write!(f, "BOOK {}", signed(*delta)),
-                Some(context) => write!(f, "BOOK {}, vector {context}", signed(*delta)),
-                None => write!(f, "BOOK {}, no vector", signed(*delta)),
-            },
-            Message::Booked { dot, .. } => write!(f, "BOOKED {}", dotted(*dot)),
-        }
+// A payload has 6 bytes per revision or operation id, 12 for a `dot`, 8 for a `delta`, and the size
+// of any records, values and vectors.
+describe! {
+    impl Message as MessageKind {
+        Message::Sync { ref record, .. } => request("Sync", 6 + record.bytes()),
+            "RECORD {}", describe_record(record);
+        Message::Back { ref record, .. } => answer("Back", 12 + record.bytes()),
+            "MERGED {}", describe_record(record);
+        Message::Have { .. } => answer("Have", 6), "ACK";
+        Message::Look { .. } => question("Look", 6), "LOOK";
+        Message::Stock { ref versions, ref context, .. } =>
+            answer("Stock", 6 + context.bytes() + versions.iter().map(Version::bytes).sum::<u64>()),
+            "STOCK {}", describe_stock(versions, context);
+        Message::Book { delta, ref base, context: Some(ref context), .. } =>
+            request("Book", 14 + context.bytes() + base.bytes()),
+            "BOOK {}{}", signed(delta),
+            if context.warehouses == 0 { String::new() } else { format!(", vector {context}") };
+        Message::Book { delta, ref base, context: None, .. } => request("Book", 14 + base.bytes()),
+            "BOOK {}, no vector", signed(delta);
+        Message::Booked { dot, .. } => answer("Booked", 18), "BOOKED {}", dotted(dot);
     }
+}
+
+fn describe_stock(versions: &[Version], context: &Vector) -> String {
+    if versions.is_empty() {
+        return "as at the start".to_string();
+    }
+    let stocks: Vec<String> = versions.iter().map(|version| number(version.value.stock)).collect();
+    stocks.join(" | ") + &vector_suffix(context)
 }
 
 /// Returns the name of a message, as in the pseudocode.

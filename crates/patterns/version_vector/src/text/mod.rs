@@ -24,7 +24,15 @@ pub(crate) use commands::{
     COUNT, COUNTED, FORGET, ITEMS, LOOK, MERGE, NO_CLERKS, NO_VERSION, PICK, READ, RECEIVE, SHIP,
     SYNC, VERSION, WAREHOUSE, no_command,
 };
-pub(crate) use events::{flag, message_name, message_title, symbols};
+pub(crate) use events::{message_name, message_title, symbols};
 pub(crate) use metrics::{METRICS, TIMESTAMP_SIZE_SOURCE, VECTOR_SIZE_SOURCE};
-pub(crate) use notes::sending_verbs;
 pub(crate) use settings::{CONTEXT, MISTAKE, RESOLVE, SCHEME, SETTINGS, WORKLOAD};
+
+use crate::VersionVectors;
+use lesson::Wording;
+
+pub(crate) const WORDING: Wording<VersionVectors> = Wording {
+    caption,
+    message_title: |_, _, message| Some(message_title(message)),
+    ..Wording::DEFAULT
+};

@@ -1,12 +1,17 @@
-//! The sentences of notes, which follow an event's caption and give its effect.
+//! The ids, flags and sentences of notes. The sentences follow an event's caption and give its
+//! effect.
 
+use super::events::comparison_kind;
 use super::names::{items, letters, short_list, warehouses};
+use crate::VersionVectors;
 use crate::engine::message::{
-    CompareBy, Comparison, Note, Read, RecordSummary, ShownStock, StoredWrite,
+    CompareBy, Comparison, Note, Read, RecordSummary, ShownStock, StoredWrite, WriteKind,
 };
 use crate::engine::record::Tag;
 use crate::engine::vectors::CausalOrder::{After, Before, Concurrent, Same};
-use crate::engine::version::{dotted, signed, versions, warehouse};
+use crate::engine::version::{Vector, dotted, signed, versions, warehouse};
+use lesson::Tone;
+use pieces::{NoteKind, describe, fact};
 use std::fmt;
 
 /// Describes the content of a record: "a stock of 130", or "2 siblings, giving a stock of 90".
@@ -78,57 +83,57 @@ impl fmt::Display for StoredWrite {
     }
 }
 
-impl fmt::Display for Note {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Note::Booked(write) => write.fmt(f),
-            Note::Again { .. } => {
-                f.write_str("It already has this write, and does not count it again.")
-            }
-            Note::TooFew { known, .. } => {
-                write!(f, "The known stock is {}, so the order is rejected.", items(*known))
-            }
-            Note::NoConflict { has } => {
-                write!(f, "There is nothing to decide, because the record has {}.", versions(*has))
-            }
-            Note::NoSuch { wanted, has } => {
-                write!(
-                    f,
-                    "The record has no version {}, only {}.",
-                    dotted(*wanted),
-                    short_list(has)
-                )
-            }
-            Note::Said { held } => write!(f, "The record has {}.", content(held)),
-            Note::Pushed { to, held } => match held.dots.len() {
-                0 | 1 => write!(f, "It sends its record of {} to {}.", held.shows, warehouses(to)),
-                count => write!(f, "It sends its {count} siblings to {}.", warehouses(to)),
-            },
-            Note::Compared(comparison) => comparison.fmt(f),
-            Note::Pruned { gone, .. } => {
-                let noun = if gone.len() == 1 { "entry" } else { "entries" };
-                write!(f, "It drops {noun} {}.", letters(gone))
-            }
-            Note::Booted { held } => write!(f, "Its disk still has {}.", content(held)),
-            Note::HasRead { held, .. } => write!(f, "The clerk reads {}.", content(held)),
-            Note::Sends { at, delta, context, .. } => {
-                write!(f, "The clerk sends a write of {} to {}", signed(*delta), warehouse(*at))?;
-                match context {
-                    Some(context) if context.warehouses == 0 => f.write_str("."),
-                    Some(context) => write!(f, ", with the vector last read, {context}."),
-                    None => f.write_str(", without a vector."),
-                }
-            }
-            Note::Confirmed { .. } => f.write_str("The write is confirmed."),
-            Note::Forgot => f.write_str("Until another read, this clerk's writes carry no vector."),
-        }
+describe! {
+    impl Note as NoteKind, lesson: &VersionVectors {
+        Note::Booked(ref write) => write_kind(lesson, write), "{write}";
+        Note::Again { .. } => fact("has-it-already"),
+            "It already has this write, and does not count it again.";
+        Note::TooFew { known, .. } => fact("rejects").flag("rejected", Tone::Plain),
+            "The known stock is {}, so the order is rejected.", items(known);
+        Note::NoConflict { has } => fact("nothing-to-decide"),
+            "There is nothing to decide, because the record has {}.", versions(has);
+        Note::NoSuch { wanted, ref has } => fact("no-such-version"),
+            "The record has no version {}, only {}.", dotted(wanted), short_list(has);
+        Note::Said { ref held } => fact("shows"), "The record has {}.", content(held);
+        Note::Pushed { ref to, ref held } if held.dots.len() <= 1 =>
+            fact("sends").sending(&["sends"]),
+            "It sends its record of {} to {}.", held.shows, warehouses(to);
+        Note::Pushed { ref to, ref held } => fact("sends").sending(&["sends"]),
+            "It sends its {} siblings to {}.", held.dots.len(), warehouses(to);
+        Note::Compared(ref comparison) => comparison_kind(comparison), "{comparison}";
+        Note::Pruned { ref gone, .. } => fact("drops-entries").flag("pruned", Tone::Plain),
+            "It drops {} {}.", if gone.len() == 1 { "entry" } else { "entries" }, letters(gone);
+        Note::Booted { ref held } => fact("restarts"), "Its disk still has {}.", content(held);
+        Note::HasRead { ref held, .. } => fact("has-read"), "The clerk reads {}.", content(held);
+        Note::Sends { op, at, delta, ref context, .. } =>
+            fact("asks-to-record").begins(op).sending(&["sends"]),
+            "The clerk sends a write of {} to {}{}.", signed(delta), warehouse(at),
+            context_clause(context.as_ref());
+        Note::Confirmed { op, .. } => fact("confirmed").completes(op), "The write is confirmed.";
+        Note::Forgot => fact("forgets"), "Until another read, this clerk's writes carry no vector.";
     }
 }
 
-/// Returns the verbs with which the sentence for a note says that a message is sent.
-pub(crate) fn sending_verbs(note: &Note) -> &'static [&'static str] {
-    match note {
-        Note::Pushed { .. } | Note::Sends { .. } => &["sends"],
-        _ => &[],
+/// Describes a stored write. A warehouse's own write completes immediately, and a clerk's when it
+/// is acknowledged.
+fn write_kind(lesson: &VersionVectors, write: &StoredWrite) -> NoteKind {
+    let (id, label) = match write.what {
+        WriteKind::Movement(delta) if write.read == Read::Nothing => {
+            ("records-blind", signed(delta))
+        }
+        WriteKind::Movement(delta) => ("records", signed(delta)),
+        WriteKind::Counted(_) => ("records-count", "counted".to_string()),
+        WriteKind::Merged => ("merges-versions", "merged".to_string()),
+        WriteKind::Picked(_) => ("keeps-one-version", "picked".to_string()),
+    };
+    let kind = fact(id).flag(label, Tone::Plain);
+    if write.op.node.0 < lesson.warehouses { kind.completes(write.op) } else { kind }
+}
+
+fn context_clause(context: Option<&Vector>) -> String {
+    match context {
+        Some(context) if context.warehouses == 0 => String::new(),
+        Some(context) => format!(", with the vector last read, {context}"),
+        None => ", without a vector".to_string(),
     }
 }

@@ -43,8 +43,11 @@ pub struct Memory {
     pub tab: Values,
     /// Whether `browser` refuses any value that needs more room.
     pub is_full: Rc<Cell<bool>>,
+    /// Likewise for `tab`.
+    pub is_tab_full: Rc<Cell<bool>>,
     /// The upcoming writes that `browser` refuses, as bits from the lowest. Removals succeed.
     pub refusals: Rc<Cell<u64>>,
+    pub is_persistent: Rc<Cell<bool>>,
     tokens: Rc<Cell<u32>>,
 }
 
@@ -67,7 +70,8 @@ impl Storage for Memory {
 
     fn set(&self, area: Area, key: &str, text: &str) -> bool {
         let grows = text.len() > self.get(area, key).unwrap_or_default().len();
-        if area == Area::Browser && self.is_full.get() && grows {
+        let is_full = if area == Area::Browser { &self.is_full } else { &self.is_tab_full };
+        if is_full.get() && grows {
             return false;
         }
         let is_write = area == Area::Browser && !text.is_empty();
@@ -88,6 +92,10 @@ impl Storage for Memory {
     fn new_token(&self) -> String {
         self.tokens.set(self.tokens.get() + 1);
         self.tokens.get().to_string()
+    }
+
+    fn persist(&self) {
+        self.is_persistent.set(true);
     }
 }
 

@@ -3,7 +3,7 @@
 use super::browser::{Memory, Window, sheet};
 use super::replies::{KEY, open, shown};
 use super::{start, store, stored_answers, stored_draft, work_as};
-use crate::ownership::{Area, PracticeCodePolicy, Storage, StorageKey};
+use crate::ownership::{Area, Computer, PracticeCodePolicy, Storage, StorageKey, Work};
 use course::worksheet::{Answer, Worksheet};
 
 /// Returns values for [`Memory::refusals`]: each single write, and all writes from each on.
@@ -57,13 +57,32 @@ fn adding_stray_work_can_be_repeated_after_a_failure() {
         let (memory, sheet) = start();
         let window = two_students(&memory, &sheet);
         memory.refusals.set(refusals);
+        let result = window.tab.copy_work_of(&sheet, "ada");
+        memory.refusals.set(0);
+        let window = work_as(&memory, &sheet, "ben");
+        assert!(result.is_ok() || window.tab.stray_work(&sheet).is_some());
+        window.tab.copy_work_of(&sheet, "ada").expect("room");
+        assert_eq!(window.tab.stray_work(&sheet), None);
+        assert_answer(&window, &sheet, "ben\n\nada");
+        assert_eq!(window.tab.progress().challenges[0].earlier, ["// ada"]);
+        assert_answer(&work_as(&memory, &sheet, "ada"), &sheet, "ada");
+    }
+}
+
+#[test]
+fn adopting_work_without_an_id_can_be_repeated_after_a_failure() {
+    for refusals in failures() {
+        let (memory, sheet) = start();
+        store(&memory, &sheet, &[("worksheet-answers-*", stored_answers(&sheet, "", "// Old"))]);
+        let window = work_as(&memory, &sheet, "ben");
+        answer(&window, &sheet, "ben");
+        memory.refusals.set(refusals);
         let result = window.tab.adopt_stray_work(&sheet);
         memory.refusals.set(0);
         let window = work_as(&memory, &sheet, "ben");
-        assert_eq!(window.tab.has_stray_work(&sheet), result.is_err());
+        assert_eq!(window.tab.stray_work(&sheet).is_some(), result.is_err());
         window.tab.adopt_stray_work(&sheet).expect("room");
-        assert_answer(&window, &sheet, "ben\n\nada");
-        assert_eq!(window.tab.progress().challenges[0].earlier, ["// ada"]);
+        assert_answer(&window, &sheet, "ben\n\nBecause");
     }
 }
 
@@ -128,6 +147,7 @@ fn the_builder_replaces_its_draft_only_with_a_backup() {
     for refusals in failures() {
         let (memory, old) = start();
         let tab = open(&memory).tab;
+        tab.set_computer(Computer::Own, &Work::Builder).expect("room");
         tab.save_builder_draft(&old, None);
         memory.refusals.set(refusals);
         tab.save_builder_draft(&sheet(""), Some(old.to_file()));

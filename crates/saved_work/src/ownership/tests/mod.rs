@@ -1,13 +1,17 @@
 //! Tests of single situations. `random.rs` tests their combinations.
 
 mod browser;
+mod builder;
+mod computer;
 mod failures;
 mod random;
 mod replies;
 mod stray_work;
 mod versions;
 
-use super::{Area, Change, PracticeCodePolicy, RecordAnswerResult, Storage, StorageKey};
+use super::{
+    Area, Change, Computer, PracticeCodePolicy, RecordAnswerResult, Storage, StorageKey, Work,
+};
 use crate::progress::{Attempt, Progress};
 use browser::{CHALLENGE, EXERCISE, Memory, Window, address_with, code_in, sheet};
 use course::worksheet::{Answer, Submission, Worksheet};
@@ -83,7 +87,7 @@ fn a_new_tab_asks_but_a_reload_does_not_and_a_similar_id_gets_nothing() {
     assert_eq!(second.tab.submission(&sheet), None);
     second.tab.sign_in(&sheet, "s1003").expect("a valid ID");
     assert_eq!(handed_in(&second, &sheet), None);
-    assert!(!second.tab.has_stray_work(&sheet));
+    assert_eq!(second.tab.stray_work(&sheet), None);
     assert!(second.tab.correct_id(&sheet, "S1002").is_err());
     assert!(second.tab.sign_in(&sheet, " ").is_err());
     second.tab.sign_in(&sheet, " S1002").expect("a valid ID");
@@ -92,7 +96,7 @@ fn a_new_tab_asks_but_a_reload_does_not_and_a_similar_id_gets_nothing() {
 }
 
 #[test]
-fn work_under_a_mistyped_id_is_corrected_or_found_by_name() {
+fn work_under_a_mistyped_id_is_corrected_or_added_with_that_id() {
     let (memory, sheet) = start();
     let mut window = work_as(&memory, &sheet, "adda");
     window.write("// Mine");
@@ -101,10 +105,11 @@ fn work_under_a_mistyped_id_is_corrected_or_found_by_name() {
     assert_eq!(handed_in(&work_as(&memory, &sheet, "aba"), &sheet).as_deref(), Some("// Mine"));
     let mut window = work_as(&memory, &sheet, "ada");
     window.tab.edit_submission(&sheet, |work| work.name = "ADA".into());
-    window.tab.adopt_stray_work(&sheet).expect("room");
+    window.tab.copy_work_of(&sheet, "ABA").expect("room");
     window.reload();
     assert_eq!(window.code(), Some("// Mine"));
     window.tab.delete_student_work(&sheet, PracticeCodePolicy::Keep);
+    work_as(&memory, &sheet, "aba").tab.delete_student_work(&sheet, PracticeCodePolicy::Keep);
     assert!(!format!("{:?}", memory.browser.borrow()).contains("Mine"));
 }
 
@@ -112,6 +117,7 @@ fn work_under_a_mistyped_id_is_corrected_or_found_by_name() {
 fn only_the_tab_of_the_builder_leads_back_to_it() {
     let (memory, sheet) = start();
     let author = Window::new(&memory, &sheet);
+    author.tab.set_computer(Computer::Own, &Work::Builder).expect("room");
     author.tab.open_builder();
     author.tab.set(StorageKey::BuilderDraft, &sheet.to_file());
     assert!(author.tab.is_preview(&sheet));
@@ -250,7 +256,7 @@ fn the_work_of_version_0_4_0_opens_whole_even_without_an_id_or_a_draft() {
         store(&memory, &sheet, &[("worksheet-answers-*", answers), ("progress", progress)]);
         assert_eq!(handed_in(&work_as(&memory, &sheet, "ben"), &sheet), None);
         let mut window = work_as(&memory, &sheet, "ada");
-        assert_eq!(window.tab.has_stray_work(&sheet), id.is_empty());
+        assert_eq!(window.tab.stray_work(&sheet).is_some(), id.is_empty());
         window.tab.adopt_stray_work(&sheet).expect("room");
         window.reload();
         assert_eq!(window.code(), draft.or(Some("// Ran")));

@@ -2,6 +2,7 @@
 
 use super::browser::{Memory, Window};
 use super::{handed_in, start, work_as};
+use crate::ownership::StrayWork;
 use course::worksheet::{Answer, Worksheet};
 use lesson::link::Link;
 
@@ -27,8 +28,8 @@ fn adopt(sheet: &Worksheet, stray: &Answer, own: &Answer) -> Window {
             work.answers[0] = answer.clone();
         });
     }
-    window.tab.adopt_stray_work(sheet).expect("room");
-    assert!(!window.tab.has_stray_work(sheet));
+    window.tab.copy_work_of(sheet, "1001").expect("room");
+    assert_eq!(window.tab.stray_work(sheet), None);
     window
 }
 
@@ -38,13 +39,30 @@ fn answer_of(window: &Window, sheet: &Worksheet, id: &str) -> Answer {
 }
 
 #[test]
+fn a_name_gives_no_access_to_the_answers_under_another_id() {
+    let (memory, sheet) = start();
+    let mut first = work_as(&memory, &sheet, "s2001");
+    first.tab.edit_submission(&sheet, |work| work.name = "Alex".into());
+    first.write("// By s2001");
+    let second = work_as(&memory, &sheet, "s7777");
+    second.tab.edit_submission(&sheet, |work| work.name = "alex".into());
+    assert_eq!(second.tab.stray_work(&sheet), Some(StrayWork::SameName));
+    second.tab.adopt_stray_work(&sheet).expect("nothing to adopt");
+    for guess in ["", "alex", "s7777", "s2002"] {
+        assert!(second.tab.copy_work_of(&sheet, guess).is_err(), "{guess}");
+    }
+    assert_eq!(handed_in(&second, &sheet), None);
+    assert_eq!(work_as(&memory, &sheet, "s2001").code(), Some("// By s2001"));
+}
+
+#[test]
 fn the_better_answer_counts() {
     let sheet = stale_read();
     let all = answers(&sheet, "");
     for (stray, own) in (0..9).map(|it| (it / 3, it % 3)) {
         let window = adopt(&sheet, &all[stray], &all[own]);
         assert_eq!(answer_of(&window, &sheet, "1010"), all[stray.max(own)]);
-        assert_eq!(answer_of(&window, &sheet, "1001"), Answer::Blank);
+        assert_eq!(answer_of(&window, &sheet, "1001"), all[stray]);
     }
 }
 
@@ -70,7 +88,7 @@ fn code_that_passed_is_handed_in_and_the_draft_stays() {
     let mut window = work_as(&memory, &sheet, "1010");
     window.tab.edit_submission(&sheet, |work| work.name = "Ada".into());
     window.write("// Draft");
-    window.tab.adopt_stray_work(&sheet).expect("room");
+    window.tab.copy_work_of(&sheet, "1001").expect("room");
     window.reload();
     assert_eq!(window.code(), Some("// Draft"));
     assert_eq!(handed_in(&window, &sheet).as_deref(), Some("// Passed"));

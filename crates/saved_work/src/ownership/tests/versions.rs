@@ -3,7 +3,7 @@
 use super::browser::Memory;
 use super::replies::{KEY, open, shown, write};
 use super::{start, store, stored_answers, work_as};
-use crate::ownership::{Area, ImportResult, Storage, StorageKey, Tab};
+use crate::ownership::{Area, Computer, ImportResult, Storage, StorageKey, Tab, Work};
 use crate::progress::Attempt;
 use serde_json::{Value, json};
 
@@ -135,6 +135,7 @@ fn unreadable_work_is_never_overwritten() {
         let window = open(&memory);
         write(&window, "other", "new");
         window.tab.import_progress(&released().to_string());
+        window.tab.set_computer(Computer::Own, &Work::Builder).expect("room");
         window.tab.save_builder_draft(&sheet, None);
         assert!(memory.browser.borrow().values().any(|it| it.contains(text)), "{key}");
         assert_eq!(shown(&window, "other"), "new");

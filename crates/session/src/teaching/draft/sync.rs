@@ -41,13 +41,16 @@ impl Recent {
     }
 }
 
-/// The draft for a pattern, and the one before it.
+/// The draft for a pattern, and those before it.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize)]
 #[serde(default)]
 pub struct Drafts {
     /// The draft that is being edited.
     pub current: Draft,
     earlier: Option<Draft>,
+    /// The drafts before `earlier`, the latest first.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    older: Vec<Draft>,
 }
 
 impl Drafts {
@@ -142,7 +145,8 @@ impl Drafts {
         self.earlier.is_some()
     }
 
-    /// Swaps the current draft with the earlier one, and returns the restored draft's run.
+    /// Makes the earlier draft current, and returns its run. The outgoing draft comes last, so
+    /// that repeating this reaches every draft.
     pub fn restore(&mut self, session: &Session) -> Option<Link> {
         let mut earlier = self.earlier.take()?;
         // The session keeps the outgoing draft's notes until the returned link is opened. Mark the
@@ -151,14 +155,18 @@ impl Drafts {
         earlier.left.insert(&session.link.notes);
         earlier.left.insert(&earlier.run.notes);
         let link = earlier.run.clone();
-        self.replace(earlier);
+        let outgoing = std::mem::replace(&mut self.current, earlier);
+        self.older.extend(Some(outgoing).filter(Draft::has_work));
+        self.earlier = (!self.older.is_empty()).then(|| self.older.remove(0));
         Some(link)
     }
 
     fn replace(&mut self, draft: Draft) {
         let old = std::mem::replace(&mut self.current, draft);
-        if old.has_work() {
-            self.earlier = Some(old);
+        if old.has_work()
+            && let Some(older) = self.earlier.replace(old)
+        {
+            self.older.insert(0, older);
         }
     }
 }

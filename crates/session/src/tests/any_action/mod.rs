@@ -165,14 +165,17 @@ fn in_a_story() {
 
 #[test]
 fn in_an_experiment() {
-    check_patterns(|lesson| Some(lesson.experiments().first()?.opening_link(lesson.about().name)));
+    check_patterns(|lesson| {
+        Some(lesson.tables().experiments.first()?.opening_link(lesson.about().name))
+    });
 }
 
 #[test]
 fn in_an_exercise() {
     check_patterns(|lesson| {
         let name = lesson.about().name;
-        let exercise = course::exercise::parse_all(name, lesson.exercises()).into_iter().next()?;
+        let exercise =
+            course::exercise::parse_all(name, lesson.tables().exercises).into_iter().next()?;
         Some(Link { exercise: Some(exercise.id), ..Link::of(name) })
     });
 }

@@ -1,39 +1,40 @@
 //! Keeps the feedback in agreement with the import: a student whose grade the import leaves alone
 //! gets a notice in place of points.
 
-use super::warnings::number;
-use super::{Import, Row, Skip, TargetColumns, earlier, is_excuse};
+use super::cells::{earlier, is_excuse, number};
+use super::{Import, Row, Skip, TargetColumns};
 use crate::exercise::gradebook::{Gradebook, Grader, Student};
-use crate::exercise::hand_in::joining::EXTENSION;
+use crate::exercise::hand_in::standing::Standing;
 
 const NO_WORK: &str = "No work of yours was found here.";
+const EXTENSION: &str = "You have an extension, so there is no grade yet.";
 
 impl Grader {
     /// Returns, for each student, the sentence that replaces the points in their feedback, if any.
+    /// `feedback` is as for [`Grader::filled_list`].
     pub fn feedback_notices(
         &self,
         book: &Gradebook,
         targets: &TargetColumns,
+        feedback: &dyn Fn(usize) -> String,
     ) -> Vec<Option<&'static str>> {
-        let Ok(import) = self.import(book, targets, &|_| String::new()) else {
-            return self.notices_without_import(book);
-        };
-        let mut notices = vec![None; book.students.len()];
-        for row in &import.rows {
-            notices[row.index] = import.notice(row);
+        let mut notices = self.notices_without_import(book);
+        if let Ok(import) = self.import(book, targets, feedback) {
+            for row in &import.rows {
+                notices[row.index] = import.notice(row);
+            }
         }
         notices
     }
 
     /// Until a column is chosen, any grade in a student's row may be the one for this work.
     fn notices_without_import(&self, book: &Gradebook) -> Vec<Option<&'static str>> {
-        let has_grade = |entry: &usize| {
-            let row = &self.list.hand_ins[*entry];
-            let mut cells = self.result_columns.iter().filter_map(|at| earlier(row, Some(*at)));
-            cells.any(|cell| is_excuse(cell) || number(cell).is_some())
-        };
         let notice = |(student, entries): (&Student, Vec<usize>)| {
-            (!student.has_work() && entries.iter().any(has_grade)).then_some(NO_WORK)
+            if student.standing == Standing::Extension && student.may_improve(book.max_points()) {
+                return Some(EXTENSION);
+            }
+            let has_grade = self.listed_results(&entries).any(|cell| number(cell).is_some());
+            (!student.has_work() && (has_grade || !student.gets_zero)).then_some(NO_WORK)
         };
         book.students.iter().zip(self.entries_by_student()).map(notice).collect()
     }
@@ -49,10 +50,14 @@ impl Import<'_> {
             // The feedback already says which points are still to be given.
             Skip::Ungraded => None,
             Skip::Extension => Some(EXTENSION),
-            Skip::Submitted => Some(NO_WORK),
-            Skip::Locked | Skip::Excused | Skip::GradedBefore | Skip::LinkInComment => {
-                Some("Your grade stays as it is.")
-            }
+            Skip::Draft => Some("Your work is still a draft, so there is no grade yet."),
+            Skip::Submitted | Skip::NoWork => Some(NO_WORK),
+            Skip::Locked
+            | Skip::SharedId
+            | Skip::Excused
+            | Skip::GradedBefore
+            | Skip::LinkInComment
+            | Skip::Differs => Some("Your grade stays as it is."),
         }
     }
 }

@@ -160,7 +160,7 @@ impl<'b> Class<'b> {
     }
 }
 
-fn hash(texts: impl Iterator<Item = String>) -> String {
+pub(super) fn hash(texts: impl Iterator<Item = String>) -> String {
     format!("{:016x}", texts.fold(HASH_START, |hash, text| extend_hash(hash, &text)))
 }
 

@@ -4,7 +4,8 @@
 use super::class::Owner;
 use super::marks::{Key, Mark};
 use super::{Attachment, Marking, MarkingInputs, Marks};
-use crate::exercise::gradebook::{BYTES_MAX, Ids};
+use crate::exercise::gradebook::plan::with_first_test;
+use crate::exercise::gradebook::{BYTES_MAX, Ids, TargetColumns};
 use crate::unknown_fields::UnknownFields;
 use serde_json::{Value, json};
 
@@ -14,13 +15,16 @@ const FILE_MAX: usize = 2 * BYTES_MAX;
 const FORMAT: &str = "patternscope-marking";
 const VERSION: u64 = 1;
 const DAMAGED: &str = "it is damaged or incomplete";
+/// The field that says that a challenge's plain link has the latest test. Without it, the marking
+/// was made with the first.
+const LATEST_TEST: &str = "latest_test";
 /// The fields that identify a mark.
 const IDS: &[&str] = &["student", "item", "answer"];
 
 impl Marking {
     /// Whether `text` starts like a marking's file.
     pub fn is_file(text: &str) -> bool {
-        let start = text[..text.floor_char_boundary(100)].trim_start_matches('\u{feff}');
+        let start = &text[..text.floor_char_boundary(100)];
         start.trim_start().starts_with('{') && start.contains(FORMAT)
     }
 
@@ -60,7 +64,7 @@ fn write(mut parts: Value, unknown: &UnknownFields) -> String {
 
 /// Parses a document, and checks its format and version.
 pub(super) fn read(text: &str) -> Result<Value, &'static str> {
-    let json: Value = serde_json::from_str(text.trim_start_matches('\u{feff}')).unwrap_or_default();
+    let json: Value = serde_json::from_str(text).unwrap_or_default();
     match (json["format"] == FORMAT, json["version"].as_u64()) {
         (true, Some(VERSION)) => Ok(json),
         (true, Some(version)) if version > VERSION => {
@@ -102,13 +106,18 @@ impl MarkingInputs {
         };
         let files: Vec<Value> = self.files.iter().map(file).collect();
         let column = if let Ids::Column(heading) = &self.id_source { Some(heading) } else { None };
-        json!({
+        let mut json = json!({
             "tasks": self.worksheet_or_links,
             "pasted": &*self.pasted_hand_ins,
             "files": files,
             "column": column,
             "repeats": self.repeats.name(),
-        })
+            "import": self.targets.as_ref().map(TargetColumns::to_json),
+        });
+        if with_first_test(&self.worksheet_or_links).is_some() {
+            json[LATEST_TEST] = true.into();
+        }
+        json
     }
 
     /// Also reads the inputs that versions 0.3 and 0.4 kept in the tab.
@@ -117,20 +126,43 @@ impl MarkingInputs {
             let content = it[1].as_str().map(|it| Ok(it.into())).or(text(&it[2]).map(Err))?;
             Some(Attachment { path: text(&it[0])?, text: content })
         };
+        let tasks = text(&json["tasks"])?;
+        let pinned = with_first_test(&tasks).filter(|_| json[LATEST_TEST] != true);
         Some(MarkingInputs {
-            worksheet_or_links: text(&json["tasks"])?,
+            worksheet_or_links: pinned.unwrap_or(tasks),
             pasted_hand_ins: json["pasted"].as_str()?.into(),
             files: json["files"].as_array()?.iter().map(file).collect::<Option<_>>()?,
             id_source: text(&json["column"]).map_or(Ids::Detect, Ids::Column),
             repeats: json["repeats"].as_str()?.parse().ok()?,
+            targets: TargetColumns::from_json(&json["import"]),
             unknown_fields: UnknownFields::default(),
         })
     }
 }
 
+impl TargetColumns {
+    fn to_json(&self) -> Value {
+        json!({ "total": self.total, "feedback": self.feedback })
+    }
+
+    fn from_json(json: &Value) -> Option<TargetColumns> {
+        json.is_object().then(|| TargetColumns {
+            total: text(&json["total"]),
+            feedback: text(&json["feedback"]),
+        })
+    }
+}
+
 impl Marks {
-    pub(super) fn to_document(&self) -> String {
+    pub fn to_document(&self) -> String {
         write(json!({ "marks": self.to_json() }), &self.unknown)
+    }
+
+    /// Adds the marks in the result of [`Marks::to_document`], except where these are newer.
+    pub fn merge_document(&mut self, text: &str) {
+        if let Some(marks) = read(text).ok().as_ref().and_then(Marks::from_document) {
+            self.merge(marks);
+        }
     }
 
     pub(super) fn from_document(document: &Value) -> Option<Marks> {
@@ -140,14 +172,18 @@ impl Marks {
 
     fn to_json(&self) -> Value {
         let mark = |(Key { owner, item, answer }, mark): (&Key, &Mark)| {
-            json!({
+            let mut json = json!({
                 "student": [owner.id, owner.name, owner.work, owner.is_unique, owner.sender],
                 "item": item,
                 "answer": answer,
                 "points": mark.points,
                 "comment": mark.comment,
                 "revision": mark.revision,
-            })
+            });
+            if let Some(listed) = &mark.listed {
+                json["listed"] = listed.as_str().into();
+            }
+            json
         };
         self.all
             .iter()
@@ -175,7 +211,8 @@ impl Marks {
             let key = Key { owner, item: text(&it["item"])?, answer: text(&it["answer"])? };
             let (points, comment) = (text(&it["points"])?, text(&it["comment"])?);
             let revision = it["revision"].as_u64()?.try_into().ok()?;
-            marks.all.insert(key, Mark { points, comment, revision });
+            let listed = text(&it["listed"]);
+            marks.all.insert(key, Mark { points, comment, revision, listed });
         }
         Some(marks)
     }

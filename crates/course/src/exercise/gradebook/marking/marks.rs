@@ -2,7 +2,8 @@
 //! answer, never a position. It therefore follows its answer through changes to the list or the
 //! answer keys, and applies to no other answer. Marks without an answer are kept, and counted.
 
-use super::class::{Class, Owner, is_same_answer};
+use super::class::{Class, Owner, hash, is_same_answer};
+use crate::challenge;
 use crate::exercise::gradebook::{Grade, Gradebook, Grader, Repeats};
 use crate::unknown_fields::UnknownFields;
 use crate::worksheet::Item;
@@ -20,6 +21,10 @@ pub struct Mark {
     pub comment: String,
     /// Number of edits. Of two tabs' versions of a mark, the one with more edits counts.
     pub(super) revision: u32,
+    /// A hash of the grades and comments that the list had for the student when the points were
+    /// typed, or when it first had a place for them. The points replace only those, and not what
+    /// the lecturer enters there later.
+    pub(super) listed: Option<String>,
 }
 
 /// The subject of a mark.
@@ -48,6 +53,8 @@ pub struct MarkedGradebook {
     pub unmatched_marks: usize,
     /// The key of the mark for each student and item.
     keys: Vec<Vec<Key>>,
+    /// The present value of [`Mark::listed`] for each student.
+    listed: Vec<Option<String>>,
     /// Marks for other answers than those that count, by the indexes of the student and the item.
     outdated: SortedMap<(usize, usize), Mark>,
 }
@@ -76,7 +83,8 @@ impl Marks {
         }
     }
 
-    /// Returns the grades of a finished `grader`, with these marks applied.
+    /// Returns the grades of a finished `grader`, with these marks applied. The marks may change,
+    /// so store them afterwards.
     pub fn apply(&mut self, grader: &Grader, repeats: Repeats) -> MarkedGradebook {
         let book = grader.gradebook(repeats);
         let name = |(number, item): &(usize, Item)| match &grader.plan.fingerprint {
@@ -96,7 +104,7 @@ impl Marks {
         let mut keys: Vec<Vec<Key>> = class.answers.iter().zip(&class.owners).map(keys).collect();
         let (mut unmatched_marks, mut outdated, mut shared) = (0, SortedMap::new(), Vec::new());
         for (key, mark) in self.all.iter().filter(|(_, mark)| !mark.is_empty()) {
-            let Some(item) = items.iter().position(|it| *it == key.item) else {
+            let Some(item) = items.iter().position(|it| is_same_item(it, &key.item)) else {
                 unmatched_marks += 1;
                 continue;
             };
@@ -123,7 +131,13 @@ impl Marks {
         for (member, mark) in shared {
             self.all.entry(member).or_insert(mark);
         }
-        let mut marked = MarkedGradebook { book, unmatched_marks, keys, outdated };
+        let listed = |entries: &Vec<usize>| {
+            let is_listed = entries.iter().any(|at| grader.list.hand_ins[*at].table.is_some());
+            (is_listed && !grader.result_columns.is_empty())
+                .then(|| hash(grader.listed_results(entries).map(str::to_string)))
+        };
+        let listed = grader.entries_by_student().iter().map(listed).collect();
+        let mut marked = MarkedGradebook { book, unmatched_marks, keys, listed, outdated };
         for student in 0..marked.keys.len() {
             for item in 0..items.len() {
                 if !self.old.is_empty()
@@ -160,7 +174,11 @@ impl MarkedGradebook {
         change: impl FnOnce(&mut Mark),
     ) {
         let mark = marks.all.entry(self.keys[student][item].clone()).or_default();
+        let points = mark.points.clone();
         change(mark);
+        if mark.points != points {
+            mark.listed.clone_from(&self.listed[student]);
+        }
         mark.revision = mark.revision.saturating_add(1);
         self.give(marks, student, item);
     }
@@ -177,11 +195,25 @@ impl MarkedGradebook {
         self.book.csv_with(&comments)
     }
 
-    fn give(&mut self, marks: &Marks, student: usize, item: usize) {
-        let typed = self.mark(marks, student, item).map_or("", |mark| &mark.points);
-        let points = parse_points(typed, &self.book.items[item].1);
-        self.book.students[student].grades[item].set_manual_points(points);
+    fn give(&mut self, marks: &mut Marks, student: usize, item: usize) {
+        if let Some(mark) = marks.all.get_mut(&self.keys[student][item]) {
+            mark.listed = mark.listed.take().or_else(|| self.listed[student].clone());
+        }
+        let (mark, task) = (self.mark(marks, student, item), &self.book.items[item].1);
+        let grade = &mut self.book.students[student].grades[item];
+        if task.points > 0 {
+            grade.set_manual_points(mark.and_then(|it| parse_points(&it.points, task)));
+        }
+        grade.overrules_list =
+            grade.is_typed && mark.is_some_and(|it| it.listed == self.listed[student]);
     }
+}
+
+/// Whether two values of [`Key::item`] name the same item. A marking with the first test may have
+/// a challenge's plain link there.
+fn is_same_item(current: &str, stored: &str) -> bool {
+    let pinned = || challenge::with_stated_test(Link::parse(stored)).to_url_safe();
+    current == stored || current.starts_with(stored) && current == pinned()
 }
 
 /// Returns the key under which versions 0.3 and 0.4 kept points.

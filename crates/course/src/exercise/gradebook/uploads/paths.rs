@@ -25,7 +25,7 @@ const COMMON_WORDS: &str = "server servers node main index app script code progr
 pub(super) const MOODLE: &str = "_assignsubmission_";
 /// Length of the code that Canvas gives a student for anonymous marking.
 const ANONYMOUS_ID_LENGTH: usize = 5;
-const SEPARATORS: [char; 6] = [' ', '_', '-', '.', '(', ')'];
+pub(super) const SEPARATORS: [char; 6] = [' ', '_', '-', '.', '(', ')'];
 
 /// Each challenge's name in links, and its title.
 pub(in crate::exercise::gradebook) type Challenges = &'static [(&'static str, &'static str)];

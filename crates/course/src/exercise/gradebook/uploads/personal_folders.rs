@@ -73,7 +73,7 @@ impl Grader {
         if open.is_empty() {
             return;
         }
-        let list = self.class_list(files);
+        let list = self.class_list(files.iter());
         let rows: Vec<usize> = (list.preamble..list.hand_ins.len()).collect();
         let roster = Roster::new(&list, &rows, &claimed_student_id);
         let mut unlisted = open.iter().filter(|it| it.listed_owner(&roster).is_none());
@@ -118,8 +118,8 @@ impl Grader {
         open
     }
 
-    /// Returns the texts by which `file` may name its students if it is read as a list.
-    fn names_in(&self, file: &File) -> Vec<String> {
+    /// Returns the texts beside the links in `file` that may name students.
+    pub(super) fn labels_in(&self, file: &File) -> Vec<String> {
         let label = |line: &str| {
             let links = find_all(line);
             let around = [&line[..links.first()?.start], &line[links.last()?.end..]];
@@ -129,10 +129,14 @@ impl Grader {
             let mut texts = texts.into_iter().filter(|it| !is_count(it));
             texts.find_map(|it| in_folder_name(it, self.challenges))
         };
+        wrapped::rejoin(file.text).split(['\n', '\r']).filter_map(label).take(LINKS_MAX).collect()
+    }
+
+    /// Returns the texts by which `file` may name its students if it is read as a list.
+    fn names_in(&self, file: &File) -> Vec<String> {
         let mut names: Vec<String> = file.claims().collect();
         if !file.needs_owner() {
-            let text = wrapped::rejoin(file.text);
-            names.extend(text.split(['\n', '\r']).filter_map(label).take(LINKS_MAX));
+            names.extend(self.labels_in(file));
         }
         if names.is_empty() {
             names.extend(in_file_name(file.path, self.challenges));
@@ -150,8 +154,8 @@ impl Grader {
     }
 
     /// Reads the pasted list and the class lists among `files`, ahead of the grading.
-    fn class_list(&self, files: &[File]) -> List {
-        let lists = files.iter().filter(|it| it.owner.is_none() && it.is_class_list());
+    pub(super) fn class_list<'f>(&self, files: impl Iterator<Item = &'f File<'f>>) -> List {
+        let lists = files.filter(|it| it.owner.is_none() && it.is_class_list());
         let mut list = List::default();
         for text in self.files.iter().map(String::as_str).chain(lists.map(|it| it.text)) {
             list.start_file();

@@ -1,9 +1,8 @@
-//! The messages, timers and notes of SWIM members, and each message's size in bytes. Their wording
-//! is in `text/swim/events.rs`.
+//! The messages, timers and notes of SWIM members. Their wording and sizes are in
+//! `text/swim/events.rs`.
 
 use super::gossip::Update;
 use super::member_status::{Incarnation, MemberStatus};
-use lesson::MessageRole;
 use sim::{NodeId, Span};
 
 /// A message between members.
@@ -132,66 +131,4 @@ pub enum Note {
     Misses { about: NodeId, periods: u32 },
     /// All-to-all: a heartbeat arrives from a member that was declared dead.
     HearsAgain { about: NodeId },
-}
-
-/// Returns the display style of a message.
-pub(crate) fn message_role(message: &Message) -> MessageRole {
-    match message {
-        Message::Ping { .. } | Message::Heartbeat { .. } => MessageRole::Question,
-        Message::Ack { .. } | Message::Welcome { .. } => MessageRole::Answer,
-        Message::PingReq { .. } | Message::Join { .. } | Message::Leave { .. } => {
-            MessageRole::Request
-        }
-    }
-}
-
-/// Returns the size of a message in bytes: 24 for the header (from, to, kind, sequence number), 8
-/// per incarnation, 2 per member id, and 13 per update or membership list entry (two ids, a state
-/// and an incarnation).
-pub(crate) fn bytes(message: &Message) -> u64 {
-    let payload = match message {
-        Message::Ping { .. }
-        | Message::Join { .. }
-        | Message::Leave { .. }
-        | Message::Heartbeat { .. } => 8,
-        Message::Ack { .. } => 2 + 8,
-        Message::PingReq { .. } => 2,
-        Message::Welcome { roster } => 13 * roster.len() as u64,
-    };
-    24 + payload + 13 * message.updates().len() as u64
-}
-
-/// Returns the stable id of a note.
-pub(crate) fn fact(note: &Note) -> &'static str {
-    use super::member_status::State::{Dead, Suspect};
-    match note {
-        Note::Probes { .. } => "pings",
-        Note::AsksOthers { .. } => "asks-others",
-        Note::LooksAgain { .. } => "looks-again",
-        Note::Learns { is, from: Source::Silence, .. } if is.state == Suspect => "suspects",
-        Note::Learns { is, from: Source::Silence | Source::Unrefuted(_), .. }
-            if is.state == Dead =>
-        {
-            "declares-dead"
-        }
-        Note::Learns { from: Source::Joins, .. } => "lets-in",
-        Note::Learns { from: Source::Raised, .. } => "raises-another",
-        Note::Learns { .. } => "hears-news",
-        Note::Confirmed { .. } => "suspects-too",
-        Note::Accused { .. } => "is-accused",
-        Note::Refutes { .. } => "refutes",
-        Note::Leaves { .. } => "leaves",
-        Note::Idle => "no-effect",
-        Note::Believes => "believes-it",
-        Note::Begins { of } if of.generation > 1 => "new-instance",
-        Note::Begins { .. } => "old-instance",
-        Note::Seeks { .. } => "asks-to-join",
-        Note::Joined { .. } => "joined",
-        Note::Founds => "starts-a-group",
-        Note::Asleep { .. } => "was-paused",
-        Note::Overlooks { .. } => "overlooks-its-pause",
-        Note::Beats { .. } => "sends-heartbeats",
-        Note::Misses { .. } => "declares-dead",
-        Note::HearsAgain { .. } => "heard-again",
-    }
 }

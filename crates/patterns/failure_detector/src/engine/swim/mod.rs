@@ -46,7 +46,6 @@ pub(crate) use message::{Message, Note, ProbeOutcome, Source, Timer};
 pub(crate) use protocol::Input;
 
 pub(crate) use commands::commands;
-pub(crate) use message::{bytes, fact, message_role};
 pub(crate) use protocol::{boot, cast, step};
 
 use crate::FailureDetector;

@@ -101,7 +101,7 @@ fn a_crash_is_probed_as_soon_as_theory_says() {
 fn theory_is_shown_only_where_it_applies() {
     let theory = |query: &str| {
         let link = lesson::link::Link::parse(&format!("failure-detector?{query}"));
-        L::new(&L::params().resolve(&link.params).0).theory()
+        (L::CHECKS.theory)(&L::new(&L::params().resolve(&link.params).0))
     };
     for (query, expected) in [
         ("detector=swim&probe=random&members=3", 4.0 / 3.0),

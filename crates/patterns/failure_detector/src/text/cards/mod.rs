@@ -11,9 +11,28 @@ use crate::engine::monitor::Monitor;
 use crate::engine::protocol::Node;
 use crate::engine::service::{Process, Service};
 use crate::engine::watch::Watch;
+use crate::settings::Detector;
 use crate::{FailureDetector, Model};
-use lesson::{Card, Cell, Durability, NodeState, Picture, Row, Tone};
+use lesson::{Card, Cell, Diagram, Durability, NodeState, Picture, Row, Tone};
 use sim::{NodeId, Span, Status, World};
+
+pub(crate) const DIAGRAM: Diagram<FailureDetector> = Diagram {
+    node_states,
+    // The monitor measures silence on its own clock.
+    uses_clock: |lesson, node| lesson.detector == Detector::Phi && node == MONITOR,
+    ..Diagram::DEFAULT
+};
+
+fn node_states(
+    lesson: &FailureDetector,
+    world: &World<FailureDetector>,
+    node: NodeId,
+) -> Vec<NodeState> {
+    match lesson.detector {
+        Detector::Phi => phi_states(lesson, world, node),
+        Detector::Swim => super::swim::cards::node_states(world, node),
+    }
+}
 
 type Cluster = World<FailureDetector>;
 
@@ -89,7 +108,7 @@ pub(crate) fn badge(detector: &FailureDetector, world: &Cluster, id: NodeId) -> 
 }
 
 /// Returns the states that the diagram draws as bars, such as suspicions, outages and failovers.
-pub(crate) fn node_states(
+pub(crate) fn phi_states(
     detector: &FailureDetector,
     world: &Cluster,
     id: NodeId,

@@ -5,8 +5,10 @@ use super::{code, member, members};
 use crate::engine::swim::gossip::Update;
 use crate::engine::swim::member_status::{Incarnation, MemberStatus, State};
 use crate::engine::swim::message::{Message, Note, Source, Timer};
+use lesson::Tone;
 use lesson::kit::words::pluralize;
-use sim::Span;
+use pieces::{MessageKind, NoteKind, answer, describe, fact, question, request};
+use sim::{NodeId, Span};
 use std::fmt;
 
 // Commands.
@@ -15,27 +17,6 @@ pub(crate) const LEAVE: &str = "Leave the group";
 pub(crate) const JOIN: &str = "Join it again";
 
 // Short labels (flags) that mark notable events in the diagram.
-
-pub(crate) fn flag(note: &Note) -> Option<String> {
-    match note {
-        Note::Learns { about, is, from: Source::Silence, .. } if is.state == State::Suspect => {
-            Some(format!("suspects {}", member(*about)))
-        }
-        Note::Learns { about, is, from: Source::Silence | Source::Unrefuted(_), .. }
-            if is.state == State::Dead =>
-        {
-            Some(format!("{} dead", member(*about)))
-        }
-        Note::Misses { about, .. } => Some(format!("{} dead", member(*about))),
-        Note::Refutes { .. } => Some("refutes".to_string()),
-        Note::Begins { of } => Some(format!("instance {}", of.generation)),
-        Note::Joined { .. } => Some("joined".to_string()),
-        Note::Asleep { .. } | Note::Overlooks { .. } => Some("was paused".to_string()),
-        Note::Leaves { .. } => Some("leaves".to_string()),
-        Note::Believes => Some("stops".to_string()),
-        _ => None,
-    }
-}
 
 // Names and descriptions of messages, timers and notes.
 
@@ -105,24 +86,36 @@ fn describe_status(status: MemberStatus) -> &'static str {
     }
 }
 
-/// Formats as `PING`, `PING +M8 suspect(0)` or `PING +M8 suspect(0) +2`. The first piggybacked
-/// update is spelled out, and further ones are only counted.
-impl fmt::Display for Message {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Message::Ping { .. } => f.write_str("PING")?,
-            Message::Ack { .. } => f.write_str("ACK")?,
-            Message::PingReq { target, .. } => write!(f, "PING-REQ {}", code(*target))?,
-            Message::Join { .. } => f.write_str("JOIN")?,
-            Message::Welcome { roster } => write!(f, "WELCOME {}", roster.len())?,
-            Message::Leave { .. } => f.write_str("LEAVE")?,
-            Message::Heartbeat { .. } => f.write_str("HEARTBEAT")?,
-        }
-        match self.updates() {
-            [] => Ok(()),
-            [only] => write!(f, " +{only}"),
-            [first, rest @ ..] => write!(f, " +{first} +{}", rest.len()),
-        }
+// A label reads `PING`, `PING +M8 suspect(0)` or `PING +M8 suspect(0) +2`. The first piggybacked
+// update is spelled out, and further ones are only counted.
+// A payload has 8 bytes per incarnation and 2 per member id.
+describe! {
+    impl Message as MessageKind {
+        Message::Ping { ref updates, .. } => question("Ping", 8 + size(updates.len())),
+            "PING{}", suffix(updates);
+        Message::Ack { ref updates, .. } => answer("Ack", 2 + 8 + size(updates.len())),
+            "ACK{}", suffix(updates);
+        Message::PingReq { target, ref updates, .. } => request("PingReq", 2 + size(updates.len())),
+            "PING-REQ {}{}", code(target), suffix(updates);
+        Message::Join { .. } => request("Join", 8), "JOIN";
+        Message::Welcome { ref roster } => answer("Welcome", size(roster.len())),
+            "WELCOME {}", roster.len();
+        Message::Leave { .. } => request("Leave", 8), "LEAVE";
+        Message::Heartbeat { .. } => question("Heartbeat", 8), "HEARTBEAT";
+    }
+}
+
+/// Returns the size of `count` updates or roster entries: each has two ids, a state and an
+/// incarnation.
+fn size(count: usize) -> u64 {
+    13 * count as u64
+}
+
+fn suffix(updates: &[Update]) -> String {
+    match updates {
+        [] => String::new(),
+        [only] => format!(" +{only}"),
+        [first, rest @ ..] => format!(" +{first} +{}", rest.len()),
     }
 }
 
@@ -139,101 +132,91 @@ impl fmt::Display for Timer {
     }
 }
 
-impl fmt::Display for Note {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Note::Probes { target, .. } => write!(f, "It pings {}.", member(*target)),
-            Note::AsksOthers { target, relays } if relays.len() > 3 => {
-                write!(f, "It asks {} others to ping {}.", relays.len(), member(*target))
-            }
-            Note::AsksOthers { target, relays } => {
-                write!(f, "It asks {} to ping {}.", members(relays), member(*target))
-            }
-            Note::LooksAgain { target } => {
-                write!(f, "It also pings {}, which may be back.", member(*target))
-            }
-            Note::Learns { about, is, from, .. } => describe_update(f, &member(*about), *is, *from),
-            Note::Confirmed { about, by, left, .. } => {
-                write!(f, "{} suspects {} too, leaving ", member(*by), member(*about))?;
-                match left {
-                    Span(0) => f.write_str("no time to refute."),
-                    _ => write!(f, "{left} to refute."),
-                }
-            }
-            Note::Accused { is, .. } => {
-                let is = match is.state {
-                    State::Dead => "declared dead",
-                    _ => "suspected",
-                };
-                write!(f, "It hears that it is {is}.")
-            }
-            Note::Refutes { .. } => {
-                f.write_str("It raises its incarnation number to object: “I am alive”.")
-            }
-            Note::Leaves { told } if told.is_empty() => f.write_str("It tells no other member."),
-            Note::Leaves { told } => write!(f, "It tells {}.", members(told)),
-            Note::Idle => f.write_str("That changes nothing."),
-            Note::Believes => f.write_str("It accepts that and stops."),
-            Note::Begins { of } => write!(f, "It starts as instance {}.", of.generation),
-            Note::Seeks { seed } => write!(f, "It asks {} to let it in.", member(*seed)),
-            Note::Joined { known } => {
-                write!(
-                    f,
-                    "It is now in the group, and knows {}.",
-                    pluralize(*known, "other member")
-                )
-            }
-            Note::Founds => f.write_str("It starts a group of its own."),
-            Note::Asleep { .. } => {
-                f.write_str("It was paused itself, so it suspects no other member.")
-            }
-            Note::Overlooks { late } => {
-                write!(f, "Its own timer is {late} late, but it blames the others.")
-            }
-            Note::Beats { to } => write!(f, "It sends {}.", pluralize(*to, "heartbeat")),
-            Note::Misses { about, .. } => {
-                write!(f, "It declares the silent {} dead.", member(*about))
-            }
-            Note::HearsAgain { about } => write!(f, "It lists {} as alive again.", member(*about)),
-        }
+describe! {
+    impl Note as NoteKind {
+        Note::Probes { target, .. } => fact("pings").sending(&["pings"]),
+            "It pings {}.", member(target);
+        Note::AsksOthers { target, ref relays } if relays.len() > 3 =>
+            fact("asks-others").sending(&["asks"]),
+            "It asks {} others to ping {}.", relays.len(), member(target);
+        Note::AsksOthers { target, ref relays } => fact("asks-others").sending(&["asks"]),
+            "It asks {} to ping {}.", members(relays), member(target);
+        Note::LooksAgain { target } => fact("looks-again").sending(&["pings"]),
+            "It also pings {}, which may be back.", member(target);
+        Note::Learns { about, is, from, .. } => update_kind(about, is, from),
+            "{}", update_sentence(&member(about), is, from);
+        Note::Confirmed { about, by, left: Span(0), .. } => fact("suspects-too"),
+            "{} suspects {} too, leaving no time to refute.", member(by), member(about);
+        Note::Confirmed { about, by, left, .. } => fact("suspects-too"),
+            "{} suspects {} too, leaving {left} to refute.", member(by), member(about);
+        Note::Accused { is, .. } => fact("is-accused"),
+            "It hears that it is {}.",
+            if is.state == State::Dead { "declared dead" } else { "suspected" };
+        Note::Refutes { .. } => fact("refutes").flag("refutes", Tone::Plain),
+            "It raises its incarnation number to object: “I am alive”.";
+        Note::Leaves { ref told } if told.is_empty() => fact("leaves").flag("leaves", Tone::Plain),
+            "It tells no other member.";
+        Note::Leaves { ref told } => fact("leaves").sending(&["tells"]).flag("leaves", Tone::Plain),
+            "It tells {}.", members(told);
+        Note::Idle => fact("no-effect"), "That changes nothing.";
+        Note::Believes => fact("believes-it").flag("stops", Tone::Plain),
+            "It accepts that and stops.";
+        Note::Begins { of } => fact(if of.generation > 1 { "new-instance" } else { "old-instance" })
+                .flag(format!("instance {}", of.generation), Tone::Plain),
+            "It starts as instance {}.", of.generation;
+        Note::Seeks { seed } => fact("asks-to-join").sending(&["asks"]),
+            "It asks {} to let it in.", member(seed);
+        Note::Joined { known } => fact("joined").flag("joined", Tone::Plain),
+            "It is now in the group, and knows {}.", pluralize(known, "other member");
+        Note::Founds => fact("starts-a-group"), "It starts a group of its own.";
+        Note::Asleep { .. } => fact("was-paused").flag("was paused", Tone::Plain),
+            "It was paused itself, so it suspects no other member.";
+        Note::Overlooks { late } => fact("overlooks-its-pause").flag("was paused", Tone::Plain),
+            "Its own timer is {late} late, but it blames the others.";
+        Note::Beats { to } => fact("sends-heartbeats").sending(&["sends"]),
+            "It sends {}.", pluralize(to, "heartbeat");
+        Note::Misses { about, .. } =>
+            fact("declares-dead").flag(format!("{} dead", member(about)), Tone::Plain),
+            "It declares the silent {} dead.", member(about);
+        Note::HearsAgain { about } => fact("heard-again"),
+            "It lists {} as alive again.", member(about);
     }
 }
 
-fn describe_update(
-    f: &mut fmt::Formatter<'_>,
-    about: &str,
-    is: MemberStatus,
-    from: Source,
-) -> fmt::Result {
+/// Describes the note that a member has learned the status of `about`.
+fn update_kind(about: NodeId, is: MemberStatus, from: Source) -> NoteKind {
     match (is.state, from) {
         (State::Suspect, Source::Silence) => {
-            write!(f, "No ack came from {about}, so it suspects a crash.")
+            fact("suspects").flag(format!("suspects {}", member(about)), Tone::Plain)
+        }
+        (State::Dead, Source::Silence | Source::Unrefuted(_)) => {
+            fact("declares-dead").flag(format!("{} dead", member(about)), Tone::Plain)
+        }
+        (_, Source::Joins) => fact("lets-in"),
+        (_, Source::Raised) => fact("raises-another"),
+        _ => fact("hears-news"),
+    }
+}
+
+fn update_sentence(about: &str, is: MemberStatus, from: Source) -> String {
+    match (is.state, from) {
+        (State::Suspect, Source::Silence) => {
+            format!("No ack came from {about}, so it suspects a crash.")
         }
         (State::Dead, Source::Silence) => {
-            write!(f, "No ack came from {about}, so it declares that member dead.")
+            format!("No ack came from {about}, so it declares that member dead.")
         }
         (State::Dead, Source::Unrefuted(after)) => {
-            write!(f, "No objection came from {about} in {after}, so it declares that member dead.")
+            format!("No objection came from {about} in {after}, so it declares that member dead.")
         }
         (_, Source::Raised) => {
             let of = is.incarnation;
-            write!(f, "{about} answers, so it raises the incarnation of {about} to {of}.")
+            format!("{about} answers, so it raises the incarnation of {about} to {of}.")
         }
         (_, Source::Joins) => {
-            write!(f, "It lets {about} in as instance {}.", is.incarnation.generation)
+            format!("It lets {about} in as instance {}.", is.incarnation.generation)
         }
-        (_, Source::Told(_)) => write!(f, "It hears that {about} is {}.", describe_status(is)),
-        _ => write!(f, "It now lists {about} as {}.", describe_status(is)),
-    }
-}
-
-/// Returns the verbs with which the sentence for a note says that a message is sent.
-pub(crate) fn sending_verbs(note: &Note) -> &'static [&'static str] {
-    match note {
-        Note::Probes { .. } | Note::LooksAgain { .. } => &["pings"],
-        Note::AsksOthers { .. } | Note::Seeks { .. } => &["asks"],
-        Note::Leaves { told } if !told.is_empty() => &["tells"],
-        Note::Beats { .. } => &["sends"],
-        _ => &[],
+        (_, Source::Told(_)) => format!("It hears that {about} is {}.", describe_status(is)),
+        _ => format!("It now lists {about} as {}.", describe_status(is)),
     }
 }

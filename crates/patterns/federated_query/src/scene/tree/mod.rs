@@ -14,12 +14,15 @@ use crate::engine::plan::{Node, Plan, Rule, Site};
 use crate::engine::query_engine::{Engine, Reply, Stage, SubQueryRun};
 use crate::text::{self, plan as words, short_duration};
 use lesson::tree::{Alternative, Operator, OperatorState, OperatorStatistic, Tree};
-use lesson::{Tone, format_number};
+use lesson::{QueryPlan, Tone, format_number};
 use memo::OperatorOutputs;
 use sim::{LocalTime, NodeId, Span, Time, World};
 use std::rc::Rc;
 
 pub(crate) use detail::operator;
+
+pub(crate) const QUERY_PLAN: QueryPlan<Federation> =
+    QueryPlan { title: Some(text::PLAN), tree, operator, cost_metrics: &["latency_ms", "bytes"] };
 
 /// The state from which the tree is computed.
 struct View<'w> {

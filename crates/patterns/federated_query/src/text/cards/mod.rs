@@ -12,8 +12,11 @@ use crate::engine::query_engine::{Engine, RunningQuery, Stage, SubQueryRun};
 use crate::engine::source::Source;
 use crate::{Federation, Workload};
 use lesson::kit::words::english_list;
-use lesson::{Card, Cell, Durability, NodeState, Picture, Row, Switch, Tone};
+use lesson::{Card, Cell, Diagram, Durability, NodeState, Picture, Row, Switch, Tone};
 use sim::{NodeId, Span, Status, World};
+
+pub(crate) const DIAGRAM: Diagram<Federation> =
+    Diagram { node_states: |_, world, node| node_states(world, node), ..Diagram::DEFAULT };
 
 type Cluster = World<Federation>;
 

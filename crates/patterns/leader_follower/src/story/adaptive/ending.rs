@@ -58,7 +58,7 @@ fn add_failures(run: &FinishedRun<'_, LeaderFollower>, epilogue: &mut Epilogue) 
     // Going backward, each reply comes before its request.
     let mut answered = Vec::new();
     for (_, user, note) in run.notes.iter().rev() {
-        match (note.milestone(), note) {
+        match (note.describe().milestone, note) {
             (Some(Milestone::Completes(op)), _) => answered.push(op),
             (Some(Milestone::Begins(op)), _) if answered.contains(&op) => {
                 answered.retain(|other| *other != op);

@@ -14,8 +14,15 @@ use crate::engine::safety_margin::Window;
 use crate::engine::store::Store;
 use crate::engine::trader::Trader;
 use crate::{Coordination, Lease};
-use lesson::{Card, Cell, Durability, NodeState, Picture, Row, Tone};
+use lesson::{Card, Cell, Diagram, Durability, NodeState, Picture, Row, Tone};
 use sim::{Clock, LocalTime, NodeId, Status, World};
+
+pub(crate) const DIAGRAM: Diagram<Lease> = Diagram {
+    node_states,
+    // Only clients and coordinators measure lease durations on their own clocks.
+    uses_clock: |lesson, node| lesson.is_leased() && node < lesson.store(),
+    ..Diagram::DEFAULT
+};
 
 type Cluster = World<Lease>;
 

@@ -14,8 +14,15 @@ use crate::engine::state::{
 };
 use crate::engine::voters::Voters;
 use crate::{Raft, Replication};
-use lesson::{Card, Cell, CellMarker, Durability, NodeState, Picture, Row, Tone};
+use lesson::{Card, Cell, CellMarker, Diagram, Durability, NodeState, Picture, Row, Tone};
 use sim::{Clock, LocalTime, NodeId, Protocol, World};
+
+pub(crate) const DIAGRAM: Diagram<Raft> = Diagram {
+    node_states,
+    // Servers measure leases on their own clocks.
+    uses_clock: |lesson, node| lesson.uses_leases() && node.0 < lesson.nodes,
+    ..Diagram::DEFAULT
+};
 
 /// Returns a node's short label for the scene and the diagram.
 pub(crate) fn badge(raft: &Raft, world: &World<Raft>, id: NodeId) -> (String, Tone) {

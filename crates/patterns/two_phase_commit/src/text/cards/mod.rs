@@ -14,10 +14,12 @@ use crate::engine::nodes::Node;
 use crate::engine::participant::{Bank, PreparedTx, Since, Stage};
 use crate::engine::record::{Decision, Log, Record, Tx, WriteMode, money};
 use crate::engine::replicas::Backup;
-use lesson::{Card, Cell, Durability, NodeState, Picture, Row, Tone};
+use lesson::{Card, Cell, Diagram, Durability, NodeState, Picture, Row, Tone};
 use sim::sorted::SortedMap;
 use sim::{NodeId, Status, World};
 use wording as words;
+
+pub(crate) const DIAGRAM: Diagram<TwoPhaseCommit> = Diagram { node_states, ..Diagram::DEFAULT };
 
 /// Number of log records shown on a node's card. The inspector shows all of them.
 const CARD_RECORDS: usize = 3;

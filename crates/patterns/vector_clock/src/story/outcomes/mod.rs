@@ -98,7 +98,8 @@ fn servers(run: &Run, taps: &[taps::Tap]) -> Outcome {
 
 fn comments(run: &Run) -> Option<Outcome> {
     let written = *run.events_with_note(|note| matches!(note, Note::Commented { .. })).last()?;
-    if let Some(event) = run.events_with_note(|note| note.fact() == "shows-early").first() {
+    if let Some(event) = run.events_with_note(|note| note.describe().fact == "shows-early").first()
+    {
         let outcome = Outcome::new(*event, "A reply appears before the comment that it answers.")
             .because("Causal delivery is off, so the reply does not wait.");
         return Some(outcome.row("comments", "The comments", "Out of order").failed());

@@ -10,11 +10,17 @@ use crate::engine::likes::Likes;
 use crate::engine::server::Server;
 use crate::engine::slot::{PostClock, Slot, code, likes};
 use crate::{Disk, VectorClocks};
-use lesson::{Card, Cell, Durability, NodeState, Picture, Row, Tone, clock_cells};
+use lesson::{Card, Cell, Diagram, Durability, NodeState, Picture, Row, Tone, clock_cells};
 use sim::sorted::sort_by_key;
 use sim::vector::row;
 use sim::{NodeId, Status, VectorClock, World};
 use wording as words;
+
+pub(crate) const DIAGRAM: Diagram<VectorClocks> = Diagram {
+    node_states: |_, world, node| node_states(world, node),
+    vector_clock: |_, world, node| Some(world.node(node).events.clone()),
+    ..Diagram::DEFAULT
+};
 
 /// Returns the tone of a server's like count. It is `Warn` until the server has seen every like and
 /// unlike. After that, it is `Good` for a right count and `Bad` for a wrong one.

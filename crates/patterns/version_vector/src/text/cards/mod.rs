@@ -15,9 +15,11 @@ use crate::engine::version::{
 };
 use crate::engine::warehouse::{Node, Warehouse};
 use crate::{Scheme, VersionVectors};
-use lesson::{Card, Cell, Durability, NodeState, Picture, Row, Tone, clock_cells};
+use lesson::{Card, Cell, Diagram, Durability, NodeState, Picture, Row, Tone, clock_cells};
 use sim::{Dot, NodeId, SortedMap, Status, World};
 use wording as words;
+
+pub(crate) const DIAGRAM: Diagram<VersionVectors> = Diagram { node_states, ..Diagram::DEFAULT };
 
 /// Returns the tone of a warehouse's stock. The first matching case applies:
 ///

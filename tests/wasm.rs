@@ -74,7 +74,7 @@ fn a_session_opens_steps_intervenes_and_is_drawn() {
         };
         let last = session.trace.last();
         let node = session.trace.cast[0].code.clone();
-        let moved = session.update(&catalog, Action::Step(3));
+        let moved = session.update(&catalog, Action::MoveBy(3));
         assert_eq!(moved.cursor, (session.cursor + 3).min(last));
         let crashed = moved.update(&catalog, Action::AddIntervention(format!("crash.{node}")));
         assert_eq!(crashed.link.interventions.len(), 1);

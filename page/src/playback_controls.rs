@@ -80,12 +80,12 @@ pub fn step_buttons(panel: &Panel, modifier: &str) -> Html {
             <button class="button back" aria-label="Step back"
                 title={format!("One step back: {modifier}←")}
                 data-test="back" aria-disabled={(!has_earlier).then_some("true")}
-                onclick={has_earlier.then(|| panel.on(Action::Step(-1)))}>
+                onclick={has_earlier.then(|| panel.on(Action::StepBack))}>
                 { icon("previous") }</button>
             <button class="button forward" aria-label="Step forward"
                 title={format!("One step on: {modifier}→")}
                 data-test="forward" aria-disabled={(!has_later).then_some("true")}
-                onclick={has_later.then(|| panel.on(Action::Step(1)))}>
+                onclick={has_later.then(|| panel.on(Action::Step))}>
                 <span>{ "Step" }</span>{ icon("next") }</button>
         </>
     }

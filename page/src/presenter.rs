@@ -134,8 +134,8 @@ impl Props {
             " " if session.runs_until_paused() || !has_next => send.emit(Action::TogglePlay),
             // Free play and exercises have no parts, so their arrow keys stay as they are.
             _ if key.contains("Arrow") && !has_parts => return false,
-            "Shift ArrowRight" => send.emit(Action::Step(1)),
-            "Shift ArrowLeft" => send.emit(Action::Step(-1)),
+            "Shift ArrowRight" => send.emit(Action::Step),
+            "Shift ArrowLeft" => send.emit(Action::StepBack),
             " " | "PageDown" | "ArrowRight" => send.emit(Action::NextPart),
             "PageUp" | "ArrowLeft" => match session.previous_chapter_link() {
                 Some(link) => navigate(&link),

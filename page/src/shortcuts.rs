@@ -271,8 +271,8 @@ pub fn is_inside(event: &KeyboardEvent, css: &str) -> bool {
 fn action_for(key: &str, shift: bool) -> Option<Action> {
     match (key, shift) {
         (" ", _) => Some(Action::TogglePlay),
-        ("ArrowRight", false) => Some(Action::Step(1)),
-        ("ArrowLeft", false) => Some(Action::Step(-1)),
+        ("ArrowRight", false) => Some(Action::Step),
+        ("ArrowLeft", false) => Some(Action::StepBack),
         ("ArrowRight", true) => Some(Action::Part(1)),
         ("ArrowLeft", true) => Some(Action::Part(-1)),
         ("Home", _) => Some(Action::Home),

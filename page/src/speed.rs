@@ -3,6 +3,7 @@
 
 use crate::browser::{read_preference, write_preference};
 use crate::code;
+use course::catalog::Catalog;
 use session::{Action, SPEEDS, Session};
 use std::cell::Cell;
 use yew::prelude::*;
@@ -32,9 +33,9 @@ fn is_planned(session: &Session) -> bool {
 }
 
 /// Returns `session` at the chosen speed, if its playback is planned.
-pub fn applied_to(mut session: Session) -> Session {
-    if is_planned(&session) {
-        session.speed = CHOSEN.get();
+pub fn applied_to(session: Session, catalog: &Catalog) -> Session {
+    if is_planned(&session) && session.speed != CHOSEN.get() {
+        return session.update(catalog, Action::Speed(CHOSEN.get()));
     }
     session
 }

@@ -135,7 +135,7 @@ pub(super) fn print(
             write!(out, "{}", diagram_svg(&canonical_link(lesson, link, &trace), &trace))
         }
         OutputFormat::Scene(room, changes) => {
-            write!(out, "{}", open_and_warn(link, &changes)?.scene_svg(room, DRAWING_CSS))
+            write!(out, "{}", open_and_warn(link, &changes)?.still_svg(room, DRAWING_CSS))
         }
         OutputFormat::Story(changes) => {
             let session = open_and_warn(link, &changes)?;

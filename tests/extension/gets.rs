@@ -43,7 +43,7 @@ fn it_is_opened_changed_drawn_and_shared() {
         panic!("it does not open");
     };
     let session = session.update(&catalog, Action::SetParam("nodes", Some("6".to_string())));
-    let session = session.update(&catalog, Action::Step(4));
+    let session = session.update(&catalog, Action::MoveBy(4));
     let session = session.update(&catalog, Action::AddIntervention("crash.D".to_string()));
     assert_eq!(session.trace.cast.len(), 6);
     assert!(session.share().to_string().starts_with("/token-ring?nodes=6&do="));

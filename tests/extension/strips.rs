@@ -191,14 +191,14 @@ fn an_entry_leads_to_the_event_that_wrote_it() {
         panic!("it does not open");
     };
     let session: Session = (*session).clone();
-    let last = session.update(&catalog(), Action::Step(session.trace.last() as i32));
+    let last = session.update(&catalog(), Action::MoveBy(session.trace.last() as i32));
     let wrote = |entry: &str| {
         let at = last.last_cell_change(NodeId(1), "log", entry).expect("it was written");
         last.trace.record(at).text.clone()
     };
     assert!(wrote("1").contains("TOKEN 2"), "{}", wrote("1"));
     assert!(wrote("3").contains("TOKEN 8"), "{}", wrote("3"));
-    let passed = session.update(&catalog(), Action::Step(2));
+    let passed = session.update(&catalog(), Action::MoveBy(2));
     let words = passed.describe_changes(NodeId(0));
     assert!(words.contains("passed on from 0 to 1"), "{words}");
 }

@@ -14,8 +14,7 @@ fn open(link: Link) -> Rc<Session> {
 
 /// Returns the rehearsed sessions, and the number of steps.
 fn rehearse(session: &Rc<Session>, has_time: fn() -> bool) -> (Vec<Rc<Session>>, usize) {
-    let mut rehearsal =
-        SettingsWarmUp::new(session.clone(), catalog(), Session::update_keeping_chapter);
+    let mut rehearsal = SettingsWarmUp::new(session.clone(), catalog());
     let mut changed = Vec::new();
     let mut steps = 0;
     loop {

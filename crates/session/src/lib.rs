@@ -153,6 +153,8 @@ pub struct Session {
     notes: Vec<Note>,
     answered: story::answers::Answers,
     complaints: Vec<Complaint>,
+    /// The typed settings that have no effect.
+    pub notices: Vec<Complaint>,
     pacing: playback::paced::Pacing,
     /// The pattern. An imported log has none.
     lesson: Option<&'static dyn AnyLesson>,
@@ -231,6 +233,7 @@ impl PartialEq for Session {
             notes: _,
             answered: _,
             complaints: _,
+            notices: _,
             lesson: _,
             storyboard: _,
             part_lines: _,

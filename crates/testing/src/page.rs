@@ -1,5 +1,4 @@
-//! Sends actions as the page does. `Session::update` alone has neither the page's pace nor the
-//! links that keep a fault in its chapter.
+//! Sends actions in a window with a scene, in which playback and **Step** follow the picture.
 
 use course::catalog::Catalog;
 use lesson::draw::Room;
@@ -15,14 +14,14 @@ pub fn send(catalog: &Catalog, session: &Session, action: Action) -> Session {
     send_in(LAPTOP, catalog, session, action)
 }
 
-/// Like [`send`], in another window. These are the reducers of `page/src/app/history.rs`.
+/// Like [`send`], in another window.
 pub fn send_in(
     viewing: ViewOptions,
     catalog: &Catalog,
     session: &Session,
     action: Action,
 ) -> Session {
-    session.update_paced(catalog, action, viewing, Session::update_keeping_chapter)
+    session.clone().seen_as(viewing).update(catalog, action)
 }
 
 /// Lets the playback of `session` run, as the page's player does, until it comes to rest.

@@ -10,10 +10,7 @@ use crate::owner::tab;
 use crate::speed;
 use crate::widgets::player::reduced_motion;
 use crate::widgets::undo::History;
-use lesson::chunk;
 use lesson::link::Link;
-use lesson::split::Chunk;
-use session::rehearsal::Reducer;
 use session::{Action, AuthorshipTracker, Route, Session, SharedView, UndoHistory};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -21,10 +18,6 @@ use yew::Context;
 
 const UNDO_KEY: &str = "patternscope-undo";
 const CREDIT_KEY: &str = "patternscope-credit";
-
-/// The reducer that keeps a fault in its chapter. Every edit of a run waits for its chunk.
-pub const UPDATE: Chunk<Reducer> =
-    chunk!("later__update", Reducer, Session::update_keeping_chapter);
 
 thread_local! {
     /// Whether the stored memory was deleted, and the one in use has yet to follow.
@@ -103,18 +96,17 @@ impl App {
         }
     }
 
-    /// Applies an action to the session. Returns whether to re-render. Native tests use the same
-    /// reducers, through `crates/testing/src/page.rs`.
+    /// Applies an action to the session. Returns whether to re-render.
     pub(super) fn apply(&mut self, action: Action) -> bool {
         let Some(before) = self.session() else { return false };
-        let update = UPDATE.get().unwrap_or(Session::update);
         speed::follow(&before, &action);
-        let next =
-            before.update_paced(&self.catalog, action.clone(), self.player.viewing(), update);
-        let mut next = speed::applied_to(next);
+        let typed = matches!(action, Action::Open(_)).then(|| self.typed_link()).flatten();
+        let sent = typed.map_or_else(|| action.clone(), |link| Action::Visit(link.into()));
+        let seen = Session::clone(&before).seen_as(self.player.viewing());
+        let mut next = speed::applied_to(seen.update(&self.catalog, sent), &self.catalog);
         if !are_loaded(&next.missing_chunks()) {
             // Playing on would leave the action's moment, and so cancel it.
-            self.route = Route::Lesson(Session::clone(&before).without_playback().into());
+            self.route = Route::Lesson(before.update(&self.catalog, Action::Pause).into());
             self.postpone(next.missing_chunks(), action);
             return true;
         }
@@ -130,7 +122,7 @@ impl App {
         let is_acting =
             matches!(action, Action::AddIntervention(_)) && !next.is_in_presentation_mode();
         if self.play.is_waiting && is_acting && !reduced_motion() {
-            next.playing = !next.has_reached_limit();
+            next = self.with_clock_running(next);
         }
         self.play.is_waiting &= !next.playing && next.live.is_some();
         let (has_changed, next) = (next != *before, Rc::new(next));
@@ -203,19 +195,24 @@ impl App {
         Some(())
     }
 
-    /// Returns the session that `typed` has `opened`, in its chapter and with its card.
-    fn as_linked(&self, opened: &Session, typed: Link, view: &SharedView) -> Session {
-        let resolved = self.catalog.resolve_alias(typed.clone());
-        let session = match opened.retold_as_chapter_2(&self.catalog, &typed) {
-            Some(told) => {
-                address::amend(&view.address(&typed.with_notes_of(&told.link)));
-                told
-            }
-            None => opened.clone().with_settings_card(&resolved),
-        };
+    /// Returns the link of the new address, until its session is shown.
+    pub(super) fn typed_link(&self) -> Option<Link> {
+        Some(crate::code::completed(Link::parse(&self.arrival.as_ref()?.text)))
+    }
+
+    /// Starts the clock of a live run, unless that has reached a limit.
+    fn with_clock_running(&self, session: Session) -> Session {
+        if session.playing { session } else { session.update(&self.catalog, Action::TogglePlay) }
+    }
+
+    /// Returns the session that `typed` has `opened`, with the card that its `view` names. If the
+    /// link is told as a chapter that it does not name, the address gets that name.
+    fn with_view(&self, opened: &Session, typed: Link, view: &SharedView) -> Session {
+        if opened.is_retold(&typed) {
+            address::amend(&view.address(&typed.with_notes_of(&opened.link)));
+        }
         let was = view.earlier_settings.as_ref().filter(|_| is_loaded(LATER));
-        let session = was.and_then(|was| session.with_earlier_settings(was)).unwrap_or(session);
-        session.with_notices_about(&resolved)
+        was.and_then(|was| opened.with_earlier_settings(was)).unwrap_or_else(|| opened.clone())
     }
 
     /// Shows the route of a new address.
@@ -238,8 +235,11 @@ impl App {
             return;
         };
         self.linked = self.linked.next(view.tab.as_deref());
-        let mut next = self.as_linked(opened, Link::parse(&text), &view).with_pacing();
-        next = speed::applied_to(crate::example::with_way_back(next, before.as_deref()));
+        let mut next = self.with_view(opened, Link::parse(&text), &view);
+        next = speed::applied_to(
+            crate::example::with_way_back(next, before.as_deref()),
+            &self.catalog,
+        );
         // A found run rests at its failure.
         let has_clock = next.live.is_some() && !next.embedded() && !next.is_at_found_violation();
         let is_moment = origin == Origin::Outside && next.link.cursor_event.is_some();
@@ -247,7 +247,11 @@ impl App {
         // In a presentation, the session decides how far the clock runs.
         if has_clock && !next.is_in_presentation_mode() {
             let plays = next.playing || origin == Origin::LeftPlaying || !reduced_motion();
-            next.playing = plays && !self.play.is_waiting && !next.has_reached_limit();
+            next = if plays && !self.play.is_waiting {
+                self.with_clock_running(next)
+            } else {
+                next.update(&self.catalog, Action::Pause)
+            };
         }
         let (next, memory) = (Rc::new(next), &mut *self.memory.borrow_mut());
         memory.undo.record_visit(before.as_deref(), &next, mode);

@@ -31,7 +31,7 @@ use yew::prelude::*;
 pub use background_run::derive;
 pub use events::{navigate, redraw, redraw_all, reopen};
 
-pub use history::{UPDATE, forget_work};
+pub use history::forget_work;
 
 /// Mounts the page in the document.
 pub fn mount() {

@@ -129,7 +129,7 @@ impl App {
             return false;
         }
         self.catalog.cache_trace(&link, trace);
-        self.arrive(Route::open(&self.catalog, link));
+        self.arrive(Route::open(&self.catalog, self.typed_link().unwrap_or(link)));
         true
     }
 

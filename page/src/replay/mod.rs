@@ -118,8 +118,8 @@ fn Loaded(LoadedProps { playback, phase, on_phase, view }: &LoadedProps) -> Html
 fn message(shortcut: &Action) -> Option<Msg> {
     match shortcut {
         Action::TogglePlay => Some(Msg::Toggle),
-        Action::Step(1) => Some(Msg::Next),
-        Action::Step(_) => Some(Msg::Previous),
+        Action::Step => Some(Msg::Next),
+        Action::StepBack => Some(Msg::Previous),
         Action::Home => Some(Msg::Seek(0.0)),
         Action::End => Some(Msg::Seek(f64::MAX)),
         _ => None,

@@ -14,7 +14,7 @@ use yew::prelude::*;
 /// The notices, if there are any.
 pub fn notices(panel: &Panel) -> Html {
     let session = &panel.session;
-    let complaints: Vec<_> = session.complaints().collect();
+    let complaints: Vec<_> = session.complaints().chain(&session.notices).collect();
     // Omit the divergence notice during an exercise, which gives its own verdict on every change.
     let unless_exercise = |notice: Option<Html>| notice.filter(|_| session.exercise.is_none());
     let notes = [shared(panel), unless_exercise(divergence(panel)), end_reason(panel)];

@@ -5,7 +5,7 @@
 
 use super::offscreen::Offscreen;
 use super::{Props, chapter_key};
-use crate::app::{UPDATE, redraw_all};
+use crate::app::redraw_all;
 use crate::browser::{find, is_present, is_visible};
 use gloo_timers::callback::Timeout;
 use patternscope::patterns::catalog;
@@ -127,7 +127,7 @@ impl Scheduler {
 }
 
 fn new_rehearsal(ctx: &Context<Scheduler>) -> SettingsWarmUp {
-    SettingsWarmUp::new(ctx.props().session.clone(), catalog(), UPDATE.require())
+    SettingsWarmUp::new(ctx.props().session.clone(), catalog())
 }
 
 fn step_in(ctx: &Context<Scheduler>, delay_ms: u32) -> Timeout {

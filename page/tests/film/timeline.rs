@@ -16,7 +16,7 @@ use view::axis_fraction_of;
 const ROOM: Option<Room> = Some(Room::Presenting);
 
 fn open(link: &str) -> Session {
-    Session::open(&catalog(), Link::parse(link)).expect("a known pattern").with_pacing()
+    Session::open(&catalog(), Link::parse(link)).expect("a known pattern")
 }
 
 fn film(session: &Session, extent: FilmExtent) -> Plan {

@@ -35,7 +35,7 @@ fn beside_the_diagram_steps_visit_each_event_and_lead_back_to_the_start() {
     for lesson in catalog().iter() {
         let mut session = pressed(&open(lesson.free_play())).next().expect("a button");
         for _ in 0..20 {
-            let next = after(&session, Action::Step(1));
+            let next = after(&session, Action::Step);
             assert!(!next.playing && next.cursor <= session.cursor + 1, "{}", next.link);
             assert!(
                 (next.intervention_time(), next.cursor)
@@ -43,7 +43,7 @@ fn beside_the_diagram_steps_visit_each_event_and_lead_back_to_the_start() {
             );
             session = next;
         }
-        let start = (0..40).fold(session, |session, _| after(&session, Action::Step(-1)));
+        let start = (0..40).fold(session, |session, _| after(&session, Action::StepBack));
         assert_eq!(start.intervention_time(), lesson.play_setup().opens_at, "{}", start.link);
         assert!(!start.can_step_back() && start.can_step_forward());
     }
@@ -55,7 +55,7 @@ fn a_step_is_a_move_with_a_halo_and_a_subtitle_and_can_be_taken_back() {
         let mut session = pressed(&open(lesson.free_play())).next().expect("a button");
         let mut events = Vec::new();
         for _ in 0..8 {
-            let next = after(&session, Action::Step(1));
+            let next = after(&session, Action::Step);
             assert!(
                 (next.intervention_time(), next.cursor)
                     > (session.intervention_time(), session.cursor)
@@ -80,9 +80,9 @@ fn a_step_is_a_move_with_a_halo_and_a_subtitle_and_can_be_taken_back() {
         assert!(!after(&session, Action::Home).is_live_after_step());
         for event in events.into_iter().rev() {
             assert_eq!(session.cursor, event, "{}", session.link);
-            session = after(&session, Action::Step(-1));
+            session = after(&session, Action::StepBack);
         }
-        let start = (0..3).fold(session, |session, _| after(&session, Action::Step(-1)));
+        let start = (0..3).fold(session, |session, _| after(&session, Action::StepBack));
         assert!(!start.can_step_back(), "{}", start.link);
     }
 }
@@ -93,7 +93,7 @@ fn like_steps_are_one_step() {
         open(Link::parse("quorum?live=on&skip=all&latency=constant&do=0.write.A.latex"));
     let mut subtitles = Vec::new();
     for _ in 0..4 {
-        session = after(&session, Action::Step(1));
+        session = after(&session, Action::Step);
         subtitles.push(format!("{:?}", session.subtitle(LAPTOP)));
     }
     let joined = "(The same goes for Clinics B, C and D.)";
@@ -115,7 +115,7 @@ fn a_pause_labels_messages_and_covers_nothing() {
                 labeled += labels(&paused);
                 named +=
                     paused.visible_capsules().filter(|it| !it.content.label.is_empty()).count();
-                session = session.update_keeping_chapter(&catalog(), Action::Step(1));
+                session = session.update(&catalog(), Action::Step);
             }
             assert!(3 * labeled >= 2 * named, "{labeled} of {named}: {}", session.link);
         }
@@ -158,7 +158,7 @@ fn a_branch_says_that_it_left_the_story() {
                 &story,
                 Action::Open(story.branch_link(story.intervention_time(), &crash).into()),
             );
-            let feed = after(&branch, Action::Step(1)).feed(99);
+            let feed = after(&branch, Action::Step).feed(99);
             assert!(feed.iter().any(|it| it.title.contains("took over from")), "{}", branch.link);
         }
     }

@@ -112,7 +112,7 @@ fn a_change_in_mid_animation_keeps_the_part_and_plays_on() {
         );
         assert_eq!(end.written_part_index(number - 1), part, "{}", end.link);
     }
-    let playing = after(&after(&at("failure-detector"), Action::Step(1)), Action::NextPart);
+    let playing = after(&after(&at("failure-detector"), Action::Step), Action::NextPart);
     for phi in ["0.5", "3", "16"] {
         let changed = set(&playing, "phi", phi);
         assert_eq!((changed.panel_content().stop_number, changed.playing), (2, true), "φ = {phi}");

@@ -17,7 +17,7 @@ fn open(text: &str) -> Session {
 }
 
 fn retold(text: &str) -> Option<Session> {
-    open(text).retold_as_chapter_2(&catalog(), &Link::parse(text))
+    Some(open(text)).filter(|it| it.is_retold(&Link::parse(text)))
 }
 
 fn complaints(session: &Session) -> Vec<String> {
@@ -230,7 +230,8 @@ fn another_name_of_a_value_opens_the_same_lesson() {
 
 /// Returns what the page lists under **How your link was read**.
 fn notices(text: &str) -> Vec<String> {
-    complaints(&open(text).with_notices_about(&Link::parse(text)))
+    let session = open(text);
+    session.complaints().chain(&session.notices).map(ToString::to_string).collect()
 }
 
 #[test]
@@ -347,10 +348,8 @@ fn a_retold_link_keeps_its_run_its_moment_and_the_saved_progress() {
         for query in queries {
             for at in ["", "&at=3", "&at=setup", "&at=3.next", "&at=99999"] {
                 let text = format!("{pattern}?{query}{at}");
-                let stored = open(&text);
-                let Some(told) = stored.retold_as_chapter_2(&catalog(), &Link::parse(&text)) else {
-                    continue;
-                };
+                let stored = start.update(&catalog(), Action::Open(Link::parse(&text).into()));
+                let Some(told) = retold(&text) else { continue };
                 assert_eq!(first_difference(&told.trace, &stored.trace), None, "{text}");
                 assert_eq!(told.cursor, stored.cursor, "{text}");
                 let mut progress = Progress::default();

@@ -111,14 +111,14 @@ impl Session {
         let start = self.live_start();
         let warm_up = self.trace.records.partition_point(|record| record.time < start) as u32;
         let event = self.cursor.saturating_add_signed(by).max(warm_up.saturating_sub(1));
-        let next = self.update(catalog, Action::Step(event.wrapping_sub(self.cursor) as i32));
+        let next = self.apply(catalog, Action::MoveBy(event.wrapping_sub(self.cursor) as i32));
         let now = next.intervention_time().max(start);
         Some(next.with_clock(now))
     }
 
     /// Pauses, and lets a moment pass. A timer may be due beyond the end of the trace.
     pub(crate) fn after_idle_step(&self, catalog: &Catalog) -> Session {
-        let paused = self.update(catalog, Action::Seek(self.intervention_time()));
+        let paused = self.apply(catalog, Action::Seek(self.intervention_time()));
         let Some(run) = self.trace.live() else { return paused };
         paused.at_time(self.intervention_time().after(run.setup.span_of_screen_ms(IDLE_STEP_MS)))
     }

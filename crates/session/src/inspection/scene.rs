@@ -3,6 +3,7 @@
 
 use crate::playback::on_demand::motion;
 use crate::reducer::on_demand;
+use crate::story::coming_part::event_under_way;
 use crate::{NarrationSource, Session, ViewOptions};
 use lesson::SceneOptions;
 use lesson::draw::{DraggableSettingLine, Room, Scene};
@@ -28,9 +29,6 @@ impl Session {
     }
 
     fn recorded_scene(&self, room: Room) -> Option<Scene> {
-        if !self.pacing.is_on {
-            return stage::scene(&self.trace, self.cursor, room, &self.scene_options());
-        }
         let planned =
             self.clip().and_then(|clip| clip.end_scene()).filter(|scene| scene.room == room);
         if let Some(scene) = planned {
@@ -84,8 +82,25 @@ impl Session {
     /// A missing presenting scene falls back to the wide one. Without a scene, the file shows the
     /// ring of cards.
     pub fn scene_svg(&self, room: Room, css: &str) -> String {
-        let wide_fallback = || self.scene(Room::Wide).filter(|_| room == Room::Presenting);
-        if let Some(scene) = self.scene(room).or_else(wide_fallback) {
+        self.svg_of(&|room| self.scene(room), room, css)
+    }
+
+    /// Like [`scene_svg`](Self::scene_svg), but between two parts it keeps the highlights of the
+    /// last one, and not those of a step.
+    pub fn still_svg(&self, room: Room, css: &str) -> String {
+        if self.live.is_some() {
+            return self.scene_svg(room, css);
+        }
+        let options = match self.link.cursor_event.as_deref().and_then(event_under_way) {
+            Some(_) => self.scene_options(),
+            None => self.scene_options_at(self.cursor, self.part_now().map_or("", |it| it.name)),
+        };
+        self.svg_of(&|room| stage::scene(&self.trace, self.cursor, room, &options), room, css)
+    }
+
+    fn svg_of(&self, draw: &dyn Fn(Room) -> Option<Scene>, room: Room, css: &str) -> String {
+        let wide_fallback = || draw(Room::Wide).filter(|_| room == Room::Presenting);
+        if let Some(scene) = draw(room).or_else(wide_fallback) {
             return stage::to_svg(&scene, css);
         }
         let options = TopologyOptions { selected: self.selected, ..TopologyOptions::default() };

@@ -8,7 +8,7 @@ use crate::Session;
 use crate::reducer::left::Left;
 use crate::story::narration::narration;
 use course::catalog::Catalog;
-use lesson::link::{Link, TOO_LONG_PARAM};
+use lesson::link::{Complaint, Link, TOO_LONG_PARAM};
 use what_if::Edits;
 
 /// The index and the note of the chapter that tells a pattern's default run.
@@ -18,15 +18,20 @@ const NOTE: &str = "chapter.2";
 const WITHOUT_CARD: [&str; 2] = ["seed", "off"];
 
 impl Session {
-    /// Returns this session, which `typed` has just opened, as chapter 2 tells it.
-    /// Returns `None` if the link keeps its story.
-    pub fn retold_as_chapter_2(&self, catalog: &Catalog, typed: &Link) -> Option<Session> {
-        if self.place.origin().is_some() || self.lesson.is_none() {
-            return None;
-        }
-        (narration().as_main_chapter)(self, catalog, typed)
+    /// Returns this session, which `typed` has just opened, in its chapter, with its card and with
+    /// its notices.
+    pub(crate) fn arrived_by(self, catalog: &Catalog, typed: &Link) -> Session {
+        let typed = &catalog.resolve_alias(typed.clone());
+        let retold = match self.place.origin() {
+            Some(_) => None,
+            None => (narration().as_main_chapter)(&self, catalog, typed),
+        };
+        let mut session = retold.unwrap_or_else(|| self.with_settings_card(typed));
+        session.notices = session.notices_about(typed);
+        session
     }
 
+    /// Returns this session as chapter 2 tells it, or `None` if the link keeps its story.
     pub(crate) fn as_main_chapter(&self, catalog: &Catalog, typed: &Link) -> Option<Session> {
         if typed.param(TOO_LONG_PARAM).is_some() || self.keeps_main_chapter() != Some(true) {
             return None;
@@ -55,6 +60,13 @@ impl Session {
         Some(session.with_typed_change(&self.link))
     }
 
+    /// Whether `typed`, which has just opened this session, is told as a chapter that it does not
+    /// name.
+    pub fn is_retold(&self, typed: &Link) -> bool {
+        let is_short = || self.lesson.and_then(|it| named_chapter(it, typed));
+        self.link.origin() == Some(NOTE) && typed.origin().is_none() && is_short().is_none()
+    }
+
     /// Whether this run keeps the script of chapter 2, with settings that the chapter has words
     /// for. Returns `None` if the run has a story of its own.
     fn keeps_main_chapter(&self) -> Option<bool> {
@@ -76,10 +88,10 @@ impl Session {
     }
 
     /// Returns this session with the card about the settings of `typed`, which has just opened it.
-    /// That is a [short link](Self::full_link), or a [retold](Self::retold_as_chapter_2) one with
+    /// That is a [short link](Self::full_link), or a [retold](Self::as_main_chapter) one with
     /// settings only, which the reader has reloaded or edited. A shared link says itself whether it
     /// has a card.
-    pub fn with_settings_card(self, typed: &Link) -> Session {
+    fn with_settings_card(self, typed: &Link) -> Session {
         let is_short = self.lesson.and_then(|lesson| named_chapter(lesson, typed)).is_some();
         let was_retold = typed.origin() == Some(NOTE)
             && typed.notes.is_empty()
@@ -91,20 +103,18 @@ impl Session {
         self
     }
 
-    /// Returns this session with a notice for each setting of `typed`, which has just opened it,
+    /// Returns a notice for each setting of `typed`, which has just opened this session,
     /// that has no effect. A click may leave such a setting behind, so a shared link gets none.
     /// Nor does free play, whose address prepares the settings of every variant.
-    pub fn with_notices_about(mut self, typed: &Link) -> Session {
+    fn notices_about(&self, typed: &Link) -> Vec<Complaint> {
         let is_typed = typed.run.is_none() && self.exercise.is_none() && self.live.is_none();
-        let Some(lesson) = self.lesson.filter(|_| is_typed) else { return self };
+        let Some(lesson) = self.lesson.filter(|_| is_typed) else { return Vec::new() };
         let prepared = self.place.origin().and_then(|origin| origin.link(lesson));
         let mut own = typed.params.clone();
         if let Some(prepared) = prepared.filter(|_| named_chapter(lesson, typed).is_none()) {
             own.retain(|pair| !prepared.params.contains(pair));
         }
-        self.complaints
-            .extend(self.declared.params.no_effect_complaints(&own, &self.declared.values));
-        self
+        self.declared.params.no_effect_complaints(&own, &self.declared.values)
     }
 
     /// Returns this session as if the reader had just changed the chapter to the settings of

@@ -82,6 +82,7 @@ impl Session {
             notes: Vec::new(),
             answered: Default::default(),
             complaints: Vec::new(),
+            notices: Vec::new(),
             trace,
             link,
         }
@@ -93,11 +94,20 @@ impl Action {
     pub fn is_read_only(&self) -> bool {
         use Action::{
             ClearSelectionOrCut, CompareEvents, CompareWithCurrentEvent, Cut, End, GoToEvent, Home,
-            Hover, Select, SelectCurrentEvent, SelectNext, Step, ToggleClocks, ToggleCut,
+            Hover, MoveBy, Select, SelectCurrentEvent, SelectNext, Step, StepBack, ToggleClocks,
+            ToggleCut,
         };
         let navigates = matches!(
             self,
-            GoToEvent(_) | Step(_) | Home | End | Select(_) | Hover(_) | SelectNext(_)
+            GoToEvent(_)
+                | MoveBy(_)
+                | Step
+                | StepBack
+                | Home
+                | End
+                | Select(_)
+                | Hover(_)
+                | SelectNext(_)
         );
         let compares = matches!(
             self,

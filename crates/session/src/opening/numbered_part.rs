@@ -24,7 +24,7 @@ impl Session {
         let (_, number) = link.params.iter().rfind(|pair| names_part(pair))?.clone();
         link.params.retain(|pair| !names_part(pair));
         let has_moment = link.cursor_event.is_some();
-        let mut session = Session::open(catalog, link)?;
+        let mut session = Session::open_as_written(catalog, link)?;
         let found = if has_moment {
             Err("the link also has at=, which is shown instead".to_string())
         } else {

@@ -51,12 +51,19 @@ impl Route {
 }
 
 impl Session {
-    /// Runs `link`. Returns `None` if its pattern is not in the catalog.
-    pub fn open(catalog: &Catalog, link: Link) -> Option<Session> {
+    /// Opens `typed` as a reader who enters that address gets it. Returns `None` if its pattern is
+    /// not in the catalog.
+    pub fn open(catalog: &Catalog, typed: Link) -> Option<Session> {
+        let session = Session::open_as_written(catalog, typed.clone())?;
+        Some(session.arrived_by(catalog, &typed).noting_midway())
+    }
+
+    /// Runs `link`, with only the story that it names.
+    pub(crate) fn open_as_written(catalog: &Catalog, link: Link) -> Option<Session> {
         Session::open_with(catalog, link, Baselines::default())
     }
 
-    /// Like [`Session::open`], but reuses the baselines of this session.
+    /// Like [`Session::open_as_written`], but reuses the baselines of this session.
     pub(crate) fn open_next(&self, catalog: &Catalog, link: Link) -> Option<Session> {
         Session::open_with(catalog, link, self.baselines.clone())
     }
@@ -68,7 +75,7 @@ impl Session {
             return (on_demand::later().open_at_part)(catalog, link);
         }
         if let Some(full) = short_link::expanded(lesson, &link) {
-            return Some(Session::open_with(catalog, full, baselines)?.with_settings_card(&link));
+            return Session::open_with(catalog, full, baselines);
         }
         let params = lesson.params();
         let (values, _) = params.resolve(&link.params);
@@ -134,6 +141,7 @@ impl Session {
             notes: Vec::new(),
             answered: Default::default(),
             complaints: Vec::new(),
+            notices: Vec::new(),
             lesson: Some(lesson),
             storyboard,
             part_lines: lesson.tables().part_lines,

@@ -26,7 +26,8 @@ impl Session {
             return link;
         }
         // A link with a mistake stays as it is, so that its session can report the mistake.
-        let session = Session::open(catalog, link.clone()).filter(|it| it.complaints.is_empty());
+        let session =
+            Session::open_as_written(catalog, link.clone()).filter(|it| it.complaints.is_empty());
         session.map_or(link, |session| session.link)
     }
 

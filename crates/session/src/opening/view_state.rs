@@ -32,6 +32,7 @@ impl Session {
             self.link.cursor_event.as_deref().and_then(event_under_way).is_some();
         self.pacing.stop();
         self.complaints.clear();
+        self.notices.clear();
         if let (Some(id), None) = (&self.link.exercise, &self.exercise) {
             let why = (on_demand::later().unknown_exercise_message)(id);
             self.complaints.push(Complaint::new(&format!("exercise={id}"), &why));

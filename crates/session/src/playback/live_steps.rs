@@ -6,7 +6,6 @@ use super::clip::Clip;
 use super::displayed_run::ViewOptions;
 use super::on_demand::motion;
 use super::paced::{Drive, Pacing};
-use crate::rehearsal::Reducer;
 use crate::{Action, Session};
 use course::catalog::Catalog;
 use lesson::{SceneOptions, live};
@@ -16,7 +15,7 @@ use view::narration::{first_sentence, reading_ms};
 impl Session {
     /// Whether this is a live run that a step has led to.
     pub fn is_live_after_step(&self) -> bool {
-        self.live.is_some() && self.pacing.is_on && !self.playing
+        self.live.is_some() && self.pacing.follows_step && !self.playing
     }
 
     pub(super) fn is_challenge(&self) -> bool {
@@ -34,15 +33,10 @@ impl Session {
         }
     }
 
-    /// Like [`Session::update_paced`], for a live run. A challenge steps through single events,
+    /// Like [`Session::paced`], for a live run. A challenge steps through single events,
     /// beside its code.
-    pub(crate) fn update_paced_live(
-        &self,
-        catalog: &Catalog,
-        action: Action,
-        viewing: ViewOptions,
-        update: Reducer,
-    ) -> Session {
+    pub(crate) fn paced_live(&self, catalog: &Catalog, action: Action) -> Session {
+        let viewing = self.pacing.view_options;
         match action {
             Action::TogglePlay | Action::NextPart if self.embedded() && self.can_pause() => {
                 self.clone().without_playback()
@@ -55,20 +49,18 @@ impl Session {
                 let plays_on = self.pacing.drive == Drive::Play && next.clip().is_none();
                 if plays_on { next.played_step(catalog, viewing) } else { next }
             }
-            Action::Step(by @ (1 | -1)) if !self.is_challenge() => {
-                let resting = self.before_step(viewing);
-                if by > 0 {
-                    let idle = || self.after_idle_step(catalog).unpaced();
-                    let play =
-                        |(next, clips): (Session, _)| next.driven_by(Drive::Step).with_clips(clips);
-                    resting.next_step(catalog).map_or_else(idle, play)
-                } else {
-                    let start = || update(self, catalog, Action::Step(i32::MIN)).unpaced();
-                    resting.previous_step(catalog).unwrap_or_else(start)
-                }
+            Action::Step if !self.is_challenge() => {
+                let idle = || self.after_idle_step(catalog).unpaced();
+                let play =
+                    |(next, clips): (Session, _)| next.driven_by(Drive::Step).with_clips(clips);
+                self.before_step(viewing).next_step(catalog).map_or_else(idle, play)
+            }
+            Action::StepBack if !self.is_challenge() => {
+                let start = || self.edit(catalog, Action::MoveBy(i32::MIN)).unpaced();
+                self.before_step(viewing).previous_step(catalog).unwrap_or_else(start)
             }
             _ => {
-                let next = update(self, catalog, action);
+                let next = self.edit(catalog, action.by_event());
                 let is_same_moment = (next.live, next.cursor) == (self.live, self.cursor);
                 let stays = is_same_moment && !next.playing && Rc::ptr_eq(&next.trace, &self.trace);
                 if stays { next } else { next.unpaced() }
@@ -118,8 +110,8 @@ impl Session {
     }
 
     fn stepped_to(&self, catalog: &Catalog, event: u32) -> Session {
-        let mut next = self.update(catalog, Action::GoToEvent(event));
-        next.pacing.is_on = true;
+        let mut next = self.apply(catalog, Action::GoToEvent(event));
+        next.pacing.follows_step = true;
         next
     }
 

@@ -2,7 +2,7 @@
 //! closing page. Pressing Play skips an unanswered question. Pressing it at the end of a run starts
 //! over.
 //!
-//! In the page, playback follows the picture. Start at `paced.rs`, its reducer. `ranges.rs` finds
+//! Playback follows the picture. Start at `paced.rs`, which queues the clips. `ranges.rs` finds
 //! the events to play, `plan.rs` times them without a session, `clip.rs` draws the frames, and
 //! `narrator.rs` picks the text. `side_by_side/` plays runs outside a session by the same plan.
 

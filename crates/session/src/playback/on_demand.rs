@@ -35,7 +35,7 @@ const MOTION: Chunk<Motion> = chunk!(
     Motion {
         plan_range: |session| session.coming_range().plan(),
         prepare: |session, viewing, has_time| {
-            let session = session.seen_as(viewing);
+            let session = session.clone().seen_as(viewing);
             let is_done = session.range_from(session.cursor, viewing).prepare(has_time);
             if is_done && !session.playing {
                 session.prepare_step();

@@ -1,15 +1,10 @@
-//! The page's reducer, in which playback follows the picture. It plays a range clip by clip, puts a
-//! key moment in place of its last move, and lets **Play** go on from part to part until a
+//! The reducer's outer layer, in which playback follows the picture. It plays a range clip by clip,
+//! puts a key moment in place of its last move, and lets **Play** go on from part to part until a
 //! question.
-//!
-//! The page sends [`Session::action_after_clip`] whenever a clip has ended. `Session::update` alone
-//! plays no clips, and steps through single events.
 
 use super::clip::{Clip, Kind};
 use super::displayed_run::{Cache, ViewOptions};
 use super::on_demand::motion;
-use crate::reducer::on_demand;
-use crate::rehearsal::Reducer;
 use crate::{Action, Session};
 use course::catalog::Catalog;
 use std::cell::RefCell;
@@ -22,8 +17,8 @@ const WORD_MS: f64 = 250.0;
 /// The state of paced playback.
 #[derive(Clone, Default)]
 pub(crate) struct Pacing {
-    /// Whether the session is the page's. A live run is paced only after a step.
-    pub is_on: bool,
+    /// Whether a step has led to this moment of a live run, which has no clips otherwise.
+    pub follows_step: bool,
     pub view_options: ViewOptions,
     pub(super) cache: Rc<RefCell<Cache>>,
     /// The rest of the range in reverse, so that the clip that is playing comes last.
@@ -55,46 +50,34 @@ impl PartialEq for Pacing {
 }
 
 impl Session {
-    /// Returns this session as the page shows it. Between two parts, it is on its way to the next.
-    pub fn with_pacing(mut self) -> Session {
-        if self.live.is_some() {
-            return self;
-        }
-        self.pacing.is_on = true;
+    /// Notes that a reader who rests between two parts is on the way to the next.
+    pub(crate) fn noting_midway(mut self) -> Session {
         self.is_paused_midway |= !self.playing && self.is_between_parts();
         self
     }
 
-    pub(super) fn seen_as(&self, viewing: ViewOptions) -> Session {
-        let mut session = self.clone().with_pacing();
-        session.pacing.view_options = viewing;
-        session
+    /// Returns this session in another window. Its later clips and steps are planned for that
+    /// window. A session opens in one without a scene.
+    pub fn seen_as(mut self, viewing: ViewOptions) -> Session {
+        self.pacing.view_options = viewing;
+        self.noting_midway()
     }
 
-    /// Applies `action` as the page does. `update` handles everything but the pace.
-    pub fn update_paced(
-        &self,
-        catalog: &Catalog,
-        action: Action,
-        viewing: ViewOptions,
-        update: Reducer,
-    ) -> Session {
-        let now = self.seen_as(viewing);
-        let next = match action {
-            _ if self.live.is_some() => {
-                (on_demand::later().update_paced_live)(self, catalog, action, viewing, update)
-            }
-            Action::Tick => now.after_clip().with_playback_after(self, &action),
-            Action::Step(by @ (1 | -1)) => now.stepped(catalog, by),
-            Action::NextPart | Action::Part(1..) if self.is_part_still_moving() => now.settled(),
-            Action::TogglePlay if self.can_pause() => now.without_playback(),
-            Action::TogglePlay if self.is_part_still_moving() => now.driven_by(Drive::Play),
+    /// Applies `action` to a recorded run, and starts, keeps or drops its clips.
+    pub(crate) fn paced(&self, catalog: &Catalog, action: Action) -> Session {
+        let now = || self.clone();
+        match action {
+            Action::Tick => now().after_clip().with_playback_after(self, &action),
+            Action::Step => now().stepped_forward(catalog),
+            Action::StepBack => now().without_playback().stepped_back(catalog),
+            Action::NextPart | Action::Part(1..) if self.is_part_still_moving() => now().settled(),
+            Action::TogglePlay if self.can_pause() => now().without_playback(),
+            Action::TogglePlay if self.is_part_still_moving() => now().driven_by(Drive::Play),
             Action::TogglePlay if self.has_next_part_elsewhere() => {
-                now.driven_by(Drive::Play).reading_for(0.0)
+                now().driven_by(Drive::Play).reading_for(0.0)
             }
-            _ => update(&now, catalog, action.clone()).paced_after(&now, &action),
-        };
-        next.with_pacing()
+            _ => self.edit(catalog, action.clone()).paced_after(self, &action),
+        }
     }
 
     /// Returns the clip that is playing.
@@ -123,7 +106,7 @@ impl Session {
     }
 
     /// Returns this session without any playback.
-    pub fn without_playback(mut self) -> Session {
+    pub(crate) fn without_playback(mut self) -> Session {
         self.playing = false;
         self.pacing.stop();
         self
@@ -223,7 +206,7 @@ impl Session {
         if clip.from == clip.to && self.pending_parts + 1 < self.parts_at(self.cursor) {
             return Some(start.with_pending_parts(self.pending_parts + 1));
         }
-        Some(start.with_cursor(clip.from).with_pacing())
+        Some(start.with_cursor(clip.from).noting_midway())
     }
 
     /// Whether the clip shows again what `earlier` has shown, as after **Replay**.

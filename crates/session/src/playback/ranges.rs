@@ -76,7 +76,7 @@ impl Session {
     /// Returns the range from the cursor, ready to be played.
     pub(super) fn coming_range(&self) -> EventRange<'_> {
         let range = self.range_from(self.cursor, self.pacing.view_options);
-        let arrived = self.clone().without_playback().played_to(range.end).with_pacing();
+        let arrived = self.clone().without_playback().played_to(range.end).noting_midway();
         let is_midway = range.destination.is_none() && range.end < self.trace.last();
         EventRange {
             start_scene: self.resting_picture(),
@@ -134,7 +134,7 @@ impl Session {
     pub(super) fn resting_picture(&self) -> Option<Rc<Scene>> {
         self.clone()
             .without_playback()
-            .with_pacing()
+            .noting_midway()
             .scene(self.pacing.view_options.room?)
             .map(Rc::new)
     }

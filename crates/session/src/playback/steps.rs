@@ -41,20 +41,6 @@ pub(super) struct Steps<'s> {
 }
 
 impl Session {
-    /// Takes one step forward, or back if `by` is negative.
-    pub(super) fn stepped(self, catalog: &Catalog, by: i32) -> Session {
-        let has_unread_part =
-            self.is_part_still_moving() && !self.steps_by_event(self.pacing.view_options);
-        let resting = self.without_playback();
-        if by < 0 {
-            resting.stepped_back(catalog)
-        } else if has_unread_part {
-            resting
-        } else {
-            resting.stepped_forward(catalog)
-        }
-    }
-
     fn steps_by_event(&self, viewing: ViewOptions) -> bool {
         viewing.shows_events || viewing.room.is_none() || self.exercise.is_some()
     }
@@ -68,15 +54,21 @@ impl Session {
         Steps { session: Some(self), run, last: self.trace.last() }
     }
 
-    fn stepped_forward(self, catalog: &Catalog) -> Session {
+    /// Plays the next step. If the step before it is still reaching a part, only ends that one.
+    pub(super) fn stepped_forward(mut self, catalog: &Catalog) -> Session {
         let viewing = self.pacing.view_options;
+        let has_unread_part = self.is_part_still_moving() && !self.steps_by_event(viewing);
+        self = self.without_playback();
+        if has_unread_part {
+            return self;
+        }
         let is_at_end = self.cursor == self.trace.last();
         let leaves_run = is_at_end || self.has_another_part_here() || !self.steps_by_event(viewing);
         if leaves_run && self.has_next_part_elsewhere() {
-            return self.update(catalog, Action::NextPart).without_playback();
+            return self.apply(catalog, Action::NextPart).without_playback();
         }
         if self.has_another_part_here() {
-            let next = self.update(catalog, Action::Part(1));
+            let next = self.apply(catalog, Action::Part(1));
             return next.driven_by(Drive::Step).with_move_in_place(&self);
         }
         if is_at_end {
@@ -84,7 +76,7 @@ impl Session {
         }
         let events = self.steps_from(self.cursor, viewing).after(self.cursor);
         let to = events[events.len() - 1];
-        let next = self.update(catalog, Action::GoToEvent(to)).at_first_part().with_pacing();
+        let next = self.apply(catalog, Action::GoToEvent(to)).at_first_part().noting_midway();
         let clips = (motion().plan_step)(&self, &next, &events);
         next.driven_by(Drive::Step).with_clips(clips)
     }
@@ -125,7 +117,7 @@ impl Session {
         }
         let events = steps.after(self.cursor);
         let next =
-            self.clone().without_playback().with_cursor(events[events.len() - 1]).with_pacing();
+            self.clone().without_playback().with_cursor(events[events.len() - 1]).noting_midway();
         if let Some(clip) = self.step_clips(&next, &events).first()
             && let Some(start) = clip.start_scene(&self.trace)
         {
@@ -133,14 +125,14 @@ impl Session {
         }
     }
 
-    fn stepped_back(self, catalog: &Catalog) -> Session {
+    pub(super) fn stepped_back(self, catalog: &Catalog) -> Session {
         if self.steps_back_to_part() {
-            return self.update(catalog, Action::Part(-1));
+            return self.apply(catalog, Action::Part(-1));
         }
         let Some(previous) = self.cursor.checked_sub(1) else { return self };
         let steps = self.steps_from(previous, self.pacing.view_options);
         let first = steps.ending_at(self.cursor)[0];
-        self.update(catalog, Action::GoToEvent(steps.before(first).unwrap_or(0)))
+        self.apply(catalog, Action::GoToEvent(steps.before(first).unwrap_or(0)))
     }
 
     /// Whether the previous step is a part at the same event, or in another run.
@@ -299,7 +291,7 @@ impl<'s> Steps<'s> {
             let Some(session) = self.session.filter(|it| it.live.is_none()) else {
                 return self.run.message_items(event);
             };
-            let resting = session.clone().without_playback().with_cursor(event).with_pacing();
+            let resting = session.clone().without_playback().with_cursor(event).noting_midway();
             session.displayed(self.run.view_options, resting.scene_options()).message_items(event)
         };
         change.changes_items

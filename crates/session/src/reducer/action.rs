@@ -32,7 +32,11 @@ pub enum Action {
     /// Go to this event, or to the last one if the run is shorter.
     GoToEvent(u32),
     /// Move this many events forward, or back if negative.
-    Step(i32),
+    MoveBy(i32),
+    /// Press **Step**, which plays the next change of the picture.
+    Step,
+    /// Press **Step back**.
+    StepBack,
     /// Go to the next story part (1) or the previous one (−1).
     Part(i32),
     /// Go to the start.
@@ -43,8 +47,9 @@ pub enum Action {
     TogglePlay,
     /// Play until the next story part. If already playing, jump there.
     NextPart,
-    /// End the clip that is playing, and start the next. Only [`crate::Session::update_paced`]
-    /// plays clips.
+    /// Stop all playback at once, also that of a step.
+    Pause,
+    /// End the clip that is playing, and start the next.
     Tick,
     /// Play at this speed, in percent.
     Speed(u16),
@@ -114,8 +119,11 @@ pub enum Action {
     Reset,
     /// Discard the previous run, which ends the comparison with it.
     DiscardPreviousRun,
-    /// Open another link of this pattern.
+    /// Open another link of this pattern exactly as it is, as a button or **Undo** does.
     Open(Box<Link>),
+    /// Follow the address bar to another link of this pattern. It is read as
+    /// [`Session::open`](crate::Session::open) reads it.
+    Visit(Box<Link>),
     /// Move the running clock of free play on to this time.
     AdvanceLiveClock(Time),
     /// Pause free play at this time, which it has already reached.
@@ -132,4 +140,15 @@ pub enum Action {
     ShowAllValues(Option<&'static str>),
     /// Enter presentation mode (true), or leave it (false).
     SetPresentationMode(bool),
+}
+
+impl Action {
+    /// Replaces a step by a move of one event, for the runs that have no picture to follow.
+    pub(crate) fn by_event(self) -> Action {
+        match self {
+            Action::Step => Action::MoveBy(1),
+            Action::StepBack => Action::MoveBy(-1),
+            other => other,
+        }
+    }
 }

@@ -6,11 +6,10 @@
 //! an exercise, a live run or such an action at hand. `tests/any_action/` checks that.
 
 use crate::opening::numbered_part::has_part;
-use crate::rehearsal::Reducer;
 use crate::story::narration::can_narrate;
 use crate::story::origin::Origin;
 use crate::teaching::notes::is_reserved;
-use crate::{Action, Session, ViewOptions};
+use crate::{Action, Session};
 use course::catalog::Catalog;
 use course::exercise::{Attempt, Exercise};
 use lesson::chunk;
@@ -53,7 +52,9 @@ impl Session {
         if !is_changed || can_narrate(lesson) {
             return Vec::new();
         }
-        Session::open(catalog, link.clone()).map(|it| it.missing_chunks()).unwrap_or_default()
+        Session::open_as_written(catalog, link.clone())
+            .map(|it| it.missing_chunks())
+            .unwrap_or_default()
     }
 
     /// Returns the chunks without which this session's story is incomplete. The page does not show
@@ -93,7 +94,11 @@ impl Action {
         !matches!(
             self,
             Action::GoToEvent(_)
-                | Action::Step(_)
+                | Action::MoveBy(_)
+                | Action::Step
+                | Action::StepBack
+                | Action::Pause
+                | Action::Visit(_)
                 | Action::Part(_)
                 | Action::Home
                 | Action::End
@@ -132,7 +137,8 @@ pub(crate) struct Later {
     pub shortest_link: fn(&Exercise, &Link) -> Link,
     pub unknown_exercise_message: fn(&str) -> String,
     pub update_live: fn(&Session, &Catalog, &Action) -> Option<Session>,
-    pub update_paced_live: fn(&Session, &Catalog, Action, ViewOptions, Reducer) -> Session,
+    pub paced_live: fn(&Session, &Catalog, Action) -> Session,
+    pub edit_run: fn(&Session, &Catalog, Action) -> Session,
     pub with_live_stop: fn(Session, &Session, &Action) -> Session,
     pub with_clock: fn(Session, Time) -> Session,
     pub label_messages: fn(&mut Scene, &Trace, u32),
@@ -155,7 +161,8 @@ const LATER: Chunk<Later> = chunk!(
         shortest_link: Exercise::hand_in_link,
         unknown_exercise_message: crate::opening::view_state::unknown_exercise,
         update_live: Session::update_live,
-        update_paced_live: Session::update_paced_live,
+        paced_live: Session::paced_live,
+        edit_run: Session::edit_run,
         with_live_stop: Session::with_live_stop,
         with_clock: Session::with_live_clock,
         label_messages: view::stage::label_messages,

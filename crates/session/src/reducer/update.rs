@@ -1,18 +1,56 @@
-//! The reducer `Session::update`, which applies an `Action` to a session. Most actions are
-//! delegated to other modules. This file decides what Esc clears first, and whether **Next part**
-//! plays, jumps ahead or ends the story. It also leaves the story and returns to it.
+//! The reducer `Session::update`, which the page, the command and the tests all use. An action
+//! passes through three private layers:
+//!
+//! 1. `paced` turns it into clips that follow the picture.
+//! 2. `edit` keeps a fault in its chapter, and a try within its exercise.
+//! 3. `apply` changes the state.
+//!
+//! This file also decides what Esc clears first, and whether **Next part** plays, jumps ahead or
+//! ends the story. It leaves the story and returns to it.
 
 use super::on_demand;
 use crate::settings::chosen;
 use crate::{Action, Session};
 use course::catalog::Catalog;
+use lesson::link::Link;
 use std::rc::Rc;
 use view::Target;
 
 impl Session {
     /// Returns the session that results from `action`. An action has no effect if it refers to a
     /// node, a message, an event or an answer that this run does not have.
+    ///
+    /// The action may start playback. Send [`Session::action_after_clip`] whenever a clip has
+    /// ended, until there is none.
     pub fn update(&self, catalog: &Catalog, action: Action) -> Session {
+        let next = match action {
+            Action::Visit(typed) => {
+                let full = Session::full_link(catalog, Link::clone(&typed));
+                self.update(catalog, Action::Open(full.into())).arrived_by(catalog, &typed)
+            }
+            Action::Pause => self.clone().without_playback(),
+            _ if self.trace.is_imported() && action.is_read_only() => {
+                self.apply(catalog, action.by_event())
+            }
+            _ if self.live.is_some() => (on_demand::later().paced_live)(self, catalog, action),
+            _ => self.paced(catalog, action),
+        };
+        next.seen_as(self.pacing.view_options)
+    }
+
+    /// Applies `action` without any clips. An edit of the faults keeps the card about a changed
+    /// setting.
+    pub(crate) fn edit(&self, catalog: &Catalog, action: Action) -> Session {
+        let next = if action.needs_deferred_chunk() || self.live.is_some() {
+            (on_demand::later().edit_run)(self, catalog, action)
+        } else {
+            self.apply(catalog, action)
+        };
+        if next.has_other_faults_than(self) { next.with_older_change_of(self) } else { next }
+    }
+
+    /// Applies `action` to the state alone.
+    pub(crate) fn apply(&self, catalog: &Catalog, action: Action) -> Session {
         if self.is_stale(&action) {
             return self.clone();
         }
@@ -46,7 +84,7 @@ impl Session {
                 .link_after_chapter()
                 .map_or_else(|| self.clone(), |link| self.opened(catalog, link)),
             Action::GoToEvent(at) => self.clone().seek(at),
-            Action::Step(by) => self.clone().seek(self.cursor.saturating_add_signed(by)),
+            Action::MoveBy(by) => self.clone().seek(self.cursor.saturating_add_signed(by)),
             // At either end of the run, seeking would start over with the parts of that event.
             Action::Part(1..) if self.cursor == self.trace.last() => self.clone().seek(self.cursor),
             Action::Part(..=-1) if self.cursor == 0 => self.clone().seek(0).at_first_part(),
@@ -98,7 +136,11 @@ impl Session {
             Action::ShowAllValues(setting_in_all_values) => {
                 Session { setting_in_all_values, ..self.clone() }
             }
-            Action::Tick
+            Action::Step
+            | Action::StepBack
+            | Action::Pause
+            | Action::Tick
+            | Action::Visit(_)
             | Action::AdvanceLiveClock(_)
             | Action::Seek(_)
             | Action::SetPresentationMode(_) => self.clone(),

@@ -16,9 +16,6 @@ use std::rc::Rc;
 /// Maximum length of a rehearsed run. Telling its story cannot be divided into steps.
 const EVENTS_MAX: u32 = 2_000;
 
-/// The function that applies an action, such as [`Session::update`].
-pub type Reducer = fn(&Session, &Catalog, Action) -> Session;
-
 /// The result of one step.
 pub enum WarmUpStep {
     Working,
@@ -38,15 +35,14 @@ pub struct SettingsWarmUp {
     session: Rc<Session>,
     /// Its own catalog, so that it never displaces a run that the page has cached.
     catalog: Catalog,
-    reducer: Reducer,
     changes: std::vec::IntoIter<Action>,
     phase: Phase,
 }
 
 impl SettingsWarmUp {
-    pub fn new(session: Rc<Session>, catalog: Catalog, reducer: Reducer) -> SettingsWarmUp {
+    pub fn new(session: Rc<Session>, catalog: Catalog) -> SettingsWarmUp {
         let changes = likely_changes(&session).into_iter();
-        SettingsWarmUp { session, catalog, reducer, changes, phase: Phase::Choose }
+        SettingsWarmUp { session, catalog, changes, phase: Phase::Choose }
     }
 
     /// Takes one step. A simulation goes on while `has_time` returns true.
@@ -77,7 +73,7 @@ impl SettingsWarmUp {
     /// Applies `action`, and records it in a history that is thrown away.
     fn apply(&self, action: &Action) -> Session {
         let before = &*self.session;
-        let next = (self.reducer)(before, &self.catalog, action.clone());
+        let next = before.update(&self.catalog, action.clone());
         let mut undo = UndoHistory::read("");
         undo.record_visit(None, before, None);
         undo.record_action((before, &next), action, 0.0);

@@ -17,7 +17,7 @@ impl Session {
     /// Returns the `at` value that opens this event with the coming part, if one is shown.
     pub(crate) fn moment_under_way(&self) -> Option<String> {
         // The page opens any event between two parts that way.
-        if self.pacing.is_on && !self.playing && self.is_between_parts() {
+        if !self.playing && self.is_between_parts() {
             return None;
         }
         self.coming_stop().map(|_| format!("{}{UNDER_WAY}", self.cursor))

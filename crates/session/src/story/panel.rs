@@ -53,7 +53,7 @@ impl Session {
             return self.before_settling(page);
         }
         // A reader who steps past a question can still answer it, so the next title has to wait.
-        let is_asking = self.pacing.is_on && self.question().is_some();
+        let is_asking = self.question().is_some();
         if let Some(index) = self.coming_stop().filter(|_| !is_asking) {
             page.parts = self.stops().swap_remove(index).parts;
             let listed = if self.place.is_in_chapter() {
@@ -204,7 +204,7 @@ mod tests {
             assert!(page.parts.iter().all(|part| part.text != reason), "nothing is shown twice");
             assert_eq!(judged.alternate_run().is_some(), elsewhere);
             // Later it is one of the earlier answers.
-            let end = session.update(&catalog, Action::Step(1)).update(&catalog, Action::End);
+            let end = session.update(&catalog, Action::Step).update(&catalog, Action::End);
             assert_eq!(end.panel_content().earlier_answers.len(), 1, "{chosen}");
         }
     }

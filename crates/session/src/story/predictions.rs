@@ -212,11 +212,11 @@ mod tests {
     #[test]
     fn every_answer_gets_its_verdict() {
         let ways: [Navigation; 4] = [
-            ("by steps", |_| Action::Step(1)),
+            ("by steps", |_| Action::Step),
             ("playing", |session| if session.playing { Action::Tick } else { Action::TogglePlay }),
             ("by parts of the story", |_| Action::Part(1)),
             ("by jumps", |session| {
-                if session.cursor.is_multiple_of(7) { Action::Step(5) } else { Action::Part(1) }
+                if session.cursor.is_multiple_of(7) { Action::MoveBy(5) } else { Action::Part(1) }
             }),
         ];
         stories(|catalog, link| {
@@ -279,7 +279,7 @@ mod tests {
             };
             while session.cursor < session.trace.last() {
                 assert_eq!(verdict(&session), session.cursor >= event, "{link}");
-                session = session.update(&catalog, Action::Step(1));
+                session = session.update(&catalog, Action::Step);
             }
             assert!(verdict(&session), "{link}: at the end");
             let before = session.update(&catalog, Action::GoToEvent(event - 1));

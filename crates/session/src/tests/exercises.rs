@@ -26,7 +26,7 @@ fn an_exercise_allows_only_its_declared_interventions() {
         let after = start.update(&catalog, action.clone());
         assert!(refused(&after).is_some(), "{action:?}");
         assert_eq!(after.link, start.link, "{action:?}");
-        assert_eq!(refused(&after.update(&catalog, Action::Step(1))), None);
+        assert_eq!(refused(&after.update(&catalog, Action::Step)), None);
     }
     let solved = start.update(&catalog, Action::AddTimedIntervention("40ms.read.B".to_string()));
     assert!(solved.attempt().expect("an exercise").is_solved());

@@ -79,7 +79,7 @@ fn setting_a_clock_again_at_one_moment_replaces_the_setting() {
 #[test]
 fn editing_a_past_intervention_keeps_the_current_moment() {
     let catalog = catalog();
-    let before = after("quorum?do=2ms.pause.B~9ms.resume.B", &[Action::End, Action::Step(-3)]);
+    let before = after("quorum?do=2ms.pause.B~9ms.resume.B", &[Action::End, Action::MoveBy(-3)]);
     let now = before.trace.record(before.cursor).time;
     for action in [
         Action::EditIntervention(0, "3ms.pause.C".to_string()),

@@ -31,10 +31,10 @@ fn after(text: &str, actions: &[Action]) -> Session {
     actions.iter().fold(first, |session, action| session.update(&catalog, action.clone()))
 }
 
-/// Applies `action` as the page does. The crate `testing` has another build of `Session`.
+/// Applies `action` in a wide window. The crate `testing` has another build of `Session`.
 pub(crate) fn send(session: &Session, action: Action) -> Session {
     let viewing = ViewOptions { room: Some(lesson::draw::Room::Wide), ..ViewOptions::default() };
-    session.update_paced(&catalog(), action, viewing, Session::update_keeping_chapter)
+    session.clone().seen_as(viewing).update(&catalog(), action)
 }
 
 /// Lets the playback of `session` run until it comes to rest.
@@ -86,8 +86,8 @@ fn view_changes_update_the_link_without_a_rerun() {
     let catalog = catalog();
     for (action, link) in [
         (Action::GoToEvent(3), "/quorum?n=4&at=3"),
-        (Action::Step(1), "/quorum?n=4&at=1"),
-        (Action::Step(-1), "/quorum?n=4"),
+        (Action::Step, "/quorum?n=4&at=1"),
+        (Action::StepBack, "/quorum?n=4"),
         (Action::Select(Some(Target::Node(NodeId(2)))), "/quorum?n=4&select=C"),
         (Action::Select(Some(Target::Event(2))), "/quorum?n=4&select=event.2"),
         (Action::Hover(Some(Target::Node(NodeId(2)))), "/quorum?n=4"),
@@ -99,7 +99,7 @@ fn view_changes_update_the_link_without_a_rerun() {
     }
     let end = first.update(&catalog, Action::End);
     assert_eq!(end.cursor, first.trace.last());
-    assert_eq!(end.update(&catalog, Action::Step(1)).cursor, end.cursor);
+    assert_eq!(end.update(&catalog, Action::Step).cursor, end.cursor);
 }
 
 #[test]

@@ -108,7 +108,7 @@ fn an_exercise_is_never_fast_forwarded() {
 fn the_result_of_an_exercise_shows_a_retry_twice_and_then_fast_forwards() {
     let mut session = at("two-phase-commit?exercise=blocked");
     for _ in 0..5 {
-        session = watch(&session, Action::Step(1)).1;
+        session = watch(&session, Action::Step).1;
     }
     let (clips, end) = watch(&session, Action::AddIntervention("crash.N2".to_string()));
     assert!(clips[0].awaits_result() && !end.awaits_result());
@@ -124,7 +124,7 @@ fn the_controls_lead_to_the_same_places_before_the_code_for_motion_has_loaded() 
         }
         all.into_iter().map(|it| it.link).collect::<Vec<_>>()
     };
-    for action in [Action::NextPart, Action::Step(1), Action::TogglePlay] {
+    for action in [Action::NextPart, Action::Step, Action::TogglePlay] {
         set_is_loaded_hook(|_| true);
         let expected = places(&action);
         set_is_loaded_hook(|chunk| chunk != Session::motion_chunk());

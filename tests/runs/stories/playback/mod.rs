@@ -30,7 +30,7 @@ const STEPS_MAX: usize = 400;
 const PHONE: ViewOptions = ViewOptions { room: Some(Room::Narrow), ..LAPTOP };
 
 fn open(link: Link) -> Session {
-    super::open(link).with_pacing()
+    super::open(link)
 }
 
 fn at(link: &str) -> Session {
@@ -69,7 +69,7 @@ fn is_over(session: &Session) -> bool {
 fn steps(viewing: ViewOptions, link: &Link) -> Vec<Session> {
     let mut all = vec![open(link.clone())];
     while let Some(last) = all.last().filter(|it| !is_over(it) && all.len() < STEPS_MAX) {
-        all.push(watch_in(viewing, last, Action::Step(1)).1);
+        all.push(watch_in(viewing, last, Action::Step).1);
     }
     assert!(all.len() < STEPS_MAX || all[0].is_changed() || all[0].chapter().is_none(), "{link}");
     all

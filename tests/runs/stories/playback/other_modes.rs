@@ -65,7 +65,7 @@ fn an_embedded_live_run_plays_step_by_step_until_it_is_paused() {
 fn an_exercise_shows_two_lost_retries_each_time_that_its_result_plays() {
     let mut session = at("two-phase-commit?exercise=blocked");
     for _ in 0..5 {
-        session = watch(&session, Action::Step(1)).1;
+        session = watch(&session, Action::Step).1;
     }
     let (first_time, end) = watch(&session, Action::AddIntervention("crash.N2".into()));
     let crash =

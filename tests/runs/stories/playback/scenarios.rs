@@ -122,7 +122,7 @@ fn the_monitor_keeps_its_curve_and_shows_no_threshold_before_it_is_introduced() 
 
 #[test]
 fn a_new_layout_is_a_move_of_its_own_with_words() {
-    for action in [Action::NextPart, Action::Step(1)] {
+    for action in [Action::NextPart, Action::Step] {
         let (clips, _) = watch(&at("failure-detector?chapter=2&at=42"), action);
         assert_eq!(clips[0].clip().unwrap().kind, Kind::LayoutChange);
         assert_eq!(words(&clips[0]).unwrap(), "The view changes.");

@@ -83,10 +83,7 @@ fn a_subtitle_sums_up_a_list_and_counts_what_it_names() {
     );
     let repairs = text("quorum?chapter=2&at=21");
     assert!(names(&repairs, "Clinic D") && names(&repairs, "Clinic E"), "{repairs}");
-    assert_ne!(
-        press(&at("federated-query?chapter=2&replicas=1&at=48"), Action::Step(1)).cursor,
-        49
-    );
+    assert_ne!(press(&at("federated-query?chapter=2&replicas=1&at=48"), Action::Step).cursor, 49);
     assert!(text("sharding?chapter=2&nodes=5&at=8").contains("no cart to move"));
 }
 

@@ -41,7 +41,7 @@ fn faults(viewing: ViewOptions, link: &Link) -> Vec<String> {
                 faults.push(format!("{}: repeats {:?}", next.link, next.subtitle(viewing)));
             }
         }
-        let back = press_in(viewing, next, Action::Step(-1));
+        let back = press_in(viewing, next, Action::StepBack);
         if place(&back) != place(&all[index - 1]) {
             faults.push(format!("{}: goes back to {}", next.link, back.link));
         }
@@ -73,7 +73,7 @@ fn preparing_playback_changes_no_step() {
         for session in effort::thin(2, steps(viewing, link)).iter().take(12) {
             let [prepared, fresh] = [(); 2].map(|()| open(session.share()));
             assert!(prepared.prepare_playback(viewing, &|| true));
-            let clip = |it| press_in(viewing, it, Action::Step(1)).clip().cloned();
+            let clip = |it| press_in(viewing, it, Action::Step).clip().cloned();
             if clip(&prepared) != clip(&fresh) {
                 faults.push(session.link.to_string());
             }
@@ -86,14 +86,14 @@ fn preparing_playback_changes_no_step() {
 fn an_undrawn_event_is_a_step_only_where_events_are_shown() {
     // Event 3 only slows a message down.
     let start = at("quorum?at=2");
-    assert_eq!(press(&start, Action::Step(1)).cursor, 4);
+    assert_eq!(press(&start, Action::Step).cursor, 4);
     for viewing in
         [ViewOptions { shows_events: true, ..LAPTOP }, ViewOptions { room: None, ..LAPTOP }]
     {
-        assert_eq!(press_in(viewing, &start, Action::Step(1)).cursor, 3);
+        assert_eq!(press_in(viewing, &start, Action::Step).cursor, 3);
     }
-    assert_eq!(press(&at("quorum?at=2&note=3.Look"), Action::Step(1)).cursor, 3);
-    assert_eq!(start.update(&catalog(), Action::Step(1)).cursor, 3);
+    assert_eq!(press(&at("quorum?at=2&note=3.Look"), Action::Step).cursor, 3);
+    assert_eq!(start.update(&catalog(), Action::Step).cursor, 3);
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn in_an_exercise_every_event_is_a_step() {
     let mut session = at("raft?exercise=deposed");
     assert!(session.exercise.is_some());
     for event in session.cursor + 1..session.cursor + 20 {
-        session = press(&session, Action::Step(1));
+        session = press(&session, Action::Step);
         assert_eq!(session.cursor, event);
     }
 }
@@ -120,8 +120,8 @@ fn the_halo_is_on_the_item_that_changed() {
 #[test]
 fn like_steps_after_the_first_are_one_step_that_names_their_nodes() {
     // Three clinics store the write at events 5 to 7.
-    let first = watch(&at("quorum?at=4"), Action::Step(1)).1;
-    let rest = watch(&first, Action::Step(1)).1;
+    let first = watch(&at("quorum?at=4"), Action::Step).1;
+    let rest = watch(&first, Action::Step).1;
     assert_eq!((first.cursor, rest.cursor), (5, 7));
     let words = super::ways::words(&rest).unwrap();
     assert!(words.starts_with("Clinic C ") && words.ends_with("for Clinic A.)"), "{words}");
@@ -129,7 +129,7 @@ fn like_steps_after_the_first_are_one_step_that_names_their_nodes() {
     assert_eq!(shared.subtitle(LAPTOP), rest.subtitle(LAPTOP));
     assert_eq!(shared.scene(Room::Wide), rest.scene(Room::Wide));
     assert_eq!(
-        press_in(ViewOptions { shows_events: true, ..LAPTOP }, &first, Action::Step(1)).cursor,
+        press_in(ViewOptions { shows_events: true, ..LAPTOP }, &first, Action::Step).cursor,
         6
     );
 }
@@ -140,7 +140,7 @@ fn replies_that_differ_are_never_one_step() {
         // Five clinics reply to the read at events 13 to 17.
         let mut session = at(link);
         while session.cursor < 17 {
-            let next = watch(&session, Action::Step(1)).1;
+            let next = watch(&session, Action::Step).1;
             let has_allergy = |event| next.trace.record(event).text.contains("penicillin");
             let mut events = session.cursor + 1..=next.cursor;
             assert!(events.all(|it| has_allergy(it) == has_allergy(next.cursor)), "{}", next.link);
@@ -152,7 +152,7 @@ fn replies_that_differ_are_never_one_step() {
 #[test]
 fn a_repeated_heartbeat_leaves_and_arrives_in_one_step() {
     // Service 2 sends its second heartbeat at event 11.
-    let (clips, arrived) = watch(&at("failure-detector?chapter=2&at=4"), Action::Step(1));
+    let (clips, arrived) = watch(&at("failure-detector?chapter=2&at=4"), Action::Step);
     assert_eq!((clips.len(), arrived.cursor), (2, 12));
     let sent = arrived.trace.record(12).message.unwrap();
     let leaving = clips[0].clip().unwrap().end_scene().unwrap();
@@ -161,9 +161,9 @@ fn a_repeated_heartbeat_leaves_and_arrives_in_one_step() {
 
 #[test]
 fn a_step_during_a_key_moment_shows_its_part() {
-    let merging = press(&at("vector-clock?at=4.1"), Action::Step(1));
+    let merging = press(&at("vector-clock?at=4.1"), Action::Step);
     assert_eq!(merging.narration_source(), NarrationSource::Title);
-    let next = press(&merging, Action::Step(1));
+    let next = press(&merging, Action::Step);
     assert_eq!(
         (next.narration_source(), next.part().unwrap().id),
         (NarrationSource::Part, "maximum")

@@ -17,7 +17,7 @@ pub(super) struct TextStop {
 
 impl TextStop {
     fn new(session: Session, title: &'static str, text: String) -> TextStop {
-        TextStop { session: Rc::new(session.with_pacing()), title, text }
+        TextStop { session: Rc::new(session.noting_midway()), title, text }
     }
 }
 
@@ -76,7 +76,7 @@ impl Session {
     fn chapter_rests(&self, catalog: &Catalog) -> (Vec<TextStop>, usize) {
         let here = self.at_chapter_part(catalog);
         let go = |from: &Session, by| {
-            from.update(catalog, Action::Part(by)).seen_as(self.pacing.view_options)
+            from.apply(catalog, Action::Part(by)).seen_as(self.pacing.view_options)
         };
         let back = |it: &Session| (it.parts_shown() > 1).then(|| go(it, -1));
         let on = |it: &Session| (!it.ends_chapter()).then(|| go(it, 1));

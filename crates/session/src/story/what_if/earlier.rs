@@ -14,7 +14,7 @@ impl Session {
     /// Opens that run at its end.
     pub fn earlier_what_if_at_end(&self, catalog: &Catalog) -> Option<Session> {
         let link = self.left.last_what_if_link.as_deref()?;
-        Some(self.open_next(catalog, link.clone())?.update(catalog, Action::End))
+        Some(self.open_next(catalog, link.clone())?.apply(catalog, Action::End))
     }
 
     /// Returns the earlier run with a card for `fresh`, which is opened after this session.

@@ -1,15 +1,14 @@
-//! The page's variant of `Session::update`, in which an edit of a chapter keeps the chapter's
-//! requests, the selection, and the card about a changed setting.
+//! Edits a chapter's run so that it keeps the chapter's requests and the selection.
 
 use crate::opening::target_text;
 use crate::{Action, Session};
 use course::catalog::Catalog;
 
 impl Session {
-    /// Like [`Session::update`], but opens the [link with a fault](Session::link_with_fault) in
-    /// place of an edit. In free play, a step can also let time pass. It needs the chunk `later`.
-    pub fn update_keeping_chapter(&self, catalog: &Catalog, action: Action) -> Session {
-        if let Action::Step(by) = action
+    /// Opens the [link with a fault](Session::link_with_fault) in place of an edit. In free play, a
+    /// move can also let time pass.
+    pub(crate) fn edit_run(&self, catalog: &Catalog, action: Action) -> Session {
+        if let Action::MoveBy(by) = action
             && let Some(next) = self.stepped_live(catalog, by)
         {
             return next;
@@ -17,11 +16,10 @@ impl Session {
         if self.exercise.is_some() {
             return self.update_solving(catalog, action);
         }
-        let next = match self.link_with_fault(catalog, &action) {
-            Some(link) => self.update(catalog, Action::Open(link.into())).with_selection_of(self),
-            None => self.update(catalog, action),
-        };
-        if next.has_other_faults_than(self) { next.with_older_change_of(self) } else { next }
+        match self.link_with_fault(catalog, &action) {
+            Some(link) => self.apply(catalog, Action::Open(link.into())).with_selection_of(self),
+            None => self.apply(catalog, action),
+        }
     }
 
     fn with_selection_of(self, earlier: &Session) -> Session {
@@ -30,7 +28,7 @@ impl Session {
         self.with_selection(selected)
     }
 
-    fn has_other_faults_than(&self, earlier: &Session) -> bool {
+    pub(crate) fn has_other_faults_than(&self, earlier: &Session) -> bool {
         (self.has_what_if() || earlier.has_what_if())
             && self.link.interventions != earlier.link.interventions
             && self.link.params == earlier.link.params

@@ -14,7 +14,7 @@ impl Session {
     pub(crate) fn update_solving(&self, catalog: &Catalog, action: Action) -> Session {
         match action {
             Action::AddIntervention(_) | Action::AddTimedIntervention(_) => {
-                let next = self.update(catalog, action.clone()).with_messages_of(self, catalog);
+                let next = self.apply(catalog, action.clone()).with_messages_of(self, catalog);
                 next.with_playback_after(self, &action).added_to(self)
             }
             Action::RemoveIntervention(index) => {
@@ -27,9 +27,9 @@ impl Session {
                     offset_us,
                     rate_ppm,
                 ));
-                self.update(catalog, adjustment.unwrap_or(action))
+                self.apply(catalog, adjustment.unwrap_or(action))
             }
-            _ => self.update(catalog, action),
+            _ => self.apply(catalog, action),
         }
     }
 
@@ -157,12 +157,12 @@ impl Session {
         let position =
             self.position_of(&|_, intervention| Some(intervention) == repair.as_ref()) as u32;
         if faults == 1 && (position as usize) < self.link.interventions.len() {
-            let next = self.update(catalog, Action::RemoveIntervention(position));
+            let next = self.apply(catalog, Action::RemoveIntervention(position));
             if next.link.interventions.len() < self.link.interventions.len() {
                 return next.taken_back(catalog, index - u32::from(position < index));
             }
         }
-        self.update(catalog, Action::RemoveIntervention(index))
+        self.apply(catalog, Action::RemoveIntervention(index))
     }
 
     /// Returns the action that puts `intervention` in place of the learner's change of the same

@@ -35,9 +35,9 @@ impl Input<'_> {
         let (setting, value) = self.setting_and_value();
         each_variant![Action:
             GoToEvent(self.event()),
-            Step(self.offset()),
+            MoveBy(self.offset()),
             Part(self.offset()),
-            Home, End, TogglePlay, NextPart, Tick,
+            Step, StepBack, Home, End, TogglePlay, NextPart, Pause, Tick,
             Speed(self.any(&[0, 25, 100, u16::MAX])),
             Select(self.maybe(Self::target)),
             Hover(self.maybe(Self::target)),
@@ -68,6 +68,7 @@ impl Input<'_> {
             SetNotes(vec![Note { event: self.event(), text: "Why?".into(), stops_playback: true }]),
             Reset, DiscardPreviousRun,
             Open(self.link().into()),
+            Visit(self.link().into()),
             AdvanceLiveClock(self.time()),
             Seek(self.time()),
             Cue(self.part()),

@@ -8,7 +8,6 @@ mod render;
 
 use crate::ViewOptions;
 use crate::patterns::catalog;
-use crate::rehearsal::Reducer;
 use crate::{Action, Session, UndoHistory};
 use challenges::Challenge;
 use course::catalog::Catalog;
@@ -31,9 +30,6 @@ struct Walk {
     dice: Dice,
     /// The chunks of the links so far. The session may return to one of those links.
     chunks: Vec<String>,
-    /// The view of a walk that has the pace of the page.
-    viewing: Option<ViewOptions>,
-    reducer: Reducer,
     /// The actions so far, for the message of a failure.
     log: Vec<String>,
 }
@@ -48,27 +44,12 @@ impl Walk {
         Walk {
             earlier: vec![super::open(other)],
             chunks: chunks_to_open(&catalog, &session.link),
-            viewing: None,
-            reducer: Session::update,
             log: vec![format!("seed {seed}, from {}", session.link)],
             catalog,
             session,
             undo,
             dice,
         }
-    }
-
-    fn paced(self) -> Walk {
-        Walk {
-            viewing: Some(ViewOptions { room: Some(Room::Wide), ..ViewOptions::default() }),
-            ..self
-        }
-    }
-
-    /// Uses the reducer that the page has once the code for edits has loaded.
-    fn with_reducer_of_page(mut self) -> Walk {
-        self.chunks.extend(Action::Reset.chunks());
-        Walk { reducer: Session::update_keeping_chapter, ..self.paced() }
     }
 
     /// Sends each kind of action once, in a random order and among other input.
@@ -102,19 +83,14 @@ impl Walk {
             Action::Open(link) => format!("Open({link})"),
             other => format!("{other:?}"),
         });
-        if let Action::Open(link) = &action {
+        if let Action::Open(link) | Action::Visit(link) = &action {
             self.chunks.extend(chunks_to_open(&self.catalog, link));
         }
         let chunks = [self.chunks.clone(), action.chunks()].concat();
         let next = with_only(chunks.clone(), || {
             // The page asks this first, to compute a long run in slices.
             self.session.rerun_link(&action);
-            let next = match self.viewing {
-                Some(it) => {
-                    self.session.update_paced(&self.catalog, action.clone(), it, self.reducer)
-                }
-                None => (self.reducer)(&self.session, &self.catalog, action.clone()),
-            };
+            let next = self.session.update(&self.catalog, action.clone());
             self.undo.record_action((&self.session, &next), &action, 0.0);
             next
         });
@@ -143,8 +119,10 @@ fn check(starts: &[Session]) {
     let rounds = effort::by_level(1, 1, 20);
     let all = (0..).zip(starts.iter().cycle().take(rounds * starts.len()));
     let walks = all.flat_map(|(seed, start)| {
-        let walk = || Walk::new(start.clone(), seed);
-        [walk(), walk().paced(), walk().with_reducer_of_page()]
+        let rooms = (3 * seed..).zip([None, Some(Room::Wide), Some(Room::Narrow)]);
+        rooms.map(|(seed, room)| {
+            Walk::new(start.clone().seen_as(ViewOptions { room, ..ViewOptions::default() }), seed)
+        })
     });
     let failures: Vec<String> = walks.filter_map(|walk| failure(walk, Walk::run)).collect();
     assert!(failures.is_empty(), "{}", failures.join("\n\n"));

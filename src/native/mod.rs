@@ -98,17 +98,17 @@ fn run(cli: &Cli, out: &mut Output) -> Result<(), String> {
         return model_check::run_all_checks(&lessons, cli.threads(), out)
             .map_err(|e| e.to_string());
     }
-    let typed = only_link(&cli.links)?;
-    let mut link = Session::full_link(&catalog, typed.clone());
+    let mut typed = catalog.resolve_alias(only_link(&cli.links)?);
     if format.plays_link() {
-        link = challenge::runnable(link)?;
+        typed = challenge::runnable(typed)?;
     }
+    let link = Session::full_link(&catalog, typed.clone());
     let lesson = find_lesson(&catalog, &link.pattern)?;
     if format.measures() {
         check_has_no_errors(&link)?;
     }
     if format.keeps_settings() {
-        warn_of_unused_settings(lesson, &catalog.resolve_alias(typed), &link, &cli.set);
+        warn_of_unused_settings(lesson, &typed, &link, &cli.set);
     }
-    print(lesson, &link, format, out).map_err(|e| e.to_string())
+    print(lesson, (&typed, &link), format, out).map_err(|e| e.to_string())
 }

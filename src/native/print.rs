@@ -93,9 +93,11 @@ pub(super) fn output_format(cli: &Cli) -> Result<OutputFormat, String> {
     Ok(formats.into_iter().flatten().next().unwrap_or(OutputFormat::Text))
 }
 
+/// Prints the run of `link`, which is the full form of `typed`. A story and its scene also depend on
+/// how the link was typed.
 pub(super) fn print(
     lesson: &dyn AnyLesson,
-    link: &Link,
+    (typed, link): (&Link, &Link),
     output_format: OutputFormat,
     out: &mut impl Write,
 ) -> io::Result<()> {
@@ -119,7 +121,7 @@ pub(super) fn print(
             let trace = lesson.run(link);
             let document = Document::new(&canonical_link(lesson, link, &trace), &trace);
             // The document has the link's complaints, so they are not printed as warnings.
-            let (session, _) = story::open(link, &[]).map_err(io::Error::other)?;
+            let (session, _) = story::open(typed, &[]).map_err(io::Error::other)?;
             serde_json::to_writer(&mut *out, &session.append_story(document))?;
             writeln!(out)
         }
@@ -135,10 +137,11 @@ pub(super) fn print(
             write!(out, "{}", diagram_svg(&canonical_link(lesson, link, &trace), &trace))
         }
         OutputFormat::Scene(room, changes) => {
-            write!(out, "{}", open_and_warn(link, &changes)?.still_svg(room, DRAWING_CSS))
+            write!(out, "{}", open_and_warn(typed, &changes)?.still_svg(room, DRAWING_CSS))
         }
         OutputFormat::Story(changes) => {
-            let session = open_and_warn(link, &changes)?;
+            let session = open_and_warn(&story::told_link(lesson, typed), &changes)?;
+            warn(session.live.map(|_| "this link opens free play, which has no story"));
             write!(out, "{}", session.printed_story())?;
             match session.trace.end_reason {
                 end if end.is_final() => Ok(()),

@@ -1,7 +1,10 @@
 //! Opens a link as the page does, for `--story`, `--scene` and `--json`, and applies each `--set`.
 
 use crate::patterns::catalog;
+use lesson::AnyLesson;
 use lesson::link::Link;
+use lesson::live::is_live;
+use session::found_run::story_link;
 use session::{Action, Session};
 
 /// A setting's name and the text of its new value.
@@ -10,6 +13,13 @@ pub(super) type Change = (String, String);
 pub(super) fn parse_change(text: &str) -> Result<Change, String> {
     let (name, value) = text.split_once('=').ok_or("expected a setting and a value, as in n=7")?;
     Ok((name.trim().to_string(), value.trim().to_string()))
+}
+
+/// Returns the link whose story tells the run of `typed`. A run that `--break` has found opens in
+/// free play, from where the page offers that story.
+pub(super) fn told_link(lesson: &dyn AnyLesson, typed: &Link) -> Link {
+    let found = is_live(typed).then(|| story_link(lesson, typed)).flatten();
+    found.unwrap_or_else(|| typed.clone())
 }
 
 /// Returns the session of `link` after these changes, and warnings about the link and the values.

@@ -24,6 +24,7 @@ mod narrator;
 mod nemesis;
 mod declared_symmetry;
 mod replay;
+mod same_story;
 mod memoized_search;
 mod statements;
 mod measuring;

@@ -28,7 +28,7 @@ mod two_phase_commit;
 mod typed_links;
 mod vector_clock;
 mod version_vector;
-mod walk;
+pub(super) mod walk;
 mod what_if;
 
 use super::sentences::false_sentences;

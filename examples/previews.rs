@@ -51,7 +51,7 @@ fn color(variable: &str) -> &'static str {
 
 fn preview(catalog: &Catalog, pattern: &str, title: &str, sentence: &str) -> Option<String> {
     let problem = recaps(catalog, pattern).into_iter().next()?;
-    let scene = Session::open(catalog, problem.link)?.scene_svg(Room::Wide, CSS);
+    let scene = Session::open(catalog, problem.link)?.inspector().scene_svg(Room::Wide, CSS);
     let size = (TITLE_WIDTH / text::width(title, 1.0)).min(52.0).floor();
     let svg = html! {
         svg xmlns="http://www.w3.org/2000/svg" width="1200" height="630" {

@@ -140,11 +140,6 @@ fn a_changed_cell_is_marked_and_shows_its_previous_value() {
     );
     let start = topology(&trace, 0, &TopologyOptions::default());
     assert!(of_class(&start.shapes, "changed").is_empty());
-    let session = after("notes", &[Action::GoToEvent(receives)]);
-    assert_eq!(
-        session.describe_changes(NodeId(1)),
-        "This step changed clock S1 from 0 to 1 and clock S2 from 0 to 1."
-    );
     let label = of_class(&scene.shapes, "node")[1].label.clone();
     assert_eq!(label.as_deref(), Some("Station 2: counts; S1 1; S2 1; S3 0"));
     let tags = TopologyOptions { compact: true, ..Default::default() };
@@ -157,8 +152,8 @@ fn a_changed_cell_is_marked_and_shows_its_previous_value() {
 fn clocks_are_written_beside_events_where_there_is_room() {
     let session = after("notes", &[Action::ToggleClocks]);
     assert_eq!(session.link.to_string(), "/notes?clocks=1");
-    assert!(session.shows_clocks());
-    assert!(open("notes?clocks=1").shows_clocks());
+    assert!(session.inspector().shows_clocks());
+    assert!(open("notes?clocks=1").inspector().shows_clocks());
     assert_eq!(session.update(&catalog(), Action::ToggleClocks).link, Link::of("notes"));
     let interventions: Vec<String> = (0..9).map(|k| format!("{}ms.write.S1.S2", 30 + k)).collect();
     let trace = &open(&format!("notes?do={}", interventions.join("~"))).trace;
@@ -243,7 +238,7 @@ fn a_comparison_of_two_clocks_is_checked_against_the_trace() {
     for (a, b, verdict, (record, agreement)) in table {
         let (a, b) = (event(&trace, *a), event(&trace, *b));
         let actions = [Action::Select(Some(Target::Event(a))), Action::CompareEvents(Some(b))];
-        let related = after("notes", &actions).event_relation().expect("two events");
+        let related = after("notes", &actions).inspector().event_relation().expect("two events");
         let clocks = related.clock_comparison.expect("clocks are kept");
         assert!(clocks.verdict.contains(verdict), "{a} {b}: {clocks:?}");
         assert!(clocks.trace_confirmation.starts_with(record), "{a} {b}: {clocks:?}");
@@ -258,6 +253,7 @@ fn a_causal_link_that_no_clock_records_is_explained() {
     let compare = |a: u32, b: u32| {
         let actions = [Action::Select(Some(Target::Event(a))), Action::CompareEvents(Some(b))];
         after("notes", &actions)
+            .inspector()
             .event_relation()
             .and_then(|it| it.clock_comparison)
             .expect("clocks")
@@ -285,7 +281,7 @@ fn faulty_clocks_are_detected() {
         let pairs = (0..=trace.last()).flat_map(|b| (0..b).map(move |a| (a, b)));
         for (a, b) in pairs {
             let actions = [Action::Select(Some(Target::Event(a))), Action::CompareEvents(Some(b))];
-            let related = after(&query, &actions).event_relation().expect("two events");
+            let related = after(&query, &actions).inspector().event_relation().expect("two events");
             let clocks = related.clock_comparison.expect("clocks are kept");
             let is_before = related.relation == Relation::Before;
             match clocks.trace_agreement {
@@ -315,7 +311,7 @@ fn the_clocks_of_two_nodes_can_be_compared() {
         concurrent.link.to_string(),
         "/notes?do=1ms.write.S1.S2~1ms.write.S2.S1&skip=all&at=2&select=S1&with=S2"
     );
-    let pair = concurrent.compare_counters(s1).expect("both count");
+    let pair = concurrent.inspector().compare_counters(s1).expect("both count");
     let signs: String = pair.columns.iter().map(|column| column.sign()).collect();
     assert_eq!(signs, "><=");
     assert_eq!(
@@ -324,26 +320,26 @@ fn the_clocks_of_two_nodes_can_be_compared() {
          what Station 1 and Station 2 say is concurrent."
     );
     let reopened = Session::open(&catalog, concurrent.link.clone()).expect("the same page");
-    assert_eq!((reopened.compared_node, reopened.complaints().count()), (Some(s2), 0));
-    assert_eq!(reopened.compare_counters(s1), Some(pair));
+    assert_eq!((reopened.selection.compared_node(), reopened.complaints().count()), (Some(s2), 0));
+    assert_eq!(reopened.inspector().compare_counters(s1), Some(pair));
     // Once S2 has received a message from S1, S2 is ahead.
     let session = after("notes", &[Action::End, Action::CompareNodes(s1, Some(s2))]);
-    assert!(session.compare_counters(s1).is_some());
+    assert!(session.inspector().compare_counters(s1).is_some());
     let receive = event(&session.trace, (Deliver, "S2"));
     let session = session.update(&catalog, Action::GoToEvent(receive));
-    let words = session.compare_counters(s1).expect("both count").words;
+    let words = session.inspector().compare_counters(s1).expect("both count").words;
     assert_eq!(words, "Every entry ≤, one <: Station 1 is behind Station 2.");
     // Only nodes with the same counters are comparable. Hovering is enough, and a node is never
     // compared with itself.
-    assert_eq!(concurrent.comparable_nodes(s1), [s2, NodeId(2)]);
-    assert!(concurrent.comparable_nodes(user).is_empty());
+    assert_eq!(concurrent.inspector().comparable_nodes(s1), [s2, NodeId(2)]);
+    assert!(concurrent.inspector().comparable_nodes(user).is_empty());
     let hovered =
         here(&[Action::Select(Some(Target::Node(s1))), Action::Hover(Some(Target::Node(s2)))]);
-    assert!(hovered.compare_counters(s1).is_some());
-    assert_eq!(here(&[Action::CompareNodes(s1, Some(s1))]).compared_node, None);
+    assert!(hovered.inspector().compare_counters(s1).is_some());
+    assert_eq!(here(&[Action::CompareNodes(s1, Some(s1))]).selection.compared_node(), None);
     // The comparison survives a rerun and is cleared when the selection changes.
     let rerun = concurrent.update(&catalog, Action::AddIntervention("pause.S3".to_string()));
-    assert_eq!(rerun.compared_node, Some(s2));
+    assert_eq!(rerun.selection.compared_node(), Some(s2));
     for action in [
         Action::Select(Some(Target::Node(s2))),
         Action::Select(Some(Target::Event(1))),
@@ -351,7 +347,7 @@ fn the_clocks_of_two_nodes_can_be_compared() {
         Action::ClearSelectionOrCut,
     ] {
         let next = concurrent.update(&catalog, action.clone());
-        assert_eq!(next.compared_node, None, "{action:?}");
+        assert_eq!(next.selection.compared_node(), None, "{action:?}");
         let with = next.link.with.as_deref();
         assert!(with.is_none_or(|with| with.starts_with("event.")), "{action:?}: {}", next.link);
     }

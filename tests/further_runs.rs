@@ -138,7 +138,7 @@ fn open(link: Link) -> Session {
 }
 
 fn part_id(session: &Session) -> Option<&'static str> {
-    session.part().map(|part| part.id)
+    session.story().part().map(|part| part.id)
 }
 
 #[test]
@@ -146,7 +146,12 @@ fn every_further_run_shows_what_its_part_claims() {
     let (cases, mut faults) = (cases(), Vec::new());
     for case in &cases {
         let (id, session) = (case.id(), open(case.link.clone()));
-        assert_eq!((part_id(&session), session.cursor), (Some(id), case.event), "{}", session.link);
+        assert_eq!(
+            (part_id(&session), session.cursor()),
+            (Some(id), case.event),
+            "{}",
+            session.link
+        );
         assert_eq!(session.complaints().count(), 0, "{id}");
         if is_example(&case.link.pattern) {
             continue;
@@ -154,7 +159,9 @@ fn every_further_run_shows_what_its_part_claims() {
         let (_, facts, texts) = CLAIMS.iter().find(|claim| claim.0 == id).expect(id);
         assert!(!facts.is_empty(), "{id}");
         let mut found = false_facts(&session.trace, case.event, facts);
-        let shown = testing::scenes::texts(&session.scene(Room::Wide).expect("a scene")).join(" ");
+        let shown =
+            testing::scenes::texts(&session.inspector().scene(Room::Wide).expect("a scene"))
+                .join(" ");
         let missing = texts.iter().filter(|text| !shown.contains(**text));
         found.extend(missing.map(|text| format!("“{text}” is not in “{shown}”")));
         faults.extend(found.iter().map(|fault| format!("{id}: {fault}")));
@@ -188,30 +195,34 @@ fn next_and_the_button_play_a_further_run_inside_its_chapter() {
         let part = &ToldPart::from(&case.chapter.parts[case.index]);
         let by_next = case.own_run_at(case.index - 1).update(&catalog, Action::NextPart);
         if case.chapter.parts[case.index].is_in_chapter_run() {
-            assert_eq!(old_link.offered_runs(part), part.run_buttons);
+            assert_eq!(old_link.story().offered_runs(part), part.run_buttons);
             let by_button = old_link.update(&catalog, Action::Open(Box::new(case.link.clone())));
-            assert_eq!((part_id(&by_button), by_button.playing), (Some(id), true));
+            assert_eq!((part_id(&by_button), by_button.is_playing()), (Some(id), true));
             assert_eq!(by_next.link == by_button.link, case.starts_its_run());
         }
         let mut session = by_next;
-        assert!(session.playing && session.previous_run.is_none(), "{id}");
-        assert_eq!(session.offered_runs(part), &part.run_buttons[1..]);
+        assert!(session.is_playing() && session.changes.previous_run().is_none(), "{id}");
+        assert_eq!(session.story().offered_runs(part), &part.run_buttons[1..]);
         let scenes = scenes_on_the_way(&session);
-        assert_eq!(scenes.len(), (case.event - session.cursor) as usize * Room::ALL.len(), "{id}");
+        assert_eq!(
+            scenes.len(),
+            (case.event - session.cursor()) as usize * Room::ALL.len(),
+            "{id}"
+        );
         for (event, scene) in scenes {
             assert_eq!(scene.layout_problems(), [""; 0], "{id} at {event} ({:?})", scene.room);
         }
-        while session.playing {
-            assert_eq!(session.panel_content().stop_number, case.index + 1, "{id}");
-            assert_eq!(session.has_just_switched_run(), case.starts_its_run(), "{id}");
-            assert_eq!(session.panel_content().parts[0].name, id);
-            assert_eq!(session.listed_stops().len(), case.chapter.parts.len());
+        while session.is_playing() {
+            assert_eq!(session.story().panel_content().stop_number, case.index + 1, "{id}");
+            assert_eq!(session.inspector().has_just_switched_run(), case.starts_its_run(), "{id}");
+            assert_eq!(session.story().panel_content().parts[0].name, id);
+            assert_eq!(session.story().listed_stops().len(), case.chapter.parts.len());
             session = send(&catalog, &session, Action::Tick);
         }
         let session = play_out(&catalog, session);
-        assert_eq!(session.cursor, case.event, "{id}");
-        assert_eq!(session.place_in_story(), old_link.place_in_story(), "{id}");
-        let first = session.link_to_part(case.chapter.parts[0].id).expect("a link");
+        assert_eq!(session.cursor(), case.event, "{id}");
+        assert_eq!(session.story().place_in_story(), old_link.story().place_in_story(), "{id}");
+        let first = session.story().link_to_part(case.chapter.parts[0].id).expect("a link");
         let first = session.update(&catalog, Action::Open(Box::new(first)));
         assert_eq!(part_id(&first), Some(case.chapter.parts[0].id));
     }
@@ -221,8 +232,9 @@ fn next_and_the_button_play_a_further_run_inside_its_chapter() {
 fn reading_a_further_run_bookmarks_its_part_in_the_chapter() {
     for case in cases() {
         let mut progress = Progress::default();
-        (0..case.index).for_each(|index| case.own_run_at(index).record_position(&mut progress));
-        open(case.link.clone()).record_position(&mut progress);
+        (0..case.index)
+            .for_each(|index| case.own_run_at(index).story().record_position(&mut progress));
+        open(case.link.clone()).story().record_position(&mut progress);
         let link = &progress.bookmark(&case.link.pattern).expect("a bookmark").link;
         let own = case.chapter.part_link(&case.link.pattern, case.index);
         assert_eq!(Link::parse(link).with_origin(None), own.with_origin(None));

@@ -27,16 +27,16 @@ fn follow(link: &Link) -> Session {
     let address = link.to_url_safe();
     let session = Session::open(&catalog(), Link::parse(&address)).expect(&address);
     let mut problems: Vec<String> = session.complaints().map(ToString::to_string).collect();
-    problems.extend(session.exercise.iter().flat_map(|it| it.definition_errors.clone()));
+    problems.extend(session.exercise().into_iter().flat_map(|it| it.definition_errors.clone()));
     assert!(problems.is_empty(), "{address}: {problems:?}");
-    assert_eq!(session.exercise.is_some(), link.exercise.is_some(), "{address}");
+    assert_eq!(session.exercise().is_some(), link.exercise.is_some(), "{address}");
     session
 }
 
 /// Follows the links in the header of `session`: the other modes, Share and the embeds.
 fn follow_header(session: &Session) {
-    follow(&session.story_link());
-    assert!(follow(&session.free_play_link().expect("a pattern")).live.is_some());
+    follow(&session.story().story_link());
+    assert!(follow(&session.settings().free_play_link().expect("a pattern")).live().is_some());
     assert!(follow(&session.share()).link.same_run(&session.link), "{}", session.link);
     for part in [Embed::Run, Embed::Story, Embed::Code, Embed::Chart] {
         let embedded = follow(&Link { embed: Some(part.link_keyword().into()), ..session.share() });
@@ -63,7 +63,7 @@ fn links_beside(session: &Session) -> Vec<Link> {
 fn follow_runs(lesson: &dyn AnyLesson) {
     let pattern = lesson.about().name;
     let mut starts = vec![Link::of(pattern), lesson.free_play()];
-    let mut links = vec![follow(&lesson.free_play()).restart_link()];
+    let mut links = vec![follow(&lesson.free_play()).acting().restart_link()];
     for chapter in lesson.storyboard().iter().flat_map(|story| story.chapters) {
         starts.push(chapter.link(pattern));
         links.extend(Survey::workload_link(
@@ -84,8 +84,8 @@ fn follow_runs(lesson: &dyn AnyLesson) {
     for experiment in lesson.tables().experiments {
         let session = follow(&experiment.opening_link(pattern));
         links.extend(links_beside(&session));
-        links.extend(session.free_play_link());
-        links.push(session.story_link());
+        links.extend(session.settings().free_play_link());
+        links.push(session.story().story_link());
     }
     follow_all(links);
 }
@@ -103,8 +103,8 @@ fn points(task: &str, hand_in: &Link) -> f64 {
 
 /// Hands in the open exercise, solved if it declares a solution, and follows its link to grading.
 fn hand_in(session: &Session) {
-    let solution = reference_solution(session.exercise.as_ref().expect("an exercise"));
-    let work = follow(solution.as_ref().unwrap_or(&session.link)).hand_in_link();
+    let solution = reference_solution(session.exercise().expect("an exercise"));
+    let work = follow(solution.as_ref().unwrap_or(&session.link)).teaching().hand_in_link();
     assert_eq!(follow(&work).link.exercise, session.link.exercise);
     let grading = Link::parse(&offered_links::grading(session).to_url_safe());
     assert!(Page::named(&grading.pattern) == Some(Page::Mark));
@@ -138,7 +138,7 @@ fn follow_exercises(lesson: &dyn AnyLesson) {
             follow_header(&task);
             hand_in(&task);
         }
-        assert_eq!(follow_in_worksheet(&for_class).exercise, task.exercise);
+        assert_eq!(follow_in_worksheet(&for_class).exercise(), task.exercise());
 
         for number in (1..=effort::cases(12) as u32).filter(|_| has_practice_variants(text, id)) {
             let variant = follow(&offered_links::practice_variant(pattern, id, number));
@@ -175,8 +175,11 @@ fn an_assignment_link_without_variants_is_the_plain_exercise() {
         for plain in all.iter().filter(|it| variant_count(lesson.tables().exercises, &it.id) == 0) {
             let link = offered_links::exercise(pattern, &format!("{}.assigned", plain.id));
             for session in [follow(&link), follow_in_worksheet(&link)] {
-                assert_eq!(session.exercise.as_deref(), Some(plain));
-                assert_eq!(session.hand_in_link(), offered_links::exercise(pattern, &plain.id));
+                assert_eq!(session.exercise().map(|it| &**it), Some(plain));
+                assert_eq!(
+                    session.teaching().hand_in_link(),
+                    offered_links::exercise(pattern, &plain.id)
+                );
             }
         }
     }

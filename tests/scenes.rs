@@ -101,7 +101,7 @@ fn stops(pattern: &str, chapter: &Chapter) -> Vec<Session> {
     while stops.len() < chapter.parts.len() {
         let mut session = stops[stops.len() - 1].update(&catalog, Action::NextPart);
         // A second press skips the playback.
-        if session.playing {
+        if session.is_playing() {
             session = session.update(&catalog, Action::NextPart);
         }
         stops.push(session);
@@ -113,9 +113,9 @@ fn stops(pattern: &str, chapter: &Chapter) -> Vec<Session> {
 /// that the story gives them during playback.
 pub fn scenes_on_the_way(playing: &Session) -> Vec<(u32, Scene)> {
     let (catalog, mut all) = (catalog(), Vec::new());
-    for event in playing.cursor..playing.next_stop() {
+    for event in playing.cursor()..playing.story().next_stop() {
         let there = playing.update(&catalog, Action::GoToEvent(event));
-        let direction = there.update(&catalog, Action::TogglePlay).scene_options();
+        let direction = there.update(&catalog, Action::TogglePlay).story().scene_options();
         let scene = |room| Some((event, stage::scene(&there.trace, event, room, &direction)?));
         all.extend(Room::ALL.into_iter().filter_map(scene));
     }
@@ -125,8 +125,10 @@ pub fn scenes_on_the_way(playing: &Session) -> Vec<(u32, Scene)> {
 /// Whether `session` is at the run and the event that `part` is about.
 fn shows_picture(session: &Session, part: &ToldPart) -> bool {
     match part.further_run(&session.link.pattern) {
-        Some((link, event)) => link.same_run_in_any_order(&session.link) && event == session.cursor,
-        None => part.event == session.cursor,
+        Some((link, event)) => {
+            link.same_run_in_any_order(&session.link) && event == session.cursor()
+        }
+        None => part.event == session.cursor(),
     }
 }
 
@@ -140,10 +142,10 @@ fn every_moment_of_every_chapter_is_laid_out_and_draws_what_its_part_names() {
             let between = events.map(|event| stops[0].update(&catalog, Action::GoToEvent(event)));
             for session in stops.iter().cloned().chain(between) {
                 for room in Room::ALL {
-                    let scene = session.scene(room).expect("a scene");
+                    let scene = session.inspector().scene(room).expect("a scene");
                     problems.check(&scene, &session.trace, &session.link.to_string());
                     // After a part's own event, the items that it highlights may disappear.
-                    let part = session.part().filter(|part| shows_picture(&session, part));
+                    let part = session.story().part().filter(|part| shows_picture(&session, part));
                     let mut named = part.into_iter().flat_map(|part| part.focus);
                     let absent = named.find(|key| scene.item(key).is_none());
                     assert_eq!(absent, None, "{} ({room:?})", session.link);
@@ -160,7 +162,7 @@ fn chapter_moments() -> Vec<Session> {
     for (lesson, storyboard) in storyboards() {
         for chapter in storyboard.chapters {
             let first = open(chapter.link(lesson.about().name));
-            let events = first.cursor..=first.trace.last();
+            let events = first.cursor()..=first.trace.last();
             moments.extend(events.map(|event| first.update(&catalog, Action::GoToEvent(event))));
         }
     }
@@ -170,14 +172,15 @@ fn chapter_moments() -> Vec<Session> {
 #[test]
 fn the_highlights_and_lasting_cues_of_a_part_stay_as_long_as_its_text() {
     for session in chapter_moments() {
-        let (part, direction) = (session.part().expect("a part"), session.scene_options());
-        assert_eq!(session.panel_content().parts[0].name, part.id, "{}", session.link);
+        let (part, direction) =
+            (session.story().part().expect("a part"), session.story().scene_options());
+        assert_eq!(session.story().panel_content().parts[0].name, part.id, "{}", session.link);
         assert_eq!(direction.focus, part.focus, "{}", session.link);
         let parts = &session.chapter().expect("a chapter").1.parts;
-        let next = parts.iter().find(|next| next.event > session.cursor);
+        let next = parts.iter().find(|next| next.event > session.cursor());
         for cue in part.cues {
             let is_shared = next.is_some_and(|next| next.cues.contains(cue));
-            let stays = part.event == session.cursor || part.has_lasting_cues || is_shared;
+            let stays = part.event == session.cursor() || part.has_lasting_cues || is_shared;
             assert!(!stays || direction.cues.contains(cue), "{cue} at {}", session.link);
         }
     }
@@ -187,15 +190,17 @@ fn the_highlights_and_lasting_cues_of_a_part_stay_as_long_as_its_text() {
 fn a_panel_about_a_named_node_never_switches_to_an_unnamed_one() {
     let (mut panels, mut checked) = (Vec::new(), 0);
     for session in chapter_moments() {
-        let (scene, named) =
-            (session.scene(Room::Wide).expect("a scene"), session.scene_options().mentioned_nodes);
+        let (scene, named) = (
+            session.inspector().scene(Room::Wide).expect("a scene"),
+            session.story().scene_options().mentioned_nodes,
+        );
         let is_named =
             |node| named.iter().any(|code| session.trace.node_by_code(code) == Some(node));
         let owners = scene.items.iter().filter_map(|item| match item.click_target {
             Some(Subject::PartOf(node)) => Some((item.key.clone(), node)),
             _ => None,
         });
-        if session.part().is_some_and(|part| part.event == session.cursor) {
+        if session.story().part().is_some_and(|part| part.event == session.cursor()) {
             panels = owners.filter(|(_, node)| is_named(*node)).map(|(key, _)| key).collect();
             continue;
         }
@@ -303,31 +308,36 @@ fn next_shows_every_part_once_and_leads_through_the_chapters_to_the_closing_page
         for (index, chapter) in storyboard.chapters.iter().enumerate() {
             let stops = stops(pattern, chapter);
             for (number, (stop, part)) in (1..).zip(stops.iter().zip(chapter.parts)) {
-                assert_eq!(stop.part().map(|it| it.id), Some(part.id));
+                assert_eq!(stop.story().part().map(|it| it.id), Some(part.id));
                 assert!(shows_picture(stop, &part.into()), "{}", stop.link);
-                let page = stop.panel_content();
+                let page = stop.story().panel_content();
                 assert_eq!(
                     (page.stop_number, page.parts.len(), page.parts[0].name),
                     (number, 1, part.id)
                 );
                 let reopened = open(Link::parse(&stop.share().to_string()));
-                assert_eq!(reopened.part().map(|it| it.id), Some(part.id), "{}", stop.link);
+                assert_eq!(reopened.story().part().map(|it| it.id), Some(part.id), "{}", stop.link);
                 assert_eq!(reopened.complaints().count(), 0, "{}", stop.link);
                 if number > 1 {
                     let back = stop.update(&catalog, Action::Part(-1));
-                    assert_eq!(back.panel_content().stop_number, number - 1, "{}", stop.link);
+                    assert_eq!(
+                        back.story().panel_content().stop_number,
+                        number - 1,
+                        "{}",
+                        stop.link
+                    );
                 }
             }
             let after = stops[stops.len() - 1].update(&catalog, Action::NextPart);
             match storyboard.chapters.get(index + 1) {
                 Some(next) => {
-                    assert_eq!(after.part().map(|part| part.id), Some(next.parts[0].id));
+                    assert_eq!(after.story().part().map(|part| part.id), Some(next.parts[0].id));
                     assert!(
-                        after.previous_run.is_none()
-                            && after.last_revealed_event() == Some(next.parts[0].event)
+                        after.changes.previous_run().is_none()
+                            && after.story().last_revealed_event() == Some(next.parts[0].event)
                     );
                 }
-                None => assert!(after.shows_closing_page()),
+                None => assert!(after.story().shows_closing_page()),
             }
         }
     }
@@ -344,14 +354,14 @@ fn a_question_hides_the_future_and_is_judged_in_the_next_part() {
                 let Some(question) = part.question else { continue };
                 right_answers.push(question.answer);
                 let seen_all = stop.update(&catalog, Action::End);
-                let back = seen_all.update(&catalog, Action::GoToEvent(stop.cursor));
-                assert_eq!(back.last_revealed_event(), Some(stop.cursor), "{}", part.id);
+                let back = seen_all.update(&catalog, Action::GoToEvent(stop.cursor()));
+                assert_eq!(back.story().last_revealed_event(), Some(stop.cursor()), "{}", part.id);
                 for option in 0..question.options.len() {
                     let guessed =
                         stop.update(&catalog, Action::Guess(part.id, Guess::Chose(option)));
-                    assert!(guessed.panel_content().recent_answers.is_empty());
+                    assert!(guessed.story().panel_content().recent_answers.is_empty());
                     let next = guessed.update(&catalog, Action::Part(1));
-                    let judged = next.panel_content().recent_answers;
+                    let judged = next.story().panel_content().recent_answers;
                     assert_eq!(judged[0].question.is_correct(), Some(option == question.answer));
                     assert_eq!(judged[0].reason.as_deref(), Some(question.reason));
                 }
@@ -366,7 +376,7 @@ fn changing_a_setting_keeps_the_chapter_and_changing_it_back_restores_its_run() 
     let catalog = catalog();
     let chapter = open(Link::of("two-phase-commit"));
     let changed = chapter.update(&catalog, Action::SetParam("amount", Some("7".to_string())));
-    assert!(changed.is_changed() && changed.chapter().map(|(index, _)| index) == Some(1));
+    assert!(changed.story().is_changed() && changed.chapter().map(|(index, _)| index) == Some(1));
     let back = changed.update(&catalog, Action::SetParam("amount", None));
     assert_eq!(back.link, chapter.link);
 }
@@ -423,8 +433,9 @@ fn the_picture_agrees_with_the_text_of_a_part() {
     });
     let (all, mut missing) = (all.collect::<Vec<_>>(), Vec::new());
     for (id, expected) in SHOWN_AT_PARTS {
-        let stop = all.iter().find(|stop| stop.part().is_some_and(|part| part.id == *id));
-        let layers = stop.expect(id).scene(Room::Wide).expect("a scene").items_back_to_front();
+        let stop = all.iter().find(|stop| stop.story().part().is_some_and(|part| part.id == *id));
+        let layers =
+            stop.expect(id).inspector().scene(Room::Wide).expect("a scene").items_back_to_front();
         let texts = layers.iter().flat_map(|item| item.texts()).map(|text| text.content.as_str());
         let shown = texts.collect::<Vec<_>>().join(" ");
         missing.extend(expected.iter().filter(|it| !shown.contains(**it)).map(|it| (id, it)));

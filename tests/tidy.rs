@@ -332,6 +332,31 @@ fn plain_cargo_commands_cover_every_crate_of_the_lab() {
     assert!(missing.is_empty(), "add {missing:?} to default-members in Cargo.toml");
 }
 
+/// A query belongs to the struct or the view of its folder, and a transition to the reducer.
+#[test]
+fn the_session_is_small_and_has_its_methods_in_three_places() {
+    let (mut fields, mut methods, mut misplaced) = (0, 0, Vec::new());
+    for source in sources("crates/session/src") {
+        let mut block = "";
+        for (number, line) in source.code() {
+            if !line.starts_with(' ') && !line.is_empty() {
+                block = line;
+            }
+            let is_member = line.starts_with("    ") && !line.starts_with("     ");
+            fields += usize::from(block == "pub struct Session {" && is_member);
+            methods += usize::from(block == "impl Session {" && is_member && line.contains("fn "));
+            let is_allowed =
+                ["lib.rs", "opening/", "reducer/"].map(|it| source.path.starts_with(it));
+            if line.trim() == "impl Session {" && !is_allowed.contains(&true) {
+                misplaced.push(format!("{}:{number}: `impl Session`", source.path));
+            }
+        }
+    }
+    assert_no_problems(&misplaced);
+    assert!((1..=12).contains(&fields), "{fields} fields");
+    assert!((1..=150).contains(&methods), "{methods} methods");
+}
+
 #[test]
 fn no_code_matches_on_a_bool() {
     assert_no_problems(&offending(|_, line| line.trim_start().starts_with("true =>")));

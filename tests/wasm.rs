@@ -75,7 +75,7 @@ fn a_session_opens_steps_intervenes_and_is_drawn() {
         let last = session.trace.last();
         let node = session.trace.cast[0].code.clone();
         let moved = session.update(&catalog, Action::MoveBy(3));
-        assert_eq!(moved.cursor, (session.cursor + 3).min(last));
+        assert_eq!(moved.cursor, (session.cursor() + 3).min(last));
         let crashed = moved.update(&catalog, Action::AddIntervention(format!("crash.{node}")));
         assert_eq!(crashed.link.interventions.len(), 1);
         for cursor in 0..=crashed.trace.last() {
@@ -99,7 +99,7 @@ fn an_invalid_link_is_reported_and_still_plays() {
             panic!("{name} does not open");
         };
         assert_eq!(session.complaints().count(), 5);
-        assert_eq!(session.cursor, session.trace.last());
+        assert_eq!(session.cursor(), session.trace.last());
     }
     assert!(matches!(Route::open(&catalog, Link::parse("#/nowhere")), Route::Home(_, Some(_))));
 }

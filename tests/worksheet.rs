@@ -322,17 +322,17 @@ fn a_variant_opens_near_its_action_unless_the_student_has_to_act_earlier() {
     let open = |text: &str| Session::open(&catalog, Link::parse(text)).expect("a run");
     let link = "lease?exercise=worst-moment.id.ada%40example.edu";
     let late = open(link);
-    let [first, last] = late.times_named_in_task()[..] else {
-        panic!("{:?}", late.times_named_in_task())
+    let [first, last] = late.teaching().times_named_in_task()[..] else {
+        panic!("{:?}", late.teaching().times_named_in_task())
     };
     assert_eq!((first.0, last.0), (45_000_000, 47_500_000));
-    assert!(late.trace.record(late.cursor).time < first);
-    assert_eq!(late.trace.record(late.cursor + 1).time, first);
-    for (rest, cursor) in [("at=3", 3), ("do=46s.crash.A", late.cursor), ("do=2s.crash.A", 0)] {
-        assert_eq!(open(&format!("{link}&{rest}")).cursor, cursor, "{rest}");
+    assert!(late.trace.record(late.cursor()).time < first);
+    assert_eq!(late.trace.record(late.cursor() + 1).time, first);
+    for (rest, cursor) in [("at=3", 3), ("do=46s.crash.A", late.cursor()), ("do=2s.crash.A", 0)] {
+        assert_eq!(open(&format!("{link}&{rest}")).cursor(), cursor, "{rest}");
     }
-    assert_eq!(open("failure-detector?exercise=slow-lesson.id.ada").cursor, 0);
-    assert_eq!(open("lease?exercise=amnesia.id.ada").times_named_in_task().len(), 2);
+    assert_eq!(open("failure-detector?exercise=slow-lesson.id.ada").cursor(), 0);
+    assert_eq!(open("lease?exercise=amnesia.id.ada").teaching().times_named_in_task().len(), 2);
 }
 
 #[test]
@@ -345,7 +345,7 @@ fn an_exercise_opens_before_its_action_unless_a_request_at_its_end_solves_it() {
             for suffix in ["", ".1", ".id.ada"] {
                 let link = format!("{pattern}?exercise={}{suffix}", exercise.id);
                 let session = Session::open(&catalog, Link::parse(&link)).expect("a run");
-                if session.cursor > 0 && session.cursor == session.trace.last() {
+                if session.cursor() > 0 && session.cursor() == session.trace.last() {
                     at_the_end.push(format!("{}{suffix}", exercise.id));
                 }
             }
@@ -356,9 +356,12 @@ fn an_exercise_opens_before_its_action_unless_a_request_at_its_end_solves_it() {
     let link = "quorum?exercise=stale-read.id.ada";
     let open = |text: &str| Session::open(&catalog, Link::parse(text)).expect("a run");
     let variant = open(link);
-    assert_eq!([variant.trace.record(variant.cursor + 1).time], variant.times_named_in_task()[..]);
-    assert_eq!(open(&format!("{link}&at=20")).cursor, 20);
-    assert_eq!(open(&format!("{link}&do=1640ms.read.D")).cursor, 0);
+    assert_eq!(
+        [variant.trace.record(variant.cursor() + 1).time],
+        variant.teaching().times_named_in_task()[..]
+    );
+    assert_eq!(open(&format!("{link}&at=20")).cursor(), 20);
+    assert_eq!(open(&format!("{link}&do=1640ms.read.D")).cursor(), 0);
 }
 
 const CUSTOM: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all&\
@@ -370,8 +373,8 @@ fn visit(link: &str) -> Option<(usize, bool)> {
     let (catalog, mut sheet) = (catalog_with_exercises(), sheet());
     sheet.items.push(Item::new("Own", Kind::of_link(Link::parse(CUSTOM))));
     let session = Session::open(&catalog, Link::parse(link)).expect("a known pattern");
-    let at = session.worksheet_item_index(&sheet, "S1", None)?;
-    Some((at, session.worksheet_answer(&catalog, &sheet.items[at], "S1").is_some()))
+    let at = session.teaching().worksheet_item_index(&sheet, "S1", None)?;
+    Some((at, session.teaching().worksheet_answer(&catalog, &sheet.items[at], "S1").is_some()))
 }
 
 #[test]
@@ -421,7 +424,7 @@ fn an_attempt_is_kept_until_a_solution_replaces_it() {
     let (catalog, sheet) = (catalog_with_exercises(), sheet());
     let attempt = |rest: &str| {
         let link = Link::parse(&format!("quorum?exercise=stale-read.id.s1{rest}"));
-        Session::open(&catalog, link).expect("a known pattern").worksheet_attempt()
+        Session::open(&catalog, link).expect("a known pattern").teaching().worksheet_attempt()
     };
     assert_eq!(attempt(""), None);
     let failed = attempt("&do=1ms.read.A").expect("an attempt");

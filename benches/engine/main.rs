@@ -159,7 +159,7 @@ fn tell(faults: usize) -> String {
     let catalog = Catalog::new(vec![CatalogEntry::new::<Quorum>()]);
     let session = Session::open(&catalog, link).expect("a known pattern");
     assert!(session.chapter().is_some_and(|(_, it)| it.parts.len() > faults.len()));
-    session.printed_story()
+    session.story().printed_story()
 }
 
 /// Runs only the kernel and the protocol, without records, captions or guarantees. Returns the

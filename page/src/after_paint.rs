@@ -68,7 +68,7 @@ pub fn use_after_scene(session: &Rc<Session>) -> Rc<Session> {
 /// Whether `now` is the story of `before` with another setting.
 fn is_setting_change(before: &Session, now: &Session) -> bool {
     let is_story = |it: &Session| it.live.is_none() && it.link.with.is_none();
-    now.has_changed_setting()
+    now.settings().has_changed_setting()
         && now.link.params != before.link.params
         && now.link.pattern == before.link.pattern
         && is_story(before)

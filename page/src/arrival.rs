@@ -53,9 +53,9 @@ pub fn Arrival(Props { session }: &Props) -> Html {
     let name = page_name(session);
     // The text is about one moment, and must not be found there later. A run that opens playing
     // has left that moment before the text is spoken.
-    let moment = (name.clone(), Rc::as_ptr(&session.trace), session.cursor);
+    let moment = (name.clone(), Rc::as_ptr(&session.trace), session.cursor());
     let tell = text.setter();
-    use_effect_with((!session.can_pause()).then_some(moment), move |moment| {
+    use_effect_with((!session.transport.can_pause()).then_some(moment), move |moment| {
         if moment.is_some() {
             tell.set(String::new());
         }
@@ -79,15 +79,15 @@ pub fn Arrival(Props { session }: &Props) -> Html {
 /// Names the pattern and the mode. An exercise and a challenge move the focus to their task
 /// instead, and an embed must not speak over the page around it.
 fn page_name(session: &Session) -> Option<String> {
-    let is_task = session.exercise.is_some() || session.link.pattern == crate::code::PATTERN_NAME;
+    let is_task = session.exercise().is_some() || session.link.pattern == crate::code::PATTERN_NAME;
     if is_task || session.embedded() {
         return None;
     }
-    let mode = if session.is_in_presentation_mode() {
+    let mode = if session.transport.is_presented() {
         "Presenting"
-    } else if session.live.is_some() {
+    } else if session.live().is_some() {
         "Free play"
-    } else if session.shows_closing_page() {
+    } else if session.story().shows_closing_page() {
         "Summary"
     } else {
         "Story"
@@ -97,15 +97,15 @@ fn page_name(session: &Session) -> Option<String> {
 
 /// Returns the number and the text of the part that is showing, after a space.
 fn current_part(session: &Session) -> String {
-    if session.live.is_some()
-        || session.shows_closing_page()
-        || session.demonstration_spec().is_some()
+    if session.live().is_some()
+        || session.story().shows_closing_page()
+        || session.settings().demonstration_spec().is_some()
     {
         return String::new();
     }
-    let page = session.panel_content();
+    let page = session.story().panel_content();
     let mut all = passages(session, &page);
-    if page.stop_number > 0 && !session.hides_story() {
+    if page.stop_number > 0 && !session.story().hides_story() {
         // The name of the chapter comes first.
         let index = usize::from(session.chapter().is_some()).min(all.len());
         all.insert(index, crate::story::part_number(session, &page) + ".");

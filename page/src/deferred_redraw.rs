@@ -83,7 +83,7 @@ pub fn use_deferred(session: &Rc<Session>, region: Region) -> Rc<Session> {
     let update = use_force_update();
     let mut state = shared.borrow_mut();
     state.latest = session.clone();
-    let is_playing = session.playing && state.shown.playing;
+    let is_playing = session.is_playing() && state.shown.playing;
     if !is_playing || !Rc::ptr_eq(&session.trace, &state.shown.trace) {
         state.shown = session.clone();
     } else if !Rc::ptr_eq(&state.shown, session) && !state.is_waiting {

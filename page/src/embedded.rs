@@ -18,17 +18,17 @@ use yew::prelude::*;
 /// The layout for embedding in an iframe.
 pub fn embedded(props: &Props, part: Embed) -> Html {
     let (session, panel) = (&props.session, props.panel());
-    if session.demonstration_spec().is_some() {
+    if session.settings().demonstration_spec().is_some() {
         return html! { <div class="show-alone">{ trade_off(Part::ShowMe, &panel) }</div> };
     }
     let class = classes!("embedded", format!("part-{}", part.link_keyword()));
-    let id = session.exercise.as_ref().map_or("", |exercise| &exercise.id);
+    let id = session.exercise().map_or("", |exercise| &exercise.id);
     let has_student = student_of(id).is_some();
     let asks_for_id = is_assignment(id) && !has_student;
     // Show the exercise's task above the stage. This is not needed with `Embed::Story`, which shows
     // the task in place of the story.
-    let exercise = session.exercise.as_ref().filter(|_| part != Embed::Story);
-    let with_card = session.has_what_if().then_some("with-card");
+    let exercise = session.exercise().filter(|_| part != Embed::Story);
+    let with_card = session.story().has_what_if().then_some("with-card");
     html! {
         <div {class} style={lanes_style(session)}>
             if exercise.is_some() || asks_for_id {
@@ -58,7 +58,7 @@ pub fn embedded(props: &Props, part: Embed) -> Html {
                     Embed::Story => html! {
                         <div class={classes!("column", with_card)}>
                             { story_bar(&panel) }
-                            { story::current_part(&panel, &session.panel_content()) }
+                            { story::current_part(&panel, &session.story().panel_content()) }
                             { what_if_card(&panel) }
                         </div>
                     },
@@ -73,13 +73,13 @@ pub fn embedded(props: &Props, part: Embed) -> Html {
 /// The number of the story's part, and the button that leads to the next.
 fn story_bar(panel: &Panel) -> Html {
     let session = &panel.session;
-    let page = session.panel_content();
+    let page = session.story().panel_content();
     html! {
         if session.follows_story() && page.total_stops > 0 {
             <div class="story-bar">
                 <p class="part-count">
                     <span data-test="beat-count">{ story::part_number(session, &page) }</span>
-                    if session.has_just_switched_run() {
+                    if session.inspector().has_just_switched_run() {
                         <span class="new-run" data-test="new-run">{ "A new run starts here" }</span>
                     }
                 </p>

@@ -37,7 +37,7 @@ impl Example {
     pub fn of(session: &Session, name: &str) -> Option<Example> {
         let lesson = catalog().get(session.trace.pattern)?;
         let experiment = example(lesson, session, name)?;
-        let is_open = session.experiment().is_some_and(|it| it.id == experiment.id);
+        let is_open = session.story().experiment().is_some_and(|it| it.id == experiment.id);
         (!is_open)
             .then(|| Example { title: experiment.title, link: experiment_link(lesson, experiment) })
     }

@@ -43,14 +43,14 @@ pub struct Regions {
 pub fn frame(run: &Run, drawer: &Drawer, regions: Regions) -> Html {
     let Regions { mut class, top, label, left, scene, playback } = regions;
     let (session, panel) = (&run.session, run.panel());
-    let is_showing = session.demonstration_spec().is_some();
+    let is_showing = session.settings().demonstration_spec().is_some();
     let place = shown_place(drawer, session).filter(|_| !is_showing);
     class.push("lab");
     class.push(is_showing.then_some("showing"));
     class.push(place.map(|_| drawer.layout().class()));
     html! {
         <div {class} data-drawer={place.map(|place| place.tab.id())} style={lanes_style(session)}
-            data-test={session.live.map(|_| "free")}>
+            data-test={session.live().map(|_| "free")}>
             { top }
             <aside class="left" aria-label={label}>{ left }</aside>
             if is_showing {

@@ -84,10 +84,10 @@ fn ModeTabs(TabsProps { panel, modes }: &TabsProps) -> Html {
     let current = match modes.browsing {
         Some(ListKind::Exercises) => Mode::Exercises,
         Some(ListKind::Experiments) => Mode::FreePlay,
-        None if session.shows_closing_page() => Mode::Summary,
-        None if session.live.is_some() => Mode::FreePlay,
-        None if session.exercise.is_some() => Mode::Exercises,
-        None if session.original_experiment().is_some() => Mode::FreePlay,
+        None if session.story().shows_closing_page() => Mode::Summary,
+        None if session.live().is_some() => Mode::FreePlay,
+        None if session.exercise().is_some() => Mode::Exercises,
+        None if session.story().original_experiment().is_some() => Mode::FreePlay,
         None => Mode::Story,
     };
     let close = {
@@ -102,18 +102,20 @@ fn ModeTabs(TabsProps { panel, modes }: &TabsProps) -> Html {
     let tab = |mode: Mode| {
         let (panel, show, close) = (panel.clone(), modes.browse.clone(), close.clone());
         let onclick = move |_: MouseEvent| {
-            let free = panel.session.live.is_some();
+            let free = panel.session.live().is_some();
             close.emit(());
             show.emit((mode == Mode::Exercises).then_some(ListKind::Exercises));
             match mode {
-                Mode::Story if panel.session.shows_closing_page() => leave_summary(&panel.session),
-                Mode::Story if !free && panel.session.original_experiment().is_some() => {
-                    navigate(&panel.session.story_link());
+                Mode::Story if panel.session.story().shows_closing_page() => {
+                    leave_summary(&panel.session)
+                }
+                Mode::Story if !free && panel.session.story().original_experiment().is_some() => {
+                    navigate(&panel.session.story().story_link());
                 }
                 Mode::Story => panel.send.emit(Action::BackToStory),
                 Mode::FreePlay if !free => open_free_play(&panel.session),
                 Mode::FreePlay | Mode::Exercises => {}
-                Mode::Summary => navigate(&Session::summary_link(&panel.session.link.pattern)),
+                Mode::Summary => navigate(&session::summary_link(&panel.session.link.pattern)),
             }
         };
         let (label, test) = mode.label_and_id();
@@ -175,13 +177,13 @@ fn leave_summary(session: &Session) {
     let pattern = &session.link.pattern;
     let saved = || BOOKMARK.get().and_then(|bookmark| bookmark(pattern));
     let start = || Some(session.storyboard()?.chapters.first()?.link(pattern));
-    let link = session.link_before_summary().or_else(saved).or_else(start);
-    navigate(&link.unwrap_or_else(|| session.story_link()));
+    let link = session.story().link_before_summary().or_else(saved).or_else(start);
+    navigate(&link.unwrap_or_else(|| session.story().story_link()));
 }
 
 /// Opens free play, where the learner left it, through the address, which loads its code.
 fn open_free_play(session: &Session) {
-    if let Some(link) = session.free_play_link() {
+    if let Some(link) = session.settings().free_play_link() {
         navigate(&link);
     }
 }

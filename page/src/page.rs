@@ -74,7 +74,7 @@ pub fn Page(props: &Props) -> Html {
     use_answer_keys(&panel);
     use_effect_with(view_of(session), |_| scroll_to_top());
     // A session that is opened anew has yet to learn that it is presented.
-    let news = (session.is_in_presentation_mode() != *presenting)
+    let news = (session.transport.is_presented() != *presenting)
         .then(|| (props.send.clone(), *presenting));
     use_effect(move || {
         news.iter().for_each(|(send, it)| send.emit(Action::SetPresentationMode(*it)))
@@ -95,8 +95,8 @@ pub fn Page(props: &Props) -> Html {
         Callback::from(move |()| states.iter().for_each(|state| state.set(false)))
     };
     let presenter = Presenter { leave, shows_diagram, hides_scene };
-    let is_showing = session.demonstration_spec().is_some();
-    let is_live = session.live.is_some() && !(*presenting && is_showing);
+    let is_showing = session.settings().demonstration_spec().is_some();
+    let is_live = session.live().is_some() && !(*presenting && is_showing);
     let send = if *presenting { uncovering(&panel) } else { props.send.clone() };
     if *presenting && !is_live {
         let run = Props { send, ..props.clone() };
@@ -113,7 +113,7 @@ pub fn Page(props: &Props) -> Html {
         let list = browsing.map(|list| list_of(list, &panel));
         let props = free_play::Props { run, top, list, presenter: None };
         html! { <Lazy view={LazyView::FreePlay(Rc::new(props))} /> }
-    } else if session.shows_closing_page() && aside.is_none() && !is_showing {
+    } else if session.story().shows_closing_page() && aside.is_none() && !is_showing {
         html! { <div class="lab closed">{ top }{ lazy(LazyView::Summary, &panel) }</div> }
     } else {
         let left = match *aside {
@@ -132,11 +132,11 @@ pub fn Page(props: &Props) -> Html {
 
 /// Returns a value that changes when another view replaces the page.
 fn view_of(session: &Session) -> (String, Option<String>, [bool; 3]) {
-    let exercise = session.exercise.as_ref().map(|it| it.id.clone());
+    let exercise = session.exercise().map(|it| it.id.clone());
     let mode = [
-        session.shows_closing_page(),
-        session.demonstration_spec().is_some(),
-        session.live.is_some(),
+        session.story().shows_closing_page(),
+        session.settings().demonstration_spec().is_some(),
+        session.live().is_some(),
     ];
     (session.link.pattern.clone(), exercise, mode)
 }
@@ -156,7 +156,7 @@ fn use_aside(panel: &Panel) -> UseStateHandle<Option<Aside>> {
         }
     });
     // The lists and the editor need the left column, which a demonstration turns off.
-    let close = (panel.session.demonstration_spec().is_some() && aside.is_some())
+    let close = (panel.session.settings().demonstration_spec().is_some() && aside.is_some())
         .then(|| panel.send.clone());
     use_effect_with(close, |close| {
         close.iter().for_each(|send| send.emit(Action::ShowDemonstration(None)))
@@ -167,8 +167,8 @@ fn use_aside(panel: &Panel) -> UseStateHandle<Option<Aside>> {
 /// Uncovers the scene and the text when the left column has something new to read.
 #[hook]
 fn use_move_on(session: &Session, aside: Option<Aside>, drawer: &Drawer) {
-    let mode = (session.trace.pattern, session.live.is_some(), session.link.exercise.clone());
-    let shown = (mode, aside, session.shows_closing_page());
+    let mode = (session.trace.pattern, session.live().is_some(), session.link.exercise.clone());
+    let shown = (mode, aside, session.story().shows_closing_page());
     let previous = use_mut_ref(|| shown.clone());
     // The keys for the previous and the next part do what Back and Next do.
     use_effect_with(drawer.dispatcher(), |drawer| {
@@ -200,13 +200,14 @@ fn recorded(
     // Both Prepare and **Requests and faults** list the recorded run's interventions.
     let run = Props { is_editing: is_preparing || drawer.shows_faults(), ..run };
     let (session, panel) = (&run.session, run.panel());
-    let has_bar =
-        session.exercise.is_some() && !session.gesture_hints().is_empty() && !is_preparing;
+    let has_bar = session.exercise().is_some()
+        && !session.acting().gesture_hints().is_empty()
+        && !is_preparing;
     let class = classes!(
-        (session.part().is_some() && aside.is_none()).then_some("chaptered"),
+        (session.story().part().is_some() && aside.is_none()).then_some("chaptered"),
         is_preparing.then_some("preparing"),
-        (session.exercise.is_some() && !is_preparing).then_some("solving"),
-        (session.exercise.is_none() && drawer.is_wide()).then_some("wide-story"),
+        (session.exercise().is_some() && !is_preparing).then_some("solving"),
+        (session.exercise().is_none() && drawer.is_wide()).then_some("wide-story"),
         mechanism_class(session),
         narrator,
     );
@@ -217,10 +218,11 @@ fn recorded(
                 { lazy(LazyView::ExerciseBar, &panel) }
             }
             <SubtitleAfterScene run={run.clone()} viewing={run.player.viewing()} />
-            <p class="stage-hint" data-test="tip">{ session.gesture_hints().join(" ") }</p>
+            <p class="stage-hint" data-test="tip">{ session.acting().gesture_hints().join(" ") }</p>
         </>
     };
-    let has_verdict = session.exercise.is_none() && session.demonstration_spec().is_none();
+    let has_verdict =
+        session.exercise().is_none() && session.settings().demonstration_spec().is_none();
     let banner = Callback::from(|panel: Panel| html! { <VerdictBanner ..panel /> });
     let verdict = html! { <Deferred panel={panel.clone()} region={Region::Story} view={banner} /> };
     let left = html! { <>{ left } if has_verdict { { verdict } }</> };

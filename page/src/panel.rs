@@ -35,7 +35,7 @@ pub struct Highlight {
 impl Panel {
     /// Returns the highlighting for `target`. If `target` is `None`, the handlers do nothing.
     pub fn highlight(&self, target: Option<Target>) -> Highlight {
-        let emphasis = target.and_then(|target| self.session.emphasis(target));
+        let emphasis = target.and_then(|target| self.session.inspector().emphasis(target));
         let send = self.send.clone();
         let enter = Callback::from(move |event: PointerEvent| {
             if target.is_some() && event.pointer_type() == "mouse" {
@@ -82,7 +82,7 @@ impl PartialEq for MemoProps {
         std::ptr::fn_addr_eq(self.view, other.view)
             && Rc::ptr_eq(&ours.trace, &others.trace)
             && Rc::ptr_eq(&ours.declared, &others.declared)
-            && ours.rejected_value_reason() == others.rejected_value_reason()
+            && ours.changes.rejected_value_reason() == others.changes.rejected_value_reason()
     }
 }
 

@@ -38,9 +38,9 @@ pub fn playback_bar(panel: &Panel) -> Html {
 /// Whether the bar has Undo. After a changed setting or a fault a card has it, and in a run as
 /// the story opens it, the last step was only the move to that run.
 fn offers_undo(session: &Session) -> bool {
-    let is_offered = session.detour_origin().is_some() && !session.is_changed();
-    let is_written = session.is_unchanged_original() || is_offered;
-    !session.has_changed_setting() && !session.has_what_if() && !is_written
+    let is_offered = session.story().detour_origin().is_some() && !session.story().is_changed();
+    let is_written = session.story().is_unchanged_original() || is_offered;
+    !session.settings().has_changed_setting() && !session.story().has_what_if() && !is_written
 }
 
 /// The playback bar of an embedded run.
@@ -59,7 +59,7 @@ pub fn embedded_bar(panel: &Panel) -> Html {
 /// The button that plays and pauses.
 pub fn play_button(panel: &Panel) -> Html {
     let (label, name) =
-        if panel.session.can_pause() { ("Pause", "pause") } else { ("Play", "play") };
+        if panel.session.transport.can_pause() { ("Pause", "pause") } else { ("Play", "play") };
     html! {
         <button class="button play" aria-label={label} title={label} data-test="play"
             onclick={panel.on(Action::TogglePlay)}>{ icon(name) }<span>{ label }</span></button>
@@ -73,8 +73,8 @@ pub fn buttons(panel: &Panel) -> Html {
 
 /// The buttons that step. `modifier` precedes the arrow keys in their tooltips.
 pub fn step_buttons(panel: &Panel, modifier: &str) -> Html {
-    let has_earlier = panel.session.can_step_back();
-    let has_later = panel.session.can_step_forward();
+    let has_earlier = panel.session.acting().can_step_back();
+    let has_later = panel.session.acting().can_step_forward();
     html! {
         <>
             <button class="button back" aria-label="Step back"
@@ -93,7 +93,7 @@ pub fn step_buttons(panel: &Panel, modifier: &str) -> Html {
 
 /// The list of speeds. `test` is its test id.
 pub fn speed(panel: &Panel, test: &'static str) -> Html {
-    speed_list(panel.session.speed, test, panel.send.reform(Action::Speed))
+    speed_list(panel.session.transport.speed(), test, panel.send.reform(Action::Speed))
 }
 
 /// Like [`speed`], for any clock.
@@ -124,7 +124,7 @@ pub fn speed_factor(speed: u16) -> String {
 
 fn scrubber(panel: &Panel) -> Html {
     let session = &panel.session;
-    let (cursor, last) = (session.cursor, session.trace.last());
+    let (cursor, last) = (session.cursor(), session.trace.last());
     let oninput = panel.send.reform(|event: InputEvent| {
         let input: HtmlInputElement = event.target_unchecked_into();
         Action::GoToEvent(input.value().parse().unwrap_or(0))
@@ -168,8 +168,8 @@ fn Marks(MarksProps { all, last }: &MarksProps) -> Html {
 /// teacher's notes.
 fn marks(session: &Session) -> Vec<(u32, &'static str)> {
     let trace = &session.trace;
-    let last_visible = session.last_revealed_event().unwrap_or(trace.last());
-    let notes: Vec<u32> = session.notes().iter().map(|note| note.event).collect();
+    let last_visible = session.story().last_revealed_event().unwrap_or(trace.last());
+    let notes: Vec<u32> = session.reading.notes().iter().map(|note| note.event).collect();
     let kind = |at: u32| {
         let record = trace.record(at);
         if at <= last_visible && !record.violated_guarantees.is_empty() {

@@ -38,7 +38,7 @@ pub fn Present(props @ Props { run, presenter }: &Props) -> Html {
     add_styles();
     html! {
         <>
-            if run.session.demonstration_spec().is_some() {
+            if run.session.settings().demonstration_spec().is_some() {
                 <div class="show-alone projected" data-test="lecture">
                     { trade_off(Part::ShowMe, &run.panel()) }{ leave_button(&presenter.leave) }
                 </div>
@@ -60,8 +60,8 @@ pub fn leave_button(leave: &Callback<()>) -> Html {
 #[component]
 fn Lecture(Props { run, presenter }: &Props) -> Html {
     let (session, panel) = (&run.session, run.panel());
-    let page = session.panel_content();
-    let is_over = session.cursor == session.trace.last() && !session.playing;
+    let page = session.story().panel_content();
+    let is_over = session.cursor() == session.trace.last() && !session.is_playing();
     // Whether there is a Next button. A story always has one. Other runs have none at the last
     // event, because nothing follows it.
     let has_next = session.follows_story() || !is_over;
@@ -80,7 +80,7 @@ fn Lecture(Props { run, presenter }: &Props) -> Html {
     let leave_button = leave_button(&presenter.leave);
     let shows_diagram = *presenter.shows_diagram;
     let ((view, switch_label), presenter) = (presenter.view(), presenter.clone());
-    if session.shows_closing_page() {
+    if session.story().shows_closing_page() {
         return html! {
             <div class="lecture over" data-test="lecture">
                 <h1 class="hidden">{ session.declared.about.title }</h1>
@@ -89,7 +89,8 @@ fn Lecture(Props { run, presenter }: &Props) -> Html {
             </div>
         };
     }
-    let title = session.experiment().filter(|_| !session.hides_story()).map(|it| it.title);
+    let title =
+        session.story().experiment().filter(|_| !session.story().hides_story()).map(|it| it.title);
     html! {
         <div class={classes!("lecture", mechanism_class(session), narrator_class(session))}
             data-test="lecture" data-view={view}>
@@ -101,7 +102,7 @@ fn Lecture(Props { run, presenter }: &Props) -> Html {
                 }
                 { values_cover(&panel) }
             </main>
-            if session.has_what_if() {
+            if session.story().has_what_if() {
                 <div class="slide-cards">{ what_if_card(&panel) }{ change_card(&panel) }</div>
             } else {
                 { change_card(&panel) }
@@ -111,7 +112,7 @@ fn Lecture(Props { run, presenter }: &Props) -> Html {
                 aria-label="Story">
                 if let Some(title) = title {
                     <h2 class="talk-title" data-test="talk-title">{ title }</h2>
-                } else if !session.hides_story() {
+                } else if !session.story().hides_story() {
                     { progress(&panel, &page) }
                 }
                 { subtitle(run) }

@@ -120,26 +120,33 @@ impl Props {
     fn handle(&self, key: &str) -> bool {
         let (Run { session, send, .. }, presenter) = (&self.run, &self.presenter);
         // A story has a Next button even at its last event.
-        let is_over = session.cursor == session.trace.last() && !session.playing;
-        let has_next = session.live.is_some() || session.follows_story() || !is_over;
-        let has_parts = session.live.is_none() && session.exercise.is_none();
+        let is_over = session.cursor() == session.trace.last() && !session.is_playing();
+        let has_next = session.live().is_some() || session.follows_story() || !is_over;
+        let has_parts = session.live().is_none() && session.exercise().is_none();
         match key {
             // A demonstration has its own keys.
-            _ if session.demonstration_spec().is_some() => return false,
-            "Escape" if session.selected.is_some() || session.setting_in_all_values.is_some() => {
+            _ if session.settings().demonstration_spec().is_some() => return false,
+            "Escape"
+                if session.selected().is_some()
+                    || session.changes.setting_in_all_values().is_some() =>
+            {
                 send.emit(Action::ClearSelectionOrCut);
             }
             "Escape" => presenter.leave.emit(()),
             "d" | "D" => presenter.switch_view(),
-            " " if session.runs_until_paused() || !has_next => send.emit(Action::TogglePlay),
+            " " if session.acting().runs_until_paused() || !has_next => {
+                send.emit(Action::TogglePlay)
+            }
             // Free play and exercises have no parts, so their arrow keys stay as they are.
             _ if key.contains("Arrow") && !has_parts => return false,
             "Shift ArrowRight" => send.emit(Action::Step),
             "Shift ArrowLeft" => send.emit(Action::StepBack),
             " " | "PageDown" | "ArrowRight" => send.emit(Action::NextPart),
-            "PageUp" | "ArrowLeft" => match session.previous_chapter_link() {
+            "PageUp" | "ArrowLeft" => match session.story().previous_chapter_link() {
                 Some(link) => navigate(&link),
-                None if session.is_branch() && session.previous_stop().is_none() => {
+                None if session.free_play.is_branch()
+                    && session.acting().previous_stop().is_none() =>
+                {
                     send.emit(Action::BackToStory);
                 }
                 None => send.emit(Action::Part(-1)),

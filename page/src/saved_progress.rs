@@ -32,7 +32,7 @@ thread_local! {
 pub fn keep_early_position(session: &Session) {
     if !is_loaded(LATER)
         && !session.embedded()
-        && let Some(position) = session.position()
+        && let Some(position) = session.story().position()
     {
         tab().save_position_as_text(&position);
     }
@@ -68,24 +68,25 @@ pub fn SaveProgress(Props { session }: &Props) -> Html {
     let session = use_after_scene(session);
     let position = (
         session.link.run_inputs(),
-        session.panel_content().stop_number,
-        session.shows_closing_page(),
+        session.story().panel_content().stop_number,
+        session.story().shows_closing_page(),
     );
     let first =
         use_context::<PlayContext>().and_then(|context| context.authors.first_learner_action);
     let (session, played) = (session.clone(), session.clone());
-    use_effect_with((session.completed_tasks(), first), move |_| {
+    use_effect_with((session.acting().completed_tasks(), first), move |_| {
         let pattern = played.trace.pattern;
-        for task in first.map_or_else(Vec::new, |first| played.tasks_completed_from(first)) {
+        for task in first.map_or_else(Vec::new, |first| played.acting().tasks_completed_from(first))
+        {
             TASKS.with_borrow_mut(|tasks| {
                 tasks.push((tab().storage_key_suffix(), pattern, task.id))
             });
             tab().change_progress(|it| it.record_task(pattern, task.id));
         }
     });
-    use_effect_with((position, session.follows_story(), session.playing), move |_| {
+    use_effect_with((position, session.follows_story(), session.is_playing()), move |_| {
         tab().change_progress(|progress| {
-            session.record_position(progress);
+            session.story().record_position(progress);
             progress.visit(session.declared.about.name);
         });
     });

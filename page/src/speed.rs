@@ -27,14 +27,14 @@ fn remember(speed: u16) {
 }
 
 fn is_planned(session: &Session) -> bool {
-    session.live.is_none()
+    session.live().is_none()
         && session.storyboard().is_some()
         && session.link.pattern != code::PATTERN_NAME
 }
 
 /// Returns `session` at the chosen speed, if its playback is planned.
 pub fn applied_to(session: Session, catalog: &Catalog) -> Session {
-    if is_planned(&session) && session.speed != CHOSEN.get() {
+    if is_planned(&session) && session.transport.speed() != CHOSEN.get() {
         return session.update(catalog, Action::Speed(CHOSEN.get()));
     }
     session

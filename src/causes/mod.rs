@@ -27,13 +27,13 @@ pub struct Cause {
 /// Returns the cause, if the attempt is within its budget, is unsolved, and a rule fits its run.
 /// If it meets every goal, only the rules that start with `unintended` count.
 pub fn cause(session: &Session) -> Option<Cause> {
-    let exercise = session.exercise.as_ref()?;
+    let exercise = session.exercise()?;
     let trace = &session.trace;
     let outcome =
         Outcome { metrics: &trace.metrics, verdicts: &trace.verdicts, end: trace.end_reason };
     let missed: Vec<_> =
         exercise.goals.iter().filter(|it| it.unmet_reason(&outcome).is_some()).collect();
-    let attempt = session.attempt()?;
+    let attempt = session.teaching().attempt()?;
     let is_valid = trace.complaints.is_empty() && attempt.budget_used.violations.is_empty();
     if attempt.is_solved() || !is_valid {
         return None;

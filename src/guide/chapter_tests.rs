@@ -54,9 +54,10 @@ fn every_chapter_has_a_closing_card_that_opens_the_part_it_names() {
         }
         for (index, (line, recap)) in lines.iter().zip(recaps).enumerate() {
             let session = Session::open(&catalog, recap.link).expect(name);
-            let opened = session.chapter().zip(session.part()).map(|((at, _), it)| (at, it.id));
+            let opened =
+                session.chapter().zip(session.story().part()).map(|((at, _), it)| (at, it.id));
             assert_eq!(opened, Some((index, line.part(0))), "{name}: guide/recap.txt");
-            assert!(session.scene(Room::Narrow).is_some(), "{}", session.link);
+            assert!(session.inspector().scene(Room::Narrow).is_some(), "{}", session.link);
             assert!(line.part(1).len() <= 45 && line.part(2).split(' ').count() <= 35, "{name}");
         }
     }

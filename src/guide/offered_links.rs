@@ -56,11 +56,11 @@ pub fn change_id(session: &Session) -> Link {
 /// Returns the link to the grading page for the open exercise. For a student's variant, it grades
 /// the whole assignment.
 pub fn grading(session: &Session) -> Link {
-    let graded = session.exercise.as_ref().map(|open| {
+    let graded = session.exercise().map(|open| {
         let link = if student_of(&open.id).is_some() {
             exercise(&session.link.pattern, &assignment_id(&open.id))
         } else {
-            Link { interventions: Vec::new(), ..session.hand_in_link() }
+            Link { interventions: Vec::new(), ..session.teaching().hand_in_link() }
         };
         link.to_string().trim_start_matches('/').to_string()
     });
@@ -68,7 +68,7 @@ pub fn grading(session: &Session) -> Link {
 }
 
 fn open_id(session: &Session) -> &str {
-    session.exercise.as_ref().map_or("", |open| &open.id)
+    session.exercise().map_or("", |open| &open.id)
 }
 
 /// Returns the link to the exercise `id`, with the notes and the embed mode of `session`.

@@ -132,18 +132,18 @@ mod tests {
     fn a_run_plays_from_its_start_to_the_event_that_shows_the_term() {
         let link = explanation("partition").and_then(|it| it.runs().next()).expect("a run");
         let (catalog, opened) = (catalog(), open(&link));
-        assert_eq!((opened.cursor, opened.complaints().count()), (0, 0));
+        assert_eq!((opened.cursor(), opened.complaints().count()), (0, 0));
         let session = opened.update(&catalog, Action::TogglePlay);
-        assert_eq!(session.update(&catalog, Action::NextPart).cursor, 14);
+        assert_eq!(session.update(&catalog, Action::NextPart).cursor(), 14);
         let session = testing::page::play_out(&catalog, session);
-        assert_eq!(session.cursor, 14);
+        assert_eq!(session.cursor(), 14);
         assert_eq!(
-            open(&session.share().to_url_safe()).guide_reference(),
-            opened.guide_reference()
+            open(&session.share().to_url_safe()).story().guide_reference(),
+            opened.story().guide_reference()
         );
 
         let closed = session.update(&catalog, Action::SetNotes(Vec::new()));
-        assert_eq!((closed.guide_reference(), closed.cursor), (None, 14));
+        assert_eq!((closed.story().guide_reference(), closed.cursor()), (None, 14));
         assert!(closed.follows_story());
     }
 
@@ -161,6 +161,6 @@ mod tests {
     fn a_damaged_reason_is_reported_or_limited_to_the_run() {
         assert_eq!(open("quorum?note=why.stale").complaints().count(), 1);
         let late = open("quorum?note=why.stale.9999");
-        assert_eq!(late.guide_reference().map(|it| it.event), Some(late.trace.last()));
+        assert_eq!(late.story().guide_reference().map(|it| it.event), Some(late.trace.last()));
     }
 }

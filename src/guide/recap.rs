@@ -38,7 +38,7 @@ impl Recap {
     pub(super) fn picture(&self, catalog: &Catalog) -> Markup {
         let session = Session::open(catalog, self.link.clone());
         session
-            .map(|it| pictures::still(&it.trace, it.cursor, &it.scene_options()))
+            .map(|it| pictures::still(&it.trace, it.cursor(), &it.story().scene_options()))
             .unwrap_or_default()
     }
 }

@@ -288,7 +288,7 @@ fn summary(listed: &CatalogEntry) -> Entry {
     }
     passages.push("The one-minute answer, when to use it, its advantages and its limits.".into());
     let title = format!("Summary: {}", about.title);
-    let entry = Entry::new("summary", &title, &Session::summary_link(about.name).to_string());
+    let entry = Entry::new("summary", &title, &session::summary_link(about.name).to_string());
     Entry { cues: phrases("cues", "summary"), passages, ..entry }
 }
 
@@ -301,7 +301,7 @@ fn run_table(listed: &CatalogEntry) -> Option<Entry> {
     Some(Entry {
         place: about.title.to_string(),
         passages: vec![headings.join(" · ")],
-        ..Entry::new("guide", table.title, &Session::summary_link(about.name).to_string())
+        ..Entry::new("guide", table.title, &session::summary_link(about.name).to_string())
     })
 }
 
@@ -458,7 +458,7 @@ mod tests {
             let link = Link::parse(&entry.link);
             let title = match text_lessons::named(&link.pattern) {
                 Some(it) => it.part(it.number_in(&link).expect("a part")).map(|part| part.title),
-                None => open(entry).part().map(|part| part.title),
+                None => open(entry).story().part().map(|part| part.title),
             };
             assert_eq!(title, Some(entry.title.as_str()));
         }
@@ -469,7 +469,8 @@ mod tests {
         assert!(of_kind("scene").any(|entry| entry.title == "Event stream"));
         for entry in of_kind("scene").step_by(effort::by_level(10, 1, 1)) {
             let session = open(entry);
-            let drawn = labels::names(&session.trace, session.cursor, &session.scene_options());
+            let drawn =
+                labels::names(&session.trace, session.cursor(), &session.story().scene_options());
             assert!(drawn.contains(&entry.title), "{} at {}", entry.title, entry.link);
             assert_eq!(session.complaints().count(), 0, "{}", entry.link);
         }

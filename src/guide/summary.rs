@@ -24,7 +24,7 @@ pub const PRINT_ICON: &str = "M4.5 6V2.5h7V6M4.5 11.5H2V6h12v5.5h-2.5M4.5 9.5h7v
 
 /// Returns the link to the first summary of the learning path, and a label that invites to all.
 pub fn invitation() -> (Link, String) {
-    (Session::summary_link(CLOSINGS[0].0), format!("Read the {} summaries", CLOSINGS.len()))
+    (session::summary_link(CLOSINGS[0].0), format!("Read the {} summaries", CLOSINGS.len()))
 }
 
 fn of_kind(pattern: &str, kind: &'static str) -> Vec<Section<'static>> {
@@ -91,7 +91,7 @@ pub fn linked_answer(catalog: &Catalog, pattern: &str) -> Markup {
 /// and the misconceptions.
 pub fn essentials(catalog: &Catalog, pattern: &str, context: UrlContext) -> Markup {
     let summary_url = |name: &str| match context {
-        UrlContext::Lab => context.run(&Session::summary_link(name).to_string()),
+        UrlContext::Lab => context.run(&session::summary_link(name).to_string()),
         UrlContext::Document => context.pattern(name),
     };
     html! {

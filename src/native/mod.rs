@@ -102,7 +102,7 @@ fn run(cli: &Cli, out: &mut Output) -> Result<(), String> {
     if format.plays_link() {
         typed = challenge::runnable(typed)?;
     }
-    let link = Session::full_link(&catalog, typed.clone());
+    let link = session::full_link(&catalog, typed.clone());
     let lesson = find_lesson(&catalog, &link.pattern)?;
     if format.measures() {
         check_has_no_errors(&link)?;

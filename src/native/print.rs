@@ -122,7 +122,7 @@ pub(super) fn print(
             let document = Document::new(&canonical_link(lesson, link, &trace), &trace);
             // The document has the link's complaints, so they are not printed as warnings.
             let (session, _) = story::open(typed, &[]).map_err(io::Error::other)?;
-            serde_json::to_writer(&mut *out, &session.append_story(document))?;
+            serde_json::to_writer(&mut *out, &session.story().append_story(document))?;
             writeln!(out)
         }
         OutputFormat::Mermaid => {
@@ -137,12 +137,16 @@ pub(super) fn print(
             write!(out, "{}", diagram_svg(&canonical_link(lesson, link, &trace), &trace))
         }
         OutputFormat::Scene(room, changes) => {
-            write!(out, "{}", open_and_warn(typed, &changes)?.still_svg(room, DRAWING_CSS))
+            write!(
+                out,
+                "{}",
+                open_and_warn(typed, &changes)?.inspector().still_svg(room, DRAWING_CSS)
+            )
         }
         OutputFormat::Story(changes) => {
             let session = open_and_warn(&story::told_link(lesson, typed), &changes)?;
-            warn(session.live.map(|_| "this link opens free play, which has no story"));
-            write!(out, "{}", session.printed_story())?;
+            warn(session.live().map(|_| "this link opens free play, which has no story"));
+            write!(out, "{}", session.story().printed_story())?;
             match session.trace.end_reason {
                 end if end.is_final() => Ok(()),
                 limit => writeln!(out, "The run ends at a limit: {}.", end_word(limit)),

@@ -36,8 +36,8 @@ pub(super) fn open(link: &Link, changes: &[Change]) -> Result<(Session, Vec<Stri
         };
         param.nearest_valid(value, values).map_err(|why| format!("--set {name}={value}: {why}"))?;
         session = session.update(&catalog, Action::SetParam(param.name, Some(value.clone())));
-        warnings.extend(session.rejected_value_reason().map(String::from));
-        warnings.extend(session.refusal_reason.clone());
+        warnings.extend(session.changes.rejected_value_reason().map(String::from));
+        warnings.extend(session.solving.refusal_reason().map(String::from));
     }
     Ok((session, warnings))
 }

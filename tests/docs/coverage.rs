@@ -63,7 +63,7 @@ fn every_field_of_the_json_document_is_documented() {
     for link in stories.chain([disturbed]) {
         let trace = catalog.run(&link).expect("a known pattern");
         let session = Session::open(&catalog, link.clone()).expect("a known pattern");
-        let document = session.append_story(Document::new(&link, &trace));
+        let document = session.story().append_story(Document::new(&link, &trace));
         collect_fields(&serde_json::to_value(document).expect("valid JSON"), &mut fields);
     }
     assert_documented("docs/json.md", fields);

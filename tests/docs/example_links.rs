@@ -34,7 +34,7 @@ fn problems_of(catalog: &Catalog, text: &str) -> Vec<String> {
         Route::Lesson(session) => session,
     };
     let mut problems: Vec<String> = session.complaints().map(ToString::to_string).collect();
-    let shared = session.digest_match.filter(|shared| *shared != DigestMatch::Same);
+    let shared = session.report.digest_match().filter(|shared| *shared != DigestMatch::Same);
     problems.extend(shared.map(|shared| format!("the digest does not match: {shared:?}")));
     let own = session
         .trace
@@ -49,7 +49,7 @@ fn problems_of(catalog: &Catalog, text: &str) -> Vec<String> {
 }
 
 fn exercise_problems(session: &Session) -> Vec<String> {
-    let Some(exercise) = &session.exercise else { return Vec::new() };
+    let Some(exercise) = session.exercise() else { return Vec::new() };
     let trace = &session.trace;
     let is_known = |goal: &&Goal| match goal {
         Goal::Break(id) | Goal::Keep(id) => trace.verdicts.iter().any(|it| it.id == Some(id)),

@@ -17,7 +17,7 @@ fn open(link: &str) -> Session {
 }
 
 fn is_solved(session: &Session) -> bool {
-    session.attempt().expect("an exercise").is_solved()
+    session.teaching().attempt().expect("an exercise").is_solved()
 }
 
 /// The quick level takes three variants of each exercise.
@@ -129,7 +129,7 @@ fn an_invalid_id_is_rejected_and_its_link_says_why() {
         let why = normalize_id(typed).expect_err(typed);
         let link = Link { exercise: Some(variant_id("stale-read", typed)), ..Link::of("quorum") };
         let session = open(&link.to_url_safe());
-        assert!(session.exercise.is_none(), "{typed}");
+        assert!(session.exercise().is_none(), "{typed}");
         assert!(session.complaints().any(|complaint| complaint.why == why), "{typed}");
     }
 }
@@ -142,8 +142,10 @@ fn a_hand_in_carries_the_id_through_a_link() {
         let link = Link { exercise: Some(id), ..Link::of("quorum") };
         let session = open(&link.to_url_safe())
             .update(&catalog(), Action::AddTimedIntervention("9ms.read.A".into()));
-        let sent =
-            format!("Here: <https://lab.example.edu/#{}>.", session.hand_in_link().to_url_safe());
+        let sent = format!(
+            "Here: <https://lab.example.edu/#{}>.",
+            session.teaching().hand_in_link().to_url_safe()
+        );
         let id = Link::parse(&sent).exercise.expect("an exercise");
         assert_eq!(student_of(&id), normalize_id(typed).ok().as_deref());
         assert_eq!((base_name(&id), is_assignment(&id)), ("stale-read", false));
@@ -156,7 +158,7 @@ fn an_assignment_cannot_be_solved_without_an_id() {
     let id = assignment_id("stale-read.7");
     assert!(is_assignment(&id) && student_of(&id).is_none());
     assert!(!is_solved(&open(&format!("quorum?exercise={id}&do=40ms.read.B"))));
-    assert!(open("quorum?exercise=unknown.assigned").exercise.is_none());
+    assert!(open("quorum?exercise=unknown.assigned").exercise().is_none());
 }
 
 #[test]
@@ -167,6 +169,7 @@ fn solving_a_variant_is_progress_for_its_exercise() {
     let mut progress = Progress::default();
     open(&link.to_url_safe())
         .update(&catalog, Action::AddTimedIntervention(read))
+        .teaching()
         .record_solution(&mut progress);
     assert_eq!(progress.exercises.len(), 1);
     assert_eq!(progress.exercise("quorum.stale-read"), Some(1));

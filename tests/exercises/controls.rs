@@ -34,7 +34,7 @@ fn picks(session: &Session, control: InterventionControl) -> Vec<ControlChoice> 
 }
 
 fn is_solved(session: &Session) -> bool {
-    session.attempt().is_some_and(|it| it.is_solved())
+    session.teaching().attempt().is_some_and(|it| it.is_solved())
 }
 
 fn nearest(stops: Vec<i64>, wanted: i64) -> i64 {
@@ -156,7 +156,7 @@ fn with_settings_of(mut session: Session, solved: &Session) -> Session {
 /// Enters `solution` as a learner would who starts at the opening of `exercise`.
 fn enter(exercise: &str, solution: &Link) -> Result<(), String> {
     let start = open(exercise);
-    let link = start.exercise.as_ref().expect(exercise).attempt_link(solution);
+    let link = start.exercise().expect(exercise).attempt_link(solution);
     let solved = Session::open(&catalog(), link).expect(exercise);
     let mut session = with_settings_of(start.clone(), &solved);
     // An intervention that is due after the end of the run moves up, and the later ones with it.
@@ -168,18 +168,22 @@ fn enter(exercise: &str, solution: &Link) -> Result<(), String> {
         if time < start.intervention_time() {
             return Err(failure("comes before the opening"));
         }
-        if session.playing && !is_solved(&session) {
+        if session.is_playing() && !is_solved(&session) {
             return Err(failure("is not waited for"));
         }
         session = apply(&session, Action::GoToEvent(session.trace.event_at(time)));
         let (at, made) =
             offered(&session, time, &intervention).ok_or_else(|| failure("is not offered"))?;
-        if session.cursor == session.trace.last() {
+        if session.cursor() == session.trace.last() {
             moved_us += time.0.saturating_sub(at.0);
         }
         session = insert(&session, &made.text_at(at, &start.trace.cast));
     }
-    if is_solved(&session) { Ok(()) } else { Err(format!("{} fails", session.hand_in_link())) }
+    if is_solved(&session) {
+        Ok(())
+    } else {
+        Err(format!("{} fails", session.teaching().hand_in_link()))
+    }
 }
 
 #[test]
@@ -234,7 +238,7 @@ fn an_intervention_without_effect_costs_nothing() {
         let before = open(link);
         let after = insert(&before, intervention);
         assert!(
-            after.refusal_reason.is_some() && after.link == before.link,
+            after.solving.refusal_reason().is_some() && after.link == before.link,
             "{link}: {intervention}"
         );
     }
@@ -243,8 +247,8 @@ fn an_intervention_without_effect_costs_nothing() {
 #[test]
 fn the_run_plays_once_the_task_needs_no_further_action() {
     let crashed = insert(&open("paxos?exercise=erase-witness"), "200ms.crash.C");
-    assert!(!crashed.playing && insert(&crashed, "200ms.restart.C").playing);
-    assert!(insert(&open("2pc?exercise=blocked"), "30ms.crash.N1").playing);
+    assert!(!crashed.is_playing() && insert(&crashed, "200ms.restart.C").is_playing());
+    assert!(insert(&open("2pc?exercise=blocked"), "30ms.crash.N1").is_playing());
 }
 
 #[test]
@@ -269,7 +273,7 @@ fn a_clock_can_be_adjusted_after_the_run_has_played() {
 fn a_fault_stays_on_its_message_when_an_earlier_one_is_added() {
     let held = open("quorum?exercise=new-then-old&do=40ms.hold.C-A.3~5ms.hold.A-B.1");
     let solved = insert(&held, "5ms.hold.A-C.1");
-    assert!(is_solved(&solved) && solved.playing);
+    assert!(is_solved(&solved) && solved.is_playing());
     assert_eq!(
         apply(&solved, Action::RemoveIntervention(2)).link.interventions,
         held.link.interventions

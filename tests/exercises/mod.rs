@@ -56,7 +56,8 @@ fn solutions_are_accepted_and_near_misses_are_not() {
         let link = grader.exercise().attempt_link(&Link::parse(text));
         let session = Session::open(&catalog, link).expect(line);
         let is_unparsed = row.interventions.is_none() || !session.trace.complaints.is_empty();
-        let agrees = session.attempt().is_some_and(|attempt| attempt.is_solved() == solved);
+        let agrees =
+            session.teaching().attempt().is_some_and(|attempt| attempt.is_solved() == solved);
         if is_unparsed || !agrees || row.solved != solved || solved && row.interventions != used {
             wrong.push(format!("{line}\n    {row:?}"));
         }
@@ -80,7 +81,7 @@ fn grade_lines(exercise: &str, lines: &str) -> Vec<Row> {
 fn attempt(link: &str) -> Attempt {
     let catalog = catalog();
     let session = Session::open(&catalog, catalog.normalize(Link::parse(link))).expect(link);
-    session.attempt().expect("an exercise")
+    session.teaching().attempt().expect("an exercise")
 }
 
 const LOST_WRITE: &str = "0.delay.A-C.1.60ms~18ms.crash.A~20ms.restart.A~22ms.crash.B\

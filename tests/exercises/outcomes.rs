@@ -9,7 +9,7 @@ use test_catalog::catalog;
 
 fn results(link: &str) -> Vec<String> {
     let session = Session::open(&catalog(), Link::parse(link)).expect(link);
-    let outcomes = session.attempt_outcomes(&session.starting_outcomes());
+    let outcomes = session.teaching().attempt_outcomes(&session.teaching().starting_outcomes());
     outcomes.into_iter().map(|outcome| outcome.result).collect()
 }
 
@@ -65,12 +65,13 @@ fn every_near_miss_of_a_goal_has_a_cause() {
         let trace = &session.trace;
         let outcome =
             Outcome { metrics: &trace.metrics, verdicts: &trace.verdicts, end: trace.end_reason };
-        let mut goals = session.exercise.iter().flat_map(|it| &it.goals);
-        let is_allowed = session.attempt().is_some_and(|it| it.budget_used.violations.is_empty());
+        let mut goals = session.exercise().into_iter().flat_map(|it| &it.goals);
+        let is_allowed =
+            session.teaching().attempt().is_some_and(|it| it.budget_used.violations.is_empty());
         let needs_cause = is_allowed && goals.any(|it| it.unmet_reason(&outcome).is_some());
         if needs_cause != cause(&session).is_some_and(|it| !it.text.contains("too long: the vote"))
         {
-            wrong.push(session.hand_in_link().to_string());
+            wrong.push(session.teaching().hand_in_link().to_string());
         }
     }
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));

@@ -29,12 +29,12 @@ fn visit(link: &str) -> Action {
 /// Opens `link` and applies `actions`, recording progress after each step as the page does.
 fn play(progress: &mut Progress, link: &str, actions: &[Action]) -> Session {
     let mut session = open(link);
-    session.record_solution(progress);
+    session.teaching().record_solution(progress);
     for action in actions {
         session = session.update(&catalog(), action.clone());
-        session.record_solution(progress);
+        session.teaching().record_solution(progress);
     }
-    assert!(session.attempt().expect("an exercise").is_solved(), "{link} {actions:?}");
+    assert!(session.teaching().attempt().expect("an exercise").is_solved(), "{link} {actions:?}");
     session
 }
 
@@ -52,7 +52,7 @@ fn a_solution_from_a_link_is_not_progress() {
         let mut progress = Progress::default();
         let session = play(&mut progress, link, &actions);
         assert_eq!(progress, Progress::default(), "{link} {actions:?}");
-        assert!(session.is_borrowed_solution(&progress), "{link} {actions:?}");
+        assert!(session.teaching().is_borrowed_solution(&progress), "{link} {actions:?}");
     }
 }
 
@@ -70,7 +70,7 @@ fn own_work_is_progress_also_after_a_reload() {
         let session = play(&mut progress, link, &actions);
         let reloaded = play(&mut progress, &session.address().to_string(), &[]);
         assert_eq!(progress.exercise("quorum.lost-write"), Some(2), "{link}");
-        assert!(!reloaded.is_borrowed_solution(&progress), "{link}");
+        assert!(!reloaded.teaching().is_borrowed_solution(&progress), "{link}");
     }
 }
 
@@ -103,14 +103,17 @@ fn a_setting_is_reset_to_the_start_of_its_exercise() {
                 let start = open(&format!("{}?exercise={}", listed.about.name, exercise.id));
                 let param = start.declared.params.get(name).expect(name);
                 let changed = start.update(&catalog, Action::SetParam(param.name, None));
-                assert_eq!(changed.starting_value(param), Some(start.declared.values.get(name)));
+                assert_eq!(
+                    changed.teaching().starting_value(param),
+                    Some(start.declared.values.get(name))
+                );
                 count += 1;
             }
         }
     }
     assert!(count >= 12, "{count}");
     let free = open("quorum?r=5");
-    assert_eq!(free.starting_value(free.declared.params.get("r").expect("r")), None);
+    assert_eq!(free.teaching().starting_value(free.declared.params.get("r").expect("r")), None);
 }
 
 #[test]
@@ -122,10 +125,10 @@ fn the_suggested_pause_does_not_solve_its_exercise() {
     };
     let solves = |ms: i64| {
         let next = start.update(&catalog(), insert(&format!("5200ms.freeze.M.{ms}")));
-        next.attempt().expect("an exercise").is_solved()
+        next.teaching().attempt().expect("an exercise").is_solved()
     };
-    assert!(solves(usual) && !solves(start.number_field_default(least, usual)));
-    assert_eq!(open("failure-detector").number_field_default(least, usual), usual);
+    assert!(solves(usual) && !solves(start.teaching().number_field_default(least, usual)));
+    assert_eq!(open("failure-detector").teaching().number_field_default(least, usual), usual);
 }
 
 #[test]
@@ -147,8 +150,11 @@ fn every_exercise_opens_unsolved_with_a_statement_of_its_own() {
         for exercise in parse_all(listed.about.name, listed.exercises_txt) {
             let start = open(&format!("{}?exercise={}", listed.about.name, exercise.id));
             assert!(start.link.same_run(&exercise.start), "{} is untouched", exercise.id);
-            let missing =
-                start.attempt().and_then(|attempt| attempt.unsolved_reason).expect(&exercise.id);
+            let missing = start
+                .teaching()
+                .attempt()
+                .and_then(|attempt| attempt.unsolved_reason)
+                .expect(&exercise.id);
             assert!(!missing.contains('“'), "{} quotes a title or label: {missing}", exercise.id);
         }
     }

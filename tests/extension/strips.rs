@@ -184,7 +184,7 @@ fn what_is_left_of_a_wait_is_a_dial() {
 }
 
 /// In the inspector a click on an entry leads to the event that wrote it, not to the later one
-/// that made it durable; and what a step moved is told.
+/// that made it durable.
 #[test]
 fn an_entry_leads_to_the_event_that_wrote_it() {
     let Route::Lesson(session) = Route::open(&catalog(), Link::parse("token-ring?rounds=3")) else {
@@ -193,12 +193,10 @@ fn an_entry_leads_to_the_event_that_wrote_it() {
     let session: Session = (*session).clone();
     let last = session.update(&catalog(), Action::MoveBy(session.trace.last() as i32));
     let wrote = |entry: &str| {
-        let at = last.last_cell_change(NodeId(1), "log", entry).expect("it was written");
+        let at =
+            last.inspector().last_cell_change(NodeId(1), "log", entry).expect("it was written");
         last.trace.record(at).text.clone()
     };
     assert!(wrote("1").contains("TOKEN 2"), "{}", wrote("1"));
     assert!(wrote("3").contains("TOKEN 8"), "{}", wrote("3"));
-    let passed = session.update(&catalog(), Action::MoveBy(2));
-    let words = passed.describe_changes(NodeId(0));
-    assert!(words.contains("passed on from 0 to 1"), "{words}");
 }

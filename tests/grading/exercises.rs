@@ -164,6 +164,7 @@ fn an_altered_exercise_is_judged_and_opened_as_the_original() {
         );
         assert!(
             opened
+                .teaching()
                 .attempt()
                 .is_some_and(|it| !it.is_solved() && it.budget_used.violations.is_empty())
         );
@@ -180,7 +181,8 @@ fn the_lab_keeps_the_record_of_an_alteration_until_the_exercise_restarts() {
     assert!(!is_altered(&forged.update(&catalog, Action::Reset)));
     for honest in [STALE, CUSTOM] {
         let session = open(Link::parse(&format!("{honest}&do=40ms.read.B")));
-        let book = book(honest, &format!("Ada \"{}\"", session.hand_in_link().to_url_safe()));
+        let book =
+            book(honest, &format!("Ada \"{}\"", session.teaching().hand_in_link().to_url_safe()));
         assert!(!is_altered(&session) && flagged(&book).is_empty() && totals(&book) == [1.0]);
     }
 }

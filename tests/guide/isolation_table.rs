@@ -12,8 +12,8 @@ const LEVELS: [&str; 4] = ["read-uncommitted", "read-committed", "snapshot", "se
 fn replies<'s>(session: &'s Session, clerk: &str) -> Vec<&'s str> {
     let trace = &session.trace;
     let sent = trace.messages.iter().filter(|it| Some(it.name.to) == trace.node_by_code(clerk));
-    let arrived =
-        sent.filter(|it| matches!(it.outcome, MessageOutcome::Arrived(at) if at <= session.cursor));
+    let arrived = sent
+        .filter(|it| matches!(it.outcome, MessageOutcome::Arrived(at) if at <= session.cursor()));
     arrived.map(|it| it.label.as_str()).collect()
 }
 

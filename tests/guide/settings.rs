@@ -26,10 +26,14 @@ fn every_example_opens_as_an_experiment_that_uses_its_setting_and_leads_back() {
                 let experiment = lesson.experiment(id).expect(id);
                 let visit = Action::Open(experiment_link(lesson, experiment).into());
                 let opened = story.update(&catalog, visit).opened_as_example(&story);
-                assert_eq!(opened.experiment().map(|it| it.id), Some(experiment.id), "{id}");
+                assert_eq!(
+                    opened.story().experiment().map(|it| it.id),
+                    Some(experiment.id),
+                    "{id}"
+                );
                 assert!(param.applies(&opened.declared.values), "{id} ignores {}", param.name);
                 let played = opened.update(&catalog, Action::GoToEvent(opened.trace.last()));
-                assert_eq!(played.detour_origin(), Some(&story.link), "{id}");
+                assert_eq!(played.story().detour_origin(), Some(&story.link), "{id}");
             }
         }
     }
@@ -68,22 +72,29 @@ fn main_settings_and_broken_rules_are_listed_only_where_they_are_needed() {
 
 #[test]
 fn reset_returns_to_the_value_with_which_the_mode_opens() {
-    let free_play = open("quorum").free_play_link().expect("free play").to_string();
+    let free_play = open("quorum").settings().free_play_link().expect("free play").to_string();
     for (link, name, text) in [("quorum", "handoff", "hints"), (&*free_play, "workload", "busy")] {
         let start = open(link);
         let param = start.declared.params.get(name).expect(name);
-        assert!(start.reset_action(param).is_none(), "{link}");
+        assert!(start.settings().reset_action(param).is_none(), "{link}");
         let changed = start.update(&catalog(), Action::SetParam(name, Some(text.to_string())));
-        let reset = changed.update(&catalog(), changed.reset_action(param).expect("a change"));
+        let reset =
+            changed.update(&catalog(), changed.settings().reset_action(param).expect("a change"));
         assert_eq!(reset.declared.values.get(name), start.declared.values.get(name), "{link}");
-        assert!(reset.reset_action(param).is_none(), "{link}");
+        assert!(reset.settings().reset_action(param).is_none(), "{link}");
     }
 }
 
 #[test]
 fn a_live_run_with_the_settings_of_the_story_has_nothing_to_reset() {
     let session = open("quorum?live=on&skip=all");
-    assert!(session.declared.params.iter().all(|param| session.reset_action(param).is_none()));
+    assert!(
+        session
+            .declared
+            .params
+            .iter()
+            .all(|param| session.settings().reset_action(param).is_none())
+    );
 }
 
 #[test]

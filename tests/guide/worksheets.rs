@@ -43,12 +43,17 @@ fn every_item_of_a_ready_worksheet_opens() {
             assert!(session.trace.complaints.is_empty(), "{title}");
             match &item.kind {
                 Kind::Chapter(_) => assert_eq!(session.chapter().map(|it| it.1.title), Some(title)),
-                Kind::Run(link) => assert_eq!(session.notes().len(), link.notes.len(), "{title}"),
+                Kind::Run(link) => {
+                    assert_eq!(session.reading.notes().len(), link.notes.len(), "{title}")
+                }
                 _ => {
                     let id = session.link.exercise.as_deref().expect("a built-in exercise");
                     assert!(!is_practice_only(lesson.tables().exercises, id), "{title}");
-                    assert_eq!(session.exercise.as_ref().map(|it| it.title.as_str()), Some(title));
-                    assert!(session.attempt().is_some_and(|it| !it.is_solved()), "{title}");
+                    assert_eq!(session.exercise().map(|it| it.title.as_str()), Some(title));
+                    assert!(
+                        session.teaching().attempt().is_some_and(|it| !it.is_solved()),
+                        "{title}"
+                    );
                 }
             }
         }
@@ -62,7 +67,7 @@ fn claims(catalog: &Catalog, item: &Item) -> Vec<String> {
         Kind::Text { key } => vec![key.clone()],
         _ => {
             let session = open(catalog, item).expect("an item with a link");
-            session.notes().iter().map(|note| note.text.clone()).collect()
+            session.reading.notes().iter().map(|note| note.text.clone()).collect()
         }
     }
 }

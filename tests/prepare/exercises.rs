@@ -34,7 +34,7 @@ fn the_authors_run_suggests_goal_and_budget() {
     let solved = author
         .student()
         .update(&catalog(), Action::AddTimedIntervention("40ms.read.C".to_string()));
-    assert!(solved.attempt().is_some_and(|attempt| attempt.is_solved()));
+    assert!(solved.teaching().attempt().is_some_and(|attempt| attempt.is_solved()));
 }
 
 #[test]
@@ -60,8 +60,8 @@ fn a_changed_setting_can_be_the_solution_and_stays_out_of_the_link() {
     let set = |name, value: &str| {
         author.student().update(&catalog(), Action::SetParam(name, Some(value.to_string())))
     };
-    assert!(set("r", "3").attempt().is_some_and(|attempt| attempt.is_solved()));
-    assert!(set("w", "3").refusal_reason.is_some(), "W is locked");
+    assert!(set("r", "3").teaching().attempt().is_some_and(|attempt| attempt.is_solved()));
+    assert!(set("w", "3").solving.refusal_reason().is_some(), "W is locked");
 }
 
 #[test]
@@ -71,11 +71,10 @@ fn a_list_of_options_can_be_a_starting_value() {
     let student = author.student();
     assert!(
         student
-            .exercise
-            .as_ref()
+            .exercise()
             .is_some_and(|it| it.definition_errors.is_empty() && it.budget.len() == 4)
     );
-    assert_eq!(student.attempt().map(|attempt| attempt.budget_used.count), Some(0));
+    assert_eq!(student.teaching().attempt().map(|attempt| attempt.budget_used.count), Some(0));
 }
 
 #[test]
@@ -156,7 +155,7 @@ fn a_note_in_the_solution_lands_inside_the_students_run() {
     author.note(last, "Later");
     author.note(last - 3, "Earlier");
     let student = author.student();
-    let texts: Vec<&str> = student.notes().iter().map(|note| note.text.as_str()).collect();
+    let texts: Vec<&str> = student.reading.notes().iter().map(|note| note.text.as_str()).collect();
     assert_eq!(texts, ["Earlier", "Later"]);
 }
 

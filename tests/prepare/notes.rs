@@ -9,15 +9,15 @@ use test_catalog::catalog;
 use testing::page::{play_out, send};
 
 fn events(session: &Session) -> Vec<u32> {
-    session.notes().iter().map(|note| note.event).collect()
+    session.reading.notes().iter().map(|note| note.event).collect()
 }
 
 /// Presses the main button until the run ends, and returns the events at which playback stops.
 fn stops(mut session: Session) -> Vec<u32> {
     let (catalog, mut stops) = (catalog(), Vec::new());
-    while session.cursor < session.trace.last() {
+    while session.cursor() < session.trace.last() {
         session = play_out(&catalog, send(&catalog, &session, Action::NextPart));
-        stops.push(session.cursor);
+        stops.push(session.cursor());
     }
     stops
 }
@@ -34,8 +34,8 @@ fn notes_are_added_edited_moved_and_restored() {
     author.edit(|draft, _| draft.remove_note(0));
     assert_eq!(events(&author.student()), [5]);
     author.edit(|draft, _| draft.restore_note());
-    assert_eq!((events(&author.session), author.session.cursor), (vec![5, 9], 5));
-    assert_eq!(author.student().notes()[1].text, "a & b + <c> #1?");
+    assert_eq!((events(&author.session), author.session.cursor()), (vec![5, 9], 5));
+    assert_eq!(author.student().reading.notes()[1].text, "a & b + <c> #1?");
 }
 
 #[test]
@@ -47,8 +47,8 @@ fn the_link_opens_before_every_note() {
             author.apply(Action::End);
             author.edit(|draft, _| draft.hides_story = hides_story);
             let student = author.student();
-            assert!(student.cursor <= event.min(student.trace.opening_event), "{}", student.link);
-            assert_eq!((student.selected, student.hides_story()), (None, hides_story));
+            assert!(student.cursor() <= event.min(student.trace.opening_event), "{}", student.link);
+            assert_eq!((student.selected(), student.story().hides_story()), (None, hides_story));
         }
     }
 }
@@ -56,18 +56,18 @@ fn the_link_opens_before_every_note() {
 #[test]
 fn a_hidden_story_leaves_only_the_notes() {
     let (catalog, session) = (catalog(), open("quorum?note=no-story&note=4.One&note=15.Two"));
-    assert_eq!((session.complaints().count(), session.last_revealed_event()), (0, Some(0)));
+    assert_eq!((session.complaints().count(), session.story().last_revealed_event()), (0, Some(0)));
     assert_eq!(session.trace.digest(), open("quorum").trace.digest());
     assert_eq!(stops(session.clone()), [4, 15, session.trace.last()]);
     for event in 0..=session.trace.last() {
         let now = session.update(&catalog, Action::GoToEvent(event));
-        assert!(now.part().is_none() && now.question().is_none(), "{event}");
-        assert_eq!(now.current_notes().is_empty(), event < 4);
+        assert!(now.story().part().is_none() && now.story().question().is_none(), "{event}");
+        assert_eq!(now.story().current_notes().is_empty(), event < 4);
     }
     let end = session.update(&catalog, Action::End);
-    assert_eq!(end.update(&catalog, Action::Part(-1)).cursor, 15);
-    assert!(!end.update(&catalog, Action::NextPart).shows_closing_page());
-    assert!(session.update(&catalog, Action::SetNotes(Vec::new())).hides_story());
+    assert_eq!(end.update(&catalog, Action::Part(-1)).cursor(), 15);
+    assert!(!end.update(&catalog, Action::NextPart).story().shows_closing_page());
+    assert!(session.update(&catalog, Action::SetNotes(Vec::new())).story().hides_story());
 }
 
 #[test]
@@ -111,7 +111,7 @@ fn going_back_keeps_notes_that_were_written_since() {
     author.visit(before);
     assert_eq!(author.texts(), ["Before", "After"]);
     author.apply(Action::Reset);
-    assert_eq!(author.session.notes().len(), 2);
+    assert_eq!(author.session.reading.notes().len(), 2);
 }
 
 #[test]
@@ -127,7 +127,7 @@ fn input_past_a_limit_is_reported_and_kept() {
         author.note(2, "More");
     }
     assert_eq!(author.drafts.current.new_note, "More");
-    assert_eq!(author.student().notes().len(), NOTES_MAX);
+    assert_eq!(author.student().reading.notes().len(), NOTES_MAX);
 }
 
 #[test]
@@ -143,7 +143,7 @@ fn a_replaced_draft_can_be_restored() {
     assert_eq!((author.texts(), author.session.link.interventions.len()), (vec!["Mine"], 3));
     author.drafts.clear(&author.session);
     author.settle();
-    assert!(author.session.notes().is_empty());
+    assert!(author.session.reading.notes().is_empty());
     let run = author.drafts.restore(&author.session).expect("the cleared draft");
     author.visit(run);
     assert_eq!(author.texts(), ["Mine"]);

@@ -190,7 +190,7 @@ fn open(text: &str, number: u64) -> usize {
         assert!(complaint.why.chars().count() < 400, "{text:?}: {}", complaint.why);
     }
     if number.is_multiple_of(25) {
-        let cursor = session.cursor;
+        let cursor = session.cursor();
         topology(&session.trace, cursor, &TopologyOptions::default());
         spacetime(&session.trace, cursor, &SpacetimeOptions::default());
         session.trace.state_queries().cards(cursor);

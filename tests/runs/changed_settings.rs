@@ -18,7 +18,7 @@ fn set(session: &Session, name: &'static str, text: &str) -> Session {
 
 /// Returns what the card says about the learner's run.
 fn own_run(session: &Session) -> Option<String> {
-    session.compare_own_run(trade_offs(&session.link.pattern))?.sentence(session)
+    session.trade_offs().compare_own_run(trade_offs(&session.link.pattern))?.sentence(session)
 }
 
 /// Returns a value of `param` next to the current one, if it has another.
@@ -48,7 +48,10 @@ fn change_each_setting(session: &Session) {
         if next.declared.values == declared.values {
             continue;
         }
-        let change = next.settings_change().unwrap_or_else(|| panic!("no comparison after {what}"));
+        let change = next
+            .settings()
+            .settings_change()
+            .unwrap_or_else(|| panic!("no comparison after {what}"));
         assert!(change.title.contains(label.trim_end_matches(", $")), "{what}: {}", change.title);
         let lesson = catalog().get(&next.link.pattern).unwrap();
         let chapter = session.chapter().map(|(index, _)| index);
@@ -69,7 +72,7 @@ fn change_each_setting(session: &Session) {
                 assert!(change.title.matches(" to ").count() > 1 || change.title.contains(" and "));
             }
         }
-        if session.live.is_some() {
+        if session.live().is_some() {
             assert_eq!(next.intervention_time(), session.intervention_time(), "{what}");
         } else {
             let chapter = |it: &Session| it.chapter().map(|it| it.0);
@@ -105,17 +108,26 @@ fn a_change_at_a_question_does_not_answer_it() {
             let session = start.update(&catalog(), Action::GoToEvent(event));
             let (params, values) = (&session.declared.params, &session.declared.values);
             for (name, _) in
-                storyboard.shown_settings.iter().filter(|_| session.has_open_question())
+                storyboard.shown_settings.iter().filter(|_| session.story().has_open_question())
             {
                 let param = params.get(name).filter(|it| it.applies(values));
                 let Some(text) = param.and_then(|it| neighbor(it, values)) else { continue };
                 let next = set(&session, name, &text);
-                if !next.has_changed_setting() || next.cursor == next.trace.last() {
+                if !next.settings().has_changed_setting() || next.cursor() == next.trace.last() {
                     continue;
                 }
-                assert!(next.withholds_outcome() && own_run(&next).is_none(), "{}", next.link);
-                assert_eq!(next.last_revealed_event(), Some(next.cursor), "{}", next.link);
-                assert!(!next.update(&catalog(), Action::End).withholds_outcome());
+                assert!(
+                    next.settings().withholds_outcome() && own_run(&next).is_none(),
+                    "{}",
+                    next.link
+                );
+                assert_eq!(
+                    next.story().last_revealed_event(),
+                    Some(next.cursor()),
+                    "{}",
+                    next.link
+                );
+                assert!(!next.update(&catalog(), Action::End).settings().withholds_outcome());
             }
         }
     }
@@ -128,7 +140,11 @@ fn only_a_sentence_that_is_declared_spoiler_free_is_shown_at_a_question() {
         let asked = start.trace.parts.iter().filter(|part| part.question.is_some());
         let event = asked.filter_map(|part| part.trigger_event).min().unwrap();
         let next = set(&start.update(&catalog(), Action::GoToEvent(event)), name, text);
-        let claims = next.latest_settings_change(trade_offs(&next.link.pattern)).unwrap().claims();
+        let claims = next
+            .trade_offs()
+            .latest_settings_change(trade_offs(&next.link.pattern))
+            .unwrap()
+            .claims();
         let without_runs = claims.iter().filter(|claim| claim.demonstrated_effect.is_none());
         without_runs.map(|claim| claim.answers_question_of(&next)).collect()
     };
@@ -150,7 +166,7 @@ fn a_fault_has_its_kind_whatever_its_caption_says() {
 
 #[test]
 fn a_change_keeps_the_part_although_its_time_moves() {
-    let part = |session: &Session| session.part_now().map(|part| part.name);
+    let part = |session: &Session| session.story().part_now().map(|part| part.name);
     let start = open(Link::parse("quorum?seed=2"));
     for name in ["confirmed", "read", "answer"] {
         let event =
@@ -159,26 +175,31 @@ fn a_change_keeps_the_part_although_its_time_moves() {
         for (setting, text) in [("r", "1"), ("r", "5"), ("w", "4"), ("w", "2")] {
             let next = set(&session, setting, text);
             let mut here =
-                next.trace.parts.iter().filter(|part| part.trigger_event == Some(next.cursor));
+                next.trace.parts.iter().filter(|part| part.trigger_event == Some(next.cursor()));
             assert!(here.any(|part| part.name == name), "{}: {:?}", next.link, part(&next));
         }
     }
     let from_chapter = set(&open(Link::parse("quorum?at=19")), "r", "1");
     assert_eq!(part(&from_chapter), Some("asks-every-clinic"));
-    assert!(from_chapter.question().is_none() && !from_chapter.withholds_outcome());
+    assert!(
+        from_chapter.story().question().is_none() && !from_chapter.settings().withholds_outcome()
+    );
 }
 
 #[test]
 fn consecutive_steps_of_one_setting_are_one_change() {
     let stepped = set(&set(&open(Link::parse("quorum?at=19")), "w", "2"), "w", "1");
-    let change = stepped.settings_change().unwrap();
+    let change = stepped.settings().settings_change().unwrap();
     assert_eq!(change.title, format!("You changed W from 3 to 1. {}", change.side_effects_text));
     assert_eq!(change.undo.params, []);
-    assert!(stepped.lacks_earlier_guarantee());
-    assert_eq!(set(&stepped, "w", "1").settings_change().unwrap().title, change.title);
-    let other = set(&stepped, "r", "2").settings_change().unwrap();
+    assert!(stepped.settings().lacks_earlier_guarantee());
+    assert_eq!(set(&stepped, "w", "1").settings().settings_change().unwrap().title, change.title);
+    let other = set(&stepped, "r", "2").settings().settings_change().unwrap();
     assert_eq!(other.title, format!("You changed R from 3 to 2. {}", other.side_effects_text));
-    assert_eq!(stepped.update(&catalog(), Action::DiscardPreviousRun).settings_change(), None);
+    assert_eq!(
+        stepped.update(&catalog(), Action::DiscardPreviousRun).settings().settings_change(),
+        None
+    );
 }
 
 #[test]
@@ -186,10 +207,10 @@ fn steps_that_pass_the_starting_value_are_still_compared_with_it() {
     let mut session = open(Link::parse("quorum?at=20"));
     for (to, from) in [("4", "5"), ("3", "5"), ("4", "5"), ("5", "4"), ("6", "5"), ("7", "5")] {
         session = set(&session, "n", to);
-        let changed = session.settings_change().unwrap().settings.remove(0);
+        let changed = session.settings().settings_change().unwrap().settings.remove(0);
         assert_eq!((changed.name, &*changed.from, &*changed.to), ("n", from, to));
     }
-    assert_eq!(session.settings_change().unwrap().undo.params, []);
+    assert_eq!(session.settings().settings_change().unwrap().undo.params, []);
 }
 
 #[test]
@@ -201,7 +222,7 @@ fn an_alert_that_only_comes_sooner_is_not_called_new() {
 /// Checks what the card of `next` calls new or gone against both whole runs, at each event.
 fn check_news(earlier: &Session, next: &Session) {
     let declared = trade_offs(&next.link.pattern);
-    let Some(run) = next.compare_own_run(declared) else { return };
+    let Some(run) = next.trade_offs().compare_own_run(declared) else { return };
     let moments =
         (0..=next.trace.last()).map(|event| next.update(&catalog(), Action::GoToEvent(event)));
     let told: Vec<String> = moments.filter_map(|moment| run.sentence(&moment)).collect();
@@ -241,12 +262,15 @@ fn a_change_lasts_while_the_run_plays_and_returns_with_redo() {
         |from: &Session, to: &Link| from.update(&catalog(), Action::Open(to.clone().into()));
     for link in ["quorum?at=19", "quorum?workload=empty&live=on"] {
         let changed = set(&open(Link::parse(link)), "w", "4");
-        assert!(changed.update(&catalog(), Action::End).has_same_change(&changed), "{link}");
-        let undone = visit(&changed, &changed.settings_change().unwrap().undo);
-        assert_eq!(undone.settings_change(), None, "{link}");
+        assert!(
+            changed.update(&catalog(), Action::End).settings().has_same_change(&changed),
+            "{link}"
+        );
+        let undone = visit(&changed, &changed.settings().settings_change().unwrap().undo);
+        assert_eq!(undone.settings().settings_change(), None, "{link}");
         assert_eq!(
-            visit(&undone, &changed.link).settings_change(),
-            changed.settings_change(),
+            visit(&undone, &changed.link).settings().settings_change(),
+            changed.settings().settings_change(),
             "{link}"
         );
     }
@@ -265,12 +289,12 @@ fn the_own_run_is_mentioned_only_once_its_outcome_differs() {
 fn a_found_run_is_explained_and_holds_with_its_remedy() {
     let (link, quorum) = (Link::parse("quorum?w=2"), catalog().get("quorum").unwrap());
     let session = open(Search::new(quorum, &link, &[], DEFAULT_RUNS).finish().found.unwrap().link);
-    assert!(session.is_at_found_violation() && session.complaints().next().is_none());
-    assert!(session.found_run(quorum).unwrap().text.ends_with("saw an outdated chart."));
-    assert!(session.feed(30).iter().any(|item| item.title.starts_with("A user recorded")));
-    let (settings, remedy) = session.fix_by_resetting(quorum).unwrap();
+    assert!(session.story().is_at_found_violation() && session.complaints().next().is_none());
+    assert!(session.story().found_run(quorum).unwrap().text.ends_with("saw an outdated chart."));
+    assert!(session.acting().feed(30).iter().any(|item| item.title.starts_with("A user recorded")));
+    let (settings, remedy) = session.story().fix_by_resetting(quorum).unwrap();
     assert_eq!(settings, "W = 3");
-    assert_eq!(open(remedy).found_run(quorum).unwrap().title, "Now it holds");
+    assert_eq!(open(remedy).story().found_run(quorum).unwrap().title, "Now it holds");
 }
 
 #[test]
@@ -279,7 +303,7 @@ fn an_adapted_script_is_announced_and_both_settings_are_compared_on_it() {
         open(Link::parse("two-phase-commit?latency=constant&do=30ms.crash.C~400ms.restart.C"));
     let adapted = set(&chapter, "protocol", "three-phase");
     assert_ne!(adapted.link.interventions, chapter.link.interventions);
-    let change = adapted.settings_change().unwrap();
+    let change = adapted.settings().settings_change().unwrap();
     assert!(change.title.contains("events changed too"), "{}", change.title);
     assert_eq!(change.undo.interventions, chapter.link.interventions);
     let same_faults =

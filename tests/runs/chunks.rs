@@ -49,9 +49,9 @@ fn a_chunk_provides_its_functions_only_once_it_has_loaded() {
 fn a_link_opens_and_becomes_an_item_with_its_chunks_alone() {
     let catalog = catalog();
     for link in catalog.iter().flat_map(links) {
-        let mut chunks = Session::chunks_for(&link);
+        let mut chunks = session::chunks::of_run(&link);
         let item = with_only(chunks.clone(), || Item::from_link(&catalog, link.clone()));
-        chunks.extend(with_only(chunks.clone(), || Session::story_chunks_for(&catalog, &link)));
+        chunks.extend(with_only(chunks.clone(), || session::chunks::of_story(&catalog, &link)));
         let session = with_only(chunks, || Session::open(&catalog, link.clone()));
         assert!(session.is_some(), "{link}");
         assert_eq!(item, Item::from_link(&catalog, link));
@@ -62,7 +62,7 @@ fn a_link_opens_and_becomes_an_item_with_its_chunks_alone() {
 #[should_panic(expected = "was needed before it had loaded")]
 fn a_run_outside_the_chapters_does_not_open_without_its_adaptive_story() {
     let link = Link::parse("quorum?w=2");
-    with_only(Session::chunks_for(&link), || Session::open(&catalog(), link));
+    with_only(session::chunks::of_run(&link), || Session::open(&catalog(), link));
 }
 
 #[test]
@@ -70,7 +70,7 @@ fn a_chapter_reads_the_same_with_its_chunks_alone() {
     let catalog = catalog();
     let read = |link: &Link| {
         let session = Session::open(&catalog, link.clone()).unwrap();
-        (session.cursor, session.printed_story(), session.trace.digest())
+        (session.cursor(), session.story().printed_story(), session.trace.digest())
     };
     for lesson in catalog.iter() {
         let name = lesson.about().name;
@@ -78,7 +78,7 @@ fn a_chapter_reads_the_same_with_its_chunks_alone() {
             let lossy = chapter.link(name).with_param("loss", Some("10"));
             for link in [chapter.link(name), lossy.with_origin(Some(format!("chapter.{number}")))] {
                 let own = vec![name.to_string()];
-                let more = with_only(own.clone(), || Session::story_chunks_for(&catalog, &link));
+                let more = with_only(own.clone(), || session::chunks::of_story(&catalog, &link));
                 assert_eq!(more.is_empty(), link == chapter.link(name), "{link}");
                 assert_eq!(with_only([own, more].concat(), || read(&link)), read(&link));
             }
@@ -112,7 +112,8 @@ fn a_federated_query_opens_at_its_first_adaptive_part_also_without_that_story() 
             let parts = lesson.run_within(&link, 150).parts;
             let first =
                 parts.iter().filter(|it| it.name != "ending").find_map(|it| it.trigger_event);
-            let silent = with_only(Session::chunks_for(&link), || lesson.run_within(&link, 150));
+            let silent =
+                with_only(session::chunks::of_run(&link), || lesson.run_within(&link, 150));
             assert!(silent.parts.is_empty());
             assert_eq!(silent.opening_event, first.unwrap_or(0), "{link}");
         }
@@ -127,13 +128,15 @@ fn the_grader_needs_no_chunk_for_a_hand_in_of_another_pattern() {
     let list: String = all.iter().enumerate().map(row).collect();
     for task in &all {
         let plan = Plan::parse(&task.to_string()).expect("an exercise");
-        let book =
-            with_only(Session::chunks_for(&task.clone().with_param("live", Some("on"))), || {
+        let book = with_only(
+            session::chunks::of_run(&task.clone().with_param("live", Some("on"))),
+            || {
                 let mut grader = Grader::new(&catalog, plan, Ids::Detect).expect("a grader");
                 grader.load(list.clone());
                 while grader.advance(&catalog).expect("a valid list") {}
                 grader.gradebook(Repeats::Best)
-            });
+            },
+        );
         assert!(!book.students.is_empty(), "{task}");
     }
 }
@@ -148,8 +151,8 @@ fn a_fault_in_a_further_run_asks_for_its_narration() {
             let run = Session::open(&catalog, link).unwrap();
             let pause = Action::AddIntervention(format!("pause.{}", run.trace.cast[0].code));
             let faulty = send(&catalog, &run, pause).link;
-            let chunks = || Session::story_chunks_for(&catalog, &faulty);
-            assert_eq!(with_only(vec![name.into()], chunks), [Session::adaptive_chunk(name)]);
+            let chunks = || session::chunks::of_story(&catalog, &faulty);
+            assert_eq!(with_only(vec![name.into()], chunks), [session::chunks::adaptive(name)]);
         }
     }
 }

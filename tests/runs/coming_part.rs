@@ -12,14 +12,14 @@ fn open(link: Link) -> Session {
 }
 
 fn texts(session: &Session) -> Vec<String> {
-    session.panel_content().parts.iter().map(|part| part.text.clone()).collect()
+    session.story().panel_content().parts.iter().map(|part| part.text.clone()).collect()
 }
 
 /// Presses Next. Returns the session at its start and in each clip on the way, and then at rest.
 fn play(start: &Session) -> (Vec<Session>, Session) {
     let (catalog, mut frames) = (catalog(), Vec::new());
     let mut session = start.update(&catalog, Action::NextPart);
-    while session.playing {
+    while session.is_playing() {
         let next = send(&catalog, &session, Action::Tick);
         frames.push(std::mem::replace(&mut session, next));
     }
@@ -33,25 +33,33 @@ fn a_part_is_shown_while_it_plays_unless_it_answers_a_question() {
     for lesson in catalog.iter() {
         for chapter in lesson.storyboard().unwrap().chapters {
             let mut session = open(chapter.link(lesson.about().name));
-            while !session.ends_chapter() && !session.has_next_part_elsewhere() {
-                let asking = session.question().map(|(part, _)| part.name);
+            while !session.story().ends_chapter() && !session.story().has_next_part_elsewhere() {
+                let asking = session.story().question().map(|(part, _)| part.name);
                 if let Some(name) = asking {
                     session = session.update(&catalog, Action::Guess(name, Guess::Chose(0)));
                 }
                 let (frames, arrived) = play(&session);
                 for frame in &frames {
-                    let place = format!("{} at {}", frame.link, frame.cursor);
+                    let place = format!("{} at {}", frame.link, frame.cursor());
                     let shown = if asking.is_some() { &session } else { &arrived };
                     assert_eq!(texts(frame), texts(shown), "{place}");
                     assert_eq!(
-                        frame.panel_content().stop_number,
-                        shown.panel_content().stop_number,
+                        frame.story().panel_content().stop_number,
+                        shown.story().panel_content().stop_number,
                         "{place}"
                     );
-                    assert_eq!(frame.part().unwrap().id, shown.part().unwrap().id, "{place}");
-                    assert_eq!(frame.scene_options().focus, shown.scene_options().focus, "{place}");
                     assert_eq!(
-                        frame.panel_content().question.map(|it| it.part.name),
+                        frame.story().part().unwrap().id,
+                        shown.story().part().unwrap().id,
+                        "{place}"
+                    );
+                    assert_eq!(
+                        frame.story().scene_options().focus,
+                        shown.story().scene_options().focus,
+                        "{place}"
+                    );
+                    assert_eq!(
+                        frame.story().panel_content().question.map(|it| it.part.name),
                         asking,
                         "{place}"
                     );
@@ -77,7 +85,7 @@ fn a_pause_keeps_the_coming_part_and_a_step_does_not() {
         let (frames, arrived) = play(&start);
         let midway = frames[0].update(&catalog, Action::Step).update(&catalog, Action::NextPart);
         let paused = midway.update(&catalog, Action::TogglePlay);
-        assert!(!paused.playing, "{link}");
+        assert!(!paused.is_playing(), "{link}");
         assert_eq!(texts(&paused), texts(&arrived), "{link}");
         assert_ne!(texts(&start), texts(&arrived), "{link}");
         assert_eq!(texts(&start.update(&catalog, Action::Step)), texts(&start), "{link}");

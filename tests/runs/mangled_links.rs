@@ -36,15 +36,15 @@ fn every_form_of_a_shared_link_is_its_run() {
     let address = shared(SHARED);
     let original = open(&address);
     assert_eq!(
-        (original.cursor, original.digest_match, complaints(&original)),
+        (original.cursor(), original.report.digest_match(), complaints(&original)),
         (9, Some(DigestMatch::Same), vec![])
     );
     for (name, form) in AROUND.iter().chain(WITHIN) {
         let text = form(&address);
         let session = open(&text);
         assert_eq!(session.trace.digest(), original.trace.digest(), "{name}: {text}");
-        assert_eq!(session.digest_match, Some(DigestMatch::Same), "{name}: {text}");
-        assert_eq!((session.cursor, complaints(&session)), (9, vec![]), "{name}: {text}");
+        assert_eq!(session.report.digest_match(), Some(DigestMatch::Same), "{name}: {text}");
+        assert_eq!((session.cursor(), complaints(&session)), (9, vec![]), "{name}: {text}");
         // After the first change, the link is written in its canonical form.
         let next = session.update(&catalog(), Action::GoToEvent(3)).link.clone();
         assert_eq!(
@@ -135,7 +135,10 @@ fn links_that_we_write_end_safely() {
                 assert!(text.contains("loss=5%25&"), "{text}");
                 escaped += u32::from(text.ends_with("%5F") || text.ends_with("%2D"));
             }
-            assert_eq!(open(&session.share().to_string()).digest_match, Some(DigestMatch::Same));
+            assert_eq!(
+                open(&session.share().to_string()).report.digest_match(),
+                Some(DigestMatch::Same)
+            );
         }
     }
     assert!(escaped > 0, "no digest ended with a sign");
@@ -179,7 +182,7 @@ fn common_aliases_are_understood() {
         assert_eq!(complaints(&session), Vec::<String>::new(), "{text}");
         assert_eq!(session.trace.digest(), exact.trace.digest(), "{text}");
         let written =
-            session.update(&catalog(), Action::GoToEvent(session.cursor)).link.to_url_safe();
+            session.update(&catalog(), Action::GoToEvent(session.cursor())).link.to_url_safe();
         assert_eq!(written, format!("/{canonical}"), "{text}");
     }
 }
@@ -269,7 +272,7 @@ fn free_text_is_never_reinterpreted() {
 fn a_digest_may_arrive_in_part() {
     let link = open("quorum?seed=7").share();
     let run = link.run.clone().expect("a shared link has one");
-    let match_of = |text: &str| open(&format!("quorum?seed=7&run={text}")).digest_match;
+    let match_of = |text: &str| open(&format!("quorum?seed=7&run={text}")).report.digest_match();
     for end in 0..run.len() {
         let enough = end >= run.find('-').expect("it has one") + 5;
         let expected = if enough { DigestMatch::Same } else { DigestMatch::Unreadable };
@@ -277,6 +280,6 @@ fn a_digest_may_arrive_in_part() {
     }
     assert_eq!(match_of(&format!("{run}Thanks")), Some(DigestMatch::Same));
     assert_eq!(match_of(&run.to_uppercase()), Some(DigestMatch::Same));
-    let other = open(&format!("quorum?seed=8&run={}", &run[..run.len() - 9])).digest_match;
+    let other = open(&format!("quorum?seed=8&run={}", &run[..run.len() - 9])).report.digest_match();
     assert!(matches!(other, Some(DigestMatch::DiffersBetween(..))), "{other:?}");
 }

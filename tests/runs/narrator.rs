@@ -21,7 +21,7 @@ fn open(link: &str) -> Session {
 
 /// Returns the text that the page shows at `event`, from every stop there.
 fn told_at(session: &Session, event: u32) -> String {
-    let stops = session.stops().into_iter().filter(|stop| stop.event == event);
+    let stops = session.story().stops().into_iter().filter(|stop| stop.event == event);
     stops
         .flat_map(|stop| stop.parts)
         .map(|part| format!("{}. {} ", part.title, part.text))
@@ -101,7 +101,7 @@ fn omissions(start: &Session, changed: &Session) -> Option<Vec<String>> {
 /// A written story tells the reader's fault in one part, and its card shows if the fault lasts.
 fn omissions_of_written_story(changed: &Session, (event, words): (u32, &[&str])) -> Vec<String> {
     // A fault before the chapter's opening is told once the opening has introduced the nodes.
-    let opening = changed.stops()[0].event;
+    let opening = changed.story().stops()[0].event;
     let told = told_at(changed, event.max(opening)).to_lowercase();
     let mut omitted = Vec::new();
     if !words.iter().any(|word| told.contains(word)) {
@@ -114,7 +114,7 @@ fn omissions_of_written_story(changed: &Session, (event, words): (u32, &[&str]))
         .any(|it| it.start_event == event && it.end_event.is_none())
     {
         let end = changed.update(&catalog(), Action::End);
-        let card = end.what_if().unwrap();
+        let card = end.story().what_if().unwrap();
         if card.headings[0].repair.is_some() || !card.can_repair(&end) {
             omitted.push(format!("{}: the card does not show that the fault lasts", changed.link));
         }

@@ -19,7 +19,10 @@ fn presented(link: Link) -> Session {
 }
 
 fn acted(slide: &Session, intervention: &str) -> Session {
-    after(slide, Action::Open(Box::new(slide.branch_link(slide.intervention_time(), intervention))))
+    after(
+        slide,
+        Action::Open(Box::new(slide.acting().branch_link(slide.intervention_time(), intervention))),
+    )
 }
 
 /// Lets a minute pass on the clock.
@@ -31,7 +34,7 @@ fn waited(session: &Session) -> Session {
 fn interventions(slide: &Session) -> Vec<String> {
     let cast = &slide.trace.cast;
     let crashes = [0, cast.len() as u16 - 1].map(|node| AnyIntervention::crash(NodeId(node)));
-    let message = slide.trace.in_flight(slide.cursor).next();
+    let message = slide.trace.in_flight(slide.cursor()).next();
     let drop =
         message.map(|(_, message)| AnyIntervention::MessageFault(message.name, MessageFault::Drop));
     crashes.into_iter().chain(drop).map(|intervention| intervention.text(cast)).collect()
@@ -49,19 +52,20 @@ fn an_action_on_a_slide_stops_at_its_consequence_and_a_clicker_leads_on_and_back
                 let branch = acted(&slide, &intervention);
                 let (stop, start) = (waited(&branch), slide.intervention_time());
                 let link = stop.share();
-                assert!(!stop.playing, "{link}");
-                let has_news = stop.pause_summary().is_some() || !stop.feed(1)[0].lines.is_empty();
+                assert!(!stop.is_playing(), "{link}");
+                let has_news = stop.acting().pause_summary().is_some()
+                    || !stop.acting().feed(1)[0].lines.is_empty();
                 assert!(has_news || stop.intervention_time() == start, "{link}");
                 later += usize::from(stop.intervention_time() > start);
                 let opened = Session::open(&catalog(), link.clone()).expect("a pattern");
                 assert_eq!(
-                    (opened.intervention_time(), opened.pause_summary()),
-                    (stop.intervention_time(), stop.pause_summary())
+                    (opened.intervention_time(), opened.acting().pause_summary()),
+                    (stop.intervention_time(), stop.acting().pause_summary())
                 );
 
                 let running = after(&stop, Action::NextPart);
                 let next = waited(&running);
-                assert!(running.playing && !next.playing, "{link}");
+                assert!(running.is_playing() && !next.is_playing(), "{link}");
                 assert!(next.intervention_time() > stop.intervention_time(), "{link}");
                 assert_eq!(
                     after(&running, Action::NextPart).intervention_time(),
@@ -78,11 +82,11 @@ fn an_action_on_a_slide_stops_at_its_consequence_and_a_clicker_leads_on_and_back
                 ];
                 times.dedup();
                 for time in times.iter().rev().skip(1) {
-                    assert_eq!(back.previous_stop(), Some(*time), "{link}");
+                    assert_eq!(back.acting().previous_stop(), Some(*time), "{link}");
                     back = after(&back, Action::Part(-1));
                     assert_eq!(back.intervention_time(), *time, "{link}");
                 }
-                assert_eq!(back.previous_stop(), None, "{link}");
+                assert_eq!(back.acting().previous_stop(), None, "{link}");
                 assert_eq!(
                     waited(&after(&back, Action::NextPart)).intervention_time(),
                     times[1],
@@ -100,28 +104,31 @@ fn an_action_on_a_slide_stops_at_its_consequence_and_a_clicker_leads_on_and_back
 fn the_clock_runs_past_a_consequence_only_after_play_or_outside_a_presentation() {
     let slide = presented(Link::parse("lease?at=7"));
     let stop = waited(&acted(&slide, "crash.L"));
-    assert_eq!(stop.pause_summary().as_deref(), Some("Node A stopped using the lease."));
+    assert_eq!(stop.acting().pause_summary().as_deref(), Some("Node A stopped using the lease."));
     let played = waited(&after(&stop, Action::TogglePlay));
-    assert!(played.playing && played.runs_until_paused());
+    assert!(played.is_playing() && played.acting().runs_until_paused());
     for action in
         [Action::AddIntervention("restart.L".into()), Action::SetParam("seed", Some("2".into()))]
     {
-        assert!(!waited(&after(&played, action)).playing, "it stops again");
+        assert!(!waited(&after(&played, action)).is_playing(), "it stops again");
     }
     let left = after(&after(&stop, Action::NextPart), Action::SetPresentationMode(false));
-    assert!(waited(&left).playing);
+    assert!(waited(&left).is_playing());
 }
 
 #[test]
 fn a_clicker_passes_the_steps_of_the_protocol_that_the_feed_does_not_tell() {
     let first = waited(&acted(&presented(Link::parse("raft?at=106")), "crash.C"));
     let next = waited(&after(&first, Action::NextPart));
-    let told = |session: &Session| format!("{:?}", session.feed(usize::MAX));
-    let skipped = first.cursor + 1..next.cursor;
+    let told = |session: &Session| format!("{:?}", session.acting().feed(usize::MAX));
+    let skipped = first.cursor() + 1..next.cursor();
     assert!(skipped.filter(|at| !next.trace.record(*at).notes.is_empty()).count() > 1);
     assert_ne!(told(&next), told(&first));
     let last = (0..4).fold(next, |session, _| after(&session, Action::Part(1)));
-    assert_eq!(last.pause_summary().as_deref(), Some("There is no further consequence so far."));
+    assert_eq!(
+        last.acting().pause_summary().as_deref(),
+        Some("There is no further consequence so far.")
+    );
 }
 
 #[test]

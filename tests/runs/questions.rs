@@ -50,7 +50,7 @@ fn the_right_answers_of_a_usual_run_are_shown_in_different_places() {
         let session = open(link);
         let questions = session.trace.parts.iter().filter_map(|part| part.question.as_ref());
         let position = |question| {
-            let order = session.option_order(question);
+            let order = session.story().option_order(question);
             order.iter().position(|option| Some(*option) == question.revealed_answer.map(|it| it.0))
         };
         let positions: Vec<usize> = questions.filter_map(position).collect();

@@ -29,7 +29,7 @@ fn rehearse(session: &Rc<Session>, has_time: fn() -> bool) -> (Vec<Rc<Session>>,
 
 /// Names the change that led to `session`, as in `r=2`.
 fn change_of(session: &Session) -> String {
-    let change = session.settings_change().expect("a changed setting");
+    let change = session.settings().settings_change().expect("a changed setting");
     format!("{}={}", change.settings[0].name, change.settings[0].to)
 }
 
@@ -72,15 +72,19 @@ fn exercises_and_free_play_are_not_rehearsed() {
 fn every_chapter_with_settings_is_rehearsed_with_the_prefetched_chunks() {
     for lesson in catalog().iter() {
         let name = lesson.about().name;
-        let chunks = vec![name.to_string(), Session::adaptive_chunk(name), "later".to_string()];
+        let chunks = vec![name.to_string(), session::chunks::adaptive(name), "later".to_string()];
         for chapter in lesson.storyboard().expect("a story").chapters {
             let session = open(chapter.link(name));
             let (changed, _) = with_only(chunks.clone(), || rehearse(&session, || true));
             let mut applying = session.declared.params.applicable(&session.declared.values);
-            let shown = session.key_settings();
+            let shown = session.settings().key_settings();
             let has_settings = applying.any(|param| shown.iter().any(|it| it.0 == param.name));
             assert_eq!(!changed.is_empty(), has_settings, "{}", session.link);
-            assert!(changed.iter().all(|it| it.has_changed_setting()), "{}", session.link);
+            assert!(
+                changed.iter().all(|it| it.settings().has_changed_setting()),
+                "{}",
+                session.link
+            );
         }
     }
 }

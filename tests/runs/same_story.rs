@@ -34,7 +34,7 @@ fn shown_parts(link: &Link) -> Parts {
     let mut parts = Parts::new();
     for _ in 0..PRESSES_MAX {
         if session.link.same_run(&start.link) {
-            for part in session.panel_content().parts {
+            for part in session.story().panel_content().parts {
                 let shown = part.trigger_event.map(|event| (part.name.to_string(), event));
                 parts.extend(shown.filter(|it| !parts.contains(it)));
             }
@@ -84,7 +84,9 @@ fn a_stored_link_has_the_parts_of_the_page() {
     });
     let has_story = |link: &Link| {
         let session = Session::open(&catalog(), link.clone()).unwrap();
-        session.follows_story() && !session.is_further_run() && !session.stops().is_empty()
+        session.follows_story()
+            && !session.story().is_further_run()
+            && !session.story().stops().is_empty()
     };
     let told: Vec<Link> = effort::sample(300, stored).into_iter().filter(has_story).collect();
     assert!(told.len() >= 10, "{}", told.len());

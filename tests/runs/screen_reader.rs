@@ -14,15 +14,15 @@ fn open(link: &str) -> Session {
 }
 
 fn summary(session: &Session) -> String {
-    session.scene(Room::Wide).expect("a scene").summary
+    session.inspector().scene(Room::Wide).expect("a scene").summary
 }
 
 fn ring(session: &Session) -> String {
-    topology(&session.trace, session.cursor, &TopologyOptions::default()).label
+    topology(&session.trace, session.cursor(), &TopologyOptions::default()).label
 }
 
 fn name(session: &Session, node: NodeId) -> String {
-    labels::scene_node_labels(&session.trace, session.cursor, &summary(session))
+    labels::scene_node_labels(&session.trace, session.cursor(), &summary(session))
         .swap_remove(node.index())
 }
 
@@ -111,10 +111,16 @@ impl Listener {
         self.send(Action::AddIntervention(intervention.into())).expect("an announcement")
     }
 
+    fn start_clock(&mut self) {
+        if !self.session.is_playing() {
+            self.session = self.session.update(&catalog(), Action::TogglePlay);
+        }
+    }
+
     /// Returns the announcements of the next `seconds` on the screen, each with its second.
     fn listen(&mut self, seconds: usize) -> Vec<(usize, String)> {
         let step = self.session.trace.live().expect("a live run").setup.span_of_screen_ms(1_000);
-        self.session.playing = true;
+        self.start_clock();
         let advance = |second| {
             let time = self.session.intervention_time().after(step);
             Some((second, self.send(Action::AdvanceLiveClock(time))?))
@@ -132,7 +138,7 @@ fn an_action_is_announced_once_with_its_title_and_its_outcome() {
     assert_says(&crash, "reaches 4");
     assert_eq!(listener.listen(20), []);
     assert_eq!(listener.send(Action::SetParam("w", Some("5".into()))), None);
-    listener.session.playing = true;
+    listener.start_clock();
     let title = listener.act("write.A.latex");
     let (_, outcome) = listener.listen(60).pop().expect("an outcome");
     assert!(outcome.starts_with(&title) && outcome.len() > title.len(), "{title} {outcome}");

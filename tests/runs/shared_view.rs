@@ -24,14 +24,15 @@ fn assert_shares_its_change(session: &Session) {
     let opened = open(&text)
         .with_earlier_settings(&read.earlier_settings.expect("a change"))
         .expect(&address);
-    let [before, after] = [session, &opened].map(|it| it.settings_change().expect("a change"));
+    let [before, after] =
+        [session, &opened].map(|it| it.settings().settings_change().expect("a change"));
     assert_eq!(
         (before.settings, before.side_effect_settings),
         (after.settings, after.side_effect_settings),
         "{address}"
     );
-    assert_eq!((opened.cursor, opened.complaints().count()), (session.cursor, 0), "{address}");
-    assert_eq!(opened.scores_before(), session.scores_before(), "{address}");
+    assert_eq!((opened.cursor(), opened.complaints().count()), (session.cursor(), 0), "{address}");
+    assert_eq!(opened.settings().scores_before(), session.settings().scores_before(), "{address}");
 }
 
 #[test]
@@ -47,9 +48,9 @@ fn the_change_of_every_main_setting_is_shared() {
                 _ => vec![param.text(Value::Number(param.range_for(values).0))],
             };
             let mut others = texts.iter().map(|text| changed(&story, name, text));
-            if let Some(session) =
-                others.find(|it| it.settings_change().is_some_and(|it| !it.settings.is_empty()))
-            {
+            if let Some(session) = others.find(|it| {
+                it.settings().settings_change().is_some_and(|it| !it.settings.is_empty())
+            }) {
                 assert_shares_its_change(&session);
                 count += 1;
             }

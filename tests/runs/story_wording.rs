@@ -26,7 +26,7 @@ fn open(link: &str) -> Session {
 fn story(link: &str) -> String {
     let session = open(link);
     // An experiment's stops replace the adaptive story only in the page.
-    let adaptive = session.experiment().map(|_| run(link));
+    let adaptive = session.story().experiment().map(|_| run(link));
     let trace = adaptive.as_ref().unwrap_or(&session.trace);
     let parts = trace.parts.iter().filter(|part| part.trigger_event.is_some());
     parts.map(|part| format!("{} ", part.text)).collect()

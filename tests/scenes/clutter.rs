@@ -21,12 +21,18 @@ fn no_story_part_is_cluttered() {
         for (index, stop) in all.iter().enumerate() {
             let is_seen = |earlier: &Session| earlier.link.same_run(&stop.link);
             let is_new_run = index > 0 && !all[..index].iter().any(is_seen);
-            assert!(!is_new_run || stop.has_just_switched_run(), "{pattern}, part {}", index + 1);
-            let since = stop.scene_options().show_losses_after.expect("a story part");
+            assert!(
+                !is_new_run || stop.inspector().has_just_switched_run(),
+                "{pattern}, part {}",
+                index + 1
+            );
+            let since = stop.story().scene_options().show_losses_after.expect("a story part");
             let moment = PartMoment { since, ..moment(stop) };
             for room in Room::ALL {
                 let place = format!("{pattern}, part {} ({room:?})", index + 1);
-                for problem in clutter::problems(&stop.scene(room).expect("a scene"), moment) {
+                for problem in
+                    clutter::problems(&stop.inspector().scene(room).expect("a scene"), moment)
+                {
                     if pattern == "idempotency" && KEPT_MESSAGES.contains(&problem.as_str()) {
                         accepted.push(problem);
                     } else {
@@ -42,14 +48,14 @@ fn no_story_part_is_cluttered() {
 }
 
 fn moment(session: &Session) -> PartMoment<'_> {
-    PartMoment { trace: &session.trace, event: session.cursor, since: 0 }
+    PartMoment { trace: &session.trace, event: session.cursor(), since: 0 }
 }
 
 /// Returns the session and the scene of a moment of the first chapter of two-phase commit.
 fn transfer(event: u32) -> (Session, Scene) {
     let run = "protocol=none&latency=constant&do=20ms.crash.C.0~300ms.restart.C~400ms.audit.C";
     let session = open(Link::parse(&format!("two-phase-commit?{run}&at={event}")));
-    let scene = session.scene(Room::Wide).expect("a scene");
+    let scene = session.inspector().scene(Room::Wide).expect("a scene");
     (session, scene)
 }
 

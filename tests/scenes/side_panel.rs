@@ -37,7 +37,7 @@ fn no_label_is_cut_off_beside_the_panel() {
     };
     for (lesson, storyboard) in storyboards() {
         for stop in storyboard.chapters.iter().flat_map(|it| stops(lesson.about().name, it)) {
-            check(stop.scene(ROOM), &stop.link);
+            check(stop.inspector().scene(ROOM), &stop.link);
         }
         let changed = storyboard.shown_settings.iter().flat_map(|(name, _)| variants(lesson, name));
         for link in changed.chain(support::stories(lesson)) {

@@ -7,9 +7,11 @@
 //! action and returns the next session.
 //!
 //! `opening/` builds a session from a link, and `reducer/` lists the actions and applies them. Each
-//! of the other folders adds the methods for one job.
+//! of the other folders has one job. It owns the struct with that job's state, and a borrowed view,
+//! such as [`Session::story`], with the queries that need more than that struct.
 
 mod acting;
+pub mod chunks;
 pub mod evidence;
 mod inspection;
 mod measure;
@@ -22,23 +24,22 @@ mod teaching;
 #[cfg(test)]
 mod tests;
 pub mod trade_offs;
+mod views;
 
 #[cfg(test)]
 use test_catalog as patterns;
 
 use course::exercise::Exercise;
+use lesson::AnyLesson;
+use lesson::link::intervention::AnyIntervention;
 use lesson::link::{Complaint, Link};
-use lesson::run::Trace;
-use lesson::run::cut::Cut;
-use lesson::run::digest::{self, DigestMatch};
+use lesson::run::{Trace, digest};
 use lesson::storyboard::Storyboard;
-use lesson::{About, AnyLesson, CommandSpec, Experiment, Params, StudyDefaults, Values};
-use sim::NodeId;
-use sim::sorted::SortedMap;
+use lesson::telling::Telling;
+use reducer::left::Left;
+use sim::Time;
 use std::rc::Rc;
 use story::place::StoryPlace;
-use teaching::exercise::progress::Authorship;
-use teaching::notes::Note;
 use view::Target;
 
 pub use self::measure::{found_run, jobs};
@@ -73,24 +74,18 @@ pub use playback::{
 };
 pub use reducer::{mode::Mode, undo::UndoHistory};
 
+pub use opening::short_link::{expanded_link, full_link};
+pub use opening::{declarations::Declarations, report::LinkReport};
+pub use playback::{playhead::Playhead, transport::Transport};
+pub use story::{state::Reading, summary::summary_link};
+pub use views::{
+    ActingView, InspectorView, PlaybackView, SettingsView, StoryView, TeachingView, TradeOffsView,
+};
+pub use {acting::state::FreePlay, inspection::state::Selection};
+pub use {settings::state::Changes, teaching::exercise::state::Solving};
+
 /// The value of `at` that stands for the end of the story: `at=end`.
 const END: &str = "end";
-
-/// The declarations of a pattern that forms and panels need.
-pub struct Declarations {
-    /// Its title, description and other metadata.
-    pub about: About,
-    /// Its parameters.
-    pub params: Params,
-    /// Its experiments.
-    pub experiments: &'static [Experiment],
-    /// Its suggestions for what to compare and measure.
-    pub study: StudyDefaults,
-    /// Its commands under the parameter values in `values`.
-    pub commands: Vec<CommandSpec>,
-    /// The effective parameter values.
-    pub values: Values,
-}
 
 /// The state of the lab: a run, the position in it, the selection and the learner's answers.
 #[derive(Clone)]
@@ -102,193 +97,53 @@ pub struct Session {
     pub declared: Rc<Declarations>,
     /// The run.
     pub trace: Rc<Trace>,
-    /// The current event.
-    pub cursor: u32,
-    /// The previous position of the cursor.
-    previous_cursor: u32,
-    /// The furthest event that the reader has seen.
-    furthest_seen: u32,
-    /// Whether playback is running.
-    pub playing: bool,
-    /// The playback speed, in percent.
-    pub speed: u16,
-    /// The selected item.
-    pub selected: Option<Target>,
-    /// The hovered item.
-    pub hovered: Option<Target>,
-    /// The answers to the story's questions, by the name of the story part.
-    pub guesses: SortedMap<&'static str, Guess>,
-    /// The result of comparing the run with the digest in a shared link.
-    pub digest_match: Option<DigestMatch>,
-    /// The run before the last change, and the first event at which the current run differs from
-    /// it, if there is one.
-    pub previous_run: Option<(Rc<Trace>, Option<u32>)>,
-    /// Whether the previous run is drawn behind the current one.
-    pub shows_previous_run: bool,
-    /// The event that the selected event is compared with.
-    pub compared_event: Option<u32>,
-    /// The node that the selected node is compared with.
-    pub compared_node: Option<NodeId>,
-    /// The cut: a line across the diagram's lanes that selects a global state.
-    pub cut: Option<Cut>,
-    /// The clock of free play. `None` for any other run.
-    pub live: Option<LiveClock>,
-    /// The link at which the user left the guided story to see the run without it.
-    pub story_return_link: Option<Rc<Link>>,
-    /// The exercise that the run belongs to.
-    pub exercise: Option<Rc<Exercise>>,
-    /// The reason why the exercise rejected the last action, if it did.
-    pub refusal_reason: Option<String>,
-    authorship: Authorship,
-    lacks_promise: bool,
-    /// The cue that the learner has given the scene of free play.
-    pub free_play_cue: Option<&'static str>,
-    /// The index of the operator whose rows are shown in place of the selected node's menu.
-    pub shown_query_operator: Option<usize>,
-    /// The setting whose picture **All values** shows, while that is open.
-    pub setting_in_all_values: Option<&'static str>,
-    /// The run before the latest change of settings.
-    before: Option<Rc<change::Before>>,
-    choices: settings::Choices,
-    notes: Vec<Note>,
-    answered: story::answers::Answers,
-    complaints: Vec<Complaint>,
-    /// The typed settings that have no effect.
-    pub notices: Vec<Complaint>,
-    pacing: playback::paced::Pacing,
-    /// The pattern. An imported log has none.
-    lesson: Option<&'static dyn AnyLesson>,
-    storyboard: Option<&'static Storyboard>,
-    /// The pseudocode lines that story parts are about, by part id.
-    part_lines: &'static [(&'static str, &'static str)],
-    /// The chapter or experiment that this run belongs to.
-    place: StoryPlace,
-    baselines: ::what_if::Baselines,
-    left: reducer::left::Left,
-    /// The index of the written part at which the reader was until a change removed it, and the
-    /// event that they were taken to.
-    awaited_part: Option<(usize, u32)>,
-    /// The event at which a link without a chapter has opened as one. It counts as no progress.
-    entered_at: Option<u32>,
-    /// In a live run that branched off from a story, the number of the link's interventions that
-    /// came with the story.
-    inherited: Option<usize>,
-    /// Whether a menu has paused the playback, which resumes when the menu closes.
-    is_held: bool,
-    /// Whether the learner has yet to see the result of their intervention in an exercise.
-    awaits_result: bool,
-    /// Whether the run is shown in presentation mode.
-    is_presented: bool,
-    clicker: acting::consequence::Clicker,
-    /// Whether the reader has paused playback between two stops, and has not moved since.
-    is_paused_midway: bool,
-    /// Number of story parts at the current event that have not been shown yet.
-    pending_parts: usize,
+    /// The findings from reading the link.
+    pub report: LinkReport,
+    /// The position in the run.
+    pub playhead: Playhead,
+    /// The playback.
+    pub transport: Transport,
+    /// The clock of a live run.
+    pub free_play: FreePlay,
+    /// The selected and compared items.
+    pub selection: Selection,
+    /// The learner's changes.
+    pub changes: Changes,
+    /// The run's place in the story, and the learner's answers.
+    pub reading: Reading,
+    /// The try at an exercise.
+    pub solving: Solving,
+    left: Left,
 }
 
 /// Two sessions are equal if all their visible state is. Traces are immutable, so they are compared
-/// by pointer.
+/// by pointer. The declarations and the runs that were left change only with the link.
 impl PartialEq for Session {
     fn eq(&self, other: &Session) -> bool {
-        if std::ptr::eq(self, other) {
-            return true;
-        }
-        // The pattern has no `..`, so that a new field must be either compared or left out here.
-        let Session {
-            link,
-            trace,
-            cursor,
-            previous_cursor,
-            furthest_seen,
-            playing,
-            speed,
-            selected,
-            hovered,
-            guesses,
-            digest_match,
-            previous_run,
-            shows_previous_run,
-            compared_event,
-            compared_node,
-            cut,
-            live,
-            story_return_link,
-            refusal_reason,
-            free_play_cue,
-            shown_query_operator,
-            setting_in_all_values,
-            before,
-            choices,
-            pacing,
-            awaits_result,
-            is_presented,
-            clicker,
-            is_paused_midway,
-            pending_parts,
-            // These are set when a link opens, or change along with the fields above.
-            declared: _,
-            exercise: _,
-            authorship: _,
-            lacks_promise: _,
-            notes: _,
-            answered: _,
-            complaints: _,
-            notices: _,
-            lesson: _,
-            storyboard: _,
-            part_lines: _,
-            place: _,
-            left: _,
-            inherited: _,
-            // These are not shown.
-            baselines: _,
-            awaited_part: _,
-            entered_at: _,
-            is_held: _,
-        } = self;
-        Rc::ptr_eq(trace, &other.trace)
-            && *cursor == other.cursor
-            && *pending_parts == other.pending_parts
-            && *previous_cursor == other.previous_cursor
-            && *furthest_seen == other.furthest_seen
-            && *playing == other.playing
-            && *is_paused_midway == other.is_paused_midway
-            && *pacing == other.pacing
-            && *awaits_result == other.awaits_result
-            && *is_presented == other.is_presented
-            && clicker.next_stop == other.clicker.next_stop
-            && *speed == other.speed
-            && *selected == other.selected
-            && *shown_query_operator == other.shown_query_operator
-            && *free_play_cue == other.free_play_cue
-            && *setting_in_all_values == other.setting_in_all_values
-            && *hovered == other.hovered
-            && *guesses == other.guesses
-            && *digest_match == other.digest_match
-            && previous_run.is_some() == other.previous_run.is_some()
-            && before.is_some() == other.before.is_some()
-            && *shows_previous_run == other.shows_previous_run
-            && *compared_event == other.compared_event
-            && *compared_node == other.compared_node
-            && *cut == other.cut
-            && *live == other.live
-            && *story_return_link == other.story_return_link
-            && *refusal_reason == other.refusal_reason
-            && choices.note == other.choices.note
-            && *link == other.link
+        std::ptr::eq(self, other)
+            || Rc::ptr_eq(&self.trace, &other.trace)
+                && self.playhead == other.playhead
+                && self.transport == other.transport
+                && self.free_play == other.free_play
+                && self.selection == other.selection
+                && self.changes == other.changes
+                && self.reading == other.reading
+                && self.solving == other.solving
+                && self.report == other.report
+                && self.link == other.link
     }
 }
 
 impl Session {
     /// Returns the complaints about all invalid parts of the link.
     pub fn complaints(&self) -> impl Iterator<Item = &Complaint> {
-        self.trace.complaints.iter().chain(&self.complaints)
+        self.trace.complaints.iter().chain(self.report.complaints())
     }
 
     /// Returns the link for the address bar. In an exercise, the link omits what the exercise
     /// already implies, such as its initial settings.
     pub fn address(&self) -> Link {
-        match &self.exercise {
+        match self.exercise() {
             Some(exercise) => (reducer::on_demand::later().shortest_link)(exercise, &self.link),
             None => self.link.clone(),
         }
@@ -298,8 +153,108 @@ impl Session {
     /// email and chat. A live run has no end, and so no digest.
     pub fn share(&self) -> Link {
         let mut link = self.address();
-        link.run = self.live.is_none().then(|| digest::for_link(&self.trace));
-        link.cursor_event = self.moment_under_way().or(link.cursor_event);
+        link.run = self.live().is_none().then(|| digest::for_link(&self.trace));
+        link.cursor_event = self.story().moment_under_way().or(link.cursor_event);
         link
+    }
+
+    /// Returns the queries about the story.
+    pub fn story(&self) -> StoryView<'_> {
+        StoryView { session: self }
+    }
+
+    /// Returns the queries about playback.
+    pub fn playback(&self) -> PlaybackView<'_> {
+        PlaybackView { session: self }
+    }
+
+    /// Returns the queries about commands and faults.
+    pub fn acting(&self) -> ActingView<'_> {
+        ActingView { session: self }
+    }
+
+    /// Returns the queries about the settings.
+    pub fn settings(&self) -> SettingsView<'_> {
+        SettingsView { session: self }
+    }
+
+    /// Returns the queries about the latest trade-off.
+    pub fn trade_offs(&self) -> TradeOffsView<'_> {
+        TradeOffsView { session: self }
+    }
+
+    /// Returns the queries about exercises and worksheets.
+    pub fn teaching(&self) -> TeachingView<'_> {
+        TeachingView { session: self }
+    }
+
+    /// Returns the queries about the current event.
+    pub fn inspector(&self) -> InspectorView<'_> {
+        InspectorView { session: self }
+    }
+
+    /// Returns the current event.
+    pub fn cursor(&self) -> u32 {
+        self.playhead.cursor()
+    }
+
+    /// Whether playback is running.
+    pub fn is_playing(&self) -> bool {
+        self.transport.is_playing()
+    }
+
+    /// Returns the clip that is playing.
+    pub fn clip(&self) -> Option<&Rc<clip::Clip>> {
+        self.transport.clip()
+    }
+
+    /// Returns the clock of free play, or `None` for any other run.
+    pub fn live(&self) -> Option<LiveClock> {
+        self.free_play.clock()
+    }
+
+    /// Returns the selected item.
+    pub fn selected(&self) -> Option<Target> {
+        self.selection.target()
+    }
+
+    /// Returns the exercise that the run belongs to.
+    pub fn exercise(&self) -> Option<&Rc<Exercise>> {
+        self.solving.exercise()
+    }
+
+    pub(crate) fn lesson(&self) -> Option<&'static dyn AnyLesson> {
+        self.declared.lesson
+    }
+
+    pub(crate) fn place(&self) -> &StoryPlace {
+        self.reading.place()
+    }
+
+    /// Parses an intervention of this run, with its time.
+    pub(crate) fn parse_intervention(&self, text: &str) -> Option<(Time, AnyIntervention)> {
+        AnyIntervention::parse(&self.declared.commands, &self.trace.cast, text).ok()
+    }
+
+    /// Returns the storyboard, if the pattern draws a scene.
+    pub fn storyboard(&self) -> Option<&'static Storyboard> {
+        self.declared.storyboard
+    }
+
+    /// Returns the chapter that this run belongs to, with its index. After a change, it has the
+    /// parts, texts and events of the changed run.
+    pub fn chapter(&self) -> Option<(usize, &Telling)> {
+        self.place().chapter()
+    }
+
+    /// Returns the time that a new intervention would get.
+    pub fn intervention_time(&self) -> Time {
+        self.live().map_or(self.trace.record(self.cursor()).time, |clock| clock.now)
+    }
+
+    /// Whether the reader follows the story. False in free play, in an exercise, in a link that
+    /// hides the story, and in an embedded page that has no story panel.
+    pub fn follows_story(&self) -> bool {
+        self.story().is_guided() && !self.story().hides_story()
     }
 }

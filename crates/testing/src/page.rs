@@ -2,11 +2,19 @@
 
 use course::catalog::Catalog;
 use lesson::draw::Room;
+use lesson::link::Link;
 use session::{Action, Session, ViewOptions};
 
 /// A wide window with only the scene open.
 pub const LAPTOP: ViewOptions =
     ViewOptions { room: Some(Room::Wide), shows_events: false, reduces_motion: false };
+
+/// Opens `link` as a button in its pattern does. A link that names no chapter then has the adaptive
+/// story, while a typed one may be told as chapter 2.
+pub fn by_button(catalog: &Catalog, link: Link) -> Session {
+    let start = Session::open(catalog, Link::of(&link.pattern)).expect("a known pattern");
+    start.update(catalog, Action::Open(link.into()))
+}
 
 /// Returns the session that the page shows on a [`LAPTOP`] right after `action`. Any playback that
 /// the action starts has yet to run.
@@ -26,8 +34,8 @@ pub fn send_in(
 
 /// Lets the playback of `session` run, as the page's player does, until it comes to rest.
 pub fn play_out(catalog: &Catalog, mut session: Session) -> Session {
-    while session.can_pause() {
-        session = send(catalog, &session, session.action_after_clip());
+    while session.transport.can_pause() {
+        session = send(catalog, &session, session.transport.action_after_clip());
     }
     session
 }

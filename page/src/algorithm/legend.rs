@@ -16,7 +16,7 @@ pub(super) fn legend(session: &Session) -> Html {
             if algorithm.lines().any(|line| line.rule.is_some()) {
                 <span><i class="mark-rule" />{ "rule is on" }</span>
             }
-            if session.shown_line().is_some() {
+            if session.inspector().shown_line().is_some() {
                 <span><i class="mark-subject" />{ "story’s topic" }</span>
             }
         </p>

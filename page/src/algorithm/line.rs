@@ -23,12 +23,13 @@ pub struct Progress<'s> {
 
 impl<'s> Progress<'s> {
     pub fn of(session: &'s Session) -> Progress<'s> {
-        let (now, shown) = (session.highlighted_line(), session.shown_line());
+        let (now, shown) =
+            (session.inspector().highlighted_line(), session.inspector().shown_line());
         Progress {
             now,
             shown,
-            handler: session.shown_handler(),
-            ran: session.executed_highlights(),
+            handler: session.inspector().shown_handler(),
+            ran: session.inspector().executed_highlights(),
         }
     }
 
@@ -52,9 +53,9 @@ impl<'s> Progress<'s> {
         let with_now = |now: &Line| has_run && now.bit == line.bit;
         if line.is_replacement() {
             ["instead", "", "runs in place of a rule that is off"]
-        } else if !session.is_on(line) && is_optional(session, owner) {
+        } else if !session.inspector().is_on(line) && is_optional(session, owner) {
             ["idle", "", "is not switched on"]
-        } else if !session.is_on(line) {
+        } else if !session.inspector().is_on(line) {
             ["off", "cross", "is switched off"]
         } else if self.now.is_some_and(|now| std::ptr::eq(now, line)) {
             ["now", "right", "runs now"]
@@ -118,11 +119,12 @@ pub fn ListingLine(props: &Props) -> Html {
     let (id, owner) = (line.id, algorithm.owning_line(line).unwrap_or(line));
     let explain = props.on_explain.reform(move |_: MouseEvent| id);
     let hidden = props.appearance.is_optional && !props.shows_optional;
-    let on = session.is_on(line);
+    let on = session.inspector().is_on(line);
     let text = line.text(&session.declared.params, &session.declared.values);
     let [state, icon_name, status] = props.appearance.state;
     let next = algorithm.rows.get(props.row + 1);
-    let body_is_off = matches!(next, Some(Row::Line(it)) if it.depth > 0 && !session.is_on(it));
+    let body_is_off =
+        matches!(next, Some(Row::Line(it)) if it.depth > 0 && !session.inspector().is_on(it));
     let class = classes!(
         "line",
         state,

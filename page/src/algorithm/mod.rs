@@ -148,9 +148,9 @@ impl Code {
         let off = disabled_lines(session);
         // The remark on the running line changes with every event, so it is not announced.
         let is_running_line = self.explained.is_none() && off.is_empty();
-        let heading = session.handler_heading().filter(|_| is_running_line);
+        let heading = session.inspector().handler_heading().filter(|_| is_running_line);
         let status = match off.len() {
-            0 if session.exercise.is_some() => html! { <span>{ "Locked in exercises" }</span> },
+            0 if session.exercise().is_some() => html! { <span>{ "Locked in exercises" }</span> },
             0 => html! {},
             1 => html! { <span class="tone-bad">{ "1 rule is off" }</span> },
             more => html! { <span class="tone-bad">{ format!("{more} rules are off") }</span> },
@@ -180,7 +180,7 @@ impl Code {
 
 /// Returns the line to scroll to: the one that the story's part is about, or else the running line.
 fn main_line(panel: &Panel) -> Option<&Line> {
-    panel.session.shown_line().or(panel.session.highlighted_line())
+    panel.session.inspector().shown_line().or(panel.session.inspector().highlighted_line())
 }
 
 /// Explains the line that the user clicked, or else the main line.
@@ -188,7 +188,7 @@ fn remark(panel: &Panel, explained: Option<&'static str>) -> Html {
     let algorithm = &panel.session.trace.algorithm;
     let now = explained.and_then(|id| algorithm.line(id)).or(main_line(panel));
     let Some((line, rule)) = now.and_then(|line| Some((line, line.rule?))) else {
-        let ending = match panel.session.exercise {
+        let ending = match panel.session.exercise() {
             Some(_) => ".",
             None => ", or switch it off to see what breaks.",
         };
@@ -197,7 +197,8 @@ fn remark(panel: &Panel, explained: Option<&'static str>) -> Html {
                 it is for" }{ ending }</p>
         };
     };
-    let is_running = panel.session.highlighted_line().is_none_or(|it| it.number == line.number);
+    let is_running =
+        panel.session.inspector().highlighted_line().is_none_or(|it| it.number == line.number);
     let start = if is_running || explained.is_some() { "Line" } else { "This part is about line" };
     html! {
         <p><b>{ format!("{start} {}. ", line.number) }</b>{ rule.purpose }</p>

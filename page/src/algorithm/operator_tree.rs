@@ -89,7 +89,7 @@ impl Component for TreePanel {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let session = &ctx.props().panel.session;
         let Some(name) = session.trace.tree_name else { return html! {} };
-        let tree = session.trace.tree(session.cursor);
+        let tree = session.trace.tree(session.cursor());
         html! {
             <section class="tree" aria-label={name} data-test="tree">
                 <div class="operators">
@@ -111,7 +111,7 @@ impl TreePanel {
     fn toggle_details(&mut self, ctx: &Context<Self>, at: usize) {
         let session = &ctx.props().panel.session;
         self.chosen = (self.chosen != Some(at)).then_some(at);
-        let tree = session.trace.tree(session.cursor);
+        let tree = session.trace.tree(session.cursor());
         let node = tree.operators.get(at).and_then(|it| it.node);
         if let Some(node) = node {
             let target = self.chosen.map(|_| Target::Node(node));
@@ -137,7 +137,7 @@ impl TreePanel {
 
     /// The alternatives that are not measured yet.
     fn unmeasured(&self, session: &Session) -> Vec<Alternative> {
-        let alternatives = session.trace.tree(session.cursor).alternatives.into_iter();
+        let alternatives = session.trace.tree(session.cursor()).alternatives.into_iter();
         let is_unmeasured =
             |it: &Alternative| !it.chosen && !self.measured.contains_key(&it.settings_query);
         alternatives.filter(is_unmeasured).collect()
@@ -171,7 +171,7 @@ impl TreePanel {
             }
             if let Some(at) = chosen {
                 { operator_details(&it.operators[at],
-                    &session.trace.operator_detail(session.cursor, at)) }
+                    &session.trace.operator_detail(session.cursor(), at)) }
             } else {
                 <ul class="tree-remarks">
                     { for it.remarks.iter().map(|remark| html! { <li>{ remark }</li> }) }
@@ -179,7 +179,7 @@ impl TreePanel {
             }
             // Hide the alternatives while the story asks a question, because the run's total costs
             // would give the answer away.
-            if !it.alternatives.is_empty() && !session.has_open_question() {
+            if !it.alternatives.is_empty() && !session.story().has_open_question() {
                 { self.alternatives(ctx, it) }
             }
             </>

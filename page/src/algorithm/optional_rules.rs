@@ -10,7 +10,7 @@ use session::Session;
 /// link's `off` parameter names it.
 pub fn disabled_lines(session: &Session) -> Vec<&Line> {
     let lines = session.trace.algorithm.lines();
-    lines.filter(|line| !session.is_on(line) && !is_optional(session, line)).collect()
+    lines.filter(|line| !session.inspector().is_on(line) && !is_optional(session, line)).collect()
 }
 
 /// Returns the lines of the rules that the link switches off, by `off` or by another setting.
@@ -39,5 +39,5 @@ pub fn is_explicitly_off(session: &Session, line: &Line) -> bool {
 
 /// Whether a line is an optional rule that is not switched on.
 pub(super) fn is_hidden(session: &Session, line: &Line) -> bool {
-    !session.is_on(line) && is_optional(session, line)
+    !session.inspector().is_on(line) && is_optional(session, line)
 }

@@ -130,7 +130,8 @@ impl RuleOff {
         (self.link, self.search, self.found) = (link, None, None);
         let lesson = catalog().get(&self.link.pattern);
         let session = &ctx.props().session;
-        self.card_event = session.what_if().and_then(|card| Some(card.broken_guarantee?.event));
+        self.card_event =
+            session.story().what_if().and_then(|card| Some(card.broken_guarantee?.event));
         self.blame = lesson
             .map(|it| BlameTrials::new(it, session, &disabled_lines(session)))
             .unwrap_or_default();
@@ -148,7 +149,7 @@ impl RuleOff {
     /// Whether the **What if** card shows this violation. A phone's drawer covers the card.
     fn is_on_card(&self, session: &Session, verdict: &Verdict) -> bool {
         let VerdictStatus::Broken(event, _) = verdict.status else { return false };
-        self.card_event == Some(event) && session.card_reveals(event) && !is_phone()
+        self.card_event == Some(event) && session.story().card_reveals(event) && !is_phone()
     }
 
     /// Describes the effect of switching `line` off.
@@ -161,7 +162,7 @@ impl RuleOff {
         let blamed = self
             .blame
             .verdict_to_show(line, &session.trace.verdicts)
-            .filter(|_| !session.has_open_question());
+            .filter(|_| !session.story().has_open_question());
         let shown = blamed.map(|(verdict, _)| verdict).filter(|it| !self.is_on_card(session, it));
         let cause_text = blamed.map(|(_, cause)| cause.report_suffix(line)).unwrap_or_default();
         let is_blamed = blamed.is_some_and(|(_, cause)| cause == Cause::ThisRule);
@@ -169,7 +170,7 @@ impl RuleOff {
         let is_example = example.same_run(&session.link.run_inputs());
         // During an exercise, hide the buttons that lead to a failing run, because finding such a
         // run is the student's task.
-        let is_exercise = session.exercise.is_some();
+        let is_exercise = session.exercise().is_some();
         let find = ctx.link().callback(move |_: MouseEvent| Msg::Find(rule));
         html! {
             <div class="off" data-test="without">
@@ -180,14 +181,14 @@ impl RuleOff {
                     <p data-test="without-broken">
                         <b class="tone-bad">{ "✗ " }{ statements.violation_headline(verdict) }</b>
                         { " at " }{ event_button(panel, event) }{ cause_text }</p>
-                } else if session.has_open_question() {
+                } else if session.story().has_open_question() {
                     <p>{ "The story asks about this moment. Answer it to see what the missing \
                         line changes." }</p>
                 }
                 <p class="hint"><b>{ format!("What line {} is for. ", line.number) }</b>
                     { rule.purpose }</p>
                 <p class="row" hidden={is_exercise}>
-                    if !is_blamed && !is_example && !session.has_open_question() {
+                    if !is_blamed && !is_example && !session.story().has_open_question() {
                         <a class="button small" data-test="needs-it" href={href(&example)}>
                             { "See a run that needs it" }</a>
                     }
@@ -208,7 +209,7 @@ impl RuleOff {
     fn metrics_table(&self, panel: &Panel) -> Html {
         let ready = |it: &&VariantComparison| it.all.len() == 2 && it.finished_count() == 2;
         let Some(variants) = self.comparison.as_ref().filter(ready) else { return html! {} };
-        if panel.session.has_open_question() {
+        if panel.session.story().has_open_question() {
             return html! {};
         }
         let lines = variants.lines();
@@ -247,8 +248,8 @@ impl RuleOff {
 fn nothing_broken(panel: &Panel) -> Html {
     let session = &panel.session;
     let is_broken = |verdict: &Verdict| matches!(verdict.status, VerdictStatus::Broken(..));
-    if session.has_open_question()
-        || session.exercise.is_some()
+    if session.story().has_open_question()
+        || session.exercise().is_some()
         || session.trace.verdicts.iter().any(is_broken)
     {
         return html! {};

@@ -15,7 +15,7 @@ pub fn AlgorithmTab(run: &Run) -> Html {
     let is_requested = use_state(|| false);
     // A run with a rule off is about the listing, and its remark keeps the answer to itself.
     let is_spoiler = mechanism_class(session).is_some()
-        || session.has_open_question() && !session.has_rule_off();
+        || session.story().has_open_question() && !session.inspector().has_rule_off();
     let shows_plan = session.trace.tree_name.is_some()
         && drawer.as_ref().is_some_and(|drawer| drawer.section() == Some(PLAN));
     html! {

@@ -231,7 +231,7 @@ pub fn push(session: &Rc<Session>, mode: &Mode) {
         state.keep_moment();
         let (mut entry, text) = (Entry::new(mode.clone()), public_address(session));
         entry.owner.clone_from(&state.entry.owner);
-        if session.demonstration_spec().is_some() {
+        if session.settings().demonstration_spec().is_some() {
             entry.id = format!("{}+{}", state.entry.id, entry.id);
         }
         let pushed = (window().history())
@@ -338,7 +338,7 @@ impl State {
     fn keep_moment(&mut self) {
         let Some(session) = self.shown.as_ref().filter(|_| !self.is_returning) else { return };
         let address = self.has_moved.then(|| href(&session.address()));
-        moments::keep(&self.entry.id, Some(Moment { address, is_playing: session.playing }));
+        moments::keep(&self.entry.id, Some(Moment { address, is_playing: session.is_playing() }));
         self.has_moment = true;
     }
 }

@@ -120,7 +120,7 @@ impl App {
             return true;
         }
         let is_acting =
-            matches!(action, Action::AddIntervention(_)) && !next.is_in_presentation_mode();
+            matches!(action, Action::AddIntervention(_)) && !next.transport.is_presented();
         if self.play.is_waiting && is_acting && !reduced_motion() {
             next = self.with_clock_running(next);
         }
@@ -152,9 +152,9 @@ impl App {
         }
         // The story's closing page has its own entry, so that Back returns to the last event. A
         // frame adds no entries, because it shares the history of its host.
-        let [showed, shows] = [before, next].map(|it| it.demonstration_spec().is_some());
+        let [showed, shows] = [before, next].map(|it| it.settings().demonstration_spec().is_some());
         let is_visit = *memory.undo.mode() != mode
-            || next.shows_closing_page() != before.shows_closing_page()
+            || next.story().shows_closing_page() != before.story().shows_closing_page()
             || shows && !showed;
         if is_visit && !next.embedded() {
             return address::push(next, memory.undo.mode());
@@ -179,13 +179,13 @@ impl App {
     pub(super) fn return_below(&mut self, is_asked: bool) -> Option<()> {
         let mut session = self.session().filter(|_| self.arrival.is_none())?;
         let mode = self.memory.borrow().undo.mode().clone();
-        let run = match session.demonstration_spec() {
+        let run = match session.settings().demonstration_spec() {
             Some(_) => Rc::new(session.update(&self.catalog, Action::ShowDemonstration(None))),
             None => session.clone(),
         };
         address::enter();
         address::adopt(&run, &mode);
-        if is_asked && session.demonstration_spec().is_some() {
+        if is_asked && session.settings().demonstration_spec().is_some() {
             // It was opened again before the browser had returned.
             address::push(&session, &mode);
         } else {
@@ -202,7 +202,11 @@ impl App {
 
     /// Starts the clock of a live run, unless that has reached a limit.
     fn with_clock_running(&self, session: Session) -> Session {
-        if session.playing { session } else { session.update(&self.catalog, Action::TogglePlay) }
+        if session.is_playing() {
+            session
+        } else {
+            session.update(&self.catalog, Action::TogglePlay)
+        }
     }
 
     /// Returns the session that `typed` has `opened`, with the card that its `view` names. If the
@@ -241,11 +245,12 @@ impl App {
             &self.catalog,
         );
         // A found run rests at its failure.
-        let has_clock = next.live.is_some() && !next.embedded() && !next.is_at_found_violation();
+        let has_clock =
+            next.live.is_some() && !next.embedded() && !next.story().is_at_found_violation();
         let is_moment = origin == Origin::Outside && next.link.cursor_event.is_some();
         self.play.is_waiting = has_clock && (is_moment || origin == Origin::LeftPaused);
         // In a presentation, the session decides how far the clock runs.
-        if has_clock && !next.is_in_presentation_mode() {
+        if has_clock && !next.transport.is_presented() {
             let plays = next.playing || origin == Origin::LeftPlaying || !reduced_motion();
             next = if plays && !self.play.is_waiting {
                 self.with_clock_running(next)

@@ -180,7 +180,7 @@ fn later(view: &LazyView) -> Html {
         LazyView::Shortcuts => help::shortcut_table(),
         LazyView::Progress(session) => html! {
             <>
-                if session.live.is_none() && !session.key_settings().is_empty() {
+                if session.live().is_none() && !session.settings().key_settings().is_empty() {
                     <WarmUp session={session.clone()} />
                 }
                 <SaveProgress session={session.clone()} />

@@ -103,7 +103,7 @@ type Moment = (*const Trace, u32);
 
 impl App {
     fn moment(&self) -> Option<Moment> {
-        self.session().map(|session| (Rc::as_ptr(&session.trace), session.cursor))
+        self.session().map(|session| (Rc::as_ptr(&session.trace), session.cursor()))
     }
 
     /// Sends `action` again once its code has loaded, unless the user has moved on by then.

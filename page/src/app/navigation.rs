@@ -41,7 +41,7 @@ pub fn when_ready(on_ready: fn(Catalog)) {
     if !are_loaded(&needed) {
         return Wait::new(needed, start_over).forget();
     }
-    let link = Session::full_link(&catalog, code::completed(link));
+    let link = session::full_link(&catalog, code::completed(link));
     if let Some(lesson) = catalog.get(&link.pattern) {
         return derive(lesson.derive(&link), move |trace| {
             catalog.cache_trace(&link, trace);
@@ -81,7 +81,7 @@ impl App {
                     && are_loaded(&chunks::of_session(&self.catalog, &link))
                     && !tab().is_owner_changing() =>
             {
-                let open = Action::Open(Box::new(Session::full_link(
+                let open = Action::Open(Box::new(session::full_link(
                     &self.catalog,
                     code::completed(link),
                 )));
@@ -104,7 +104,7 @@ impl App {
             self.loading = Some(Loading { link, wait: Some(wait) });
             return;
         }
-        let link = Session::full_link(&self.catalog, code::completed(link));
+        let link = session::full_link(&self.catalog, code::completed(link));
         let Some(lesson) = self.catalog.get(&link.pattern) else {
             return self.arrive(Route::open(&self.catalog, link));
         };

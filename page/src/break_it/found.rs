@@ -24,17 +24,18 @@ pub fn Found(panel: &Panel) -> Html {
     super::add_styles();
     let session = &panel.session;
     let experiment = use_experiment(&session.link);
-    let content = use_memo((experiment.clone(), session.found_time()), |_| {
+    let content = use_memo((experiment.clone(), session.story().found_time()), |_| {
         let lesson = catalog().get(&session.link.pattern)?;
-        let story = session.live.and(session.found_time()).and_then(|time| {
+        let story = session.live().and(session.story().found_time()).and_then(|time| {
             let at = Some(time.max(Time(1)).exact().to_string());
             story_link(lesson, &Link { cursor_event: at, ..session.link.clone() })
         });
-        Some((session.found_run(lesson)?, session.fix_by_resetting(lesson), story))
+        Some((session.story().found_run(lesson)?, session.story().fix_by_resetting(lesson), story))
     });
     use_start(panel, experiment);
-    let is_story = session.follows_found_run_story();
-    let is_due = !is_story || session.is_at_story_end() && !session.is_part_still_moving();
+    let is_story = session.story().follows_found_run_story();
+    let is_due = !is_story
+        || session.story().is_at_story_end() && !session.playback().is_part_still_moving();
     use_effect_with(is_due && is_story, |_| scroll_into_view(".column > .found", (0.0, 0.0)));
     let Some((run, remedy, story)) = (*content).as_ref().filter(|_| is_due) else {
         return html! {};
@@ -58,9 +59,9 @@ pub fn Found(panel: &Panel) -> Html {
                     <a class="button small primary" data-test="remedy" href={href(link)}>
                         { format!("Replay it with {settings}") }</a>
                 }
-                if session.can_branch() {
+                if session.acting().can_branch() {
                     <a class="button small" data-test="found-play"
-                        href={href(&session.live_link_until(session.cursor))}>{ "Free play" }</a>
+                        href={href(&session.acting().live_link_until(session.cursor()))}>{ "Free play" }</a>
                 }
             </p>
         </section>
@@ -70,13 +71,13 @@ pub fn Found(panel: &Panel) -> Html {
 /// Explains a rule that is off in a run that fails: the one that protects its guarantee, if any.
 fn missing_rule(session: &Session) -> Html {
     let story = catalog().get(&session.link.pattern).and_then(|lesson| lesson.story());
-    let broken = session.found_verdict().map(|verdict| verdict.name);
+    let broken = session.story().found_verdict().map(|verdict| verdict.name);
     let lines = rules_off(session);
     let protecting =
         lines.iter().filter(|line| line.rule.map(|rule| rule.protected_guarantee) == broken);
     let rule = protecting.chain(&lines).find_map(|line| story?.rule_off_text(line.id));
     html! {
-        if let Some(rule) = rule.filter(|_| session.found_time().is_some()) {
+        if let Some(rule) = rule.filter(|_| session.story().found_time().is_some()) {
             <p data-test="found-rule">
                 <b>{ format!("{}. ", rule.title) }</b>{ prose(rule.text) }</p>
         }
@@ -89,14 +90,14 @@ fn missing_rule(session: &Session) -> Html {
 fn use_start(panel: &Panel, experiment: Rc<Link>) {
     let (Panel { session, send }, drawer) = (panel.clone(), use_drawer());
     use_effect_with(experiment, move |_| {
-        let is_unmoved = session.link.cursor_event.is_none() && !session.can_pause();
-        let starts = session.follows_found_run_story() && is_unmoved;
+        let is_unmoved = session.link.cursor_event.is_none() && !session.transport.can_pause();
+        let starts = session.story().follows_found_run_story() && is_unmoved;
         // The search may have started in the drawer.
         let change = if starts { Change::Close } else { Change::MoveOn };
         if let Some(drawer) = drawer {
             drawer.dispatch(change);
         }
-        if let Some(last) = session.stops().last().filter(|_| starts) {
+        if let Some(last) = session.story().stops().last().filter(|_| starts) {
             send.emit(if reduced_motion() {
                 Action::GoToEvent(last.event)
             } else {

@@ -21,10 +21,11 @@ use yew::prelude::*;
 /// After a change, the card offers it.
 pub fn risk_line(panel: &Panel) -> Html {
     let session = &panel.session;
-    let is_told = session.found_verdict().is_some() || session.hides_story();
+    let is_told = session.story().found_verdict().is_some() || session.story().hides_story();
     // In free play, only the past counts.
-    let until = if session.live.is_some() { session.cursor } else { session.trace.last() };
-    let is_open = !is_told && !session.has_changed_setting() && !breaks_by(session, &[], until);
+    let until = if session.live().is_some() { session.cursor() } else { session.trace.last() };
+    let is_open =
+        !is_told && !session.settings().has_changed_setting() && !breaks_by(session, &[], until);
     html! { if is_open && warning(session).is_some() { { trade_off(Part::Card, panel) } } }
 }
 
@@ -41,7 +42,7 @@ pub fn breaks_by(session: &Session, guarantees: &[String], until: u32) -> bool {
 pub fn change_card(panel: &Panel) -> Html {
     let session = &panel.session;
     html! {
-        if session.has_changed_setting() && !session.embedded() {
+        if session.settings().has_changed_setting() && !session.embedded() {
             { trade_off(Part::Card, panel) }
         }
     }
@@ -57,24 +58,26 @@ pub enum Warning {
 /// Returns why the settings are not safe. The card and all status labels follow this, so that they
 /// agree. A chapter explains its own settings, and an experiment those that switch a rule off.
 pub fn warning(session: &Session) -> Option<Warning> {
-    let is_own = session.has_changed_setting();
+    let is_own = session.settings().has_changed_setting();
     let chapter = session.chapter().map(|(_, chapter)| chapter.link(&session.link.pattern));
     // A chapter explains its own settings, and the What if card explains a fault.
-    let has_only_faults = session.has_what_if()
-        && session.learner_settings().is_empty()
+    let has_only_faults = session.story().has_what_if()
+        && session.settings().learner_settings().is_empty()
         && chapter.as_ref().is_some_and(|it| it.param("off") == session.link.param("off"));
-    let is_explained = chapter.is_some() && (!session.is_changed() || has_only_faults) && !is_own;
-    if session.exercise.is_some() || session.embedded() || is_explained {
+    let is_explained =
+        chapter.is_some() && (!session.story().is_changed() || has_only_faults) && !is_own;
+    if session.exercise().is_some() || session.embedded() || is_explained {
         return None;
     }
-    if session.lacks_earlier_guarantee() {
+    if session.settings().lacks_earlier_guarantee() {
         // An experiment is about its own run, which may break nothing.
-        let is_harmless = session.experiment().is_some()
+        let is_harmless = session.story().experiment().is_some()
             && !is_own
             && session.trace.records.iter().all(|record| record.violated_guarantees.is_empty());
         return (!is_harmless).then_some(Warning::LacksPromise);
     }
-    let counts = is_own || session.experiment().is_none() || session.link.param("off").is_some();
+    let counts =
+        is_own || session.story().experiment().is_none() || session.link.param("off").is_some();
     let opening = |run: &LiveRun| opening_link(&session.link.pattern, run.setup.opening_query);
     let prepared = chapter.or_else(|| session.trace.live().map(opening));
     let is_readers = |line: &Line| {
@@ -86,7 +89,7 @@ pub fn warning(session: &Session) -> Option<Warning> {
 
 /// The explanation of a run that the search found.
 pub fn found_banner(panel: &Panel) -> Html {
-    html! { if panel.session.found_verdict().is_some() { { lazy(LazyView::Found, panel) } } }
+    html! { if panel.session.story().found_verdict().is_some() { { lazy(LazyView::Found, panel) } } }
 }
 
 fn add_styles() {

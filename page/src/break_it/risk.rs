@@ -45,7 +45,7 @@ fn lost_guarantees(session: &Session, before: Option<&Link>) -> Option<Risk> {
 }
 
 fn tuned(session: &Session) -> Option<Risk> {
-    let change = session.settings_change().filter(|_| session.exercise.is_none())?;
+    let change = session.settings().settings_change().filter(|_| session.exercise().is_none())?;
     let verdict = change.settings.iter().find_map(|it| tuned_guarantee(session, it.name))?;
     Some(Risk { guarantees: vec![verdict.name.to_string()], text: not_guaranteed(verdict) })
 }

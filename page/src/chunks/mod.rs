@@ -70,7 +70,7 @@ pub fn are_loaded(chunks: &[String]) -> bool {
 /// Returns the chunks that computing and showing the run of `link` needs. The link must name its
 /// pattern, not an alias.
 pub fn of_run(link: &Link) -> Vec<String> {
-    let mut chunks = Session::chunks_for(link);
+    let mut chunks = session::chunks::of_run(link);
     let is_challenge = link.pattern == code::PATTERN_NAME;
     if is_live(link) || is_challenge {
         chunks.push(free_play::CHUNK.name());
@@ -89,7 +89,7 @@ pub fn of_run(link: &Link) -> Vec<String> {
 pub fn of_session(catalog: &Catalog, link: &Link) -> Vec<String> {
     let mut chunks = of_run(link);
     if are_loaded(&chunks) {
-        chunks.extend(Session::story_chunks_for(catalog, link));
+        chunks.extend(session::chunks::of_story(catalog, link));
     }
     chunks
 }

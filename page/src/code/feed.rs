@@ -50,13 +50,13 @@ pub fn Feed(Props { view }: &Props) -> Html {
     let opened = use_state(Vec::<usize>::new);
     // The entry to which the learner has browsed, with the cursor at that time.
     let browsed = use_state(|| None::<(u32, usize)>);
-    let current = list.latest_entries_at(session.cursor.min(view.end));
-    let own = browsed.filter(|(cursor, _)| *cursor == session.cursor).map(|(_, index)| index);
+    let current = list.latest_entries_at(session.cursor().min(view.end));
+    let own = browsed.filter(|(cursor, _)| *cursor == session.cursor()).map(|(_, index)| index);
     let mut items = Vec::new();
     for group in list.group_routine_entries(list.entry_count_until(view.end)) {
         let is_fold = list.is_routine(group.start);
         let is_open = !is_fold || opened.contains(&group.start);
-        let has_current = !session.playing && group.contains(&current.start);
+        let has_current = !session.is_playing() && group.contains(&current.start);
         items.extend(is_fold.then(|| Item::Fold(group.clone())));
         let inner = if has_current { current.start..current.end.min(group.end) } else { 0..0 };
         let shown = if is_open { group } else { inner };
@@ -71,8 +71,8 @@ pub fn Feed(Props { view }: &Props) -> Html {
     let browse = |index: usize| {
         let (browsed, panel) = (browsed.setter(), view.panel.clone());
         Callback::from(move |_: MouseEvent| {
-            browsed.set(Some((panel.session.cursor, index)));
-            if panel.session.playing {
+            browsed.set(Some((panel.session.cursor(), index)));
+            if panel.session.is_playing() {
                 panel.send.emit(Action::TogglePlay);
             }
         })

@@ -57,7 +57,7 @@ pub fn revealed<'f>(
     session: &Session,
     failure: Option<&'f FirstViolation>,
 ) -> Option<&'f FirstViolation> {
-    let is_reached = |time| session.live.is_some_and(|clock| clock.latest_reached >= time);
+    let is_reached = |time| session.live().is_some_and(|clock| clock.latest_reached >= time);
     failure.filter(|failure| is_case(&session.link) || is_reached(failure.decisive_time))
 }
 

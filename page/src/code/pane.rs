@@ -52,7 +52,7 @@ pub fn Pane(Props { view, target }: &Props) -> Html {
     let typo = use_typo(view);
     let spoken_typo = typo.as_ref().map(ToString::to_string);
     // At a failure other than an error, the first warning is the most likely cause.
-    let cursor = view.panel.session.cursor;
+    let cursor = view.panel.session.cursor();
     let is_at_failure = view.failure.as_ref().map_or(cursor == view.end, |failure| {
         failure.decisive_event == cursor && failure.violation.line.is_none()
     });

@@ -56,9 +56,9 @@ pub fn failure_of(trace: &Trace) -> Option<FirstViolation> {
 /// Returns the last event that the list and the diagram show. A failing run ends with its failure,
 /// until the learner plays on.
 pub fn end_of(session: &Session, failure: Option<&FirstViolation>) -> u32 {
-    let present = session.live.map_or(Time(0), |clock| clock.latest_reached);
+    let present = session.live().map_or(Time(0), |clock| clock.latest_reached);
     let is_end = |it: &&FirstViolation| {
-        session.cursor <= it.detection_event
+        session.cursor() <= it.detection_event
             && (is_case(&session.link) || present <= it.violation.time)
     };
     failure.filter(is_end).map_or_else(|| session.trace.event_at(present), |it| it.detection_event)
@@ -120,8 +120,9 @@ impl Latest {
 
     /// Returns the action that moves the clock on to about `time`.
     fn advance(&self, time: Time) -> Action {
-        let (trace, cursor) = (&self.session.trace, self.session.cursor);
-        let Some(stop) = self.stop().filter(|stop| *stop > cursor && self.session.playing) else {
+        let (trace, cursor) = (&self.session.trace, self.session.cursor());
+        let Some(stop) = self.stop().filter(|stop| *stop > cursor && self.session.is_playing())
+        else {
             return Action::AdvanceLiveClock(time);
         };
         let rest = self.cause.filter(|it| !self.has_acted && cursor < *it && *it < stop);
@@ -139,7 +140,7 @@ impl Latest {
 
     /// Returns the actions that replay the run up to its stop.
     fn replay(&self) -> Vec<Action> {
-        let (trace, stop) = (&self.session.trace, self.stop().unwrap_or(self.session.cursor));
+        let (trace, stop) = (&self.session.trace, self.stop().unwrap_or(self.session.cursor()));
         let Some(run) = trace.live().filter(|_| stop > 0) else {
             return vec![Action::GoToEvent(0)];
         };
@@ -172,7 +173,7 @@ impl Latest {
         // Servers without clients act only every few hundred ms.
         let speed = if challenge_of(&session.link).is_judged_by_state() { 400 } else { 100 };
         let speed = session.link.interventions.is_empty().then_some(Action::Speed(speed));
-        let stays = session.playing || context.is_waiting || reduced_motion();
+        let stays = session.is_playing() || context.is_waiting || reduced_motion();
         let play = (!stays).then_some(Action::TogglePlay);
         speed.into_iter().chain(play).collect()
     }
@@ -183,7 +184,7 @@ async fn resume_after_rest(latest: Weak<RefCell<Latest>>, send: Callback<Action>
     pause(REST_MS).await;
     let is_resting = latest.upgrade().is_some_and(|latest| {
         let Latest { session, cause, .. } = &*latest.borrow();
-        !session.playing && Some(session.cursor) == *cause && session.selected.is_none()
+        !session.is_playing() && Some(session.cursor()) == *cause && session.selected().is_none()
     });
     if is_resting {
         send.emit(Action::TogglePlay);

@@ -205,9 +205,9 @@ fn evidence(view: &View, finding: &Finding) -> Html {
         }
     };
     let is_paused =
-        view.failure.as_ref().is_some_and(|it| it.decisive_event == view.panel.session.cursor);
+        view.failure.as_ref().is_some_and(|it| it.decisive_event == view.panel.session.cursor());
     let blamed =
-        (*view.step).as_ref().filter(|it| is_paused && it.event != view.panel.session.cursor);
+        (*view.step).as_ref().filter(|it| is_paused && it.event != view.panel.session.cursor());
     html! {
         <div class="write-evidence" tabindex="0" role="group" aria-label="Details of the failure">
             if !finding.exhibits.is_empty() {

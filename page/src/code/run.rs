@@ -49,7 +49,7 @@ pub struct Step {
 /// is about.
 #[hook]
 pub fn use_step(session: &Session, failure: &Rc<Option<FirstViolation>>) -> Rc<Option<Step>> {
-    let moment = (ByAddress(session.trace.clone()), session.cursor, session.playing);
+    let moment = (ByAddress(session.trace.clone()), session.cursor(), session.is_playing());
     use_memo(moment, |(trace, cursor, is_playing)| {
         let shown = (**failure)
             .as_ref()
@@ -68,7 +68,7 @@ fn latest_step(session: &Session) -> Option<Step> {
     let (trace, challenge) = (&session.trace, challenge_of(&session.link));
     let at_server =
         |event: &u32| trace.record(*event).node.is_none_or(|it| challenge.is_server(it));
-    (0..=session.cursor).rev().filter(at_server).take(SEARCH_MAX).find_map(|event| {
+    (0..=session.cursor()).rev().filter(at_server).take(SEARCH_MAX).find_map(|event| {
         let call = handler_report_at(trace, event)?;
         (!call.is_idle || call.sender_and_fields.is_some() || call.error.is_some())
             .then_some(Step { event, call })
@@ -78,7 +78,7 @@ fn latest_step(session: &Session) -> Option<Step> {
 fn fit(session: &Session, (width, height): (f64, f64)) -> Option<Fitted> {
     let scale = |room| (width / frame(room).width).min(height / (frame(room).height - SPARE));
     let room = Room::ALL.into_iter().find(|room| scale(*room) >= SCALE_MIN).unwrap_or(Room::Narrow);
-    let mut scene = session.scene(room)?;
+    let mut scene = session.inspector().scene(room)?;
     show_selected_server(session, &mut scene);
     let scale = scale(room).min(SCALE_MAX);
     let frame = Rect::around(frame(room).center(), width / scale, height / scale);
@@ -87,8 +87,8 @@ fn fit(session: &Session, (width, height): (f64, f64)) -> Option<Fitted> {
 
 /// Shows the tables of the selected server, where the scene has room for only one server's.
 fn show_selected_server(session: &Session, scene: &mut Scene) {
-    if let Some(Target::Node(node)) = session.selected {
-        show_server_tables(scene, &session.trace, session.cursor, node);
+    if let Some(Target::Node(node)) = session.selected() {
+        show_server_tables(scene, &session.trace, session.cursor(), node);
     }
 }
 
@@ -139,11 +139,11 @@ pub fn RunColumn(Props { view, run, clock }: &Props) -> Html {
 /// The line above the stage.
 fn status(view: &View) -> Html {
     let session = &view.panel.session;
-    let at_failure = view.failure.as_ref().filter(|it| it.decisive_event == session.cursor);
+    let at_failure = view.failure.as_ref().filter(|it| it.decisive_event == session.cursor());
     let pause = at_failure.map(pause_text).unwrap_or_default();
-    let is_at_rest = |it: &&RepeatedHandling| it.event == session.cursor && !session.playing;
+    let is_at_rest = |it: &&RepeatedHandling| it.event == session.cursor() && !session.is_playing();
     let repeat = (*view.repeat).as_ref().filter(is_at_rest).filter(|_| view.failure.is_some());
-    let (class, mark, text) = match at_failure.filter(|_| !session.playing) {
+    let (class, mark, text) = match at_failure.filter(|_| !session.is_playing()) {
         _ if view.is_edited() => {
             ("tone-warn", Some("pencil"), "This run used your code before the edit.")
         }
@@ -156,10 +156,12 @@ fn status(view: &View) -> Html {
             ("tone-good", Some("check"), "No guarantee broke in this run")
         }
         None if is_case(&session.link) => ("soft", None, "This is the run that failed."),
-        None if session.has_reached_limit() => {
+        None if session.acting().has_reached_limit() => {
             ("soft", None, "This run has reached the lab's limit.")
         }
-        None if session.playing => ("soft", None, "The code is running. Try the buttons below."),
+        None if session.is_playing() => {
+            ("soft", None, "The code is running. Try the buttons below.")
+        }
         None => ("soft", None, "The run is paused."),
     };
     html! { <p {class} data-test="run-status">{ for mark.map(icon) }<span>{ text }</span></p> }
@@ -181,7 +183,7 @@ fn pause_text(failure: &FirstViolation) -> String {
 /// The strip with the latest call, and the buttons that go to the previous and the next one.
 fn strip(view: &View) -> Html {
     let (session, step) = (&view.panel.session, (*view.step).as_ref());
-    let (cursor, list) = (session.cursor, &view.list.0);
+    let (cursor, list) = (session.cursor(), &view.list.0);
     let back = list.handler_events().rfind(|event| *event < cursor);
     let on = list.handler_events().find(|event| *event > cursor);
     let button = |(label, test): (&'static str, &'static str), icon, event: Option<u32>| {

@@ -66,7 +66,7 @@ pub fn RunChart(props: &Props) -> Html {
     };
     let render = Render { props, view: &view, pin_top: pinned_top.setter() };
     let set_pointer_x = pointer_x.setter();
-    let scene = Rc::new(chart::chart(trace, session.cursor, options, &view, &curves));
+    let scene = Rc::new(chart::chart(trace, session.cursor(), options, &view, &curves));
     html! {
             <div class="plotted" data-test="chart" onpointermove={render.on_move(&pointer_x)}
                 onpointerleave={move |_: PointerEvent| set_pointer_x.set(None)}>
@@ -190,7 +190,7 @@ impl Render<'_> {
         let (left, right) = window_edges(self.trace(), options);
         let time = time_at(self.trace(), options, x);
         let last_visible =
-            if options.hides_future { Some(session.cursor) } else { options.last_revealed };
+            if options.hides_future { Some(session.cursor()) } else { options.last_revealed };
         let is_future =
             last_visible.is_some_and(|last_visible| time > session.trace.record(last_visible).time);
         if is_future || !(left - PAD..=right + PAD).contains(&x) {
@@ -222,7 +222,8 @@ impl Render<'_> {
 
 /// Returns the series of the hovered node, or else of the selected one.
 pub(super) fn focused_series(session: &Session, chart: &Chart) -> Option<usize> {
-    chart::line_of_target(chart, session.hovered).or(chart::line_of_target(chart, session.selected))
+    chart::line_of_target(chart, session.selection.hovered())
+        .or(chart::line_of_target(chart, session.selected()))
 }
 
 /// The legend swatch of series `at`.

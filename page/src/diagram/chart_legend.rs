@@ -28,7 +28,7 @@ pub struct LegendProps {
 #[component]
 pub fn ChartLegend(props: &LegendProps) -> Html {
     let LegendProps { panel, chart: number, show } = props;
-    let (trace, cursor) = (&panel.session.trace, panel.session.cursor);
+    let (trace, cursor) = (&panel.session.trace, panel.session.cursor());
     let chart = &trace.charts[*number];
     let y_axis =
         YAxis::new(trace, &ChartOptions { chart_index: *number, ..ChartOptions::default() });
@@ -67,7 +67,7 @@ pub fn ChartLegend(props: &LegendProps) -> Html {
 }
 
 fn entry(panel: &Panel, at: usize, line: &ChartSeries, value: String) -> Html {
-    let pressed = line.node.is_some() && panel.session.selected == line.node.map(Target::Node);
+    let pressed = line.node.is_some() && panel.session.selected() == line.node.map(Target::Node);
     let select = line.node.filter(|_| !pressed).map(Target::Node);
     let label = html! {
         <>{ swatch(at) }<span>{ &line.name }</span><b class="mono">{ value }</b></>
@@ -86,7 +86,7 @@ fn entry(panel: &Panel, at: usize, line: &ChartSeries, value: String) -> Html {
 
 /// Returns the series of the node that the scene's inset (its close-up box) currently shows.
 fn inset_series(session: &Session, chart: &Chart) -> Option<usize> {
-    match session.scene(Room::Wide)?.item("inset")?.click_target? {
+    match session.inspector().scene(Room::Wide)?.item("inset")?.click_target? {
         Subject::PartOf(node) => chart::line_of_target(chart, Some(Target::Node(node))),
         Subject::Node(_) | Subject::Message(_) => None,
     }

@@ -37,7 +37,7 @@ impl Render {
                 if let Target::Event(event) = target {
                     send.emit(Action::GoToEvent(event));
                 }
-                let was_selected = self.props.session.selected == Some(target);
+                let was_selected = self.props.session.selected() == Some(target);
                 send.emit(Action::Select((!was_selected).then_some(target)));
             }
             None => send.emit(Action::GoToEvent(event_near(self.trace(), &self.options, at))),
@@ -65,7 +65,7 @@ impl Render {
                 }
             }
             Some(DragHandle::CutPoint(node)) => {
-                let cut = self.props.session.cut.as_ref();
+                let cut = self.props.session.selection.cut();
                 let cut = cut.map(|cut| {
                     cut.with_frontier(node, last_node_event_at(trace, options, node, to.x))
                 });

@@ -48,18 +48,19 @@ pub(super) fn Lanes(props: &Props) -> Html {
     let is_fitted = width > 0.0 && (trace.charts.is_empty() || chart.1 == 0.0);
     let drawn =
         if is_fitted { viewport.fitted_into(session, width, props.fitted) } else { viewport };
-    let is_growing = session.live.is_some() && props.fitted.is_none();
+    let is_growing = session.live().is_some() && props.fitted.is_none();
     stored_viewport.replace(if is_growing { viewport.with_axis_of(drawn) } else { viewport });
     let viewport = drawn;
     viewport.mark_shown();
-    let previous_run = session.previous_run.as_ref().filter(|_| session.shows_previous_run);
+    let previous_run =
+        session.changes.previous_run().filter(|_| session.changes.shows_previous_run());
     let show_all = use_state(|| false);
     // The finding about an event takes height away. Scroll then, or the event's lane could vanish.
     let lanes_height = if is_studied(session) { height.max(FIVE_LANES_HEIGHT) } else { height };
     let max_lanes = max_lanes(session, lanes_height);
     let lanes = max_lanes.filter(|_| !*show_all);
     let lane_count = lanes.unwrap_or(trace.cast.len());
-    let chosen = match session.selected {
+    let chosen = match session.selected() {
         Some(Target::Node(node)) => Some(node),
         _ => None,
     };
@@ -97,22 +98,23 @@ pub(super) fn Lanes(props: &Props) -> Html {
         axis: viewport.axis,
         window_start: viewport.from,
         window_end: viewport.to,
-        selected: session.selected,
-        hovered: session.hovered,
-        last_revealed: session.last_revealed_event(),
-        hides_future: session.has_open_question(),
-        shows_logical_clocks: session.shows_clocks(),
-        compared_event: session.compared_event,
-        cut: session.cut.clone(),
+        selected: session.selected(),
+        hovered: session.selection.hovered(),
+        last_revealed: session.story().last_revealed_event(),
+        hides_future: session.story().has_open_question(),
+        shows_logical_clocks: session.inspector().shows_clocks(),
+        compared_event: session.selection.compared_event(),
+        cut: session.selection.cut().cloned(),
         previous_run: previous_run.and_then(|(trace, differs)| {
             Some(PreviousRun { trace: trace.clone(), divergence_event: (*differs)? })
         }),
         dragged_arrival: *dragged,
-        divergence_event: session.previous_run.as_ref().and_then(|(_, differs)| *differs),
+        divergence_event: session.changes.previous_run().and_then(|(_, differs)| *differs),
     };
-    let part = session.part_range();
+    let part = session.story().part_range();
     let all_messages = use_state(|| false);
-    let follows_part = session.part().is_some() && !viewport.is_pinned() && !is_studied(session);
+    let follows_part =
+        session.story().part().is_some() && !viewport.is_pinned() && !is_studied(session);
     let part_messages = part
         .filter(|_| follows_part && height > 0.0)
         .and_then(|part| messages_to_draw(trace, &options, part));
@@ -130,7 +132,8 @@ pub(super) fn Lanes(props: &Props) -> Html {
     use_shortcuts(&render);
     let unfolded = use_state_eq(|| false);
     // Events, cuts, clocks and the arrows that an exercise lets the user drag are in the lanes.
-    let needs_lanes = is_studied(session) || session.shows_clocks() || session.exercise.is_some();
+    let needs_lanes =
+        is_studied(session) || session.inspector().shows_clocks() || session.exercise().is_some();
     let shows_lanes = use_state_eq(|| needs_lanes);
     use_effect_with((needs_lanes, shows_lanes.setter()), |(needs_lanes, shows_lanes)| {
         if *needs_lanes {
@@ -148,7 +151,7 @@ pub(super) fn Lanes(props: &Props) -> Html {
     });
     let shown = shown.setter();
     let scene =
-        || Rc::new(spacetime_with_labels(trace, session.cursor, &render.options, part, only));
+        || Rc::new(spacetime_with_labels(trace, session.cursor(), &render.options, part, only));
     let vectors = use_memo(Rc::as_ptr(trace), |_| {
         let mut chips = trace.records.iter().filter_map(|record| record.badge.as_ref());
         chips.any(|(text, _)| is_vector(text)).then_some("with-vectors")
@@ -166,7 +169,7 @@ pub(super) fn Lanes(props: &Props) -> Html {
                         gestures={render.gestures()} />
                 }
             </div>
-            if vectors.is_some() && session.shows_clocks() {
+            if vectors.is_some() && session.inspector().shows_clocks() {
                 <p class="clock-key" data-test="clock-key">
                     { "Boxed vectors count changes, plain ones count events" }</p>
             }
@@ -197,7 +200,7 @@ fn max_lanes(session: &Session, height: f64) -> Option<usize> {
             ((height - fold::BAND_HEIGHT - 60.0) / LANE_HEIGHT_MIN).clamp(4.0, 12.0) as usize;
         return Some(limit.map_or(roomy, |limit| limit.min(roomy)));
     }
-    limit.filter(|_| !session.trace.is_imported() && session.cut.is_none())
+    limit.filter(|_| !session.trace.is_imported() && session.selection.cut().is_none())
 }
 
 /// The choice between the lanes and the chart, where only one of them fits.
@@ -228,7 +231,7 @@ fn all_messages_button(is_on: &UseStateHandle<bool>) -> Html {
 /// Gives the current event's node a lane, replacing the last lane if necessary. Only imported logs
 /// need this, because a search in them can jump to any node.
 fn with_current_node(lanes: Rc<[NodeId]>, session: &Session) -> Rc<[NodeId]> {
-    let node = session.trace.record(session.cursor).node.filter(|_| session.trace.is_imported());
+    let node = session.trace.record(session.cursor()).node.filter(|_| session.trace.is_imported());
     let Some(node) = node.filter(|node| !lanes.contains(node)) else { return lanes };
     let mut lanes = lanes.to_vec();
     lanes.pop();

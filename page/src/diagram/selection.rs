@@ -24,7 +24,7 @@ pub fn selection(panel: &Panel) -> Html {
 /// but sent after it.
 fn cut(panel: &Panel) -> Html {
     let session = &panel.session;
-    let Some(cut) = &session.cut else {
+    let Some(cut) = session.selection.cut() else {
         return html! {};
     };
     let judged = cut.check_consistency(&session.trace);
@@ -39,10 +39,10 @@ fn cut(panel: &Panel) -> Html {
 /// The selected event, and how it is related to another.
 fn selected_event(panel: &Panel) -> Html {
     let session = &panel.session;
-    let Some(Target::Event(event)) = session.selected else {
+    let Some(Target::Event(event)) = session.selected() else {
         return html! {};
     };
-    let body = match session.event_relation() {
+    let body = match session.inspector().event_relation() {
         Some(related) => relation(panel, &related),
         None => single_event(panel, event),
     };
@@ -118,14 +118,14 @@ fn single_event(panel: &Panel, event: u32) -> Html {
         <>
             <span class="words"><b>{ format!("Event {event}: ") }</b>
                 { "its past and future stay clear; concurrent events are faint." }
-                if session.cursor == event {
+                if session.cursor() == event {
                     <span class="soft">{ " Shift and click another to compare." }</span>
                 }
             </span>
-            if session.cursor != event {
+            if session.cursor() != event {
                 <button class="button small" data-test="compare"
-                    onclick={panel.on(Action::CompareEvents(Some(session.cursor)))}>
-                    { format!("Compare with event {}", session.cursor) }
+                    onclick={panel.on(Action::CompareEvents(Some(session.cursor())))}>
+                    { format!("Compare with event {}", session.cursor()) }
                 </button>
             }
             { message.unwrap_or_default() }
@@ -137,7 +137,7 @@ fn single_event(panel: &Panel, event: u32) -> Html {
 /// A menu of the crash points within an event.
 fn crash_menu(panel: &Panel, event: u32) -> Html {
     let session = &panel.session;
-    let points = session.crash_points(event);
+    let points = session.acting().crash_points(event);
     let Some(node) = session.trace.record(event).node.filter(|_| !points.is_empty()) else {
         return html! {};
     };

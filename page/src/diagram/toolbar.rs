@@ -46,7 +46,7 @@ impl Render {
                     onclick={move |_: MouseEvent| fold.set(false)}>
                     <Memo panel={self.props.panel()} view={legend as fn(&Panel) -> Html} />
                     if !is_studied(session) {
-                        <p class="could" data-test="hint">{ session.next_action_hint() }</p>
+                        <p class="could" data-test="hint">{ session.acting().next_action_hint() }</p>
                     }
                     { self.options(show_all) }
                 </div>
@@ -76,22 +76,22 @@ impl Render {
         });
         html! {
             <>
-                if let Some((_, Some(_))) = session.previous_run {
+                if let Some((_, Some(_))) = session.changes.previous_run() {
                     <button class="button small" data-test="ghost"
-                        aria-pressed={session.shows_previous_run.to_string()}
+                        aria-pressed={session.changes.shows_previous_run().to_string()}
                         title="Show what the run before did, behind this one"
-                        onclick={panel.on(Action::ShowPreviousRun(!session.shows_previous_run))}>
+                        onclick={panel.on(Action::ShowPreviousRun(!session.changes.shows_previous_run()))}>
                         { "Previous run" }</button>
                 }
                 { for all_lanes }
                 if !self.trace().clock_nodes().is_empty() {
                     <button class="button small" data-test="clocks"
-                        aria-pressed={session.shows_clocks().to_string()}
+                        aria-pressed={session.inspector().shows_clocks().to_string()}
                         title="Write beside every event its logical clock: what its node knew of"
                         onclick={panel.on(Action::ToggleClocks)}>{ "Clocks" }</button>
                 }
                 <button class="button small" data-test="cut"
-                    aria-pressed={session.cut.is_some().to_string()}
+                    aria-pressed={session.selection.cut().is_some().to_string()}
                     title="Drag a line through all lanes, and see whether the nodes could \
                         have been in those states at one moment (a consistent cut)"
                     onclick={panel.on(Action::ToggleCut)}>{ "Check a snapshot" }</button>

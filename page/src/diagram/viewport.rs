@@ -68,7 +68,7 @@ impl Viewport {
         // Space the events evenly, instead of by time, in imported logs and in a student's variant
         // of an exercise. Both are easier to read that way: a log's events come in bursts, and a
         // variant may begin after a long wait.
-        let id = session.exercise.as_ref().map_or("", |exercise| &exercise.id);
+        let id = session.exercise().map_or("", |exercise| &exercise.id);
         let is_variant = is_assignment(id) || student_of(id).is_some();
         let axis = if session.trace.is_imported() || is_variant { Axis::Steps } else { Axis::Time };
         let to = default_width(&session.trace, axis);
@@ -76,7 +76,7 @@ impl Viewport {
             axis,
             from: 0.0,
             to,
-            cursor: session.cursor,
+            cursor: session.cursor(),
             trace: Rc::as_ptr(&session.trace),
             part: None,
             is_pinned: false,
@@ -90,12 +90,12 @@ impl Viewport {
     /// stays the same unless the cursor or the run has changed.
     pub fn following(self, session: &Session) -> Viewport {
         let run = Rc::as_ptr(&session.trace);
-        let same = (self.cursor, self.trace) == (session.cursor, run);
+        let same = (self.cursor, self.trace) == (session.cursor(), run);
         if same {
             return self;
         }
-        let is_pinned = self.is_pinned && !session.playing;
-        let mut next = Viewport { cursor: session.cursor, trace: run, is_pinned, ..self };
+        let is_pinned = self.is_pinned && !session.is_playing();
+        let mut next = Viewport { cursor: session.cursor(), trace: run, is_pinned, ..self };
         let has_left_part = self.part.is_some() && part_to_follow(session).is_none();
         if !is_pinned && (has_left_part || self.axis != self.usual_axis) {
             let (axis, to) = (self.usual_axis, default_width(&session.trace, self.usual_axis));
@@ -141,10 +141,11 @@ impl Viewport {
         if self.is_pinned {
             return self;
         }
-        let (trace, cursor) = (&session.trace, session.cursor);
-        let last = end.or(session.last_revealed_event()).unwrap_or(trace.last()).max(cursor);
+        let (trace, cursor) = (&session.trace, session.cursor());
+        let last =
+            end.or(session.story().last_revealed_event()).unwrap_or(trace.last()).max(cursor);
         let size = ((width / EVENT_WIDTH) as u32).clamp(8, PAGE_EVENTS);
-        let is_growing = session.live.is_some() && end.is_none();
+        let is_growing = session.live().is_some() && end.is_none();
         let events = match self.part {
             _ if is_growing => {
                 let (first, last) = fit::page_around_cursor(cursor, last, size);
@@ -202,8 +203,8 @@ impl Viewport {
     /// it. Of a long run, it shows the page of events with the playhead.
     pub(super) fn ending_at(self, session: &Session, last: u32) -> Viewport {
         let page = 2 * PAGE_EVENTS;
-        let end = last - last.saturating_sub(session.cursor) / page * page;
-        let [from, to] = [end.saturating_sub(page), end.max(session.cursor)]
+        let end = last - last.saturating_sub(session.cursor()) / page * page;
+        let [from, to] = [end.saturating_sub(page), end.max(session.cursor())]
             .map(|event| axis_fraction_of(&session.trace, self.axis, event));
         if self.is_pinned || to <= from { self } else { Viewport { from, to, ..self } }
     }
@@ -226,7 +227,7 @@ impl Viewport {
 
     /// Returns the playhead's position as a fraction of the axis.
     pub fn playhead(&self, session: &Session) -> f64 {
-        axis_fraction_of(&session.trace, self.axis, session.cursor)
+        axis_fraction_of(&session.trace, self.axis, session.cursor())
     }
 
     /// Scales the width by `factor`. The point `around`, a fraction of the axis, stays in place.
@@ -247,7 +248,7 @@ impl Viewport {
     pub fn whole(self, session: &Session) -> Viewport {
         let axis = self.usual_axis;
         // The trace of a live run reaches beyond its present.
-        let last = session.last_revealed_event().filter(|_| session.live.is_some());
+        let last = session.story().last_revealed_event().filter(|_| session.live().is_some());
         let to = last.map_or(1.0, |last| fit::growing_window(&session.trace, axis, (0, last)).1);
         Viewport { axis, from: 0.0, to, part: None, ..self }
     }
@@ -258,7 +259,7 @@ impl Viewport {
             Axis::Time => Axis::Steps,
             Axis::Steps => Axis::Time,
         };
-        let at = axis_fraction_of(&session.trace, axis, session.cursor);
+        let at = axis_fraction_of(&session.trace, axis, session.cursor());
         let width = self.to - self.from;
         let from = (at - width / 2.0).clamp(0.0, 1.0 - width);
         Viewport { axis, from, to: from + width, usual_axis: axis, is_axis_chosen: true, ..self }
@@ -271,33 +272,39 @@ impl Viewport {
 /// lanes. Also returns `None` if the run has charts, which share the axis and must show earlier
 /// values.
 fn part_to_follow(session: &Session) -> Option<(u32, u32)> {
-    let has_begun = session.cursor > session.trace.opening_event;
+    let has_begun = session.cursor() > session.trace.opening_event;
     let can_zoom = has_begun && !is_studied(session) && session.trace.charts.is_empty();
     // A reader who has seen all of a prepared run gets an overview.
-    let has_own_faults = !session.is_unchanged_original() && !session.link.interventions.is_empty();
-    let is_reading =
-        session.last_revealed_event().is_some() || session.is_changed() || has_own_faults;
+    let has_own_faults =
+        !session.story().is_unchanged_original() && !session.link.interventions.is_empty();
+    let is_reading = session.story().last_revealed_event().is_some()
+        || session.story().is_changed()
+        || has_own_faults;
     // The ending sums up the whole run.
-    let has_ended = session.cursor == session.trace.last();
-    session.part_range().filter(|_| can_zoom && is_reading && !has_ended)
+    let has_ended = session.cursor() == session.trace.last();
+    session.story().part_range().filter(|_| can_zoom && is_reading && !has_ended)
 }
 
 /// Returns the event of a presenter's latest action, while it can be shown with its consequences.
 fn recent_action(session: &Session) -> Option<u32> {
     let events = session.trace.interventions.iter().filter_map(|intervention| intervention.event);
-    let latest = events.filter(|event| *event <= session.cursor).max()?;
-    (session.is_in_presentation_mode() && session.cursor - latest <= 2 * PAGE_EVENTS)
+    let latest = events.filter(|event| *event <= session.cursor()).max()?;
+    (session.transport.is_presented() && session.cursor() - latest <= 2 * PAGE_EVENTS)
         .then_some(latest)
 }
 
 /// Whether an exercise lets the user delay a message.
 pub fn asks_for_delay(session: &Session) -> bool {
-    session.exercise.iter().flat_map(|exercise| &exercise.budget).any(|it| it.verb == "delay")
+    session
+        .exercise()
+        .into_iter()
+        .flat_map(|exercise| &exercise.budget)
+        .any(|it| it.verb == "delay")
 }
 
 /// Whether the user studies an event or a cut across the lanes.
 pub fn is_studied(session: &Session) -> bool {
-    session.cut.is_some() || matches!(session.selected, Some(Target::Event(_)))
+    session.selection.cut().is_some() || matches!(session.selected(), Some(Target::Event(_)))
 }
 
 /// Returns the default viewport width as a fraction of the axis.

@@ -26,7 +26,7 @@ pub use state::{
 
 /// Whether `tab` is offered. Measure could solve an assessed exercise.
 fn is_offered(tab: Tab, session: &Session) -> bool {
-    tab != Tab::Measure || session.exercise.is_none() || !crate::owner::tab().is_assessed()
+    tab != Tab::Measure || session.exercise().is_none() || !crate::owner::tab().is_assessed()
 }
 
 /// Returns the open place, unless its tab is withheld.

@@ -19,7 +19,8 @@ pub fn use_needed_tab(session: &Session, drawer: &Drawer) {
     let previous_visit = use_mut_ref(|| visit.clone());
     let dispatcher = drawer.dispatcher();
     // An example with a rule off is about the setting that opened it.
-    let is_example = drawer.tab() == Some(Tab::Settings) && session.detour_origin().is_some();
+    let is_example =
+        drawer.tab() == Some(Tab::Settings) && session.story().detour_origin().is_some();
     use_effect_with((needed_place(session), visit.clone()), move |(place, visit)| {
         let is_link = previous_visit.replace(visit.clone()) != *visit;
         if is_example && *place == Some(Tab::Algorithm.into()) {
@@ -30,7 +31,7 @@ pub fn use_needed_tab(session: &Session, drawer: &Drawer) {
         }
     });
     // A click selects too, but it opens a menu and no tab.
-    let (tab, dispatcher) = (session.selected.map(tab_of), drawer.dispatcher());
+    let (tab, dispatcher) = (session.selected().map(tab_of), drawer.dispatcher());
     let tab = tab.filter(|_| !needs_diagram(session));
     use_effect_with(visit, move |_| {
         if let Some(tab) = tab {
@@ -71,25 +72,25 @@ fn tab_of(target: Target) -> Tab {
 }
 
 fn needs_diagram(session: &Session) -> bool {
-    is_studied(session) || session.shows_clocks()
+    is_studied(session) || session.inspector().shows_clocks()
 }
 
 fn needed_place(session: &Session) -> Option<Place> {
     if needs_diagram(session) {
         return Some(Tab::Diagram.into());
     }
-    if is_phone() || session.live.is_some() {
+    if is_phone() || session.live().is_some() {
         return None;
     }
-    if session.exercise.is_some() {
+    if session.exercise().is_some() {
         return asks_for_delay(session).then(|| Tab::Diagram.into());
     }
     // The text of a chapter or a counterexample is about the scene alone.
-    if session.chapter().is_some() || session.follows_found_run_story() {
+    if session.chapter().is_some() || session.story().follows_found_run_story() {
         return None;
     }
-    if session.has_rule_off() {
+    if session.inspector().has_rule_off() {
         return Some(Tab::Algorithm.into());
     }
-    Place::parse(evidence_tab(session.trace.pattern, session.experiment()?.purpose)?)
+    Place::parse(evidence_tab(session.trace.pattern, session.story().experiment()?.purpose)?)
 }

@@ -20,7 +20,7 @@ pub fn render(tab: Tab, run: &Run) -> Html {
         Tab::Settings => html! { <><SettingsTab key={run.session.trace.pattern} ..panel /></> },
         Tab::State => html! {
             <>
-                if run.session.live.is_some() {
+                if run.session.live().is_some() {
                     { free_play::draw(&free_play::Part::MoreScores(&panel)) }
                 }
                 { state(&panel) }

@@ -74,12 +74,12 @@ pub struct HandInProps {
 /// Copies the hand-in link, which holds only the exercise and the learner's changes.
 #[component]
 pub fn HandIn(HandInProps { panel, solved }: &HandInProps) -> Html {
-    let link = panel.session.hand_in_link();
+    let link = panel.session.teaching().hand_in_link();
     let copy_state = use_copy(&link);
     // Check the link's interventions too, because `budget_used` omits those that the exercise
     // allows without a limit.
     let is_begun = !link.interventions.is_empty()
-        || panel.session.attempt().is_some_and(|attempt| attempt.budget_used.count > 0);
+        || panel.session.teaching().attempt().is_some_and(|attempt| attempt.budget_used.count > 0);
     // Outside a worksheet, only the address has the work on an assignment.
     let student = link.exercise.as_deref().and_then(student_of);
     let is_own = student.is_some() && student == tab().remembered_id().as_deref();

@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// The goals as one sentence, or as a list if there are several.
 pub fn goals(panel: &Panel) -> Html {
     let session = &panel.session;
-    let Some(exercise) = session.exercise.as_ref().filter(|it| it.is_custom()) else {
+    let Some(exercise) = session.exercise().filter(|it| it.is_custom()) else {
         return html! {};
     };
     match describe_goals(&exercise.goals, &session.trace).as_slice() {

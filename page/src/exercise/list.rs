@@ -25,7 +25,7 @@ pub fn of_pattern(panel: &Panel) -> Html {
     let catalog = catalog_with_exercises();
     let pattern = panel.session.trace.pattern;
     let listed = catalog.listed().iter().find(|it| it.about.name == pattern);
-    let current_id = panel.session.exercise.as_ref().map(|it| base_name(&it.id));
+    let current_id = panel.session.exercise().map(|it| base_name(&it.id));
     html! {
         <div class="column" data-test="exercises">
             <div class="telling">

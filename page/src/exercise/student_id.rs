@@ -93,7 +93,7 @@ pub fn AskForId(panel: &Panel) -> Html {
 
 /// The student whose variant is open, with a link back to the form. Empty for other exercises.
 pub fn identity(session: &Session) -> Html {
-    let id = session.exercise.as_ref().map_or("", |exercise| &exercise.id);
+    let id = session.exercise().map_or("", |exercise| &exercise.id);
     let Some(student) = student_of(id) else { return html! {} };
     html! {
         <p class="student" data-test="student">
@@ -109,7 +109,7 @@ pub fn identity(session: &Session) -> Html {
 #[component]
 pub fn Embedded(panel: &Panel) -> Html {
     let session = &panel.session;
-    let attempt = use_memo(attempt_key(session), |_| session.attempt());
+    let attempt = use_memo(attempt_key(session), |_| session.teaching().attempt());
     let has_student = session.link.exercise.as_deref().and_then(student_of).is_some();
     let Some(attempt) = attempt.as_ref().as_ref().filter(|_| has_student) else {
         return html! { <AskForId ..panel.clone() /> };
@@ -118,11 +118,11 @@ pub fn Embedded(panel: &Panel) -> Html {
         <div class="assigned">
             { identity(session) }
             <p role="status" data-test="embedded-verdict">
-                { match (&session.refusal_reason, &attempt.unsolved_reason) {
+                { match (session.solving.refusal_reason(), &attempt.unsolved_reason) {
                     (Some(why), _) => html! {
                         <>{ capitalize(why) }{ ". Nothing was changed." }</>
                     },
-                    (None, _) if session.awaits_result() => waiting(panel),
+                    (None, _) if session.solving.awaits_result() => waiting(panel),
                     (None, None) => html! { <><b>{ "Solved." }</b>{ play_prompt(session) }</> },
                     (None, Some(_)) if attempt.budget_used.count == 0 => html! {},
                     (None, Some(why)) => html! {
@@ -131,7 +131,7 @@ pub fn Embedded(panel: &Panel) -> Html {
                 } }
             </p>
             <HandIn panel={panel.clone()}
-                solved={attempt.is_solved() && !session.awaits_result()} />
+                solved={attempt.is_solved() && !session.solving.awaits_result()} />
         </div>
     }
 }

@@ -89,7 +89,8 @@ pub fn export_still(session: &Rc<Session>, notify: Callback<String>) {
     let (session, name) = (session.clone(), format!("{}.slide.png", session.link.pattern));
     spawn_local(async move {
         let drawn = async {
-            let segment = session.still_segment(&catalog(), Layout::WithDiagram.room(&session));
+            let segment =
+                session.playback().still_segment(&catalog(), Layout::WithDiagram.room(&session));
             let renderer = Renderer::of_slide(&session, &segment)?;
             let still = Plan::still(segment);
             renderer.draw(still.frames[0], &still).await?;

@@ -25,7 +25,7 @@ impl Film {
                     { text }</button>
             }
         };
-        let whole_label = match session.part() {
+        let whole_label = match session.story().part() {
             Some(_) => "Whole chapter",
             None if session.follows_story() => "Whole story",
             None => "Whole run",

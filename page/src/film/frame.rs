@@ -88,7 +88,9 @@ impl Layout {
     pub fn room(self, session: &Session) -> Option<Room> {
         let [_, _, width, height] = self.places().stage;
         let text_px = if self == Layout::Scene { SCENE_TEXT_PX } else { MIN_FONT_SIZE };
-        Room::legible_in(width, height, text_px).into_iter().find(|it| session.scene(*it).is_some())
+        Room::legible_in(width, height, text_px)
+            .into_iter()
+            .find(|it| session.inspector().scene(*it).is_some())
     }
 
     fn places(self) -> Places {
@@ -194,16 +196,16 @@ impl Renderer {
                 (shown.axis, shown.from, shown.to);
         }
         let fixed_diagram = Some(SpacetimeOptions {
-            selected: session.selected,
-            last_revealed: session.last_revealed_event(),
-            hides_future: session.has_open_question(),
-            shows_logical_clocks: session.shows_clocks(),
-            compared_event: session.compared_event,
-            cut: session.cut.clone(),
-            divergence_event: session.previous_run.as_ref().and_then(|(_, differs)| *differs),
+            selected: session.selected(),
+            last_revealed: session.story().last_revealed_event(),
+            hides_future: session.story().has_open_question(),
+            shows_logical_clocks: session.inspector().shows_clocks(),
+            compared_event: session.selection.compared_event(),
+            cut: session.selection.cut().cloned(),
+            divergence_event: session.changes.previous_run().and_then(|(_, differs)| *differs),
             ..options
         });
-        let mut below = session.event_sentence();
+        let mut below = session.playback().event_sentence();
         if still.clip.subtitle.as_ref().is_some_and(|words| words.starts_with(&below)) {
             below.clear();
         }

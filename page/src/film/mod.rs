@@ -64,7 +64,7 @@ impl Component for Film {
 
     fn create(ctx: &Context<Film>) -> Film {
         let Props { session, format } = ctx.props().clone();
-        let speed = session.film_speed();
+        let speed = session.playback().film_speed();
         let settings =
             Settings { session, extent: FilmExtent::Loop, layout: Layout::Scene, speed, format };
         let mut film = Film {

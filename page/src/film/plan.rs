@@ -99,9 +99,9 @@ impl Plan {
 /// Returns the events that the text of a story's part may refer to: the way to that part, and what
 /// happened shortly before.
 pub fn explained_events(session: &Session) -> EventBounds {
-    let recent = session.cursor.saturating_sub(HISTORY).max(session.trace.opening_event);
-    let way = session.part_range().map_or(session.cursor, |(from, _)| from);
-    (recent.min(way).min(session.cursor), session.cursor)
+    let recent = session.cursor().saturating_sub(HISTORY).max(session.trace.opening_event);
+    let way = session.story().part_range().map_or(session.cursor(), |(from, _)| from);
+    (recent.min(way).min(session.cursor()), session.cursor())
 }
 
 /// Returns the axis and the window on which a diagram of this `width` shows `events`.

@@ -45,7 +45,11 @@ impl Settings {
     pub fn plan(&self) -> Plan {
         let room = self.layout.room(&self.session);
         let frame_ms = if self.format == Format::Gif { GIF_FRAME_MS } else { VIDEO_FRAME_MS };
-        Plan::new(self.session.film_segments(&catalog(), self.extent, room), self.speed, frame_ms)
+        Plan::new(
+            self.session.playback().film_segments(&catalog(), self.extent, room),
+            self.speed,
+            frame_ms,
+        )
     }
 }
 

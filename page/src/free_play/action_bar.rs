@@ -27,8 +27,8 @@ impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         let (ours, theirs) = (&self.panel.session, &other.panel.session);
         Rc::ptr_eq(&ours.trace, &theirs.trace)
-            && (ours.cursor, ours.has_reached_limit())
-                == (theirs.cursor, theirs.has_reached_limit())
+            && (ours.cursor, ours.acting().has_reached_limit())
+                == (theirs.cursor, theirs.acting().has_reached_limit())
             && (self.switches, &self.panel.send) == (other.switches, &other.panel.send)
     }
 }
@@ -37,7 +37,7 @@ impl PartialEq for Props {
 fn Bar(Props { panel, switches }: &Props) -> Html {
     let (session, [traffic, chaos]) = (&panel.session, *switches);
     let Some(run) = session.trace.live() else { return html! {} };
-    let mut buttons = session.trace.live_buttons(session.cursor);
+    let mut buttons = session.trace.live_buttons(session.cursor());
     let is_challenge = session.link.pattern == code::PATTERN_NAME;
     // Traffic does nothing in a challenge without requests.
     let has_clients = !is_challenge || buttons.iter().any(|it| it.style == ActionStyle::Request);
@@ -88,10 +88,10 @@ fn node_row(panel: &Panel, buttons: &[Button]) -> Html {
 }
 
 fn button(panel: &Panel, button: &Button) -> Html {
-    let action = button.action.as_ref().filter(|_| !panel.session.has_reached_limit());
+    let action = button.action.as_ref().filter(|_| !panel.session.acting().has_reached_limit());
     action_button(
         button,
-        action.map(|intervention| panel.on(panel.session.action_to_add(intervention))),
+        action.map(|intervention| panel.on(panel.session.acting().action_to_add(intervention))),
         None,
     )
 }
@@ -118,11 +118,11 @@ fn switch(
     is_on: bool,
     flip: &AnyIntervention,
 ) -> Html {
-    let action = panel.session.action_to_add(flip);
+    let action = panel.session.acting().action_to_add(flip);
     html! {
         <label>
             <input type="checkbox" role="switch" class="switch" data-test={id} checked={is_on}
-                disabled={panel.session.has_reached_limit()} onclick={panel.on(action)} />
+                disabled={panel.session.acting().has_reached_limit()} onclick={panel.on(action)} />
             { label }
         </label>
     }

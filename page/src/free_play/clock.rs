@@ -38,7 +38,7 @@ impl Clock {
     /// Takes the session's time, unless the session is only following this clock.
     pub fn follow(&self, session: &Session) {
         let now = session.intervention_time();
-        if now != self.sent.replace(now) || !session.playing {
+        if now != self.sent.replace(now) || !session.is_playing() {
             self.now_us.set(now.0 as f64);
         }
     }

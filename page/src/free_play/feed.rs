@@ -27,14 +27,14 @@ const HINT: &str =
 pub fn column(panel: &Panel, ticks: &[bool]) -> Html {
     let session = &panel.session;
     let Some(run) = session.trace.live() else { return html! {} };
-    let (items, now) = (session.feed(ENTRIES_MAX), session.intervention_time());
+    let (items, now) = (session.acting().feed(ENTRIES_MAX), session.intervention_time());
     let is_fresh = items.len() <= 1;
     let now = if items.iter().any(is_pending) { now } else { Time(0) };
     html! {
         <div class="column live-column" data-test="story">
             <div class="live-room">
                 <ExperimentsFold count={session.declared.experiments.len()} />
-                if session.found_verdict().is_none() {
+                if session.story().found_verdict().is_none() {
                     { tasks(session, run, ticks) }
                 }
                 <div class="live-notices">{ all_notices(panel) }</div>
@@ -58,13 +58,13 @@ fn all_notices(panel: &Panel) -> Html {
         <>
             { found_banner(panel) }
             { notices(panel) }
-            if session.has_reached_limit() {
+            if session.acting().has_reached_limit() {
                 <p class="notice info" role="status" data-test="full">
                     <span>{ "This run has reached the lab's limit, so its clock has stopped. " }
-                        <a href={href(&session.restart_link())}>{ "Start over" }</a></span>
+                        <a href={href(&session.acting().restart_link())}>{ "Start over" }</a></span>
                 </p>
             }
-            if session.live.is_some_and(|it| it.is_rewound()) && session.found_verdict().is_none() {
+            if session.live().is_some_and(|it| it.is_rewound()) && session.story().found_verdict().is_none() {
                 <p class="notice info" data-test="advice"><span>{ REWOUND }</span></p>
             }
         </>
@@ -73,7 +73,7 @@ fn all_notices(panel: &Panel) -> Html {
 
 /// The feed's newest entry as running text, for the playback bar.
 pub fn latest(session: &Session) -> Html {
-    let Some(item) = session.feed(1).pop() else { return html! {} };
+    let Some(item) = session.acting().feed(1).pop() else { return html! {} };
     let told = item.lines.iter().rev().find_map(|outcome| match outcome {
         Outcome::Sentence(text) => Some(prose(text)),
         Outcome::Pending(..) => None,
@@ -86,8 +86,9 @@ pub fn latest(session: &Session) -> Html {
 
 /// The feed's newest entry as a heading, with the news at which the run is paused.
 pub fn headline(session: &Session) -> Html {
-    let Some(item) = session.feed(1).pop() else { return html! {} };
-    let news = session.pause_summary().filter(|news| *news != item.title).map(Outcome::Sentence);
+    let Some(item) = session.acting().feed(1).pop() else { return html! {} };
+    let news =
+        session.acting().pause_summary().filter(|news| *news != item.title).map(Outcome::Sentence);
     html! {
         <div class="live-headline">
             <h1>{ &*item.title }</h1>

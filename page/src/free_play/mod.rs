@@ -122,7 +122,7 @@ fn FreePlay(Props { run, top, list, presenter }: &Props) -> Html {
             { list.clone().unwrap_or_else(|| feed::column(&panel, &ticks)) }
             <div class="steps">
                 <UndoButton />
-                <a class="button" data-test="start-over" href={href(&session.restart_link())}>
+                <a class="button" data-test="start-over" href={href(&session.acting().restart_link())}>
                     { "Start over" }</a>
             </div>
         </>
@@ -134,7 +134,7 @@ fn FreePlay(Props { run, top, list, presenter }: &Props) -> Html {
             <DrawerButton />
         </footer>
     };
-    let stepped = session.is_live_after_step().then_some("stepped");
+    let stepped = session.playback().is_live_after_step().then_some("stepped");
     let words = stepped.map(|_| subtitle(&run));
     let regions = Regions {
         class: classes!("free", "free-play", list.is_some().then_some("browsing"), stepped),

@@ -80,11 +80,11 @@ impl Component for Motion {
         let last_ms = self.last_frame_ms.replace(now_ms).unwrap_or(now_ms);
         let elapsed_ms = (now_ms - last_ms).clamp(0.0, FRAME_MAX_MS);
         self.picture.advance_transition(elapsed_ms);
-        let is_held = session.playing && (*holds || waits_for_user(ctx.props()));
+        let is_held = session.is_playing() && (*holds || waits_for_user(ctx.props()));
         if std::mem::replace(&mut self.is_held, is_held) != is_held {
             set_held.emit(is_held);
         }
-        if !session.playing || is_held {
+        if !session.is_playing() || is_held {
             if self.picture.is_changing() {
                 self.draw(ctx, scene.as_deref());
             }
@@ -95,9 +95,9 @@ impl Component for Motion {
             deferred_redraw::skip_frame();
         } else {
             let room = scene.as_ref().map(|scene| scene.room);
-            let (trace, event) = (&session.trace, session.cursor);
+            let (trace, event) = (&session.trace, session.cursor());
             let mut scene = room.and_then(|room| {
-                trace.cued_live_scene((event, clock.now()), room, session.free_play_cue)
+                trace.cued_live_scene((event, clock.now()), room, session.free_play.cue())
             });
             if let Some((framing, scene)) = ctx.props().framing.zip(scene.as_mut()) {
                 (framing.adjust)(session, scene);
@@ -105,7 +105,7 @@ impl Component for Motion {
             self.draw(ctx, scene.as_ref());
             deferred_redraw::redraw_next();
         }
-        if session.playing || self.picture.is_changing() {
+        if session.is_playing() || self.picture.is_changing() {
             self.request_frame();
         } else {
             self.last_frame_ms = None;
@@ -144,7 +144,7 @@ impl Motion {
     fn tick(&mut self, session: &Session, clock: &Clock, elapsed_ms: f64) -> Option<Time> {
         clock.advance(session, &mut self.picture, elapsed_ms);
         self.since_report_ms += elapsed_ms;
-        let has_event = session.trace.event_at(clock.now()) > session.cursor;
+        let has_event = session.trace.event_at(clock.now()) > session.cursor();
         if !has_event && self.since_report_ms < REPORT_MS {
             return None;
         }
@@ -172,7 +172,7 @@ fn waits_for_user(Props { session, scene, .. }: &Props) -> bool {
     let Some(document) = window().document() else { return false };
     let is_typed_in = |it: Element| it.matches(".drawer .text:focus").unwrap_or_default();
     // The ring of cards has a menu for partitions, which needs no selection.
-    let may_have_menu = session.selected.is_some() || scene.is_none();
+    let may_have_menu = session.selected().is_some() || scene.is_none();
     document.active_element().is_some_and(is_typed_in)
         || may_have_menu && is_present(".free .picked")
         || is_dialog_open()

@@ -30,7 +30,7 @@ pub fn more_scores(session: &Session) -> Html {
         run.setup.scores.len() > MAIN_SCORES || !run.setup.request_bars_label.is_empty()
     };
     let Some(run) = session.trace.live().filter(has_more) else { return html! {} };
-    let requests: Vec<ScoredRequest> = run.journal.requests_at(session.cursor).collect();
+    let requests: Vec<ScoredRequest> = run.journal.requests_at(session.cursor()).collect();
     html! {
         <section class="live-more" aria-label="More scores" data-test="more-scores">
             { for figures(session, run).skip(MAIN_SCORES) }
@@ -42,7 +42,7 @@ pub fn more_scores(session: &Session) -> Html {
 }
 
 fn figures(session: &Session, run: &LiveRun) -> impl Iterator<Item = Html> {
-    let before = session.scores_before();
+    let before = session.settings().scores_before();
     let figure = move |(index, (name, score)): (usize, (ScoreSpec, Score))| {
         let (value, remark) = score.text_and_remark(session.intervention_time());
         let was = before.get(index).and_then(Option::as_ref);
@@ -60,7 +60,7 @@ fn figures(session: &Session, run: &LiveRun) -> impl Iterator<Item = Html> {
             </div>
         }
     };
-    run.scores_at(session.cursor).enumerate().map(figure)
+    run.scores_at(session.cursor()).enumerate().map(figure)
 }
 
 #[derive(Properties, PartialEq)]

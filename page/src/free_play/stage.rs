@@ -46,7 +46,7 @@ impl Framing {
     /// Returns `handles` with this framing's names for the nodes.
     fn named(&self, session: &Session, handles: &[Handle]) -> Rc<[Handle]> {
         let mut handles = handles.to_vec();
-        for (node, label) in (self.labels)(&session.trace, session.cursor) {
+        for (node, label) in (self.labels)(&session.trace, session.cursor()) {
             let own = Handled::Target(Target::Node(node));
             if let Some(handle) = handles.iter_mut().find(|it| it.of == own) {
                 handle.label = label;
@@ -97,7 +97,7 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
         Some(framing) => (framing.fit)(session, size),
         None => {
             let rooms = live_rooms(undivided, run.text_px);
-            let scene = rooms.iter().find_map(|room| session.scene(*room));
+            let scene = rooms.iter().find_map(|room| session.inspector().scene(*room));
             scene.map(|scene| Fitted::new(Rc::new(scene), size, run.text_px))
         }
     };
@@ -107,7 +107,7 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
     let fitted = fitted.filter(|_| size.0 > 0.0 && size.1 > 0.0);
     let frame = fitted.as_ref().map_or(Room::Wide.area(), |fitted| fitted.frame);
     let pick = {
-        let (send, line, selected) = (run.send.clone(), line.setter(), session.selected);
+        let (send, line, selected) = (run.send.clone(), line.setter(), session.selected());
         Callback::from(move |Pick { target, .. }| {
             line.set(None);
             // A second click deselects.
@@ -115,7 +115,7 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
         })
     };
     let options = TopologyOptions::default();
-    let clicks = scene.as_ref().map(|it| clicks_in(&session.trace, session.cursor, it));
+    let clicks = scene.as_ref().map(|it| clicks_in(&session.trace, session.cursor(), it));
     let clicks = clicks.unwrap_or_default();
     let cut = on_drag(session.trace.clone(), options, fitted.clone(), None, line.setter());
     let (grab, drag) = use_slide(&panel, fitted.clone(), &clicks, cut);
@@ -143,7 +143,7 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
         side: PanelPosition::Top,
         set: line.setter(),
     });
-    let menu = session.selected.zip(fitted).map(|(target, fitted)| menu::Props {
+    let menu = session.selected().zip(fitted).map(|(target, fitted)| menu::Props {
         panel: panel.clone(),
         target,
         effect,
@@ -154,7 +154,7 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
     html! {
         <>
             if let Some(scene) = &scene {
-                if framing.is_none() { { key_settings(&panel, session.status_line(scene)) } }
+                if framing.is_none() { { key_settings(&panel, session.playback().status_line(scene)) } }
             } else {
                 <Stage ..run.clone() />
             }

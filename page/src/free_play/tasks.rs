@@ -17,8 +17,8 @@ const NOT_OWN: &str = "This run completed a task without you. Start over to try 
 pub fn use_ticks(session: &Session) -> Vec<bool> {
     let first = use_context::<PlayContext>().unwrap_or_default().authors.first_human_action;
     let all = session.trace.live().map_or(&[][..], |run| run.setup.tasks);
-    let ticks = use_memo((all, session.completed_tasks(), first), |_| {
-        let done = session.tasks_completed_from(first);
+    let ticks = use_memo((all, session.acting().completed_tasks(), first), |_| {
+        let done = session.acting().tasks_completed_from(first);
         let is_done =
             |it: &TryThisTask| done.contains(it) || has_completed(session.trace.pattern, it.id);
         all.iter().map(is_done).collect::<Vec<_>>()
@@ -28,7 +28,7 @@ pub fn use_ticks(session: &Session) -> Vec<bool> {
 
 /// The next task, which unfolds to all of them, and the reason why one is not ticked.
 pub fn tasks(session: &Session, run: &LiveRun, ticks: &[bool]) -> Html {
-    let (all, completed) = (run.setup.tasks, session.completed_tasks());
+    let (all, completed) = (run.setup.tasks, session.acting().completed_tasks());
     let mut open = all.iter().zip(ticks).filter(|(_, is_done)| !**is_done).peekable();
     let [_, chaos] = run.journal.traffic_and_chaos_at(session.intervention_time());
     let note = if chaos && open.peek().is_some() {

@@ -33,7 +33,7 @@ pub enum State {
 
 /// The controls in a single row, for a challenge or a projector. `last` ends the row.
 pub fn compact(panel: &Panel, special: Option<State>, last: Html) -> Html {
-    let class = classes!("live-timeline", (!panel.session.playing).then_some("paused"));
+    let class = classes!("live-timeline", (!panel.session.is_playing()).then_some("paused"));
     html! {
         <footer {class} aria-label="Playback">
             <div class="buttons">{ play_button(panel) }</div>
@@ -52,7 +52,7 @@ pub fn controls(panel: &Panel, special: Option<State>, news: Option<Html>) -> Ht
 /// Says how a paused run goes on. `test` is the hint's test id.
 pub fn play_hint(session: &Session, test: &'static str) -> Html {
     html! {
-        if !session.playing && !session.has_reached_limit() {
+        if !session.is_playing() && !session.acting().has_reached_limit() {
             <b class="play-hint" data-test={test}>{ "Press Play, or step to the next change. " }</b>
         }
     }
@@ -64,9 +64,9 @@ fn usual_sentence(session: &Session) -> Html {
     let event = stepped_event(session);
     html! {
         <>
-            <span class={session.is_live_after_step().then_some("hidden")} aria-live="polite"
+            <span class={session.playback().is_live_after_step().then_some("hidden")} aria-live="polite"
                 data-test="stepped-event">{ event.map(prose) }</span>
-            if event.is_none() && !session.is_live_after_step() {
+            if event.is_none() && !session.playback().is_live_after_step() {
                 { play_hint(session, "play-hint") }
                 <span data-test="replay-rule">{ REPLAY_RULE }</span>
             }
@@ -76,16 +76,16 @@ fn usual_sentence(session: &Session) -> Html {
 
 /// Describes the event at which the clock is paused, unless it is an action, which the feed tells.
 fn stepped_event(session: &Session) -> Option<&str> {
-    let record = session.trace.record(session.cursor);
+    let record = session.trace.record(session.cursor());
     let is_action = matches!(record.kind, RecordKind::Command | RecordKind::Fault);
     let is_reached =
-        record.time == session.intervention_time() && record.time > session.live_start();
-    (!session.playing && is_reached && !is_action).then_some(record.text.as_str())
+        record.time == session.intervention_time() && record.time > session.acting().live_start();
+    (!session.is_playing() && is_reached && !is_action).then_some(record.text.as_str())
 }
 
 fn clock_controls(panel: &Panel, special: Option<State>, sentence: Html) -> Html {
     let session = &panel.session;
-    let (Some(run), Some(clock)) = (session.trace.live(), session.live) else { return html! {} };
+    let (Some(run), Some(clock)) = (session.trace.live(), session.live()) else { return html! {} };
     html! {
         <>
             <div class="caption">
@@ -102,7 +102,7 @@ fn clock_controls(panel: &Panel, special: Option<State>, sentence: Html) -> Html
 
 /// The clock's state, or the way back from the past.
 fn state(panel: &Panel, clock: LiveClock, special: Option<State>) -> Html {
-    let (send, is_playing) = (panel.send.clone(), panel.session.playing);
+    let (send, is_playing) = (panel.send.clone(), panel.session.is_playing());
     let back_to_live = move |_: MouseEvent| {
         send.emit(Action::End);
         if !is_playing {
@@ -129,7 +129,7 @@ fn state(panel: &Panel, clock: LiveClock, special: Option<State>) -> Html {
 pub fn speed(panel: &Panel, test: &'static str) -> Html {
     let Some(run) = panel.session.trace.live() else { return html! {} };
     html! {
-        <Speed slowdown_tenths={run.setup.slowdown_tenths} percent={panel.session.clock_speed()}
+        <Speed slowdown_tenths={run.setup.slowdown_tenths} percent={panel.session.acting().clock_speed()}
             send={panel.send.clone()} {test} />
     }
 }
@@ -165,7 +165,7 @@ fn Speed(SpeedProps { slowdown_tenths, percent, send, test }: &SpeedProps) -> Ht
 }
 
 fn scrubber(panel: &Panel, run: &LiveRun, clock: LiveClock) -> Html {
-    let start = panel.session.live_start();
+    let start = panel.session.acting().live_start();
     let length = clock.latest_reached.since(start).0;
     let step_of = |time: Time| (time.since(start).0 * STEPS).checked_div(length).unwrap_or(STEPS);
     let oninput = panel.send.reform(move |event: InputEvent| {

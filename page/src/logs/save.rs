@@ -109,14 +109,14 @@ fn save_picture(log: &SaveLogProps, name: String, status: &UseStateSetter<String
         lane_height: LANE_HEIGHT,
         nodes_with_lane: log.lanes.clone(),
         axis: Axis::Steps,
-        selected: session.selected,
-        compared_event: session.compared_event,
-        cut: session.cut.clone(),
-        shows_logical_clocks: session.shows_clocks(),
+        selected: session.selected(),
+        compared_event: session.selection.compared_event(),
+        cut: session.selection.cut().cloned(),
+        shows_logical_clocks: session.inspector().shows_clocks(),
         ..whole_run_options(trace)
     };
     let status = status.clone();
-    let mut scene = spacetime(trace, session.cursor, &options);
+    let mut scene = spacetime(trace, session.cursor(), &options);
     for line in caption(session) {
         let line = truncate(&line, (scene.width / CHAR_WIDTH) as usize);
         let at = Point::new(10.0, scene.height + LINE_HEIGHT - 6.0);
@@ -129,10 +129,10 @@ fn save_picture(log: &SaveLogProps, name: String, status: &UseStateSetter<String
 /// Returns the caption's lines: the current event and, if an event is selected, why some events are
 /// faded. A saved picture needs this, because it is viewed without the page.
 fn caption(session: &Session) -> Vec<String> {
-    let (at, record) = (session.cursor, session.trace.record(session.cursor));
+    let (at, record) = (session.cursor(), session.trace.record(session.cursor()));
     let host = record.node.map_or_else(String::new, |it| format!(" at {}", session.trace.name(it)));
     let mut lines = vec![format!("Event {at}{host}: {}", record.text)];
-    if let Some(Target::Event(event)) = session.selected {
+    if let Some(Target::Event(event)) = session.selected() {
         lines.push(format!("Pale events are concurrent with event {event}."));
     }
     lines

@@ -87,7 +87,7 @@ pub fn all(session: &Session, wanted: &str) -> Vec<Chart> {
 /// Returns **All values** of each setting that applies. An exercise has none, because they could
 /// solve it.
 pub fn of_settings(session: &Session) -> Vec<Chart> {
-    if session.exercise.is_some() {
+    if session.exercise().is_some() {
         return Vec::new();
     }
     let (params, values) = (&session.declared.params, &session.declared.values);
@@ -113,7 +113,7 @@ pub fn of_settings(session: &Session) -> Vec<Chart> {
 /// or else that of the changed setting.
 pub fn preferred(session: &Session) -> Option<String> {
     let last = with_kept(session.trace.pattern, |kept| kept.chart.clone());
-    last.or_else(|| Some(values_id(session.settings_change()?.settings.first()?.name)))
+    last.or_else(|| Some(values_id(session.settings().settings_change()?.settings.first()?.name)))
 }
 
 /// Returns the setting that `wanted` names, or else the one that was compared last, or else the

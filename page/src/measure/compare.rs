@@ -100,12 +100,13 @@ impl Component for Compare {
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         let session = &ctx.props().panel.session;
-        self.state.was_seen |= !session.has_open_question();
+        self.state.was_seen |= !session.story().has_open_question();
         with_kept(session.trace.pattern, |kept| kept.comparison = self.state.clone());
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let is_hidden = ctx.props().panel.session.has_open_question() && !self.state.was_seen;
+        let is_hidden =
+            ctx.props().panel.session.story().has_open_question() && !self.state.was_seen;
         html! {
             <>
                 <div class="measure-tools">

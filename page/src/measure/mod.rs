@@ -44,10 +44,10 @@ pub fn Measure(panel: &Panel) -> Html {
         return_focus();
     });
     use_back(close.clone());
-    use_escape(session.selected.is_none().then(|| close.clone()));
+    use_escape(session.selected().is_none().then(|| close.clone()));
 
     let pattern = session.trace.pattern;
-    let key = (pattern, session.declared.values.clone(), session.exercise.is_some());
+    let key = (pattern, session.declared.values.clone(), session.exercise().is_some());
     let listed = use_memo((key, section.clone()), |(_, section)| {
         let wanted = section.clone().or_else(|| chart::preferred(session));
         let wanted = wanted.unwrap_or_default();
@@ -81,7 +81,7 @@ pub fn Presented(panel: &Panel) -> Html {
     let session = &panel.session;
     use_back(panel.send.reform(|()| Action::ShowAllValues(None)));
     let charts = chart::of_settings(session);
-    let wanted = session.setting_in_all_values.map(place::values_id).unwrap_or_default();
+    let wanted = session.changes.setting_in_all_values().map(place::values_id).unwrap_or_default();
     let Some(shown) = charts.iter().find(|it| it.has_id(&wanted)).or(charts.first()) else {
         return html! {};
     };

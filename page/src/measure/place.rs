@@ -31,9 +31,10 @@ pub fn of(id: String) -> Place {
 #[hook]
 pub fn use_requested_values(panel: &Panel, drawer: &Drawer) {
     let Panel { session, send } = panel;
-    let has_drawer = !session.is_in_presentation_mode() && session.demonstration_spec().is_none();
+    let has_drawer =
+        !session.transport.is_presented() && session.settings().demonstration_spec().is_none();
     let (drawer, send) = (drawer.dispatcher(), send.clone());
-    use_effect_with(session.setting_in_all_values.filter(|_| has_drawer), move |name| {
+    use_effect_with(session.changes.setting_in_all_values().filter(|_| has_drawer), move |name| {
         if let Some(name) = name {
             drawer.dispatch(Change::Show(of(values_id(name))));
             send.emit(Action::ShowAllValues(None));
@@ -43,14 +44,16 @@ pub fn use_requested_values(panel: &Panel, drawer: &Drawer) {
 
 /// Covers the scene of a presentation with **All values**, while that is open.
 pub fn values_cover(panel: &Panel) -> Html {
-    let is_open = panel.session.setting_in_all_values.is_some();
+    let is_open = panel.session.changes.setting_in_all_values().is_some();
     html! { if is_open { { trade_off(Part::AllValues, panel) } } }
 }
 
 /// Returns the panel's `send`, which also uncovers the scene when the story moves to another part.
 pub fn uncovering(Panel { session, send }: &Panel) -> Callback<Action> {
     let send = send.clone();
-    if session.setting_in_all_values.is_none() || session.demonstration_spec().is_some() {
+    if session.changes.setting_in_all_values().is_none()
+        || session.settings().demonstration_spec().is_some()
+    {
         return send;
     }
     Callback::from(move |action| {

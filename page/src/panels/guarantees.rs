@@ -67,8 +67,9 @@ pub(super) fn guarantees(panel: &Panel) -> Html {
     let session = &panel.session;
     let may_fail = |verdict: &&Verdict| verdict.promised.is_err() && verdict.when != "sometimes";
     let (allowed, promised): (Vec<_>, Vec<_>) = session.trace.verdicts.iter().partition(may_fail);
-    let is_broken =
-        |verdict: &&Verdict| session.guarantee_status(verdict).icon == StatusIcon::Broken;
+    let is_broken = |verdict: &&Verdict| {
+        session.inspector().guarantee_status(verdict).icon == StatusIcon::Broken
+    };
     html! {
         <>
             <section class="allowed" data-test="not-promised">
@@ -97,7 +98,7 @@ pub(super) fn guarantees(panel: &Panel) -> Html {
 /// **Break it** for `guarantees`. An exercise has none, because the search could solve it.
 fn search(session: &Session, guarantees: Vec<String>) -> Html {
     html! {
-        if session.exercise.is_none() && !session.trace.is_imported() {
+        if session.exercise().is_none() && !session.trace.is_imported() {
             { button(session, guarantees) }
         }
     }
@@ -105,7 +106,7 @@ fn search(session: &Session, guarantees: Vec<String>) -> Html {
 
 /// A guarantee that is not promised, with the reason and its own search.
 fn allowed_item(panel: &Panel, verdict: &Verdict) -> Html {
-    let status = panel.session.guarantee_status(verdict);
+    let status = panel.session.inspector().guarantee_status(verdict);
     let is_broken = status.icon == StatusIcon::Broken;
     let Highlight { enter, leave, class } = panel.highlight(status.event.map(Target::Event));
     html! {
@@ -134,10 +135,10 @@ fn allowed_item(panel: &Panel, verdict: &Verdict) -> Html {
 }
 
 fn item(panel: &Panel, verdict: &Verdict) -> Html {
-    let status = panel.session.guarantee_status(verdict);
+    let status = panel.session.inspector().guarantee_status(verdict);
     let promised = verdict.promised.is_ok();
     let is_unjudged = matches!(verdict.status, VerdictStatus::Unjudged(_))
-        && panel.session.cursor == panel.session.trace.last();
+        && panel.session.cursor() == panel.session.trace.last();
     let (class, icon_name) = match status.icon {
         StatusIcon::Holds if promised => ("holds", "check"),
         StatusIcon::Broken => ("broken", "cross"),

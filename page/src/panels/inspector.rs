@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 /// Returns the selected node, or else the node of the current event.
 fn inspected_node(session: &Session) -> NodeId {
-    match session.selected {
+    match session.selected() {
         Some(Target::Node(node)) => node,
         _ => acting_node(session).unwrap_or(NodeId(0)),
     }
@@ -25,7 +25,7 @@ fn inspected_node(session: &Session) -> NodeId {
 
 /// Returns the node of the current event, or of the latest earlier event that has one.
 fn acting_node(session: &Session) -> Option<NodeId> {
-    let past = session.trace.records[..=session.cursor as usize].iter();
+    let past = session.trace.records[..=session.cursor() as usize].iter();
     past.rev().find_map(|record| record.node)
 }
 
@@ -35,8 +35,8 @@ pub fn inspector(panel: &Panel) -> Html {
     let session = &panel.session;
     let node = inspected_node(session);
     let stage = session.trace.state_queries();
-    let card = stage.card(session.cursor, node);
-    let before = session.cursor.checked_sub(1).map(|at| stage.card(at, node));
+    let card = stage.card(session.cursor(), node);
+    let before = session.cursor().checked_sub(1).map(|at| stage.card(at, node));
     let (card, old) = (&card, before.as_ref());
     let Highlight { enter, leave, class } = panel.highlight(Some(Target::Node(node)));
     html! {
@@ -48,7 +48,7 @@ pub fn inspector(panel: &Panel) -> Html {
             <div class="node-state">{ rows(panel, node, card, old) }</div>
             <div>
                 { comparison(panel, node) }
-                if let Some(Target::Message(message)) = session.selected {
+                if let Some(Target::Message(message)) = session.selected() {
                     { message_card(panel, message) }
                 }
             </div>
@@ -59,7 +59,7 @@ pub fn inspector(panel: &Panel) -> Html {
 fn node_picker(panel: &Panel) -> Html {
     let session = &panel.session;
     let trace = &session.trace;
-    let chosen = match session.selected {
+    let chosen = match session.selected() {
         Some(Target::Node(node)) => Some(node),
         _ => None,
     };
@@ -86,14 +86,14 @@ fn node_picker(panel: &Panel) -> Html {
 fn rows(panel: &Panel, node: NodeId, card: &Card, old: Option<&Card>) -> Html {
     let session = &panel.session;
     let stage = session.trace.state_queries();
-    let status = match stage.statuses(session.cursor)[node.index()] {
+    let status = match stage.statuses(session.cursor())[node.index()] {
         Status::Up => "up",
         Status::Paused => "paused",
         Status::Down => "crashed",
     };
-    let clock = stage.clocks(session.cursor)[node.index()];
-    let disk = stage.fsync_latencies(session.cursor)[node.index()];
-    let now = session.trace.record(session.cursor).time;
+    let clock = stage.clocks(session.cursor())[node.index()];
+    let disk = stage.fsync_latencies(session.cursor())[node.index()];
+    let now = session.trace.record(session.cursor()).time;
     let is_skewed = i64::try_from(now.0) != Ok(clock.0);
     let new = old.map(|old| changed_row_names(old, card)).unwrap_or_default();
     let row = |row: &Row| {
@@ -106,7 +106,7 @@ fn rows(panel: &Panel, node: NodeId, card: &Card, old: Option<&Card>) -> Html {
         <table class="card" data-test="card">
             <tbody>
                 { for card.rows.iter().map(row) }
-                if let Some(wait) = session.trace.countdown(node, session.cursor) {
+                if let Some(wait) = session.trace.countdown(node, session.cursor()) {
                     <tr>
                         <th scope="row">{ "timer" }</th>
                         <td data-test="timer">{ wait.describe(now) }</td>
@@ -137,13 +137,16 @@ fn rows(panel: &Panel, node: NodeId, card: &Card, old: Option<&Card>) -> Html {
 /// user picks. Empty if no other node has a comparable row.
 fn comparison(panel: &Panel, node: NodeId) -> Html {
     let session = &panel.session;
-    let others = session.comparable_nodes(node);
+    let others = session.inspector().comparable_nodes(node);
     if others.is_empty() {
         return html! {};
     }
     let trace = &session.trace;
-    let pair = session.compare_counters(node);
-    let chosen = session.compared_node.filter(|_| session.selected == Some(Target::Node(node)));
+    let pair = session.inspector().compare_counters(node);
+    let chosen = session
+        .selection
+        .compared_node()
+        .filter(|_| session.selected() == Some(Target::Node(node)));
     let onchange = panel.send.reform(move |event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
         Action::CompareNodes(node, select.value().parse().ok().map(NodeId))

@@ -39,13 +39,13 @@ pub fn Interventions(panel: &Panel) -> Html {
             <ul class="acts" data-test="acts">
                 { for listed.into_iter().map(row) }
             </ul>
-            if !unused.is_empty() && session.exercise.is_none() {
+            if !unused.is_empty() && session.exercise().is_none() {
                 <details class="hint" data-test="unused-script">
                     <summary>{ "The story's requests and faults, not in this run" }</summary>
                     <ul class="acts">{ for unused.into_iter().map(row) }</ul>
                 </details>
             }
-            if is_scripted && session.exercise.is_none() {
+            if is_scripted && session.exercise().is_none() {
                 <button class="button small" data-test="skip-script"
                     onclick={panel.on(Action::SkipScript)}>
                     { "Remove the story's requests and faults" }</button>
@@ -78,7 +78,7 @@ fn item(
     };
     let is_given = matches!(planned.source, InterventionSource::Given(_));
     let test = if planned.skipped { "unskip" } else { "remove-act" };
-    let past = planned.event.is_some_and(|event| event <= panel.session.cursor);
+    let past = planned.event.is_some_and(|event| event <= panel.session.cursor());
     let description = match planned.parse_error {
         Some(_) => planned.text.clone(),
         None => text::capitalize(&planned.text),

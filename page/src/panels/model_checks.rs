@@ -242,7 +242,7 @@ fn result(
     checked: &CheckProgress,
     session: &Session,
 ) -> Html {
-    let others = session.differing_settings(check.params);
+    let others = session.settings().differing_settings(check.params);
     let headline = |text: &str| match &others {
         Some(others) => format!("Not your settings. With {others}, {text}"),
         None => capitalize(text),

@@ -32,7 +32,7 @@ pub fn SettingsTab(panel: &Panel) -> Html {
     super::add_styles();
     let root = use_node_ref();
     // On a phone, the card about a change takes some of the list's height.
-    let changed = panel.session.rejected_value_setting();
+    let changed = panel.session.changes.rejected_value_setting();
     let (_, height) = use_size(&root);
     use_effect_with(height, move |_| {
         scroll_into_view(&format!(".above-card .settings [data-test=param-{changed}]"), (0.0, 0.0));
@@ -58,10 +58,10 @@ fn Fields(panel: &Panel) -> Html {
     let Places { above, mut listed, folded } = places(session);
     let starts_open = *use_state(|| listed.len() < CHOICES_MIN);
     // Free play has no room for the main settings in so low a window.
-    if session.live.is_some() && matches_media("(max-height: 364px)") {
+    if session.live().is_some() && matches_media("(max-height: 364px)") {
         listed = [above, listed].concat();
     }
-    let own = session.learner_settings();
+    let own = session.settings().learner_settings();
     let changed = folded.iter().filter(|param| own.contains(&param.name)).count();
     let note = (changed > 0).then(|| format!("{changed} changed"));
     let row = |param: &Param| {
@@ -70,7 +70,7 @@ fn Fields(panel: &Panel) -> Html {
     };
     html! {
         <>
-            if session.exercise.is_some() {
+            if session.exercise().is_some() {
                 <p class="hint locked">
                     { "An exercise lets you change only the settings that its task names." }</p>
             }
@@ -132,7 +132,7 @@ fn Changes(panel: &Panel) -> Html {
 }
 
 fn display(panel: &Panel) -> Html {
-    let speeds = match panel.session.live {
+    let speeds = match panel.session.live() {
         Some(_) => free_play::draw(&Part::Speed(panel)),
         None => speed(panel, "settings-speed"),
     };

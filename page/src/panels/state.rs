@@ -14,7 +14,7 @@ pub fn state(panel: &Panel) -> Html {
             { inspector(panel) }
             // Hide the costs of the whole run while the story asks a question or still hides later
             // events, because they could give an answer away.
-            if !panel.session.has_open_question() && panel.session.last_revealed_event().is_none() {
+            if !panel.session.story().has_open_question() && panel.session.story().last_revealed_event().is_none() {
                 <Memo panel={panel.clone()} view={costs as fn(&Panel) -> Html} />
             }
         </>
@@ -27,7 +27,7 @@ fn costs(panel: &Panel) -> Html {
     let row = |(name, value): (&'static str, Option<f64>)| {
         html! { <tr><th scope="row">{ name }</th><td>{ format_number(value) }</td></tr> }
     };
-    let experiment = panel.session.original_experiment();
+    let experiment = panel.session.story().original_experiment();
     let evidence = experiment.and_then(|it| evidence_tab(trace.pattern, it.purpose));
     let is_evidence = evidence == Some(Tab::State.id());
     let metrics = trace.metrics.iter().map(|metric| (metric.label, metric.value));

@@ -19,17 +19,19 @@ use yew::prelude::*;
 pub fn Reason(panel: &Panel) -> Html {
     adopt_styles(include_str!("style.css"));
     let session = &panel.session;
-    let (id, event) = session.guide_reference().map_or(("", 0), |reason| (reason.id, reason.event));
+    let (id, event) =
+        session.story().guide_reference().map_or(("", 0), |reason| (reason.id, reason.event));
     let entry = use_memo(id.to_string(), |id| explanation(id));
     use_effect_with((id.to_string(), event), {
-        let (send, is_waiting) = (panel.send.clone(), session.cursor == 0 && !session.playing);
+        let (send, is_waiting) =
+            (panel.send.clone(), session.cursor() == 0 && !session.is_playing());
         move |_| {
             if is_waiting && event > 0 && !reduced_motion() {
                 send.emit(Action::TogglePlay);
             }
         }
     });
-    let close = panel.on(Action::SetNotes(session.notes().to_vec()));
+    let close = panel.on(Action::SetNotes(session.reading.notes().to_vec()));
     html! {
         <>
             <section class="why" aria-label="Why this run" data-test="reason">
@@ -73,16 +75,16 @@ fn unknown() -> Html {
 /// Says whether the event that shows the reason is on the screen, or else links to it.
 fn moment(panel: &Panel, event: u32) -> Html {
     let session = &panel.session;
-    if session.cursor == event {
+    if session.cursor() == event {
         return html! { <b>{ "The picture shows it now." }</b> };
     }
     html! {
         <>
-            { if session.cursor < event { "The run stops at " } else { "The run showed it at " } }
+            { if session.cursor() < event { "The run stops at " } else { "The run showed it at " } }
             <span class="inline" role="button" tabindex="0"
                 onclick={panel.on(Action::GoToEvent(event))}>
                 { time(session.trace.record(event).time) }</span>
-            { if session.cursor < event { ", where it shows this." } else { "." } }
+            { if session.cursor() < event { ", where it shows this." } else { "." } }
         </>
     }
 }
@@ -90,20 +92,21 @@ fn moment(panel: &Panel, event: u32) -> Html {
 /// Whether the chapter's part with this `id` tells of a run other than the open one.
 fn is_of_another_run(session: &Session, id: &str) -> bool {
     let mut parts = session.chapter().into_iter().flat_map(|(_, chapter)| &chapter.parts);
-    !session.is_further_run() && parts.any(|part| part.id == id && part.further_run("").is_some())
+    !session.story().is_further_run()
+        && parts.any(|part| part.id == id && part.further_run("").is_some())
 }
 
 /// Lists the story parts up to the current event, newest first.
 fn happened(session: &Session) -> Html {
-    let stops = session.stops();
-    let past = stops.iter().rev().filter(|stop| stop.event <= session.cursor);
+    let stops = session.story().stops();
+    let past = stops.iter().rev().filter(|stop| stop.event <= session.cursor());
     let parts = past.flat_map(|stop| stop.parts.iter().rev().map(|part| (stop.event, part)));
     let items: Vec<Html> = parts
         .filter(|(_, part)| !is_of_another_run(session, part.name))
         .map(|(at, part)| {
             html! {
                 <li><b>{ part.title }</b><small>{ time(session.trace.record(at).time) }</small>
-                    <p>{ prose(&session.text_without_card(part)) }</p></li>
+                    <p>{ prose(&session.story().text_without_card(part)) }</p></li>
             }
         })
         .collect();

@@ -52,7 +52,9 @@ pub fn save(session: &Session, format: Format, notify: Callback<String>) {
     let (link, trace) = (&session.link, &session.trace);
     let (mime, text) = match format {
         Format::Svg(sheet) | Format::Png(sheet) => {
-            if let Some(scene) = session.scene(Room::Wide).filter(|_| sheet == DrawingKind::Stage) {
+            if let Some(scene) =
+                session.inspector().scene(Room::Wide).filter(|_| sheet == DrawingKind::Stage)
+            {
                 let (text, area) = (stage::to_svg(&scene, &drawing_css()), scene.room.area());
                 return save_svg(name, text, (area.width, area.height), notify);
             }
@@ -68,12 +70,12 @@ pub fn save(session: &Session, format: Format, notify: Callback<String>) {
 /// Saves the command line's output. The session's trace has the story as the page tells it, so the
 /// link runs again, once its adaptive story has loaded.
 fn save_json(session: Session, name: String, notify: Callback<String>) {
-    let needed = vec![Session::adaptive_chunk(&session.link.pattern)];
+    let needed = vec![session::chunks::adaptive(&session.link.pattern)];
     let save = move |()| {
         let Session { link, trace, .. } = &session;
         let plain = if trace.live().is_none() { catalog().run(link) } else { None };
         let document = Document::new(link, plain.as_ref().unwrap_or(trace));
-        let text = serde_json::to_string(&session.append_story(document));
+        let text = serde_json::to_string(&session.story().append_story(document));
         save_and_report(&name, "application/json", &text.unwrap_or_default(), &notify);
     };
     Wait::new(needed, save.into()).forget();

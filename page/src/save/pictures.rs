@@ -55,14 +55,14 @@ pub fn whole_run_options(trace: &Trace) -> SpacetimeOptions {
 /// Returns the drawing to save: the stage at the current event, or the visible range of the
 /// diagram with its charts.
 pub(super) fn scene(session: &Session, sheet: DrawingKind) -> Drawing {
-    let (trace, selected) = (&session.trace, session.selected);
+    let (trace, selected) = (&session.trace, session.selected());
     match sheet {
         DrawingKind::Stage => {
             let options = TopologyOptions { selected, ..TopologyOptions::default() };
-            topology(trace, session.cursor, &options)
+            topology(trace, session.cursor(), &options)
         }
         DrawingKind::Diagram => {
-            let shows_logical_clocks = session.shows_clocks();
+            let shows_logical_clocks = session.inspector().shows_clocks();
             let Viewport { axis, from, to, .. } = Viewport::shown(session);
             let whole = whole_run_options(trace);
             let width = if to - from < 1.0 { RANGE_WIDTH } else { whole.width };

@@ -19,7 +19,7 @@ fn iframe(shared: &Shared, part: Embed) -> String {
     let link = Link { run: None, embed: Some(part.link_keyword().to_string()), ..shared.link() };
     let address = url(&link.to_url_safe());
     let (address, title) = (Escaped(&address), Escaped(shared.session.declared.about.title));
-    let is_tall = part == Embed::Chart || shared.session.exercise.is_some();
+    let is_tall = part == Embed::Chart || shared.session.exercise().is_some();
     let height = if is_tall { TALL_HEIGHT } else { HEIGHT };
     format!(
         "<iframe src=\"{address}\" width=\"{WIDTH}\" height=\"{height}\" style=\"max-width:100%\" \
@@ -36,7 +36,7 @@ pub(super) struct Props {
 #[component]
 pub(super) fn EmbedCode(Props { shared, on_copied }: &Props) -> Html {
     let trace = &shared.session.trace;
-    let has_story = shared.session.live.is_none();
+    let has_story = shared.session.live().is_none();
     let chosen = use_state(|| if has_story { Embed::Story } else { Embed::Run });
     let offered = [
         (Embed::Story, "Story", has_story),

@@ -167,7 +167,7 @@ fn fold(summary: &'static str, test: &'static str, content: Html) -> Html {
 
 fn prepare_button(MenuProps { shared, close, open_editor, .. }: &MenuProps) -> Html {
     // Notes and exercises need a finished run.
-    if shared.session.live.is_some() || crate::owner::tab().is_assessed() {
+    if shared.session.live().is_some() || crate::owner::tab().is_assessed() {
         return html! {};
     }
     let is_custom = is_custom_exercise(&shared.session);

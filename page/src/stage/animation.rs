@@ -119,7 +119,7 @@ impl Component for Animation {
             return false;
         }
         self.shown = Rc::new(if let Some(session) = playback {
-            session.clip_frame(&transition.from, target, time)
+            session.playback().clip_frame(&transition.from, target, time)
         } else if transition.is_reverse {
             frame(target, &transition.from, 1.0 - time)
         } else {

@@ -38,29 +38,30 @@ impl Heard {
     /// Returns the state in which all of `session` counts as heard.
     fn all_of(session: &Session) -> Heard {
         Heard {
-            passages: passages(session, &session.panel_content()),
+            passages: passages(session, &session.story().panel_content()),
             event: spoken_event(session),
             subject: subject(session),
             settings: session.link.params.clone(),
-            is_running: session.can_pause(),
+            is_running: session.transport.can_pause(),
             text: String::new(),
         }
     }
 
     fn follow_playback(&mut self, session: &Session) {
         // An answer may start playback, and must be confirmed all the same.
-        let choice = session.panel_content().question.as_ref().and_then(choice);
+        let choice = session.story().panel_content().question.as_ref().and_then(choice);
         if let Some(choice) = choice.filter(|choice| !self.passages.contains(choice)) {
             self.passages.push(choice.clone());
             self.text = choice;
-        } else if session.can_pause() && !self.is_running && session.exercise.is_none() {
+        } else if session.transport.can_pause() && !self.is_running && session.exercise().is_none()
+        {
             self.text = PLAYING.to_string();
         }
     }
 
     /// Takes in a session at rest. `code` is the sentence about the line that runs.
     fn come_to_rest(&mut self, session: &Session, code: &str) {
-        let passages = passages(session, &session.panel_content());
+        let passages = passages(session, &session.story().panel_content());
         let event = spoken_event(session);
         let mut new = passages.clone();
         new.retain(|passage| !self.passages.contains(passage));
@@ -83,8 +84,8 @@ pub fn Announcer(Panel { session, .. }: &Panel) -> Html {
     let shows_code = tab == Some(Tab::Algorithm) || session.embed() == Some(Embed::Code);
     let heard = use_mut_ref(|| Heard::all_of(session));
     let mut heard = heard.borrow_mut();
-    let is_at_rest = !session.playing && !session.is_part_still_moving();
-    let has_card = session.has_changed_setting() && !session.embedded();
+    let is_at_rest = !session.is_playing() && !session.playback().is_part_still_moving();
+    let has_card = session.settings().has_changed_setting() && !session.embedded();
     let is_new_change = has_card && heard.settings != session.link.params;
     if heard.subject != subject(session) || is_new_change && is_at_rest {
         *heard = Heard::all_of(session);
@@ -95,24 +96,24 @@ pub fn Announcer(Panel { session, .. }: &Panel) -> Html {
         heard.follow_playback(session);
     }
     heard.settings.clone_from(&session.link.params);
-    heard.is_running = session.can_pause();
+    heard.is_running = session.transport.can_pause();
     html! { <LiveRegion text={heard.text.clone()} test="announcement" /> }
 }
 
 fn subject(session: &Session) -> Subject {
-    (session.trace.pattern, session.exercise.as_ref().map(|exercise| exercise.task.clone()))
+    (session.trace.pattern, session.exercise().map(|exercise| exercise.task.clone()))
 }
 
 /// Returns the current event's time and description.
 fn spoken_event(session: &Session) -> String {
-    let record = session.trace.record(session.cursor);
+    let record = session.trace.record(session.cursor());
     // Screen readers skip the bar between the sides of a partition.
-    let event = session.event_sentence().replace(" | ", ", apart from ");
+    let event = session.playback().event_sentence().replace(" | ", ", apart from ");
     format!("{}: {event}", text::time(record.time))
 }
 
 fn spoken_line(session: &Session) -> String {
-    let Some(line) = session.highlighted_line() else { return String::new() };
+    let Some(line) = session.inspector().highlighted_line() else { return String::new() };
     let code = line.text(&session.declared.params, &session.declared.values);
     format!(" Line {} runs: {code}.", line.number)
 }
@@ -136,32 +137,34 @@ pub fn spoken(passages: &[String]) -> String {
 fn place(session: &Session) -> Option<String> {
     match session.chapter() {
         Some((index, chapter)) => Some(format!("Chapter {}: {}.", index + 1, chapter.title)),
-        None => Some(format!("Experiment: {}", text::with_period(session.experiment()?.title))),
+        None => {
+            Some(format!("Experiment: {}", text::with_period(session.story().experiment()?.title)))
+        }
     }
 }
 
 /// Returns the texts of the story column, in reading order.
 pub fn passages(session: &Session, page: &PanelContent) -> Vec<String> {
     let mut all = Vec::new();
-    let has_story = session.exercise.is_none() && !session.hides_story();
+    let has_story = session.exercise().is_none() && !session.story().hides_story();
     let is_on_the_way =
-        session.follows_story() && session.narration_source() != NarrationSource::Part;
+        session.follows_story() && session.playback().narration_source() != NarrationSource::Part;
     if has_story {
         all.extend(place(session));
     }
     if has_story && !is_on_the_way {
         for part in &page.parts {
-            let (heading, body) = session.heading_and_text(part);
+            let (heading, body) = session.story().heading_and_text(part);
             all.push(format!("{} {body}", text::with_period(heading)));
         }
         all.extend(page.recent_answers.iter().filter_map(verdict));
-        all.extend(session.experiment_result().map(|result| format!("Result: {result}")));
+        all.extend(session.story().experiment_result().map(|result| format!("Result: {result}")));
     }
-    let notes = session.notes().iter().filter(|note| note.event == session.cursor);
+    let notes = session.reading.notes().iter().filter(|note| note.event == session.cursor());
     all.extend(notes.map(|note| format!("Note from the link: {}", note.text)));
     all.extend(page.question.as_ref().and_then(choice));
-    if let Some((_, question)) = session.question() {
-        let options = session.option_order(question).into_iter();
+    if let Some((_, question)) = session.story().question() {
+        let options = session.story().option_order(question).into_iter();
         let options: String = options.map(|at| format!(" {}.", question.options[at])).collect();
         all.push(format!("{QUESTION}{}{options}", question.question));
     }

@@ -76,9 +76,10 @@ pub fn use_arguments(
     let argument = |(at, arg): (usize, &ArgSpec)| {
         let options = options(session, to, arg);
         let text = match (&typed[at], arg.kind) {
-            (None, ArgKind::Number(least, _, usual)) => {
-                session.number_field_default_at(to, spec.verb, (least, usual)).to_string()
-            }
+            (None, ArgKind::Number(least, _, usual)) => session
+                .teaching()
+                .number_field_default_at(to, spec.verb, (least, usual))
+                .to_string(),
             // The chosen row may no longer be on the node's card.
             (text, ArgKind::CardRowName(..)) => {
                 let chosen = options.iter().find(|option| Some(&option.text) == text.as_ref());
@@ -187,7 +188,7 @@ fn options(session: &Session, to: NodeId, arg: &ArgSpec) -> Vec<ListOption> {
                 let text = row.name.strip_prefix(prefix)?.trim_start().to_string();
                 Some(ListOption { label: format!("{text}: {}", row.value), text })
             };
-            let rows = session.trace.state_queries().card(session.cursor, to).rows;
+            let rows = session.trace.state_queries().card(session.cursor(), to).rows;
             rows.into_iter().filter_map(option).collect()
         }
         ArgKind::Number(..) | ArgKind::Node(_) => Vec::new(),
@@ -214,7 +215,7 @@ fn defaults(session: &Session, spec: &CommandSpec, to: Option<NodeId>) -> Vec<Op
             word.to_string()
         }
         // A second like by the same user would waste an exercise's budget.
-        ArgKind::Word(words) if spec.verb == "like" && session.exercise.is_some() => {
+        ArgKind::Word(words) if spec.verb == "like" && session.exercise().is_some() => {
             unused_word(session, words).to_string()
         }
         ArgKind::Word(words) => words.first().copied().unwrap_or("").to_string(),

@@ -67,16 +67,16 @@ impl Component for VerdictBanner {
 /// Returns the headline of the banner, if this mode has one. Other texts then leave it out.
 pub fn banner_headline(session: &Session) -> Option<String> {
     let is_in_frame =
-        session.live.is_none() && !session.embedded() && !session.is_in_presentation_mode();
-    if !is_in_frame || session.has_what_if() {
+        session.live().is_none() && !session.embedded() && !session.transport.is_presented();
+    if !is_in_frame || session.story().has_what_if() {
         return None;
     }
-    session.violation(&BlameTrials::default()).map(|violation| violation.headline)
+    session.inspector().violation(&BlameTrials::default()).map(|violation| violation.headline)
 }
 
 /// Whether the run breaks a guarantee while a rule is off, and the banner is to report it.
 fn may_blame_a_rule(session: &Session) -> bool {
-    if session.has_what_if() || session.story_reports_violations() {
+    if session.story().has_what_if() || session.inspector().story_reports_violations() {
         return false;
     }
     let is_broken = |verdict: &Verdict| matches!(verdict.status, VerdictStatus::Broken(..));
@@ -85,12 +85,12 @@ fn may_blame_a_rule(session: &Session) -> bool {
 
 fn banner(panel: &Panel, blame: &BlameTrials) -> Html {
     // The What if card says what a change breaks. The banner would add what the chapter breaks.
-    if panel.session.has_what_if() {
+    if panel.session.story().has_what_if() {
         return html! {};
     }
-    let Some(violation) = panel.session.violation(blame) else { return html! {} };
+    let Some(violation) = panel.session.inspector().violation(blame) else { return html! {} };
     // The card about a changed setting needs the room, and explains the same violation.
-    let is_open = !panel.session.has_changed_setting() && matches_media(ROOMY);
+    let is_open = !panel.session.settings().has_changed_setting() && matches_media(ROOMY);
     html! {
         <section class="verdict-banner" data-test="broken" aria-label="Verdict">
             <details open={is_open}>

@@ -70,7 +70,7 @@ impl Choice {
 pub fn action(session: &Session, intervention: &AnyIntervention, time: Option<Time>) -> Action {
     match time {
         Some(time) => Action::AddTimedIntervention(intervention.text_at(time, &session.trace.cast)),
-        None => session.action_to_add(intervention),
+        None => session.acting().action_to_add(intervention),
     }
 }
 
@@ -86,7 +86,7 @@ pub enum Effect {
 impl Effect {
     /// Returns where `intervention` takes effect. A fault stays in its chapter.
     pub fn of(self, session: &Session, intervention: &AnyIntervention) -> Effect {
-        if session.keeps_in_story(intervention) { Effect::InPlace } else { self }
+        if session.story().keeps_in_story(intervention) { Effect::InPlace } else { self }
     }
 }
 
@@ -94,13 +94,13 @@ impl Effect {
 pub fn perform(panel: &Panel, effect: Effect, intervention: &AnyIntervention, time: Option<Time>) {
     let session = &panel.session;
     // Closing the menu resumes the playback, which must not move an exercise's intervention.
-    let time = time.or_else(|| session.exercise.as_ref().map(|_| session.intervention_time()));
+    let time = time.or_else(|| session.exercise().map(|_| session.intervention_time()));
     panel.send.emit(Action::Select(None));
     match effect.of(session, intervention) {
         Effect::InPlace => panel.send.emit(action(session, intervention, time)),
         Effect::Branch => {
             let time = time.unwrap_or_else(|| session.intervention_time());
-            let link = session.branch_link(time, &intervention.text(&session.trace.cast));
+            let link = session.acting().branch_link(time, &intervention.text(&session.trace.cast));
             // Going through the address loads the code of free play.
             navigate(&link);
         }
@@ -108,7 +108,7 @@ pub fn perform(panel: &Panel, effect: Effect, intervention: &AnyIntervention, ti
 }
 
 pub fn status(session: &Session, node: NodeId) -> Status {
-    session.trace.state_queries().statuses(session.cursor)[node.index()]
+    session.trace.state_queries().statuses(session.cursor())[node.index()]
 }
 
 /// Returns the choices that apply to the node's status: crash, pause, resume or restart.
@@ -125,14 +125,14 @@ fn status_choices(session: &Session, node: NodeId) -> Vec<Choice> {
             vec![Choice::new("Restart", ActionStyle::Repair, AnyIntervention::restart(node))]
         }
     };
-    all.retain(|choice| session.budget_allows(&choice.intervention));
+    all.retain(|choice| session.teaching().budget_allows(&choice.intervention));
     all
 }
 
 /// Returns the choices for a node's status and for its connections.
 pub fn node_choices(session: &Session, node: NodeId) -> Vec<Choice> {
     let (cast, cuts) =
-        (&session.trace.cast, session.trace.state_queries().cut_connections(session.cursor));
+        (&session.trace.cast, session.trace.state_queries().cut_connections(session.cursor()));
     let is_connected = cuts.iter().filter(|(from, _)| *from == node).count() + 1 < cast.len();
     let network = [
         is_connected.then(|| {
@@ -143,7 +143,10 @@ pub fn node_choices(session: &Session, node: NodeId) -> Vec<Choice> {
     ];
     let mut all = status_choices(session, node);
     all.extend(
-        network.into_iter().flatten().filter(|choice| session.budget_allows(&choice.intervention)),
+        network
+            .into_iter()
+            .flatten()
+            .filter(|choice| session.teaching().budget_allows(&choice.intervention)),
     );
     all
 }
@@ -157,17 +160,17 @@ pub fn message_name(session: &Session, message: &Message) -> String {
 
 /// Whether the message with index `id` is on its way.
 pub fn is_in_flight(session: &Session, id: u32) -> bool {
-    session.trace.in_flight(session.cursor).any(|(other, _)| other == id)
+    session.trace.in_flight(session.cursor()).any(|(other, _)| other == id)
 }
 
 /// Returns the choices for the message with index `id`. Unless the message is in flight, they apply
 /// at the moment when it is sent. Free play cannot go back to that moment, so it then has none.
 pub fn message_choices(session: &Session, id: u32, message: &Message) -> Vec<Choice> {
     let is_in_flight = is_in_flight(session, id);
-    if session.live.is_some() && !is_in_flight {
+    if session.live().is_some() && !is_in_flight {
         return Vec::new();
     }
-    let time = session.fault_time(id, message).filter(|_| session.live.is_none());
+    let time = session.acting().fault_time(id, message).filter(|_| session.live().is_none());
     let fault = |label: &str, style, fault| Choice {
         time,
         ..Choice::new(label, style, AnyIntervention::MessageFault(message.name, fault))
@@ -187,14 +190,16 @@ pub fn message_choices(session: &Session, id: u32, message: &Message) -> Vec<Cho
         delay,
         is_in_flight.then_some(Choice { time: None, ..deliver }),
     ];
-    let allowed =
-        all.into_iter().flatten().filter(|choice| session.budget_allows(&choice.intervention));
+    let allowed = all
+        .into_iter()
+        .flatten()
+        .filter(|choice| session.teaching().budget_allows(&choice.intervention));
     let is_futile = |intervention: &AnyIntervention| match intervention {
         AnyIntervention::MessageFault(_, fault) => !can_affect(message, *fault),
         _ => false,
     };
     allowed
-        .filter(|choice| session.exercise.is_none() || !is_futile(&choice.intervention))
+        .filter(|choice| session.exercise().is_none() || !is_futile(&choice.intervention))
         .map(|choice| Choice { test_id: format!("letter-{}", choice.test_id), ..choice })
         .collect()
 }
@@ -202,7 +207,7 @@ pub fn message_choices(session: &Session, id: u32, message: &Message) -> Vec<Cho
 /// Returns a delay for `message` that is long enough to be noticed. An exercise gets none, because
 /// it could give the answer away.
 pub fn suggested_delay(session: &Session, message: &Message) -> Option<Span> {
-    if session.exercise.is_some() {
+    if session.exercise().is_some() {
         return None;
     }
     if let Some(run) = session.trace.live() {

@@ -44,7 +44,8 @@ pub fn Twin(Props { session, notify }: &Props) -> Html {
     let notify = notify.clone();
     use_effect_with(Rc::as_ptr(&session.trace), move |_| {
         let is_wanted = Rc::new(Cell::new(session.trace.last() <= EVENTS_MAX));
-        let (wanted, link) = (is_wanted.clone(), session.live_link_until(session.trace.last()));
+        let (wanted, link) =
+            (is_wanted.clone(), session.acting().live_link_until(session.trace.last()));
         let chunks = vec![format!("{}-live", link.pattern)];
         let compute = move |()| {
             let Some(lesson) = catalog().get(&link.pattern).filter(|_| wanted.get()) else {
@@ -68,13 +69,15 @@ pub fn Twin(Props { session, notify }: &Props) -> Html {
 
 fn effects(twin: Trace) -> Effects {
     Callback::from(move |(panel, effect, scene): (Panel, Effect, Rc<Scene>)| {
-        let (session, event) = (&panel.session, panel.session.cursor);
+        let (session, event) = (&panel.session, panel.session.cursor());
         let is_twin =
             twin.record(event).running_digest == session.trace.record(event).running_digest;
         let mut clicks = if is_twin { clicks_in(&twin, event, &scene) } else { Vec::new() };
         clicks.retain(|(_, click)| match click {
-            ClickEffect::Intervention(_, intervention) => session.offers_verb(intervention.verb()),
-            ClickEffect::ChangeSetting(..) => session.exercise.is_none(),
+            ClickEffect::Intervention(_, intervention) => {
+                session.teaching().offers_verb(intervention.verb())
+            }
+            ClickEffect::ChangeSetting(..) => session.exercise().is_none(),
             ClickEffect::Menu(_) => true,
             // In a story, these parts of a node open its menu.
             ClickEffect::Rewind(..)
@@ -125,16 +128,16 @@ pub fn apply(panel: &Panel, effect: Effect, click: &ClickEffect) {
     let session = &panel.session;
     match click {
         ClickEffect::Intervention(_, intervention)
-            if effect.of(session, intervention) == Effect::Branch || session.live.is_some() =>
+            if effect.of(session, intervention) == Effect::Branch || session.live().is_some() =>
         {
             perform(panel, effect, intervention, None);
         }
         ClickEffect::Intervention(_, intervention) => {
             let intervention = without_role(session, intervention);
             // A preset argument could waste one of an exercise's few interventions.
-            let has_choice = session.exercise.is_some() && has_arguments(&intervention);
+            let has_choice = session.exercise().is_some() && has_arguments(&intervention);
             match aim(&intervention).and_then(Aim::node) {
-                Some(node) if has_choice || !session.budget_allows(&intervention) => {
+                Some(node) if has_choice || !session.teaching().budget_allows(&intervention) => {
                     suggest_word_of(intervention);
                     open_menu(node);
                 }
@@ -202,6 +205,7 @@ fn has_arguments(intervention: &AnyIntervention) -> bool {
 fn without_role(session: &Session, intervention: &AnyIntervention) -> AnyIntervention {
     let resolve = |role: &Aim| {
         let link = session
+            .acting()
             .branch_link(session.intervention_time(), &intervention.text(&session.trace.cast));
         let trace = catalog().get(&link.pattern)?.run(&link);
         let source = InterventionSource::Link(link.interventions.len() as u32 - 1);

@@ -41,7 +41,7 @@ pub fn use_first_touch(panel: &Panel, effect: Effect, scene: Option<&Rc<Scene>>)
         Watcher::of("focusin", notify.into())
     });
     let notify = use_callback(effects.setter(), |loaded, effects| effects.set(Some(loaded)));
-    let (session, cursor) = (&panel.session, panel.session.cursor);
+    let (session, cursor) = (&panel.session, panel.session.cursor());
     let effects = effects.as_ref().filter(|(run, _)| Rc::ptr_eq(run, &session.trace));
     let acting = scene.map(|scene| match effects {
         Some((_, effects)) => effects.emit((panel.clone(), effect, scene.clone())),
@@ -65,7 +65,7 @@ pub fn use_first_touch(panel: &Panel, effect: Effect, scene: Option<&Rc<Scene>>)
         }
     });
     let loader = html! {
-        if *is_touched && scene.is_some() && session.live.is_none() {
+        if *is_touched && scene.is_some() && session.live().is_none() {
             <Lazy view={LazyView::Twin(effects::Props { session: session.clone(), notify })} />
         }
     };

@@ -29,7 +29,7 @@ const VERDICT_CHARS_MAX: usize = 48;
 
 pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
     let session = &panel.session;
-    let shown = session.key_settings();
+    let shown = session.settings().key_settings();
     let verdict = verdict.map(|(text, color)| qualified(text, *color, warning(session)));
     let declared = &session.declared;
     let params = shown.iter().filter_map(|(name, _)| declared.params.get(name));
@@ -49,7 +49,7 @@ pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
                     { clauses(&text) }
                 </strong>
             }
-            <MoreSettings way_to_settings={session.key_settings_shortcut()} />
+            <MoreSettings way_to_settings={session.settings().key_settings_shortcut()} />
         </div>
     }
 }
@@ -106,9 +106,9 @@ struct Props {
 /// Compares the session only by its settings, so that playback does not render the controls again.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
-        self.panel.session.has_same_change(&other.panel.session)
-            && self.panel.session.rejected_value_reason()
-                == other.panel.session.rejected_value_reason()
+        self.panel.session.settings().has_same_change(&other.panel.session)
+            && self.panel.session.changes.rejected_value_reason()
+                == other.panel.session.changes.rejected_value_reason()
             && self.shown == other.shown
     }
 }
@@ -119,7 +119,7 @@ fn Settings(Props { panel, shown }: &Props) -> Html {
     let params = shown.iter().filter_map(|(name, label)| Some((declared.params.get(name)?, label)));
     let params = params.filter(|(param, _)| param.applies(&declared.values));
     let mut changed = Vec::new();
-    if let Some(change) = panel.session.settings_change() {
+    if let Some(change) = panel.session.settings().settings_change() {
         changed.extend(change.settings.iter().map(|it| it.name).chain(change.side_effect_settings));
     }
     params.map(|(param, label)| setting(panel, param, label, &changed)).collect()

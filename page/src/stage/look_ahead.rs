@@ -19,8 +19,11 @@ const SLICE_MS: u32 = 4;
 #[hook]
 pub fn use_look_ahead(session: &Rc<Session>, player: &Player) {
     let job = Rc::new((session.clone(), player.clone()));
-    if session.live.is_none() && (session.clip().is_none() || session.is_in_reading_pause()) {
-        let quiet_ms = if session.has_changed_setting() { CHANGED_QUIET_MS } else { QUIET_MS };
+    if session.live().is_none()
+        && (session.clip().is_none() || session.transport.is_in_reading_pause())
+    {
+        let quiet_ms =
+            if session.settings().has_changed_setting() { CHANGED_QUIET_MS } else { QUIET_MS };
         continue_in(quiet_ms, Rc::downgrade(&job));
     }
     use_mut_ref(|| job.clone()).replace(job);
@@ -31,7 +34,7 @@ fn continue_in(delay_ms: u32, job: Weak<(Rc<Session>, Player)>) {
         let Some(current) = job.upgrade() else { return };
         let (session, player) = &*current;
         let until = js_sys::Date::now() + f64::from(SLICE_MS);
-        if !session.prepare_playback(player.viewing(), &|| js_sys::Date::now() < until) {
+        if !session.playback().prepare_playback(player.viewing(), &|| js_sys::Date::now() < until) {
             continue_in(SLICE_MS, job);
         }
     };

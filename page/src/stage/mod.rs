@@ -79,7 +79,7 @@ pub struct Props {
 impl Props {
     /// Returns the callback that dispatches hover changes.
     pub fn on_hover(&self) -> Callback<Option<Target>> {
-        let (send, hovered) = (self.send.clone(), self.session.hovered);
+        let (send, hovered) = (self.send.clone(), self.session.selection.hovered());
         Callback::from(move |target| {
             if target != hovered {
                 send.emit(Action::Hover(target));
@@ -103,12 +103,13 @@ pub fn Stage(props: &Props) -> Html {
     let line = use_state(|| None::<CutLine>);
     let cut_line = line.as_ref().filter(|line| line.belongs_to(session));
     let measured = width > 0.0 && height > 0.0;
-    let moment = (session.trace.digest(), use_experiment(&session.link), session.cursor);
+    let moment = (session.trace.digest(), use_experiment(&session.link), session.cursor());
     let rooms = scene::rooms(undivided, props.text_px);
     let planned = session.clip().and_then(|clip| clip.end_scene()).cloned().map(ByAddress);
-    let style = (planned, use_motion(), session.narration_source() == NarrationSource::Step);
-    let scene = use_memo((moment, style, session.scene_options(), rooms), |(.., rooms)| {
-        rooms.iter().find_map(|room| session.scene(*room)).map(Rc::new)
+    let style =
+        (planned, use_motion(), session.playback().narration_source() == NarrationSource::Step);
+    let scene = use_memo((moment, style, session.story().scene_options(), rooms), |(.., rooms)| {
+        rooms.iter().find_map(|room| session.inspector().scene(*room)).map(Rc::new)
     });
     props.player.set_room((*scene).as_ref().map(|scene| scene.room));
     look_ahead::use_look_ahead(session, &props.player);
@@ -124,14 +125,14 @@ pub fn Stage(props: &Props) -> Html {
     let options = TopologyOptions {
         width: width / zoom,
         height: height / zoom,
-        selected: session.selected,
-        hovered: session.hovered,
-        compared_node: session.compared_node,
+        selected: session.selected(),
+        hovered: session.selection.hovered(),
+        compared_node: session.selection.compared_node(),
         compact: width < 460.0 || height < 230.0,
         shows_all_nodes: !session.follows_story(),
     };
     let pick = {
-        let (selected, send, line) = (session.selected, props.send.clone(), line.setter());
+        let (selected, send, line) = (session.selected(), props.send.clone(), line.setter());
         Callback::from(move |Pick { target, extends, .. }: Pick| {
             line.set(None);
             if let (true, Some(Target::Node(node)), Some(Target::Node(other))) =
@@ -143,20 +144,20 @@ pub fn Stage(props: &Props) -> Html {
             send.emit(Action::Select(if target == selected { None } else { target }));
         })
     };
-    let drag = if session.offers_split() {
+    let drag = if session.inspector().offers_split() {
         on_drag(session.trace.clone(), options.clone(), fitted.clone(), ring, line.setter())
     } else {
         Callback::noop()
     };
     let gestures = Gestures { pick, hover: props.on_hover(), drag, pinch: Callback::from(|_| ()) };
     let panel = props.panel();
-    let branches = session.can_branch() && !props.is_editing;
+    let branches = session.acting().can_branch() && !props.is_editing;
     let effect = if branches { Effect::Branch } else { Effect::InPlace };
     let FirstTouch { touch, loader, acting } = use_first_touch(&panel, effect, (*scene).as_ref());
     let (setting_lines, on_draw) = use_setting_lines(&panel, &fitted);
     let size = (menu::SIZE.0 / zoom, menu::SIZE.1 / zoom);
     // Place the menu near the selection, where it hides as little of the drawing as possible.
-    let menu_position = match (session.selected, &fitted) {
+    let menu_position = match (session.selected(), &fitted) {
         (Some(target), Some(fitted)) => {
             fitted.bounds(target).map(|bounds| Place::Beside(fitted.clone(), bounds))
         }
@@ -168,7 +169,7 @@ pub fn Stage(props: &Props) -> Html {
     };
     let side =
         ring.map_or(PanelPosition::Top, |ring| (ring.best_side)(&session.trace, &options, size));
-    let verdict = (*scene).as_ref().and_then(|scene| session.status_line(scene));
+    let verdict = (*scene).as_ref().and_then(|scene| session.playback().status_line(scene));
     html! {
         <>
         { key_settings(&panel, verdict) }
@@ -181,7 +182,7 @@ pub fn Stage(props: &Props) -> Html {
                 { setting_lines }
             } else if let Some(ring) = ring.filter(|_| measured) {
                 { (ring.drawing)(svg::Props {
-                    scene: Rc::new((ring.topology)(&session.trace, session.cursor, &options)),
+                    scene: Rc::new((ring.topology)(&session.trace, session.cursor(), &options)),
                     layer: Layer::Stage,
                     player: props.player.clone(),
                     is_focusable: true,
@@ -200,7 +201,7 @@ pub fn Stage(props: &Props) -> Html {
                 <Lazy view={LazyView::CutMenu(Rc::new(CutMenu { panel, effect, side, fitted,
                     line: cut_line.clone(), set: line.setter() }))} />
             }
-        } else if let Some(target) = session.selected {
+        } else if let Some(target) = session.selected() {
             <Lazy view={LazyView::SelectionMenu(menu::Props { panel, target, effect,
                 place: menu_position, side, inspect: props.inspect.clone() })} />
         }
@@ -212,7 +213,7 @@ pub fn Stage(props: &Props) -> Html {
 /// leaves that to the prefetching, which a reader can switch off to save data.
 #[hook]
 pub fn use_motion() -> bool {
-    let chunk = Session::motion_chunk();
+    let chunk = session::chunks::motion();
     let can_wait = cfg!(feature = "chunks") && reduced_motion();
     let is_loaded = chunks::is_loaded(&chunk);
     use_chunks(Vec::from_iter((!can_wait).then_some(chunk)), chunks::Place::InView, Urgency::Now);
@@ -222,14 +223,14 @@ pub fn use_motion() -> bool {
 /// Returns the CSS class `no-mechanism` if the current chapter hides the diagram's labels. A
 /// chapter hides them if they would reveal a mechanism before the story introduces it.
 pub fn mechanism_class(session: &Session) -> Option<&'static str> {
-    let chapter = session.part().and(session.chapter());
+    let chapter = session.story().part().and(session.chapter());
     chapter.is_some_and(|(_, chapter)| chapter.hides_mechanism).then_some("no-mechanism")
 }
 
 /// Returns the CSS class `stepping` if the subtitle speaks in place of the story's text, and also
 /// `playing` while a way plays.
 pub fn narrator_class(session: &Session) -> Option<&'static str> {
-    match session.narration_source() {
+    match session.playback().narration_source() {
         NarrationSource::Part => None,
         NarrationSource::Step => Some("stepping"),
         NarrationSource::Title => Some("stepping playing"),

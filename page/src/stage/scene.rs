@@ -99,12 +99,18 @@ pub fn SceneView(Props { session, fitted, gestures, acting, on_draw }: &Props) -
     let view_box = fitted.view_box();
     let before = use_mut_ref(|| session.clone()).replace(session.clone());
     let duration_ms = duration_ms(&before, session);
-    let playback =
-        (session.clip().is_some() && !session.is_in_reading_pause()).then(|| session.clone());
-    let rewound = session.rewinds_from(&before).then(|| session.before_clip()).flatten();
+    let playback = (session.clip().is_some() && !session.transport.is_in_reading_pause())
+        .then(|| session.clone());
+    let rewound = session
+        .playback()
+        .rewinds_from(&before)
+        .then(|| session.playback().before_clip())
+        .flatten();
     let previous_scene = use_mut_ref(|| scene.clone()).replace(scene.clone());
     // A step that interrupts another sets out from that one's result, so that no two states mix.
-    let is_step = !session.can_pause() && !before.can_pause() && session.cursor != before.cursor;
+    let is_step = !session.transport.can_pause()
+        && !before.transport.can_pause()
+        && session.cursor() != before.cursor;
     let start = match rewound {
         Some(rewound) => rewound.scene(scene.room).map(Rc::new),
         None => is_step.then_some(previous_scene),
@@ -117,7 +123,7 @@ pub fn SceneView(Props { session, fitted, gestures, acting, on_draw }: &Props) -
             onpointerup={handlers.up(Phase::Dropped)} onpointercancel={handlers.up(Phase::Canceled)}
             onpointerover={handlers.over()} onpointerleave={handlers.leave()}>
             <Animation scene={scene.clone()} handles={acting.handles.clone()} {duration_ms}
-                position={(session.cursor, session.panel_content().stop_number)} {playback} {start}
+                position={(session.cursor(), session.story().panel_content().stop_number)} {playback} {start}
                 on_draw={on_draw.clone()} />
         </svg>
     }
@@ -126,18 +132,18 @@ pub fn SceneView(Props { session, fitted, gestures, acting, on_draw }: &Props) -
 /// Returns the length of the transition to the scene of `session`. Transitions show the run's
 /// events, so there is none after the learner has edited the run, or has skipped the wait.
 fn duration_ms(before: &Session, session: &Session) -> f64 {
-    let is_edited = if session.live.is_some() {
+    let is_edited = if session.live().is_some() {
         before.live.is_some() && session.link.params != before.link.params
     } else {
-        session.previous_run.is_some() && !Rc::ptr_eq(&session.trace, &before.trace)
+        session.changes.previous_run().is_some() && !Rc::ptr_eq(&session.trace, &before.trace)
     };
-    let has_skipped = before.narration_source() == NarrationSource::Title
-        && session.narration_source() == NarrationSource::Part
-        && session.cursor >= before.cursor;
+    let has_skipped = before.playback().narration_source() == NarrationSource::Title
+        && session.playback().narration_source() == NarrationSource::Part
+        && session.cursor() >= before.cursor;
     if is_edited || has_skipped {
         0.0
     } else if session.clip().is_some() {
-        session.clip_ms()
+        session.transport.clip_ms()
     } else {
         TRANSITION_MS
     }
@@ -145,9 +151,9 @@ fn duration_ms(before: &Session, session: &Session) -> f64 {
 
 /// Returns the classes and tooltips of the nodes and messages in `scene`.
 pub fn handles(session: &Session, scene: &Scene) -> Rc<[Handle]> {
-    let (trace, cursor) = (&session.trace, session.cursor);
+    let (trace, cursor) = (&session.trace, session.cursor());
     let handle = |target: Target, kind: &str, label: String| {
-        let mark = match session.emphasis(target) {
+        let mark = match session.inspector().emphasis(target) {
             Some(Emphasis::Selected) => " selected",
             Some(Emphasis::Hovered) => " hovered",
             None => "",

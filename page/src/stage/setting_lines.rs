@@ -36,7 +36,7 @@ pub fn use_setting_lines(
 ) -> (Html, Option<Callback<Rc<Scene>>>) {
     let (root, drag) = (use_node_ref(), use_mut_ref(|| None::<Drag>));
     let Some(fitted) = fitted else { return (html! {}, None) };
-    let lines = panel.session.draggable_lines(&fitted.scene);
+    let lines = panel.session.inspector().draggable_lines(&fitted.scene);
     let on_draw = (!lines.is_empty()).then(|| {
         let (root, lines, scale) = (root.clone(), lines.clone(), fitted.scale);
         Callback::from(move |picture: Rc<Scene>| follow_lines(&root, &lines, &picture, scale))

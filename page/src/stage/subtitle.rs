@@ -37,12 +37,13 @@ pub fn SubtitleAfterScene(Props { run, viewing }: &Props) -> Html {
 pub fn subtitle(run: &Run) -> Html {
     let session = &run.session;
     let panel = run.panel();
-    let subtitle = session.subtitle(run.player.viewing());
+    let subtitle = session.playback().subtitle(run.player.viewing());
     // List the cut connections as text, because a scene draws only some of the connections.
-    let cuts = session.storyboard().map(|_| describe_cuts(&session.trace, session.cursor));
+    let cuts = session.storyboard().map(|_| describe_cuts(&session.trace, session.cursor()));
     let cuts = cuts.unwrap_or_default().join("; ");
     let banner = banner_headline(session).map(|headline| format!("{headline}."));
-    let violation = session.violation_headline().filter(|it| Some(it) != banner.as_ref());
+    let violation =
+        session.playback().violation_headline().filter(|it| Some(it) != banner.as_ref());
     let has_news = !cuts.is_empty() || violation.is_some();
     let class = classes!(
         "subtitle",
@@ -56,13 +57,13 @@ pub fn subtitle(run: &Run) -> Html {
     let words = match &subtitle {
         Subtitle::Sentence(words) => html! {
             <span key={words.as_str()}>
-                { for session.passages(words).into_iter().map(passage) }</span>
+                { for session.story().passages(words).into_iter().map(passage) }</span>
         },
         Subtitle::FastForward(label) => html! {
             <span class="fast-forward" data-test="fast-forward">{ label }</span>
         },
         // The column has the result in place of this title.
-        Subtitle::Title(_) if session.part().is_some_and(is_outcome_only) => html! {},
+        Subtitle::Title(_) if session.story().part().is_some_and(is_outcome_only) => html! {},
         Subtitle::Title(title) => html! { <span class="part-title" key={*title}>{ *title }</span> },
         Subtitle::Blank | Subtitle::NotStarted => html! {},
     };
@@ -81,7 +82,7 @@ pub fn subtitle(run: &Run) -> Html {
                 </p>
             </div>
             // Free play has live regions of its own.
-            if session.live.is_none() || session.embedded() {
+            if session.live().is_none() || session.embedded() {
                 <Announcer ..panel.clone() />
             }
         </section>
@@ -90,6 +91,6 @@ pub fn subtitle(run: &Run) -> Html {
 
 /// The time of the current event.
 pub fn time(session: &Session) -> Html {
-    let time = text::time(session.trace.record(session.cursor).time);
+    let time = text::time(session.trace.record(session.cursor()).time);
     html! { <p class="time" aria-hidden="true">{ time }</p> }
 }

@@ -16,7 +16,10 @@ pub fn chapters(session: &Session, bars: &Html) -> Html {
     let chapter = |(index, chapter): (usize, &Chapter)| {
         let is_current = current == Some(index);
         // After a change, the chapter's link leads back to this part of its own run.
-        let way_back = session.written_part_link().filter(|_| is_current && session.is_changed());
+        let way_back = session
+            .story()
+            .written_part_link()
+            .filter(|_| is_current && session.story().is_changed());
         let link = way_back.unwrap_or_else(|| chapter.link(&session.link.pattern));
         html! {
             <div>
@@ -64,7 +67,8 @@ pub fn OtherBars(props: &OtherBarsProps) -> Html {
 
 /// The link to chapter 1, for a reader who begins with chapter 2 and has never read the first.
 pub fn problem_link(session: &Session) -> Option<Html> {
-    let link = session.first_chapter_link().filter(|_| !has_read(&session.link.pattern, 0))?;
+    let link =
+        session.story().first_chapter_link().filter(|_| !has_read(&session.link.pattern, 0))?;
     Some(html! {
         <a class="to-problem" data-test="start-with-problem" href={href(&link)}>
             { "Start with the problem" }</a>

@@ -17,7 +17,7 @@ use yew::prelude::*;
 /// The current part of the story, with its question and graded answers. During an exercise, it
 /// shows the task instead.
 pub fn current_part(panel: &Panel, page: &PanelContent) -> Html {
-    if let Some(exercise) = &panel.session.exercise {
+    if let Some(exercise) = panel.session.exercise() {
         return html! {
             <section class="telling" aria-label="Exercise">
                 { announcement(panel) }
@@ -29,7 +29,7 @@ pub fn current_part(panel: &Panel, page: &PanelContent) -> Html {
         };
     }
     let about = panel.session.declared.about;
-    if panel.session.hides_story() {
+    if panel.session.story().hides_story() {
         return html! {
             <section class="telling" aria-label="Notes">
                 <h2>{ about.title }</h2>
@@ -38,18 +38,21 @@ pub fn current_part(panel: &Panel, page: &PanelContent) -> Html {
             </section>
         };
     }
-    if panel.session.follows_story() && panel.session.narration_source() != NarrationSource::Part {
+    if panel.session.follows_story()
+        && panel.session.playback().narration_source() != NarrationSource::Part
+    {
         return on_the_way(panel, page);
     }
     // An experiment's result includes the story's ending.
-    let result = panel.session.experiment_ending();
-    let settings_note = panel.session.own_settings_note().filter(|_| !panel.session.has_what_if());
+    let result = panel.session.story().experiment_ending();
+    let settings_note =
+        panel.session.story().own_settings_note().filter(|_| !panel.session.story().has_what_if());
     let parts = page.parts.iter().filter(|part| result.is_none() || part.name != ENDING_PART_ID);
     html! {
         <section class="telling" aria-label="The story so far">
             { announcement(panel) }
             if page.parts.is_empty() && page.stop_number == 0 {
-                if let Some(experiment) = panel.session.experiment() {
+                if let Some(experiment) = panel.session.story().experiment() {
                     <p class="watch">{ experiment.watch }</p>
                 } else {
                     <h2>{ about.scenario }</h2>
@@ -58,7 +61,7 @@ pub fn current_part(panel: &Panel, page: &PanelContent) -> Html {
             }
             { for parts.map(|part| told_part(panel, part, "beat-text")) }
             { for page.recent_answers.iter().map(|one| question::graded_answer(panel, one)) }
-            { for panel.session.part().map(|part| extras(panel, part)) }
+            { for panel.session.story().part().map(|part| extras(panel, part)) }
             if let Some(result) = result {
                 <p class="experiment-result" data-test="experiment-result">
                     <b>{ "Result: " }</b>{ result }</p>
@@ -76,7 +79,7 @@ pub fn current_part(panel: &Panel, page: &PanelContent) -> Html {
 
 /// The heading and the text of `part`. `test` is the text's test id.
 fn told_part(panel: &Panel, part: &StoryPart, test: &'static str) -> Html {
-    let (heading, text) = panel.session.heading_and_text(part);
+    let (heading, text) = panel.session.story().heading_and_text(part);
     let is_result = heading != part.title;
     html! {
         <>
@@ -94,9 +97,10 @@ fn on_the_way(panel: &Panel, page: &PanelContent) -> Html {
     let session = &panel.session;
     let title = page.parts.first().map_or(session.declared.about.scenario, |part| part.title);
     // In the other layouts, the subtitle takes the text's place.
-    let has_column = !is_narrow() && !session.is_in_presentation_mode() && !session.embedded();
-    let behind = if has_column { session.last_told_parts() } else { Vec::new() };
-    let ahead = (behind.is_empty() && session.is_part_still_untold(page)).then_some("ahead");
+    let has_column = !is_narrow() && !session.transport.is_presented() && !session.embedded();
+    let behind = if has_column { session.playback().last_told_parts() } else { Vec::new() };
+    let ahead =
+        (behind.is_empty() && session.playback().is_part_still_untold(page)).then_some("ahead");
     html! {
         <section class={classes!("telling", "on-the-way", ahead)} aria-label="The story so far">
             { announcement(panel) }
@@ -104,7 +108,7 @@ fn on_the_way(panel: &Panel, page: &PanelContent) -> Html {
                 <h2 key={title}>{ title }</h2>
             }
             { for behind.iter().map(|part| told_part(panel, part, "last-text")) }
-            if !session.is_part_still_moving() {
+            if !session.playback().is_part_still_moving() {
                 { notes(panel) }
             }
             if let Some(open_question) = &page.question {
@@ -117,10 +121,10 @@ fn on_the_way(panel: &Panel, page: &PanelContent) -> Html {
 /// The extras below `part`: its "More detail" text and its links to other runs.
 fn extras(panel: &Panel, part: &ToldPart) -> Html {
     let run = |(label, query): &(&'static str, &'static str)| {
-        let link = panel.session.part_button_link(query);
+        let link = panel.session.story().part_button_link(query);
         html! { <a class="button" data-test="offered-run" href={href(&link)}>{ *label }</a> }
     };
-    let runs = panel.session.offered_runs(part);
+    let runs = panel.session.story().offered_runs(part);
     html! {
         <>
             { more_detail(part.id, &part.detail) }

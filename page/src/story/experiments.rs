@@ -61,7 +61,7 @@ fn href_of(panel: &Panel, experiment: &Experiment) -> String {
 }
 
 fn is_current(panel: &Panel, experiment: &Experiment) -> bool {
-    panel.session.original_experiment().is_some_and(|own| own.id == experiment.id)
+    panel.session.story().original_experiment().is_some_and(|own| own.id == experiment.id)
 }
 
 #[derive(Properties, PartialEq)]
@@ -81,19 +81,19 @@ fn SweepButton(SweepProps { name }: &SweepProps) -> Html {
 
 /// The title of the current experiment and its hint about what to watch for, shown above the story.
 pub fn current_experiment(panel: &Panel) -> Html {
-    let Some(experiment) = panel.session.original_experiment() else { return html! {} };
+    let Some(experiment) = panel.session.story().original_experiment() else { return html! {} };
     // The title and the hint may be false of a changed run.
-    let is_changed = panel.session.is_changed();
-    let free_play = panel.session.free_play_link().map(|link| href(&link));
+    let is_changed = panel.session.story().is_changed();
+    let free_play = panel.session.settings().free_play_link().map(|link| href(&link));
     let lesson = catalog().get(panel.session.declared.about.name);
     let sweeps = lesson.map_or(&[][..], |lesson| lesson.tables().sweeps);
     let named = sweeps.iter().find(|sweep| experiment.watch.contains(sweep.title));
     html! {
         <section class="what-if" aria-label="Experiment" data-test="what-if">
             <p class="kind">{ "Experiment" }
-                if let Some(part) = panel.session.detour_origin() {
+                if let Some(part) = panel.session.story().detour_origin() {
                     <a href={href(part)} data-test="end-detour">
-                        { panel.session.way_back_label() }</a>
+                        { panel.session.story().way_back_label() }</a>
                 } else {
                     <a href={free_play} data-test="to-free-play">{ "Play freely" }</a>
                 }
@@ -158,7 +158,7 @@ fn ranked(panel: &Panel) -> Vec<&'static Experiment> {
 
 /// Returns the experiment after the current one, if both are in one topic.
 fn sequel(panel: &Panel) -> Option<&'static Experiment> {
-    let (declared, current) = (&panel.session.declared, panel.session.experiment()?);
+    let (declared, current) = (&panel.session.declared, panel.session.story().experiment()?);
     let lesson = catalog().get(declared.about.name)?;
     let begins_topic = |experiment: &Experiment| {
         lesson.tables().topics.iter().any(|topic| topic.id == experiment.id)

@@ -47,43 +47,44 @@ pub fn Column(panel: &Panel) -> Html {
 #[component]
 fn Story(panel: &Panel) -> Html {
     let session = &panel.session;
-    let page = session.panel_content();
+    let page = session.story().panel_content();
     let column = use_node_ref();
     let is_question_below = use_scrolling(session, &page, &column);
     let onscroll = is_question_below.then(|| on_scroll(is_question_below.setter()));
     let show_question = is_question_below.then(|| on_show_question(is_question_below.setter()));
-    let note = session.current_notes().first().map(|note| note.event);
+    let note = session.story().current_notes().first().map(|note| note.event);
     use_effect_with(note, |_| scroll_into_view(".column .own-note", (0.0, 12.0)));
     // When the run changes, scroll to the notice about the change, which is above the story. The
     // selector skips the notice for teachers below an exercise, which is always there.
     let experiment = use_experiment(&session.link);
     use_effect_with(experiment, |_| scroll_into_view(".notice:not(.assign > *)", (0.0, 0.0)));
-    let is_experiment = session.original_experiment().is_some() && session.exercise.is_none();
-    let is_told = !session.is_part_still_moving();
-    let is_over = is_told && session.is_at_story_end() && session.chapter().is_none();
-    let with_card = session.has_what_if().then_some("with-card");
-    let with_change = session.has_changed_setting().then_some("with-change");
+    let is_experiment =
+        session.story().original_experiment().is_some() && session.exercise().is_none();
+    let is_told = !session.playback().is_part_still_moving();
+    let is_over = is_told && session.story().is_at_story_end() && session.chapter().is_none();
+    let with_card = session.story().has_what_if().then_some("with-card");
+    let with_change = session.settings().has_changed_setting().then_some("with-change");
     let with_fold = is_experiment.then_some("with-fold");
     html! {
         <>
             <div class={classes!("column", with_fold, with_card, with_change)}
                 data-test="story" ref={column} {onscroll}
-                data-task={session.exercise.is_some().then_some("")}>
+                data-task={session.exercise().is_some().then_some("")}>
                 if is_experiment {
                     <experiments::ExperimentsFold count={session.declared.experiments.len()} />
                 }
                 { notices::notices(panel) }
-                if session.exercise.is_none() && !session.hides_story() {
+                if session.exercise().is_none() && !session.story().hides_story() {
                     <Memo panel={panel.clone()}
                         view={experiments::current_experiment as fn(&Panel) -> Html} />
                 }
-                if session.exercise.is_some() {
+                if session.exercise().is_some() {
                     { announcement(panel) }
                     { notes(panel) }
                     { lazy(LazyView::Solve, panel) }
-                } else if session.guide_reference().is_some() {
+                } else if session.story().guide_reference().is_some() {
                     { lazy(LazyView::Reason, panel) }
-                } else if session.hides_story() {
+                } else if session.story().hides_story() {
                     { current_part(panel, &page) }
                 } else {
                     { progress(panel, &page) }
@@ -93,8 +94,8 @@ fn Story(panel: &Panel) -> Html {
                     if is_told {
                         { ways_on(session) }
                     }
-                    if is_over && session.detour_origin().is_none()
-                        && !session.follows_found_run_story()
+                    if is_over && session.story().detour_origin().is_none()
+                        && !session.story().follows_found_run_story()
                     {
                         { lazy(LazyView::End, panel) }
                     }
@@ -102,7 +103,7 @@ fn Story(panel: &Panel) -> Html {
                 { found_banner(panel) }
                 { change_card(panel) }
             </div>
-            if session.exercise.is_none() {
+            if session.exercise().is_none() {
                 <StepButtons panel={panel.clone()} {show_question} />
             }
         </>

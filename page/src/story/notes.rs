@@ -9,10 +9,12 @@ use yew::prelude::*;
 /// Says that the link has notes, until the reader reaches the first one.
 pub fn announcement(panel: &Panel) -> Html {
     let session = &panel.session;
-    let Some(first) = session.notes().first().filter(|first| first.event > session.cursor) else {
+    let Some(first) =
+        session.reading.notes().first().filter(|first| first.event > session.cursor())
+    else {
         return html! {};
     };
-    let count = pluralize(session.notes().len() as u64, "note");
+    let count = pluralize(session.reading.notes().len() as u64, "note");
     html! {
         <div class="notice info has-notes" data-test="has-notes">
             <span>{ format!("This link comes with {count}. ") }
@@ -25,11 +27,11 @@ pub fn announcement(panel: &Panel) -> Html {
 
 /// The notes for the current event.
 pub fn notes(panel: &Panel) -> Html {
-    let (all, now) = (panel.session.notes(), panel.session.current_notes());
+    let (all, now) = (panel.session.reading.notes(), panel.session.story().current_notes());
     if now.is_empty() {
         return html! {};
     }
-    let last = all.partition_point(|note| note.event <= panel.session.cursor);
+    let last = all.partition_point(|note| note.event <= panel.session.cursor());
     let numbers = match now.len() {
         1 => format!("Note {last}"),
         count => format!("Notes {} to {last}", last + 1 - count),

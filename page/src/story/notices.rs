@@ -14,9 +14,9 @@ use yew::prelude::*;
 /// The notices, if there are any.
 pub fn notices(panel: &Panel) -> Html {
     let session = &panel.session;
-    let complaints: Vec<_> = session.complaints().chain(&session.notices).collect();
+    let complaints: Vec<_> = session.complaints().chain(session.report.notices()).collect();
     // Omit the divergence notice during an exercise, which gives its own verdict on every change.
-    let unless_exercise = |notice: Option<Html>| notice.filter(|_| session.exercise.is_none());
+    let unless_exercise = |notice: Option<Html>| notice.filter(|_| session.exercise().is_none());
     let notes = [shared(panel), unless_exercise(divergence(panel)), end_reason(panel)];
     html! {
         <div class="notices" aria-live="polite" aria-atomic="true">
@@ -51,7 +51,7 @@ fn notice(panel: &Panel, class: &'static str, test: &'static str, body: Html) ->
 
 /// A notice that says whether the shared run was reproduced.
 fn shared(panel: &Panel) -> Option<Html> {
-    let (class, body) = match panel.session.digest_match? {
+    let (class, body) = match panel.session.report.digest_match()? {
         DigestMatch::Same => {
             ("good", html! { "Reproduced: this is exactly the run that was shared." })
         }
@@ -87,8 +87,10 @@ fn shared(panel: &Panel) -> Option<Html> {
 
 /// Says where the run diverges from the one before the last change.
 fn divergence(panel: &Panel) -> Option<Html> {
-    let (_, differs) = panel.session.previous_run.as_ref()?;
-    if panel.session.has_changed_setting() || panel.session.found_verdict().is_some() {
+    let (_, differs) = panel.session.changes.previous_run()?;
+    if panel.session.settings().has_changed_setting()
+        || panel.session.story().found_verdict().is_some()
+    {
         return None;
     }
     let link = &panel.session.link;
@@ -96,8 +98,11 @@ fn divergence(panel: &Panel) -> Option<Html> {
         // The user has undone every change, and is back at the pattern's default run.
         return None;
     }
-    let is_from_guide = panel.session.guide_reference().is_some();
-    if panel.session.is_unchanged_original() || panel.session.has_what_if() || is_from_guide {
+    let is_from_guide = panel.session.story().guide_reference().is_some();
+    if panel.session.story().is_unchanged_original()
+        || panel.session.story().has_what_if()
+        || is_from_guide
+    {
         // An experiment, a chapter or the guide explains its own run.
         return None;
     }
@@ -115,13 +120,13 @@ fn divergence(panel: &Panel) -> Option<Html> {
 /// A notice that says why the run ended, unless it simply ran to completion.
 fn end_reason(panel: &Panel) -> Option<Html> {
     let session = &panel.session;
-    if session.cursor < session.trace.last() || session.live.is_some() {
+    if session.cursor() < session.trace.last() || session.live().is_some() {
         return None;
     }
     let why = match session.trace.end_reason {
         RunEndReason::NothingPending | RunEndReason::Settled => return None,
         // A solution may depend on a message that stays held back.
-        RunEndReason::MessagesHeld if session.exercise.is_some() => return None,
+        RunEndReason::MessagesHeld if session.exercise().is_some() => return None,
         RunEndReason::MessagesHeld => {
             "The run ends here: what is left is held back or waits at a paused node. Let it go, \
              or resume the node."

@@ -51,7 +51,9 @@ pub fn Paragraph(Props { text, panel, test }: &Props) -> Html {
         None => plain(passage.text),
     };
     let body: Html = match panel {
-        Some(it) => it.session.passages(text).into_iter().map(|one| passage(it, one)).collect(),
+        Some(it) => {
+            it.session.story().passages(text).into_iter().map(|one| passage(it, one)).collect()
+        }
         None => plain(text),
     };
     html! {

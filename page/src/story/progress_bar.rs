@@ -13,7 +13,7 @@ use yew::prelude::*;
 /// parts are shown.
 pub fn progress(panel: &Panel, page: &PanelContent) -> Html {
     let session = &panel.session;
-    let stops = session.listed_stops();
+    let stops = session.story().listed_stops();
     let bar = |(number, stop): (usize, &Stop)| {
         let class = match number.cmp(&page.stop_number) {
             std::cmp::Ordering::Less => "bar done",
@@ -30,8 +30,8 @@ pub fn progress(panel: &Panel, page: &PanelContent) -> Html {
     };
     let segments = (1..).zip(&stops).map(bar);
     let has_chapter = session.chapter().is_some();
-    let has_own_story =
-        session.original_experiment().is_some() || session.follows_found_run_story();
+    let has_own_story = session.story().original_experiment().is_some()
+        || session.story().follows_found_run_story();
     // Hidden from screen readers, because Back and Next lead to the same parts.
     let bars = html! { <div class="bars" aria-hidden="true">{ for segments }</div> };
     html! {
@@ -53,7 +53,7 @@ pub fn progress(panel: &Panel, page: &PanelContent) -> Html {
 /// Returns the action that goes to `stop`. In a chapter, several stops can share an event. The
 /// event number is then ambiguous, so the action opens a link that names the part.
 fn go_to_stop(panel: &Panel, stop: &Stop) -> Action {
-    match panel.session.link_to_part(stop.parts[0].name) {
+    match panel.session.story().link_to_part(stop.parts[0].name) {
         Some(link) => Action::Open(Box::new(link)),
         None => Action::GoToEvent(stop.event),
     }
@@ -63,11 +63,12 @@ fn go_to_stop(panel: &Panel, stop: &Stop) -> Action {
 pub fn part_number(session: &Session, page: &PanelContent) -> String {
     match (page.stop_number, page.total_stops) {
         (0, all) => pluralize(all as u64, "part"),
-        (number, all) if session.is_part_still_untold(page) => {
+        (number, all) if session.playback().is_part_still_untold(page) => {
             format!("On the way to part {number} of {all}")
         }
         (number, all)
-            if session.follows_story() && session.narration_source() != NarrationSource::Part =>
+            if session.follows_story()
+                && session.playback().narration_source() != NarrationSource::Part =>
         {
             format!("After part {number} of {all}")
         }
@@ -81,7 +82,7 @@ fn count(panel: &Panel, page: &PanelContent) -> Html {
             <span class="number">{ part_number(&panel.session, page) }</span>
             if let Some(link) = chapters::problem_link(&panel.session) {
                 { link }
-            } else if panel.session.has_just_switched_run() {
+            } else if panel.session.inspector().has_just_switched_run() {
                 <span class="new-run" data-test="new-run">{ "a new run starts here" }</span>
             }
         </>
@@ -90,7 +91,7 @@ fn count(panel: &Panel, page: &PanelContent) -> Html {
 
 /// The button that plays the way to the current part again.
 fn replay_button(panel: &Panel) -> Html {
-    let Some(actions) = panel.session.replay_actions() else { return html! {} };
+    let Some(actions) = panel.session.playback().replay_actions() else { return html! {} };
     let send = panel.send.clone();
     let onclick = move |_: MouseEvent| actions.iter().for_each(|action| send.emit(action.clone()));
     html! {

@@ -19,13 +19,13 @@ pub fn question(panel: &Panel, question: &Question) -> Html {
         let panel = panel.clone();
         (asked.options[at], Callback::from(move |_| answer(&panel, at)))
     };
-    let options = panel.session.option_order(asked).into_iter().map(option);
+    let options = panel.session.story().option_order(asked).into_iter().map(option);
     let said = chosen(question.guess).map(|at| asked.options[at]);
     prediction(&asked.question, said, options.collect())
 }
 
 fn answer(panel: &Panel, option: usize) {
-    for action in panel.session.answer_actions(option) {
+    for action in panel.session.story().answer_actions(option) {
         panel.send.emit(action);
     }
 }
@@ -79,7 +79,7 @@ pub fn graded_answer(panel: &Panel, judged: &GradedAnswer) -> Html {
     });
     let reason = html! {
         <>
-            if panel.session.has_what_if() {
+            if panel.session.story().has_what_if() {
                 <button key={question.question.as_str()} class="quiet show-why" data-test="show-why"
                     aria-expanded="false" onclick={toggle_reason}>{ "Show why" }</button>
             }
@@ -87,7 +87,7 @@ pub fn graded_answer(panel: &Panel, judged: &GradedAnswer) -> Html {
                 if let Some(reason) = &judged.reason {
                     { crate::text::prose(reason) }{ " " }
                 }
-                if event != panel.session.cursor {
+                if event != panel.session.cursor() {
                     { "Look at " }{ event_button(panel, event) }{ "." }
                 }
             </p>
@@ -133,7 +133,7 @@ pub fn verdict(question: &str, right: &str, chosen: Option<&str>, reason: Html) 
 /// Lets the digit keys answer the open question.
 #[hook]
 pub fn use_answer_keys(panel: &Panel) {
-    let asking = panel.session.question().map(|_| panel.clone());
+    let asking = panel.session.story().question().map(|_| panel.clone());
     let handler = use_callback(asking, |key: String, asking| {
         asking.as_ref().and_then(|panel| answer_by_key(panel, &key)).is_some()
     });
@@ -141,8 +141,8 @@ pub fn use_answer_keys(panel: &Panel) {
 }
 
 fn answer_by_key(panel: &Panel, key: &str) -> Option<()> {
-    let (_, question) = panel.session.question()?;
+    let (_, question) = panel.session.story().question()?;
     let index = key.parse::<usize>().ok()?.checked_sub(1)?;
-    answer(panel, *panel.session.option_order(question).get(index)?);
+    answer(panel, *panel.session.story().option_order(question).get(index)?);
     Some(())
 }

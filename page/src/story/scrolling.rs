@@ -28,12 +28,17 @@ pub fn use_scrolling(
 ) -> UseStateHandle<bool> {
     let is_question_below = use_state_eq(|| false);
     let setter = is_question_below.setter();
-    let is_chapter = session.part().is_some();
+    let is_chapter = session.story().part().is_some();
     // A question stays in view when the window is resized or turned.
     let size = use_size(column);
     let question = page.question.map(|it| (it.guess.is_none(), size));
     use_effect_with(
-        (page.stop_number, page.recent_answers.len(), question, session.narration_source()),
+        (
+            page.stop_number,
+            page.recent_answers.len(),
+            question,
+            session.playback().narration_source(),
+        ),
         move |&(part, verdicts, question, _)| {
             // Of the elements that do not fit together, the last one stays in view.
             if part > 1 || question.is_some() {

@@ -25,9 +25,9 @@ pub struct Props {
 pub fn StepButtons(Props { panel, show_question }: &Props) -> Html {
     let (session, drawer) = (&panel.session, use_drawer());
     // A worksheet's item is one chapter.
-    let may_leave = tab().is_last_item().is_none() || session.detour_origin().is_some();
-    let previous = session.previous_chapter_link().filter(|_| may_leave);
-    let is_first = session.is_at_start() && previous.is_none();
+    let may_leave = tab().is_last_item().is_none() || session.story().detour_origin().is_some();
+    let previous = session.story().previous_chapter_link().filter(|_| may_leave);
+    let is_first = session.story().is_at_start() && previous.is_none();
     let back = match previous {
         Some(link) => Callback::from(move |_: MouseEvent| navigate(&link)),
         None => panel.on(Action::Part(-1)),
@@ -53,29 +53,34 @@ pub fn StepButtons(Props { panel, show_question }: &Props) -> Html {
 pub fn next_button(panel: &Panel, test: &'static str) -> Html {
     let session = &panel.session;
     let last = session.trace.last();
-    let (question, is_at_end) = (session.question(), session.is_at_story_end());
-    let is_under_way = session.playing || session.is_part_still_moving();
-    let is_over = session.ends_chapter() && question.is_none() && !is_under_way;
+    let (question, is_at_end) = (session.story().question(), session.story().is_at_story_end());
+    let is_under_way = session.is_playing() || session.playback().is_part_still_moving();
+    let is_over = session.story().ends_chapter() && question.is_none() && !is_under_way;
     let next_item = is_over.then(|| crate::worksheet::next_button("button next primary", test));
     if let Some(button) = next_item.flatten() {
         return button;
     }
-    let next = session.next_stop();
-    let is_note = session.notes().iter().any(|note| note.event == next && note.stops_playback);
-    let more = !session.hides_story() && session.stops().iter().any(|stop| stop.event == next);
-    let plays_again =
-        is_at_end && !is_under_way && (session.hides_story() || session.follows_found_run_story());
+    let next = session.story().next_stop();
+    let is_note =
+        session.reading.notes().iter().any(|note| note.event == next && note.stops_playback);
+    let more = !session.story().hides_story()
+        && session.story().stops().iter().any(|stop| stop.event == next);
+    let plays_again = is_at_end
+        && !is_under_way
+        && (session.story().hides_story() || session.story().follows_found_run_story());
     let label = match question {
         Some(_) => "Skip question",
         None if is_under_way => "Skip the wait",
-        None if session.detour_return_link().is_some() => session.way_back_label(),
-        None if session.next_chapter().is_some() => "Next chapter",
-        None if session.ends_chapter() => SUMMARY,
-        None if session.has_another_part_here() => "Next part",
-        None if session.has_next_part_elsewhere() => "Next part",
+        None if session.story().detour_return_link().is_some() => session.story().way_back_label(),
+        None if session.story().next_chapter().is_some() => "Next chapter",
+        None if session.story().ends_chapter() => SUMMARY,
+        None if session.playhead.has_pending_part() => "Next part",
+        None if session.story().has_next_part_elsewhere() => "Next part",
         None if plays_again => "Play again",
         None if is_at_end => SUMMARY,
-        None if session.guide_reference().is_some_and(|it| it.event == next) => "See it happen",
+        None if session.story().guide_reference().is_some_and(|it| it.event == next) => {
+            "See it happen"
+        }
         None if more => "Next part",
         None if is_note => "Next note",
         None if next == last => "Play to the end",
@@ -90,10 +95,13 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
         _ => Action::NextPart,
     };
     // After a found run, its remedy is the way on.
-    let is_primary = question.is_none() && !(plays_again && session.follows_found_run_story());
+    let is_primary =
+        question.is_none() && !(plays_again && session.story().follows_found_run_story());
     let class = classes!("button", "next", is_primary.then_some("primary"));
-    let reading =
-        session.is_in_reading_pause().then(|| format!("--reading:{}ms", session.clip_ms() as u32));
+    let reading = session
+        .transport
+        .is_in_reading_pause()
+        .then(|| format!("--reading:{}ms", session.transport.clip_ms() as u32));
     html! {
         <button {class} style={reading} data-test={test} onclick={panel.on(action)}>
             { label }{ if is_primary { icon("right") } else { html! {} } }</button>

@@ -12,13 +12,13 @@ use yew::prelude::*;
 /// story's last part the list of experiments.
 pub fn ways_on(session: &Session) -> Html {
     let chapters = session.storyboard().map_or(0, |storyboard| storyboard.chapters.len());
-    let chapter = session.chapter().filter(|_| session.question().is_none());
+    let chapter = session.chapter().filter(|_| session.story().question().is_none());
     html! {
         if let Some((index, _)) = chapter {
-            if index + 1 == chapters && session.ends_chapter() {
+            if index + 1 == chapters && session.story().ends_chapter() {
                 <AllExperiments />
             }
-            if session.panel_content().stop_number == 1 && !session.has_what_if() {
+            if session.story().panel_content().stop_number == 1 && !session.story().has_what_if() {
                 <p class="tap-hint">{ "Tap or click a node to act on it." }</p>
             }
         }

@@ -43,7 +43,7 @@ struct SameChange(Rc<Session>);
 
 impl PartialEq for SameChange {
     fn eq(&self, other: &SameChange) -> bool {
-        self.0.has_same_change(&other.0)
+        self.0.settings().has_same_change(&other.0)
     }
 }
 
@@ -70,15 +70,15 @@ impl Content {
     }
 
     fn of(session: &Session) -> Content {
-        let (declared, change) = (super::declared(session), session.settings_change());
-        let pair = session.latest_settings_change(declared);
+        let (declared, change) = (super::declared(session), session.settings().settings_change());
+        let pair = session.trade_offs().latest_settings_change(declared);
         let mut names = change.iter().flat_map(|it| &it.settings).map(|it| it.name);
         Content {
             example: names.clone().find_map(|name| Example::of(session, name)),
             pictured: names.find(|name| declared.setting(name).is_some()),
             claims: pair.as_ref().map(SettingsChange::claims).unwrap_or_default(),
-            replayed: session.replay_notice(declared),
-            own_run: session.compare_own_run(declared),
+            replayed: session.trade_offs().replay_notice(declared),
+            own_run: session.trade_offs().compare_own_run(declared),
             risk: Risk::of(session, change.as_ref().map(|it| &it.undo)),
             pair,
             change,
@@ -91,30 +91,32 @@ pub fn Card(panel: &Panel) -> Html {
     adopt_styles(include_str!("card.css"));
     let session = &panel.session;
     let same = SameChange(session.clone());
-    let state = session.free_play_start_query(super::declared(session));
-    let is_resting = use_rest(same.clone()) || !session.has_changed_setting();
+    let state = session.trade_offs().free_play_start_query(super::declared(session));
+    let is_resting = use_rest(same.clone()) || !session.settings().has_changed_setting();
     let content = use_memo((same.clone(), state, is_resting), |(same, ..)| {
         if is_resting {
             Content::of(&same.0)
         } else {
-            Content { change: same.0.settings_change(), ..Content::default() }
+            Content { change: same.0.settings().settings_change(), ..Content::default() }
         }
     });
     let card = use_node_ref();
     let kept_height =
-        use_kept_height(&card, is_resting).filter(|_| !session.has_later_fault_edits());
+        use_kept_height(&card, is_resting).filter(|_| !session.settings().has_later_fault_edits());
     let has_verdict = banner_headline(session).is_some() && !is_showing(session, &Subject::OwnRun);
     let own_run = content.own_run.as_ref().filter(|_| !has_verdict);
     let own_run = own_run.and_then(|run| run.sentence(session));
     let is_folded = use_folding(same.clone(), session);
     // A link opens at its story, so its card comes into view only when the reader unfolds it.
-    let may_scroll = use_memo(same.clone(), |_| Cell::new(!session.is_change_from_link()));
+    let may_scroll =
+        use_memo(same.clone(), |_| Cell::new(!session.settings().is_change_from_link()));
     if is_resting && *is_folded {
         may_scroll.set(true);
     }
-    let is_news = is_resting && !*is_folded && may_scroll.get() && !session.has_open_question();
+    let is_news =
+        is_resting && !*is_folded && may_scroll.get() && !session.story().has_open_question();
     // Free play's column and a slide give the card a place of its own.
-    let is_below_text = is_phone() || session.live.is_none() && !session.is_in_presentation_mode();
+    let is_below_text = is_phone() || session.live().is_none() && !session.transport.is_presented();
     use_effect_with(is_news.then_some(same), move |change| {
         if change.is_some() && is_below_text {
             show_gain_and_price();
@@ -127,7 +129,7 @@ pub fn Card(panel: &Panel) -> Html {
             }
         };
     };
-    let is_asking = session.has_open_question();
+    let is_asking = session.story().has_open_question();
     let waits = content.claims.iter().any(|it| is_asking || it.answers_question_of(session));
     let mut spoken = change.title.clone();
     spoken.extend(content.replayed.iter().map(|it| format!(" {it}")));
@@ -229,12 +231,12 @@ fn use_kept_height(card: &NodeRef, is_resting: bool) -> Option<String> {
 /// Returns whether the card is folded. A change unfolds it, and a fault or another part folds it.
 #[hook]
 fn use_folding(change: SameChange, session: &Session) -> UseStateHandle<bool> {
-    let part = session.live.is_none().then(|| session.panel_content().stop_number);
+    let part = session.live().is_none().then(|| session.story().panel_content().stop_number);
     let changed_in = *use_memo(change.clone(), |_| part);
-    let is_older = session.has_later_fault_edits();
-    let is_folded = use_state_eq(|| is_older || session.is_in_presentation_mode());
+    let is_older = session.settings().has_later_fault_edits();
+    let is_folded = use_state_eq(|| is_older || session.transport.is_presented());
     // On a slide, the open card takes room from the scene, so only the presenter unfolds it.
-    let stays_folded = is_older || (session.is_in_presentation_mode() && *is_folded);
+    let stays_folded = is_older || (session.transport.is_presented() && *is_folded);
     let fold = is_folded.setter();
     use_effect_with((change, part), move |_| fold.set(stays_folded || part != changed_in));
     is_folded
@@ -269,7 +271,7 @@ fn title(change: &Change, is_folded: &UseStateHandle<bool>) -> Html {
 }
 
 fn is_showing(session: &Session, subject: &Subject) -> bool {
-    session.demonstration_spec().is_some_and(|showing| showing.subject == *subject)
+    session.settings().demonstration_spec().is_some_and(|showing| showing.subject == *subject)
 }
 
 /// The button that opens `subject`, or closes it if it is open.
@@ -278,7 +280,7 @@ fn show_me(panel: &Panel, subject: Subject, label: &str) -> Html {
     let Panel { session, send } = panel.clone();
     let onclick = move |_: MouseEvent| {
         send.emit(Action::ShowDemonstration(
-            session.demonstration_spec_for(subject.clone()).filter(|_| !is_open),
+            session.settings().demonstration_spec_for(subject.clone()).filter(|_| !is_open),
         ));
     };
     html! {
@@ -322,7 +324,7 @@ fn at_risk(session: &Session, risk: &Risk) -> Html {
 }
 
 fn search(session: &Session, Risk { guarantees, .. }: &Risk) -> Html {
-    let is_broken = breaks_by(session, guarantees, session.cursor);
+    let is_broken = breaks_by(session, guarantees, session.cursor());
     html! { if !is_broken { { button(session, guarantees.clone()) } } }
 }
 

@@ -25,7 +25,7 @@ pub struct Props {
 #[component]
 pub fn WarmUp(Props { session }: &Props) -> Html {
     // A pattern's runs use another recorder once its adaptive story has loaded.
-    let adaptive = Session::adaptive_chunk(&session.link.pattern);
+    let adaptive = session::chunks::adaptive(&session.link.pattern);
     let chunks = vec!["trade-offs".to_string(), "guide".to_string(), adaptive];
     let state = use_chunks(chunks, Place::InView, Urgency::InTurn);
     let panel = Panel { session: session.clone(), send: Callback::noop() };

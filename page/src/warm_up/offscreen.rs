@@ -125,7 +125,8 @@ impl Offscreen {
 
 fn compose(session: &Session, stage: &Element) -> Option<Fitted> {
     let size = (f64::from(stage.client_width()), f64::from(stage.client_height()));
-    let scene = rooms(size, TEXT_PX).into_iter().find_map(|room| session.scene(room))?;
+    let scene =
+        rooms(size, TEXT_PX).into_iter().find_map(|room| session.inspector().scene(room))?;
     // The drawer may cover the stage, which then has no size.
     Some(Fitted::new(scene.into(), size, TEXT_PX)).filter(|fitted| fitted.scale > 0.0)
 }

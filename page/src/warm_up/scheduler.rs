@@ -137,8 +137,8 @@ fn step_in(ctx: &Context<Scheduler>, delay_ms: u32) -> Timeout {
 
 /// Returns the stage, if it is shown and the page is idle.
 fn idle_stage(session: &Session) -> Option<HtmlElement> {
-    if session.playing
-        || session.demonstration_spec().is_some()
+    if session.is_playing()
+        || session.settings().demonstration_spec().is_some()
         || !is_visible()
         || is_present(BUSY)
     {

@@ -22,8 +22,10 @@ pub fn revealed_sentences(session: &Session, card: &WhatIfCard) -> Vec<String> {
             "{subject}. {without}: {usual_result}{usual_mark}. {with}: {now} ({now_mark}). {cause}"
         )
     };
-    let rows = card.shown_rows(session).into_iter().filter(|row| session.card_reveals(row.event));
-    let broken = card.broken_guarantee.as_ref().filter(|broken| session.card_reveals(broken.event));
+    let rows =
+        card.shown_rows(session).into_iter().filter(|row| session.story().card_reveals(row.event));
+    let broken =
+        card.broken_guarantee.as_ref().filter(|broken| session.story().card_reveals(broken.event));
     let mut all =
         Vec::from_iter(card.is_fault_late.then(|| WhatIfCard::LATE_FAULT_REMARK.to_string()));
     all.extend(rows.map(spoken));

@@ -27,13 +27,14 @@ const CONTINUE: &str = "Continue in Free play";
 pub fn Card(panel: &Panel) -> Html {
     adopt_styles(include_str!("style.css"));
     let session = &panel.session;
-    let card = use_memo(ByAddress(session.trace.clone()), |_| session.what_if().map(Rc::new));
+    let card =
+        use_memo(ByAddress(session.trace.clone()), |_| session.story().what_if().map(Rc::new));
     let is_folded = use_folding(session, card.as_deref());
     let is_open = !*is_folded;
     use_news_in_view(session, card.as_deref().filter(|_| is_open));
-    let is_in_column = !session.is_in_presentation_mode() && !session.embedded();
+    let is_in_column = !session.transport.is_presented() && !session.embedded();
     let Some(card) = &*card else {
-        let has_earlier = is_in_column && session.has_earlier_what_if();
+        let has_earlier = is_in_column && session.story().has_earlier_what_if();
         return html! { if has_earlier { <Earlier ..panel.clone() /> } };
     };
     let has_news =
@@ -42,7 +43,8 @@ pub fn Card(panel: &Panel) -> Html {
         classes!("fault-card", is_folded.then_some("folded"), has_news.then_some("has-news"));
     let explained = Vec::from_iter(card.explained_rows(session).iter().map(|row| row.key.clone()));
     let fold = is_folded.setter();
-    let broken = card.broken_guarantee.as_ref().filter(|broken| session.card_reveals(broken.event));
+    let broken =
+        card.broken_guarantee.as_ref().filter(|broken| session.story().card_reveals(broken.event));
     html! {
         <section {class} aria-label="What if" data-test="what-if-card">
             <div class="fault-head">
@@ -95,11 +97,12 @@ pub fn Card(panel: &Panel) -> Html {
 #[hook]
 fn use_folding(session: &Session, card: Option<&WhatIfCard>) -> UseStateHandle<bool> {
     let run = ByAddress(session.trace.clone());
-    let part = session.panel_content().stop_number;
+    let part = session.story().panel_content().stop_number;
     let changed_in = *use_memo(run.clone(), |_| part);
-    let is_newer = session.has_changed_setting() && !session.has_later_fault_edits();
+    let is_newer =
+        session.settings().has_changed_setting() && !session.settings().has_later_fault_edits();
     let is_covered =
-        card.is_none_or(|it| it.rows.iter().any(|row| !session.card_reveals(row.event)));
+        card.is_none_or(|it| it.rows.iter().any(|row| !session.story().card_reveals(row.event)));
     let gives_way = is_newer && part == changed_in && is_covered;
     let is_folded = use_state_eq(|| gives_way);
     let fold = is_folded.setter();
@@ -169,7 +172,7 @@ fn buttons(panel: &Panel, card: &Rc<WhatIfCard>) -> Html {
     // The column has no room for both labels in full.
     let label = if can_repair { "Free play" } else { CONTINUE };
     html! {
-        if can_repair || session.can_branch() {
+        if can_repair || session.acting().can_branch() {
             <div class="fault-foot">
                 if can_repair {
                     <button class="quiet" data-test="repair-fault"
@@ -177,7 +180,7 @@ fn buttons(panel: &Panel, card: &Rc<WhatIfCard>) -> Html {
                         onclick={on_open(panel, card, WhatIfCard::link_with_repairs)}>
                         { glyph(ActionStyle::Repair) }{ "Repair from here" }</button>
                 }
-                if session.can_branch() {
+                if session.acting().can_branch() {
                     <a class="quiet" data-test="continue-free" title={CONTINUE}
                         aria-label={CONTINUE} href={href(&card.free_play_link(session))}>
                         { label }{ glyph(ActionStyle::Request) }</a>

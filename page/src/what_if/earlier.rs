@@ -13,8 +13,8 @@ use yew::prelude::*;
 #[component]
 pub fn Earlier(panel: &Panel) -> Html {
     let earlier = use_memo(ByAddress(panel.session.trace.clone()), |_| {
-        let session = panel.session.earlier_what_if_at_end(&catalog())?;
-        Some((Rc::new(session.what_if()?), Rc::new(session)))
+        let session = panel.session.story().earlier_what_if_at_end(&catalog())?;
+        Some((Rc::new(session.story().what_if()?), Rc::new(session)))
     });
     let Some((card, session)) = &*earlier else { return html! {} };
     let panel = Panel { session: session.clone(), send: panel.send.clone() };

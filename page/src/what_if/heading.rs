@@ -13,7 +13,7 @@ pub fn heading(
     session: &Session,
     ChangeHeading { icon: mark, text, repair: repaired }: &ChangeHeading,
 ) -> Html {
-    let repaired = repaired.filter(|repaired| repaired.event <= session.cursor);
+    let repaired = repaired.filter(|repaired| repaired.event <= session.cursor());
     let (class, sign) = sign(*mark);
     html! {
         <li {class} data-test="fault-heading">

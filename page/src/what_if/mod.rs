@@ -17,6 +17,7 @@ pub use card::Card;
 
 /// The card, if the run has one, or the chapter's run before it.
 pub fn what_if_card(panel: &Panel) -> Html {
-    let has_card = panel.session.has_what_if() || panel.session.has_earlier_what_if();
+    let has_card =
+        panel.session.story().has_what_if() || panel.session.story().has_earlier_what_if();
     html! { if has_card { { lazy(LazyView::WhatIf, panel) } } }
 }

@@ -32,13 +32,13 @@ fn show_text() {
 #[hook]
 pub fn use_news_in_view(session: &Session, card: Option<&WhatIfCard>) {
     let revealed = card.map(|card| {
-        let rows = card.rows.iter().filter(|row| session.card_reveals(row.event));
+        let rows = card.rows.iter().filter(|row| session.story().card_reveals(row.event));
         (rows.count(), card.revealed_remarks(session).len())
     });
     let moment = (
         ByAddress(session.trace.clone()),
-        session.panel_content().stop_number,
-        session.narration_source(),
+        session.story().panel_content().stop_number,
+        session.playback().narration_source(),
     );
     use_effect_with((revealed, moment), |(revealed, _)| {
         // The column first scrolls to its new part.

@@ -38,7 +38,7 @@ pub fn Table(Props { panel, card, explained }: &Props) -> Html {
     let session = &panel.session;
     let completed = use_state(|| None::<ByAddress<WhatIfCard>>);
     let state = use_state(|| None::<Chosen>);
-    let chosen = state.as_ref().filter(|it| it.card == *card && it.event == session.cursor);
+    let chosen = state.as_ref().filter(|it| it.card == *card && it.event == session.cursor());
     let explained = chosen.map_or(explained, |chosen| &chosen.keys);
     use_effect_with(chosen.map(|it| (it.clicked, it.keys.len())), |click| {
         if let Some((index, _)) = click {
@@ -53,7 +53,7 @@ pub fn Table(Props { panel, card, explained }: &Props) -> Html {
         }
         let state = state.setter();
         let card = card.0.clone();
-        let event = session.cursor;
+        let event = session.cursor();
         Callback::from(move |_: MouseEvent| {
             state.set(Some(Chosen {
                 card: ByAddress(card.clone()),
@@ -65,9 +65,10 @@ pub fn Table(Props { panel, card, explained }: &Props) -> Html {
     };
     let is_complete = completed.as_ref() == Some(card);
     let rows = if is_complete { card.0.rows.iter().collect() } else { card.0.shown_rows(session) };
-    let is_open = |row: &Row| session.card_reveals(row.event) && explained.contains(&row.key);
+    let is_open =
+        |row: &Row| session.story().card_reveals(row.event) && explained.contains(&row.key);
     let row = |(index, row): (usize, &&Row)| {
-        if !session.card_reveals(row.event) {
+        if !session.story().card_reveals(row.event) {
             return covered(panel, row);
         }
         // Rows with one cause share it, below the last of them.
@@ -108,7 +109,7 @@ fn covered(panel: &Panel, row: &Row) -> Html {
     let event = row.event;
     let onclick = move |_: MouseEvent| {
         // The row may give the answer away, so an open question lapses.
-        if let Some((part, _)) = session.question() {
+        if let Some((part, _)) = session.story().question() {
             send.emit(Action::Guess(part.name, Guess::Skipped));
         }
         send.emit(Action::GoToEvent(event));

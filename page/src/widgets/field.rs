@@ -60,7 +60,7 @@ impl Editor {
 
     /// Whether an exercise will refuse every change.
     fn is_locked(&self) -> bool {
-        self.panel.session.exercise.as_ref().is_some_and(|exercise| {
+        self.panel.session.exercise().is_some_and(|exercise| {
             exercise.budget.iter().flat_map(|it| it.settings()).all(|it| it.0 != self.param.name)
         })
     }
@@ -86,7 +86,7 @@ pub fn field(panel: &Panel, param: &Param) -> Html {
 pub fn listed_field(panel: &Panel, param: &Param, example: Html) -> Html {
     let editor = Editor { panel: panel.clone(), param: param.clone() };
     // The task has a field for this setting too, and ids must be unique.
-    let is_in_task = panel.session.exercise.is_some() && !editor.is_locked();
+    let is_in_task = panel.session.exercise().is_some() && !editor.is_locked();
     render(&editor, if is_in_task { "listed" } else { "param" }, example)
 }
 
@@ -108,7 +108,7 @@ fn render(editor: &Editor, id_prefix: &str, example: Html) -> Html {
         // algorithm listing has a switch for each rule.
         Kind::Subset(_) => html! { <output aria-live="off">{ param.text(value) }</output> },
     };
-    let reset = panel.session.reset_action(param);
+    let reset = panel.session.settings().reset_action(param);
     let class = classes!("field", reset.is_some().then_some("changed"));
     html! {
         <div {class} key={param.name} data-test={id.clone()}>

@@ -170,7 +170,7 @@ impl Player {
     /// Starts, continues or stops the animation after the session has changed.
     pub fn show(&self, session: &Session) {
         let mut state = self.0.state.borrow_mut();
-        let (trace, cursor) = (&session.trace, session.cursor);
+        let (trace, cursor) = (&session.trace, session.cursor());
         let previous_cursor = match &state.last_position {
             Some((seen, at)) if Rc::ptr_eq(seen, trace) => Some(*at),
             _ => None,
@@ -183,14 +183,19 @@ impl Player {
             if last_clip.is_some_and(|last| Rc::ptr_eq(&last, clip)) {
                 // The speed may have changed.
                 if let Some(tween) = &mut state.tween {
-                    tween.elapsed.duration_ms = session.clip_ms();
+                    tween.elapsed.duration_ms = session.transport.clip_ms();
                 }
                 return;
             }
-            let advance = Some(session.action_after_clip());
+            let advance = Some(session.transport.action_after_clip());
             let from_us = clip.time(trace, 0.0).0 as f64;
-            state.start(from_us, clip.time(trace, 1.0).0 as f64, session.clip_ms(), advance);
-        } else if session.playing && session.live.is_none() {
+            state.start(
+                from_us,
+                clip.time(trace, 1.0).0 as f64,
+                session.transport.clip_ms(),
+                advance,
+            );
+        } else if session.is_playing() && session.live().is_none() {
             // A link has opened playing, and its way is not planned yet.
             state.start(here_us, here_us, 0.0, Some(Action::Tick));
         } else if is_same_event {

@@ -38,7 +38,10 @@ pub fn TypedSetting(Props { editor, id, class }: &Props) -> Html {
     let input = use_node_ref();
     // A `value` property would undo the typing at each render, such as when the note expires.
     use_effect_with(
-        (editor.param.text(editor.value()), editor.panel.session.refusal_reason.clone()),
+        (
+            editor.param.text(editor.value()),
+            editor.panel.session.solving.refusal_reason().map(String::from),
+        ),
         {
             let input = input.clone();
             move |(text, _)| {
@@ -49,13 +52,13 @@ pub fn TypedSetting(Props { editor, id, class }: &Props) -> Html {
         },
     );
     let session = &editor.panel.session;
-    let is_noted = *entries > 0 && session.rejected_value_setting() == editor.param.name;
+    let is_noted = *entries > 0 && session.changes.rejected_value_setting() == editor.param.name;
     html! {
         <>
             <input ref={input} type="text" class={*class} id={id.clone()} autocomplete="off"
                 aria-describedby={format!("{id}-hint")} {onchange} />
             <span class="setting-note" aria-live="polite">
-                if let Some(note) = session.rejected_value_reason().filter(|_| is_noted) {
+                if let Some(note) = session.changes.rejected_value_reason().filter(|_| is_noted) {
                     <span data-test="setting-note">{ note }</span>
                 }
             </span>

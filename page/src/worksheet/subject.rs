@@ -41,7 +41,9 @@ impl Subject {
         opened: Option<usize>,
     ) -> Option<usize> {
         match self {
-            Subject::Run(session) => session.worksheet_item_index(sheet, student, opened),
+            Subject::Run(session) => {
+                session.teaching().worksheet_item_index(sheet, student, opened)
+            }
             Subject::TextLesson(position) => position.worksheet_item(sheet, opened),
         }
     }
@@ -49,9 +51,10 @@ impl Subject {
     /// Returns the answer to `item` if it is solved or seen, or else any attempt.
     pub(super) fn answer(&self, catalog: &Catalog, item: &Item, student: &str) -> Option<Answer> {
         match self {
-            Subject::Run(session) => {
-                session.worksheet_answer(catalog, item, student).or_else(|| attempt(session))
-            }
+            Subject::Run(session) => session
+                .teaching()
+                .worksheet_answer(catalog, item, student)
+                .or_else(|| attempt(session)),
             Subject::TextLesson(position) => position.completes_item().then_some(Answer::Seen),
         }
     }
@@ -67,6 +70,6 @@ impl Subject {
 fn attempt(session: &Session) -> Option<Answer> {
     match challenge_name(&session.link) {
         Some(_) => code::attempt(&session.link),
-        None => session.worksheet_attempt(),
+        None => session.teaching().worksheet_attempt(),
     }
 }

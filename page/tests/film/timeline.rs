@@ -20,7 +20,11 @@ fn open(link: &str) -> Session {
 }
 
 fn film(session: &Session, extent: FilmExtent) -> Plan {
-    Plan::new(session.film_segments(&catalog(), extent, ROOM), session.film_speed(), GIF_FRAME_MS)
+    Plan::new(
+        session.playback().film_segments(&catalog(), extent, ROOM),
+        session.playback().film_speed(),
+        GIF_FRAME_MS,
+    )
 }
 
 /// Returns each chapter with its pattern.
@@ -172,7 +176,7 @@ fn no_range_and_no_still_shows_a_text_about_another_run() {
             let part = &chapter.parts[index];
             let session = open(&chapter.part_link(pattern, index).to_string());
             let (link, event) = part.further_run(pattern).expect("a further run");
-            let still = session.still_segment(&catalog(), ROOM);
+            let still = session.playback().still_segment(&catalog(), ROOM);
             assert!(still.session.link.same_run_in_any_order(&link), "{pattern}: {}", part.id);
             assert_eq!((still.title, still.clip.to), (part.title, event));
             if part.is_in_chapter_run() {
@@ -214,7 +218,7 @@ fn a_film_goes_from_an_event_to_another() {
 #[test]
 fn the_story_is_told_at_a_readable_pace() {
     let session = open("quorum");
-    let footage = session.film_segments(&catalog(), FilmExtent::Whole, ROOM);
+    let footage = session.playback().film_segments(&catalog(), FilmExtent::Whole, ROOM);
     let film = Plan::new(footage, 100, VIDEO_FRAME_MS);
     for (index, rest) in
         film.footage.iter().enumerate().filter(|it| it.1.clip.kind == Kind::Reading)
@@ -281,7 +285,7 @@ fn a_film_has_the_key_moment_and_a_still_has_its_result() {
     let film = film(&session, FilmExtent::Events(3, 4));
     let dimmed_ms = ms_of(&film, |frame| is_dimmed(&film, frame));
     assert!((2_000..2_900).contains(&dimmed_ms), "{dimmed_ms}");
-    let still = Plan::still(session.still_segment(&catalog(), ROOM));
+    let still = Plan::still(session.playback().still_segment(&catalog(), ROOM));
     assert!(!is_dimmed(&still, &still.frames[0]));
 }
 
@@ -350,8 +354,8 @@ fn a_slides_diagram_has_the_way_to_its_part_and_the_latest_request() {
     for (pattern, chapter) in chapters() {
         for index in 0..chapter.parts.len() {
             let session = open(&chapter.part_link(pattern, index).to_string());
-            let session = session.still_segment(&catalog(), None).session;
-            let (trace, cursor) = (&session.trace, session.cursor);
+            let session = session.playback().still_segment(&catalog(), None).session;
+            let (trace, cursor) = (&session.trace, session.cursor());
             let (axis, (from, to)) = diagram_window(trace, explained_events(&session), 730.0);
             let interventions =
                 trace.interventions.iter().filter_map(|intervention| intervention.event);

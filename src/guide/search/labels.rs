@@ -42,7 +42,9 @@ pub(super) fn of(catalog: &Catalog, lesson: &dyn AnyLesson) -> Vec<Label> {
     };
     let opened = |link: &Link| {
         let session = Session::open(catalog, link.clone());
-        session.map(|it| names(&it.trace, it.cursor, &it.scene_options())).unwrap_or_default()
+        session
+            .map(|it| names(&it.trace, it.cursor(), &it.story().scene_options()))
+            .unwrap_or_default()
     };
     for chapter in storyboard.chapters {
         let trace = lesson.run(&chapter.link(pattern));

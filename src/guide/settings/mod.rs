@@ -64,7 +64,7 @@ pub struct Places<'s> {
 /// Sorts the settings of `session` into their places.
 pub fn places(session: &Session) -> Places<'_> {
     let params = &session.declared.params;
-    let above = session.key_settings();
+    let above = session.settings().key_settings();
     let mut order = listed_names(session);
     let listed = order.len();
     order.extend(["loss", "dup", "delay", "latency"]);
@@ -115,7 +115,7 @@ pub fn example(
     session: &Session,
     name: &str,
 ) -> Option<&'static Experiment> {
-    if session.exercise.is_some() {
+    if session.exercise().is_some() {
         return None;
     }
     let pattern = session.trace.pattern;

@@ -11,7 +11,7 @@ use session::Session;
 pub fn item_from_link(catalog: &Catalog, link: Link) -> Result<Item, String> {
     match named(&link.pattern) {
         Some(lesson) => Ok(lesson.item(lesson.chapter_in(&link)?)),
-        None => Item::from_link(catalog, Session::expanded_link(catalog, link)),
+        None => Item::from_link(catalog, session::expanded_link(catalog, link)),
     }
 }
 

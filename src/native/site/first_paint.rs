@@ -89,8 +89,9 @@ fn openings(catalog: &Catalog, listed: &CatalogEntry) -> Vec<Opening> {
 
 /// Renders the page of `session`. Returns `None` unless it shows a part of a chapter and a scene.
 fn render(session: &Session) -> Option<Value> {
-    let scenes: Vec<Scene> = Room::ALL.into_iter().filter_map(|it| session.scene(it)).collect();
-    let part = session.part().filter(|_| !scenes.is_empty())?;
+    let scenes: Vec<Scene> =
+        Room::ALL.into_iter().filter_map(|it| session.inspector().scene(it)).collect();
+    let part = session.story().part().filter(|_| !scenes.is_empty())?;
     let scene = |scene: &Scene| {
         json!({
             "width": scene.room.area().width,

@@ -43,7 +43,7 @@ impl Screen {
     }
 
     fn draw(&mut self) {
-        let (event, now) = (self.session.cursor, Time(self.now_us as u64));
+        let (event, now) = (self.session.cursor(), Time(self.now_us as u64));
         let target = self.session.trace.live_scene(event, now, Room::Wide).expect("a scene");
         let drawn = self.picture.frame(&self.session, &target).clone();
         self.frames.push(Frame { event, drawn, target });
@@ -54,7 +54,7 @@ impl Screen {
             self.picture.advance_transition(FRAME_MS);
             self.now_us = self.picture.advance(&self.session, self.now_us, FRAME_MS);
             let now = Time(self.now_us as u64);
-            if self.session.trace.event_at(now) > self.session.cursor {
+            if self.session.trace.event_at(now) > self.session.cursor() {
                 self.send(Action::AdvanceLiveClock(now));
             } else {
                 self.draw();
@@ -65,8 +65,8 @@ impl Screen {
     /// Returns the screen after the first button of a new free play has been pressed and watched.
     fn after_first_request(lesson: &dyn AnyLesson) -> Screen {
         let mut screen = Screen::open(lesson.free_play());
-        let Session { trace, cursor, .. } = &screen.session;
-        let intervention = trace.live_buttons(*cursor).into_iter().find_map(|it| it.action);
+        let (trace, cursor) = (&screen.session.trace, screen.session.cursor());
+        let intervention = trace.live_buttons(cursor).into_iter().find_map(|it| it.action);
         let text = intervention.expect("a button").text(&trace.cast);
         screen.send(Action::AddIntervention(text));
         screen.play(9.0);
@@ -75,7 +75,7 @@ impl Screen {
 
     /// Returns the labeled messages that have left and arrived on the screen, without routine ones.
     fn messages(&self) -> impl Iterator<Item = (u32, &Message, u32)> {
-        let (first, last) = (self.frames[0].event, self.session.cursor);
+        let (first, last) = (self.frames[0].event, self.session.cursor());
         (0..).zip(&self.session.trace.messages).filter_map(move |(id, message)| {
             let MessageOutcome::Arrived(arrival) = message.outcome else { return None };
             let frame = self.frames.iter().find(|frame| frame.event >= message.send_event)?;

@@ -17,7 +17,7 @@ fn after(session: &Session, action: Action) -> Session {
 /// Returns the session after each button that can be pressed.
 fn pressed(session: &Session) -> impl Iterator<Item = Session> {
     let interventions =
-        session.trace.live_buttons(session.cursor).into_iter().filter_map(|it| it.action);
+        session.trace.live_buttons(session.cursor()).into_iter().filter_map(|it| it.action);
     interventions.map(|intervention| {
         let timed = intervention.text_at(session.intervention_time(), &session.trace.cast);
         open(Link { interventions: vec![timed], ..session.link.clone() })
@@ -36,16 +36,16 @@ fn beside_the_diagram_steps_visit_each_event_and_lead_back_to_the_start() {
         let mut session = pressed(&open(lesson.free_play())).next().expect("a button");
         for _ in 0..20 {
             let next = after(&session, Action::Step);
-            assert!(!next.playing && next.cursor <= session.cursor + 1, "{}", next.link);
+            assert!(!next.is_playing() && next.cursor() <= session.cursor() + 1, "{}", next.link);
             assert!(
-                (next.intervention_time(), next.cursor)
-                    > (session.intervention_time(), session.cursor)
+                (next.intervention_time(), next.cursor())
+                    > (session.intervention_time(), session.cursor())
             );
             session = next;
         }
         let start = (0..40).fold(session, |session, _| after(&session, Action::StepBack));
         assert_eq!(start.intervention_time(), lesson.play_setup().opens_at, "{}", start.link);
-        assert!(!start.can_step_back() && start.can_step_forward());
+        assert!(!start.acting().can_step_back() && start.acting().can_step_forward());
     }
 }
 
@@ -57,33 +57,35 @@ fn a_step_is_a_move_with_a_halo_and_a_subtitle_and_can_be_taken_back() {
         for _ in 0..8 {
             let next = after(&session, Action::Step);
             assert!(
-                (next.intervention_time(), next.cursor)
-                    > (session.intervention_time(), session.cursor)
+                (next.intervention_time(), next.cursor())
+                    > (session.intervention_time(), session.cursor())
             );
-            if !next.is_live_after_step() {
+            if !next.playback().is_live_after_step() {
                 break;
             }
-            assert!(next.clip().is_some() && !next.can_pause(), "{}", next.link);
+            assert!(next.clip().is_some() && !next.transport.can_pause(), "{}", next.link);
             session = next;
             while session.clip().is_some() {
-                session = after(&session, session.action_after_clip());
+                session = after(&session, session.transport.action_after_clip());
             }
-            let scene = session.scene(Room::Wide).expect("a scene");
+            let scene = session.inspector().scene(Room::Wide).expect("a scene");
             assert!(scene.items.iter().any(|it| it.key.starts_with("focus-")), "{}", session.link);
-            let Subtitle::Sentence(words) = session.subtitle(LAPTOP) else { panic!("no subtitle") };
-            assert!(words.starts_with(&session.trace.record(session.cursor).text), "{words}");
-            events.push(session.cursor);
+            let Subtitle::Sentence(words) = session.playback().subtitle(LAPTOP) else {
+                panic!("no subtitle")
+            };
+            assert!(words.starts_with(&session.trace.record(session.cursor()).text), "{words}");
+            events.push(session.cursor());
         }
         assert!(!events.is_empty(), "{}", session.link);
-        assert!(after(&session, Action::Speed(50)).is_live_after_step());
-        assert!(!after(&session, Action::TogglePlay).is_live_after_step());
-        assert!(!after(&session, Action::Home).is_live_after_step());
+        assert!(after(&session, Action::Speed(50)).playback().is_live_after_step());
+        assert!(!after(&session, Action::TogglePlay).playback().is_live_after_step());
+        assert!(!after(&session, Action::Home).playback().is_live_after_step());
         for event in events.into_iter().rev() {
-            assert_eq!(session.cursor, event, "{}", session.link);
+            assert_eq!(session.cursor(), event, "{}", session.link);
             session = after(&session, Action::StepBack);
         }
         let start = (0..3).fold(session, |session, _| after(&session, Action::StepBack));
-        assert!(!start.can_step_back(), "{}", start.link);
+        assert!(!start.acting().can_step_back(), "{}", start.link);
     }
 }
 
@@ -94,7 +96,7 @@ fn like_steps_are_one_step() {
     let mut subtitles = Vec::new();
     for _ in 0..4 {
         session = after(&session, Action::Step);
-        subtitles.push(format!("{:?}", session.subtitle(LAPTOP)));
+        subtitles.push(format!("{:?}", session.playback().subtitle(LAPTOP)));
     }
     let joined = "(The same goes for Clinics B, C and D.)";
     assert!(subtitles.iter().any(|it| it.contains(joined)), "{subtitles:#?}");
@@ -107,8 +109,9 @@ fn a_pause_labels_messages_and_covers_nothing() {
             let mut session = pressed(&open(lesson.free_play())).next().expect("a button");
             let (mut labeled, mut named) = (0, 0);
             for _ in 0..12 {
-                let paused = session.scene(room).expect("a scene");
-                let running = after(&session, Action::TogglePlay).scene(room).expect("a scene");
+                let paused = session.inspector().scene(room).expect("a scene");
+                let running =
+                    after(&session, Action::TogglePlay).inspector().scene(room).expect("a scene");
                 assert_eq!(paused.capsules.len(), running.capsules.len());
                 let problems = paused.layout_problems();
                 assert!(problems.len() <= running.layout_problems().len(), "{problems:?}");
@@ -132,7 +135,7 @@ fn a_run_that_began_in_free_play_never_mentions_the_story() {
             link.params.extend(story.link.params.clone());
             for reopened in pressed(&open(link)).take(2) {
                 let resumed = after(&story, Action::Open(reopened.link.clone().into()));
-                for item in [reopened.feed(9), resumed.feed(9)].concat() {
+                for item in [reopened.acting().feed(9), resumed.acting().feed(9)].concat() {
                     assert!(!item.title.contains("he story"), "{}: {}", resumed.link, item.title);
                 }
             }
@@ -143,9 +146,13 @@ fn a_run_that_began_in_free_play_never_mentions_the_story() {
 #[test]
 fn free_play_warns_only_of_guarantees_that_its_opening_settings_promise() {
     for lesson in catalog().iter() {
-        assert!(!open(lesson.free_play()).lacks_earlier_guarantee(), "{}", lesson.about().name);
+        assert!(
+            !open(lesson.free_play()).settings().lacks_earlier_guarantee(),
+            "{}",
+            lesson.about().name
+        );
     }
-    assert!(open(Link::parse("quorum?live=on&r=1&w=1")).lacks_earlier_guarantee());
+    assert!(open(Link::parse("quorum?live=on&r=1&w=1")).settings().lacks_earlier_guarantee());
 }
 
 #[test]
@@ -156,9 +163,9 @@ fn a_branch_says_that_it_left_the_story() {
             let crash = format!("crash.{}", story.trace.cast[0].code);
             let branch = after(
                 &story,
-                Action::Open(story.branch_link(story.intervention_time(), &crash).into()),
+                Action::Open(story.acting().branch_link(story.intervention_time(), &crash).into()),
             );
-            let feed = after(&branch, Action::Step).feed(99);
+            let feed = after(&branch, Action::Step).acting().feed(99);
             assert!(feed.iter().any(|it| it.title.contains("took over from")), "{}", branch.link);
         }
     }

@@ -20,9 +20,11 @@ fn set(session: Session, changes: &[(&'static str, &str)]) -> Session {
 }
 
 fn switch(session: &Session) -> Session {
-    let free_play = || Action::Open(session.free_play_link().expect("a link").into());
-    session
-        .update(&catalog(), if session.live.is_some() { Action::BackToStory } else { free_play() })
+    let free_play = || Action::Open(session.settings().free_play_link().expect("a link").into());
+    session.update(
+        &catalog(),
+        if session.live().is_some() { Action::BackToStory } else { free_play() },
+    )
 }
 
 fn numbers<const N: usize>(session: &Session, names: [&str; N]) -> [i64; N] {
@@ -65,7 +67,7 @@ fn a_value_beyond_the_range_becomes_its_end() {
     for (text, tenths) in [("100", 160), ("1e30", 160), ("2.449", 24)] {
         let session = set(open("failure-detector?phi=1"), &[("phi", text)]);
         assert_eq!(numbers(&session, ["phi"]), [tenths], "{text}");
-        assert!(session.rejected_value_reason().is_some(), "{text}");
+        assert!(session.changes.rejected_value_reason().is_some(), "{text}");
     }
     assert_eq!(numbers(&set(open("quorum"), &[("r", "-4")]), ["r"]), [1]);
 }
@@ -75,14 +77,14 @@ fn text_that_is_no_value_changes_nothing() {
     let before = open("quorum?r=2");
     let after = set(before.clone(), &[("r", "many")]);
     assert_eq!(after.link, before.link);
-    assert!(after.rejected_value_reason().is_some());
+    assert!(after.changes.rejected_value_reason().is_some());
 }
 
 #[test]
 fn a_setting_that_had_to_move_returns() {
     let lowered = set(open("quorum"), &[("r", "5"), ("n", "2")]);
     assert_eq!(numbers(&lowered, ["n", "r"]), [2, 2]);
-    assert!(lowered.settings_change().expect("a change").title.contains("That moved"));
+    assert!(lowered.settings().settings_change().expect("a change").title.contains("That moved"));
     assert_eq!(numbers(&set(lowered, &[("n", "7")]), ["n", "r", "w"]), [7, 5, 4]);
 }
 
@@ -97,7 +99,7 @@ fn actions_on_a_removed_node_are_dropped_and_named() {
     let played = open("quorum?live=on&skip=all&do=1ms.crash.E~2ms.split.B,E~3ms.crash.A&at=5ms");
     let session = set(played, &[("n", "3")]);
     assert_eq!(session.link.interventions, ["2ms.split.B", "3ms.crash.A"]);
-    assert!(session.settings_change().expect("a change").title.contains("Clinic E"));
+    assert!(session.settings().settings_change().expect("a change").title.contains("Clinic E"));
 }
 
 #[test]
@@ -114,9 +116,9 @@ fn a_mistyped_link_keeps_its_text_when_another_setting_changes() {
 fn settings_survive_a_switch_between_the_story_and_free_play() {
     for story in [set(open("quorum"), &[("r", "1")]), open("quorum?r=1")] {
         let live = switch(&story);
-        assert_eq!((live.live.is_some(), numbers(&live, ["r"])), (true, [1]));
+        assert_eq!((live.live().is_some(), numbers(&live, ["r"])), (true, [1]));
         let back = switch(&set(live, &[("w", "5")]));
-        assert_eq!((back.live, numbers(&back, ["r", "w"])), (None, [1, 5]));
+        assert_eq!((back.live(), numbers(&back, ["r", "w"])), (None, [1, 5]));
         let again = switch(&set(back, &[("r", "3")]));
         assert_eq!(numbers(&again, ["r", "w"]), [3, 5]);
     }
@@ -149,7 +151,7 @@ fn a_switch_names_the_actions_that_it_removes() {
     );
     let live = switch(&set(story, &[("n", "3")]));
     assert!(live.link.interventions.is_empty());
-    assert!(live.settings_change().expect("a change").title.contains("Clinic E"));
+    assert!(live.settings().settings_change().expect("a change").title.contains("Clinic E"));
 }
 
 #[test]

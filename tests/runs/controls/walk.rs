@@ -43,8 +43,10 @@ pub(super) fn walk(lesson: &'static dyn AnyLesson, seed: u64, check: fn(&Board<'
             _ => walk.touch_scene(),
         }
         walk.wait();
-        let Session { link, trace, cursor, live, .. } = &walk.session;
-        for event in [*cursor, trace.last()].into_iter().filter(|_| live.is_some()) {
+        let session @ Session { link, trace, .. } = &walk.session;
+        for event in
+            [session.cursor(), trace.last()].into_iter().filter(|_| session.live().is_some())
+        {
             check(&Board { link, trace, event });
         }
     }
@@ -78,20 +80,21 @@ impl Walk {
         let session = &self.session;
         let branch = || {
             session
+                .acting()
                 .branch_link(session.intervention_time(), &intervention.text(&session.trace.cast))
         };
-        self.edit(if session.can_branch() {
+        self.edit(if session.acting().can_branch() {
             Action::Open(branch().into())
         } else {
-            session.action_to_add(intervention)
+            session.acting().action_to_add(intervention)
         });
     }
 
     fn press(&mut self) {
-        let Session { trace, cursor, live, .. } = &self.session;
-        let buttons = match live {
-            Some(_) => trace.live_buttons(*cursor),
-            None => self.lesson.buttons(trace, *cursor),
+        let (trace, cursor) = (&self.session.trace, self.session.cursor());
+        let buttons = match self.session.live() {
+            Some(_) => trace.live_buttons(cursor),
+            None => self.lesson.buttons(trace, cursor),
         };
         let interventions: Vec<AnyIntervention> =
             buttons.into_iter().filter_map(|it| it.action).collect();
@@ -116,7 +119,7 @@ impl Walk {
 
     /// Disturbs the latest message, or selects a node and perhaps stops it.
     fn touch_scene(&mut self) {
-        let Session { trace, cursor, .. } = self.session.clone();
+        let (trace, cursor) = (self.session.trace.clone(), self.session.cursor());
         let node = NodeId(self.dice.between(0, trace.cast.len() as u64 - 1) as u16);
         let latest = trace.messages.iter().rfind(|it| it.send_event <= cursor);
         match (self.dice.between(0, 3), latest) {
@@ -140,9 +143,9 @@ impl Walk {
 
     fn switch_mode(&mut self) {
         self.earlier.clear();
-        self.apply(match self.session.live {
+        self.apply(match self.session.live() {
             Some(_) => Action::BackToStory,
-            None => Action::Open(self.session.free_play_link().unwrap().into()),
+            None => Action::Open(self.session.settings().free_play_link().unwrap().into()),
         });
     }
 
@@ -155,7 +158,7 @@ impl Walk {
             .session
             .intervention_time()
             .after(run.setup.span_of_screen_ms(self.dice.between(0, 4_000)));
-        if !self.session.playing {
+        if !self.session.is_playing() {
             self.apply(Action::TogglePlay);
         }
         self.apply(Action::AdvanceLiveClock(time));
@@ -163,7 +166,7 @@ impl Walk {
 
     fn reopen(&self) {
         let view = |session: &Session| {
-            let (event, now) = (session.cursor, session.intervention_time());
+            let (event, now) = (session.cursor(), session.intervention_time());
             let live = session.trace.live().map(|run| {
                 (run.scores_at(event).collect::<Vec<_>>(), run.journal.feed_at(event, now, 99))
             });

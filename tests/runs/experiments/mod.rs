@@ -23,7 +23,7 @@ fn opened(pattern: &str, id: &str) -> Session {
 /// Presses **Next part**, and skips the wait.
 fn next(session: &Session) -> Session {
     let pressed = session.update(&catalog(), Action::NextPart);
-    if pressed.playing { pressed.update(&catalog(), Action::NextPart) } else { pressed }
+    if pressed.is_playing() { pressed.update(&catalog(), Action::NextPart) } else { pressed }
 }
 
 fn faults(lesson: &dyn AnyLesson, experiment: &Experiment) -> Vec<String> {
@@ -34,9 +34,9 @@ fn faults(lesson: &dyn AnyLesson, experiment: &Experiment) -> Vec<String> {
         Err(why) => return vec![why],
     };
     let session = open(link);
-    assert_eq!(session.experiment().map(|it| it.id), Some(id), "{id}");
+    assert_eq!(session.story().experiment().map(|it| it.id), Some(id), "{id}");
     assert_eq!(session.complaints().count(), 0, "{id}");
-    let shown: Vec<_> = session.stops().into_iter().flat_map(|stop| stop.parts).collect();
+    let shown: Vec<_> = session.story().stops().into_iter().flat_map(|stop| stop.parts).collect();
     let mut faults = Vec::new();
     if !declared.is_empty() {
         assert!(
@@ -44,7 +44,7 @@ fn faults(lesson: &dyn AnyLesson, experiment: &Experiment) -> Vec<String> {
             "{id}"
         );
         assert!(
-            Some(session.cursor) <= declared[0].trigger_event,
+            Some(session.cursor()) <= declared[0].trigger_event,
             "{id} opens after its first stop"
         );
         if !(2..=5).contains(&declared.len()) {
@@ -105,8 +105,8 @@ fn a_stored_link_to_a_setup_keeps_its_event() {
     for line in effort::thin(60, lines) {
         let (event, link) = line.split_once(' ').unwrap();
         let session = open(Link { cursor_event: Some("setup".to_string()), ..Link::parse(link) });
-        if session.cursor != event.parse().unwrap_or(session.trace.opening_event) {
-            moved.push(format!("{line} opens at {}", session.cursor));
+        if session.cursor() != event.parse().unwrap_or(session.trace.opening_event) {
+            moved.push(format!("{line} opens at {}", session.cursor()));
         }
     }
     assert!(moved.is_empty(), "{moved:#?}");
@@ -145,12 +145,12 @@ fn a_moment_is_named_by_a_fact_and_its_occurrence() {
 fn the_last_stop_ends_an_experiment_and_a_change_brings_back_the_adaptive_story() {
     let start = opened("paxos", "majority-holds");
     let mut session = start.clone();
-    for stop in start.stops().iter().filter(|stop| stop.event > start.cursor) {
-        assert!(!session.is_at_story_end());
+    for stop in start.story().stops().iter().filter(|stop| stop.event > start.cursor()) {
+        assert!(!session.story().is_at_story_end());
         session = next(&session);
-        assert_eq!(session.cursor, stop.event);
+        assert_eq!(session.cursor(), stop.event);
     }
-    assert!(session.is_at_story_end() && next(&session).shows_closing_page());
+    assert!(session.story().is_at_story_end() && next(&session).story().shows_closing_page());
     let changed = start.update(&catalog(), Action::AddIntervention("crash.A".to_string()));
     assert!(changed.trace.parts.iter().all(|part| !part.name.starts_with("stop-")));
 }
@@ -170,18 +170,20 @@ fn a_run_that_a_part_opens_leads_back_to_that_part_from_both_ends() {
     let mut detours = 0;
     for (link, query) in effort::thin(40, buttons) {
         let from = open(link);
-        let mut away = from.update(&catalog, Action::Open(Box::new(from.part_button_link(query))));
+        let mut away =
+            from.update(&catalog, Action::Open(Box::new(from.story().part_button_link(query))));
         if away.chapter().is_some() || !away.follows_story() {
             continue;
         }
         detours += 1;
-        let back = away.update(&catalog, Action::Home).previous_chapter_link().expect(query);
-        assert_eq!(open(back).part(), from.part(), "{query}");
-        while !away.is_at_story_end() {
+        let back =
+            away.update(&catalog, Action::Home).story().previous_chapter_link().expect(query);
+        assert_eq!(open(back).story().part(), from.story().part(), "{query}");
+        while !away.story().is_at_story_end() {
             away = next(&away);
         }
-        assert_eq!(next(&away).part(), from.part(), "{query}");
+        assert_eq!(next(&away).story().part(), from.story().part(), "{query}");
     }
     assert!(detours >= 10, "{detours}");
-    assert_eq!(opened("paxos", "majority-holds").detour_origin(), None);
+    assert_eq!(opened("paxos", "majority-holds").story().detour_origin(), None);
 }

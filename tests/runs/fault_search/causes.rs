@@ -146,7 +146,7 @@ fn the_example_of_every_rule_is_told_with_a_cause_of_its_own() {
             let query =
                 format!("{}&off={}&note=breaks.{}", rule.run, rule.line, rule.protected_guarantee);
             let link = Link::parse(&format!("{}?{query}", link.pattern));
-            let story = Session::open(&catalog(), link.clone()).unwrap().printed_story();
+            let story = Session::open(&catalog(), link.clone()).unwrap().story().printed_story();
             let is_told = endings(&link.pattern, rule.line).any(|ending| story.contains(ending));
             if story.contains(general.text) || !is_told {
                 problems.push(story);

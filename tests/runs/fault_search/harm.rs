@@ -28,7 +28,7 @@ fn a_missed_rule_offers_its_example_as_a_story() {
     let known = searched.known.expect("a prepared run");
     assert_eq!((searched.found, known.guarantee.as_str()), (None, "agreement"));
     let session = Session::open(&catalog(), known.link).unwrap();
-    assert!(session.follows_found_run_story() && session.found_time().is_some());
+    assert!(session.story().follows_found_run_story() && session.story().found_time().is_some());
 }
 
 #[test]

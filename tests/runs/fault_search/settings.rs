@@ -38,10 +38,10 @@ fn a_fault_that_the_defaults_tolerate_counts_against_the_setting() {
     ] {
         let lesson = parse(text).0;
         let session = Session::open(&catalog(), found(text).link).unwrap();
-        assert!(session.found_time().is_some(), "{}", session.link);
+        assert!(session.story().found_time().is_some(), "{}", session.link);
         let (_, remedy) =
-            session.fix_by_resetting(lesson).unwrap_or_else(|| panic!("{}", session.link));
-        assert_eq!(Session::open(&catalog(), remedy).unwrap().found_time(), None, "{text}");
+            session.story().fix_by_resetting(lesson).unwrap_or_else(|| panic!("{}", session.link));
+        assert_eq!(Session::open(&catalog(), remedy).unwrap().story().found_time(), None, "{text}");
     }
 }
 
@@ -97,7 +97,7 @@ fn the_story_is_tried_if_no_random_run_fails() {
         found.link
     );
     let session = Session::open(&catalog(), found.link).unwrap();
-    assert_eq!(session.found_run(lesson).unwrap().title, "The story breaks it");
+    assert_eq!(session.story().found_run(lesson).unwrap().title, "The story breaks it");
 }
 
 #[test]
@@ -165,7 +165,7 @@ fn a_failure_is_called_allowed_only_with_every_rule_on() {
         let searched = Search::new(lesson, &link, &[name.to_string()], DEFAULT_RUNS).finish();
         assert!(searched.has_failed, "{text}");
         let session = Session::open(&catalog(), searched.found.expect(text).link).unwrap();
-        let found = session.found_run(lesson).unwrap();
+        let found = session.story().found_run(lesson).unwrap();
         let title = found.title;
         assert_eq!(title == "A known limit, not a bug", is_allowed, "{text}: {title}");
         assert!(is_allowed || found.text.contains("requests alone are enough"), "{}", found.text);

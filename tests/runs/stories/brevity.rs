@@ -31,14 +31,14 @@ fn median(mut values: Vec<usize>) -> usize {
 
 /// Crashes a running node at the chapter's middle part, preferably the one that acts there.
 fn crashed_halfway(start: &Session) -> Session {
-    let stops = start.stops();
+    let stops = start.story().stops();
     let before = start.update(&catalog(), Action::GoToEvent(stops[(stops.len() - 1) / 2].event));
     let cast = &start.trace.cast;
-    let acting = start.trace.record(before.cursor).node.map(|node| &cast[node.index()]);
+    let acting = start.trace.record(before.cursor()).node.map(|node| &cast[node.index()]);
     let crash =
         |code: &str| send(&catalog(), &before, Action::AddIntervention(format!("crash.{code}")));
     let mut all = acting.into_iter().chain(cast).map(|info| crash(&info.code));
-    all.find(Session::has_what_if).unwrap()
+    all.find(|it| it.story().has_what_if()).unwrap()
 }
 
 #[test]
@@ -49,12 +49,12 @@ fn after_a_crash_in_each_chapter_the_story_is_short_and_the_card_has_the_causes(
     for lesson in catalog().iter().filter(|it| has_quotas(it.about().name)) {
         for chapter in lesson.storyboard().unwrap().chapters {
             let crashed = crashed_halfway(&open(chapter.link(lesson.about().name)));
-            let story = crashed.printed_story();
-            let parts = from_the_fault(&crashed, crashed.cursor);
+            let story = crashed.story().printed_story();
+            let parts = from_the_fault(&crashed, crashed.cursor());
             part_counts.push(parts.len());
             word_counts.push(parts.iter().map(|part| words(part)).sum());
             assert!(parts.iter().filter(|part| is_added(part)).count() <= 3, "{story}");
-            let card = crashed.what_if().unwrap();
+            let card = crashed.story().what_if().unwrap();
             for row in card.rows.iter().filter(|row| !row.cause.is_empty()) {
                 let repeats = |id: &str| text(&crashed, id).contains(&row.cause);
                 assert!(!parts.iter().any(|part| repeats(part.id)), "{story}");
@@ -63,7 +63,7 @@ fn after_a_crash_in_each_chapter_the_story_is_short_and_the_card_has_the_causes(
             for row in card.rows.iter().filter(|row| row.is_changed) {
                 changed_rows += 1;
                 assert!(card.explained_rows(&end).contains(&row), "{}: {story}", row.subject);
-                assert!(row.event <= end.cursor, "{}: {story}", row.subject);
+                assert!(row.event <= end.cursor(), "{}: {story}", row.subject);
             }
         }
     }
@@ -76,13 +76,18 @@ fn after_a_crash_in_each_chapter_the_story_is_short_and_the_card_has_the_causes(
 #[test]
 fn only_the_first_and_the_last_change_get_a_part() {
     let crashed = at("caching?chapter=2&do=0.crash.D");
-    let mut changes: Vec<u32> = crashed.what_if().unwrap().rows.iter().map(|it| it.event).collect();
+    let mut changes: Vec<u32> =
+        crashed.story().what_if().unwrap().rows.iter().map(|it| it.event).collect();
     changes.sort();
     changes.dedup();
     assert!(changes.len() > 2);
     let parts = crashed.chapter().unwrap().1.parts.iter();
     let results = parts.filter(|part| part.id.starts_with("other-course")).map(|part| part.event);
-    assert!(results.eq([changes[0], changes[changes.len() - 1]]), "{}", crashed.printed_story());
+    assert!(
+        results.eq([changes[0], changes[changes.len() - 1]]),
+        "{}",
+        crashed.story().printed_story()
+    );
 }
 
 #[test]
@@ -102,12 +107,12 @@ fn a_chapters_part_about_the_crash_replaces_the_general_one() {
 #[test]
 fn a_chapter_that_stops_early_keeps_the_request_with_its_lesson() {
     let end = at("isolation?chapter=1&do=220ms.crash.A").update(&catalog(), Action::End);
-    let card = end.what_if().unwrap();
+    let card = end.story().what_if().unwrap();
     let lesson = card.explained_rows(&end).into_iter().find(|it| it.cause.contains("dirty read"));
     assert!(
         lesson.is_some_and(|row| row.is_told_in_part && !row.is_changed),
         "{}",
-        end.printed_story()
+        end.story().printed_story()
     );
 }
 
@@ -120,10 +125,10 @@ fn a_wrong_count_is_told_rather_than_the_phone_of_the_crashed_server() {
 #[test]
 fn a_result_keeps_its_cause_wherever_there_is_no_card() {
     let crashed = at("2pc?chapter=2&do=37919us.crash.C");
-    let row = &crashed.what_if().unwrap().rows[0];
+    let row = &crashed.story().what_if().unwrap().rows[0];
     let part = crashed.trace.parts.iter().find(|part| part.name == "other-course").unwrap();
     assert_eq!(part.text, "The transfer never finishes.");
-    assert_eq!(crashed.text_without_card(part), format!("{} {}", part.text, row.cause));
+    assert_eq!(crashed.story().text_without_card(part), format!("{} {}", part.text, row.cause));
     let unrepaired = at("quorum?read_repair=off&note=chapter.2");
     assert!(text(&unrepaired, "other-settings").contains("Read repair"));
 }
@@ -134,7 +139,7 @@ fn a_stored_link_to_a_removed_part_keeps_its_event() {
     for event in 1..=at(link).trace.last() {
         for number in 1..=2 {
             let stored = at(&format!("{link}&at={event}.{number}"));
-            assert_eq!((stored.cursor, stored.complaints().count()), (event, 0));
+            assert_eq!((stored.cursor(), stored.complaints().count()), (event, 0));
         }
     }
 }
@@ -153,11 +158,11 @@ fn a_part_about_an_outcome_has_its_result_as_the_heading() {
             "other-course" => ("The transfer never finishes", ""),
             _ => (part.title, part.text.as_str()),
         };
-        assert_eq!(crashed.heading_and_text(part), expected);
+        assert_eq!(crashed.story().heading_and_text(part), expected);
     }
     let unrepaired = at("quorum?read_repair=off&note=chapter.2");
     let part = unrepaired.trace.parts.iter().find(|part| part.name == "other-settings").unwrap();
-    let (result, cause) = unrepaired.heading_and_text(part);
+    let (result, cause) = unrepaired.story().heading_and_text(part);
     assert!(result.contains("up to date") && cause.contains("Read repair"), "{result} / {cause}");
 }
 
@@ -168,13 +173,13 @@ fn after_any_crash_no_part_shows_a_lost_message_twice() {
     for lesson in catalog().iter().filter(|it| has_quotas(it.about().name)) {
         for chapter in lesson.storyboard().unwrap().chapters {
             let start = open(chapter.link(lesson.about().name));
-            let stops = start.stops();
+            let stops = start.story().stops();
             let before =
                 start.update(&catalog(), Action::GoToEvent(stops[(stops.len() - 1) / 2].event));
             for info in &start.trace.cast {
                 let crash = Action::AddIntervention(format!("crash.{}", info.code));
                 let crashed = send(&catalog(), &before, crash);
-                for stop in crashed.stops().iter().filter(|it| it.event > before.cursor) {
+                for stop in crashed.story().stops().iter().filter(|it| it.event > before.cursor()) {
                     let session = crashed.update(&catalog(), Action::GoToEvent(stop.event));
                     let mut lost = lost_labels(&session);
                     losses += lost.len();
@@ -192,7 +197,7 @@ fn after_any_crash_no_part_shows_a_lost_message_twice() {
 
 /// Returns the sender, the receiver and the label of each message that the scene shows as lost.
 fn lost_labels(session: &Session) -> Vec<String> {
-    let Some(scene) = session.scene(Room::Wide) else { return Vec::new() };
+    let Some(scene) = session.inspector().scene(Room::Wide) else { return Vec::new() };
     let lost = scene.visible_capsules().filter(|it| it.message.progress == DeliveryProgress::Lost);
     let describe = |capsule: &Capsule| {
         let name = session.trace.messages[capsule.message.id as usize].name;

@@ -18,7 +18,7 @@ pub(super) fn ids(session: &Session) -> Vec<&'static str> {
 
 pub(super) fn text<'s>(session: &'s Session, id: &str) -> &'s str {
     let part = session.trace.parts.iter().find(|part| part.name == id);
-    &part.unwrap_or_else(|| panic!("no {id} in {}", session.printed_story())).text
+    &part.unwrap_or_else(|| panic!("no {id} in {}", session.story().printed_story())).text
 }
 
 /// Returns the texts of the parts about outcomes.
@@ -40,13 +40,14 @@ fn a_harmless_fault_gets_one_part_and_changes_no_other() {
     let crashed = at("caching?do=9s.crash.B&note=chapter.2");
     assert!(ids(&own).iter().all(|id| text(&own, id) == text(&crashed, id)));
     assert_eq!(fault_title(&crashed), "Server B crashes");
-    assert!(crashed.what_if().unwrap().is_fault_late);
+    assert!(crashed.story().what_if().unwrap().is_fault_late);
 }
 
 #[test]
 fn a_fault_that_only_breaks_a_guarantee_is_not_called_harmless() {
     for message in ["D-E.2", "D-E.1", "E-D.1"] {
-        let card = at(&format!("quorum?do=0.drop.{message}&note=chapter.2")).what_if().unwrap();
+        let card =
+            at(&format!("quorum?do=0.drop.{message}&note=chapter.2")).story().what_if().unwrap();
         assert!(card.broken_guarantee.unwrap().title.starts_with("All live copies"));
         assert!(card.rows.iter().any(|row| row.is_changed && row.now == "4 of 5"), "{message}");
     }
@@ -57,7 +58,7 @@ fn a_harmful_fault_is_named_once_with_what_the_people_got() {
     let crashed = at("caching?do=520ms.crash.A&note=chapter.2");
     assert_eq!(ids(&crashed).iter().filter(|id| id.starts_with("fault-")).count(), 1);
     assert_eq!(fault_title(&crashed), "Server A crashes");
-    assert_eq!(crashed.printed_story().matches("Ana gets no page").count(), 1);
+    assert_eq!(crashed.story().printed_story().matches("Ana gets no page").count(), 1);
 }
 
 #[test]
@@ -67,15 +68,15 @@ fn an_outcome_is_told_as_its_pattern_wrote_it() {
     let failure = written.iter().find(|it| it.result.starts_with("Ana gets no page")).unwrap();
     assert!(failure.cause.contains("Server A"));
     assert!(crashed.trace.parts.iter().any(|part| part.text.ends_with(&failure.result)));
-    assert!(crashed.what_if().unwrap().rows.iter().any(|row| row.cause == failure.cause));
+    assert!(crashed.story().what_if().unwrap().rows.iter().any(|row| row.cause == failure.cause));
 }
 
 #[test]
 fn the_card_keeps_what_has_changed_apart_from_what_has_not() {
     let crashed = at("caching?do=520001us.crash.C&note=chapter.2");
     assert_eq!(fault_title(&crashed), "The cache crashes");
-    assert!(crashed.what_if().unwrap().rows.iter().any(|row| row.is_changed));
-    let rows = at("quorum?do=20.411ms.crash.B&note=chapter.2").what_if().unwrap().rows;
+    assert!(crashed.story().what_if().unwrap().rows.iter().any(|row| row.is_changed));
+    let rows = at("quorum?do=20.411ms.crash.B&note=chapter.2").story().what_if().unwrap().rows;
     assert_eq!((&*rows[0].now, rows[0].is_changed), ("Sees the allergy", false));
 }
 
@@ -84,7 +85,7 @@ fn another_wording_of_the_same_result_is_no_change() {
     let script = "10ms.like.S1.B~12ms.like.S2.C~30ms.sync.S1~50ms.sync.S2~11ms.crash.S2";
     let settings = "merge=last-writer-wins&gossip=off&skip=all";
     let crashed = at(&format!("vector-clock?{settings}&do={script}&note=chapter.1"));
-    let rows = crashed.what_if().unwrap().rows;
+    let rows = crashed.story().what_if().unwrap().rows;
     assert!(
         !rows.is_empty() && rows.iter().all(|row| row.is_changed == (row.now != row.usual_result))
     );
@@ -94,7 +95,7 @@ fn another_wording_of_the_same_result_is_no_change() {
 fn a_setting_from_the_drawer_gets_parts_for_untold_harm_and_no_card() {
     let script = "100ms.read.A~400ms.write.B.30~1s.read.B~7s.rush.A.8";
     let uncached = at(&format!("caching?cache=off&skip=all&do={script}&note=chapter.3"));
-    assert!(!uncached.has_what_if());
+    assert!(!uncached.story().has_what_if());
     assert_eq!(outcomes(&uncached), "", "the written parts tell them all");
     assert_eq!(outcomes(&at("isolation?clerks=3&note=chapter.2")), "");
     let unrepaired = at("quorum?read_repair=off&note=chapter.2");
@@ -107,7 +108,14 @@ fn an_added_request_or_a_removed_action_ends_the_chapter_there() {
     assert_eq!(ids(&added)[..2], ["three-of-five", "to-every-clinic"]);
     assert!(!ids(&added).contains(&"quorums-overlap"));
     assert_eq!(
-        added.what_if().unwrap().rows.iter().filter(|it| it.usual_result == "Not made").count(),
+        added
+            .story()
+            .what_if()
+            .unwrap()
+            .rows
+            .iter()
+            .filter(|it| it.usual_result == "Not made")
+            .count(),
         1
     );
     let removed = at("quorum?skip=2&note=chapter.2");
@@ -164,9 +172,9 @@ fn an_adapted_line_of_the_script_does_not_become_the_readers() {
         1
     );
     assert!(
-        likes.what_if().is_none_or(|card| card.headings.len() == 1),
+        likes.story().what_if().is_none_or(|card| card.headings.len() == 1),
         "{}",
-        likes.printed_story()
+        likes.story().printed_story()
     );
 
     let pause = ["1s.pause.S1", "1100ms.resume.S1"];
@@ -217,7 +225,7 @@ fn a_stored_link_keeps_its_script_until_a_setting_changes() {
 fn a_rule_that_the_chapter_had_off_counts_as_a_setting_when_it_is_switched_on() {
     let own = open(at("sharding").storyboard().unwrap().chapters[0].link("sharding"));
     let changed = set(&own, "off", "wait-for-cart");
-    let card = changed.what_if().unwrap();
+    let card = changed.story().what_if().unwrap();
     assert_eq!((card.headings.len(), card.usual_column_label), (1, "With the rule"));
     assert_eq!(card.undo_action(&changed), Some(Action::SwitchLine("wait-for-cart", true)));
 }
@@ -229,7 +237,7 @@ fn a_fault_gives_a_role_an_article_and_a_person_none() {
         [(&cast[0], "Ana's phone crashes"), (&cast[5], "The failover manager crashes")]
     {
         let crashed = at(&format!("leader-follower?do=1ms.crash.{}&note=chapter.2", info.code));
-        assert!(fault_title(&crashed) == start, "{}", crashed.printed_story());
+        assert!(fault_title(&crashed) == start, "{}", crashed.story().printed_story());
     }
 }
 
@@ -274,7 +282,7 @@ fn a_changed_setting_hides_no_fault_of_the_chapter() {
 #[test]
 fn a_lease_that_lapses_and_a_pause_that_misses_the_write_are_told() {
     let lapsed = at("lease?chapter=2&renew=4s");
-    assert!(text(&lapsed, "lapses").contains("token 34"), "{}", lapsed.printed_story());
+    assert!(text(&lapsed, "lapses").contains("token 34"), "{}", lapsed.story().printed_story());
     assert!(!ids(&at("lease?chapter=2")).contains(&"lapses"));
     assert!(text(&at("lease?chapter=3&work=0"), "worst-pause").contains("no late write"));
 }

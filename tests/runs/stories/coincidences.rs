@@ -6,8 +6,9 @@ use session::Session;
 use session::what_if::{Row, Trend};
 
 fn row(session: &Session, subject: &str) -> Row {
-    let row = session.what_if().unwrap().rows.into_iter().find(|row| row.subject == subject);
-    row.unwrap_or_else(|| panic!("no {subject} in {}", session.printed_story()))
+    let row =
+        session.story().what_if().unwrap().rows.into_iter().find(|row| row.subject == subject);
+    row.unwrap_or_else(|| panic!("no {subject} in {}", session.story().printed_story()))
 }
 
 fn has_question(session: &Session) -> bool {
@@ -17,7 +18,7 @@ fn has_question(session: &Session) -> bool {
 }
 
 fn remarks(session: &Session) -> String {
-    session.what_if().unwrap().remarks.into_iter().map(|remark| remark.text).collect()
+    session.story().what_if().unwrap().remarks.into_iter().map(|remark| remark.text).collect()
 }
 
 #[test]
@@ -120,7 +121,10 @@ fn a_one_way_cut_is_named_after_its_single_node() {
         ("0.cut.B,C-A", "One-way cut to Clinic A"),
         ("0.cut.A,B-C,D", "The network is cut one way"),
     ] {
-        assert_eq!(with_faults("quorum", 2, &[fault]).what_if().unwrap().headings[0].text, title);
+        assert_eq!(
+            with_faults("quorum", 2, &[fault]).story().what_if().unwrap().headings[0].text,
+            title
+        );
     }
 }
 
@@ -188,8 +192,8 @@ fn a_decision_that_a_node_has_asked_for_is_named() {
 fn a_question_closes_once_the_script_has_done_what_it_announces() {
     // The coordinator restarts at event 7, and the delay takes effect at event 8.
     let link = "2pc?chapter=1&do=15ms.delay.C-N1.2.200ms";
-    assert!(at(&format!("{link}&at=6")).question().is_some());
-    assert!(at(&format!("{link}&at=8")).question().is_none());
+    assert!(at(&format!("{link}&at=6")).story().question().is_some());
+    assert!(at(&format!("{link}&at=8")).story().question().is_none());
 }
 
 #[test]

@@ -11,7 +11,7 @@ use test_catalog::catalog;
 use testing::wording::{assert_only_in, empty_clause};
 
 fn story(link: &str) -> String {
-    open(Link::parse(link)).printed_story().replace('\u{a0}', " ")
+    open(Link::parse(link)).story().printed_story().replace('\u{a0}', " ")
 }
 
 #[test]
@@ -30,7 +30,7 @@ fn no_choice_leaves_a_sentence_with_an_empty_clause() {
                 }
                 for text in values_to_try(param, values) {
                     let session = set(&start, param.name, &text);
-                    let story = session.printed_story();
+                    let story = session.story().printed_story();
                     let lines = story.lines().filter(|line| empty_clause(line).is_some());
                     garbled.extend(lines.map(|line| format!("{}: {line}", session.link)));
                 }

@@ -6,13 +6,13 @@ use session::{Action, Session};
 use test_catalog::catalog;
 
 fn assert_told(session: &Session, id: &str, words: &str) {
-    assert!(text(session, id).contains(words), "{words}: {}", session.printed_story());
+    assert!(text(session, id).contains(words), "{words}: {}", session.story().printed_story());
 }
 
 fn assert_remarked(session: &Session, words: &str) {
-    let remarks = session.what_if().unwrap().remarks;
+    let remarks = session.story().what_if().unwrap().remarks;
     let is_found = remarks.iter().any(|remark| remark.text.contains(words));
-    assert!(is_found, "{words}: {}", session.printed_story());
+    assert!(is_found, "{words}: {}", session.story().printed_story());
 }
 
 #[test]
@@ -21,9 +21,9 @@ fn rows_with_one_title_do_not_share_a_part() {
         with_faults("state-machine-replication", 2, &["400ms.alert.S1", "900ms.alert.S2"]);
     let parts = &session.chapter().unwrap().1.parts;
     let mut told = 0;
-    for row in session.what_if().unwrap().rows {
+    for row in session.story().what_if().unwrap().rows {
         for part in parts.iter().filter(|part| part.outcome_row_keys.contains(&row.key)) {
-            assert_eq!(part.event, row.event, "{}", session.printed_story());
+            assert_eq!(part.event, row.event, "{}", session.story().printed_story());
             told += 1;
         }
     }
@@ -46,7 +46,7 @@ fn a_card_without_a_change_says_why() {
     ] {
         let session = with_faults(pattern, chapter, faults);
         assert_remarked(&session, reason);
-        let card = session.what_if().unwrap();
+        let card = session.story().what_if().unwrap();
         assert!(card.revealed_remarks(&session).is_empty(), "{}", session.link);
         assert_eq!(card.revealed_remarks(&session.update(&catalog(), Action::End)).len(), 1);
     }
@@ -55,7 +55,7 @@ fn a_card_without_a_change_says_why() {
 #[test]
 fn faults_that_change_no_result_share_one_remark() {
     let faults = ["1ms.split.N2", "2ms.heal", "3ms.split.N2", "4ms.heal"];
-    let remarks = with_faults("two-phase-commit", 2, &faults).what_if().unwrap().remarks;
+    let remarks = with_faults("two-phase-commit", 2, &faults).story().what_if().unwrap().remarks;
     let [both] = &remarks[..] else { panic!("not one remark about two cuts") };
     assert!(both.text.contains("cut at 1") && both.text.contains("cut at 3"), "{both:?}");
 }
@@ -63,13 +63,14 @@ fn faults_that_change_no_result_share_one_remark() {
 #[test]
 fn only_a_retry_counts_as_the_same_message() {
     assert_remarked(&with_faults("leader-follower", 3, &["701ms.drop.A-B.2"]), "is sent again");
-    let story = with_faults("caching", 1, &["0.delay.D-A.1.500ms"]).printed_story();
+    let story = with_faults("caching", 1, &["0.delay.D-A.1.500ms"]).story().printed_story();
     assert!(!story.contains("sent again") && !story.contains("another one"), "{story}");
 }
 
 #[test]
 fn the_card_says_when_the_script_overrides_a_fault() {
-    let label = |session: Session| session.what_if().unwrap().headings[0].repair.unwrap().label;
+    let label =
+        |session: Session| session.story().what_if().unwrap().headings[0].repair.unwrap().label;
     assert_eq!(label(with_faults("quorum", 3, &["0.pause.C"])), "Ended by the chapter");
     let cut = with_faults("version-vector", 3, &["50ms.split.C"]);
     assert!(label(cut).ends_with("by the chapter"));
@@ -80,7 +81,10 @@ fn the_card_says_when_the_script_overrides_a_fault() {
 #[test]
 fn a_restart_before_the_delayed_crash_is_too_early() {
     let session = with_faults("two-phase-commit", 1, &["10ms.pause.C", "350ms.resume.C"]);
-    assert_eq!(session.trace.record(session.what_if().unwrap().remarks[0].event).time.0, 300_000);
+    assert_eq!(
+        session.trace.record(session.story().what_if().unwrap().remarks[0].event).time.0,
+        300_000
+    );
     assert_remarked(&session, "restart comes too early");
 }
 
@@ -89,8 +93,11 @@ fn a_crash_of_the_script_that_no_longer_happens_is_named_once() {
     let omitted = "the chapter crashes the coordinator";
     let session = with_faults("two-phase-commit", 1, &["10ms.pause.C"]);
     assert_remarked(&session, omitted);
-    assert_eq!(session.printed_story().matches(omitted).count(), 1);
-    assert_eq!(with_faults("idempotency", 2, &["0.crash.S"]).what_if().unwrap().remarks, []);
+    assert_eq!(session.story().printed_story().matches(omitted).count(), 1);
+    assert_eq!(
+        with_faults("idempotency", 2, &["0.crash.S"]).story().what_if().unwrap().remarks,
+        []
+    );
 }
 
 #[test]
@@ -100,7 +107,7 @@ fn a_run_at_its_limit_names_the_unreached_fault_and_has_no_final_state() {
     let session = at("raft?note=chapter.2&do=234ms.crash.B~600s.crash.A");
     assert_remarked(&session, unreached);
     let last = session.trace.last();
-    assert!(session.what_if().unwrap().rows.iter().all(|row| row.event < last));
+    assert!(session.story().what_if().unwrap().rows.iter().all(|row| row.event < last));
     assert_eq!(
         session.trace.parts.iter().filter(|part| part.trigger_event == Some(last)).count(),
         1
@@ -116,7 +123,7 @@ fn a_fault_is_not_late_before_or_during_a_sync() {
         ("40.001ms.pause.B", false),
         ("1s.disk.B.5ms", true),
     ] {
-        let card = with_faults("version-vector", 1, &[fault]).what_if().unwrap();
+        let card = with_faults("version-vector", 1, &[fault]).story().what_if().unwrap();
         assert_eq!(card.is_fault_late, is_late, "{fault}");
     }
 }
@@ -125,7 +132,7 @@ fn a_fault_is_not_late_before_or_during_a_sync() {
 fn the_final_state_comes_after_every_request() {
     let session = with_faults("vector-clock", 2, &["0.crash.S1"]);
     let request = session.trace.records.iter().rposition(|it| it.kind == RecordKind::Command);
-    let rows = session.what_if().unwrap().rows;
+    let rows = session.story().what_if().unwrap().rows;
     for subject in ["The servers’ copies", "Phone at Server 1"] {
         let state = rows.iter().find(|row| row.subject == subject).unwrap();
         assert!(state.event as usize >= request.unwrap(), "{subject}");
@@ -149,7 +156,7 @@ fn clocks_disks_and_one_way_cuts_are_named_exactly() {
         ("0.disk.S2.50ms", "The disk of Server 2 takes 50\u{a0}ms per write"),
         ("0.cut.S1-S2", "One-way cut from Server 1 to Server 2"),
     ] {
-        let card = with_faults("vector-clock", 2, &[fault]).what_if().unwrap();
+        let card = with_faults("vector-clock", 2, &[fault]).story().what_if().unwrap();
         assert_eq!(card.headings[0].text, heading);
     }
     let both = with_faults("vector-clock", 2, &["0.cut.S1-S2", "1ms.cut.S2-S1"]);
@@ -159,7 +166,7 @@ fn clocks_disks_and_one_way_cuts_are_named_exactly() {
 
 #[test]
 fn a_request_that_is_not_made_has_a_cause() {
-    let rows = with_faults("quorum", 2, &["0.crash.A"]).what_if().unwrap().rows;
+    let rows = with_faults("quorum", 2, &["0.crash.A"]).story().what_if().unwrap().rows;
     assert!(rows.iter().find(|row| row.now == "Not made").unwrap().cause.contains("your crash"));
 }
 
@@ -167,8 +174,8 @@ fn a_request_that_is_not_made_has_a_cause() {
 fn short_results_share_a_part_and_links_to_their_parts_still_open() {
     for number in 1..=3 {
         let session = at(&format!("idempotency?do=0.crash.S&note=chapter.2&at=16.{number}"));
-        assert_eq!((session.cursor, session.complaints().count()), (16, 0));
-        assert!(!ids(&session).contains(&"other-course-3"), "{}", session.printed_story());
+        assert_eq!((session.cursor(), session.complaints().count()), (16, 0));
+        assert!(!ids(&session).contains(&"other-course-3"), "{}", session.story().printed_story());
     }
 }
 
@@ -186,10 +193,10 @@ fn a_repair_says_that_it_ends_a_fault_of_the_script_too() {
     ] {
         let session = with_faults(pattern, 2, &faults);
         assert_remarked(&session, words);
-        assert_eq!(session.printed_story().matches(words).count(), 1);
+        assert_eq!(session.story().printed_story().matches(words).count(), 1);
     }
     let early = with_faults("federated-query", 2, &["2037ms.split.R2", "2100ms.heal"]);
-    assert!(!early.printed_story().contains("Your repair"));
+    assert!(!early.story().printed_story().contains("Your repair"));
 }
 
 #[test]
@@ -201,21 +208,21 @@ fn a_harmless_fault_gets_no_reason_that_the_run_contradicts() {
         ("idempotency", 1, &["0.dup.Ana-S.1"], "It sends no"),
         ("caching", 1, &["0.dup.A-D.1"], "nothing in return"),
     ] {
-        let story = with_faults(pattern, chapter, faults).printed_story();
+        let story = with_faults(pattern, chapter, faults).story().printed_story();
         assert!(!story.contains(claim), "{story}");
     }
 }
 
 #[test]
 fn a_duplicate_that_is_lost_with_its_original_says_why() {
-    let story = with_faults("two-phase-commit", 3, &["25ms.dup.N2-C.1"]).printed_story();
+    let story = with_faults("two-phase-commit", 3, &["25ms.dup.N2-C.1"]).story().printed_story();
     let (_, reason) = story.split_once("Neither copy arrives.").expect(&story);
     assert!(reason.contains("because the coordinator is down"), "{story}");
 }
 
 #[test]
 fn two_faults_that_stop_the_same_request_are_explained_once() {
-    let card = at("quorum?chapter=2&do=20411us.crash.B~26411us.crash.A").what_if().unwrap();
+    let card = at("quorum?chapter=2&do=20411us.crash.B~26411us.crash.A").story().what_if().unwrap();
     let reason = &card.remarks[0].text;
     assert_eq!(reason.matches("gets through").count(), 1, "{reason}");
     assert!(reason.contains("three messages") && !reason.contains("later"), "{reason}");

@@ -78,7 +78,7 @@ fn chapters(pattern: &str) -> &'static [Chapter] {
 
 fn place(session: &Session) -> (u32, &'static str) {
     assert_eq!(session.complaints().count(), 0, "{}", session.link);
-    (session.cursor, session.part().unwrap().id)
+    (session.cursor(), session.story().part().unwrap().id)
 }
 
 fn at(link: &Link, moment: impl ToString) -> Link {
@@ -139,13 +139,13 @@ fn a_bookmark_keeps_its_part_and_advances_with_the_next() {
                 let resumed = open(Link::parse(&progress.bookmark(pattern).unwrap().link));
                 assert_eq!(place(&resumed), (event, id));
                 let forward =
-                    if resumed.ends_chapter() { Action::NextPart } else { Action::Part(1) };
+                    if resumed.story().ends_chapter() { Action::NextPart } else { Action::Part(1) };
                 let next = resumed.update(&catalog(), forward);
                 for session in [resumed, next] {
-                    session.record_position(&mut progress);
+                    session.story().record_position(&mut progress);
                     let bookmark = progress.bookmark(pattern).unwrap();
                     let numbers = (bookmark.part as usize, bookmark.of as usize);
-                    assert_eq!(Some(numbers), session.place_in_story(), "{id}");
+                    assert_eq!(Some(numbers), session.story().place_in_story(), "{id}");
                 }
             }
         }
@@ -154,13 +154,13 @@ fn a_bookmark_keeps_its_part_and_advances_with_the_next() {
 
 #[test]
 fn a_chapter_with_a_teachers_note_still_ends_in_its_own_run() {
-    assert!(open(Link::parse("isolation?note=6.Look&at=17")).ends_chapter());
+    assert!(open(Link::parse("isolation?note=6.Look&at=17")).story().ends_chapter());
 }
 
 #[test]
 fn a_change_keeps_the_part_of_a_further_run_and_corrects_its_answer() {
     let answer = |session: &Session| {
-        let (_, question) = session.question().unwrap();
+        let (_, question) = session.story().question().unwrap();
         question.options[question.revealed_answer.unwrap().0]
     };
     let asking = open(chapters("isolation")[1].part_link("isolation", 5));

@@ -34,19 +34,19 @@ fn crashes(session: &Session) -> Vec<&str> {
 /// Returns what the card about a changed setting says about the whole run.
 fn credit(session: &Session) -> Option<String> {
     let end = after(session, Action::End);
-    end.compare_own_run(trade_offs(&end.link.pattern))?.sentence(&end)
+    end.trade_offs().compare_own_run(trade_offs(&end.link.pattern))?.sentence(&end)
 }
 
 /// Reads on to the end of the chapter, and returns the parts that follow the run of `changed`.
 fn read_on(changed: &Session) -> Vec<&'static str> {
     let mut session = after(changed, Action::End);
     let mut parts = Vec::new();
-    while !session.ends_chapter() && parts.len() < 20 {
+    while !session.story().ends_chapter() && parts.len() < 20 {
         session = after(&session, Action::Part(1));
-        parts.push(session.part().unwrap().id);
-        let earlier = session.earlier_what_if_at_end(&catalog()).expect("the reader's run");
-        assert!(earlier.link.same_run(&changed.link) && earlier.has_what_if());
-        assert!(session.own_settings_note().unwrap().contains("without your changes"));
+        parts.push(session.story().part().unwrap().id);
+        let earlier = session.story().earlier_what_if_at_end(&catalog()).expect("the reader's run");
+        assert!(earlier.link.same_run(&changed.link) && earlier.story().has_what_if());
+        assert!(session.story().own_settings_note().unwrap().contains("without your changes"));
     }
     parts
 }
@@ -60,7 +60,7 @@ fn every_closing_part_follows_a_crash_and_keeps_its_result() {
             let usual = closing_parts(&start);
             for info in effort::thin(3, start.trace.cast.iter().filter(|_| !usual.is_empty())) {
                 let crashed = with(&start, &format!("crash.{}", info.code));
-                if crashed.has_what_if() {
+                if crashed.story().has_what_if() {
                     assert_eq!(read_on(&crashed), usual, "{}", crashed.link);
                     unoffered +=
                         usize::from(crashed.chapter().unwrap().1.offered_run_ids.is_empty());
@@ -74,7 +74,7 @@ fn every_closing_part_follows_a_crash_and_keeps_its_result() {
 #[test]
 fn the_closing_parts_follow_a_part_that_stands_in_for_them() {
     let lucky = at("quorum?chapter=3&do=106ms.split.E");
-    assert!(lucky.printed_story().contains("The risk remains"));
+    assert!(lucky.story().printed_story().contains("The risk remains"));
     assert_eq!(read_on(&lucky), closing_parts(&at("quorum?chapter=3")));
 }
 
@@ -88,16 +88,17 @@ fn a_fault_brings_back_no_remedy_that_a_setting_has_made_needless() {
 fn the_result_outlasts_a_setting_and_a_visit_to_the_next_chapter() {
     let crashed = with(&at("quorum?at=10"), "crash.B");
     let closing = after(&after(&crashed, Action::End), Action::Part(1));
-    assert!(set(&closing, "r", "2").has_earlier_what_if());
+    assert!(set(&closing, "r", "2").story().has_earlier_what_if());
     let next = after(&closing, Action::NextPart);
-    assert!(!next.has_earlier_what_if());
-    let back = after(&next, Action::Open(next.previous_chapter_link().unwrap().into()));
-    assert!(back.has_earlier_what_if());
+    assert!(!next.story().has_earlier_what_if());
+    let back = after(&next, Action::Open(next.story().previous_chapter_link().unwrap().into()));
+    assert!(back.story().has_earlier_what_if());
 }
 
 #[test]
 fn the_result_of_a_fault_in_one_closing_part_stays_in_the_next() {
-    let closing = super::open(at("caching?chapter=3").link_to_part("fill-with-leases").unwrap());
+    let closing =
+        super::open(at("caching?chapter=3").story().link_to_part("fill-with-leases").unwrap());
     assert_eq!(read_on(&with(&closing, "crash.C")), ["crowd-with-leases"]);
 }
 
@@ -107,14 +108,17 @@ fn the_leader_still_crashes_while_a_majority_remains() {
     let one = with(&start, "crash.B");
     assert_eq!(crashes(&one), ["B", "E", "C"], "{}", one.link);
     assert!(one.chapter().unwrap().1.parts.iter().any(|part| part.id == "new-leader"));
-    let card = one.what_if().unwrap();
+    let card = one.story().what_if().unwrap();
     assert_eq!(card.headings.len(), 1);
     assert!(after(&one, card.undo_action(&one).unwrap()).link.same_run(&start.link));
-    assert_eq!(crashes(&super::open(one.live_link_until(one.trace.last()))), ["B", "E", "C"]);
+    assert_eq!(
+        crashes(&super::open(one.acting().live_link_until(one.trace.last()))),
+        ["B", "E", "C"]
+    );
 
     let two = with(&one, "crash.A");
     assert_eq!(crashes(&two), ["B", "A", "E"], "{}", two.link);
-    let undone = after(&two, two.what_if().unwrap().undo_action(&two).unwrap());
+    let undone = after(&two, two.story().what_if().unwrap().undo_action(&two).unwrap());
     assert!(undone.link.same_run(&one.link));
     assert_eq!(crashes(&set(&one, "nodes", "3")).len(), 2);
     assert_eq!(crashes(&set(&one, "nodes", "7")).len(), 3);
@@ -143,11 +147,11 @@ fn a_setting_gets_no_credit_or_blame_for_moving_a_person() {
 fn a_setting_gets_no_credit_for_a_fault_that_misses() {
     // With write-back, a write first asks for the versions, so its first messages are others.
     let lost = at("quorum?do=0.drop.A-B.2~0.drop.A-C.2&write_back=on&note=chapter.2");
-    assert!(lost.what_if().unwrap().rows.iter().any(|row| row.is_changed));
+    assert!(lost.story().what_if().unwrap().rows.iter().any(|row| row.is_changed));
     assert_eq!(credit(&set(&lost, "write_back", "off")), None);
     // On a faster network, the write has arrived before it can be dropped.
     let slow = at("quorum?latency=constant&timeout=30ms&do=9ms.drop.A-B.1&note=chapter.2");
-    assert!(slow.what_if().unwrap().rows.iter().any(|row| row.is_changed));
+    assert!(slow.story().what_if().unwrap().rows.iter().any(|row| row.is_changed));
     assert_eq!(credit(&set(&slow, "delay", "1ms")), None);
 }
 

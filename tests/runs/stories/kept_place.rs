@@ -78,7 +78,7 @@ fn at_each_part(lesson: &dyn AnyLesson, index: usize) -> Vec<Session> {
 fn step_at_each_part(lesson: &dyn AnyLesson) -> Vec<Step> {
     let (storyboard, mut all) = (lesson.storyboard().unwrap(), Vec::new());
     let layout = |session: &Session| {
-        let mut cues = session.scene_options().cues;
+        let mut cues = session.story().scene_options().cues;
         cues.retain(|cue| lesson.story().unwrap().layout_cues().contains(cue));
         cues
     };
@@ -92,10 +92,13 @@ fn step_at_each_part(lesson: &dyn AnyLesson) -> Vec<Step> {
                 for text in steps(param, values) {
                     let next = set(start, param.name, &text);
                     assert_eq!(next.chapter().map(|it| it.0), Some(index), "{}", next.link);
-                    let keeps_part = next.written_part_index(next.panel_content().stop_number - 1)
+                    let keeps_part = next
+                        .story()
+                        .written_part_index(next.story().panel_content().stop_number - 1)
                         == Some(position)
                         && layout(&next) == layout(start);
-                    let keeps_words = words(next.part().unwrap()) == words(start.part().unwrap());
+                    let keeps_words =
+                        words(next.story().part().unwrap()) == words(start.story().part().unwrap());
                     let keeps_outcome = outcome(&next.trace) == outcome(&start.trace);
                     all.push(Step { keeps_part, keeps_words, keeps_outcome });
                 }
@@ -144,7 +147,7 @@ fn every_option_of_a_setting_keeps_the_chapter() {
 }
 
 fn id(session: &Session) -> &'static str {
-    session.part().unwrap().id
+    session.story().part().unwrap().id
 }
 
 #[test]
@@ -152,7 +155,10 @@ fn a_shared_link_opens_the_same_chapter_and_part() {
     let changed = set(&open(Link::parse("quorum?at=20.1")), "r", "4");
     let opened = open(Link::parse(&changed.share().to_url_safe()));
     assert_eq!((id(&changed), id(&opened)), ("newest-wins", "newest-wins"));
-    assert_eq!((opened.panel_content().stop_number, opened.panel_content().total_stops), (6, 9));
+    assert_eq!(
+        (opened.story().panel_content().stop_number, opened.story().panel_content().total_stops),
+        (6, 9)
+    );
     assert_eq!(opened.complaints().count(), 0);
     assert!(
         !set(&changed, "r", "3").link.has_notes_or_origin(),
@@ -188,7 +194,8 @@ fn a_changed_chapter_leads_on_to_the_next_which_has_its_own_settings() {
         }
         assert!(session.link.same_run(&next.link(&start.link.pattern)));
         assert!(
-            session.is_unchanged_original() && session.own_settings_note().is_some(),
+            session.story().is_unchanged_original()
+                && session.story().own_settings_note().is_some(),
             "{}",
             session.link
         );
@@ -214,12 +221,12 @@ fn a_change_stays_in_its_mode_although_it_matches_another_run() {
     };
     let story = open(Link::of("vector-clock"));
     let added = set(&story, "merge", "add");
-    assert!(added.experiment().is_none() && mode(&added) == mode(&story));
+    assert!(added.story().experiment().is_none() && mode(&added) == mode(&story));
     let without_keys = set(&open(Link::of("idempotency")), "keys", "off");
     assert_eq!(without_keys.chapter().map(|it| it.0), Some(1));
 
     let experiment = open(Link::parse("vector-clock?merge=add"));
     let plain = set(&experiment, "merge", "per-slot-max");
-    assert!(plain.chapter().is_none() && plain.original_experiment().is_some());
+    assert!(plain.chapter().is_none() && plain.story().original_experiment().is_some());
     assert_eq!(mode(&plain), mode(&experiment));
 }

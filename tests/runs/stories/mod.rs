@@ -77,8 +77,8 @@ fn walk(lesson: &dyn AnyLesson, oracle: Option<&Oracle>) -> Vec<String> {
             faults.extend(walk::untold_violations(&without_chapter(session.clone()).trace));
         }
         all.extend(faults.iter().map(|fault| format!("{link}\n    {fault}")));
-        for stop in session.stops() {
-            let direction = session.scene_options_at(stop.event, stop.parts[0].name);
+        for stop in session.story().stops() {
+            let direction = session.story().scene_options_at(stop.event, stop.parts[0].name);
             let scene = |room| stage::scene(&session.trace, stop.event, room, &direction);
             for scene in Room::ALL.into_iter().filter_map(scene) {
                 layout.check(&scene, &trace, &format!("{link} at {}", stop.event));
@@ -139,7 +139,8 @@ fn setting_an_option_back_leads_back_to_the_chapter() {
 #[test]
 fn a_changed_story_colors_its_names() {
     let session = open(Link::parse("quorum?r=4"));
-    let passages = session.passages("Clinic C tells Doctor 2 about both. Clinic Cs does not.");
+    let passages =
+        session.story().passages("Clinic C tells Doctor 2 about both. Clinic Cs does not.");
     let colored = passages.iter().filter(|it| it.color.is_some());
     let colored: Vec<_> = colored.map(|it| (it.text, it.node.is_some())).collect();
     assert_eq!(colored, [("Clinic C", true), ("Doctor 2", false)]);
@@ -148,7 +149,7 @@ fn a_changed_story_colors_its_names() {
 #[test]
 fn a_name_that_begins_with_another_is_colored_whole() {
     let session = open(Link::parse("federated-query?chapter=2"));
-    let passages = session.passages("Feed B cannot send to Feed B replica.");
+    let passages = session.story().passages("Feed B cannot send to Feed B replica.");
     let names: Vec<_> = passages.iter().filter_map(|it| Some((it.text, it.node?))).collect();
     let node = |code| session.trace.node_by_code(code).unwrap();
     assert_eq!(names, [("Feed B", node("FB1")), ("Feed B replica", node("FB2"))]);

@@ -51,7 +51,7 @@ fn own_run(session: &Session) -> Session {
 
 /// Returns the wrong answers and the untold turns in the chapter that `session` shows.
 pub fn oracle_faults(oracle: &Oracle, session: &Session) -> Vec<String> {
-    if !session.is_changed() {
+    if !session.story().is_changed() {
         return Vec::new();
     }
     let (trace, own) = (&session.trace, own_run(session));
@@ -115,7 +115,7 @@ fn tells_other_outcome(session: &Session, own: &Session) -> bool {
 
 /// Returns what is false or missing in the chapter that `session` shows, in any pattern.
 pub fn faults(session: &Session) -> Vec<String> {
-    if !session.is_changed() {
+    if !session.story().is_changed() {
         return Vec::new();
     }
     let (trace, own) = (&session.trace, own_run(session));

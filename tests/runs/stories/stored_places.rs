@@ -27,7 +27,7 @@ fn chapter_3(at: &str) -> Session {
 
 fn id(session: &Session) -> &'static str {
     assert_eq!(session.complaints().count(), 0, "{}", session.link);
-    session.part().unwrap().id
+    session.story().part().unwrap().id
 }
 
 #[test]
@@ -60,7 +60,7 @@ fn a_link_to_the_released_further_run_keeps_its_part() {
 fn bookmarks_keep_their_numbers_and_lead_on_to_the_added_parts() {
     let mut progress = Progress::default();
     let mut bookmark = |session: &Session| {
-        session.record_position(&mut progress);
+        session.story().record_position(&mut progress);
         let stored = progress.bookmark("message-queue").unwrap();
         (stored.part, id(&open(Link::parse(&stored.link))))
     };
@@ -72,5 +72,5 @@ fn bookmarks_keep_their_numbers_and_lead_on_to_the_added_parts() {
         session = session.update(&catalog(), Action::Part(1));
         assert_eq!(bookmark(&session), added);
     }
-    assert!(session.ends_chapter());
+    assert!(session.story().ends_chapter());
 }

@@ -41,7 +41,7 @@ fn assert_same_lesson(text: &str, clicked: &Session) {
 fn main_values(session: &Session) -> Vec<(&'static str, String)> {
     let values = &session.declared.values;
     let mut all = Vec::new();
-    for (name, _) in session.key_settings() {
+    for (name, _) in session.settings().key_settings() {
         if let Some(param) = session.declared.params.get(name).filter(|it| it.applies(values)) {
             all.extend(values_to_try(param, values).into_iter().map(|text| (name, text)));
         }
@@ -63,7 +63,8 @@ fn a_short_link_opens_what_its_clicks_would_in_any_order() {
                 let once = set(&start, name, &text);
                 let typed = format!("{short}&{name}={text}");
                 assert_same_lesson(&typed, &once);
-                let title = |it: &Session| it.settings_change().map(|change| change.title);
+                let title =
+                    |it: &Session| it.settings().settings_change().map(|change| change.title);
                 assert_eq!(title(&open(&typed)), title(&once), "{typed}");
 
                 let others = main_values(&once).into_iter().filter(|it| it.0 != name);
@@ -87,7 +88,7 @@ fn seven_clinics_miss_the_allergy_and_undo_leads_to_the_chapter() {
     assert_same_lesson("quorum?w=2&r=2&n=7&chapter=2", &clicked);
     let typed = open("quorum?chapter=2&n=7&r=2&w=2");
     assert!(typed.trace.records.iter().any(|record| !record.violated_guarantees.is_empty()));
-    assert_eq!(typed.settings_change().unwrap().undo, Link::of("quorum"));
+    assert_eq!(typed.settings().settings_change().unwrap().undo, Link::of("quorum"));
 }
 
 #[test]
@@ -98,7 +99,7 @@ fn a_short_link_keeps_its_faults_its_notes_and_its_view() {
 
     let session = open("2pc?Chapter=3&at=4&embed=story&note=4.Look");
     assert_eq!(session.chapter().unwrap().0, 2);
-    assert_eq!((session.cursor, session.embedded(), session.notes().len()), (4, true, 1));
+    assert_eq!((session.cursor(), session.embedded(), session.reading.notes().len()), (4, true, 1));
     assert_eq!(complaints(&open("quorum?chapter=1&n=7&note=no-story")), [""; 0]);
 }
 
@@ -111,10 +112,10 @@ fn a_numbered_part_opens_the_part_that_the_page_counts_so() {
                 let text = format!("{pattern}?chapter={chapter}&part={number}");
                 let session = open(&text);
                 assert_eq!(complaints(&session), [""; 0], "{text}");
-                assert_eq!(session.panel_content().stop_number, number, "{text}");
-                assert_eq!(session.part().map(|it| it.id), Some(part.id), "{text}");
+                assert_eq!(session.story().panel_content().stop_number, number, "{text}");
+                assert_eq!(session.story().part().map(|it| it.id), Some(part.id), "{text}");
                 assert_eq!(session.share().param("part"), None, "{text}");
-                let full = super::open(Session::full_link(&catalog(), Link::parse(&text)));
+                let full = super::open(session::full_link(&catalog(), Link::parse(&text)));
                 assert_eq!(full.link, session.link, "{text}");
             }
         }
@@ -125,18 +126,21 @@ fn a_numbered_part_opens_the_part_that_the_page_counts_so() {
 fn a_part_is_counted_in_the_run_as_it_is_told() {
     assert_eq!(open("2pc?part=6").share().cursor_event, open("2pc?at=8").share().cursor_event);
     for text in ["quorum?chapter=2&r=2&part=4", "quorum?chapter=2&do=6ms.crash.B&Part=4"] {
-        assert_eq!(open(text).panel_content().stop_number, 4, "{text}");
+        assert_eq!(open(text).story().panel_content().stop_number, 4, "{text}");
     }
     let typed = retold("quorum?r=2&part=4").expect("chapter 2");
-    assert_eq!((typed.chapter().map(|it| it.0), typed.panel_content().stop_number), (Some(1), 4));
-    assert_eq!(open("quorum?part=4&at=2").cursor, 2);
+    assert_eq!(
+        (typed.chapter().map(|it| it.0), typed.story().panel_content().stop_number),
+        (Some(1), 4)
+    );
+    assert_eq!(open("quorum?part=4&at=2").cursor(), 2);
 }
 
 #[test]
 fn a_chapter_without_main_settings_leads_to_them() {
     for lesson in catalog().iter() {
         let first = open(&format!("{}?chapter=1", lesson.about().name));
-        match first.key_settings_shortcut() {
+        match first.settings().key_settings_shortcut() {
             Some((_, link)) => {
                 let next = main_values(&super::open(link));
                 assert_ne!(next, []);
@@ -146,9 +150,11 @@ fn a_chapter_without_main_settings_leads_to_them() {
             None => assert_ne!(main_values(&first), [], "{}", first.link),
         }
     }
-    let (label, _) = open("quorum?chapter=1&r=3&w=3").key_settings_shortcut().expect("a link");
+    let (label, _) =
+        open("quorum?chapter=1&r=3&w=3").settings().key_settings_shortcut().expect("a link");
     assert_eq!(label, "Set N, R and W");
-    let (label, _) = open("failure-detector?chapter=1").key_settings_shortcut().expect("a link");
+    let (label, _) =
+        open("failure-detector?chapter=1").settings().key_settings_shortcut().expect("a link");
     assert_eq!(label, "Set φ");
 }
 
@@ -231,7 +237,7 @@ fn another_name_of_a_value_opens_the_same_lesson() {
 /// Returns what the page lists under **How your link was read**.
 fn notices(text: &str) -> Vec<String> {
     let session = open(text);
-    session.complaints().chain(&session.notices).map(ToString::to_string).collect()
+    session.complaints().chain(session.report.notices()).map(ToString::to_string).collect()
 }
 
 #[test]
@@ -280,10 +286,10 @@ fn every_setting_without_effect_has_a_remedy_and_prepared_runs_have_no_notice() 
 fn the_end_of_a_named_chapter_is_its_last_part() {
     for number in 1..=3 {
         let session = open(&format!("quorum?chapter={number}&at=end"));
-        assert!(!session.shows_closing_page() && session.cursor == session.trace.last());
+        assert!(!session.story().shows_closing_page() && session.cursor() == session.trace.last());
         assert_eq!(session.chapter().unwrap().0, number - 1);
     }
-    assert!(open("quorum?at=end").shows_closing_page());
+    assert!(open("quorum?at=end").story().shows_closing_page());
 }
 
 #[test]
@@ -296,20 +302,20 @@ fn a_worksheet_takes_a_short_link() {
     let short = "quorum?chapter=2&n=7&r=2&w=2";
     let mut sheet = Worksheet::default();
     sheet.items.push(Item::new("From a file", Kind::Run(Link::parse(short))));
-    assert_eq!(open(short).worksheet_item_index(&sheet, "ada", None), Some(0));
-    assert_eq!(open("quorum?chapter=1").worksheet_item_index(&sheet, "ada", None), None);
+    assert_eq!(open(short).teaching().worksheet_item_index(&sheet, "ada", None), Some(0));
+    assert_eq!(open("quorum?chapter=1").teaching().worksheet_item_index(&sheet, "ada", None), None);
 }
 
 #[test]
 fn a_link_with_the_default_script_is_told_as_chapter_2() {
     let lucky = retold("quorum?n=7&r=2&w=2").unwrap();
     assert_eq!(parts(&lucky), parts(&open("quorum?n=7&r=2&w=2&note=chapter.2")));
-    assert!(lucky.printed_story().contains("See them miss each other"));
-    assert_eq!(lucky.settings_change().unwrap().settings.len(), 3);
+    assert!(lucky.story().printed_story().contains("See them miss each other"));
+    assert_eq!(lucky.settings().settings_change().unwrap().settings.len(), 3);
     assert!(open("quorum?n=7&r=2&w=2").chapter().is_none());
 
     let crashed = retold("quorum?do=12ms.crash.B").unwrap();
-    assert!(crashed.has_what_if() && !crashed.has_changed_setting());
+    assert!(crashed.story().has_what_if() && !crashed.settings().has_changed_setting());
     let guessed = retold("failure-detector?threshold=3.5").unwrap();
     assert_eq!(complaints(&guessed), ["threshold=3.5: read as phi=3.5"]);
 }
@@ -351,9 +357,9 @@ fn a_retold_link_keeps_its_run_its_moment_and_the_saved_progress() {
                 let stored = start.update(&catalog(), Action::Open(Link::parse(&text).into()));
                 let Some(told) = retold(&text) else { continue };
                 assert_eq!(first_difference(&told.trace, &stored.trace), None, "{text}");
-                assert_eq!(told.cursor, stored.cursor, "{text}");
+                assert_eq!(told.cursor(), stored.cursor(), "{text}");
                 let mut progress = Progress::default();
-                told.record_position(&mut progress);
+                told.story().record_position(&mut progress);
                 assert_eq!(progress, Progress::default(), "{text}");
                 count += 1;
             }
@@ -365,13 +371,13 @@ fn a_retold_link_keeps_its_run_its_moment_and_the_saved_progress() {
 #[test]
 fn only_a_reader_who_begins_with_chapter_2_is_sent_to_the_problem() {
     let first = open("quorum?chapter=1");
-    assert_eq!(open("quorum").first_chapter_link(), Some(first.link.clone()));
+    assert_eq!(open("quorum").story().first_chapter_link(), Some(first.link.clone()));
     for text in ["quorum?chapter=1", "quorum?chapter=3", "quorum?at=12", "quorum?note=4.Look"] {
-        assert_eq!(open(text).first_chapter_link(), None, "{text}");
+        assert_eq!(open(text).story().first_chapter_link(), None, "{text}");
     }
     let mut reader = first;
     while reader.chapter().unwrap().0 == 0 {
         reader = reader.update(&catalog(), Action::NextPart);
     }
-    assert_eq!(reader.first_chapter_link(), None);
+    assert_eq!(reader.story().first_chapter_link(), None);
 }

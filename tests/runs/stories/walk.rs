@@ -140,7 +140,7 @@ pub fn page_faults(oracle: &Oracle, link: &Link) -> Vec<String> {
             .update(&catalog, Action::GoToEvent(part.trigger_event.unwrap()))
             .update(&catalog, Action::Guess(part.name, Guess::Chose(0)))
             .update(&catalog, Action::GoToEvent(event));
-        let page = answered.panel_content();
+        let page = answered.story().panel_content();
         let graded = page.recent_answers.iter().find(|it| it.question.part.name == part.name);
         let shown = graded.and_then(|it| it.reason.as_deref().or(Some(&page.parts.first()?.text)));
         if shown.is_none_or(|it| Some(it) != part.explanation())

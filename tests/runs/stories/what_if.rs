@@ -18,31 +18,33 @@ fn at(link: &str) -> Session {
 
 /// Adds a fault as the page does.
 fn with(session: &Session, fault: &str) -> Session {
-    let link = session.link_with_fault(&catalog(), &Action::AddIntervention(fault.to_string()));
+    let link =
+        session.story().link_with_fault(&catalog(), &Action::AddIntervention(fault.to_string()));
     session.update(&catalog(), Action::Open(Box::new(link.unwrap())))
 }
 
 fn undone(session: &Session) -> Session {
-    session.update(&catalog(), session.what_if().unwrap().undo_action(session).unwrap())
+    session.update(&catalog(), session.story().what_if().unwrap().undo_action(session).unwrap())
 }
 
 fn repaired_at_the_end(session: &Session) -> Session {
     let end = session.update(&catalog(), Action::End);
-    open(end.what_if().unwrap().link_with_repairs(&catalog(), &end).unwrap())
+    open(end.story().what_if().unwrap().link_with_repairs(&catalog(), &end).unwrap())
 }
 
 fn cells(session: &Session, subject: &str) -> [String; 2] {
-    let row = session.what_if().unwrap().rows.into_iter().find(|row| row.subject == subject);
-    let row = row.unwrap_or_else(|| panic!("{}", session.printed_story()));
+    let row =
+        session.story().what_if().unwrap().rows.into_iter().find(|row| row.subject == subject);
+    let row = row.unwrap_or_else(|| panic!("{}", session.story().printed_story()));
     [row.usual_result, row.now]
 }
 
 #[test]
 fn a_fault_opens_at_its_part_and_gives_no_result_away() {
     let crashed = with(&at("quorum?at=10"), "crash.B");
-    assert_eq!(crashed.part().unwrap().title, "Clinic B crashes");
-    let card = crashed.what_if().unwrap();
-    assert!(card.rows.iter().all(|row| !crashed.card_reveals(row.event)));
+    assert_eq!(crashed.story().part().unwrap().title, "Clinic B crashes");
+    let card = crashed.story().what_if().unwrap();
+    assert!(card.rows.iter().all(|row| !crashed.story().card_reveals(row.event)));
     assert!(card.explained_rows(&crashed).is_empty());
     let read = crashed.update(&catalog(), Action::GoToEvent(card.rows[0].event));
     assert!(card.explained_rows(&read)[0].cause.contains("Clinics A, C, and D"));
@@ -53,7 +55,7 @@ fn a_fault_opens_at_its_part_and_gives_no_result_away() {
 fn only_the_cause_of_a_changed_row_outlasts_its_part() {
     let explained_at_the_end = |link: &str| {
         let end = at(link).update(&catalog(), Action::End);
-        end.what_if().unwrap().explained_rows(&end).first().map(|row| row.subject.clone())
+        end.story().what_if().unwrap().explained_rows(&end).first().map(|row| row.subject.clone())
     };
     assert_eq!(explained_at_the_end("lease?off=own-clock&note=chapter.2"), None);
     let canceled = explained_at_the_end("2pc?do=19.544ms.split.C&note=chapter.2");
@@ -68,7 +70,7 @@ fn a_stalled_request_is_kept_but_not_in_a_stored_link_or_by_update() {
         "{}",
         crashed.link
     );
-    assert_eq!(crashed.what_if().unwrap().headings.len(), 1);
+    assert_eq!(crashed.story().what_if().unwrap().headings.len(), 1);
     assert_eq!(cells(&crashed, READ), ["Sees the allergy", "Misses the allergy"]);
     let updated = at("quorum").update(&catalog(), Action::AddIntervention("crash.A".to_string()));
     assert!(updated.link.same_run(&Link::parse("quorum?do=0.crash.A")));
@@ -90,20 +92,21 @@ fn kept_requests_and_both_columns_follow_a_setting() {
 fn several_faults_share_one_comparison_and_undo_removes_the_latest() {
     let one = with(&at("quorum?at=10"), "crash.B");
     let two = with(&one, "pause.C");
-    let card = two.what_if().unwrap();
+    let card = two.story().what_if().unwrap();
     assert_eq!((card.headings.len(), card.usual_column_label), (2, "Without them"));
-    assert_eq!(two.part().unwrap().title, "Clinic C pauses");
+    assert_eq!(two.story().part().unwrap().title, "Clinic C pauses");
     assert_eq!(undone(&two).link, one.link);
     let repaired = repaired_at_the_end(&two);
-    let marks = repaired.what_if().unwrap().headings.into_iter().map(|it| it.repair.unwrap());
+    let marks =
+        repaired.story().what_if().unwrap().headings.into_iter().map(|it| it.repair.unwrap());
     assert!(marks.map(|mark| mark.label).eq(["Repaired"; 2]));
     assert!(undone(&repaired).link.same_run(&two.link));
 }
 
 #[test]
 fn undo_returns_to_the_last_part_and_not_to_a_closing_part_at_its_event() {
-    let last = open(at("isolation?chapter=1").link_to_part("card-declined").unwrap());
-    assert_eq!(undone(&with(&last, "pause.D")).part().unwrap().id, "card-declined");
+    let last = open(at("isolation?chapter=1").story().link_to_part("card-declined").unwrap());
+    assert_eq!(undone(&with(&last, "pause.D")).story().part().unwrap().id, "card-declined");
 }
 
 #[test]
@@ -117,27 +120,29 @@ fn a_repair_leaves_the_past_as_it_was() {
 fn the_blocked_bank_recovers_after_a_repair() {
     let blocked = at("2pc?do=29.544ms.crash.C&note=chapter.2");
     assert_eq!(cells(&blocked, "The transfer"), ["Goes through", "Never ends"]);
-    assert!(blocked.what_if().unwrap().broken_guarantee.unwrap().title.contains("termination"));
+    assert!(
+        blocked.story().what_if().unwrap().broken_guarantee.unwrap().title.contains("termination")
+    );
     let repaired = repaired_at_the_end(&blocked);
     assert_eq!(cells(&repaired, "The transfer")[1], "Canceled");
-    let card = repaired.what_if().unwrap();
+    let card = repaired.story().what_if().unwrap();
     assert!(card.broken_guarantee.is_none() && !card.can_repair(&repaired));
 }
 
 #[test]
 fn the_rows_of_one_event_are_revealed_by_one_part() {
     let blocked = at("2pc?do=29.544ms.crash.C&note=chapter.2");
-    let rows = blocked.what_if().unwrap().rows;
+    let rows = blocked.story().what_if().unwrap().rows;
     assert_eq!(rows[0].event, rows[1].event);
     let shown = blocked.update(&catalog(), Action::GoToEvent(rows[1].event));
-    assert_eq!(shown.part().unwrap().title, rows[0].subject);
+    assert_eq!(shown.story().part().unwrap().title, rows[0].subject);
     assert!(rows.iter().all(|row| row.is_newly_revealed(&shown)));
 }
 
 #[test]
 fn a_fault_that_the_script_ends_is_marked_so() {
     let crashed = with(&at("quorum"), "crash.E");
-    let repaired = crashed.what_if().unwrap().headings[0].repair.unwrap();
+    let repaired = crashed.story().what_if().unwrap().headings[0].repair.unwrap();
     assert_eq!(repaired.label, "Repaired by the chapter");
     assert!(crashed.trace.parts.iter().any(|part| part.trigger_event >= Some(repaired.event)));
 }
@@ -145,16 +150,16 @@ fn a_fault_that_the_script_ends_is_marked_so() {
 #[test]
 fn a_late_fault_moves_before_the_last_request() {
     let late = with(&at("quorum?at=20"), "split.D,E");
-    let card = late.what_if().unwrap();
+    let card = late.story().what_if().unwrap();
     assert!(card.is_fault_late && card.rows.iter().all(|row| row.is_changed));
     let moved = open(card.link_with_earlier_fault(&catalog(), &late).unwrap());
-    assert_eq!(moved.part().unwrap().id, "fault-added");
+    assert_eq!(moved.story().part().unwrap().id, "fault-added");
     assert_eq!(cells(&moved, READ), ["Sees the allergy", "No chart"]);
 }
 
 #[test]
 fn a_rule_that_breaks_nothing_offers_a_run_that_needs_it() {
-    let card = at("lease?off=reject-lower&note=chapter.2").what_if().unwrap();
+    let card = at("lease?off=reject-lower&note=chapter.2").story().what_if().unwrap();
     let example = open(card.harmless_rule_remark.unwrap().counterexample);
     assert_eq!(example.link.param("off"), Some("reject-lower"));
     assert!(example.trace.records.iter().any(|record| !record.violated_guarantees.is_empty()));
@@ -162,26 +167,26 @@ fn a_rule_that_breaks_nothing_offers_a_run_that_needs_it() {
 
 #[test]
 fn a_broken_guarantee_has_its_reason_if_no_row_changes() {
-    let card = at("failure-detector?off=true-tail&note=chapter.2").what_if().unwrap();
+    let card = at("failure-detector?off=true-tail&note=chapter.2").story().what_if().unwrap();
     assert!(card.rows.iter().all(|row| !row.is_changed));
     assert!(card.broken_guarantee.unwrap().remark.unwrap().contains('φ'));
 }
 
 #[test]
 fn a_rule_that_another_setting_has_off_gets_no_card() {
-    assert!(!at("quorum?off=ask-first&note=chapter.2").has_what_if());
-    assert!(at("quorum?write_back=on&off=ask-first&note=chapter.2").has_what_if());
+    assert!(!at("quorum?off=ask-first&note=chapter.2").story().has_what_if());
+    assert!(at("quorum?write_back=on&off=ask-first&note=chapter.2").story().has_what_if());
 }
 
 #[test]
 fn a_fault_in_a_further_run_keeps_its_part_and_gets_its_own() {
-    let further = open(at("quorum").link_to_part("choose-quorums").unwrap());
+    let further = open(at("quorum").story().link_to_part("choose-quorums").unwrap());
     let crashed = with(&further, "crash.A");
-    assert!(crashed.is_further_run() && crashed.has_what_if());
-    assert_eq!(crashed.part().unwrap().title, "Clinic A crashes");
+    assert!(crashed.story().is_further_run() && crashed.story().has_what_if());
+    assert_eq!(crashed.story().part().unwrap().title, "Clinic A crashes");
     let back = crashed.update(&catalog(), Action::Part(-1));
     assert_eq!(
-        (back.part().unwrap().id, &back.link.interventions),
+        (back.story().part().unwrap().id, &back.link.interventions),
         ("choose-quorums", &crashed.link.interventions)
     );
 }
@@ -190,7 +195,7 @@ fn a_fault_in_a_further_run_keeps_its_part_and_gets_its_own() {
 fn a_late_second_fault_says_so_and_moves_by_itself() {
     let late =
         with(&with(&at("quorum?at=10"), "crash.B").update(&catalog(), Action::End), "crash.C");
-    let card = late.what_if().unwrap();
+    let card = late.story().what_if().unwrap();
     assert!(card.is_fault_late);
     let moved = open(card.link_with_earlier_fault(&catalog(), &late).unwrap());
     assert_eq!(moved.link.interventions, ["20.411ms.crash.B", "25.411ms.crash.C"]);
@@ -205,7 +210,7 @@ fn a_full_card_keeps_the_request_that_breaks_the_guarantee() {
 #[test]
 fn requests_that_fail_at_the_same_event_are_each_explained() {
     let end = at_end("message-queue?do=250ms.crash.B&note=chapter.2");
-    let card = end.what_if().unwrap();
+    let card = end.story().what_if().unwrap();
     for person in ["Ana", "Ben"] {
         let rows = card.explained_rows(&end);
         assert!(rows.iter().any(|row| row.subject.starts_with(person) && row.fails), "{person}");
@@ -215,24 +220,25 @@ fn requests_that_fail_at_the_same_event_are_each_explained() {
 #[test]
 fn the_card_counts_and_shows_every_changed_result() {
     let end = at_end("caching?chapter=2&do=0.crash.D");
-    let card = end.what_if().unwrap();
+    let card = end.story().what_if().unwrap();
     assert_eq!(card.changed_count_text(&end).unwrap(), "5 of 5 results changed.");
     assert_eq!(card.explained_rows(&end).len(), 5);
     let crashed = at("leader-follower?chapter=2&do=0.crash.Ana");
-    let card = crashed.what_if().unwrap();
+    let card = crashed.story().what_if().unwrap();
     assert!(card.shown_rows(&crashed).iter().any(|row| row.subject == "Ben’s second reload"));
 }
 
 #[test]
 fn unchanged_results_beyond_the_room_are_counted_too() {
     let end = at_end("caching?chapter=2&do=0.dup.A-C.1");
-    let card = end.what_if().unwrap();
+    let card = end.story().what_if().unwrap();
     assert_eq!((card.shown_rows(&end).len(), card.rows.len()), (4, 5));
 }
 
 #[test]
 fn a_much_longer_wait_for_another_price_is_worse() {
-    let rows = at("caching?chapter=2&do=260ms.crash.C~261ms.restart.C").what_if().unwrap().rows;
+    let rows =
+        at("caching?chapter=2&do=260ms.crash.C~261ms.restart.C").story().what_if().unwrap().rows;
     let crowd = rows.iter().find(|row| row.subject == "The 8 shoppers").unwrap();
     assert_eq!((crowd.trend, crowd.fails), (Trend::Worse, false));
 }
@@ -248,7 +254,7 @@ fn the_columns_name_the_change() {
         ("do=18ms.write.B.latex", "With your change"),
         ("off=read-repair", "Without the rule"),
     ] {
-        let card = at(&format!("quorum?{change}&note=chapter.2")).what_if().unwrap();
+        let card = at(&format!("quorum?{change}&note=chapter.2")).story().what_if().unwrap();
         assert_eq!(card.column_labels()[1], with);
     }
 }
@@ -260,13 +266,13 @@ fn undoing_a_setting_after_a_fault_opens_the_same_time_without_a_warning() {
         for fault in ["crash.N1", "crash.N3"] {
             let moment = larger.update(&catalog(), Action::GoToEvent(event));
             let crashed = send(&catalog(), &moment, Action::AddIntervention(fault.into()));
-            let change = crashed.settings_change().unwrap();
+            let change = crashed.settings().settings_change().unwrap();
             assert_eq!(change.side_effects_text, "", "{}", crashed.link);
             let smaller = open(change.undo);
             assert!(smaller.complaints().next().is_none(), "{}", crashed.link);
-            let time = crashed.trace.record(crashed.cursor).time;
+            let time = crashed.trace.record(crashed.cursor()).time;
             let past = smaller.trace.records.iter().filter(|it| it.time <= time).count();
-            assert_eq!(smaller.cursor as usize + 1, past, "{}", crashed.link);
+            assert_eq!(smaller.cursor() as usize + 1, past, "{}", crashed.link);
         }
     }
 }
@@ -281,7 +287,7 @@ fn a_crash_says_when_the_write_under_way_survives() {
         let node = session.trace.node_by_code("N1");
         let mut notes = session.trace.records.iter().flat_map(|record| &record.notes);
         let is_saved = notes.any(|it| Some(it.node) == node && it.fact_id == "asks-for-decision");
-        assert_eq!(session.printed_story().contains("just in time"), is_saved, "{query}");
+        assert_eq!(session.story().printed_story().contains("just in time"), is_saved, "{query}");
         results.push(is_saved);
     }
     assert!(results.contains(&true) && results.contains(&false));
@@ -303,7 +309,7 @@ fn a_result_is_better_or_worse_and_a_wrong_baseline_is_marked() {
         (lucky, "No money lost", (Trend::Better, true)),
         (frozen, "Old, cannot check", (Trend::Different, true)),
     ] {
-        let rows = at(link).what_if().unwrap().rows;
+        let rows = at(link).story().what_if().unwrap().rows;
         let row = rows.iter().rfind(|row| row.now == cell).expect(link);
         assert_eq!((row.trend, row.usually_fails), expected, "{link}");
     }
@@ -316,7 +322,9 @@ fn every_pattern_has_a_crash_that_makes_a_result_worse() {
         for chapter in lesson.storyboard().unwrap().chapters {
             let start = open(chapter.link(lesson.about().name));
             for info in &start.trace.cast {
-                rows.extend(with(&start, &format!("crash.{}", info.code)).what_if().unwrap().rows);
+                rows.extend(
+                    with(&start, &format!("crash.{}", info.code)).story().what_if().unwrap().rows,
+                );
             }
         }
         assert!(rows.iter().any(|row| row.trend == Trend::Worse), "{}", lesson.about().name);
@@ -327,7 +335,7 @@ fn every_pattern_has_a_crash_that_makes_a_result_worse() {
 fn the_rows_keep_their_places_and_the_summary_counts_the_revealed_ones() {
     let link = "quorum?do=20.411ms.split.E&note=chapter.2";
     let start = at(link);
-    let card = start.what_if().unwrap();
+    let card = start.story().what_if().unwrap();
     assert_eq!(card.changed_count_text(&start), None);
     assert_eq!(card.shown_rows(&start)[0].subject, READ);
     let read = start.update(&catalog(), Action::GoToEvent(card.rows[0].event));
@@ -340,7 +348,7 @@ fn the_rows_keep_their_places_and_the_summary_counts_the_revealed_ones() {
 #[test]
 fn every_changed_row_has_its_cause_open() {
     let end = at_end("2pc?do=29.544ms.crash.C&note=chapter.2");
-    let card = end.what_if().unwrap();
+    let card = end.story().what_if().unwrap();
     let explained = card.explained_rows(&end).into_iter().map(|row| &row.subject);
     assert!(explained.eq(["The transfer", "The accounts"]));
 }
@@ -348,10 +356,18 @@ fn every_changed_row_has_its_cause_open() {
 #[test]
 fn a_closing_part_keeps_the_result_of_the_changed_run() {
     let crashed = with(&at("quorum?at=10"), "crash.B");
-    let link = crashed.link_to_part("choose-quorums").unwrap();
+    let link = crashed.story().link_to_part("choose-quorums").unwrap();
     let closing = crashed.update(&catalog(), Action::Open(Box::new(link.clone())));
-    assert!(closing.has_earlier_what_if() && !open(link).has_earlier_what_if());
-    let earlier = closing.earlier_what_if_at_end(&catalog()).unwrap();
+    assert!(closing.story().has_earlier_what_if() && !open(link).story().has_earlier_what_if());
+    let earlier = closing.story().earlier_what_if_at_end(&catalog()).unwrap();
     assert_eq!(earlier.link.interventions, crashed.link.interventions);
-    assert!(earlier.what_if().unwrap().rows.iter().all(|row| earlier.card_reveals(row.event)));
+    assert!(
+        earlier
+            .story()
+            .what_if()
+            .unwrap()
+            .rows
+            .iter()
+            .all(|row| earlier.story().card_reveals(row.event))
+    );
 }

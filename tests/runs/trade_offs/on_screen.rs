@@ -28,12 +28,15 @@ fn played(pattern: &str, actions: &[&str]) -> Session {
 }
 
 fn card(session: &Session) -> Vec<String> {
-    let pair = session.latest_settings_change(trade_offs(&session.link.pattern)).expect("a change");
+    let pair = session
+        .trade_offs()
+        .latest_settings_change(trade_offs(&session.link.pattern))
+        .expect("a change");
     pair.claims().iter().map(|claim| pair.sentence(claim, session)).collect()
 }
 
 fn notice(session: &Session) -> Option<String> {
-    session.replay_notice(trade_offs(&session.link.pattern))
+    session.trade_offs().replay_notice(trade_offs(&session.link.pattern))
 }
 
 #[test]
@@ -43,8 +46,12 @@ fn the_card_quotes_the_limit_that_the_scene_shows() {
     for start in starts.into_iter().chain([played("failure-detector", &["jitter.S3"])]) {
         for (phi, row) in [("0.5", 0), ("3", 0), ("16", 1)] {
             let session = set(&start, "phi", phi);
-            let verdict =
-                session.scene(Room::Wide).and_then(|it| it.verdict_line).expect("a verdict").0;
+            let verdict = session
+                .inspector()
+                .scene(Room::Wide)
+                .and_then(|it| it.verdict_line)
+                .expect("a verdict")
+                .0;
             let limit = verdict.split_once(" after ").map(|(_, limit)| limit);
             let sentence = &card(&session)[row];
             assert_eq!(sentence.contains("here after"), limit.is_some(), "{verdict}: {sentence}");
@@ -61,8 +68,10 @@ fn the_card_of_the_amount_starts_from_the_present_balance() {
     let sent = played("two-phase-commit", &["transfer.C.N1.N2.1000"]);
     for (amount, id) in [("1500", "balance"), ("2000", "rejected"), ("3000", "rejected")] {
         let session = set(&sent, "amount", amount);
-        let pair =
-            session.latest_settings_change(trade_offs("two-phase-commit")).expect("a change");
+        let pair = session
+            .trade_offs()
+            .latest_settings_change(trade_offs("two-phase-commit"))
+            .expect("a change");
         let claim = &pair.claims()[0];
         assert_eq!(
             claim.demonstrated_effect.as_ref().map(|(_, effect)| effect.id),
@@ -90,7 +99,10 @@ fn a_larger_quorum_costs_a_wait_and_a_large_ring_admits_chance() {
 fn a_better_outcome_does_not_hide_a_worse_one() {
     let split = played("quorum", &["split.D,E", "write.@doctor.latex", "read.D"]);
     let session = set(&split, "r", "2");
-    let told = session.compare_own_run(trade_offs("quorum")).and_then(|it| it.sentence(&session));
+    let told = session
+        .trade_offs()
+        .compare_own_run(trade_offs("quorum"))
+        .and_then(|it| it.sentence(&session));
     assert_eq!(told.as_deref(), Some("now no read fails, but a doctor saw an outdated chart."));
 }
 
@@ -118,8 +130,10 @@ fn a_replay_that_loses_an_order_says_so() {
                 &do=5.5597s.rush.S.6~6.233s.crash.P1~7.093s.rush.S.6~7.2597s.poison.S.Ana";
     let session = set(&open(Link::parse(link)), "commit", "before");
     assert!(notice(&session).is_some_and(|it| !it.contains("same")));
-    let told =
-        session.compare_own_run(trade_offs("message-queue")).and_then(|it| it.sentence(&session));
+    let told = session
+        .trade_offs()
+        .compare_own_run(trade_offs("message-queue"))
+        .and_then(|it| it.sentence(&session));
     assert_eq!(told.as_deref(), Some("now an order is lost."));
 }
 

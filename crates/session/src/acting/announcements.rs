@@ -39,7 +39,7 @@ impl Announcements {
 
     fn caught_up(session: &Session) -> Announcements {
         Announcements {
-            heard: session.feed(ENTRIES_MAX),
+            heard: session.acting().feed(ENTRIES_MAX),
             bad_requests: requests(session).0,
             wait_ms: 0,
             time: session.intervention_time(),
@@ -54,13 +54,13 @@ impl Announcements {
         }
         self.time = session.intervention_time();
         self.wait_ms = self.wait_ms.saturating_sub(elapsed_ms as usize);
-        let mut feed = session.feed(ENTRIES_MAX);
+        let mut feed = session.acting().feed(ENTRIES_MAX);
         let own = feed.iter().rev().filter(|item| item.is_learner_action());
         let mut sentences: Vec<String> = own.filter_map(|item| self.news(item)).collect();
         let has_acted =
             feed.iter().any(|item| item.is_learner_action() && self.as_heard(item).is_none());
         // With reduced motion, free play starts paused, and an outcome would never come.
-        if has_acted && !session.playing {
+        if has_acted && !session.is_playing() {
             sentences.push("The clock is paused until you press Play.".to_string());
         }
         if sentences.is_empty() && self.wait_ms == 0 {
@@ -130,6 +130,6 @@ fn told(item: &FeedItem) -> impl Iterator<Item = &str> {
 /// Returns the number of the latest requests that went wrong, and the number of all of them.
 fn requests(session: &Session) -> (usize, usize) {
     let Some(run) = session.trace.live() else { return (0, 0) };
-    let latest = || run.journal.requests_at(session.cursor);
+    let latest = || run.journal.requests_at(session.cursor());
     (latest().filter(|request| request.is_bad).count(), latest().count())
 }

@@ -3,6 +3,7 @@
 //! where the learner left the other.
 
 use super::free_play::time_text;
+use crate::ActingView;
 use crate::{SPEEDS, Session};
 use lesson::link::Link;
 use lesson::link::intervention::split_time;
@@ -20,20 +21,15 @@ pub const CRAWL_SPEED_PERCENT: u16 = 10;
 const GREETING: &str = "Free play took over from the story.";
 const GREETING_DETAIL: &str = "The story’s later requests and faults do not happen here.";
 
-impl Session {
+impl<'s> ActingView<'s> {
     /// Whether acting on the scene leads to free play. Otherwise it changes this run.
-    pub fn can_branch(&self) -> bool {
+    pub fn can_branch(self) -> bool {
         self.follows_story() && !self.embedded() && !self.trace.is_imported()
-    }
-
-    /// Whether this is a live run that branched off from a story.
-    pub fn is_branch(&self) -> bool {
-        self.inherited.is_some()
     }
 
     /// Returns the live link whose run equals this one up to `event`, and has no commands or faults
     /// after it.
-    pub fn live_link_until(&self, event: u32) -> Link {
+    pub fn live_link_until(self, event: u32) -> Link {
         let now = self.trace.record(event).time;
         let mut link = Link { cursor_event: Some(time_text(now)), ..Link::of(&self.link.pattern) };
         link.params.clone_from(&self.link.params);
@@ -67,33 +63,37 @@ impl Session {
     }
 
     /// Returns the link that branches off at the cursor, with `intervention` at `time`.
-    pub fn branch_link(&self, time: Time, intervention: &str) -> Link {
-        let mut link = self.live_link_until(self.cursor);
+    pub fn branch_link(self, time: Time, intervention: &str) -> Link {
+        let mut link = self.live_link_until(self.cursor());
         link.interventions.push(format!("{}.{intervention}", time.exact()));
         link
     }
 
     /// Returns the link at which the learner left free play, if they have been there.
-    pub fn last_free_play_link(&self) -> Option<&Link> {
-        self.left.free_play_link_and_speed.as_deref().map(|(link, _)| link)
+    pub fn last_free_play_link(self) -> Option<&'s Link> {
+        self.left.free_play_link()
     }
 
     /// Returns the link at which the learner left the story for free play.
-    pub(crate) fn left_story(&self) -> Link {
-        self.left.changed_story_link.as_deref().cloned().unwrap_or_else(|| self.story_link())
+    pub(crate) fn left_story(self) -> Link {
+        self.left
+            .changed_story_link()
+            .map_or_else(|| self.story().story_link(), |link| Link::clone(link))
     }
 
     /// Returns at most `most` entries of free play's feed, newest first. In a branch, the story is
     /// named as the author of the interventions that came with it.
-    pub fn feed(&self, most: usize) -> Vec<FeedItem> {
+    pub fn feed(self, most: usize) -> Vec<FeedItem> {
         let Some(run) = self.trace.live() else { return Vec::new() };
-        let feed = |most| run.journal.feed_at(self.cursor, self.intervention_time(), most);
-        if self.found_verdict().is_some() {
-            return self.credit_others(feed(most));
+        let feed = |most| run.journal.feed_at(self.cursor(), self.intervention_time(), most);
+        if self.story().found_verdict().is_some() {
+            return self.story().credit_others(feed(most));
         }
         // A link with nothing of a story but its settings may have begun in free play.
-        let is_certain = self.has_story_past() || self.left.last_part_link.is_some();
-        let Some(inherited) = self.inherited.filter(|_| is_certain) else { return feed(most) };
+        let is_certain = self.has_story_past() || self.left.last_part_link().is_some();
+        let Some(inherited) = self.free_play.inherited().filter(|_| is_certain) else {
+            return feed(most);
+        };
         let mut items = feed(usize::MAX);
         items.retain(|item| item.id > 0);
         let actions = items.iter_mut().rev().filter(|item| item.is_learner_action());
@@ -118,13 +118,13 @@ impl Session {
     }
 
     /// Whether this is a branch in which the story has made a request or a fault.
-    fn has_story_past(&self) -> bool {
+    pub(crate) fn has_story_past(self) -> bool {
         let plays_script = self.link.skipped_lines.iter().all(|skip| skip != "all");
-        self.inherited.is_some_and(|count| count > 0 || plays_script)
+        self.free_play.inherited().is_some_and(|count| count > 0 || plays_script)
     }
 
     /// Returns how many of a live link's interventions come from a story, if it is a branch.
-    pub(crate) fn count_inherited(&self) -> Option<usize> {
+    pub(crate) fn count_inherited(self) -> Option<usize> {
         let count = self.count_shared()?;
         let start = self.trace.live()?.setup.opens_at;
         // Before the clock has started, a button can repeat a story's request to the microsecond.
@@ -136,10 +136,10 @@ impl Session {
 
     /// Returns how many of a live link's interventions are those of a chapter or experiment with
     /// the same settings. Returns `None` if there is no such run, or if nothing has been done.
-    fn count_shared(&self) -> Option<usize> {
+    pub(crate) fn count_shared(self) -> Option<usize> {
         let Link { pattern, interventions, .. } = &self.link;
-        self.live.filter(|_| !interventions.is_empty())?;
-        let chapters = self.storyboard.iter().flat_map(|storyboard| storyboard.chapters);
+        self.live().filter(|_| !interventions.is_empty())?;
+        let chapters = self.storyboard().into_iter().flat_map(|storyboard| storyboard.chapters);
         let experiments =
             self.declared.experiments.iter().map(|experiment| experiment.opening_link(pattern));
         let prepared = chapters.map(|chapter| chapter.link(pattern)).chain(experiments);
@@ -154,7 +154,7 @@ impl Session {
 
     /// Whether this run starts as free play opens, with any further settings. A pattern's story
     /// may have the same ones.
-    fn has_setup_of_free_play(&self) -> bool {
+    fn has_setup_of_free_play(self) -> bool {
         let Some(run) = self.trace.live() else { return false };
         let opening = live::opening_link(&self.link.pattern, run.setup.opening_query);
         self.link.skipped_lines == opening.skipped_lines
@@ -162,69 +162,32 @@ impl Session {
     }
 
     /// Whether this live run continues `story`, the session before it.
-    fn branches_from(&self, story: &Session) -> bool {
+    pub(crate) fn branches_from(self, story: &Session) -> bool {
         let interventions = &self.link.interventions;
-        if !story.can_branch()
+        if !story.acting().can_branch()
             || interventions.is_empty()
             || !has_settings_of(&self.link, &story.link)
         {
             return false;
         }
-        let is_continued = story.has_what_if()
+        let is_continued = story.story().has_what_if()
             && interventions
                 .iter()
                 .all(|intervention| story.link.interventions.contains(intervention));
         is_continued || self.has_story_past() || self.before_branch_from(story).is_some()
     }
 
-    /// Returns this session, which follows `before`, with the ways back to the story and to free
-    /// play, and with a speed that suits its run.
-    pub(crate) fn with_ways_back(mut self, before: &Session) -> Session {
-        self.left.free_play_link_and_speed.clone_from(&before.left.free_play_link_and_speed);
-        self.left.changed_story_link.clone_from(&before.left.changed_story_link);
-        let has_actions = !self.link.interventions.is_empty();
-        match (before.live, self.live) {
-            (Some(_), None) => {
-                self.left.free_play_link_and_speed =
-                    Some(Rc::new((before.moment_link(), before.speed)))
-            }
-            (None, Some(_)) => {
-                let is_own = before.can_branch() && !before.is_unchanged_original();
-                self.left.changed_story_link = is_own.then(|| Rc::new(before.moment_link()));
-                let left = before.left.free_play_link_and_speed.as_deref();
-                let left = left.filter(|(link, _)| link.same_run(&self.link));
-                if self.branches_from(before) {
-                    self.inherited = self.count_shared().or(Some(0));
-                    self.left.last_part_link = Some(Rc::new(before.moment_link()));
-                    self.speed = self.speed_to_follow(before);
-                } else if left.is_none() && !self.has_story_past() {
-                    self.inherited = None;
-                }
-                if let Some((_, speed)) = left {
-                    self.speed = *speed;
-                }
-            }
-            (Some(_), Some(_)) if before.is_branch() && !self.is_branch() => {
-                if has_actions && self.link.skipped_lines == before.link.skipped_lines {
-                    self.inherited = before.inherited;
-                } else {
-                    self.speed = 100;
-                }
-            }
-            _ => {}
-        }
-        self
-    }
-
     /// Returns the link to this moment, without a selection, whose menu would open again.
-    fn moment_link(&self) -> Link {
+    pub(crate) fn moment_link(self) -> Link {
         Link { select: None, with: None, run: None, ..self.link.clone() }
     }
 
     /// Returns the highest speed, up to the usual one, at which `story` can be followed. Its delays
     /// are often much shorter than those that free play's speed was chosen for.
-    fn speed_to_follow(&self, story: &Session) -> u16 {
-        let Some(live::LiveRun { setup, .. }) = self.trace.live() else { return self.speed };
+    pub(crate) fn speed_to_follow(self, story: &Session) -> u16 {
+        let Some(live::LiveRun { setup, .. }) = self.trace.live() else {
+            return self.transport.speed();
+        };
         let length = story.trace.record(story.trace.last()).time;
         let is_slow_enough = |speed: &u16| {
             *speed <= 100
@@ -252,7 +215,10 @@ mod tests {
             let mut link = lesson.free_play();
             let first = Session::open(&catalog, link.clone()).expect("a session");
             link.interventions.push(format!("20s.crash.{}", first.trace.cast[0].code));
-            assert!(!Session::open(&catalog, link.clone()).unwrap().is_branch(), "{link}");
+            assert!(
+                !Session::open(&catalog, link.clone()).unwrap().free_play.is_branch(),
+                "{link}"
+            );
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The options of the menu that crashes a node during an event: before the event, before any one of
 //! the messages that it sends, or after the event.
 
+use crate::ActingView;
 use crate::Session;
 use lesson::link::intervention::AnyIntervention;
 use sim::time::Time;
@@ -14,12 +15,12 @@ pub struct CrashPoint {
     pub intervention: String,
 }
 
-impl Session {
+impl ActingView<'_> {
     /// Returns the crash points of an event: before it, before each message that it sends, and
     /// after it. Empty if the event is not a node's step, or the run was imported from a log. An
     /// event at time 0 has only the point after it. If the node has already sent a message at the
     /// same time, there is no point before the first message.
-    pub fn crash_points(&self, event: u32) -> Vec<CrashPoint> {
+    pub fn crash_points(self, event: u32) -> Vec<CrashPoint> {
         let trace = &self.trace;
         let record = trace.record(event);
         let can_crash =
@@ -90,7 +91,7 @@ mod tests {
             let all = session.trace.records.len() as u64;
             for event in effort::sample(effort::by_level(40, all, all), 0..=session.trace.last()) {
                 let record = session.trace.record(event);
-                let points = session.crash_points(event);
+                let points = session.acting().crash_points(event);
                 assert_eq!(points.is_empty(), !record.kind.runs_protocol_code(), "event {event}");
                 let letters = record.sent.iter().map(|id| &session.trace.messages[*id as usize]);
                 let sent = letters.filter(|message| message.copy_of.is_none()).count();

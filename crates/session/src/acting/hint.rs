@@ -1,6 +1,7 @@
 //! The one-line hints that tell the user what to do next, such as "Click a node to act on it." The
 //! hint depends on the hovered or selected item, and on what an exercise allows.
 
+use crate::ActingView;
 use crate::Session;
 use lesson::run::trace::MessageOutcome;
 use view::Target;
@@ -21,12 +22,16 @@ fn gesture(verb: &str) -> Option<&'static str> {
     }
 }
 
-impl Session {
+impl ActingView<'_> {
     /// Returns one sentence for each way to intervene that the exercise allows. Outside an
     /// exercise, returns only those for clicking a node and for splitting the network.
-    pub fn gesture_hints(&self) -> Vec<&'static str> {
-        let Some(exercise) = &self.exercise else {
-            return if self.offers_split() { vec![NODE_HINT, LINE_HINT] } else { vec![NODE_HINT] };
+    pub fn gesture_hints(self) -> Vec<&'static str> {
+        let Some(exercise) = self.exercise() else {
+            return if self.inspector().offers_split() {
+                vec![NODE_HINT, LINE_HINT]
+            } else {
+                vec![NODE_HINT]
+            };
         };
         let is_allowed =
             |it: &&str| exercise.budget.iter().any(|one| gesture(&one.verb) == Some(*it));
@@ -35,15 +40,15 @@ impl Session {
 
     /// Returns a hint about what the user can do next. An open prediction question takes precedence
     /// over all other hints. An embedded page gets no other hint, only an empty string.
-    pub fn next_action_hint(&self) -> &'static str {
-        if self.question().is_some() {
+    pub fn next_action_hint(self) -> &'static str {
+        if self.story().question().is_some() {
             return "The story asks what comes next: choose an answer, skip it, or play on.";
         }
         if self.embedded() {
             return "";
         }
         if self.trace.is_imported() {
-            return match (self.selected, &self.cut) {
+            return match (self.selected(), self.selection.cut()) {
                 (Some(Target::Event(_)), _) => {
                     "Shift-click another event to see how the two are related."
                 }
@@ -51,17 +56,17 @@ impl Session {
                 _ => "Click an event to see what could have influenced it, and what it influenced.",
             };
         }
-        match (self.hovered.or(self.selected), self.selected) {
+        match (self.selection.hovered().or(self.selected()), self.selected()) {
             (Some(Target::Event(event)), Some(Target::Event(other))) if event != other => {
                 "Shift-click it to see how it and the selected event are related."
             }
             (Some(Target::Event(_)), _) => {
                 "Click an event to go there; shift-click another to relate the two."
             }
-            (None, _) if self.cut.is_some() => {
+            (None, _) if self.selection.cut().is_some() => {
                 "Drag a knob along its lane: no arrow may come out of the future."
             }
-            _ if self.exercise.is_some() => {
+            _ if self.exercise().is_some() => {
                 self.gesture_hints().first().copied().unwrap_or_default()
             }
             (Some(Target::Message(at)), _) => {
@@ -73,7 +78,7 @@ impl Session {
                     _ => "Click it to hold it, drop it or deliver it now.",
                 }
             }
-            (Some(Target::Node(_)), _) if !self.offers_split() => NODE_HINT,
+            (Some(Target::Node(_)), _) if !self.inspector().offers_split() => NODE_HINT,
             (Some(Target::Node(_)), _) => {
                 "Click a node to crash or ask it, or draw a line to split the network."
             }
@@ -99,9 +104,9 @@ mod tests {
         ] {
             let link = Link::parse(&format!("quorum?goal=break.fresh&may={may}"));
             let session = Session::open(&catalog(), link).expect("a pattern");
-            assert_eq!(session.gesture_hints(), expected, "{may}");
+            assert_eq!(session.acting().gesture_hints(), expected, "{may}");
             assert_eq!(
-                session.next_action_hint(),
+                session.acting().next_action_hint(),
                 expected.first().copied().unwrap_or_default(),
                 "{may}"
             );
@@ -128,12 +133,12 @@ mod tests {
             ("quorum?seed=1&at=4", None, "choose an answer"),
             ("quorum?at=12", None, "choose an answer"),
         ] {
-            let session = Session::open(&catalog, Link::parse(query)).expect("a pattern");
+            let session = crate::tests::by_button(query);
             let session = match action {
                 Some(action) => session.update(&catalog, action),
                 None => session,
             };
-            let hint = session.next_action_hint();
+            let hint = session.acting().next_action_hint();
             assert!(
                 hint.contains(expected) && (hint.is_empty() == expected.is_empty()),
                 "{query}: {hint}"

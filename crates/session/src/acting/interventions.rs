@@ -6,6 +6,7 @@
 //! Dragging the same arrowhead again replaces the earlier intervention. So does setting the same
 //! clock again at the same moment.
 
+use crate::ActingView;
 use crate::{Action, Session};
 use course::catalog::Catalog;
 use lesson::link::Link;
@@ -14,30 +15,21 @@ use lesson::run::trace::{InterventionSource, Message, PlannedIntervention, Recor
 use sim::fault::MessageFault;
 use sim::time::{NodeId, Span, Time};
 
-impl Session {
+impl ActingView<'_> {
     /// Returns the action that makes the intervention `intervention` at the current moment.
-    pub fn action_to_add(&self, intervention: &AnyIntervention) -> Action {
+    pub fn action_to_add(self, intervention: &AnyIntervention) -> Action {
         Action::AddIntervention(intervention.text(&self.trace.cast))
     }
 
-    pub(crate) fn with_edited_intervention(&self, index: u32, text: Option<String>) -> Link {
-        let mut link = self.link.clone();
-        match text {
-            Some(text) => link.interventions[index as usize] = text,
-            None => drop(link.interventions.remove(index as usize)),
-        }
-        link
-    }
-
-    pub(crate) fn with_skip(&self, line: u32) -> Link {
-        let mut link = self.without_skip(line);
+    pub(crate) fn link_skipping(self, line: u32) -> Link {
+        let mut link = self.link_unskipping(line);
         link.skipped_lines.push(line.to_string());
         link
     }
 
     /// Returns a link that no longer skips this `line` of the story's script. `skip=all` becomes a
     /// list of all the other lines.
-    pub(crate) fn without_skip(&self, line: u32) -> Link {
+    pub(crate) fn link_unskipping(self, line: u32) -> Link {
         let mut link = self.link.clone();
         let text = line.to_string();
         if link.skipped_lines.iter().any(|typed| typed == "all") {
@@ -55,7 +47,7 @@ impl Session {
 
     /// Prepares `intervention` for the current time. Returns the index that it will have in
     /// `link.interventions`, and its text with the time prepended.
-    pub(crate) fn intervention(&self, intervention: &str) -> (usize, String) {
+    pub(crate) fn intervention(self, intervention: &str) -> (usize, String) {
         (
             self.link.interventions.len(),
             format!("{}.{intervention}", self.intervention_time().exact()),
@@ -66,7 +58,7 @@ impl Session {
     /// `link.interventions` and its text. It replaces any intervention that sets the same clock at
     /// the same moment.
     pub(crate) fn clock_intervention(
-        &self,
+        self,
         node: NodeId,
         offset_us: i64,
         rate_ppm: u32,
@@ -85,17 +77,17 @@ impl Session {
 
     /// Returns the index of the link's first intervention that `is_wanted` accepts, or else the
     /// index that a new one would get.
-    pub(crate) fn position_of(&self, is_wanted: &dyn Fn(Time, &AnyIntervention) -> bool) -> usize {
+    pub(crate) fn position_of(self, is_wanted: &dyn Fn(Time, &AnyIntervention) -> bool) -> usize {
         let matches = |text: &String| {
-            let parsed = AnyIntervention::parse(&self.declared.commands, &self.trace.cast, text);
-            parsed.is_ok_and(|(time, intervention)| is_wanted(time, &intervention))
+            self.parse_intervention(text)
+                .is_some_and(|(time, intervention)| is_wanted(time, &intervention))
         };
         self.link.interventions.iter().position(matches).unwrap_or(self.link.interventions.len())
     }
 
     /// Returns the link with `intervention` at position `index` of its interventions. It replaces
     /// the intervention there, or is appended if there is none.
-    pub(crate) fn with_intervention(&self, (index, intervention): (usize, String)) -> Link {
+    pub(crate) fn link_with(self, (index, intervention): (usize, String)) -> Link {
         let mut link = self.link.clone();
         match link.interventions.get_mut(index) {
             Some(old) => *old = intervention,
@@ -104,38 +96,14 @@ impl Session {
         link
     }
 
-    /// Applies an intervention and moves to its effect: the intervention's own event, or the
-    /// arrival of a message that it released.
-    pub(crate) fn intervened(&self, catalog: &Catalog, intervention: (usize, String)) -> Session {
-        let index = intervention.0 as u32;
-        let next = self.rerun(catalog, self.with_intervention(intervention));
-        let planned = &next.trace.interventions;
-        let own = planned
-            .iter()
-            .find(|intervention| intervention.source == InterventionSource::Link(index));
-        let Some(event) = own.and_then(|intervention| intervention.event) else {
-            return next;
-        };
-        let (record, after) = (next.trace.record(event), next.trace.record(event + 1));
-        let arrives = record.message.is_some()
-            && after.kind == RecordKind::Deliver
-            && (record.message, record.time) == (after.message, after.time);
-        next.with_cursor(event + u32::from(arrives))
-    }
-
-    /// Returns the time that a new intervention would get.
-    pub fn intervention_time(&self) -> Time {
-        self.live.map_or(self.trace.record(self.cursor).time, |clock| clock.now)
-    }
-
     /// Returns the time at which a fault reaches `message`, which has the index `id`, or `None` if
     /// the current time does.
     ///
     /// Interventions come after all events of their time. So a fault for a message that arrives at
     /// this very time must come a microsecond earlier.
-    pub fn fault_time(&self, id: u32, message: &Message) -> Option<Time> {
+    pub fn fault_time(self, id: u32, message: &Message) -> Option<Time> {
         let end = self.trace.message_end_time(message);
-        let time = if self.trace.in_flight(self.cursor).any(|(other, _)| other == id) {
+        let time = if self.trace.in_flight(self.cursor()).any(|(other, _)| other == id) {
             end.filter(|end| *end == self.intervention_time() && message.held_at.is_none())?
         } else {
             message.sent_at
@@ -143,23 +111,9 @@ impl Session {
         Some(Time(time.0.saturating_sub(u64::from(end == Some(time)))))
     }
 
-    /// Returns the link with `intervention` appended. The text already includes its time.
-    pub(crate) fn with_appended_intervention(&self, intervention: String) -> Link {
-        let mut link = self.link.clone();
-        link.interventions.push(intervention);
-        link
-    }
-
-    /// Returns a link in which the message with index `message` arrives at `time`, but no sooner
-    /// than 1 µs after it is sent. An existing `delay` intervention for that message is replaced.
-    pub(crate) fn with_arrival(&self, message: u32, time: Time) -> Link {
-        let span = time.since(self.trace.messages[message as usize].sent_at);
-        self.with_intervention(self.delay_intervention(message, span))
-    }
-
     /// Returns the actions that make the message with index `message` take `span`. Unlike
     /// `Action::DeliverAt`, they play the result in an exercise.
-    pub fn delay_actions(&self, message: u32, span: Span) -> Vec<Action> {
+    pub fn delay_actions(self, message: u32, span: Span) -> Vec<Action> {
         let (index, text) = self.delay_intervention(message, span);
         let earlier = (index < self.link.interventions.len())
             .then_some(Action::RemoveIntervention(index as u32));
@@ -167,7 +121,7 @@ impl Session {
     }
 
     /// Prepares the delay of a message. Returns its index in `link.interventions` and its text.
-    fn delay_intervention(&self, message: u32, span: Span) -> (usize, String) {
+    pub(crate) fn delay_intervention(self, message: u32, span: Span) -> (usize, String) {
         let message = &self.trace.messages[message as usize];
         let delay = MessageFault::Delay(Span(span.0.max(1)));
         let index = self.position_of(&|_, intervention| match intervention {
@@ -182,12 +136,11 @@ impl Session {
     }
 
     /// Describes an intervention for a list. A message is named by its title, if it is ever sent.
-    pub fn describe_intervention(&self, planned: &PlannedIntervention) -> String {
+    pub fn describe_intervention(self, planned: &PlannedIntervention) -> String {
         let with_title = || {
             let InterventionSource::Link(index) = planned.source else { return None };
             let text = self.link.interventions.get(index as usize)?;
-            let (_, intervention) =
-                AnyIntervention::parse(&self.declared.commands, &self.trace.cast, text).ok()?;
+            let (_, intervention) = self.parse_intervention(text)?;
             let AnyIntervention::MessageFault(name, _) = intervention else { return None };
             let message = self.trace.messages.iter().find(|message| message.name == name)?;
             let title = self.trace.message_title(message).replace(['“', '”'], "");

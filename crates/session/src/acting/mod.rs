@@ -11,3 +11,4 @@ pub(crate) mod free_play;
 pub(crate) mod hint;
 pub(crate) mod interventions;
 pub(crate) mod tasks;
+pub(crate) mod state;

@@ -1,6 +1,7 @@
 //! Decides who completed a task of free play. A task is ticked unless the story or **Break it**
 //! completed it. It is saved only if the learner did, and not the author of a link.
 
+use crate::ActingView;
 use crate::{Action, Session};
 use lesson::link::Link;
 use lesson::live::TryThisTask;
@@ -34,11 +35,11 @@ impl AuthorshipTracker {
         next: &Session,
         action: Option<&Action>,
     ) {
-        if next.live.is_none() {
+        if next.live().is_none() {
             return;
         }
         let link = &next.link;
-        if next.found_verdict().is_some() {
+        if next.story().found_verdict().is_some() {
             remember(&mut self.found, link, link.interventions.first().cloned());
         }
         let Some(before) = before.filter(|_| self.first_own(link).is_none()) else { return };
@@ -63,8 +64,9 @@ impl AuthorshipTracker {
             (&session.link.interventions, self.first_own(&session.link));
         let is_found =
             interventions.first().is_some_and(|it| self.found.contains(&key(&session.link, it)));
-        let others = if is_found { interventions.len() } else { session.inherited.unwrap_or(0) };
-        let is_prepared = is_found || session.is_branch();
+        let others =
+            if is_found { interventions.len() } else { session.free_play.inherited().unwrap_or(0) };
+        let is_prepared = is_found || session.free_play.is_branch();
         AuthorBoundaries {
             first_human_action: first_learner_action.filter(|_| is_prepared).unwrap_or(others),
             first_learner_action,
@@ -103,20 +105,20 @@ fn remember(list: &mut Vec<String>, link: &Link, mark: Option<String>) {
     list.drain(..list.len().saturating_sub(RUNS_MAX));
 }
 
-impl Session {
+impl ActingView<'_> {
     /// Returns the tasks that the run has completed so far, whoever caused it.
-    pub fn completed_tasks(&self) -> Vec<TryThisTask> {
-        let run = self.trace.live().filter(|_| self.found_verdict().is_none());
+    pub fn completed_tasks(self) -> Vec<TryThisTask> {
+        let run = self.trace.live().filter(|_| self.story().found_verdict().is_none());
         let Some(run) = run else { return Vec::new() };
         let is_done = |it: &TryThisTask| {
-            run.journal.completion_event(*it).is_some_and(|at| at <= self.cursor)
+            run.journal.completion_event(*it).is_some_and(|at| at <= self.cursor())
         };
         run.setup.tasks.iter().copied().filter(is_done).collect()
     }
 
     /// Returns the completed tasks that the run would not complete without the actions from the
     /// index `first` on. This may simulate the run again.
-    pub fn tasks_completed_from(&self, first: usize) -> Vec<TryThisTask> {
+    pub fn tasks_completed_from(self, first: usize) -> Vec<TryThisTask> {
         let mut tasks = self.completed_tasks();
         let mut planned = self.trace.interventions.iter();
         let has_script =
@@ -126,7 +128,7 @@ impl Session {
         }
         let mut link = self.link.clone();
         link.interventions.truncate(first);
-        let trace = self.lesson.map(|lesson| lesson.run(&link));
+        let trace = self.lesson().map(|lesson| lesson.run(&link));
         if let Some(run) = trace.as_ref().and_then(|trace| trace.live()) {
             tasks.retain(|task| run.journal.completion_event(*task).is_none());
         }

@@ -62,7 +62,7 @@ impl BlameTrials {
         let singles = off.iter().map(|line| vec![line.id]);
         let all = (off.len() > 1).then(|| off.iter().map(|line| line.id).collect());
         let trial = |lines: Vec<&'static str>| {
-            let on = |link: Link, id: &&str| session.switched_in(link, id, true);
+            let on = |link: Link, id: &&str| session.inspector().switched_in(link, id, true);
             let link = lines.iter().fold(session.link.clone(), on).run_inputs();
             // Drop the trial if its lines are not really on. That can happen if the link disables a
             // line through a differently spelled setting.

@@ -6,6 +6,7 @@
 //! that one happened before the other. Vector clocks are due to Fidge (1988) and Mattern (1989).
 
 use super::columns::{Column, describe_order, order};
+use crate::InspectorView;
 use crate::Session;
 use lesson::run::Trace;
 use lesson::run::trace::{Record, RecordKind, Relation};
@@ -57,10 +58,10 @@ pub enum Agreement {
     Differs,
 }
 
-impl Session {
+impl InspectorView<'_> {
     /// Returns the relation between the selected event and the compared event.
-    pub fn event_relation(&self) -> Option<EventRelation> {
-        match (self.selected, self.compared_event) {
+    pub fn event_relation(self) -> Option<EventRelation> {
+        match (self.selected(), self.selection.compared_event()) {
             (Some(Target::Event(a)), Some(b)) => Some(event_relation(&self.trace, a, b)),
             _ => None,
         }

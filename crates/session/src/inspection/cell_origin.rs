@@ -1,14 +1,15 @@
 //! Finds the event that wrote a value in a node's state. The page needs that event when the user
 //! clicks the value's cell in the inspector.
 
+use crate::InspectorView;
 use crate::Session;
 use lesson::Cell;
 use sim::time::NodeId;
 
-impl Session {
+impl InspectorView<'_> {
     /// Returns the last event up to the cursor that changed a cell on a node's card. The cell is
     /// identified by its row's name and its own label.
-    pub fn last_cell_change(&self, node: NodeId, row: &str, cell: &str) -> Option<u32> {
+    pub fn last_cell_change(self, node: NodeId, row: &str, cell: &str) -> Option<u32> {
         if !self.has_node(node) {
             return None;
         }
@@ -18,14 +19,14 @@ impl Session {
             let row = card.rows.iter().find(|one| one.name == row)?;
             row.cells.iter().find(|one| one.label == cell).cloned()
         };
-        let current = find(self.cursor)?;
+        let current = find(self.cursor())?;
         // A node's state changes only in its own events, so skip all others except the start.
         let is_own = |at: &u32| {
             let record = self.trace.record(*at);
             record.node == Some(node) || *at == 0
         };
         let mut origin = None;
-        for at in (0..=self.cursor).rev().filter(is_own) {
+        for at in (0..=self.cursor()).rev().filter(is_own) {
             match find(at) {
                 Some(earlier) if earlier.has_same_content(&current) => origin = Some(at),
                 _ => break,
@@ -56,15 +57,15 @@ mod tests {
         // Server S2 counts its own like in event 2. It learns the counter of S1 in event 4.
         for (cell, event) in [("S2", 2), ("S1", 4)] {
             assert_eq!(
-                session.last_cell_change(node, "version vector", cell),
+                session.inspector().last_cell_change(node, "version vector", cell),
                 Some(event),
                 "{cell}"
             );
         }
-        assert_eq!(session.last_cell_change(node, "version vector", "S9"), None);
-        assert_eq!(session.last_cell_change(node, "no such row", "S1"), None);
+        assert_eq!(session.inspector().last_cell_change(node, "version vector", "S9"), None);
+        assert_eq!(session.inspector().last_cell_change(node, "no such row", "S1"), None);
         let asked = Action::SelectCellOrigin(node, "version vector".to_string(), "S1".to_string());
         let session = session.update(&catalog(), asked);
-        assert_eq!(session.selected, Some(view::Target::Event(4)));
+        assert_eq!(session.selected(), Some(view::Target::Event(4)));
     }
 }

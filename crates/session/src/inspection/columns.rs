@@ -5,6 +5,7 @@
 //! For example, `[1, 0]` is behind `[1, 1]`, because no entry is greater and one is less. `[1, 0]`
 //! and `[0, 1]` are concurrent, because each is ahead in one entry.
 
+use crate::InspectorView;
 use crate::Session;
 use lesson::Cell;
 use lesson::text::capitalize;
@@ -75,10 +76,10 @@ pub struct CounterComparison {
     pub words: String,
 }
 
-impl Session {
+impl InspectorView<'_> {
     /// Returns the nodes whose counters can currently be compared with those of `node`.
-    pub fn comparable_nodes(&self, node: NodeId) -> Vec<NodeId> {
-        let cards = self.trace.state_queries().brief_cards(self.cursor);
+    pub fn comparable_nodes(self, node: NodeId) -> Vec<NodeId> {
+        let cards = self.trace.state_queries().brief_cards(self.cursor());
         let kind = |node: NodeId| self.trace.cast[node.index()].kind;
         let own = cards.get(node.index()).and_then(|card| counts(&card.cells));
         if own.is_none() {
@@ -99,9 +100,9 @@ impl Session {
 
     /// Compares `node` with the node chosen for comparison, or else with the hovered node. Returns
     /// `None` unless `node` is selected and the two are comparable.
-    pub fn compare_counters(&self, node: NodeId) -> Option<CounterComparison> {
-        let other = self.compared_node(node)?;
-        let cards = self.trace.state_queries().brief_cards(self.cursor);
+    pub fn compare_counters(self, node: NodeId) -> Option<CounterComparison> {
+        let other = self.counterpart(node)?;
+        let cards = self.trace.state_queries().brief_cards(self.cursor());
         let (first, second) =
             (counts(&cards[node.index()].cells)?, counts(&cards[other.index()].cells)?);
         let columns = columns(&first, &second);
@@ -116,13 +117,14 @@ impl Session {
         Some(CounterComparison { nodes: (node, other), columns, words: capitalize(&sentence) })
     }
 
-    fn compared_node(&self, node: NodeId) -> Option<NodeId> {
+    fn counterpart(self, node: NodeId) -> Option<NodeId> {
         use view::Target;
-        let hovered_node = match self.hovered {
-            Some(Target::Node(other)) if self.selected == Some(Target::Node(node)) => Some(other),
+        let hovered_node = match self.selection.hovered() {
+            Some(Target::Node(other)) if self.selected() == Some(Target::Node(node)) => Some(other),
             _ => None,
         };
-        let chosen = self.compared_node.filter(|_| self.selected == Some(Target::Node(node)));
+        let chosen =
+            self.selection.compared_node().filter(|_| self.selected() == Some(Target::Node(node)));
         let other = chosen.or(hovered_node)?;
         self.comparable_nodes(node).contains(&other).then_some(other)
     }

@@ -2,7 +2,6 @@
 //! status of each guarantee.
 
 pub mod blame;
-pub(crate) mod card_changes;
 pub(crate) mod causality;
 pub(crate) mod cell_origin;
 pub mod columns;
@@ -10,3 +9,4 @@ pub(crate) mod pseudocode;
 pub(crate) mod scene;
 pub(crate) mod selection;
 pub mod verdict;
+pub(crate) mod state;

@@ -2,38 +2,34 @@
 //! the code box with its heading ("The coordinator runs this"). Also rewrites the link's `off=`
 //! when the user switches a line on or off.
 
+use crate::InspectorView;
 use crate::Session;
 use lesson::algorithm::{Highlights, Line, LineSegment, Row};
 use lesson::link::Link;
 use sim::lines::Lines;
 use what_if::RULE_SEPARATOR;
 
-impl Session {
-    /// Returns the lines that have executed so far.
-    pub fn lines_run_so_far(&self) -> Lines {
-        let executed =
-            self.trace.distinct_pseudocode_lines(self.cursor).fold(Lines::NONE, Lines::with);
-        executed.without(self.trace.algorithm.off)
-    }
-
-    /// Like [`Session::lines_run_so_far`], but for highlighting the listing, so it also covers
-    /// lines without an id.
-    pub fn executed_highlights(&self) -> Highlights {
-        self.trace.algorithm.highlights(self.trace.distinct_pseudocode_lines(self.cursor))
+impl<'s> InspectorView<'s> {
+    /// Returns the lines of the listing that have run up to the current event.
+    pub fn executed_highlights(self) -> Highlights {
+        self.trace.algorithm.highlights(self.trace.distinct_pseudocode_lines(self.cursor()))
     }
 
     /// Returns the one line to highlight among those that the current event executes.
-    pub fn highlighted_line(&self) -> Option<&Line> {
-        self.trace.algorithm.current_occurrence(self.trace.record(self.cursor).pseudocode_lines)
+    pub fn highlighted_line(self) -> Option<&'s Line> {
+        self.trace.algorithm.current_occurrence(self.trace.record(self.cursor()).pseudocode_lines)
     }
 
     /// Returns the line whose handler the code box shows. At the event of a story part, this is the
     /// line that the part [declares](lesson::Tables::part_lines), if it does. Otherwise it
-    /// is the [current line](Session::highlighted_line).
-    pub fn shown_line(&self) -> Option<&Line> {
-        let here = self.trace.parts.iter().filter(|told| told.trigger_event == Some(self.cursor));
-        let part = self.part().filter(|part| here.clone().any(|told| told.name == part.id));
-        let declared = part.and_then(|part| self.part_lines.iter().find(|(id, _)| *id == part.id));
+    /// is the [current line](crate::InspectorView::highlighted_line).
+    pub fn shown_line(self) -> Option<&'s Line> {
+        let part = self
+            .story()
+            .part()
+            .filter(|part| self.story().parts_on(self.cursor()).any(|told| told.name == part.id));
+        let declared =
+            part.and_then(|part| self.declared.part_lines.iter().find(|(id, _)| *id == part.id));
         let Some((_, name)) = declared else { return self.highlighted_line() };
         let has_name = |line: &&Line| {
             line.id == *name || matches!(&line.parts[..], [LineSegment::Text(text)] if text == name)
@@ -41,8 +37,8 @@ impl Session {
         self.trace.algorithm.all_lines().find(has_name).filter(|_| !name.is_empty())
     }
 
-    /// Returns the lines of the handler that holds the [shown line](Session::shown_line).
-    pub fn shown_handler(&self) -> Vec<&Line> {
+    /// Returns the lines of the handler that holds the [shown line](crate::InspectorView::shown_line).
+    pub fn shown_handler(self) -> Vec<&'s Line> {
         let lines: Vec<&Line> = self.trace.algorithm.all_lines().collect();
         let shown = self.shown_line();
         let mut handlers = lines.chunk_by(|_, next| next.depth > 0);
@@ -50,16 +46,16 @@ impl Session {
         handlers.find(|handler| handler.iter().any(is_shown)).unwrap_or_default().to_vec()
     }
 
-    /// Returns the heading of the [shown handler](Session::shown_handler), such as "The
+    /// Returns the heading of the [shown handler](crate::InspectorView::shown_handler), such as "The
     /// coordinator runs this".
     ///
     /// The role comes from the `Row::Role` above the line. If every line has an id, those rows may
     /// be mere section titles, such as "Sync". The heading then names the node: "Clinic A runs
     /// this".
-    pub fn handler_heading(&self) -> Option<String> {
+    pub fn handler_heading(self) -> Option<String> {
         let (algorithm, shown) = (&self.trace.algorithm, self.shown_line()?);
         if !algorithm.is_pseudocode() {
-            let node = self.trace.record(self.cursor).node?;
+            let node = self.trace.record(self.cursor()).node?;
             return Some(format!("{} runs this", self.trace.name(node)));
         }
         let is_shown = |row: &Row| matches!(row, Row::Line(line) if std::ptr::eq(line, shown));
@@ -73,17 +69,17 @@ impl Session {
     }
 
     /// Returns whether the link switches a rule of the algorithm off.
-    pub fn has_rule_off(&self) -> bool {
+    pub fn has_rule_off(self) -> bool {
         ["off", "mistake"].iter().any(|name| self.link.param(name).is_some_and(|it| it != "none"))
     }
 
     /// Whether the line is switched on.
-    pub fn is_on(&self, line: &Line) -> bool {
+    pub fn is_on(self, line: &Line) -> bool {
         !self.trace.algorithm.is_off(line)
     }
 
     /// Whether the parameter of this name has its default value.
-    fn is_default(&self, name: &str) -> bool {
+    fn is_default(self, name: &str) -> bool {
         let (params, values) = (&self.declared.params, &self.declared.values);
         params.get(name).is_some_and(|param| param.default_for(values) == values.get(name))
     }
@@ -94,13 +90,13 @@ impl Session {
     /// also switch lines. One kind is an alias for disabling a rule (`read_repair=off`). The other
     /// enables several optional lines at once (`write_back=on`). In both cases, switching a line
     /// and switching it back restores the original link.
-    pub(crate) fn switched(&self, id: &str, on: bool) -> Link {
+    pub(crate) fn switched(self, id: &str, on: bool) -> Link {
         self.switched_in(self.link.clone(), id, on)
     }
 
     /// Like `switched`, but starts from `link`, which is this session's link with other lines
     /// already switched.
-    pub(crate) fn switched_in(&self, mut link: Link, id: &str, on: bool) -> Link {
+    pub(crate) fn switched_in(self, mut link: Link, id: &str, on: bool) -> Link {
         let algorithm = &self.trace.algorithm;
         let Some(rule) = algorithm.line(id).and_then(|line| line.rule) else { return link };
         let typed = link.param("off").unwrap_or_default().to_string();
@@ -159,13 +155,17 @@ mod tests {
     /// Returns the heading, the handler's first line and the current line at each event.
     fn running(link: &str) -> Vec<[String; 3]> {
         let mut session = Session::open(&catalog(), Link::parse(link)).expect("a known pattern");
-        session.part_lines = &[];
+        std::rc::Rc::get_mut(&mut session.declared).expect("the only owner").part_lines = &[];
         let at = |event: u32| {
-            session.cursor = event;
+            session.playhead.move_to(event);
             let declared = &session.declared;
             let words = |line: &super::Line| line.text(&declared.params, &declared.values);
-            let first = words(session.shown_handler().first()?);
-            Some([session.handler_heading()?, first, words(session.highlighted_line()?)])
+            let first = words(session.inspector().shown_handler().first()?);
+            Some([
+                session.inspector().handler_heading()?,
+                first,
+                words(session.inspector().highlighted_line()?),
+            ])
         };
         (0..20).filter_map(at).collect()
     }
@@ -197,7 +197,7 @@ mod tests {
     fn a_part_shows_the_handler_that_its_text_is_about() {
         let handler = |link: &str| {
             let session = Session::open(&catalog(), Link::parse(link)).expect("a known pattern");
-            session.shown_handler().first().map(|line| line.id)
+            session.inspector().shown_handler().first().map(|line| line.id)
         };
         assert_eq!(handler("raft?at=312"), Some("on-vote"), "the rule for voting");
         assert_ne!(handler("raft?at=313"), Some("on-vote"), "stepping on follows the run");
@@ -219,11 +219,15 @@ mod tests {
                 };
                 let link = Link { cursor_event: Some(part.event.to_string()), ..link };
                 let mut session = Session::open(&catalog, link).expect("a known pattern");
-                if let Some(link) = session.link_to_part(id) {
+                if let Some(link) = session.story().link_to_part(id) {
                     session = Session::open(&catalog, link).expect("a known pattern");
                 }
-                assert_eq!(session.part().map(|part| part.id), Some(*id), "{pattern}");
-                assert_eq!(session.shown_line().is_none(), name.is_empty(), "{pattern}: {id}");
+                assert_eq!(session.story().part().map(|part| part.id), Some(*id), "{pattern}");
+                assert_eq!(
+                    session.inspector().shown_line().is_none(),
+                    name.is_empty(),
+                    "{pattern}: {id}"
+                );
             }
         }
     }
@@ -234,6 +238,6 @@ mod tests {
         let mut session = Session::open(&catalog(), link).expect("a known pattern");
         let trace = std::rc::Rc::get_mut(&mut session.trace).expect("the only owner");
         trace.algorithm.rows.retain(|row| !matches!(row, super::Row::Line(it) if !it.has_id()));
-        assert_eq!(session.handler_heading().as_deref(), Some("Clinic A runs this"));
+        assert_eq!(session.inspector().handler_heading().as_deref(), Some("Clinic A runs this"));
     }
 }

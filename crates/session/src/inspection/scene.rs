@@ -1,6 +1,7 @@
 //! The pattern's scene at the current event, as shapes or as an SVG file for export. Without a
 //! scene, the file shows the ring of cards. The drawing itself is in each pattern's folder.
 
+use crate::InspectorView;
 use crate::playback::on_demand::motion;
 use crate::reducer::on_demand;
 use crate::story::coming_part::event_under_way;
@@ -9,70 +10,74 @@ use lesson::SceneOptions;
 use lesson::draw::{DraggableSettingLine, Room, Scene};
 use view::{DrawingKind, TopologyOptions, stage, svg, topology};
 
-impl Session {
+impl InspectorView<'_> {
     /// Returns the scene at this moment, or `None` if the pattern draws none.
-    pub fn scene(&self, room: Room) -> Option<Scene> {
-        match self.live {
-            Some(clock) if !self.is_live_after_step() => {
+    pub fn scene(self, room: Room) -> Option<Scene> {
+        match self.live() {
+            Some(clock) if !self.playback().is_live_after_step() => {
                 let mut scene = self.trace.cued_live_scene(
-                    (self.cursor, clock.now),
+                    (self.cursor(), clock.now),
                     room,
-                    self.free_play_cue,
+                    self.free_play.cue(),
                 )?;
-                if !self.playing {
-                    (on_demand::later().label_messages)(&mut scene, &self.trace, self.cursor);
+                if !self.is_playing() {
+                    (on_demand::later().label_messages)(&mut scene, &self.trace, self.cursor());
                 }
-                Some(stage::with_fault_summary(scene, &self.trace, self.cursor))
+                Some(stage::with_fault_summary(scene, &self.trace, self.cursor()))
             }
             _ => self.recorded_scene(room),
         }
     }
 
-    fn recorded_scene(&self, room: Room) -> Option<Scene> {
+    fn recorded_scene(self, room: Room) -> Option<Scene> {
         let planned =
             self.clip().and_then(|clip| clip.end_scene()).filter(|scene| scene.room == room);
         if let Some(scene) = planned {
             Some(Scene::clone(scene))
-        } else if self.narration_source() == NarrationSource::Step && !self.is_at_entrance() {
-            (motion().step_scene)(self, room)
+        } else if self.playback().narration_source() == NarrationSource::Step
+            && !self.playback().is_at_entrance()
+        {
+            (motion().step_scene)(self.session, room)
         } else {
             self.focused_scene(room)
         }
     }
 
     /// Returns the scene at the cursor, with the halo on the story's focus.
-    pub(crate) fn focused_scene(&self, room: Room) -> Option<Scene> {
-        let viewing = ViewOptions { room: Some(room), ..self.pacing.view_options };
-        self.displayed(viewing, self.scene_options()).focused_scene(self.cursor)
+    pub(crate) fn focused_scene(self, room: Room) -> Option<Scene> {
+        let viewing = ViewOptions { room: Some(room), ..self.transport.view_options() };
+        self.playback()
+            .displayed(viewing, self.story().scene_options())
+            .focused_scene(self.cursor())
     }
 
     /// Returns the lines that the reader can drag in `scene`, the scene at this moment. An exercise
     /// has none, because it has its own list of settings.
-    pub fn draggable_lines(&self, scene: &Scene) -> Vec<DraggableSettingLine> {
-        if self.exercise.is_some() || self.live.is_some() {
+    pub fn draggable_lines(self, scene: &Scene) -> Vec<DraggableSettingLine> {
+        if self.exercise().is_some() || self.live().is_some() {
             return Vec::new();
         }
         self.trace.state_queries().draggable_setting_lines(
             &self.trace,
-            self.cursor,
+            self.cursor(),
             scene,
-            &self.scene_options(),
+            &self.story().scene_options(),
         )
     }
 
     /// Whether a line across the scene may split the network. A close-up shows too little of it.
-    pub fn offers_split(&self) -> bool {
-        !self.scene_options().cues.contains(&SceneOptions::CLOSE_UP_CUE)
+    pub fn offers_split(self) -> bool {
+        !self.story().scene_options().cues.contains(&SceneOptions::CLOSE_UP_CUE)
     }
 
     /// Whether the story has just left one run for another: at the opening of a later chapter, or
     /// in the first part of a further run.
-    pub fn has_just_switched_run(&self) -> bool {
-        let (Some((index, chapter)), Some(part)) = (self.chapter(), self.part()) else {
+    pub fn has_just_switched_run(self) -> bool {
+        let (Some((index, chapter)), Some(part)) = (self.chapter(), self.story().part()) else {
             return false;
         };
-        let is_opening = part.id == chapter.parts[0].id && part.event == self.cursor;
-        let first = self.place.further_run().map(|run| chapter.parts[run.first_part_index].id);
+        let is_opening = part.id == chapter.parts[0].id && part.event == self.cursor();
+        let first = self.place().further_run().map(|run| chapter.parts[run.first_part_index].id);
         first == Some(part.id) || (index > 0 && is_opening)
     }
 
@@ -81,29 +86,31 @@ impl Session {
     ///
     /// A missing presenting scene falls back to the wide one. Without a scene, the file shows the
     /// ring of cards.
-    pub fn scene_svg(&self, room: Room, css: &str) -> String {
+    pub fn scene_svg(self, room: Room, css: &str) -> String {
         self.svg_of(&|room| self.scene(room), room, css)
     }
 
     /// Like [`scene_svg`](Self::scene_svg), but between two parts it keeps the highlights of the
     /// last one, and not those of a step.
-    pub fn still_svg(&self, room: Room, css: &str) -> String {
-        if self.live.is_some() {
+    pub fn still_svg(self, room: Room, css: &str) -> String {
+        if self.live().is_some() {
             return self.scene_svg(room, css);
         }
         let options = match self.link.cursor_event.as_deref().and_then(event_under_way) {
-            Some(_) => self.scene_options(),
-            None => self.scene_options_at(self.cursor, self.part_now().map_or("", |it| it.name)),
+            Some(_) => self.story().scene_options(),
+            None => self
+                .story()
+                .scene_options_at(self.cursor(), self.story().part_now().map_or("", |it| it.name)),
         };
-        self.svg_of(&|room| stage::scene(&self.trace, self.cursor, room, &options), room, css)
+        self.svg_of(&|room| stage::scene(&self.trace, self.cursor(), room, &options), room, css)
     }
 
-    fn svg_of(&self, draw: &dyn Fn(Room) -> Option<Scene>, room: Room, css: &str) -> String {
+    fn svg_of(self, draw: &dyn Fn(Room) -> Option<Scene>, room: Room, css: &str) -> String {
         let wide_fallback = || draw(Room::Wide).filter(|_| room == Room::Presenting);
         if let Some(scene) = draw(room).or_else(wide_fallback) {
             return stage::to_svg(&scene, css);
         }
-        let options = TopologyOptions { selected: self.selected, ..TopologyOptions::default() };
+        let options = TopologyOptions { selected: self.selected(), ..TopologyOptions::default() };
         let options = match room {
             Room::Wide | Room::Presenting => options,
             Room::Narrow => {
@@ -111,6 +118,6 @@ impl Session {
                 TopologyOptions { width: area.width, height: area.height, compact: true, ..options }
             }
         };
-        svg(&topology(&self.trace, self.cursor, &options), DrawingKind::Stage, css)
+        svg(&topology(&self.trace, self.cursor(), &options), DrawingKind::Stage, css)
     }
 }

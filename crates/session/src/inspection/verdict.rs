@@ -3,6 +3,7 @@
 //! banner above the scene.
 
 use super::blame::BlameTrials;
+use crate::InspectorView;
 use crate::Session;
 use lesson::run::trace::{Verdict, VerdictStatus};
 use lesson::text::capitalize;
@@ -46,22 +47,23 @@ pub struct Violation {
     pub blamed_line_id: Option<&'static str>,
 }
 
-impl Session {
+impl InspectorView<'_> {
     /// Whether the story reports violations in its own words, as an unchanged chapter does.
-    pub fn story_reports_violations(&self) -> bool {
-        self.part().is_some() && !self.is_changed() || self.follows_found_run_story()
+    pub fn story_reports_violations(self) -> bool {
+        self.story().part().is_some() && !self.story().is_changed()
+            || self.story().follows_found_run_story()
     }
 
     /// Returns the most important guarantee that is broken at the cursor, preferring one that
     /// `blame` attributes to a switched-off line. Returns `None` in unchanged chapters and in
     /// exercises, which report violations in their own words.
-    pub fn violation(&self, blame: &BlameTrials) -> Option<Violation> {
-        if self.story_reports_violations() || self.exercise.is_some() {
+    pub fn violation(self, blame: &BlameTrials) -> Option<Violation> {
+        if self.story_reports_violations() || self.exercise().is_some() {
             return None;
         }
         let statements = self.trace.plain_statements();
         let broken = self.trace.verdicts.iter().filter_map(|verdict| match &verdict.status {
-            VerdictStatus::Broken(event, why) if self.has_shown(*event) => {
+            VerdictStatus::Broken(event, why) if self.playback().has_shown(*event) => {
                 Some((verdict, *event, why))
             }
             _ => None,
@@ -79,9 +81,9 @@ impl Session {
     }
 
     /// Returns the status of `verdict` at the cursor.
-    pub fn guarantee_status(&self, verdict: &Verdict) -> GuaranteeStatus {
-        let is_at_end = self.cursor == self.trace.last() && self.live.is_none();
-        let reached = |event: u32| event <= self.cursor;
+    pub fn guarantee_status(self, verdict: &Verdict) -> GuaranteeStatus {
+        let is_at_end = self.cursor() == self.trace.last() && self.live().is_none();
+        let reached = |event: u32| event <= self.cursor();
         let statements = self.trace.plain_statements();
         let happened =
             |fallback: &str| capitalize(statements.happened_text(verdict.name).unwrap_or(fallback));

@@ -3,6 +3,7 @@
 //! the run is told as a short story, by `crates/session/src/story/found/mod.rs`.
 
 use crate::Session;
+use crate::StoryView;
 use crate::story::place::StoryPlace;
 use crate::teaching::notes::is_reserved;
 use fault_search::{FINDING_NOTE_PREFIX, Scenario, keeps_every_rule, promised_guarantees};
@@ -64,32 +65,32 @@ pub(crate) fn violation_time(trace: &Trace, name: &str) -> Option<Time> {
     }
 }
 
-impl Session {
+impl<'s> StoryView<'s> {
     /// Returns the verdict of the guarantee that the link says it breaks.
-    pub fn found_verdict(&self) -> Option<&Verdict> {
+    pub fn found_verdict(self) -> Option<&'s Verdict> {
         let name = finding(&self.link)?;
         self.trace.verdicts.iter().find(|verdict| verdict.name == name)
     }
 
     /// Returns the time at which the run breaks that guarantee.
-    pub fn found_time(&self) -> Option<Time> {
+    pub fn found_time(self) -> Option<Time> {
         violation_time(&self.trace, finding(&self.link)?)
     }
 
     /// Whether free play shows the moment of that violation, at which a found link opens.
-    pub fn is_at_found_violation(&self) -> bool {
-        let both = self.live.zip(self.found_time());
+    pub fn is_at_found_violation(self) -> bool {
+        let both = self.live().zip(self.found_time());
         both.is_some_and(|(clock, time)| clock.now == time.max(Time(1)))
     }
 
     /// Whether the reader follows the short story of a found run.
-    pub fn follows_found_run_story(&self) -> bool {
-        matches!(self.place, StoryPlace::Found) && self.follows_story()
+    pub fn follows_found_run_story(self) -> bool {
+        matches!(*self.place(), StoryPlace::Found) && self.follows_story()
     }
 
     /// Takes the actions before the violation off the learner: a user made the requests, and the
     /// lab made the faults.
-    pub(crate) fn credit_others(&self, mut items: Vec<FeedItem>) -> Vec<FeedItem> {
+    pub(crate) fn credit_others(self, mut items: Vec<FeedItem>) -> Vec<FeedItem> {
         let Some(end) = self.found_time() else { return items };
         for item in items.iter_mut().filter(|it| it.time <= end) {
             let is_request = matches!(item.style, ActionStyle::Request | ActionStyle::Read);
@@ -100,7 +101,7 @@ impl Session {
     }
 
     /// Explains the run, if it is one that the search found.
-    pub fn found_run(&self, lesson: &dyn AnyLesson) -> Option<FoundRun> {
+    pub fn found_run(self, lesson: &dyn AnyLesson) -> Option<FoundRun> {
         let (verdict, statements) = (self.found_verdict()?, self.trace.plain_statements());
         let Some(time) = self.found_time() else {
             let kept = statements.absent_text(verdict.name).unwrap_or("the guarantee holds");
@@ -155,7 +156,7 @@ impl Session {
 
     /// Returns the same run with the fewest settings reset that make it keep its guarantee, and
     /// those settings as text: "W = 3".
-    pub fn fix_by_resetting(&self, lesson: &dyn AnyLesson) -> Option<(String, Link)> {
+    pub fn fix_by_resetting(self, lesson: &dyn AnyLesson) -> Option<(String, Link)> {
         let (name, time) = (self.found_verdict()?.name, self.found_time()?);
         let usual =
             Link::parse(&format!("{}?{}", self.link.pattern, lesson.play_setup().opening_query));
@@ -165,7 +166,7 @@ impl Session {
         let own: Vec<&Param> = self.declared.params.iter().filter(is_own).collect();
         let pairs = (0..own.len()).flat_map(|second| (0..second).map(move |first| (first, second)));
         let singles = own.iter().map(|param| vec![*param]);
-        let at = self.live.map(|_| time.max(Time(1)).exact().to_string());
+        let at = self.live().map(|_| time.max(Time(1)).exact().to_string());
         let attempt = |reset: Vec<&Param>| {
             let start = Link { cursor_event: at.clone(), run: None, ..self.link.clone() };
             let link = reset.iter().fold(start, |link, it| link.with_param(it.name, None));
@@ -183,14 +184,14 @@ impl Session {
         singles.chain(pairs.map(|(first, second)| vec![own[first], own[second]])).find_map(attempt)
     }
 
-    fn settings_text(&self, params: &[&Param], link: &Link) -> String {
+    fn settings_text(self, params: &[&Param], link: &Link) -> String {
         let values = self.declared.params.resolve(&link.params).0;
         let setting = |param: &&Param| {
             if param.group == Group::Mistake {
                 return "every rule on".to_string();
             }
-            let value = self.value_name(param, values.get(param.name));
-            format!("{} = {value}", self.setting_label(param))
+            let value = self.declared.value_name(param, values.get(param.name));
+            format!("{} = {value}", self.declared.setting_label(param))
         };
         english_list(&params.iter().map(setting).collect::<Vec<_>>())
     }

@@ -9,10 +9,11 @@ use crate::reducer::left::Left;
 use crate::story::narration::narration;
 use course::catalog::Catalog;
 use lesson::link::{Complaint, Link, TOO_LONG_PARAM};
+use std::rc::Rc;
 use what_if::Edits;
 
 /// The index and the note of the chapter that tells a pattern's default run.
-const MAIN: usize = 1;
+pub(crate) const MAIN: usize = 1;
 const NOTE: &str = "chapter.2";
 /// The settings without a gain and a price. The **What if** card tells of a rule that is off.
 const WITHOUT_CARD: [&str; 2] = ["seed", "off"];
@@ -22,12 +23,10 @@ impl Session {
     /// its notices.
     pub(crate) fn arrived_by(self, catalog: &Catalog, typed: &Link) -> Session {
         let typed = &catalog.resolve_alias(typed.clone());
-        let retold = match self.place.origin() {
-            Some(_) => None,
-            None => (narration().as_main_chapter)(&self, catalog, typed),
-        };
-        let mut session = retold.unwrap_or_else(|| self.with_settings_card(typed));
-        session.notices = session.notices_about(typed);
+        let is_outside = self.place().origin().is_none() && self.lesson().is_some();
+        let retold = is_outside.then(|| (narration().as_main_chapter)(&self, catalog, typed));
+        let mut session = retold.flatten().unwrap_or_else(|| self.with_settings_card(typed));
+        session.report.notices = session.notices_about(typed);
         session
     }
 
@@ -42,28 +41,21 @@ impl Session {
         let is_at_part = has_part(typed) && typed.cursor_event.is_none();
         link.cursor_event.take_if(|_| is_at_part);
         let mut told = self.open_next(catalog, link.with_origin(Some(NOTE.into())))?;
-        if told.cursor != self.cursor && !is_at_part {
-            told = told.with_cursor(self.cursor);
+        if told.cursor() != self.cursor() && !is_at_part {
+            told = told.with_cursor(self.cursor());
         }
-        let session = Session {
-            entered_at: Some(told.cursor),
-            speed: self.speed,
-            previous_run: self.previous_run.clone(),
-            left: Left {
-                chapters: self.left.chapters.clone(),
-                free_play_link_and_speed: self.left.free_play_link_and_speed.clone(),
-                ..told.left
-            },
-            is_presented: self.is_presented,
-            ..told
-        };
-        Some(session.with_typed_change(&self.link))
+        told.playhead.mark_as_retold();
+        told.transport.set_speed(self.transport.speed());
+        told.transport.set_presented(self.transport.is_presented());
+        told.changes.set_previous_run(self.changes.previous_run().cloned());
+        told.left.keep_chapters_and_free_play(&self.left);
+        Some(told.with_typed_change(&self.link))
     }
 
     /// Whether `typed`, which has just opened this session, is told as a chapter that it does not
     /// name.
     pub fn is_retold(&self, typed: &Link) -> bool {
-        let is_short = || self.lesson.and_then(|it| named_chapter(it, typed));
+        let is_short = || self.lesson().and_then(|it| named_chapter(it, typed));
         self.link.origin() == Some(NOTE) && typed.origin().is_none() && is_short().is_none()
     }
 
@@ -74,14 +66,17 @@ impl Session {
             && self.link.exercise.is_none()
             && !self.link.has_notes_or_origin()
             && self.link.given_interventions.is_empty()
-            && self.live.is_none()
-            && self.left.detour_origin.is_none()
-            && !self.shows_closing_page();
-        let lesson = self.lesson.filter(|_| is_plain)?;
+            && self.live().is_none()
+            && self.left.detour_origin().is_none()
+            && !self.story().shows_closing_page();
+        let lesson = self.lesson().filter(|_| is_plain)?;
         let story = lesson.story()?;
-        let index =
-            self.storyboard?.chapter_of(&Link::of(&self.link.pattern)).filter(|it| *it == MAIN)?;
-        let edits = Edits::find(lesson, (index, None), &self.link, &self.trace, &self.baselines)?;
+        let index = self
+            .storyboard()?
+            .chapter_of(&Link::of(&self.link.pattern))
+            .filter(|it| *it == MAIN)?;
+        let edits =
+            Edits::find(lesson, (index, None), &self.link, &self.trace, self.reading.baselines())?;
         let faultless = edits.baseline.as_deref().filter(|_| edits.has_what_if_card());
         let has_words = || story.tell((index, None), faultless.unwrap_or(&self.trace)).fits;
         Some(edits.first_unscripted_event.is_none() && has_words())
@@ -92,12 +87,12 @@ impl Session {
     /// settings only, which the reader has reloaded or edited. A shared link says itself whether it
     /// has a card.
     fn with_settings_card(self, typed: &Link) -> Session {
-        let is_short = self.lesson.and_then(|lesson| named_chapter(lesson, typed)).is_some();
+        let is_short = self.lesson().and_then(|lesson| named_chapter(lesson, typed)).is_some();
         let was_retold = typed.origin() == Some(NOTE)
             && typed.notes.is_empty()
             && typed.interventions.is_empty()
             && typed.run.is_none();
-        if is_short || was_retold && !self.has_changed_setting() {
+        if is_short || was_retold && !self.settings().has_changed_setting() {
             return self.with_typed_change(typed);
         }
         self
@@ -107,9 +102,9 @@ impl Session {
     /// that has no effect. A click may leave such a setting behind, so a shared link gets none.
     /// Nor does free play, whose address prepares the settings of every variant.
     fn notices_about(&self, typed: &Link) -> Vec<Complaint> {
-        let is_typed = typed.run.is_none() && self.exercise.is_none() && self.live.is_none();
-        let Some(lesson) = self.lesson.filter(|_| is_typed) else { return Vec::new() };
-        let prepared = self.place.origin().and_then(|origin| origin.link(lesson));
+        let is_typed = typed.run.is_none() && self.exercise().is_none() && self.live().is_none();
+        let Some(lesson) = self.lesson().filter(|_| is_typed) else { return Vec::new() };
+        let prepared = self.place().origin().and_then(|origin| origin.link(lesson));
         let mut own = typed.params.clone();
         if let Some(prepared) = prepared.filter(|_| named_chapter(lesson, typed).is_none()) {
             own.retain(|pair| !prepared.params.contains(pair));
@@ -119,8 +114,11 @@ impl Session {
 
     /// Returns this session as if the reader had just changed the chapter to the settings of
     /// `typed`.
-    fn with_typed_change(self, typed: &Link) -> Session {
-        let Some(chapter) = self.written_chapter().filter(|_| self.demonstration_spec().is_none())
+    fn with_typed_change(mut self, typed: &Link) -> Session {
+        let Some(chapter) = self
+            .story()
+            .written_chapter()
+            .filter(|_| self.settings().demonstration_spec().is_none())
         else {
             return self;
         };
@@ -141,23 +139,13 @@ impl Session {
             return self;
         }
         let Link { params, interventions, skipped_lines, .. } = own;
-        let before = self.with_own_origin(Link {
+        let before = self.story().with_own_origin(Link {
             params,
             interventions,
             skipped_lines,
             ..self.link.clone()
         });
-        self.with_before(before, names).with_change_as_typed()
-    }
-
-    /// Returns the link to chapter 1, at the start of a chapter 2 that was not reached from there.
-    pub fn first_chapter_link(&self) -> Option<Link> {
-        let is_at_entrance = self.place.chapter_index() == Some(MAIN)
-            && self.has_just_switched_run()
-            && !self.is_further_run()
-            && self.left.chapters.get(&0).is_none();
-        let is_guided = self.is_presented || !self.notes.is_empty();
-        let first = self.storyboard?.chapters.first().filter(|_| is_at_entrance && !is_guided)?;
-        Some(first.link(&self.link.pattern))
+        self.changes.set_before(self.settings().typed_change(before, names).map(Rc::new));
+        self
     }
 }

@@ -1,7 +1,7 @@
 //! The session for a run that was imported from a log ("Your own log"). It opens at the first
 //! event, and allows only actions that change the view.
 
-use crate::settings::Choices;
+use crate::Reading;
 use crate::story::place::StoryPlace;
 use crate::{Action, Declarations, Session};
 use lesson::link::Link;
@@ -33,59 +33,18 @@ impl Session {
             study: StudyDefaults::default(),
             commands: Vec::new(),
             values: Values::default(),
-        };
-        Session {
             lesson: None,
             storyboard: None,
             part_lines: &[],
-            place: StoryPlace::Outside,
-            baselines: Default::default(),
-            before: None,
             lacks_promise: false,
-            free_play_cue: None,
-            setting_in_all_values: None,
-            shown_query_operator: None,
-            left: Default::default(),
-            awaited_part: None,
-            entered_at: None,
-            choices: Choices::default(),
-            inherited: None,
-            is_held: false,
-            awaits_result: false,
-            is_presented: false,
-            is_paused_midway: false,
-            pacing: Default::default(),
-            clicker: Default::default(),
-            pending_parts: 0,
-            declared: Rc::new(declared),
-            cursor: trace.last().min(1),
-            previous_cursor: trace.last(),
-            furthest_seen: trace.last(),
-            playing: false,
-            speed: 100,
-            selected: None,
-            hovered: None,
-            guesses: SortedMap::new(),
-            digest_match: None,
-            previous_run: None,
-            shows_previous_run: false,
-            compared_event: None,
-            compared_node: None,
-            cut: None,
-            // A log has no story, so start in free play. `story` holds the link at which the user
-            // left the story, so `Some` means free play.
-            story_return_link: Some(Rc::new(link.clone())),
-            live: None,
-            exercise: None,
-            refusal_reason: None,
-            authorship: crate::Authorship::Opened,
-            notes: Vec::new(),
-            answered: Default::default(),
-            complaints: Vec::new(),
-            notices: Vec::new(),
-            trace,
-            link,
-        }
+        };
+        let mut reading = Reading::new(StoryPlace::Outside, Default::default());
+        // A log has no story, so it counts as a run whose story was left.
+        reading.set_return_link(Some(Rc::new(link.clone())));
+        let mut session = Session::new(link, declared, trace, reading);
+        session.playhead.move_to(session.trace.last());
+        session.playhead.move_to(session.trace.last().min(1));
+        session
     }
 }
 

@@ -2,7 +2,7 @@
 //!
 //! Start with `open.rs`.
 
-mod arrival;
+pub(crate) mod arrival;
 pub(crate) mod canonical_link;
 pub(crate) mod embed;
 pub(crate) mod imported;
@@ -14,3 +14,5 @@ pub(crate) mod shared_view;
 pub(crate) mod short_link;
 pub mod target_text;
 pub(crate) mod view_state;
+pub(crate) mod declarations;
+pub(crate) mod report;

@@ -28,30 +28,14 @@ impl Session {
         let found = if has_moment {
             Err("the link also has at=, which is shown instead".to_string())
         } else {
-            session.link_to_number(&number)
+            session.story().link_to_number(&number)
         };
         match found {
             Ok(link) => Some(session.opened(catalog, link)),
             Err(why) => {
-                session.complaints.push(Complaint::new(&format!("{PART}={number}"), &why));
+                session.report.complain(PART, &number, &why);
                 Some(session)
             }
         }
-    }
-
-    /// Returns the link to the part with this number, or the reason why there is none.
-    fn link_to_number(&self, number: &str) -> Result<Link, String> {
-        let stops = self.listed_stops();
-        if !self.follows_story() || stops.is_empty() {
-            return Err("only a story or an experiment has parts".to_string());
-        }
-        let index = number.trim().parse::<usize>().ok().and_then(|it| it.checked_sub(1));
-        let Some(stop) = index.and_then(|index| stops.get(index)) else {
-            let whole = if self.place.is_in_chapter() { "chapter" } else { "run" };
-            let count = pluralize(stops.len() as u64, "part");
-            return Err(format!("this {whole} has {count}, so its start is shown"));
-        };
-        let at_event = || Link { cursor_event: Some(stop.event.to_string()), ..self.link.clone() };
-        Ok(self.link_to_part(stop.parts[0].name).unwrap_or_else(at_event))
     }
 }

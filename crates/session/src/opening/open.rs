@@ -7,7 +7,6 @@ use super::numbered_part::has_part;
 use super::page_names::is_page;
 use super::short_link;
 use crate::reducer::on_demand;
-use crate::settings::Choices;
 use crate::story::further_run::FurtherRun;
 use crate::story::narration::{can_narrate, narration};
 use crate::story::origin::Origin;
@@ -15,6 +14,7 @@ use crate::story::place::{StoryPlace, ToldChapter};
 use crate::teaching::exercise::progress::Authorship;
 use crate::teaching::notes;
 use crate::{Declarations, LiveClock, Session};
+use crate::{Reading, Solving};
 use course::catalog::Catalog;
 use lesson::AnyLesson;
 use lesson::link::{Complaint, Link};
@@ -65,7 +65,7 @@ impl Session {
 
     /// Like [`Session::open_as_written`], but reuses the baselines of this session.
     pub(crate) fn open_next(&self, catalog: &Catalog, link: Link) -> Option<Session> {
-        Session::open_with(catalog, link, self.baselines.clone())
+        Session::open_with(catalog, link, self.reading.baselines().clone())
     }
 
     fn open_with(catalog: &Catalog, link: Link, baselines: Baselines) -> Option<Session> {
@@ -84,7 +84,7 @@ impl Session {
         let digest_match = digest.map(|run| digest::compare(run, &trace));
         let commands = lesson.commands(&values);
         let link = canonical_link(&params, &commands, &trace, link);
-        let (storyboard, exercise) = (lesson.storyboard(), catalog.exercise(&link).map(Rc::new));
+
         let origin = Origin::of(lesson, &link);
         assert!(
             matches!(origin, Some(Origin::Chapter(..))) || lesson.has_loaded_adaptive_story(),
@@ -102,71 +102,57 @@ impl Session {
         let lacks_promise = unpromised.any(|verdict| promised.contains(&verdict.name));
         let hides_story = link.notes.iter().any(|text| notes::is_reserved(text));
         let is_prepared = origin.is_some() || hides_story;
-        let session = Session {
-            declared: Rc::new(Declarations {
-                about: lesson.about(),
-                params,
-                experiments: lesson.tables().experiments,
-                study: lesson.tables().study,
-                commands,
-                values,
-            }),
-            cursor: 0,
-            previous_cursor: 0,
-            // If the link has the reader's own interventions, count the whole run as seen, so that
-            // their outcome is visible at once.
-            furthest_seen: if link.interventions.is_empty() || is_prepared {
-                0
-            } else {
-                trace.last()
-            },
-            playing: false,
-            is_paused_midway: false,
-            pacing: Default::default(),
-            speed: 100,
-            selected: None,
-            hovered: None,
-            guesses: SortedMap::new(),
-            digest_match,
-            previous_run: None,
-            shows_previous_run: false,
-            compared_event: None,
-            compared_node: None,
-            cut: None,
-            live: trace.live().map(|run| LiveClock::opening(run, &link)),
-            story_return_link: None,
-            exercise,
-            refusal_reason: None,
-            authorship: Authorship::Opened,
-            notes: Vec::new(),
-            answered: Default::default(),
-            complaints: Vec::new(),
-            notices: Vec::new(),
+        let tables = lesson.tables();
+        let declared = Declarations {
+            about: lesson.about(),
+            params,
+            experiments: tables.experiments,
+            study: tables.study,
+            commands,
+            values,
             lesson: Some(lesson),
-            storyboard,
-            part_lines: lesson.tables().part_lines,
-            place,
-            baselines,
-            before: None,
+            storyboard: lesson.storyboard(),
+            part_lines: tables.part_lines,
             lacks_promise,
-            free_play_cue: None,
-            setting_in_all_values: None,
-            shown_query_operator: None,
-            left: Default::default(),
-            awaited_part: None,
-            entered_at: None,
-            choices: Choices::default(),
-            inherited: None,
-            is_held: false,
-            awaits_result: false,
-            is_presented: false,
-            clicker: Default::default(),
-            pending_parts: 0,
-            trace: Rc::new(trace),
-            link,
         };
-        let session = Session { inherited: session.count_inherited(), ..session };
-        Some(Session { choices: session.choices_in_link(), ..session }.with_view_state())
+        let exercise = catalog.exercise(&link);
+        let mut session =
+            Session::new(link, declared, trace.into(), Reading::new(place, baselines));
+        session.solving = Solving::new(exercise);
+        session.report.digest_match = digest_match;
+        // If the link has the reader's own interventions, count the whole run as seen, so that
+        // their outcome is visible at once.
+        if !session.link.interventions.is_empty() && !is_prepared {
+            session.playhead.reveal(session.trace.last());
+        }
+        let clock = session.trace.live().map(|run| LiveClock::opening(run, &session.link));
+        session.free_play.set_clock(clock);
+        session.free_play.set_inherited(session.acting().count_inherited());
+        session.changes.set_choices(session.settings().choices_in_link());
+        Some(session.with_view_state())
+    }
+
+    /// Returns a session that rests at the start of `trace`, with nothing seen or selected.
+    pub(super) fn new(
+        link: Link,
+        declared: Declarations,
+        trace: Rc<Trace>,
+        reading: Reading,
+    ) -> Session {
+        Session {
+            link,
+            declared: Rc::new(declared),
+            trace,
+            report: Default::default(),
+            playhead: Default::default(),
+            transport: Default::default(),
+            free_play: Default::default(),
+            selection: Default::default(),
+            changes: Default::default(),
+            reading,
+            solving: Solving::new(None),
+            left: Default::default(),
+        }
     }
 }
 

@@ -29,11 +29,3 @@ impl GuideReference<'_> {
         format!("{PREFIX}{}.{}", self.id, self.event)
     }
 }
-
-impl Session {
-    /// Returns the reason in the link. Its event is limited to the last one of the run.
-    pub fn guide_reference(&self) -> Option<GuideReference<'_>> {
-        let reason = self.link.notes.iter().find_map(|typed| GuideReference::parse(typed))?;
-        Some(GuideReference { event: reason.event.min(self.trace.last()), ..reason })
-    }
-}

@@ -18,8 +18,10 @@ impl SharedView {
     /// Returns the view of `session` with this open tab.
     pub fn of(session: &Session, tab: Option<String>) -> SharedView {
         // The link of a demonstration has its own settings.
-        let earlier_settings =
-            session.earlier_settings().filter(|_| session.demonstration_spec().is_none());
+        let earlier_settings = session
+            .settings()
+            .earlier_settings()
+            .filter(|_| session.settings().demonstration_spec().is_none());
         SharedView { tab, earlier_settings }
     }
 

@@ -17,31 +17,29 @@ use what_if::{Baselines, ConditionalRequests};
 
 type Pair = (String, String);
 
-impl Session {
-    /// Like `Catalog::normalize`, but also replaces `chapter=N` by the run that it stands for, and
-    /// `part=N` by its moment. The chunks of the link's session must have loaded.
-    pub fn full_link(catalog: &Catalog, link: Link) -> Link {
-        let link = Session::expanded_link(catalog, catalog.normalize(link));
-        if !has_part(&link) {
-            return link;
-        }
-        // A link with a mistake stays as it is, so that its session can report the mistake.
-        let session =
-            Session::open_as_written(catalog, link.clone()).filter(|it| it.complaints.is_empty());
-        session.map_or(link, |session| session.link)
+/// Only replaces `chapter=N`, and returns any other link as it is.
+pub fn expanded_link(catalog: &Catalog, link: Link) -> Link {
+    if !link.params.iter().any(names_chapter) {
+        return link;
     }
-
-    /// Only replaces `chapter=N`, and returns any other link as it is.
-    pub fn expanded_link(catalog: &Catalog, link: Link) -> Link {
-        if !link.params.iter().any(names_chapter) {
-            return link;
-        }
-        let link = catalog.resolve_alias(link);
-        catalog.get(&link.pattern).and_then(|lesson| expanded(lesson, &link)).unwrap_or(link)
-    }
+    let link = catalog.resolve_alias(link);
+    catalog.get(&link.pattern).and_then(|lesson| expanded(lesson, &link)).unwrap_or(link)
 }
 
-fn names_chapter((name, _): &Pair) -> bool {
+/// Like `Catalog::normalize`, but also replaces `chapter=N` by the run that it stands for, and
+/// `part=N` by its moment. The chunks of the link's session must have loaded.
+pub fn full_link(catalog: &Catalog, link: Link) -> Link {
+    let link = crate::expanded_link(catalog, catalog.normalize(link));
+    if !has_part(&link) {
+        return link;
+    }
+    // A link with a mistake stays as it is, so that its session can report the mistake.
+    let session = Session::open_as_written(catalog, link.clone())
+        .filter(|it| it.report.complaints.is_empty());
+    session.map_or(link, |session| session.link)
+}
+
+pub(crate) fn names_chapter((name, _): &Pair) -> bool {
     find_equivalent(name, [CHAPTER_PARAM]).is_some()
 }
 

@@ -1,6 +1,7 @@
 //! A `Clip` is one timed piece of playback, such as a move or a wait. This file draws its frames.
 
 use super::on_demand::{motion, plain_frame};
+use crate::PlaybackView;
 use crate::Session;
 use lesson::SceneOptions;
 use lesson::draw::{Color, Scene};
@@ -115,7 +116,7 @@ impl Pictures {
 }
 
 impl Clip {
-    pub(super) fn new(kind: Kind, from: u32, to: u32) -> Clip {
+    pub(crate) fn new(kind: Kind, from: u32, to: u32) -> Clip {
         let (wait_ms, move_ms) = (0.0, 0.0);
         let (subtitle, pictures) = (None, None);
         Clip { kind, from, to, wait_ms, move_ms, subtitle, pictures, is_continuation: false }
@@ -246,30 +247,53 @@ impl Clip {
     }
 }
 
-impl Session {
+impl<'s> PlaybackView<'s> {
     /// Returns the picture when the [clip](Self::clip) has played this `share` of its time. `start`
     /// is the picture that was showing when it began, and `target` is this session's scene.
-    pub fn clip_frame(&self, start: &Scene, target: &Scene, share: f64) -> Scene {
-        (motion().frame)(self, start, target, share)
+    pub fn clip_frame(self, start: &Scene, target: &Scene, share: f64) -> Scene {
+        (motion().frame)(self.session, start, target, share)
     }
 
-    pub(super) fn planned_frame(&self, start: &Scene, target: &Scene, share: f64) -> Scene {
-        let draw = if self.pacing.view_options.reduces_motion {
+    pub(super) fn planned_frame(self, start: &Scene, target: &Scene, share: f64) -> Scene {
+        let draw = if self.transport.view_options().reduces_motion {
             Clip::reduced_motion_frame
         } else {
             Clip::frame
         };
         let clip = self.clip().filter(|clip| share < 1.0 || clip.kind == Kind::Wait);
         let planned = clip.and_then(|clip| draw(clip, &self.trace, start, share));
-        planned.unwrap_or_else(|| plain_frame(self, start, target, share))
+        planned.unwrap_or_else(|| plain_frame(self.session, start, target, share))
     }
 
     /// Returns the status line above `scene`, this session's scene. It changes only when a move has
     /// ended, so that it gives nothing away.
-    pub fn status_line<'s>(&'s self, scene: &'s Scene) -> Option<&'s (String, Color)> {
+    pub fn status_line(self, scene: &'s Scene) -> Option<&'s (String, Color)> {
         let pictures = self.clip().and_then(|clip| clip.pictures.as_ref());
         let is_moving =
-            |_: &&Rc<Pictures>| !self.pacing.view_options.reduces_motion || !self.playing;
+            |_: &&Rc<Pictures>| !self.transport.view_options().reduces_motion || !self.is_playing();
         pictures.filter(is_moving).map_or(scene, |it| &it.before).verdict_line.as_ref()
+    }
+
+    /// Returns the resting session from which the clip sets out.
+    pub fn before_clip(self) -> Option<Session> {
+        let clip = self.clip()?;
+        let start = self.session.clone().without_playback();
+        if clip.from == clip.to
+            && self.playhead.pending_parts() + 1 < self.story().parts_at(self.cursor())
+        {
+            return Some(start.with_pending_parts(self.playhead.pending_parts() + 1));
+        }
+        Some(start.with_cursor(clip.from).noting_midway())
+    }
+
+    /// Whether the clip shows again what `earlier` has shown, as after **Replay**.
+    pub fn rewinds_from(self, earlier: &Session) -> bool {
+        let is_at_same_part = self.cursor() == earlier.cursor()
+            && self.playhead.pending_parts() == earlier.playhead.pending_parts();
+        let goes_back =
+            self.cursor() < earlier.cursor() || is_at_same_part && self.is_part_still_moving();
+        goes_back
+            && !earlier.playback().is_part_still_moving()
+            && Rc::ptr_eq(&self.trace, &earlier.trace)
     }
 }

@@ -5,8 +5,9 @@ mod text_stops;
 
 use super::clip::{Clip, Kind, Pictures};
 use super::displayed_run::ViewOptions;
-use super::paced::resting_ms;
 use super::plan::EventRange;
+use super::transport::resting_ms;
+use crate::PlaybackView;
 use crate::{SPEEDS, Session};
 use course::catalog::Catalog;
 use lesson::draw::Room;
@@ -62,10 +63,10 @@ impl Segment {
     }
 }
 
-impl Session {
+impl PlaybackView<'_> {
     /// Returns the clips of a film. `room` is that of the scene, if there is one.
     pub fn film_segments(
-        &self,
+        self,
         catalog: &Catalog,
         extent: FilmExtent,
         room: Option<Room>,
@@ -73,10 +74,10 @@ impl Session {
         let filmed = self.filmed(room);
         match extent {
             FilmExtent::Loop => {
-                let (rests, current) = filmed.all_rests(catalog);
-                let moment = rests.iter().find_map(|it| it.session.key_moment());
+                let (rests, current) = filmed.playback().all_rests(catalog);
+                let moment = rests.iter().find_map(|it| it.session.playback().key_moment());
                 let has_id =
-                    |stop: &TextStop, id| stop.session.part().is_some_and(|it| it.id == id);
+                    |stop: &TextStop, id| stop.session.story().part().is_some_and(|it| it.id == id);
                 let position = |id| rests.iter().position(|stop| has_id(stop, id));
                 let key_moment =
                     moment.and_then(|it| position(it.film_end_part).or(position(it.part)));
@@ -84,54 +85,51 @@ impl Session {
                 let found = ends.find_map(|end| loop_to_last(&rests[..=end]));
                 found.unwrap_or_else(|| with_reading_time(&rests[current..=current]))
             }
-            FilmExtent::Whole => with_reading_time(&filmed.all_rests(catalog).0),
+            FilmExtent::Whole => with_reading_time(&filmed.playback().all_rests(catalog).0),
             FilmExtent::Events(from, to) => {
                 let to = to.min(self.trace.last());
-                with_reading_time(&filmed.rests_between(from.min(to), to))
+                with_reading_time(&filmed.playback().rests_between(from.min(to), to))
             }
         }
     }
 
     /// Returns this moment with its text, for a still picture.
-    pub fn still_segment(&self, catalog: &Catalog, room: Option<Room>) -> Segment {
-        let rest = self.filmed(room).rest_here(catalog);
+    pub fn still_segment(self, catalog: &Catalog, room: Option<Room>) -> Segment {
+        let rest = self.filmed(room).playback().rest_here(catalog);
         rest.reading(&rest.text, 0.0)
     }
 
     /// Returns the speed that a film starts with, which is normal unless the reader has chosen one.
-    pub fn film_speed(&self) -> u16 {
-        if SPEEDS.contains(&self.speed) { self.speed } else { 100 }
-    }
-
-    /// Returns this session at rest, without the reader's answers and the clock of free play.
-    fn filmed(&self, room: Option<Room>) -> Session {
-        let mut session = self.clone().without_playback();
-        if session.live.take().is_some() {
-            // Free play has no story.
-            session.story_return_link = Some(Rc::new(session.link.clone()));
-        }
-        session.guesses.clear();
-        session.seen_as(ViewOptions { room, ..ViewOptions::default() })
+    pub fn film_speed(self) -> u16 {
+        if SPEEDS.contains(&self.transport.speed()) { self.transport.speed() } else { 100 }
     }
 
     /// Returns the clips that lead to `next`. Another run begins with its statement, unless the
     /// story only returns to it.
-    fn clips_to(&self, next: &Session) -> Vec<Clip> {
+    fn clips_to(self, next: &Session) -> Vec<Clip> {
         if !Rc::ptr_eq(&self.trace, &next.trace) {
-            let Some(run) = next.place.further_run() else { return Vec::new() };
+            let Some(run) = next.place().further_run() else { return Vec::new() };
             let entrance = next.clone().with_cursor(run.start);
-            return [vec![entrance.first_picture()], entrance.plan_to(next)].concat();
+            return [vec![entrance.playback().first_picture()], entrance.playback().plan_to(next)]
+                .concat();
         }
-        if self.cursor == next.cursor && self.pending_parts > next.pending_parts {
+        if self.cursor() == next.cursor()
+            && self.playhead.pending_parts() > next.playhead.pending_parts()
+        {
             return vec![self.move_in_place(next)];
         }
         self.plan_to(next)
     }
 
-    fn plan_to(&self, next: &Session) -> Vec<Clip> {
-        let destination = Some(next.destination());
-        EventRange { end: next.cursor, destination, closing_subtitle: None, ..self.coming_range() }
-            .plan()
+    fn plan_to(self, next: &Session) -> Vec<Clip> {
+        let destination = Some(next.playback().destination());
+        EventRange {
+            end: next.cursor(),
+            destination,
+            closing_subtitle: None,
+            ..self.coming_range()
+        }
+        .plan()
     }
 }
 
@@ -142,14 +140,14 @@ impl TextStop {
 
     /// Returns the range from `previous` to this rest.
     fn range_from(&self, previous: &TextStop) -> Vec<Segment> {
-        let clips = previous.session.clips_to(&self.session);
+        let clips = previous.session.playback().clips_to(&self.session);
         clips.into_iter().map(|clip| self.segment(clip)).collect()
     }
 
     /// Returns the segment that shows this rest's picture with `words`.
     fn reading(&self, words: &str, move_ms: f64) -> Segment {
-        let event = self.session.cursor;
-        let picture = self.session.resting_picture();
+        let event = self.session.cursor();
+        let picture = self.session.playback().resting_picture();
         let pictures = picture.map(|it| Rc::new(Pictures::between(it.clone(), it)));
         let subtitle = (!words.is_empty()).then(|| words.into());
         let clip = Clip::new(Kind::Reading, event, event);

@@ -7,6 +7,7 @@
 
 use super::clip::Clip;
 use super::displayed_run::ViewOptions;
+use crate::PlaybackView;
 use crate::Session;
 use lesson::draw::{Capsule, CapsuleContent, CapsuleDetail, DeliveryProgress, Room, Scene};
 use lesson::run::Trace;
@@ -83,7 +84,7 @@ struct Flight {
 impl LivePicture {
     /// Takes in a new `session`, and starts the transition to it.
     pub fn transition_to(&mut self, session: &Session, viewing: ViewOptions) {
-        let (trace, cursor) = (&session.trace, session.cursor);
+        let (trace, cursor) = (&session.trace, session.cursor());
         let position = (cursor, trace.record(cursor).running_digest);
         let (event, chain) = self.position.replace(position).unwrap_or(position);
         let is_same_past = event <= cursor && trace.record(event).running_digest == chain;
@@ -91,11 +92,11 @@ impl LivePicture {
         if !is_same_past || !is_same_room {
             self.forms.clear();
         }
-        if !is_same_past || !is_same_room || !session.playing {
+        if !is_same_past || !is_same_room || !session.is_playing() {
             self.flights.clear();
             self.actions.clear();
             self.first_new_event = cursor + 1;
-        } else if session.paces_messages() {
+        } else if session.playback().paces_messages() {
             self.add_actions(session, event + 1, viewing);
         }
         let earlier_clip = std::mem::replace(&mut self.clip, session.clip().cloned());
@@ -106,7 +107,7 @@ impl LivePicture {
             }
         }
         if (event, chain) != position && !viewing.reduces_motion {
-            let is_step_back = session.is_live_after_step() && cursor < event;
+            let is_step_back = session.playback().is_live_after_step() && cursor < event;
             self.begin(if is_step_back { ChangeKind::StepBack } else { ChangeKind::Items });
         }
     }
@@ -127,7 +128,7 @@ impl LivePicture {
     /// reaches from `now_us`, in µs.
     pub fn advance(&mut self, session: &Session, now_us: f64, ms: f64) -> f64 {
         let Some(run) = session.trace.live() else { return now_us };
-        let speed = f64::from(session.clock_speed()) / 100.0;
+        let speed = f64::from(session.acting().clock_speed()) / 100.0;
         let us_per_ms = speed * run.setup.span_of_screen_ms(1_000).0 as f64 / 1_000.0;
         let mut next_us = now_us + ms * us_per_ms;
         for flight in self.flights.values_mut() {
@@ -139,7 +140,7 @@ impl LivePicture {
             flight.advance(ms, needed_ms.max(left_us / us_per_ms));
         }
         self.fade_actions(ms);
-        if !session.paces_messages() {
+        if !session.playback().paces_messages() {
             return next_us;
         }
         // A very short flight would begin and end between two frames.
@@ -154,12 +155,12 @@ impl LivePicture {
     pub fn frame(&mut self, session: &Session, target: &Scene) -> &Scene {
         let mut scene = target.clone();
         // A challenge draws its messages in its own way.
-        if session.playing && !session.is_challenge() {
+        if session.is_playing() && !session.playback().is_challenge() {
             self.place_messages(session, &mut scene);
             let effects: Vec<_> = self.actions.iter().map(|(effect, _)| effect.clone()).collect();
             highlight_actors(&mut scene, &effects);
         }
-        self.first_new_event = session.cursor + 1;
+        self.first_new_event = session.cursor() + 1;
         self.change.take_if(|it| it.kind != ChangeKind::Step && it.share(session) >= 1.0);
         if let Some(change) = &self.change {
             scene = change.frame(session, scene);
@@ -180,8 +181,12 @@ impl LivePicture {
     fn add_actions(&mut self, session: &Session, first: u32, viewing: ViewOptions) {
         let Some(room) = viewing.room else { return };
         let trace = &*session.trace;
-        let camera =
-            SceneRenderer { trace, room, options: &session.step_direction(), painter: None };
+        let camera = SceneRenderer {
+            trace,
+            room,
+            options: &session.playback().step_direction(),
+            painter: None,
+        };
         let is_followed = |id: u32| self.flights.get(&id).is_some_and(|flight| flight.is_news);
         let interventions = |event: &u32| {
             let record = trace.record(*event);
@@ -189,7 +194,7 @@ impl LivePicture {
                 record.kind == RecordKind::Deliver && record.message.is_some_and(is_followed);
             lands || is_intervention(record) || sends_news(trace, *event)
         };
-        let events = (first..=session.cursor).rev().filter(interventions).take(LABELED_MAX);
+        let events = (first..=session.cursor()).rev().filter(interventions).take(LABELED_MAX);
         let effects: Vec<Effect> =
             events.filter_map(|event| camera.event_highlight(event)).collect();
         self.actions.extend(effects.into_iter().rev().map(|it| (Rc::new(it), HALO_MS)));
@@ -214,8 +219,8 @@ impl LivePicture {
                 self.flights.insert(capsule.message.id, flight);
             }
         }
-        let (trace, is_paced) = (&session.trace, session.paces_messages());
-        let cuts = trace.state_queries().cut_connections(session.cursor);
+        let (trace, is_paced) = (&session.trace, session.playback().paces_messages());
+        let cuts = trace.state_queries().cut_connections(session.cursor());
         for capsule in &mut scene.capsules {
             let Some(flight) = self.flights.get_mut(&capsule.message.id) else { continue };
             let message = &trace.messages[capsule.message.id as usize];
@@ -265,7 +270,7 @@ impl Change {
     fn share(&self, session: &Session) -> f64 {
         let duration_ms = match self.kind {
             ChangeKind::Items => CHANGE_MS,
-            ChangeKind::Step => session.clip_ms(),
+            ChangeKind::Step => session.transport.clip_ms(),
             ChangeKind::StepBack => STEP_BACK_MS,
         };
         self.elapsed_ms / duration_ms
@@ -278,7 +283,7 @@ impl Change {
                 let capsules = std::mem::take(&mut scene.capsules);
                 Scene { capsules, ..frame(&self.from, &scene, share) }
             }
-            ChangeKind::Step => session.clip_frame(&self.from, &scene, share),
+            ChangeKind::Step => session.playback().clip_frame(&self.from, &scene, share),
             ChangeKind::StepBack => frame(&scene, &self.from, 1.0 - share),
         }
     }
@@ -341,11 +346,11 @@ fn fitting_form(scene: &Scene, is_chosen: impl Fn(u32) -> bool) -> CapsuleDetail
     }
 }
 
-impl Session {
+impl PlaybackView<'_> {
     /// Whether the clock of a live run waits for its messages.
-    fn paces_messages(&self) -> bool {
+    fn paces_messages(self) -> bool {
         let Some(run) = self.trace.live() else { return false };
         let [has_traffic, _] = run.journal.traffic_and_chaos_at(self.intervention_time());
-        !has_traffic && self.clock_speed() <= 100 && !self.is_challenge()
+        !has_traffic && self.acting().clock_speed() <= 100 && !self.is_challenge()
     }
 }

@@ -4,7 +4,8 @@
 
 use super::clip::Kind;
 use super::displayed_run::ViewOptions;
-use super::paced::Drive;
+use super::transport::Drive;
+use crate::PlaybackView;
 use crate::tour::{PanelContent, Stop};
 use crate::{Action, Session};
 use lesson::run::trace::StoryPart;
@@ -36,14 +37,14 @@ pub enum NarrationSource {
     Title,
 }
 
-impl Session {
+impl<'s> PlaybackView<'s> {
     /// Returns the text that goes with the picture.
-    pub fn narration_source(&self) -> NarrationSource {
+    pub fn narration_source(self) -> NarrationSource {
         if !self.follows_story() {
             NarrationSource::Step
-        } else if self.playing || self.is_part_still_moving() {
+        } else if self.is_playing() || self.is_part_still_moving() {
             NarrationSource::Title
-        } else if self.is_between_parts() || self.coming_stop().is_some() {
+        } else if self.is_between_parts() || self.story().coming_stop().is_some() {
             NarrationSource::Step
         } else {
             NarrationSource::Part
@@ -51,11 +52,11 @@ impl Session {
     }
 
     /// Returns the words below the picture.
-    pub fn subtitle(&self, viewing: ViewOptions) -> Subtitle {
-        let is_step = self.pacing.drive == Drive::Step;
-        let clip = self.clip().filter(|_| !self.is_in_reading_pause());
-        if let Some(label) = self.fast_forward_label() {
-            Subtitle::FastForward(label)
+    pub fn subtitle(self, viewing: ViewOptions) -> Subtitle {
+        let is_step = self.transport.drive() == Drive::Step;
+        let clip = self.clip().filter(|_| !self.transport.is_in_reading_pause());
+        if let Some(label) = self.transport.fast_forward_label() {
+            Subtitle::FastForward(label.to_string())
         } else if let Some(clip) = clip.filter(|clip| !is_step || clip.kind == Kind::LayoutChange) {
             let words = clip.subtitle.as_deref();
             words.map_or(Subtitle::Blank, |words| Subtitle::Sentence(words.to_string()))
@@ -63,10 +64,11 @@ impl Session {
             Subtitle::Sentence(self.step_sentence(viewing))
         } else if self.narration_source() == NarrationSource::Title {
             Subtitle::Blank
-        } else if self.is_at_start() {
+        } else if self.story().is_at_start() {
             Subtitle::NotStarted
         } else {
-            self.panel_content()
+            self.story()
+                .panel_content()
                 .parts
                 .last()
                 .map_or(Subtitle::NotStarted, |part| Subtitle::Title(part.title))
@@ -75,23 +77,25 @@ impl Session {
 
     /// Returns the description of the current event. The nodes' reports give away its outcome, so
     /// if several parts share it, they are hidden until the last one, as in the scene.
-    pub fn event_sentence(&self) -> String {
-        let record = self.trace.record(self.cursor);
-        if self.has_another_part_here() { record.text.clone() } else { describe_event(record) }
+    pub fn event_sentence(self) -> String {
+        let record = self.trace.record(self.cursor());
+        if self.playhead.has_pending_part() { record.text.clone() } else { describe_event(record) }
     }
 
     /// Returns the headline of the most important guarantee that the current event breaks, once its
     /// move has ended. A chapter's own text reveals the violation, possibly after a question.
-    pub fn violation_headline(&self) -> Option<String> {
-        if self.story_reports_violations()
-            || !self.has_shown(self.cursor)
-            || self.can_pause() && !self.is_in_reading_pause() && self.live.is_none()
+    pub fn violation_headline(self) -> Option<String> {
+        if self.inspector().story_reports_violations()
+            || !self.has_shown(self.cursor())
+            || self.transport.can_pause()
+                && !self.transport.is_in_reading_pause()
+                && self.live().is_none()
         {
             return None;
         }
         let (trace, statements) = (&self.trace, self.trace.plain_statements());
         let broken = trace
-            .record(self.cursor)
+            .record(self.cursor())
             .violated_guarantees
             .iter()
             .map(|at| &trace.verdicts[*at as usize]);
@@ -99,83 +103,77 @@ impl Session {
     }
 
     /// Returns the parts that were told last, while the reader steps or pauses after them.
-    pub fn last_told_parts(&self) -> Vec<&StoryPart> {
+    pub fn last_told_parts(self) -> Vec<&'s StoryPart> {
         // The step that reaches a part still belongs to the way there.
-        let is_arriving = self.is_part_still_moving() && !self.can_pause();
+        let is_arriving = self.is_part_still_moving() && !self.transport.can_pause();
         if !self.follows_story() || self.narration_source() != NarrationSource::Step && !is_arriving
         {
             return Vec::new();
         }
-        let is_behind = |at: u32| at < self.cursor || at == self.cursor && !is_arriving;
+        let is_behind = |at: u32| at < self.cursor() || at == self.cursor() && !is_arriving;
         // A chapter also lists the parts of its other runs.
         let is_told = |stop: &Stop| stop.parts[0].trigger_event.is_some_and(is_behind);
-        let last = self.listed_stops().into_iter().rfind(is_told);
+        let last = self.story().listed_stops().into_iter().rfind(is_told);
         last.map(|stop| stop.parts).unwrap_or_default()
     }
 
     /// Whether the part on `page` is still to be told.
-    pub fn is_part_still_untold(&self, page: &PanelContent) -> bool {
+    pub fn is_part_still_untold(self, page: &PanelContent) -> bool {
         let event = page.parts.first().and_then(|part| part.trigger_event);
-        event > Some(self.cursor) || event == Some(self.cursor) && self.is_part_still_moving()
+        event > Some(self.cursor()) || event == Some(self.cursor()) && self.is_part_still_moving()
     }
 
     /// Whether playback has reached a part whose picture is still moving.
-    pub fn is_part_still_moving(&self) -> bool {
-        let is_moving = self.clip().is_some() && !self.playing && !self.is_in_reading_pause();
-        is_moving && self.follows_story() && self.has_text_at(self.cursor)
+    pub fn is_part_still_moving(self) -> bool {
+        let is_moving =
+            self.clip().is_some() && !self.is_playing() && !self.transport.is_in_reading_pause();
+        is_moving && self.follows_story() && self.has_text_at(self.cursor())
     }
 
     /// Whether the picture of `event` has been shown, so that a text may tell its result.
-    pub(crate) fn has_shown(&self, event: u32) -> bool {
+    pub(crate) fn has_shown(self, event: u32) -> bool {
         match self.clip() {
             Some(clip) => event <= clip.from,
-            None => event <= self.cursor,
+            None => event <= self.cursor(),
         }
     }
 
     /// Whether the story or a teacher has something to say at `event`.
-    pub(super) fn has_text_at(&self, event: u32) -> bool {
-        if self.follows_story() { self.stops_at(event) } else { self.has_stopping_note(event) }
+    pub(super) fn has_text_at(self, event: u32) -> bool {
+        if self.follows_story() {
+            self.story().stops_at(event)
+        } else {
+            self.story().has_stopping_note(event)
+        }
     }
 
-    pub(crate) fn is_between_parts(&self) -> bool {
-        if !self.follows_story() || self.has_text_at(self.cursor) {
+    pub(crate) fn is_between_parts(self) -> bool {
+        if !self.follows_story() || self.has_text_at(self.cursor()) {
             return false;
         }
-        if self.place.is_in_chapter() {
+        if self.place().is_in_chapter() {
             return true;
         }
         // Other stories have an introduction before their first part, and a result at their end.
-        match self.part_now() {
-            Some(_) => self.cursor < self.trace.last(),
-            None => self.cursor > self.intro().max(self.setup()),
+        match self.story().part_now() {
+            Some(_) => self.cursor() < self.trace.last(),
+            None => self.cursor() > self.story().intro().max(self.story().setup()),
         }
-    }
-
-    /// Returns the label to show while playback fast-forwards.
-    pub fn fast_forward_label(&self) -> Option<String> {
-        let clip = self.clip().filter(|clip| clip.kind == Kind::FastForward)?;
-        clip.subtitle.as_deref().map(str::to_string)
-    }
-
-    /// Whether playback is fast-forwarding.
-    pub fn is_fast_forwarding(&self) -> bool {
-        self.fast_forward_label().is_some()
     }
 
     /// Returns the actions that play the range to the current part again, if it has one.
-    pub fn replay_actions(&self) -> Option<[Action; 2]> {
-        let part = self.part_now().filter(|part| part.trigger_event == Some(self.cursor))?;
-        if self.narration_source() != NarrationSource::Part || self.is_at_start() {
+    pub fn replay_actions(self) -> Option<[Action; 2]> {
+        let part = self.story().part_here()?;
+        if self.narration_source() != NarrationSource::Part || self.story().is_at_start() {
             return None;
         }
         let back = match self
-            .place
+            .place()
             .further_run()
             .filter(|run| run.first_part_index == part.declared_index as usize)
         {
-            Some(run) if run.start < self.cursor => Action::GoToEvent(run.start),
-            _ if self.part_elsewhere(&Action::Part(-1)).is_some() => return None,
+            Some(run) if run.start < self.cursor() => Action::GoToEvent(run.start),
+            _ if self.story().part_elsewhere(&Action::Part(-1)).is_some() => return None,
             _ => Action::Part(-1),
         };
         Some([back, Action::NextPart])

@@ -8,7 +8,8 @@ use super::clip::Clip;
 use super::displayed_run::{DisplayedRun, ViewOptions};
 use super::moves::Novelty;
 use super::on_demand::motion;
-use super::paced::Drive;
+use super::transport::Drive;
+use crate::PlaybackView;
 use crate::{Action, Session};
 use course::catalog::Catalog;
 use lesson::draw::{Room, Scene};
@@ -32,7 +33,7 @@ const FLIGHT_EVENTS_MAX: u32 = 8;
 const PREPARED_MAX: usize = 16;
 
 /// The steps of one range.
-pub(super) struct Steps<'s> {
+pub(crate) struct Steps<'s> {
     /// The session whose parts, notes and interventions are steps too.
     session: Option<&'s Session>,
     run: DisplayedRun<'s>,
@@ -40,54 +41,28 @@ pub(super) struct Steps<'s> {
     last: u32,
 }
 
-impl Session {
-    fn steps_by_event(&self, viewing: ViewOptions) -> bool {
-        viewing.shows_events || viewing.room.is_none() || self.exercise.is_some()
+impl<'s> PlaybackView<'s> {
+    pub(crate) fn steps_by_event(self, viewing: ViewOptions) -> bool {
+        viewing.shows_events || viewing.room.is_none() || self.exercise().is_some()
     }
 
     /// Returns the steps of the range that goes on after the event `start`.
-    pub(super) fn steps_from(&self, start: u32, viewing: ViewOptions) -> Steps<'_> {
-        let run = match self.live {
+    pub(crate) fn steps_from(self, start: u32, viewing: ViewOptions) -> Steps<'s> {
+        let run = match self.live() {
             Some(_) => self.displayed(viewing, self.step_direction()),
             None => self.range_from(start, viewing).run,
         };
-        Steps { session: Some(self), run, last: self.trace.last() }
-    }
-
-    /// Plays the next step. If the step before it is still reaching a part, only ends that one.
-    pub(super) fn stepped_forward(mut self, catalog: &Catalog) -> Session {
-        let viewing = self.pacing.view_options;
-        let has_unread_part = self.is_part_still_moving() && !self.steps_by_event(viewing);
-        self = self.without_playback();
-        if has_unread_part {
-            return self;
-        }
-        let is_at_end = self.cursor == self.trace.last();
-        let leaves_run = is_at_end || self.has_another_part_here() || !self.steps_by_event(viewing);
-        if leaves_run && self.has_next_part_elsewhere() {
-            return self.apply(catalog, Action::NextPart).without_playback();
-        }
-        if self.has_another_part_here() {
-            let next = self.apply(catalog, Action::Part(1));
-            return next.driven_by(Drive::Step).with_move_in_place(&self);
-        }
-        if is_at_end {
-            return self;
-        }
-        let events = self.steps_from(self.cursor, viewing).after(self.cursor);
-        let to = events[events.len() - 1];
-        let next = self.apply(catalog, Action::GoToEvent(to)).at_first_part().noting_midway();
-        let clips = (motion().plan_step)(&self, &next, &events);
-        next.driven_by(Drive::Step).with_clips(clips)
+        Steps { session: Some(self.session), run, last: self.trace.last() }
     }
 
     /// Returns the clips of the step over `events`, which leads to `next`.
-    pub(super) fn step_clips(&self, next: &Session, events: &[u32]) -> Vec<Clip> {
-        let (steps, to) = (self.steps_from(self.cursor, self.pacing.view_options), next.cursor);
+    pub(super) fn step_clips(self, next: &Session, events: &[u32]) -> Vec<Clip> {
+        let (steps, to) =
+            (self.steps_from(self.cursor(), self.transport.view_options()), next.cursor());
         let mut before = self.resting_picture();
-        let layout = before.as_ref().and_then(|it| steps.run.layout_clip(self.cursor, it));
+        let layout = before.as_ref().and_then(|it| steps.run.layout_clip(self.cursor(), it));
         before = layout.as_ref().map_or(before, |clip| clip.end_scene().cloned());
-        let sending = steps.sending_before(events[0]).filter(|event| *event > self.cursor);
+        let sending = steps.sending_before(events[0]).filter(|event| *event > self.cursor());
         let sending = sending.map(|event| {
             steps.run.move_clip((&[event], event), before.as_ref(), None, Novelty::Repeat)
         });
@@ -95,29 +70,33 @@ impl Session {
         let clip = steps.run.move_clip(
             (events, to),
             before.as_ref(),
-            Some(&next.destination()),
+            Some(&next.playback().destination()),
             Novelty::New,
         );
-        let wait_ms: f64 = (self.cursor + 1..=events[0]).map(|it| steps.run.wait_ms(it)).sum();
+        let wait_ms: f64 = (self.cursor() + 1..=events[0]).map(|it| steps.run.wait_ms(it)).sum();
         let is_single = events.len() == 1 && sending.is_none();
         let has_wait = wait_ms >= WAIT_MIN_MS && is_single && self.is_at_event();
         let wait_ms = if has_wait { wait_ms.min(STEP_WAIT_MAX_MS) } else { 0.0 };
-        let from = sending.as_ref().map_or(self.cursor, |clip| clip.to);
+        let from = sending.as_ref().map_or(self.cursor(), |clip| clip.to);
         let earlier = layout.into_iter().chain(sending).map(|clip| Clip { to, ..clip });
         earlier.chain([Clip { from, wait_ms, ..clip }]).collect()
     }
 
     /// Draws the scenes and the first frame of the coming step, if it is near. That also makes a
     /// browser compile their code.
-    pub(super) fn prepare_step(&self) {
-        let steps = self.steps_from(self.cursor, self.pacing.view_options);
-        let mut coming = (self.cursor + 1..=self.trace.last()).take(PREPARED_MAX);
+    pub(super) fn prepare_step(self) {
+        let steps = self.steps_from(self.cursor(), self.transport.view_options());
+        let mut coming = (self.cursor() + 1..=self.trace.last()).take(PREPARED_MAX);
         if !coming.any(|event| steps.has(event)) {
             return;
         }
-        let events = steps.after(self.cursor);
-        let next =
-            self.clone().without_playback().with_cursor(events[events.len() - 1]).noting_midway();
+        let events = steps.after(self.cursor());
+        let next = self
+            .session
+            .clone()
+            .without_playback()
+            .with_cursor(events[events.len() - 1])
+            .noting_midway();
         if let Some(clip) = self.step_clips(&next, &events).first()
             && let Some(start) = clip.start_scene(&self.trace)
         {
@@ -125,93 +104,90 @@ impl Session {
         }
     }
 
-    pub(super) fn stepped_back(self, catalog: &Catalog) -> Session {
-        if self.steps_back_to_part() {
-            return self.apply(catalog, Action::Part(-1));
-        }
-        let Some(previous) = self.cursor.checked_sub(1) else { return self };
-        let steps = self.steps_from(previous, self.pacing.view_options);
-        let first = steps.ending_at(self.cursor)[0];
-        self.apply(catalog, Action::GoToEvent(steps.before(first).unwrap_or(0)))
-    }
-
     /// Whether the previous step is a part at the same event, or in another run.
-    pub(crate) fn steps_back_to_part(&self) -> bool {
-        let is_at_entrance = self.place.further_run().is_none_or(|run| self.cursor <= run.start);
-        let by_event = self.steps_by_event(self.pacing.view_options);
-        let leaves_run = is_at_entrance && (self.cursor == 0 || !by_event);
-        self.pending_parts + 1 < self.parts_at(self.cursor)
-            || leaves_run && self.part_elsewhere(&Action::Part(-1)).is_some()
+    pub(crate) fn steps_back_to_part(self) -> bool {
+        let is_at_entrance =
+            self.place().further_run().is_none_or(|run| self.cursor() <= run.start);
+        let by_event = self.steps_by_event(self.transport.view_options());
+        let leaves_run = is_at_entrance && (self.cursor() == 0 || !by_event);
+        self.playhead.pending_parts() + 1 < self.story().parts_at(self.cursor())
+            || leaves_run && self.story().part_elsewhere(&Action::Part(-1)).is_some()
     }
 
     /// Whether this is the picture with which a further run begins to play.
-    pub(crate) fn is_at_entrance(&self) -> bool {
-        self.place.further_run().is_some_and(|run| run.start == self.cursor)
+    pub(crate) fn is_at_entrance(self) -> bool {
+        self.place().further_run().is_some_and(|run| run.start == self.cursor())
     }
 
     /// Returns the words with which a further run begins, if this is its first picture.
-    pub(super) fn opening_statement(&self) -> Option<String> {
-        if !self.is_at_entrance() || !self.is_entering_further_run() {
+    pub(super) fn opening_statement(self) -> Option<String> {
+        if !self.is_at_entrance() || !self.story().is_entering_further_run() {
             return None;
         }
-        let place = (self.place.chapter_index()?, Some(self.part()?.id));
-        let own = self.lesson?.story()?.opening_statement(place).filter(|_| !self.is_changed());
+        let place = (self.place().chapter_index()?, Some(self.story().part()?.id));
+        let own =
+            self.lesson()?.story()?.opening_statement(place).filter(|_| !self.story().is_changed());
         let progress =
-            if self.cursor > self.trace.opening_event { " It has already begun." } else { "" };
+            if self.cursor() > self.trace.opening_event { " It has already begun." } else { "" };
         Some([own.unwrap_or("This is a new run."), progress].concat())
     }
 
     /// Returns the scene of the current step, with the halo on whatever acts in it.
-    pub(super) fn step_scene(&self, room: Room) -> Option<Scene> {
-        let viewing = ViewOptions { room: Some(room), ..self.pacing.view_options };
+    pub(super) fn step_scene(self, room: Room) -> Option<Scene> {
+        let viewing = ViewOptions { room: Some(room), ..self.transport.view_options() };
         let run = self.displayed(viewing, self.step_direction());
         run.action_scene(
-            &self.steps_from(self.cursor.saturating_sub(1), viewing).ending_at(self.cursor),
+            &self.steps_from(self.cursor().saturating_sub(1), viewing).ending_at(self.cursor()),
         )
     }
 
     /// Returns the subtitle of the current step. A step that only reaches the start or the end of a
     /// run says so, because the event there is not what the picture shows.
-    pub(super) fn step_sentence(&self, viewing: ViewOptions) -> String {
+    pub(super) fn step_sentence(self, viewing: ViewOptions) -> String {
         let sentence = self.event_sentence();
-        if self.steps_by_event(viewing) || self.live.is_some() && !self.is_live_after_step() {
+        if self.steps_by_event(viewing) || self.live().is_some() && !self.is_live_after_step() {
             return sentence;
         }
         if let Some(statement) = self.opening_statement() {
             return statement;
         }
-        let Some(previous) = self.cursor.checked_sub(1) else { return sentence };
+        let Some(previous) = self.cursor().checked_sub(1) else { return sentence };
         let steps = self.steps_from(previous, viewing);
-        if self.cursor == self.trace.last() && self.is_between_parts() && !steps.has(self.cursor) {
+        if self.cursor() == self.trace.last()
+            && self.is_between_parts()
+            && !steps.has(self.cursor())
+        {
             return "The run ends here.".to_string();
         }
-        let events = steps.ending_at(self.cursor);
+        let events = steps.ending_at(self.cursor());
         if let Some(together) = described_together(&self.trace, &events) {
             return together;
         }
         let is_same = |event: u32| {
             describe_event(self.trace.record(event)) == sentence && !self.has_text_at(event)
         };
-        match successors(Some(self.cursor), |it| steps.before_if(*it, &is_same)).count() {
+        match successors(Some(self.cursor()), |it| steps.before_if(*it, &is_same)).count() {
             1 => sentence,
             count => format!("{sentence} (That makes {count} in a row.)"),
         }
     }
 
     /// Whether `event` is a step even if the scene does not show it.
-    fn is_landmark(&self, event: u32) -> bool {
+    fn is_landmark(self, event: u32) -> bool {
         let record = self.trace.record(event);
         let source = record
             .intervention
             .map(|intervention| self.trace.interventions[intervention as usize].source);
         // In a chapter, the link holds the script, and the reader's faults have parts.
-        let has_script = self.place.is_in_chapter() || self.experiment().is_some();
-        let opening = self.place.further_run().map_or(self.trace.opening_event, |run| run.start);
+        let has_script = self.place().is_in_chapter() || self.story().experiment().is_some();
+        let opening = self.place().further_run().map_or(self.trace.opening_event, |run| run.start);
         event == opening
-            || self.experiment().is_some() && [self.intro(), self.setup()].contains(&event)
+            || self.story().experiment().is_some()
+                && [self.story().intro(), self.story().setup()].contains(&event)
             || self.has_text_at(event)
-            || self.notes.iter().any(|note| note.event == event)
-            || !record.violated_guarantees.is_empty() && !self.story_reports_violations()
+            || self.reading.notes().iter().any(|note| note.event == event)
+            || !record.violated_guarantees.is_empty()
+                && !self.inspector().story_reports_violations()
             || matches!(source, Some(InterventionSource::Link(_))) && !has_script
     }
 }
@@ -223,7 +199,7 @@ impl<'s> Steps<'s> {
     }
 
     /// Whether `event` is a step, or a member of one.
-    pub(super) fn has(&self, event: u32) -> bool {
+    pub(crate) fn has(&self, event: u32) -> bool {
         self.stands_alone(event) || self.is_visible(event) && !self.plays_with_arrival(event)
     }
 
@@ -266,8 +242,8 @@ impl<'s> Steps<'s> {
 
     fn stands_alone(&self, event: u32) -> bool {
         let Some(session) = self.session else { return event == self.last };
-        session.steps_by_event(self.run.view_options)
-            || session.is_landmark(event)
+        session.playback().steps_by_event(self.run.view_options)
+            || session.playback().is_landmark(event)
             || self.is_milestone(event)
     }
 
@@ -288,17 +264,20 @@ impl<'s> Steps<'s> {
         let change = self.run.scene_change(event);
         // A crowded scene, or a part's cue, may leave a message out.
         let messages = |event: u32| {
-            let Some(session) = self.session.filter(|it| it.live.is_none()) else {
+            let Some(session) = self.session.filter(|it| it.live().is_none()) else {
                 return self.run.message_items(event);
             };
             let resting = session.clone().without_playback().with_cursor(event).noting_midway();
-            session.displayed(self.run.view_options, resting.scene_options()).message_items(event)
+            session
+                .playback()
+                .displayed(self.run.view_options, resting.story().scene_options())
+                .message_items(event)
         };
         change.changes_items
             || change.moves_labeled_message && messages(event - 1) != messages(event)
     }
 
-    pub(super) fn before(&self, event: u32) -> Option<u32> {
+    pub(crate) fn before(&self, event: u32) -> Option<u32> {
         (1..event).rfind(|earlier| self.has(*earlier))
     }
 
@@ -331,7 +310,7 @@ impl<'s> Steps<'s> {
     }
 
     /// Returns the events of the step that follows the event `start`.
-    pub(super) fn after(&self, start: u32) -> Vec<u32> {
+    pub(crate) fn after(&self, start: u32) -> Vec<u32> {
         let mut later = (start + 1..=self.last).filter(|event| self.has(*event));
         let first = later.next().unwrap_or(self.last);
         let mut events = vec![first];
@@ -342,7 +321,7 @@ impl<'s> Steps<'s> {
     }
 
     /// Returns the events of the step that ends with the event `end`.
-    pub(super) fn ending_at(&self, end: u32) -> Vec<u32> {
+    pub(crate) fn ending_at(&self, end: u32) -> Vec<u32> {
         if self.stands_alone(end) {
             return vec![end];
         }

@@ -34,7 +34,7 @@ impl Session {
         } else if link.goal.is_some() {
             let (given_interventions, task) = (given_interventions.clone(), task.clone());
             format!("exercise {}", Link { given_interventions, task, ..Link::of(pattern) })
-        } else if let Some(origin) = self.lesson.and_then(|it| Origin::of(it, link)) {
+        } else if let Some(origin) = self.lesson().and_then(|it| Origin::of(it, link)) {
             match origin {
                 Origin::Chapter(..) => "story".to_string(),
                 Origin::Experiment(experiment) => {
@@ -52,9 +52,10 @@ impl Session {
     /// Whether following `link` from this session, which is in `mode`, is a change for Undo to take
     /// back. Any other link is a visit, from which the browser's Back returns.
     pub fn is_undoable_change(&self, link: &Link, mode: &Mode) -> bool {
-        let is_closing = self.shows_closing_page() || link.cursor_event.as_deref() == Some(END);
+        let is_closing =
+            self.story().shows_closing_page() || link.cursor_event.as_deref() == Some(END);
         let has_own_text = !link.notes.is_empty() && link.notes != self.link.notes;
-        let is_jump = self.live.is_none() && link.same_run(&self.link);
+        let is_jump = self.live().is_none() && link.same_run(&self.link);
         // A challenge's links differ in their code, and a visit keeps each version within reach.
         link.pattern == self.link.pattern
             && link.pattern != CHALLENGES
@@ -64,7 +65,7 @@ impl Session {
 
     /// Returns this run without its last action, if that action branched off from `story`.
     pub(crate) fn before_branch_from(&self, story: &Session) -> Option<Link> {
-        let stem = (self.live.is_some() && story.live.is_none() && story.can_branch())
+        let stem = (self.live().is_some() && story.live().is_none() && story.acting().can_branch())
             .then(|| (on_demand::later().live_until_now)(story))?;
         let mut link = self.link.clone();
         link.interventions.pop()?;

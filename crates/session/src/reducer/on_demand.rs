@@ -21,64 +21,15 @@ use lesson::split::Chunk;
 use sim::Time;
 
 impl Session {
-    /// Returns the names of the chunks that computing the run of `link` needs. An alias must be
-    /// resolved first.
-    pub fn chunks_for(link: &Link) -> Vec<String> {
-        let mut chunks = vec![link.pattern.clone()];
-        if is_live(link) || link.pattern == challenges::PATTERN_NAME {
-            chunks.push(format!("{}-live", link.pattern));
-        }
-        if Session::needs_deferred_chunk(link) {
-            chunks.push(LATER.name());
-        }
-        chunks
-    }
-
-    /// Returns the further chunks that a session of `link` needs to tell its story. Only the
-    /// pattern knows its chapters, so it must have loaded.
-    pub fn story_chunks_for(catalog: &Catalog, link: &Link) -> Vec<String> {
-        let Some(lesson) = catalog.get(&link.pattern) else { return Vec::new() };
-        let adaptive = Session::adaptive_chunk(&link.pattern);
-        let link = &Session::expanded_link(catalog, link.clone());
-        let is_chapter =
-            |link: &Link| matches!(Origin::of(lesson, link), Some(Origin::Chapter(..)));
-        let hides_story = link.notes.iter().any(|note| is_reserved(note));
-        let may_leave = Session::needs_deferred_chunk(link) || hides_story;
-        // **Reset** leads to the default run.
-        if may_leave || !is_chapter(link) || !is_chapter(&Link::of(&link.pattern)) {
-            return vec![adaptive];
-        }
-        let is_changed = Origin::of(lesson, link).is_some_and(|it| it.is_changed_in(lesson, link));
-        if !is_changed || can_narrate(lesson) {
-            return Vec::new();
-        }
-        Session::open_as_written(catalog, link.clone())
-            .map(|it| it.missing_chunks())
-            .unwrap_or_default()
-    }
-
     /// Returns the chunks without which this session's story is incomplete. The page does not show
     /// such a session, but repeats the action that led to it once they have loaded.
     pub fn missing_chunks(&self) -> Vec<String> {
         match self.chapter() {
             Some((_, told)) if told.lacks_outcomes => {
-                vec![Session::adaptive_chunk(&self.link.pattern)]
+                vec![crate::chunks::adaptive(&self.link.pattern)]
             }
             _ => Vec::new(),
         }
-    }
-
-    /// Returns the name of the chunk with the adaptive story of `pattern`.
-    pub fn adaptive_chunk(pattern: &str) -> String {
-        format!("{pattern}-adaptive")
-    }
-
-    /// Whether `link` opens an exercise, free play or a challenge, may open a demonstration, or
-    /// names a part by its number.
-    pub fn needs_deferred_chunk(link: &Link) -> bool {
-        let is_exercise = link.exercise.is_some() || link.goal.is_some();
-        let is_played = is_live(link) || link.pattern == challenges::PATTERN_NAME;
-        is_exercise || is_played || link.with.is_some() || has_part(link)
     }
 }
 
@@ -148,16 +99,16 @@ pub(crate) struct Later {
     pub open_at_part: fn(&Catalog, Link) -> Option<Session>,
 }
 
-const LATER: Chunk<Later> = chunk!(
+pub(crate) const LATER: Chunk<Later> = chunk!(
     "later__session",
     Later,
     Later {
         apply_deferred_action: Session::explore,
         edited_link: Session::edited_link,
-        judge_exercise: Session::judge,
-        refusal_reason: Session::refusal,
-        setup_end: Session::setup_end,
-        link_to_start: Session::link_to_start,
+        judge_exercise: |it, exercise| it.teaching().judge(exercise),
+        refusal_reason: |it, next| it.teaching().refusal(next),
+        setup_end: |it, exercise| it.teaching().setup_end(exercise),
+        link_to_start: |it, exercise| it.teaching().link_to_start(exercise),
         shortest_link: Exercise::hand_in_link,
         unknown_exercise_message: crate::opening::view_state::unknown_exercise,
         update_live: Session::update_live,
@@ -167,7 +118,7 @@ const LATER: Chunk<Later> = chunk!(
         with_clock: Session::with_live_clock,
         label_messages: view::stage::label_messages,
         restore_demonstration: Session::restored,
-        live_until_now: |session| session.live_link_until(session.cursor),
+        live_until_now: |session| session.acting().live_link_until(session.cursor()),
         challenge_name: |link| challenges::challenge_of(link).name(),
         open_at_part: Session::open_at_part,
     }

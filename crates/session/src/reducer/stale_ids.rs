@@ -26,10 +26,6 @@ pub(crate) fn is_answer_to(question: &Question, guess: Guess) -> bool {
 }
 
 impl Session {
-    pub(crate) fn has_node(&self, node: NodeId) -> bool {
-        exists(&self.trace, Target::Node(node))
-    }
-
     /// Whether `name` is a setting, or another value in the link, such as a challenge's code.
     fn has_setting(&self, name: &str) -> bool {
         self.declared.params.get(name).is_some() || self.link.param(name).is_some()
@@ -44,11 +40,12 @@ impl Session {
             Action::CompareEvents(Some(event)) => lacks(Target::Event(*event)),
             Action::DeliverAt(message, _) => lacks(Target::Message(*message)),
             Action::CompareNodes(node, other) => {
-                !self.has_node(*node) || other.is_some_and(|other| !self.has_node(other))
+                !self.inspector().has_node(*node)
+                    || other.is_some_and(|other| !self.inspector().has_node(other))
             }
             Action::SelectCellOrigin(node, ..)
             | Action::SetClock(node, ..)
-            | Action::ShowOperatorRows(node, _) => !self.has_node(*node),
+            | Action::ShowOperatorRows(node, _) => !self.inspector().has_node(*node),
             Action::Cut(Some(cut)) => Cut::read(trace, &cut.text()).as_ref() != Some(cut),
             Action::Guess(name, guess) => {
                 let parts = trace.parts.iter().filter(|part| part.name == *name);
@@ -66,20 +63,5 @@ impl Session {
             Action::ShowAllValues(Some(name)) => self.declared.params.get(name).is_none(),
             _ => false,
         }
-    }
-
-    /// Returns this session, whose trace was replaced, without a selection, a comparison or a cut
-    /// that the new trace lacks.
-    pub(crate) fn without_stale_view(mut self) -> Session {
-        if self.is_stale(&Action::Select(self.selected)) {
-            self = self.with_selection(None);
-        }
-        if self.is_stale(&Action::CompareEvents(self.compared_event)) {
-            self = self.with_compared_event(None);
-        }
-        if self.is_stale(&Action::Cut(self.cut.clone())) {
-            self = self.with_cut(None);
-        }
-        self
     }
 }

@@ -55,7 +55,7 @@ impl UndoHistory {
         if mode != self.open.mode {
             let known = self.others.iter().position(|steps| steps.mode == mode);
             let steps = known.map(|index| self.others.remove(index));
-            let new = || Steps { mode, current: next.own_link(), ..Steps::default() };
+            let new = || Steps { mode, current: next.settings().own_link(), ..Steps::default() };
             let left = std::mem::replace(&mut self.open, steps.unwrap_or_else(new));
             self.others.insert(0, left);
         }
@@ -72,7 +72,7 @@ impl UndoHistory {
                 self.open.change_to(&stem);
             }
         }
-        self.open.change_to(&next.own_link());
+        self.open.change_to(&next.settings().own_link());
     }
 
     /// Records that `action` made `next` of `before` at the time `now_ms`.
@@ -82,7 +82,7 @@ impl UndoHistory {
         action: &Action,
         now_ms: f64,
     ) {
-        let is_same = next.link.same_run(&before.link) && next.exercise == before.exercise;
+        let is_same = next.link.same_run(&before.link) && next.exercise() == before.exercise();
         let setting = match action {
             _ if is_same => return,
             Action::Open(_) | Action::BackToStory | Action::LeaveStory => {
@@ -98,9 +98,9 @@ impl UndoHistory {
         (self.gesture, self.is_dragging) = (setting.map(|name| (name, now_ms)), continues);
         if std::mem::take(&mut self.is_at_start) || !continues {
             self.open.move_to(before);
-            return self.open.change_to(&next.own_link());
+            return self.open.change_to(&next.settings().own_link());
         }
-        self.open.current = next.own_link();
+        self.open.current = next.settings().own_link();
         self.is_at_start = self.open.earlier.pop_if(|it| it.same_run(&next.link)).is_some();
     }
 
@@ -211,9 +211,9 @@ impl Steps {
     /// Takes the moment of `session`, if it shows the current run.
     fn move_to(&mut self, session: &Session) {
         if self.shows(session) {
-            self.current = session.own_link();
+            self.current = session.settings().own_link();
             // The menu of a selection would open again, and hold the clock.
-            self.current.select.take_if(|_| session.live.is_some());
+            self.current.select.take_if(|_| session.live().is_some());
         }
     }
 
@@ -231,7 +231,9 @@ impl Steps {
 fn has_own_action(link: &Link, session: &Session) -> bool {
     let is_found =
         link.notes.iter().any(|note| note.starts_with(fault_search::FINDING_NOTE_PREFIX));
-    session.live.is_some() && !is_found && link.interventions.len() > session.inherited.unwrap_or(0)
+    session.live().is_some()
+        && !is_found
+        && link.interventions.len() > session.free_play.inherited().unwrap_or(0)
 }
 
 /// Returns the moment before the last action of `link`.

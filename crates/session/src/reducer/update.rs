@@ -25,28 +25,17 @@ impl Session {
     pub fn update(&self, catalog: &Catalog, action: Action) -> Session {
         let next = match action {
             Action::Visit(typed) => {
-                let full = Session::full_link(catalog, Link::clone(&typed));
+                let full = crate::full_link(catalog, Link::clone(&typed));
                 self.update(catalog, Action::Open(full.into())).arrived_by(catalog, &typed)
             }
             Action::Pause => self.clone().without_playback(),
             _ if self.trace.is_imported() && action.is_read_only() => {
                 self.apply(catalog, action.by_event())
             }
-            _ if self.live.is_some() => (on_demand::later().paced_live)(self, catalog, action),
+            _ if self.live().is_some() => (on_demand::later().paced_live)(self, catalog, action),
             _ => self.paced(catalog, action),
         };
-        next.seen_as(self.pacing.view_options)
-    }
-
-    /// Applies `action` without any clips. An edit of the faults keeps the card about a changed
-    /// setting.
-    pub(crate) fn edit(&self, catalog: &Catalog, action: Action) -> Session {
-        let next = if action.needs_deferred_chunk() || self.live.is_some() {
-            (on_demand::later().edit_run)(self, catalog, action)
-        } else {
-            self.apply(catalog, action)
-        };
-        if next.has_other_faults_than(self) { next.with_older_change_of(self) } else { next }
+        next.seen_as(self.transport.view_options())
     }
 
     /// Applies `action` to the state alone.
@@ -60,11 +49,11 @@ impl Session {
     }
 
     fn reduce(&self, catalog: &Catalog, action: Action) -> Session {
-        if self.refusal_reason.is_some() && !matches!(action, Action::Hover(_)) {
-            return Session { refusal_reason: None, ..self.clone() }.reduce(catalog, action);
+        if self.solving.refusal_reason().is_some() && !matches!(action, Action::Hover(_)) {
+            return self.clone().with_refusal(None).reduce(catalog, action);
         }
         if let Some(next) =
-            self.live.and_then(|_| (on_demand::later().update_live)(self, catalog, &action))
+            self.live().and_then(|_| (on_demand::later().update_live)(self, catalog, &action))
         {
             return next;
         }
@@ -74,67 +63,84 @@ impl Session {
         // Several story parts can share one event. The first two arms step through them without
         // moving the cursor. `pending_parts` counts those that have not been shown yet.
         match action {
-            Action::NextPart | Action::TogglePlay | Action::Part(1..) if self.pending_parts > 0 => {
-                self.clone().with_pending_parts(self.pending_parts - 1)
+            Action::NextPart | Action::TogglePlay | Action::Part(1..)
+                if self.playhead.pending_parts() > 0 =>
+            {
+                self.clone().with_pending_parts(self.playhead.pending_parts() - 1)
             }
-            Action::Part(..=-1) if self.pending_parts + 1 < self.parts_at(self.cursor) => {
-                self.clone().with_pending_parts(self.pending_parts + 1)
+            Action::Part(..=-1)
+                if self.playhead.pending_parts() + 1 < self.story().parts_at(self.cursor()) =>
+            {
+                self.clone().with_pending_parts(self.playhead.pending_parts() + 1)
             }
-            Action::NextPart if self.link_after_chapter().is_some() => self
+            Action::NextPart if self.story().link_after_chapter().is_some() => self
+                .story()
                 .link_after_chapter()
                 .map_or_else(|| self.clone(), |link| self.opened(catalog, link)),
             Action::GoToEvent(at) => self.clone().seek(at),
-            Action::MoveBy(by) => self.clone().seek(self.cursor.saturating_add_signed(by)),
+            Action::MoveBy(by) => self.clone().seek(self.cursor().saturating_add_signed(by)),
             // At either end of the run, seeking would start over with the parts of that event.
-            Action::Part(1..) if self.cursor == self.trace.last() => self.clone().seek(self.cursor),
-            Action::Part(..=-1) if self.cursor == 0 => self.clone().seek(0).at_first_part(),
-            Action::Part(by @ 1..) => self.clone().seek(self.adjacent_part(by)).at_first_part(),
-            Action::Part(by) => self.clone().seek(self.adjacent_part(by)),
+            Action::Part(1..) if self.cursor() == self.trace.last() => {
+                self.clone().seek(self.cursor())
+            }
+            Action::Part(..=-1) if self.cursor() == 0 => self.clone().seek(0).at_first_part(),
+            Action::Part(by @ 1..) => {
+                self.clone().seek(self.story().adjacent_part(by)).at_first_part()
+            }
+            Action::Part(by) => self.clone().seek(self.story().adjacent_part(by)),
             Action::Home => self.clone().seek(0),
             Action::End => self.clone().seek(self.trace.last()),
             Action::TogglePlay => self.clone().toggle_play(),
-            Action::NextPart if self.playing => self.clone().seek(self.next_stop()).at_first_part(),
-            Action::NextPart if self.is_at_story_end() => self.clone().closed(),
+            Action::NextPart if self.is_playing() => {
+                self.clone().seek(self.story().next_stop()).at_first_part()
+            }
+            Action::NextPart if self.story().is_at_story_end() => self.clone().closed(),
             Action::NextPart => self.clone().toggle_play(),
-            Action::Speed(speed) => Session { speed, ..self.clone() },
-            Action::Select(target) => self.clone().with_selection(target).with_compared_event(None),
-            Action::Hover(hovered) => Session { hovered, ..self.clone() },
-            Action::ToggleClocks => self.clone().with_clocks(!self.shows_clocks()),
-            Action::ClearSelectionOrCut if self.demonstration_spec().is_some() => {
+            Action::Speed(speed) => self.changed(|it| it.transport.set_speed(speed)),
+            Action::Select(target) => self.clone().with_selection(target).with_compared(None),
+            Action::Hover(hovered) => self.changed(|it| it.selection.hover(hovered)),
+            Action::ToggleClocks => self.clone().with_clocks(!self.inspector().shows_clocks()),
+            Action::ClearSelectionOrCut if self.settings().demonstration_spec().is_some() => {
                 self.clone().with_showing(None)
             }
-            Action::ClearSelectionOrCut if self.selected.is_some() => {
+            Action::ClearSelectionOrCut if self.selected().is_some() => {
                 self.clone().with_selection(None)
             }
-            Action::ClearSelectionOrCut if self.setting_in_all_values.is_some() => {
-                Session { setting_in_all_values: None, ..self.clone() }
+            Action::ClearSelectionOrCut if self.changes.setting_in_all_values().is_some() => {
+                self.changed(|it| it.changes.show_all_values(None))
             }
             Action::ClearSelectionOrCut => self.clone().with_cut(None),
             Action::ShowPreviousRun(shows_previous_run) => {
-                Session { shows_previous_run, ..self.clone() }
+                self.changed(|it| it.changes.set_shows_previous_run(shows_previous_run))
             }
-            Action::BackToStory if self.live.is_some() && self.story_return_link.is_none() => {
-                self.switched_to(catalog, self.left_story())
+            Action::BackToStory
+                if self.live().is_some() && self.reading.return_link().is_none() =>
+            {
+                self.switched_to(catalog, self.acting().left_story())
             }
             Action::BackToStory => match self.rerun_link(&action) {
-                Some(link) => Session { story_return_link: None, ..self.opened(catalog, link) },
-                None if self.demonstration_spec().is_some() => self.clone().with_showing(None),
+                Some(link) => self.opened_with_story(catalog, link),
+                None if self.settings().demonstration_spec().is_some() => {
+                    self.clone().with_showing(None)
+                }
                 None => self.clone(),
             },
-            Action::Guess(part, guess) => {
-                let mut next = self.clone();
-                next.guesses.insert(part, guess);
+            Action::Guess(part, guess) => self.changed(|it| it.reading.answer(part, guess)),
+            Action::SetParam(name, text) => self.with_setting(catalog, name, text.as_deref()),
+            Action::SetParams(all) => {
+                let mut next = self.with_settings(catalog, &chosen(&all));
+                next.changes.forget_rejection();
                 next
             }
-            Action::SetParam(name, text) => self.with_setting(catalog, name, text.as_deref()),
-            Action::SetParams(all) => self.with_settings(catalog, &chosen(&all)).without_note(),
             Action::ShowDemonstration(showing) => self.clone().with_showing(showing.as_ref()),
-            Action::ShowAllValues(_) if self.exercise.is_some() => self.clone(),
-            Action::ShowAllValues(setting_in_all_values) if self.demonstration_spec().is_some() => {
-                Session { setting_in_all_values, ..self.clone().with_showing(None) }
-            }
-            Action::ShowAllValues(setting_in_all_values) => {
-                Session { setting_in_all_values, ..self.clone() }
+            Action::ShowAllValues(_) if self.exercise().is_some() => self.clone(),
+            Action::ShowAllValues(setting) => {
+                let next = self.changed(|it| it.changes.show_all_values(setting));
+                if self.settings().demonstration_spec().is_some() {
+                    next.with_showing(None)
+                } else {
+                    next
+                }
             }
             Action::Step
             | Action::StepBack
@@ -145,7 +151,7 @@ impl Session {
             | Action::Seek(_)
             | Action::SetPresentationMode(_) => self.clone(),
             Action::Cue(cue) => {
-                Session { free_play_cue: Some(cue), ..self.clone().with_selection(None) }
+                self.changed(|it| it.free_play.set_cue(Some(cue))).with_selection(None)
             }
             Action::Open(link) => self.visited(catalog, catalog.normalize(*link)),
             _ => (on_demand::later().apply_deferred_action)(self, catalog, &action),
@@ -158,13 +164,15 @@ impl Session {
         match action.clone() {
             Action::CompareEvents(event) => self.clone().with_compared_event(event),
             Action::SelectCurrentEvent => {
-                let here = Target::Event(self.cursor);
-                self.clone().with_selection(Some(here)).with_compared_event(None)
+                let here = Target::Event(self.cursor());
+                self.clone().with_selection(Some(here)).with_compared(None)
             }
-            Action::CompareWithCurrentEvent => self.clone().with_compared_event(Some(self.cursor)),
+            Action::CompareWithCurrentEvent => {
+                self.clone().with_compared_event(Some(self.cursor()))
+            }
             Action::CompareNodes(node, other) => self.clone().with_compared_node(node, other),
             Action::SelectCellOrigin(node, row, cell) => {
-                match self.last_cell_change(node, &row, &cell) {
+                match self.inspector().last_cell_change(node, &row, &cell) {
                     Some(event) => self.clone().with_selection(Some(Target::Event(event))),
                     None => self.clone(),
                 }
@@ -172,30 +180,27 @@ impl Session {
             Action::ToggleCut => self.clone().with_cut_toggled(),
             Action::SelectNext(kind) => self.clone().select_next(kind),
             Action::Cut(cut) => self.clone().with_cut(cut),
-            Action::LeaveStory if self.story_return_link.is_some() => self.clone(),
+            Action::LeaveStory if self.reading.return_link().is_some() => self.clone(),
             Action::LeaveStory => {
-                let free = match &self.exercise {
-                    Some(_) => self.opened(catalog, self.without_exercise()),
+                let mut free = match self.exercise() {
+                    Some(_) => self.opened(catalog, self.teaching().without_exercise()),
                     None => self.clone(),
                 };
-                Session {
-                    story_return_link: Some(Rc::new(self.own_link())),
-                    pending_parts: 0,
-                    ..free
-                }
+                free.reading.set_return_link(Some(Rc::new(self.settings().own_link())));
+                free.playhead.place_at(free.cursor(), 0);
+                free
             }
-            Action::NarrateRun => {
-                Session { story_return_link: None, ..self.opened(catalog, self.link.clone()) }
-            }
+            Action::NarrateRun => self.opened_with_story(catalog, self.link.clone()),
             Action::SetNotes(notes) => self.clone().with_notes(&notes),
-            Action::AddIntervention(text) => self.intervened(catalog, self.intervention(&text)),
-            Action::AddTimedIntervention(text) if self.exercise.is_some() => {
+            Action::AddIntervention(text) => {
+                self.intervened(catalog, self.acting().intervention(&text))
+            }
+            Action::AddTimedIntervention(text) if self.exercise().is_some() => {
                 self.intervened(catalog, (self.link.interventions.len(), text))
             }
-            Action::SetClock(node, offset_us, rate_ppm) => {
-                self.intervened(catalog, self.clock_intervention(node, offset_us, rate_ppm))
-            }
-            Action::Reset if self.exercise.is_some() => self.restarted(catalog),
+            Action::SetClock(node, offset_us, rate_ppm) => self
+                .intervened(catalog, self.acting().clock_intervention(node, offset_us, rate_ppm)),
+            Action::Reset if self.exercise().is_some() => self.restarted(catalog),
             Action::SwitchLine(..)
             | Action::AddTimedIntervention(_)
             | Action::DeliverAt(..)
@@ -210,19 +215,25 @@ impl Session {
                 None => self.clone(),
             },
             Action::ShowOperatorRows(node, operator) => {
-                let next = self.clone().with_selection(Some(Target::Node(node)));
-                Session { shown_query_operator: Some(operator), ..next }
+                let mut next = self.clone().with_selection(Some(Target::Node(node)));
+                next.selection.show_operator(operator);
+                next
             }
             Action::DiscardPreviousRun => {
-                let next = Session {
-                    previous_run: None,
-                    before: None,
-                    digest_match: None,
-                    ..self.clone()
-                };
+                let mut next = self.clone();
+                next.changes.set_previous_run(None);
+                next.changes.set_before(None);
+                next.report.forget_digest();
                 next.with_showing_of(self)
             }
             _ => self.clone(),
         }
+    }
+
+    /// Returns a copy of this session, after `change`.
+    fn changed(&self, change: impl FnOnce(&mut Session)) -> Session {
+        let mut next = self.clone();
+        change(&mut next);
+        next
     }
 }

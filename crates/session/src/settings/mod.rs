@@ -6,8 +6,11 @@
 pub mod change;
 pub mod rehearsal;
 pub mod showing;
+pub(crate) mod state;
 
+use self::state::Choices;
 use super::{Action, Declarations, Session};
+use crate::SettingsView;
 use crate::story::origin::Origin;
 use course::catalog::Catalog;
 use lesson::Param;
@@ -19,19 +22,6 @@ use sim::time::Time;
 use std::rc::Rc;
 use what_if::ConditionalRequests;
 
-/// The learner's choices of settings.
-#[derive(Clone, Default)]
-pub(super) struct Choices {
-    /// The names of the settings that the learner has changed.
-    touched: Vec<&'static str>,
-    /// The result of the latest change.
-    latest: Option<Rc<AppliedChange>>,
-    /// The reason why the latest value was not used as it was typed.
-    pub(super) note: Option<Rc<str>>,
-    /// The name of the setting that the note is about.
-    noted: &'static str,
-}
-
 /// Returns the symbol by which a setting's label names it: "R", or the φ of "Alert at φ".
 fn symbol(label: &str) -> Option<&str> {
     let last = label.rsplit(' ').next()?;
@@ -39,25 +29,26 @@ fn symbol(label: &str) -> Option<&str> {
     is_symbol.then_some(last)
 }
 
-type Changes<'c> = [(&'static str, Option<&'c str>)];
+/// The names of settings, each with its new text, or `None` for its default.
+pub(crate) type NewValues<'c> = [(&'static str, Option<&'c str>)];
 
-impl Session {
+impl<'s> SettingsView<'s> {
     /// Returns the names and labels of the settings above the scene. An exercise has none, because
     /// it has its own list of changeable settings.
-    pub fn key_settings(&self) -> Vec<(&'static str, &'static str)> {
+    pub fn key_settings(self) -> Vec<(&'static str, &'static str)> {
         let hidden = self.chapter().map_or(&[][..], |(_, chapter)| chapter.hidden_settings);
         let all = self.storyboard().map_or(&[][..], |storyboard| storyboard.shown_settings);
         let shown =
-            all.iter().filter(|(name, _)| self.exercise.is_none() && !hidden.contains(name));
+            all.iter().filter(|(name, _)| self.exercise().is_none() && !hidden.contains(name));
         shown.copied().collect()
     }
 
     /// Returns a label such as "Set N, R and W", and the link to the next chapter, if that chapter
     /// has settings above the scene and this one has none of them.
-    pub fn key_settings_shortcut(&self) -> Option<(String, Link)> {
+    pub fn key_settings_shortcut(self) -> Option<(String, Link)> {
         let (index, _) =
-            self.chapter().filter(|_| self.follows_story() && self.notes.is_empty())?;
-        let storyboard = self.storyboard?;
+            self.chapter().filter(|_| self.follows_story() && self.reading.notes().is_empty())?;
+        let storyboard = self.storyboard()?;
         let next = storyboard.chapters.get(index + 1).filter(|_| index == 0)?;
         let link = next.link(&self.link.pattern);
         let Declarations { params, values, .. } = &*self.declared;
@@ -80,42 +71,31 @@ impl Session {
         Some((format!("Set {}", english_list(&symbols)), link))
     }
 
-    /// Returns the reason why the value that the learner typed last was not used as it was typed.
-    pub fn rejected_value_reason(&self) -> Option<&str> {
-        self.choices.note.as_deref()
-    }
-
-    /// Returns the name of the setting that [`rejected_value_reason`](Self::rejected_value_reason)
-    /// is about.
-    pub fn rejected_value_setting(&self) -> &'static str {
-        self.choices.noted
-    }
-
     /// Returns the names of the settings that have another value because the learner chose it.
-    pub fn learner_settings(&self) -> Vec<&'static str> {
-        let base = match &self.exercise {
+    pub fn learner_settings(self) -> Vec<&'static str> {
+        let base = match self.exercise() {
             Some(exercise) => exercise.start.clone(),
-            None => self.base_of(&self.link, self.place.chapter_index()),
+            None => self.base_of(&self.link, self.place().chapter_index()),
         };
         let theirs = self.declared.params.resolve(&base.params).0;
         let Declarations { params, values, .. } = &*self.declared;
         let differs =
             |name: &&str| params.get(name).is_some() && theirs.get(name) != values.get(name);
-        self.choices.touched.iter().copied().filter(differs).collect()
+        self.changes.choices.touched.iter().copied().filter(differs).collect()
     }
 
     /// Returns the action that gives `param` the value that it has in the exercise, the chapter or
     /// free play as they open, or else its default. Returns `None` if there is nothing to reset.
-    pub fn reset_action(&self, param: &Param) -> Option<Action> {
+    pub fn reset_action(self, param: &Param) -> Option<Action> {
         let Declarations { params, values, .. } = &*self.declared;
-        let prepared = self.starting_value(param).or_else(|| {
-            let base = self.base_of(&self.link, self.place.chapter_index());
+        let prepared = self.teaching().starting_value(param).or_else(|| {
+            let base = self.base_of(&self.link, self.place().chapter_index());
             base.param(param.name).map(|_| params.resolve(&base.params).0.get(param.name))
         });
         let is_set = self.link.param(param.name).is_some();
         let is_changed = match prepared {
             // A run that branched off from the story never had the settings of free play.
-            Some(_) if !is_set && !self.choices.touched.contains(&param.name) => false,
+            Some(_) if !is_set && !self.changes.choices.touched.contains(&param.name) => false,
             Some(value) => value != values.get(param.name),
             None => is_set,
         };
@@ -124,45 +104,16 @@ impl Session {
 
     /// Returns the prepared link that `link` is based on: the opening of free play, its chapter, or
     /// the defaults. `chapter` is given if it is known.
-    fn base_of(&self, link: &Link, chapter: Option<usize>) -> Link {
-        if let Some(lesson) = self.lesson.filter(|_| is_live(link)) {
+    fn base_of(self, link: &Link, chapter: Option<usize>) -> Link {
+        if let Some(lesson) = self.lesson().filter(|_| is_live(link)) {
             return lesson.free_play();
         }
-        let chapter = self.storyboard.zip(chapter.or_else(|| self.chapter_behind(link)));
+        let chapter = self.storyboard().zip(chapter.or_else(|| self.story().chapter_behind(link)));
         chapter.map(|(all, index)| all.chapters[index].link(&link.pattern)).unwrap_or_default()
     }
 
-    /// Returns the session with the setting `name` set to `text`, or to its default for `None`.
-    pub(super) fn with_setting(
-        &self,
-        catalog: &Catalog,
-        name: &'static str,
-        text: Option<&str>,
-    ) -> Session {
-        let mut next = self.with_settings(catalog, &[(name, text)]);
-        let typed = self.declared.params.get(name).zip(text);
-        next.choices.noted = name;
-        next.choices.note = typed.and_then(|(param, text)| self.note_about(param, text));
-        next
-    }
-
-    pub(super) fn without_note(mut self) -> Session {
-        self.choices.note = None;
-        self
-    }
-
-    pub(super) fn with_settings(&self, catalog: &Catalog, changes: &Changes<'_>) -> Session {
-        let Some(applied) = self.applied(changes).map(Rc::new) else { return self.clone() };
-        let mut next = self.rerun(catalog, applied.link.clone());
-        next.choices.latest = Some(applied.clone());
-        let names: Vec<&str> = changes.iter().map(|(name, _)| *name).collect();
-        next.choices.touch(&names);
-        next.setting_in_all_values = next.setting_in_all_values.and(names.first().copied());
-        next.with_change_from(catalog, self, &names, &applied).with_showing_of(self)
-    }
-
-    fn note_about(&self, param: &Param, text: &str) -> Option<Rc<str>> {
-        let (values, label) = (&self.declared.values, self.setting_label(param));
+    pub(crate) fn note_about(self, param: &Param, text: &str) -> Option<Rc<str>> {
+        let (values, label) = (&self.declared.values, self.declared.setting_label(param));
         param.parse(text, values).err()?;
         let (least, most) = param.range_for(values);
         let note = match param.nearest_valid(text, values) {
@@ -178,29 +129,31 @@ impl Session {
         Some(note.into())
     }
 
-    fn latest_change(&self) -> Option<&AppliedChange> {
-        self.choices.latest.as_deref().filter(|it| it.link.params == self.link.params)
+    fn latest_change(self) -> Option<&'s AppliedChange> {
+        self.changes.choices.latest.as_deref().filter(|it| it.link.params == self.link.params)
     }
 
     /// Returns a link with the settings as the learner asked for them, before any had to move.
-    pub(super) fn wanted_link(&self) -> &Link {
+    pub(super) fn wanted_link(self) -> &'s Link {
         self.latest_change().map_or(&self.link, |it| &it.requested_settings)
     }
 
     /// Returns the result of changing this run's settings, or `None` if a text is not a value.
-    pub(super) fn applied(&self, changes: &Changes<'_>) -> Option<AppliedChange> {
+    pub(super) fn applied(self, changes: &NewValues<'_>) -> Option<AppliedChange> {
         // A live link keeps the spelling in which it was typed.
         let params = self.declared.params.canonicalize(&self.link.params);
         let with = self.link.with.clone().filter(|_| self.demonstration_spec().is_none());
-        let (lesson, origin) =
-            (self.lesson?, self.place.origin().filter(|_| self.keeps_faults_in_story()));
+        let (lesson, origin) = (
+            self.lesson()?,
+            self.place().origin().filter(|_| self.story().keeps_faults_in_story()),
+        );
         let place = origin.and_then(Origin::script_location);
-        let old = ConditionalRequests::of(lesson, place, &self.link, &self.baselines)
+        let old = ConditionalRequests::of(lesson, place, &self.link, self.reading.baselines())
             .unpin_requests_after(self.link.clone(), Time(0));
         let link = Link { params, with, ..old.clone() };
         let wanted = self.latest_change().map_or(&link, |it| &it.requested_settings);
         let mut applied = setting_change::apply(lesson, (&link, wanted), changes).ok()?;
-        if self.exercise.is_some() {
+        if self.exercise().is_some() {
             // An exercise judges each changed setting, so no other one may move. It also gives an
             // omitted setting its own value, so even a default is written.
             let (params, values) = (&self.declared.params, &self.declared.values);
@@ -211,74 +164,48 @@ impl Session {
                 let text = param.text(value.unwrap_or_else(|| param.default_for(values)));
                 applied.link = applied.link.with_param(name, Some(&text));
             }
-        } else if self.live.is_none() {
-            self.adapt_chapter_script(&old, changes, &mut applied);
-            let requests = ConditionalRequests::of(lesson, place, &applied.link, &self.baselines);
+        } else if self.live().is_none() {
+            self.story().adapt_chapter_script(&old, changes, &mut applied);
+            let requests =
+                ConditionalRequests::of(lesson, place, &applied.link, self.reading.baselines());
             applied.link = requests.pin_requests_after(lesson, applied.link.clone(), Time(0));
         }
         Some(applied)
     }
 
     /// Returns the link that opens free play: where the learner left it, and with their settings.
-    pub fn free_play_link(&self) -> Option<Link> {
-        let opening = self.lesson?.free_play();
-        Some(self.with_choices(self.last_free_play_link().cloned().unwrap_or(opening)))
+    pub fn free_play_link(self) -> Option<Link> {
+        let opening = self.lesson()?.free_play();
+        Some(
+            self.link_with_choices(self.acting().last_free_play_link().cloned().unwrap_or(opening)),
+        )
     }
 
     /// Returns `link`, which belongs to the other mode, with the settings that the learner chose.
-    pub(super) fn with_choices(&self, link: Link) -> Link {
+    pub(super) fn link_with_choices(self, link: Link) -> Link {
         let texts = self.choices_missing_from(&link);
         let apply = |lesson| setting_change::apply(lesson, (&link, &link), &borrowed(&texts)).ok();
-        let Some(mut applied) = self.lesson.filter(|_| !texts.is_empty()).and_then(apply) else {
+        let Some(mut applied) = self.lesson().filter(|_| !texts.is_empty()).and_then(apply) else {
             return link;
         };
         if !is_live(&link) {
-            self.adapt_chapter_script(&link, &borrowed(&texts), &mut applied);
+            self.story().adapt_chapter_script(&link, &borrowed(&texts), &mut applied);
         }
         applied.link
     }
 
-    /// Opens `link`, which belongs to the other mode, and applies the learner's choices.
-    pub(super) fn switched_to(&self, catalog: &Catalog, link: Link) -> Session {
-        let texts = self.choices_missing_from(&link);
-        let other = Session { story_return_link: None, ..self.opened(catalog, link) };
-        let mut next =
-            if texts.is_empty() { other } else { other.with_settings(catalog, &borrowed(&texts)) };
-        next.choices.touch(&self.choices.touched);
-        next
-    }
-
-    /// Opens `link`. If it returns to free play with settings that affect the learner's earlier
-    /// actions, the change is shown as if it had been made there.
-    pub(super) fn visited(&self, catalog: &Catalog, link: Link) -> Session {
-        let is_switch = self.live.is_none()
-            && is_live(&link)
-            && self.free_play_link().is_some_and(|it| it.same_run(&link));
-        if let Some(left) = self
-            .last_free_play_link()
-            .filter(|left| is_switch && left.interventions != link.interventions)
-        {
-            return self.switched_to(catalog, left.clone());
-        }
-        let mut next = self.opened(catalog, link);
-        let mut edited = next.choices_in_link().touched;
-        edited.retain(|it| !is_switch && next.link.param(it) != self.link.param(it));
-        next.choices.touch(&edited);
-        next
-    }
-
     /// Returns the changes that give `link`, a link of the other mode, the learner's choices.
     /// A setting that they have put back goes back there too, to the value of that mode.
-    fn choices_missing_from(&self, link: &Link) -> Vec<(&'static str, Option<String>)> {
-        if self.choices.touched.is_empty() || self.exercise.is_some() {
+    pub(crate) fn choices_missing_from(self, link: &Link) -> Vec<(&'static str, Option<String>)> {
+        if self.changes.choices.touched.is_empty() || self.exercise().is_some() {
             return Vec::new();
         }
         let (params, own) = (&self.declared.params, &self.declared.values);
         let theirs = params.resolve(&link.params).0;
-        let own_base = self.base_of(&self.link, self.place.chapter_index());
+        let own_base = self.base_of(&self.link, self.place().chapter_index());
         let their_base = self.base_of(link, None);
         let change = |param @ Param { name, .. }: &Param| {
-            if self.is_branch() || self.link.param(name) != own_base.param(name) {
+            if self.free_play.is_branch() || self.link.param(name) != own_base.param(name) {
                 let value = own.get(name);
                 return (theirs.get(name) != value).then(|| (*name, Some(param.text(value))));
             }
@@ -287,23 +214,23 @@ impl Session {
         };
         params
             .iter()
-            .filter(|it| self.choices.touched.contains(&it.name))
+            .filter(|it| self.changes.choices.touched.contains(&it.name))
             .filter_map(change)
             .collect()
     }
 
     /// Returns the choices of this newly opened session: the settings in which its link differs
     /// from the chapter or the opening that it is based on. Prepared runs have none.
-    pub(super) fn choices_in_link(&self) -> Choices {
-        if self.is_unchanged_original()
-            || self.is_branch()
-            || self.lesson.is_none()
-            || self.exercise.is_some()
+    pub(super) fn choices_in_link(self) -> Choices {
+        if self.story().is_unchanged_original()
+            || self.free_play.is_branch()
+            || self.lesson().is_none()
+            || self.exercise().is_some()
         {
             return Choices::default();
         }
         let (params, own) = (&self.declared.params, &self.declared.values);
-        let base = self.base_of(&self.link, self.place.chapter_index());
+        let base = self.base_of(&self.link, self.place().chapter_index());
         let theirs = params.resolve(&base.params).0;
         let is_own =
             |name: &&str| self.link.param(name).is_some() && theirs.get(name) != own.get(name);
@@ -312,30 +239,23 @@ impl Session {
     }
 
     /// Returns the choices of the newly opened session `fresh`, which follows this one.
-    pub(super) fn choices_for(&self, fresh: &Session) -> Choices {
-        let mut choices = Choices { note: None, ..self.choices.clone() };
-        if fresh.live.is_some() == self.live.is_some() {
-            if fresh.place.is_in_chapter()
-                && fresh.place.chapter_index() != self.place.chapter_index()
+    pub(super) fn choices_for(self, fresh: &Session) -> Choices {
+        let mut choices = self.changes.choices.clone();
+        if fresh.live().is_some() == self.live().is_some() {
+            if fresh.place().is_in_chapter()
+                && fresh.place().chapter_index() != self.place().chapter_index()
             {
                 return Choices::default();
             }
             let is_same = |it: &&'static str| fresh.link.param(it) == self.link.param(it);
-            let is_opened = fresh.experiment().is_some() || fresh.exercise.is_some();
+            let is_opened = fresh.story().experiment().is_some() || fresh.exercise().is_some();
             choices.touched.retain(|it| !is_opened || is_same(it));
         }
         choices
     }
 }
 
-impl Choices {
-    fn touch(&mut self, names: &[&'static str]) {
-        self.touched.retain(|name| !names.contains(name));
-        self.touched.extend(names);
-    }
-}
-
-fn borrowed<'t>(
+pub(crate) fn borrowed<'t>(
     texts: &'t [(&'static str, Option<String>)],
 ) -> Vec<(&'static str, Option<&'t str>)> {
     texts.iter().map(|(name, text)| (*name, text.as_deref())).collect()

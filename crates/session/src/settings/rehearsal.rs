@@ -51,7 +51,7 @@ impl SettingsWarmUp {
             Phase::Choose => {
                 let Some(action) = self.changes.next() else { return WarmUpStep::Done };
                 if let Some((lesson, link)) =
-                    self.session.lesson.zip(self.session.rerun_link(&action))
+                    self.session.lesson().zip(self.session.rerun_link(&action))
                 {
                     let run = lesson.derive(&link);
                     self.phase = Phase::Simulate(action, link.into(), run);
@@ -86,11 +86,13 @@ impl SettingsWarmUp {
 
 /// Returns the changes to rehearse. Numbers come first, because a drag suffers most from a delay.
 fn likely_changes(session: &Session) -> Vec<Action> {
-    if session.live.is_some() || session.exercise.is_some() || session.trace.last() > EVENTS_MAX {
+    if session.live().is_some() || session.exercise().is_some() || session.trace.last() > EVENTS_MAX
+    {
         return Vec::new();
     }
     let present = &session.declared.values;
     let (options, numbers): (Vec<_>, Vec<_>) = session
+        .settings()
         .key_settings()
         .iter()
         .filter_map(|(name, _)| session.declared.params.get(name))

@@ -1,6 +1,7 @@
 //! Carries the reader's answers from one run to the next. An answer belongs to its question, since
 //! a part may ask another one, or have another right answer, once the run has changed.
 
+use crate::StoryView;
 use crate::{Guess, Session};
 use lesson::run::Trace;
 use lesson::run::trace::Question;
@@ -46,17 +47,18 @@ impl Answer {
     }
 }
 
-impl Session {
+impl StoryView<'_> {
     /// Returns, for each question that the reader has answered in any chapter, whether the answer
     /// was right.
-    pub fn answer_correctness(&self) -> Vec<bool> {
+    pub fn answer_correctness(self) -> Vec<bool> {
         self.verdicts_until(u32::MAX).values().copied().collect()
     }
 
     /// Returns the verdicts of earlier runs, and those that this run gives up to `event`.
-    fn verdicts_until(&self, event: u32) -> SortedMap<&'static str, bool> {
-        let mut verdicts = self.answered.verdicts.clone();
-        for (part, guess) in self.guesses.iter().filter(|_| self.place.is_in_chapter()) {
+    fn verdicts_until(self, event: u32) -> SortedMap<&'static str, bool> {
+        let mut verdicts = self.reading.answered.verdicts.clone();
+        for (part, guess) in self.reading.guesses().iter().filter(|_| self.place().is_in_chapter())
+        {
             let answer =
                 asked(&self.trace, part).and_then(|(question, _)| question.revealed_answer);
             if let (Guess::Chose(chosen), Some((right, decided))) = (*guess, answer)
@@ -71,13 +73,13 @@ impl Session {
     /// Returns the guesses and the earlier answers for `fresh`, a run that is the same as this one
     /// before the event `until`.
     pub(crate) fn answers_for(
-        &self,
+        self,
         fresh: &Trace,
         until: u32,
     ) -> (SortedMap<&'static str, Guess>, Answers) {
         let run = self.trace.digest();
-        let mut answers = self.answered.clone();
-        answers.verdicts = self.verdicts_until(self.furthest_seen);
+        let mut answers = self.reading.answered.clone();
+        answers.verdicts = self.verdicts_until(self.playhead.furthest_seen());
         answers.runs.retain(|other| *other != run);
         answers.runs.drain(..answers.runs.len().saturating_sub(RUNS_REMEMBERED - 1));
         answers.given.retain(|answer| answers.runs.contains(&answer.run));
@@ -85,7 +87,7 @@ impl Session {
         answers.runs.push(run);
 
         let mut guesses = SortedMap::new();
-        for (&part, &guess) in self.guesses.iter() {
+        for (&part, &guess) in self.reading.guesses().iter() {
             let Some((question, _)) = asked(&self.trace, part) else { continue };
             let answer = Answer {
                 run,
@@ -97,7 +99,8 @@ impl Session {
             if answer.asked_in(fresh).is_some_and(|event| event < until) {
                 // An answer is not graded again if the reader has seen an outcome that has changed.
                 let decided = question.revealed_answer.map(|(_, event)| event);
-                let is_stale = decided.is_some_and(|it| it >= until && it <= self.furthest_seen);
+                let is_stale =
+                    decided.is_some_and(|it| it >= until && it <= self.playhead.furthest_seen());
                 guesses.insert(part, if is_stale { Guess::Skipped } else { guess });
             }
             answers.given.push(Rc::new(answer));

@@ -3,40 +3,41 @@
 
 use super::experiments;
 use crate::Session;
+use crate::StoryView;
 use lesson::link::Link;
 use lesson::live::is_live;
 use std::rc::Rc;
 
-impl Session {
+impl<'s> StoryView<'s> {
     /// Returns the link behind a part's button. `query` is that link without the pattern's name.
-    pub fn part_button_link(&self, query: &str) -> Link {
+    pub fn part_button_link(self, query: &str) -> Link {
         let link = Link::parse(&format!("{}?{query}", self.link.pattern));
-        let is_chapter = self.storyboard.is_some_and(|it| it.chapter_of(&link).is_some());
-        let lesson = self.lesson.filter(|_| !is_chapter && link.origin().is_none());
+        let is_chapter = self.storyboard().is_some_and(|it| it.chapter_of(&link).is_some());
+        let lesson = self.lesson().filter(|_| !is_chapter && link.origin().is_none());
         let opening =
             lesson.and_then(|it| Some(experiments::link_to(it, experiments::find(it, &link)?)));
         opening.unwrap_or(link)
     }
 
     /// Returns the link to the part that opened this run.
-    pub fn detour_origin(&self) -> Option<&Link> {
-        self.left.detour_origin.as_deref().filter(|_| self.follows_story())
+    pub fn detour_origin(self) -> Option<&'s Link> {
+        self.left.detour_origin().filter(|_| self.follows_story())
     }
 
     /// Returns the [part that opened this run](Self::detour_origin), once the run has been told.
-    pub fn detour_return_link(&self) -> Option<&Link> {
-        self.detour_origin().filter(|_| self.is_at_story_end() && !self.playing)
+    pub fn detour_return_link(self) -> Option<&'s Link> {
+        self.detour_origin().filter(|_| self.is_at_story_end() && !self.is_playing())
     }
 
     /// Returns the [part that opened this run](Self::detour_origin), if no part is left to go back
     /// to.
-    pub(crate) fn before_detour(&self) -> Option<&Link> {
+    pub(crate) fn before_detour(self) -> Option<&'s Link> {
         let mut events = self.trace.parts.iter().filter_map(|part| part.trigger_event);
-        self.detour_origin().filter(|_| events.all(|event| event >= self.cursor))
+        self.detour_origin().filter(|_| events.all(|event| event >= self.cursor()))
     }
 
     /// Returns the label of the buttons that lead to [`detour_origin`](Self::detour_origin).
-    pub fn way_back_label(&self) -> &'static str {
+    pub fn way_back_label(self) -> &'static str {
         if self.detour_origin().is_some_and(is_live) {
             "Back to Free play"
         } else {
@@ -44,29 +45,7 @@ impl Session {
         }
     }
 
-    /// Returns this session as an example that was opened from `before`. A series of examples leads
-    /// back to the run in which it began.
-    pub fn opened_as_example(mut self, before: &Session) -> Session {
-        let here = || Link { run: None, ..before.own_link() };
-        self.left.detour_origin =
-            Some(Rc::new(before.detour_origin().cloned().unwrap_or_else(here)));
-        self
-    }
-
-    /// Returns this session, which follows `before`, with the way back to the part that opened it.
-    pub(crate) fn with_detour_from(mut self, before: &Session) -> Session {
-        self.left.detour_origin = if self.place.is_in_chapter() || !self.follows_story() {
-            None
-        } else if before.has_button_for(&self.link) {
-            Some(Rc::new(before.story_link()))
-        } else {
-            let id = |it: &Session| Some((it.trace.pattern, it.original_experiment()?.id));
-            before.left.detour_origin.clone().filter(|_| id(before) == id(&self))
-        };
-        self
-    }
-
-    fn has_button_for(&self, link: &Link) -> bool {
+    pub(crate) fn has_button_for(self, link: &Link) -> bool {
         let mut runs = self.part().into_iter().flat_map(|part| &part.run_buttons);
         runs.any(|(_, query)| self.part_button_link(query).same_run(link))
     }

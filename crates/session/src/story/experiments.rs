@@ -4,6 +4,7 @@
 
 use super::place::StoryPlace;
 use crate::Session;
+use crate::StoryView;
 use export::narrator::is_about_faults;
 use lesson::link::Link;
 use lesson::narration::ENDING_PART_ID;
@@ -87,10 +88,10 @@ pub(crate) fn drop_repeats(trace: &mut Trace, story: &Trace) {
     });
 }
 
-impl Session {
+impl<'s> StoryView<'s> {
     /// Returns the experiment that this run belongs to. A chapter is not an experiment.
-    pub fn experiment(&self) -> Option<&'static Experiment> {
-        match self.place {
+    pub fn experiment(self) -> Option<&'static Experiment> {
+        match *self.place() {
             StoryPlace::Experiment(experiment) | StoryPlace::WithStops { experiment, .. } => {
                 Some(experiment)
             }
@@ -99,8 +100,8 @@ impl Session {
     }
 
     /// Returns the result of an experiment in a sentence, once it has been played to its end.
-    pub fn experiment_result(&self) -> Option<String> {
-        self.experiment().filter(|_| self.cursor == self.trace.last())?;
+    pub fn experiment_result(self) -> Option<String> {
+        self.experiment().filter(|_| self.cursor() == self.trace.last())?;
         let (statements, verdicts) = (self.trace.plain_statements(), self.trace.verdicts.iter());
         let broken = verdicts.filter(|it| matches!(it.status, VerdictStatus::Broken(..)));
         let unjudged = self.trace.verdicts.iter().find_map(|it| match &it.status {
@@ -116,9 +117,9 @@ impl Session {
         })
     }
 
-    /// Like [`Session::experiment_result`], but with the story's ending, which tells each broken
+    /// Like [`experiment_result`](crate::StoryView::experiment_result), but with the story's ending, which tells each broken
     /// guarantee and each failed request. Declared stops end with their own result.
-    pub fn experiment_ending(&self) -> Option<String> {
+    pub fn experiment_ending(self) -> Option<String> {
         let result = self.experiment_result().filter(|_| self.declared_stops().is_empty())?;
         let Some(ending) = self.trace.parts.iter().find(|part| part.name == ENDING_PART_ID) else {
             return Some(result);
@@ -134,30 +135,30 @@ impl Session {
     /// Returns the event at which an experiment opens, which is just before the link's first
     /// command or fault. If the link has neither, the experiment opens just before the first story
     /// part. It never opens past a violation.
-    pub(crate) fn setup(&self) -> u32 {
-        let first = match self.place {
+    pub(crate) fn setup(self) -> u32 {
+        let first = match *self.place() {
             StoryPlace::WithStops { first_told, .. } => first_told,
             _ => first_told_event(&self.trace),
         };
-        first.saturating_sub(1).max(self.opening())
+        first.saturating_sub(1).max(self.teaching().opening())
     }
 
     /// Returns the event just before the first declared stop, or else the [setup](Self::setup).
-    pub(crate) fn intro(&self) -> u32 {
+    pub(crate) fn intro(self) -> u32 {
         let first = self.declared_stops().first().and_then(|stop| stop.trigger_event);
         first.map_or_else(|| self.setup(), |event| event.saturating_sub(1))
     }
 
     /// Whether the cursor is at the last event, or has reached an experiment's last declared stop.
-    pub fn is_at_story_end(&self) -> bool {
+    pub fn is_at_story_end(self) -> bool {
         let is_told = self.follows_story() && self.next_note().is_none();
         let last_stop =
             self.declared_stops().last().and_then(|stop| stop.trigger_event).filter(|_| is_told);
-        self.cursor >= last_stop.unwrap_or(self.trace.last())
+        self.cursor() >= last_stop.unwrap_or(self.trace.last())
     }
 
-    pub(crate) fn declared_stops(&self) -> &[StoryPart] {
-        let has_stops = matches!(self.place, StoryPlace::WithStops { .. } | StoryPlace::Found);
+    pub(crate) fn declared_stops(self) -> &'s [StoryPart] {
+        let has_stops = matches!(*self.place(), StoryPlace::WithStops { .. } | StoryPlace::Found);
         if has_stops { &self.trace.parts } else { &[] }
     }
 }
@@ -200,7 +201,7 @@ mod tests {
                 let explains = kept.iter().filter_map(answer).any(|(_, event)| event == at);
                 assert!(is_new || explains, "{link} repeats {}", part.name);
             } else {
-                assert!(!is_new || at <= experiment.setup(), "{link} omits {}", part.name);
+                assert!(!is_new || at <= experiment.story().setup(), "{link} omits {}", part.name);
                 dropped += 1;
             }
         }
@@ -217,18 +218,21 @@ mod tests {
             {
                 let experiment = lesson.experiment(id).expect("an experiment");
                 let session = open(link_to(lesson, experiment));
-                assert_eq!(session.experiment().map(|it| it.id), Some(experiment.id));
+                assert_eq!(session.story().experiment().map(|it| it.id), Some(experiment.id));
                 assert_eq!(session.complaints().count(), 0, "{id}");
-                let past = &session.trace.records[..=session.cursor as usize];
+                let past = &session.trace.records[..=session.cursor() as usize];
                 assert!(past.iter().all(|record| record.violated_guarantees.is_empty()), "{id}");
-                assert_eq!(session.experiment_result(), None, "{id}");
-                assert!(session.update(&catalog(), Action::End).experiment_result().is_some());
+                assert_eq!(session.story().experiment_result(), None, "{id}");
+                assert!(
+                    session.update(&catalog(), Action::End).story().experiment_result().is_some()
+                );
                 assert_ne!(session.share().cursor_event.as_deref(), Some(INTRO), "{id}");
-                skipped += session.cursor;
+                skipped += session.cursor();
 
                 let stored = open(Link { cursor_event: None, ..link_to(lesson, experiment) });
                 assert_eq!(
-                    stored.cursor, stored.trace.opening_event,
+                    stored.cursor(),
+                    stored.trace.opening_event,
                     "a stored link keeps its moment"
                 );
                 let adaptive = without_stops(lesson, stored);
@@ -270,12 +274,17 @@ mod tests {
             let links = experiments.map(|experiment| experiment.opening_link(name));
             let links: Vec<Link> = links.filter(|it| storyboard.chapter_of(it).is_none()).collect();
             let Some(first) = links.first() else { continue };
-            assert_eq!(open(first.clone()).story_link(), Link::of(name));
+            assert_eq!(open(first.clone()).story().story_link(), Link::of(name));
             for chapter in storyboard.chapters {
                 let left = open(chapter.link(name)).update(&catalog, Action::Part(1));
                 let away = links.iter().fold(left.clone(), |it, link| visit(&it, link.clone()));
-                let back = visit(&away, away.story_link());
-                assert_eq!(back.place_in_story(), left.place_in_story(), "{}", left.link);
+                let back = visit(&away, away.story().story_link());
+                assert_eq!(
+                    back.story().place_in_story(),
+                    left.story().place_in_story(),
+                    "{}",
+                    left.link
+                );
             }
         }
     }
@@ -288,6 +297,6 @@ mod tests {
         let changed = crash(&open(Link::parse("quorum?at=10")));
         assert_eq!(changed.chapter().map(|(index, _)| index), Some(1));
         assert_eq!(crash(&changed).link.origin(), Some("chapter.2"));
-        assert!(!changed.update(&catalog, Action::Reset).is_changed());
+        assert!(!changed.update(&catalog, Action::Reset).story().is_changed());
     }
 }

@@ -1,6 +1,7 @@
 //! Collects the parts that the page tells, for `--story` and for the JSON document's field `story`.
 
 use crate::Session;
+use crate::StoryView;
 use export::json::Document;
 use lesson::run::trace::StoryPart;
 use lesson::telling::{OTHER_RUN_EVENT, ToldPart};
@@ -44,13 +45,13 @@ pub(super) struct ExportedRun<'s> {
     pub link: String,
 }
 
-impl Session {
+impl<'s> StoryView<'s> {
     /// Appends the field `story` to the JSON document of this session's run.
-    pub fn append_story<'s>(&'s self, document: Document<'s>) -> impl Serialize {
+    pub fn append_story(self, document: Document<'s>) -> impl Serialize {
         WithStory { document, story: self.exported_parts() }
     }
 
-    pub(super) fn exported_parts(&self) -> Vec<ExportedPart<'_>> {
+    pub(super) fn exported_parts(self) -> Vec<ExportedPart<'s>> {
         let Some((_, chapter)) = self.chapter() else {
             return self.stops().into_iter().flat_map(|stop| stop.parts).map(stop_part).collect();
         };
@@ -63,7 +64,7 @@ impl Session {
         parts
     }
 
-    fn exported_part<'s>(&self, part: &'s ToldPart, narrated: &StoryPart) -> ExportedPart<'s> {
+    fn exported_part(self, part: &'s ToldPart, narrated: &StoryPart) -> ExportedPart<'s> {
         let event = narrated.trigger_event.unwrap_or(OTHER_RUN_EVENT);
         let ToldPart { id, title, text, detail, .. } = part;
         let is_elsewhere = event == OTHER_RUN_EVENT || part.further_run("").is_some();
@@ -89,7 +90,7 @@ impl Session {
         }
     }
 
-    fn exported_run<'s>(&self, (label, query): (&'s str, &str)) -> ExportedRun<'s> {
+    fn exported_run(self, (label, query): (&'s str, &str)) -> ExportedRun<'s> {
         let separator = if query.is_empty() { "" } else { "?" };
         ExportedRun { label, link: format!("{}{separator}{query}", self.link.pattern) }
     }

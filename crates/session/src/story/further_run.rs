@@ -6,6 +6,7 @@
 //! part that has a place in the chapter's own run offers its further run there as a button.
 
 use super::place::{StoryPlace, ToldChapter};
+use crate::StoryView;
 use crate::{Action, Session};
 use course::catalog::Catalog;
 use lesson::link::Link;
@@ -106,53 +107,53 @@ impl FurtherRun {
     }
 }
 
-impl Session {
+impl StoryView<'_> {
     /// Whether this run is the further run of one of the chapter's parts.
-    pub fn is_further_run(&self) -> bool {
-        self.place.further_run().is_some()
+    pub fn is_further_run(self) -> bool {
+        self.place().further_run().is_some()
     }
 
     /// Whether a further run shows its first part before that part's event.
-    pub(crate) fn is_entering_further_run(&self) -> bool {
-        self.place.further_run().is_some_and(|run| self.cursor < run.first_part_event)
+    pub(crate) fn is_entering_further_run(self) -> bool {
+        self.place().further_run().is_some_and(|run| self.cursor() < run.first_part_event)
     }
 
     /// Returns whether **Next part** opens another run of this chapter.
-    pub fn has_next_part_elsewhere(&self) -> bool {
+    pub fn has_next_part_elsewhere(self) -> bool {
         self.part_elsewhere(&Action::NextPart).is_some()
     }
 
     /// Returns the runs that `part` offers as buttons, without the one that is open.
-    pub fn offered_runs<'p>(&self, part: &'p ToldPart) -> &'p [(&'static str, &'static str)] {
+    pub fn offered_runs(self, part: &ToldPart) -> &[(&'static str, &'static str)] {
         part.run_buttons.get(usize::from(self.is_further_run())..).unwrap_or_default()
     }
 
     /// Returns the link to the part that `action` leads to, if that part is in another run of this
     /// chapter.
-    pub(crate) fn part_elsewhere(&self, action: &Action) -> Option<Link> {
+    pub(crate) fn part_elsewhere(self, action: &Action) -> Option<Link> {
         // Another link would drop the notes that a teacher attached to this one.
-        if !self.follows_story() || !self.notes.is_empty() {
+        if !self.follows_story() || !self.reading.notes().is_empty() {
             return None;
         }
         let current = self.parts_shown().checked_sub(1)?;
         let event = self.trace.parts[current].trigger_event?;
         let index = match action {
-            Action::NextPart if self.playing => return None,
-            Action::NextPart | Action::Part(1..) if self.cursor >= event => current + 1,
-            Action::Part(..=-1) if self.cursor <= event => current.checked_sub(1)?,
+            Action::NextPart if self.is_playing() => return None,
+            Action::NextPart | Action::Part(1..) if self.cursor() >= event => current + 1,
+            Action::Part(..=-1) if self.cursor() <= event => current.checked_sub(1)?,
             _ => return None,
         };
         self.link_to_other_run(index)
     }
 
     /// Returns the link to the chapter's part with this index, if it is shown in another run.
-    pub(crate) fn link_to_other_run(&self, index: usize) -> Option<Link> {
+    pub(crate) fn link_to_other_run(self, index: usize) -> Option<Link> {
         let (chapter, pattern) = (self.chapter()?.1, &self.link.pattern);
         let further = chapter.parts.get(index)?.further_run(pattern);
         if self.is_further_run() && self.trace.parts[index].trigger_event.is_some() {
             return None;
         }
-        let link = match (further, &self.place) {
+        let link = match (further, self.place()) {
             (Some((link, _)), _) => link,
             (None, StoryPlace::Chapter(_)) => return None,
             (None, StoryPlace::Further(ToldChapter { changed_run: Some(link), .. }, _)) => {
@@ -161,56 +162,5 @@ impl Session {
             (None, _) => self.written_chapter()?.part_link(pattern, index),
         };
         Some(Link { embed: self.link.embed.clone(), ..link })
-    }
-
-    /// Returns this newly opened session. If it is a further run that follows a changed run of its
-    /// chapter, it lists the parts of that run, and Back returns there.
-    pub(crate) fn with_parts_of(mut self, earlier: &Session) -> Session {
-        let StoryPlace::Further(ToldChapter { index, .. }, run) = self.place else { return self };
-        let changed = if earlier.place.chapter_index() == Some(index) {
-            earlier.place.changed_chapter()
-        } else {
-            let left = earlier.left.chapters.get(&index);
-            let left = left.filter(|left| left.link.same_run(&self.link));
-            left.and_then(|left| left.place.changed_chapter())
-        };
-        let Some((chapter, written)) = changed.zip(self.written_chapter()) else { return self };
-        let first_part_index =
-            chapter.telling.parts.iter().position(|it| it.original_index == Some(run.written_part));
-        if let Some((first_part_index, trace)) = first_part_index.zip(Rc::get_mut(&mut self.trace))
-        {
-            let run = FurtherRun { first_part_index, ..run };
-            trace.parts = run.story_parts(written, &chapter.telling);
-            self.place = StoryPlace::Further(chapter.clone(), run);
-        }
-        self
-    }
-
-    /// Applies `action` if it opens another run of this chapter. **Next part** and the part's own
-    /// button play a further run from its start. Other actions go straight to its picture.
-    pub(crate) fn update_further_run(&self, catalog: &Catalog, action: &Action) -> Option<Session> {
-        let (link, plays) = match action {
-            Action::Open(link) => {
-                let (own, _) = self.part()?.further_run(&self.link.pattern)?;
-                let is_button = !self.is_further_run() && own == **link;
-                (is_button.then_some(own)?, true)
-            }
-            _ => (self.part_elsewhere(action)?, matches!(action, Action::NextPart)),
-        };
-        let next = self.opened(catalog, link);
-        Some(
-            match next.place.further_run().filter(|run| plays && run.start < run.first_part_event) {
-                Some(FurtherRun { start, .. }) => {
-                    let rewound = next.with_cursor(start);
-                    Session {
-                        playing: true,
-                        previous_cursor: start,
-                        furthest_seen: start,
-                        ..rewound
-                    }
-                }
-                None => next,
-            },
-        )
     }
 }

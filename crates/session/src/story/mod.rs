@@ -7,6 +7,7 @@
 pub(crate) mod answers;
 pub(crate) mod chapters;
 pub(crate) mod coming_part;
+mod counterpart;
 mod detour;
 pub(crate) mod experiments;
 mod exported;
@@ -23,7 +24,8 @@ pub mod predictions;
 mod printed;
 pub(crate) mod scripts;
 pub mod stops;
-mod summary;
+pub(crate) mod summary;
 pub mod tour;
 pub(crate) mod way_back;
 pub mod what_if;
+pub(crate) mod state;

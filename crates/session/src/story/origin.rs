@@ -8,6 +8,7 @@
 use super::experiments;
 use super::further_run::FurtherRun;
 use crate::Session;
+use crate::StoryView;
 use crate::measure::found_run::told_finding;
 use crate::teaching::notes;
 use lesson::link::Link;
@@ -107,13 +108,15 @@ fn name_of(parts: &[Part], index: usize) -> String {
     parts[..=index].iter().filter(|part| part.is_in_chapter_run()).count().to_string()
 }
 
-impl Session {
+impl StoryView<'_> {
     /// Returns `link`, an edit of this run, with the note that keeps it in this run's chapter or
     /// experiment. An edit that restores their own run needs one only if their own link has one.
-    pub(crate) fn with_own_origin(&self, link: Link) -> Link {
-        let (Some(lesson), Some(origin)) = (self.lesson, self.place.origin()) else { return link };
-        let is_story = self.exercise.is_none() && !self.hides_story() && !is_live(&link);
-        let is_chapter = || self.storyboard.is_some_and(|it| it.chapter_of(&link).is_some());
+    pub(crate) fn with_own_origin(self, link: Link) -> Link {
+        let (Some(lesson), Some(origin)) = (self.lesson(), self.place().origin()) else {
+            return link;
+        };
+        let is_story = self.exercise().is_none() && !self.hides_story() && !is_live(&link);
+        let is_chapter = || self.storyboard().is_some_and(|it| it.chapter_of(&link).is_some());
         let is_outranked = matches!(origin, Origin::Experiment(_)) && is_chapter();
         let is_always_named =
             is_outranked || origin.link(lesson).is_some_and(|own| own.origin().is_some());
@@ -122,18 +125,18 @@ impl Session {
     }
 
     /// Whether the reader has changed the run of a chapter or an experiment.
-    pub fn is_changed(&self) -> bool {
-        self.place.is_changed()
+    pub fn is_changed(self) -> bool {
+        self.place().is_changed()
     }
 
     /// Whether this is the unchanged run of a chapter or an experiment, which explains itself.
-    pub fn is_unchanged_original(&self) -> bool {
-        self.place.origin().is_some() && !self.is_changed()
+    pub fn is_unchanged_original(self) -> bool {
+        self.place().origin().is_some() && !self.is_changed()
     }
 
     /// Returns the experiment that this run is, or that the reader has changed into this run.
-    pub fn original_experiment(&self) -> Option<&'static Experiment> {
-        match self.place.origin()? {
+    pub fn original_experiment(self) -> Option<&'static Experiment> {
+        match self.place().origin()? {
             Origin::Experiment(experiment) => Some(experiment),
             Origin::Chapter(..) => None,
         }

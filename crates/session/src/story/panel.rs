@@ -2,6 +2,7 @@
 //! graded answers with their explanations. Newly graded answers are listed apart from earlier ones.
 
 use super::predictions::Question;
+use crate::StoryView;
 use crate::{Guess, Session};
 use lesson::run::trace::StoryPart;
 
@@ -44,19 +45,19 @@ pub struct PanelContent<'s> {
     pub earlier_answers: Vec<GradedAnswer<'s>>,
 }
 
-impl Session {
+impl<'s> StoryView<'s> {
     /// Returns the current content of the story panel. During playback, it has the parts that come
     /// next, unless they would give away an answer.
-    pub fn panel_content(&self) -> PanelContent<'_> {
+    pub fn panel_content(self) -> PanelContent<'s> {
         let mut page = self.page_at_rest();
-        if self.is_part_still_moving() {
+        if self.playback().is_part_still_moving() {
             return self.before_settling(page);
         }
         // A reader who steps past a question can still answer it, so the next title has to wait.
         let is_asking = self.question().is_some();
         if let Some(index) = self.coming_stop().filter(|_| !is_asking) {
             page.parts = self.stops().swap_remove(index).parts;
-            let listed = if self.place.is_in_chapter() {
+            let listed = if self.place().is_in_chapter() {
                 page.parts[0].declared_index as usize
             } else {
                 index
@@ -70,10 +71,10 @@ impl Session {
 
     /// Returns `page` without its new question and verdicts. If the reader has taken a guess, that
     /// question stays under its own title.
-    fn before_settling<'s>(&'s self, mut page: PanelContent<'s>) -> PanelContent<'s> {
+    fn before_settling(self, mut page: PanelContent<'s>) -> PanelContent<'s> {
         let mut questions = page.recent_answers.iter().map(|it| it.question).chain(page.question);
         let guessed = questions.find(|it| {
-            matches!(it.guess, Some(Guess::Chose(_))) && it.part.trigger_event < Some(self.cursor)
+            matches!(it.guess, Some(Guess::Chose(_))) && it.part.trigger_event < Some(self.cursor())
         });
         page.recent_answers.clear();
         page.question =
@@ -81,7 +82,7 @@ impl Session {
         if guessed.is_some_and(|question| question.correct_option_and_event.is_some()) {
             let mut stops = self.listed_stops();
             if let Some(index) =
-                stops[..page.stop_number].iter().rposition(|it| it.event < self.cursor)
+                stops[..page.stop_number].iter().rposition(|it| it.event < self.cursor())
             {
                 page.stop_number = index + 1;
                 page.parts = stops.swap_remove(index).parts;
@@ -90,10 +91,10 @@ impl Session {
         page
     }
 
-    fn page_at_rest(&self) -> PanelContent<'_> {
+    fn page_at_rest(self) -> PanelContent<'s> {
         let stops = self.listed_stops();
-        let reached = stops.iter().take_while(|stop| stop.event <= self.cursor).count();
-        let stop_number = if self.place.is_in_chapter() { self.parts_shown() } else { reached };
+        let reached = stops.iter().take_while(|stop| stop.event <= self.cursor()).count();
+        let stop_number = if self.place().is_in_chapter() { self.parts_shown() } else { reached };
         let here = stop_number.checked_sub(1).map(|at| &stops[at]);
         let since = here.map_or(0, |stop| stop.event);
         let mut page = PanelContent {
@@ -121,7 +122,7 @@ impl Session {
                 let judged = GradedAnswer { question, reason: Some(reason.to_string()) };
                 if is_next { &mut page.recent_answers } else { &mut page.earlier_answers }
                     .push(judged);
-            } else if event > self.previous_cursor || event >= since {
+            } else if event > self.playhead.previous() || event >= since {
                 let reason = self.reason(question.part, event, &mut page.parts);
                 page.recent_answers.push(GradedAnswer { question, reason });
             } else {
@@ -133,7 +134,7 @@ impl Session {
     }
 
     /// Returns the reason that a chapter gives for the answer to this part's question.
-    pub(super) fn question_reason(&self, part: &StoryPart) -> Option<&str> {
+    pub(super) fn question_reason(self, part: &StoryPart) -> Option<&'s str> {
         let (_, chapter) = self.chapter()?;
         Some(&chapter.parts.get(part.declared_index as usize)?.question.as_ref()?.reason)
     }
@@ -143,12 +144,7 @@ impl Session {
     /// Never repeats a text in `shown`, the story parts on the page. If the explanation is one of
     /// several parts there, it is removed from `shown`. If it is the only one, it stays and the
     /// result is `None`.
-    fn reason(
-        &self,
-        asking: &StoryPart,
-        event: u32,
-        shown: &mut Vec<&StoryPart>,
-    ) -> Option<String> {
+    fn reason(self, asking: &StoryPart, event: u32, shown: &mut Vec<&StoryPart>) -> Option<String> {
         let reason = match asking.explanation() {
             Some(reason) => reason.to_string(),
             None => self.text_at(event)?,
@@ -161,8 +157,8 @@ impl Session {
 
     /// Returns the text of the first story part at `event`, or else the event's notes. They explain
     /// the answer to a question that was declared without explanations.
-    fn text_at(&self, event: u32) -> Option<String> {
-        let parts = self.trace.parts.iter().filter(|part| part.trigger_event == Some(event));
+    fn text_at(self, event: u32) -> Option<String> {
+        let parts = self.parts_on(event);
         if let Some(part) = parts.min_by_key(|part| part.declared_index) {
             return Some(part.text.clone());
         }
@@ -186,17 +182,17 @@ mod tests {
     fn an_answer_is_judged_with_its_reason() {
         let catalog = catalog();
         for (chosen, elsewhere) in [(0, false), (1, true), (2, true)] {
-            let mut session = open("quorum?seed=1&at=12");
-            let (part, question) = session.question().expect("what will the doctor see?");
+            let mut session = crate::tests::by_button("quorum?seed=1&at=12");
+            let (part, question) = session.story().question().expect("what will the doctor see?");
             let name = part.name;
             assert_eq!(question.options.len(), 4);
             session = session.update(&catalog, Action::Guess(name, Guess::Chose(chosen)));
-            let page = session.panel_content();
+            let page = session.story().panel_content();
             assert!(page.recent_answers.is_empty(), "not before it is seen");
             assert_eq!(page.question.map(|it| it.part.name), Some(name), "it waits for the run");
-            let event = session.next_stop();
+            let event = session.story().next_stop();
             session = session.update(&catalog, Action::GoToEvent(event));
-            let page = session.panel_content();
+            let page = session.story().panel_content();
             let judged = page.recent_answers.last().expect("a verdict");
             assert_eq!(judged.question.is_correct(), Some(chosen == 0));
             let reason = judged.reason.as_deref().unwrap_or_default();
@@ -205,7 +201,7 @@ mod tests {
             assert_eq!(judged.alternate_run().is_some(), elsewhere);
             // Later it is one of the earlier answers.
             let end = session.update(&catalog, Action::Step).update(&catalog, Action::End);
-            assert_eq!(end.panel_content().earlier_answers.len(), 1, "{chosen}");
+            assert_eq!(end.story().panel_content().earlier_answers.len(), 1, "{chosen}");
         }
     }
 }

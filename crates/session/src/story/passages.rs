@@ -1,6 +1,7 @@
 //! Colors the names in the story's texts.
 
 use crate::Session;
+use crate::StoryView;
 use lesson::SceneOptions;
 use lesson::draw::Color;
 use lesson::storyboard::Storyboard;
@@ -19,13 +20,13 @@ pub struct Passage<'t> {
     pub node: Option<NodeId>,
 }
 
-impl Session {
+impl<'s> StoryView<'s> {
     /// Splits the text of a story part into plain passages and colored names.
-    pub fn passages<'t>(&self, text: &'t str) -> Vec<Passage<'t>> {
-        let Some(storyboard) = self.storyboard else { return vec![plain(text)] };
+    pub fn passages<'t>(self, text: &'t str) -> Vec<Passage<'t>> {
+        let Some(storyboard) = self.storyboard() else { return vec![plain(text)] };
         let parts = self.chapter().into_iter().flat_map(|(_, telling)| &telling.parts);
         let mut written =
-            parts.filter(|part| !self.place.has_changed_parts() || part.text.contains("[["));
+            parts.filter(|part| !self.place().has_changed_parts() || part.text.contains("[["));
         let Some(part) = written.find(|part| has_text(part, text)) else {
             return with_names(text, &self.names(storyboard));
         };
@@ -38,7 +39,7 @@ impl Session {
         part.text_segments().map(passage).collect()
     }
 
-    fn marked<'t>(&self, storyboard: &Storyboard, part: &ToldPart, text: &'t str) -> Passage<'t> {
+    fn marked<'t>(self, storyboard: &Storyboard, part: &ToldPart, text: &'t str) -> Passage<'t> {
         let word = storyboard.colored_word(text);
         let own = part.word_colors.iter().find(|(own, _)| own == text).map(|(_, color)| *color);
         let color = own.or(word.map(|word| word.color)).unwrap_or(Color::Ink);
@@ -49,11 +50,7 @@ impl Session {
 
     /// Returns `direction` with the nodes that `part` names. In a changed run, the storyboard's
     /// words may not have them all.
-    pub(crate) fn with_named_nodes(
-        &self,
-        direction: SceneOptions,
-        part: &ToldPart,
-    ) -> SceneOptions {
+    pub(crate) fn with_named_nodes(self, direction: SceneOptions, part: &ToldPart) -> SceneOptions {
         let text: String = part.text_segments().map(|(piece, _)| piece).collect();
         let nodes = self.passages(&text).into_iter().filter_map(|passage| passage.node);
         let mentioned_nodes =
@@ -63,7 +60,7 @@ impl Session {
 
     /// Returns the names of the nodes and people in the scene. The chapters' other colored words,
     /// such as "both", name an item only in their own sentences.
-    fn names(&self, storyboard: &Storyboard) -> Vec<Passage<'_>> {
+    fn names(self, storyboard: &Storyboard) -> Vec<Passage<'s>> {
         let words = storyboard.colored_words.iter().filter_map(|word| {
             let node = self.trace.node_by_code(word.node);
             let is_name = match node {

@@ -2,39 +2,40 @@
 
 use super::origin::Origin;
 use crate::Session;
+use crate::StoryView;
 use lesson::link::Link;
 use saved_work::progress::{Position, PositionKind, Progress};
 
-impl Session {
+impl StoryView<'_> {
     /// Returns the reader's position, if this run is a chapter or a pattern's default run. The
     /// summary has none, because it can be opened without reading the story.
-    pub fn position(&self) -> Option<Position<'static>> {
-        if self.entered_at == Some(self.cursor) || self.shows_closing_page() {
+    pub fn position(self) -> Option<Position<'static>> {
+        if self.playhead.is_where_retold() || self.shows_closing_page() {
             return None;
         }
         self.position_in_chapter().or_else(|| self.position_in_default_run())
     }
 
     /// Records the [position](Self::position) in `progress`, if there is one.
-    pub fn record_position(&self, progress: &mut Progress) {
+    pub fn record_position(self, progress: &mut Progress) {
         if let Some(position) = self.position() {
             progress.reach(&position);
         }
     }
 
-    fn position_in_chapter(&self) -> Option<Position<'static>> {
+    fn position_in_chapter(self) -> Option<Position<'static>> {
         let (part, of) = self.place_in_story()?;
         // A changed chapter may end before its last written part.
         let ends_story = self.ends_chapter() && self.next_chapter().is_none();
         let part = if ends_story { of } else { part };
-        let kind = if self.place.has_changed_parts() {
+        let kind = if self.place().has_changed_parts() {
             PositionKind::InChangedChapter
         } else if self.parts_shown() == 1 {
             PositionKind::ChapterStart
         } else {
             PositionKind::InsideChapter
         };
-        let is_own = !self.is_further_run() && !self.place.has_changed_parts();
+        let is_own = !self.is_further_run() && !self.place().has_changed_parts();
         let link = match self.bookmarked_link().filter(|_| !is_own) {
             Some(link) => link,
             None => Link { cursor_event: self.link.cursor_event.clone(), ..self.link.run_inputs() },
@@ -44,12 +45,12 @@ impl Session {
             part: part as u32,
             total_parts: of as u32,
             kind,
-            ends_chapter: self.place.chapter_index().filter(|_| self.ends_chapter()),
+            ends_chapter: self.place().chapter_index().filter(|_| self.ends_chapter()),
             link: link.to_string(),
         })
     }
 
-    fn position_in_default_run(&self) -> Option<Position<'static>> {
+    fn position_in_default_run(self) -> Option<Position<'static>> {
         // While a part plays, the page already shows it. Only a chapter also knows the last part
         // that was reached.
         if self.coming_stop().is_some() && self.chapter().is_none() {
@@ -70,8 +71,8 @@ impl Session {
 
     /// Returns the link to the reader's part in the unchanged chapter. The home page knows a
     /// chapter only by its own run, or by a note.
-    fn bookmarked_link(&self) -> Option<Link> {
-        let lesson = self.lesson?;
+    fn bookmarked_link(self) -> Option<Link> {
+        let lesson = self.lesson()?;
         let link = self.written_part_link()?;
         if self.written_chapter()?.parts[self.written_part()].is_in_chapter_run() {
             return Some(link);

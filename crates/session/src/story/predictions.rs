@@ -9,6 +9,7 @@
 //! event. The verdict is therefore shown even if the story has since asked another question. It is
 //! also shown if the reader jumped over the deciding event.
 
+use crate::StoryView;
 use crate::reducer::stale_ids::is_answer_to;
 use crate::{Action, Guess, Session};
 use lesson::run::trace::{self, StoryPart};
@@ -48,45 +49,45 @@ pub struct Predictions<'s> {
     pub graded: Vec<Question<'s>>,
 }
 
-impl Session {
+impl<'s> StoryView<'s> {
     /// Returns the open question, if any. A question is open until the reader answers it, the run
     /// reveals its answer, or the story moves past it.
-    pub fn question(&self) -> Option<(&StoryPart, &trace::Question)> {
+    pub fn question(self) -> Option<(&'s StoryPart, &'s trace::Question)> {
         let now = self
             .predictions()
             .current_question
-            .filter(|_| self.follows_story() && !self.is_part_still_moving())?;
+            .filter(|_| self.follows_story() && !self.playback().is_part_still_moving())?;
         (now.correct_option_and_event.is_none() && now.guess.is_none())
             .then_some((now.part, now.question))
     }
 
     /// Whether a question is open and the run has events left to answer it.
-    pub fn has_open_question(&self) -> bool {
-        self.cursor < self.trace.last() && self.question().is_some()
+    pub fn has_open_question(self) -> bool {
+        self.cursor() < self.trace.last() && self.question().is_some()
     }
 
     /// Returns the actions that answer the open question with `option` and play on. Playback waits
     /// if another question is open at this event, because it would skip that one.
-    pub fn answer_actions(&self, option: usize) -> Vec<Action> {
+    pub fn answer_actions(self, option: usize) -> Vec<Action> {
         let Some((part, _)) = self.question() else { return Vec::new() };
         let mut actions = vec![Action::Guess(part.name, Guess::Chose(option))];
-        let mut answered = self.clone();
-        answered.guesses.insert(part.name, Guess::Chose(option));
-        if self.has_open_question() && !self.playing && answered.question().is_none() {
+        let mut answered = self.session.clone();
+        answered.reading.answer(part.name, Guess::Chose(option));
+        if self.has_open_question() && !self.is_playing() && answered.story().question().is_none() {
             actions.push(Action::NextPart);
         }
         actions
     }
 
     /// Returns the questions and answers to display at the current event.
-    pub fn predictions(&self) -> Predictions<'_> {
+    pub fn predictions(self) -> Predictions<'s> {
         let mut reached: Vec<Question> = self.reached().collect();
         // Show the first of these that exists:
         // 1. An open question that is asked at the current event.
         // 2. The latest open question.
         // 3. The latest question that the reader has answered but the run has not decided yet.
         // 4. The question that was decided last, unless the story has since reached a new part.
-        let here = |question: &Question| question.part.trigger_event == Some(self.cursor);
+        let here = |question: &Question| question.part.trigger_event == Some(self.cursor());
         // A question is open only while its part is current, so moving on without an answer skips
         // it.
         let open = |question: &Question| {
@@ -119,7 +120,7 @@ impl Session {
     ///
     /// The adaptive story's questions tend to declare the usual answer first. To avoid giving it
     /// away, their options are rotated by an amount that depends only on the question's text.
-    pub fn option_order(&self, question: &trace::Question) -> Vec<usize> {
+    pub fn option_order(self, question: &trace::Question) -> Vec<usize> {
         let count = question.options.len();
         let checksum: usize = question.question.bytes().map(usize::from).sum();
         let parts = self.chapter().map_or(&[][..], |(_, chapter)| &chapter.parts);
@@ -131,20 +132,15 @@ impl Session {
         (0..count).map(|index| (index + shift) % count).collect()
     }
 
-    /// Returns the number of answers that have a verdict.
-    pub fn graded_answer_count(&self) -> usize {
-        self.reached().filter(|question| question.is_correct().is_some()).count()
-    }
-
     /// Returns the questions reached so far, in order.
-    fn reached(&self) -> impl Iterator<Item = Question<'_>> {
-        let seen = |event: u32| event <= self.cursor;
+    fn reached(self) -> impl Iterator<Item = Question<'s>> {
+        let seen = move |event: u32| event <= self.cursor();
         let past = self.trace.parts.iter().filter(move |part| part.trigger_event.is_some_and(seen));
         // A part may wait behind another at its event, and so may the answer that it shows.
-        let shown = if self.pending_parts > 0 { self.parts_shown() } else { usize::MAX };
+        let shown = if self.playhead.pending_parts() > 0 { self.parts_shown() } else { usize::MAX };
         past.filter(move |part| (part.declared_index as usize) < shown).filter_map(move |part| {
             let question = part.question.as_ref()?;
-            let guess = self.guesses.get(part.name).copied();
+            let guess = self.reading.guesses().get(part.name).copied();
             // After a change of the run, a part of the same name may have fewer options.
             let guess = guess.filter(|guess| is_answer_to(question, *guess));
             let answering = self
@@ -184,11 +180,16 @@ mod tests {
 
     /// Answers every open question, varying the option so that some answers are wrong.
     fn answered(catalog: &Catalog, mut session: Session) -> Session {
-        while let Some((part, question)) = session.question() {
-            let shown =
-                session.predictions().current_question.expect("what is asked is shown").part.name;
+        while let Some((part, question)) = session.story().question() {
+            let shown = session
+                .story()
+                .predictions()
+                .current_question
+                .expect("what is asked is shown")
+                .part
+                .name;
             assert_eq!(shown, part.name, "{}: another question is shown", session.link);
-            let chosen = session.guesses.iter().count() % question.options.len();
+            let chosen = session.reading.guesses().iter().count() % question.options.len();
             let guess = Action::Guess(part.name, Guess::Chose(chosen));
             session = session.update(catalog, guess);
         }
@@ -201,7 +202,7 @@ mod tests {
             return session.update(catalog, action);
         }
         let next = crate::tests::send(session, action);
-        if next.playing { next } else { next.without_playback() }
+        if next.is_playing() { next } else { next.without_playback() }
     }
 
     /// A navigation method: its name, and a function that picks the next action.
@@ -209,38 +210,45 @@ mod tests {
 
     /// At every event, each answer that the run has decided so far has a verdict, however the
     /// reader navigated there.
+    fn graded_count(session: &Session) -> usize {
+        session.story().reached().filter(|question| question.is_correct().is_some()).count()
+    }
+
     #[test]
     fn every_answer_gets_its_verdict() {
         let ways: [Navigation; 4] = [
-            ("by steps", |_| Action::Step),
-            ("playing", |session| if session.playing { Action::Tick } else { Action::TogglePlay }),
+            ("by events", |_| Action::MoveBy(1)),
+            (
+                "playing",
+                |session| if session.is_playing() { Action::Tick } else { Action::TogglePlay },
+            ),
             ("by parts of the story", |_| Action::Part(1)),
             ("by jumps", |session| {
-                if session.cursor.is_multiple_of(7) { Action::MoveBy(5) } else { Action::Part(1) }
+                if session.cursor().is_multiple_of(7) { Action::MoveBy(5) } else { Action::Part(1) }
             }),
         ];
         stories(|catalog, link| {
             // At the quick level, each link is read in only one of the ways.
             let turn = ways.into_iter().cycle().skip(link.len() % ways.len());
             for (way, next) in turn.take(effort::by_level(1, ways.len(), ways.len())) {
-                let mut session = answered(catalog, open(catalog, link));
-                let guess_count = |session: &Session| session.guesses.iter().count();
-                while session.cursor < session.trace.last() {
+                let mut session = answered(catalog, crate::tests::by_button(link));
+                let guess_count = |session: &Session| session.reading.guesses().iter().count();
+                while session.cursor() < session.trace.last() {
                     session = answered(catalog, navigated(catalog, &session, next(&session)));
-                    let shown = session.predictions();
+                    let shown = session.story().predictions();
                     let graded = shown.graded.iter().chain(&shown.current_question);
                     let graded = graded.filter(|question| question.is_correct().is_some()).count();
                     let due = session.trace.parts.iter().filter(|part| {
                         let answer = part.question.as_ref().and_then(|asked| asked.revealed_answer);
-                        session.guesses.contains_key(part.name)
-                            && answer.is_some_and(|(_, event)| event <= session.cursor)
+                        session.reading.guesses().contains_key(part.name)
+                            && answer.is_some_and(|(_, event)| event <= session.cursor())
                     });
                     let due = due.count();
-                    assert_eq!(graded, due, "{way}: {link} at {}", session.cursor);
-                    assert_eq!(session.graded_answer_count(), due, "{way}: {link}");
+                    assert_eq!(graded, due, "{way}: {link} at {}", session.cursor());
+                    assert_eq!(graded_count(&session), due, "{way}: {link}");
                 }
                 assert_eq!(
-                    session.graded_answer_count(),
+                    graded_count(&session),
                     guess_count(&session),
                     "{way}: {link} at its end"
                 );
@@ -263,23 +271,23 @@ mod tests {
         for link in ["vector-clock?at=3", "two-phase-commit?at=4", "quorum?at=11"] {
             // Add `seed=1` so that the link matches no chapter. A chapter's parts would replace the
             // ones tested here. The run stays the same, because 1 is the default seed.
-            let session = open(&catalog, &format!("{link}&seed=1"));
-            assert!(session.question().is_some(), "{link}: nothing is asked");
+            let session = crate::tests::by_button(&format!("{link}&seed=1"));
+            assert!(session.story().question().is_some(), "{link}: nothing is asked");
             let mut session = answered(&catalog, session);
-            let part_name = *session.guesses.iter().next().expect("an answer").0;
+            let part_name = *session.reading.guesses().iter().next().expect("an answer").0;
             let part = session.trace.parts.iter().find(|part| part.name == part_name);
             let answer = part.and_then(|part| part.question.as_ref()?.revealed_answer);
             let (_, event) = answer.expect("the run answers");
             let verdict = |session: &Session| {
-                let shown = session.predictions();
+                let shown = session.story().predictions();
                 let mut all = shown.graded.iter().chain(&shown.current_question);
                 all.any(|question| {
                     question.part.name == part_name && question.is_correct().is_some()
                 })
             };
-            while session.cursor < session.trace.last() {
-                assert_eq!(verdict(&session), session.cursor >= event, "{link}");
-                session = session.update(&catalog, Action::Step);
+            while session.cursor() < session.trace.last() {
+                assert_eq!(verdict(&session), session.cursor() >= event, "{link}");
+                session = session.update(&catalog, Action::MoveBy(1));
             }
             assert!(verdict(&session), "{link}: at the end");
             let before = session.update(&catalog, Action::GoToEvent(event - 1));

@@ -3,6 +3,7 @@
 
 use super::origin::Origin;
 use crate::Session;
+use crate::StoryView;
 use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::setting_change::{self, AppliedChange};
@@ -21,17 +22,17 @@ pub(crate) fn without(interventions: &[String], others: &[String]) -> Vec<String
     rest
 }
 
-impl Session {
+impl StoryView<'_> {
     /// Gives `applied`, which resulted from `changes` to the story `old`, the script that its
     /// chapter needs under the new settings. The reader's own interventions stay, and so does a
     /// script from which they have removed something.
     pub(crate) fn adapt_chapter_script(
-        &self,
+        self,
         old: &Link,
         changes: &[(&str, Option<&str>)],
         applied: &mut AppliedChange,
     ) {
-        let Some(lesson) = self.lesson else { return };
+        let Some(lesson) = self.lesson() else { return };
         let Some((place, before)) = self.replaceable_script(lesson, old) else { return };
         let values = self.declared.params.resolve(&applied.link.params).0;
         let Some(mut script) = script_links(lesson, place, &values).into_iter().next() else {
@@ -66,7 +67,7 @@ impl Session {
 
     /// Returns the chapter whose script `old` has, and that script.
     fn replaceable_script(
-        &self,
+        self,
         lesson: &dyn AnyLesson,
         old: &Link,
     ) -> Option<(ScriptLocation, Link)> {
@@ -84,8 +85,8 @@ impl Session {
     }
 
     /// Returns the last chapter from which `link` differs only in settings above the scene.
-    pub(crate) fn chapter_behind(&self, link: &Link) -> Option<usize> {
-        let (lesson, storyboard) = (self.lesson?, self.storyboard?);
+    pub(crate) fn chapter_behind(self, link: &Link) -> Option<usize> {
+        let (lesson, storyboard) = (self.lesson()?, self.storyboard()?);
         let values = self.declared.params.resolve(&link.params).0;
         let other_settings = |link: Link| {
             storyboard

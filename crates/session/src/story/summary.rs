@@ -1,37 +1,20 @@
 //! The way into the tab Summary, which is the story's closing page, and the way back to the story.
 
-use crate::settings::Choices;
+use crate::StoryView;
 use crate::{END, Session};
 use lesson::link::Link;
 use std::rc::Rc;
 
-impl Session {
-    /// Returns the link to the summary of `pattern`.
-    pub fn summary_link(pattern: &str) -> Link {
-        Link { cursor_event: Some(END.to_string()), ..Link::of(pattern) }
-    }
+/// Returns the link to the summary of `pattern`.
+pub fn summary_link(pattern: &str) -> Link {
+    Link { cursor_event: Some(END.to_string()), ..Link::of(pattern) }
+}
 
+impl StoryView<'_> {
     /// Returns the link to the part, with its settings, that the reader left for the summary.
-    pub fn link_before_summary(&self) -> Option<Link> {
-        let left = self.left.changed_story_link.as_ref().or(self.left.last_part_link.as_ref())?;
+    pub fn link_before_summary(self) -> Option<Link> {
+        let left = self.left.changed_story_link().or(self.left.last_part_link())?;
         Some(Link { run: None, ..Link::clone(left) })
-    }
-
-    /// Remembers the reader's place in the story, if this session has left it for the summary.
-    pub(crate) fn with_way_from_summary(mut self, before: &Session) -> Session {
-        if !self.shows_closing_page() {
-            return self;
-        }
-        self.left.last_part_link = before.last_part_link();
-        // The reader has not put their settings back, although the summary's run lacks them.
-        if self.is_unchanged_original() {
-            self.choices = Choices::default();
-        }
-        if !before.shows_closing_page() && before.live.is_none() {
-            let is_own_story = before.exercise.is_none() && before.place.origin().is_none();
-            self.left.changed_story_link = is_own_story.then(|| Rc::new(before.own_link()));
-        }
-        self
     }
 }
 
@@ -50,8 +33,8 @@ mod tests {
     }
 
     fn summary_after(session: &Session) -> Session {
-        let summary = visit(session, Session::summary_link("quorum"));
-        assert!(summary.shows_closing_page() && !summary.is_changed());
+        let summary = visit(session, crate::summary_link("quorum"));
+        assert!(summary.story().shows_closing_page() && !summary.story().is_changed());
         summary
     }
 
@@ -65,11 +48,11 @@ mod tests {
         ] {
             let story = open(link);
             let summary = summary_after(&summary_after(&story));
-            let back = visit(&summary, summary.link_before_summary().expect(link));
+            let back = visit(&summary, summary.story().link_before_summary().expect(link));
             assert_eq!(back.link, story.link);
             assert_eq!(
-                back.panel_content().stop_number,
-                story.panel_content().stop_number,
+                back.story().panel_content().stop_number,
+                story.story().panel_content().stop_number,
                 "{link}"
             );
         }
@@ -79,15 +62,15 @@ mod tests {
     fn an_exercise_in_between_keeps_the_part() {
         let story = open("quorum?at=12");
         let exercise = visit(&story, Link::parse("quorum?exercise=stale-read"));
-        assert!(exercise.exercise.is_some());
-        assert_eq!(summary_after(&exercise).link_before_summary(), Some(story.link));
+        assert!(exercise.exercise().is_some());
+        assert_eq!(summary_after(&exercise).story().link_before_summary(), Some(story.link));
     }
 
     #[test]
     fn free_play_in_between_keeps_the_settings() {
         let story = open("quorum").update(&catalog(), Action::SetParam("r", Some("2".into())));
         let summary = summary_after(&story);
-        let free = visit(&summary, summary.free_play_link().expect("free play"));
+        let free = visit(&summary, summary.settings().free_play_link().expect("free play"));
         let back = free.update(&catalog(), Action::BackToStory);
         assert_eq!(back.link.param("r"), Some("2"));
     }
@@ -95,8 +78,8 @@ mod tests {
     #[test]
     fn a_reader_who_began_with_the_summary_has_no_part() {
         let summary = open("quorum?at=end");
-        assert_eq!(summary_after(&summary).link_before_summary(), None);
+        assert_eq!(summary_after(&summary).story().link_before_summary(), None);
         let exercise = visit(&summary, Link::parse("quorum?exercise=stale-read"));
-        assert_eq!(summary_after(&exercise).link_before_summary(), None);
+        assert_eq!(summary_after(&exercise).story().link_before_summary(), None);
     }
 }

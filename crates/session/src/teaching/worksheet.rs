@@ -6,6 +6,7 @@
 //! A worksheet is a list of items that a teacher hands out.
 
 use crate::Session;
+use crate::TeachingView;
 use crate::canonical_link;
 use crate::opening::short_link;
 use crate::story::origin::Origin;
@@ -15,11 +16,11 @@ use course::worksheet::{Answer, Item, Kind, Worksheet};
 use lesson::link::Link;
 use lesson::live::is_live;
 
-impl Session {
+impl TeachingView<'_> {
     /// Returns the index of the item that this run belongs to. If several fit, it prefers `opened`,
     /// the item that the student opened last.
     pub fn worksheet_item_index(
-        &self,
+        self,
         sheet: &Worksheet,
         student: &str,
         opened: Option<usize>,
@@ -27,14 +28,14 @@ impl Session {
         let opened = opened.filter(|at| *at < sheet.items.len());
         let candidates = || opened.into_iter().chain(0..sheet.items.len());
         let continued = opened.filter(|at| self.continues_item(&sheet.items[*at]));
-        if continued.is_some() && self.is_further_run() {
+        if continued.is_some() && self.story().is_further_run() {
             return continued;
         }
         let matching = candidates().find(|at| self.matches_item(&sheet.items[*at], student));
         matching.or(continued).or_else(|| candidates().find(|at| self.extends(&sheet.items[*at])))
     }
 
-    fn matches_item(&self, item: &Item, student: &str) -> bool {
+    fn matches_item(self, item: &Item, student: &str) -> bool {
         if let Kind::Exercise(_) = item.kind {
             return item.is_attempted_by(&self.hand_in_link(), student);
         }
@@ -47,13 +48,13 @@ impl Session {
     }
 
     /// Whether this run is in the same chapter as that of `item`, or both are free play.
-    fn continues_item(&self, item: &Item) -> bool {
+    fn continues_item(self, item: &Item) -> bool {
         let Some(link) = self.comparable_link(item) else { return false };
-        self.is_in_chapter_of(&link) || (is_live(&link) && self.live.is_some())
+        self.is_in_chapter_of(&link) || (is_live(&link) && self.live().is_some())
     }
 
     /// Whether this is the free play of `item` with further actions.
-    fn extends(&self, item: &Item) -> bool {
+    fn extends(self, item: &Item) -> bool {
         self.comparable_link(item).is_some_and(|link| {
             is_live(&link)
                 && link.params == self.link.params
@@ -62,31 +63,28 @@ impl Session {
     }
 
     /// Returns the canonical link of a chapter or a run that has this run's pattern and notes.
-    fn comparable_link(&self, item: &Item) -> Option<Link> {
+    fn comparable_link(self, item: &Item) -> Option<Link> {
         let (Kind::Chapter(link) | Kind::Run(link)) = &item.kind else { return None };
-        let is_comparable = self.exercise.is_none()
+        let is_comparable = self.exercise().is_none()
             && link.pattern == self.link.pattern
             && link.notes == self.link.notes;
         let (params, commands) = (&self.declared.params, &self.declared.commands);
-        let lesson = self.lesson.filter(|_| is_comparable)?;
+        let lesson = self.lesson().filter(|_| is_comparable)?;
         let full = short_link::expanded(lesson, link).unwrap_or_else(|| link.clone());
         Some(canonical_link(params, commands, &self.trace, full))
     }
 
-    fn is_in_chapter_of(&self, link: &Link) -> bool {
-        let Some((lesson, own)) = self.lesson.zip(self.place.chapter_index()) else { return false };
+    fn is_in_chapter_of(self, link: &Link) -> bool {
+        let Some((lesson, own)) = self.lesson().zip(self.place().chapter_index()) else {
+            return false;
+        };
         matches!(Origin::of(lesson, link), Some(Origin::Chapter(index, _)) if index == own)
     }
 
-    /// Returns the student's answer to this session's [item](Session::worksheet_item_index). For an
+    /// Returns the student's answer to this session's [item](crate::TeachingView::worksheet_item_index). For an
     /// exercise, it is the solution. For a chapter or a run, it is `Answer::Seen`. Returns `None`
     /// until the student has solved the exercise or reached the end.
-    pub fn worksheet_answer(
-        &self,
-        catalog: &Catalog,
-        item: &Item,
-        student: &str,
-    ) -> Option<Answer> {
+    pub fn worksheet_answer(self, catalog: &Catalog, item: &Item, student: &str) -> Option<Answer> {
         if let Kind::Exercise(_) = item.kind {
             let is_solved = self.solves(catalog, &item.link_for(student)?);
             return is_solved.then(|| Answer::Solution(Box::new(self.hand_in_link())));
@@ -94,17 +92,17 @@ impl Session {
         self.has_seen(item).then_some(Answer::Seen)
     }
 
-    fn has_seen(&self, item: &Item) -> bool {
-        if let Some(note) = self.notes().last() {
-            return self.cursor >= note.event;
+    fn has_seen(self, item: &Item) -> bool {
+        if let Some(note) = self.reading.notes().last() {
+            return self.cursor() >= note.event;
         }
-        let is_at_end = self.cursor == self.trace.last();
+        let is_at_end = self.cursor() == self.trace.last();
         match &item.kind {
             // The closing page has the default chapter's run, whichever chapter led there.
-            Kind::Chapter(_) if self.place.is_in_chapter() && self.follows_story() => {
-                self.ends_chapter() && !self.shows_closing_page()
+            Kind::Chapter(_) if self.place().is_in_chapter() && self.follows_story() => {
+                self.story().ends_chapter() && !self.story().shows_closing_page()
             }
-            Kind::Run(link) if self.live.is_some() => {
+            Kind::Run(link) if self.live().is_some() => {
                 is_at_end
                     || self
                         .link
@@ -112,13 +110,13 @@ impl Session {
                         .iter()
                         .any(|intervention| !link.interventions.contains(intervention))
             }
-            _ => self.is_at_story_end() || self.ends_chapter(),
+            _ => self.story().is_at_story_end() || self.story().ends_chapter(),
         }
     }
 
     /// Returns this run as an unsolved attempt at its exercise, or `None` if the student has not
-    /// changed anything. Use it if there is no [answer](Session::worksheet_answer).
-    pub fn worksheet_attempt(&self) -> Option<Answer> {
+    /// changed anything. Use it if there is no [answer](crate::TeachingView::worksheet_answer).
+    pub fn worksheet_attempt(self) -> Option<Answer> {
         if let Some(code) = course::challenge::hand_in(&self.link) {
             return Some(Answer::attempt(code));
         }
@@ -129,10 +127,9 @@ impl Session {
     /// Whether this run solves the exercise as the worksheet defines it in `task`. The session's
     /// own copy of the exercise is not trusted: it comes from the URL, where the student may have
     /// edited a locked setting.
-    fn solves(&self, catalog: &Catalog, task: &Link) -> bool {
+    fn solves(self, catalog: &Catalog, task: &Link) -> bool {
         let Some(exercise) = catalog.exercise(task) else { return false };
-        let (params, commands) = (&self.declared.params, &self.declared.commands);
-        let vocabulary = Vocabulary { params, commands, cast: &self.trace.cast };
+        let vocabulary = self.vocabulary();
         exercise.judge(&self.link, &self.trace, &vocabulary).is_solved()
     }
 }

@@ -6,7 +6,10 @@ use crate::trade_offs::{Measurements, SettingChart};
 
 fn sheet(session: &Session, name: &str, assumed: &[(&str, &str)]) -> SettingChart {
     let assumed = assumed.iter().map(|it| (it.0.to_string(), it.1.to_string())).collect();
-    session.setting_chart(trade_offs(&session.link.pattern), name, &assumed).expect("a picture")
+    session
+        .trade_offs()
+        .setting_chart(None, trade_offs(&session.link.pattern), name, &assumed)
+        .expect("a picture")
 }
 
 #[test]
@@ -28,7 +31,8 @@ fn choosing_a_value_keeps_the_runs_of_its_picture() {
             );
             assert!(next.measurement_plans() == first.measurement_plans(), "{link}");
             let declared = trade_offs(&session.link.pattern);
-            let faster = session.setting_chart_reusing(Some(&first), declared, name, &Vec::new());
+            let faster =
+                session.trade_offs().setting_chart(Some(&first), declared, name, &Vec::new());
             assert!(faster.is_some_and(|it| it.current_cell == next.current_cell
                 && it.measurement_plans() == next.measurement_plans()));
         }
@@ -65,7 +69,7 @@ fn the_rounds_run_each_seed_once() {
 #[test]
 fn opening_the_picture_does_not_pause_free_play() {
     let catalog = catalog();
-    let playing = Session { playing: true, ..open("quorum?live=on&skip=all") };
+    let playing = open("quorum?live=on&skip=all").playing_if(true);
     let next = playing.update(&catalog, Action::ShowAllValues(Some("w")));
-    assert!(next.playing && next.setting_in_all_values == Some("w"));
+    assert!(next.is_playing() && next.changes.setting_in_all_values() == Some("w"));
 }

@@ -6,7 +6,7 @@ use crate::teaching::notes::{NOTES_MAX, Note};
 use lesson::link::intervention::AnyIntervention;
 
 fn refused(session: &Session) -> Option<&str> {
-    session.refusal_reason.as_deref()
+    session.solving.refusal_reason()
 }
 
 #[test]
@@ -15,7 +15,8 @@ fn an_exercise_allows_only_its_declared_interventions() {
     let start = open("quorum?exercise=stale-read");
     assert_eq!(start.address().to_string(), "/quorum?exercise=stale-read");
     assert!(
-        !start.attempt().expect("an exercise").is_solved() && start.last_revealed_event().is_none()
+        !start.teaching().attempt().expect("an exercise").is_solved()
+            && start.story().last_revealed_event().is_none()
     );
     for action in [
         Action::SetParam("r", Some("2".to_string())),
@@ -26,11 +27,14 @@ fn an_exercise_allows_only_its_declared_interventions() {
         let after = start.update(&catalog, action.clone());
         assert!(refused(&after).is_some(), "{action:?}");
         assert_eq!(after.link, start.link, "{action:?}");
-        assert_eq!(refused(&after.update(&catalog, Action::Step)), None);
+        assert_eq!(refused(&after.update(&catalog, Action::MoveBy(1))), None);
     }
     let solved = start.update(&catalog, Action::AddTimedIntervention("40ms.read.B".to_string()));
-    assert!(solved.attempt().expect("an exercise").is_solved());
-    assert_eq!(solved.hand_in_link().to_string(), "/quorum?exercise=stale-read&do=40ms.read.B");
+    assert!(solved.teaching().attempt().expect("an exercise").is_solved());
+    assert_eq!(
+        solved.teaching().hand_in_link().to_string(),
+        "/quorum?exercise=stale-read&do=40ms.read.B"
+    );
     let twice = solved.update(&catalog, Action::AddTimedIntervention("50ms.read.C".to_string()));
     assert_eq!(refused(&twice), Some("this run has 2 × Read, but the task allows 1 × Read"));
     let again = solved.update(&catalog, Action::Reset);
@@ -46,7 +50,7 @@ fn an_intervention_is_accepted_only_on_an_allowed_target_and_within_the_budget()
         };
         "crash.A crash.B restart.B dup.A-B.1 drop.A-B.1 clock.A.0,90% clock.B.0,90%"
             .split(' ')
-            .filter(|text| session.budget_allows(&parse(text)))
+            .filter(|text| session.teaching().budget_allows(&parse(text)))
             .collect::<Vec<_>>()
     };
     assert_eq!(accepted(&start), ["crash.B", "dup.A-B.1", "clock.A.0,90%", "clock.B.0,90%"]);
@@ -63,8 +67,12 @@ fn the_result_of_a_solution_is_ahead_until_the_guarantee_breaks() {
     let solved = open("quorum?exercise=stale-read&do=40ms.read.B");
     let breaks = |at: &u32| !solved.trace.record(*at).violated_guarantees.is_empty();
     let event = (0..=solved.trace.last()).find(breaks).expect("a stale read");
-    assert!(solved.update(&catalog(), Action::GoToEvent(event - 1)).is_before_goal_result());
-    assert!(!solved.update(&catalog(), Action::GoToEvent(event)).is_before_goal_result());
+    assert!(
+        solved.update(&catalog(), Action::GoToEvent(event - 1)).teaching().is_before_goal_result()
+    );
+    assert!(
+        !solved.update(&catalog(), Action::GoToEvent(event)).teaching().is_before_goal_result()
+    );
 }
 
 /// Choosing a setting's default normally removes it from the link. In an exercise, that would bring
@@ -76,14 +84,14 @@ fn the_default_of_a_setting_can_solve_an_exercise() {
         &given=1ms.crash.D~2ms.crash.E~6ms.write.A.latex~40ms.read.C&may=set.r:5,w:1";
     for text in ["quorum?exercise=choose-quorum", own] {
         let mut session = open(text);
-        assert!(!session.attempt().expect("an exercise").is_solved(), "{text}");
+        assert!(!session.teaching().attempt().expect("an exercise").is_solved(), "{text}");
         for name in ["r", "w"] {
             session = session.update(&catalog, Action::SetParam(name, None));
             assert_eq!(session.link.param(name), Some("3"), "{text}");
         }
-        assert!(session.attempt().expect("an exercise").is_solved(), "{text}");
-        let reopened = open(&session.hand_in_link().to_string());
-        assert!(reopened.attempt().expect("an exercise").is_solved(), "{text}");
+        assert!(session.teaching().attempt().expect("an exercise").is_solved(), "{text}");
+        let reopened = open(&session.teaching().hand_in_link().to_string());
+        assert!(reopened.teaching().attempt().expect("an exercise").is_solved(), "{text}");
     }
 }
 
@@ -94,7 +102,7 @@ fn free_play_returns_to_the_exercise() {
     let catalog = catalog();
     let start = open("quorum?exercise=stale-read");
     let free = start.update(&catalog, Action::LeaveStory);
-    assert!(free.exercise.is_none() && free.story_return_link.is_some());
+    assert!(free.exercise().is_none() && free.reading.return_link().is_some());
     assert_eq!(free.trace.digest(), start.trace.digest(), "the same run");
     let broken = free.update(&catalog, Action::AddIntervention("crash.B".to_string()));
     assert_eq!(refused(&broken), None);
@@ -117,16 +125,17 @@ fn notes_appear_at_their_events() {
     let catalog = catalog();
     let session = open("quorum?note=9.Why%3F+%2B1&note=4-.Look&note=x&note=999.late");
     assert_eq!(session.complaints().count(), 2);
-    let texts: Vec<&str> = session.notes().iter().map(|note| note.text.as_str()).collect();
+    let texts: Vec<&str> = session.reading.notes().iter().map(|note| note.text.as_str()).collect();
     assert_eq!(texts, ["Look", "Why? +1"]);
-    let at = |event| session.update(&catalog, Action::GoToEvent(event)).current_notes().to_vec();
+    let at =
+        |event| session.update(&catalog, Action::GoToEvent(event)).story().current_notes().to_vec();
     assert_eq!((at(3).len(), at(9)[0].text.as_str()), (0, "Why? +1"));
     // Playback stops at event 9, but not at the non-stopping note at event 4.
     let playing = send(&send(&session, Action::LeaveStory), Action::TogglePlay);
-    assert_eq!(play_out(playing).cursor, 9);
+    assert_eq!(play_out(playing).cursor(), 9);
     let many = vec![Note { event: 1, text: "x".repeat(999), stops_playback: true }; 99];
     let written = session.update(&catalog, Action::SetNotes(many));
-    assert_eq!(written.notes().len(), NOTES_MAX);
+    assert_eq!(written.reading.notes().len(), NOTES_MAX);
     assert!(written.link.to_url_safe().len() < 7_000);
 }
 
@@ -136,9 +145,9 @@ fn an_exercise_opens_after_its_setup() {
         &given=1ms.split.A.B,C~5ms.write.A.penicillin&goal=break.fresh&may=read.1";
     for text in ["quorum?exercise=stale-read", "quorum?exercise=stale-read.1", own] {
         let start = open(text);
-        assert!(start.cursor > 0 && start.link.cursor_event.is_none(), "{text}");
+        assert!(start.cursor() > 0 && start.link.cursor_event.is_none(), "{text}");
         let read = start.update(&catalog(), Action::AddIntervention("read.C".to_string()));
-        assert!(read.attempt().expect("an exercise").is_solved(), "{text}");
+        assert!(read.teaching().attempt().expect("an exercise").is_solved(), "{text}");
     }
 }
 
@@ -147,15 +156,15 @@ fn an_exercise_opens_while_its_delayed_message_is_in_flight() {
     for text in ["leader-follower?exercise=back-in-time", "leader-follower?exercise=back-in-time.1"]
     {
         let start = open(text);
-        assert!(start.cursor > 0, "{text}");
-        assert_eq!(start.trace.in_flight(start.cursor).count(), 1, "{text}");
+        assert!(start.cursor() > 0, "{text}");
+        assert_eq!(start.trace.in_flight(start.cursor()).count(), 1, "{text}");
     }
 }
 
 #[test]
 fn an_exercise_opens_before_the_commands_that_a_fault_has_to_disturb() {
     for text in ["quorum?exercise=sloppy-quorum", "lease?exercise=old-price"] {
-        assert_eq!(open(text).cursor, 0, "{text}");
+        assert_eq!(open(text).cursor(), 0, "{text}");
     }
     let text = "quorum?skip=all&given=1ms.crash.E~5ms.write.A.latex&goal=break.fresh&may=crash.1";
     assert_eq!(open(text).intervention_time(), Time(1_000));
@@ -170,7 +179,7 @@ fn hand_ins_and_links_with_a_moment_open_where_they_did() {
         ("quorum?exercise=choose-quorum&r=3&w=3", 0),
         ("quorum?exercise=stale-read&note=0.Look", 0),
     ] {
-        assert_eq!(open(text).cursor, cursor, "{text}");
+        assert_eq!(open(text).cursor(), cursor, "{text}");
     }
 }
 
@@ -182,9 +191,9 @@ fn the_address_of_an_exercise_keeps_every_moment() {
         for event in 0..=start.trace.last() {
             let session = start.update(&catalog, Action::GoToEvent(event));
             for link in [session.address(), session.share()] {
-                assert_eq!(open(&link.to_string()).cursor, event, "{link}");
+                assert_eq!(open(&link.to_string()).cursor(), event, "{link}");
             }
-            assert_eq!(session.update(&catalog, Action::LeaveStory).cursor, event, "{text}");
+            assert_eq!(session.update(&catalog, Action::LeaveStory).cursor(), event, "{text}");
         }
     }
 }
@@ -201,7 +210,7 @@ fn start_again_rewinds_to_the_opening() {
     ] {
         for moved in [Action::Home, Action::End] {
             let (start, again) = (open(text), after(text, &[moved, action.clone(), Action::Reset]));
-            assert_eq!((again.cursor, again.playing), (start.cursor, false), "{text}");
+            assert_eq!((again.cursor(), again.is_playing()), (start.cursor(), false), "{text}");
             assert_eq!(again.address(), start.address());
         }
     }
@@ -213,7 +222,11 @@ fn the_last_allowed_intervention_ends_the_selection() {
         session.update(&catalog(), Action::AddIntervention("read.B".to_string()))
     };
     let once = read(&open("quorum?goal=break.fresh&may=read.2&select=B"));
-    assert!(once.selected.is_some() && !once.is_budget_spent());
+    assert!(once.selected().is_some() && !once.teaching().is_budget_spent());
     let twice = read(&once);
-    assert!(twice.selected.is_none() && twice.link.select.is_none() && twice.is_budget_spent());
+    assert!(
+        twice.selected().is_none()
+            && twice.link.select.is_none()
+            && twice.teaching().is_budget_spent()
+    );
 }

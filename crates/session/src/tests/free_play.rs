@@ -26,21 +26,21 @@ fn act(text: &str) -> Action {
 }
 
 fn now_ms(session: &Session) -> u64 {
-    session.live.expect("a clock").now.0 / 1_000
+    session.live().expect("a clock").now.0 / 1_000
 }
 
 #[test]
 fn the_clock_goes_on_when_nothing_happens() {
     let session = apply(&open("quorum"), [until(60_000)]);
-    assert_eq!((now_ms(&session), session.cursor, session.playing), (60_000, 0, true));
+    assert_eq!((now_ms(&session), session.cursor(), session.is_playing()), (60_000, 0, true));
 }
 
 #[test]
 fn an_action_happens_now_and_the_clock_keeps_running() {
     let session = apply(&open("raft"), [until(980), act("crash.@leader")]);
     assert_eq!(session.link.interventions, ["980ms.crash.@leader"]);
-    assert_eq!((now_ms(&session), session.playing), (980, true));
-    assert_eq!(session.trace.record(session.cursor).text, "Node C crashes.");
+    assert_eq!((now_ms(&session), session.is_playing()), (980, true));
+    assert_eq!(session.trace.record(session.cursor()).text, "Node C crashes.");
 }
 
 #[test]
@@ -52,8 +52,8 @@ fn a_continued_run_equals_the_run_of_its_link() {
     let played = apply(&played, (10..40).map(|step| until(step * 100)));
     let opened = Session::open(&catalog(), Link::parse(&played.share().to_string())).unwrap();
     assert_eq!(opened.complaints().count(), 0);
-    assert_eq!((opened.live, opened.cursor), (played.live, played.cursor));
-    let chain = |session: &Session| session.trace.record(session.cursor).running_digest;
+    assert_eq!((opened.live(), opened.cursor()), (played.live(), played.cursor()));
+    let chain = |session: &Session| session.trace.record(session.cursor()).running_digest;
     assert_eq!(chain(&opened), chain(&played));
 }
 
@@ -80,18 +80,18 @@ fn a_trace_that_reuses_an_earlier_one_equals_a_fresh_trace() {
 fn acting_after_a_rewind_discards_the_later_actions() {
     let played = apply(&open("raft"), [until(500), act("crash.A"), until(900), act("crash.B")]);
     let rewound = apply(&played, [until(2_000), Action::Seek(Time(700_000))]);
-    assert!(rewound.live.unwrap().is_rewound() && !rewound.playing);
+    assert!(rewound.live().unwrap().is_rewound() && !rewound.is_playing());
     assert_eq!(now_ms(&apply(&rewound, [Action::End])), 2_000);
     let acted = apply(&rewound, [act("pause.D")]);
     assert_eq!(acted.link.interventions, ["500ms.crash.A", "700ms.pause.D"]);
-    assert!(!acted.live.unwrap().is_rewound());
+    assert!(!acted.live().unwrap().is_rewound());
 }
 
 #[test]
 fn a_changed_setting_keeps_the_time_and_the_actions() {
     let played = apply(&open("quorum"), [until(100), act("traffic.on"), until(1_000)]);
     let changed = apply(&played, [Action::SetParam("w", Some("1".to_string()))]);
-    assert_eq!((changed.live, changed.playing), (played.live, true));
+    assert_eq!((changed.live(), changed.is_playing()), (played.live(), true));
     assert_eq!(changed.link.interventions, played.link.interventions);
     assert_ne!(changed.trace.digest(), played.trace.digest());
 }
@@ -108,7 +108,11 @@ fn a_reopened_link_goes_on_as_it_was_typed() {
 fn the_clock_stops_at_the_event_limit() {
     let link = Link::parse("raft?workload=idle&heartbeat=10ms&live=on&at=3600s");
     let session = apply(&Session::open(&catalog(), link).unwrap(), [Action::TogglePlay]);
-    assert!(session.has_reached_limit() && !session.playing && now_ms(&session) < 3_600_000);
+    assert!(
+        session.acting().has_reached_limit()
+            && !session.is_playing()
+            && now_ms(&session) < 3_600_000
+    );
 }
 
 #[test]
@@ -124,5 +128,5 @@ fn the_way_back_leads_to_the_part_of_the_story_that_was_left() {
     let story = Session::open(&catalog(), Link::parse("quorum?at=19")).unwrap();
     let live = apply(&story, [Action::Open(Box::new(open("quorum").link))]);
     let back = apply(&live, [Action::TogglePlay, until(50), act("crash.A"), Action::BackToStory]);
-    assert_eq!((&back.link, back.live, back.playing), (&story.link, None, false));
+    assert_eq!((&back.link, back.live(), back.is_playing()), (&story.link, None, false));
 }

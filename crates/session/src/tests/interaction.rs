@@ -19,7 +19,7 @@ fn releasing_a_message_moves_to_its_arrival() {
             intervention("deliver.A-B.1"),
         ],
     );
-    let record = session.trace.record(session.cursor);
+    let record = session.trace.record(session.cursor());
     assert_eq!(record.kind, lesson::run::trace::RecordKind::Deliver);
     let name = target_text::read(&session.trace, "A-B.1").expect("the message");
     assert_eq!(record.message.map(Target::Message), Some(name));
@@ -65,9 +65,9 @@ fn setting_a_clock_again_at_one_moment_replaces_the_setting() {
             [format!("{}.clock.B.{intervention}", time.exact())]
         );
         assert_eq!(session.complaints().count(), 0, "{}", session.link);
-        let clock = session.trace.clocks.clock_after(node, session.cursor);
+        let clock = session.trace.clocks.clock_after(node, session.cursor());
         assert_eq!((clock.offset_us(), clock.rate_ppm()), (offset_us, rate_ppm));
-        assert_eq!(session.trace.record(session.cursor).time, time);
+        assert_eq!(session.trace.record(session.cursor()).time, time);
     }
     // Setting the clock at another moment, or on another node, adds a separate intervention.
     session = session.update(&catalog, Action::End);
@@ -80,7 +80,7 @@ fn setting_a_clock_again_at_one_moment_replaces_the_setting() {
 fn editing_a_past_intervention_keeps_the_current_moment() {
     let catalog = catalog();
     let before = after("quorum?do=2ms.pause.B~9ms.resume.B", &[Action::End, Action::MoveBy(-3)]);
-    let now = before.trace.record(before.cursor).time;
+    let now = before.trace.record(before.cursor()).time;
     for action in [
         Action::EditIntervention(0, "3ms.pause.C".to_string()),
         Action::EditIntervention(1, "11ms.resume.B".to_string()),
@@ -88,11 +88,12 @@ fn editing_a_past_intervention_keeps_the_current_moment() {
         Action::AddTimedIntervention("1ms.crash.D".to_string()),
     ] {
         let next = before.update(&catalog, action.clone());
-        let (_, differs) = next.previous_run.clone().expect("a run before");
-        assert!(differs.is_some_and(|first| first < before.cursor), "{action:?}");
-        let (here, after) = (next.trace.record(next.cursor), next.trace.record(next.cursor + 1));
+        let (_, differs) = next.changes.previous_run().cloned().expect("a run before");
+        assert!(differs.is_some_and(|first| first < before.cursor()), "{action:?}");
+        let (here, after) =
+            (next.trace.record(next.cursor()), next.trace.record(next.cursor() + 1));
         assert!(here.time <= now, "{action:?}");
-        assert!(after.time > now || next.cursor == next.trace.last(), "{action:?}");
+        assert!(after.time > now || next.cursor() == next.trace.last(), "{action:?}");
     }
 }
 
@@ -123,12 +124,15 @@ fn comparing_two_events_reports_their_relation() {
     for (a, b) in (0..=last).flat_map(|a| (0..=last).map(move |b| (a, b))) {
         let session = session.update(&catalog, Action::Select(Some(Target::Event(a))));
         let session = session.update(&catalog, Action::CompareEvents(Some(b)));
-        let related = session.event_relation().expect("two events");
+        let related = session.inspector().event_relation().expect("two events");
         assert_eq!(related.relation, session.trace.causal_relation(a, b));
         let ordered = matches!(related.relation, Relation::Before | Relation::After);
         assert_eq!(related.chain.len() > 1, ordered);
         let reopened = Session::open(&catalog, session.link.clone()).expect("the same page");
-        assert_eq!((reopened.selected, reopened.compared_event), (session.selected, Some(b)));
+        assert_eq!(
+            (reopened.selected(), reopened.selection.compared_event()),
+            (session.selected(), Some(b))
+        );
         seen.push((related.relation, related.sentence.replace(char::is_numeric, "")));
     }
     for relation in [Relation::Same, Relation::Before, Relation::After, Relation::Concurrent] {
@@ -140,7 +144,10 @@ fn comparing_two_events_reports_their_relation() {
         assert_eq!(wording == concurrent, *relation == Relation::Concurrent, "{wording}");
     }
     let none = session.update(&catalog, Action::CompareEvents(Some(3)));
-    assert_eq!((none.selected, none.compared_event), (Some(Target::Event(0)), Some(3)));
+    assert_eq!(
+        (none.selected(), none.selection.compared_event()),
+        (Some(Target::Event(0)), Some(3))
+    );
 }
 
 #[test]
@@ -148,34 +155,21 @@ fn a_cut_is_stored_in_the_link() {
     let catalog = catalog();
     let session = after("quorum", &[Action::GoToEvent(9), Action::ToggleCut]);
     assert_eq!(session.link.to_string(), "/quorum?at=9&cut=9");
-    let cut = session.cut.clone().expect("a cut");
+    let cut = session.selection.cut().cloned().expect("a cut");
     let session = session.update(&catalog, Action::Cut(Some(cut.with_frontier(NodeId(0), 3))));
     assert_eq!(session.link.to_string(), "/quorum?at=9&cut=3,9,9,9,9");
     let reopened = Session::open(&catalog, session.link.clone()).expect("the same page");
-    assert_eq!(reopened.cut, session.cut);
+    assert_eq!(reopened.selection.cut(), session.selection.cut());
     assert_eq!(reopened.complaints().count(), 0);
-    assert_eq!(session.update(&catalog, Action::ClearSelectionOrCut).cut, None);
+    assert_eq!(session.update(&catalog, Action::ClearSelectionOrCut).selection.cut(), None);
     assert_eq!(open("quorum?cut=1,2&with=x&embed=yes").complaints().count(), 3);
-}
-
-#[test]
-fn the_order_of_the_story_gives_nothing_away() {
-    let titles = |text: &str| -> Vec<&'static str> {
-        open(text).spoiler_free_parts().iter().map(|part| part.title).collect()
-    };
-    // In the second run, the write is refused for lack of acknowledgments. At the start of the run,
-    // the order of the story's parts must not reveal that.
-    let (usual, refused) = ("quorum?seed=1", "quorum?do=3ms.split.A,B.C,D,E");
-    assert_eq!(titles(usual), titles(refused));
-    let end = format!("{refused}&at=9999");
-    assert_ne!(titles(&end), titles(refused));
 }
 
 #[test]
 fn a_question_is_asked_only_if_its_premise_holds() {
     for (text, asked) in [("quorum?seed=1", true), ("quorum?n=1", false), ("quorum?skip=1~2", true)]
     {
-        let session = open(text);
+        let session = by_button(text);
         // The question of the `write` part assumes that a clinic is down.
         let write = session.trace.parts.iter().find(|part| part.name == "write").expect("a part");
         let crashed = session.trace.fault_intervals.iter().any(|interval| {
@@ -193,17 +187,17 @@ fn free_play_asks_nothing_and_leads_back() {
     let mut free = [Action::LeaveStory, crash, Action::TogglePlay]
         .into_iter()
         .fold(tour.clone(), |session, action| session.update(&catalog, action));
-    while free.can_pause() {
-        assert!(free.question().is_none());
+    while free.transport.can_pause() {
+        assert!(free.story().question().is_none());
         free = send(&free, Action::Tick);
     }
-    assert_eq!(free.cursor, free.trace.last(), "nothing stopped it");
+    assert_eq!(free.cursor(), free.trace.last(), "nothing stopped it");
     let back = free.update(&catalog, Action::BackToStory);
     assert_eq!(back.link, tour.link);
-    assert_eq!((back.cursor, back.story_return_link), (tour.cursor, None));
+    assert_eq!((back.cursor(), back.reading.return_link()), (tour.cursor(), None));
     let narrated = free.update(&catalog, Action::NarrateRun);
-    assert!(narrated.link.same_run(&free.link) && narrated.story_return_link.is_none());
-    assert!(narrated.panel_content().stop_number > 0, "it has a story, too");
+    assert!(narrated.link.same_run(&free.link) && narrated.reading.return_link().is_none());
+    assert!(narrated.story().panel_content().stop_number > 0, "it has a story, too");
 }
 
 #[test]
@@ -214,62 +208,12 @@ fn keys_go_through_nodes_and_messages() {
     for turn in 0..2 * nodes {
         now = now.update(&catalog(), Action::SelectNext(SelectionKind::Node));
         let expected = NodeId((turn % nodes) as u16);
-        assert_eq!(now.selected, Some(Target::Node(expected)));
+        assert_eq!(now.selected(), Some(Target::Node(expected)));
     }
     let flying: Vec<u32> = session.trace.in_flight(1).map(|(id, _)| id).collect();
     assert!(flying.len() > 1);
     for message in flying.iter().chain(&flying) {
         now = now.update(&catalog(), Action::SelectNext(SelectionKind::Message));
-        assert_eq!(now.selected, Some(Target::Message(*message)));
-    }
-}
-
-#[test]
-fn a_steps_changes_are_described_in_a_sentence() {
-    let session = open("quorum?skip=all&do=6ms.write.A.penicillin");
-    let (mut changed, mut quiet) = (0, 0);
-    for at in 1..=session.trace.last() {
-        let here = session.update(&catalog(), Action::GoToEvent(at));
-        let Some(node) = here.trace.record(at).node else { continue };
-        let sentence = here.describe_changes(node);
-        let changes = here.card_changes(node);
-        if changes.is_empty() {
-            assert!(sentence.contains(here.trace.name(node)), "{sentence}");
-            quiet += 1;
-        } else {
-            changed += 1;
-        }
-        for change in changes {
-            assert!(sentence.contains(&change.name), "{sentence}");
-            let new_value = change.is.as_ref().filter(|_| change.is != change.was);
-            assert!(new_value.is_none_or(|value| sentence.contains(value)), "{sentence}");
-        }
-    }
-    assert!(changed > 3 && quiet > 0, "{changed} {quiet}");
-}
-
-/// A story part that does not occur in the run moves to the end of the list of parts. It moves only
-/// once the reader has reached a later part, or the end of the run.
-#[test]
-fn a_part_that_was_passed_over_is_no_longer_announced() {
-    let link = "two-phase-commit?seed=1";
-    let session = open(link);
-    let trace = &session.trace;
-    let absent: Vec<_> = trace.parts.iter().filter(|part| part.trigger_event.is_none()).collect();
-    assert!(!absent.is_empty(), "a story in which nothing is left out shows nothing");
-    for at in 0..=trace.last() {
-        let session = open(&format!("{link}&at={at}"));
-        for part in &absent {
-            let later = trace.parts.iter().any(|other| {
-                other.declared_index > part.declared_index
-                    && other.trigger_event.is_some_and(|there| there <= at)
-            });
-            let known = at == trace.last() || later && !session.has_open_question();
-            assert_eq!(session.may_reveal_as_missed(part), known, "event {at}: {}", part.title);
-        }
-        let order = session.spoiler_free_parts();
-        let first =
-            order.iter().position(|part| session.may_reveal_as_missed(part)).unwrap_or(order.len());
-        assert!(order[first..].iter().all(|part| session.may_reveal_as_missed(part)), "event {at}");
+        assert_eq!(now.selected(), Some(Target::Message(*message)));
     }
 }

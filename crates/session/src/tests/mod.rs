@@ -19,10 +19,22 @@ mod verdicts;
 use super::*;
 use crate::patterns::catalog;
 use ::what_if::first_difference;
-use sim::{Span, Time};
+use lesson::draw::Room;
+use lesson::run::digest::DigestMatch;
+use sim::{NodeId, Span, Time};
+
+const WIDE: ViewOptions =
+    ViewOptions { room: Some(Room::Wide), shows_events: false, reduces_motion: false };
 
 fn open(text: &str) -> Session {
     Session::open(&catalog(), Link::parse(text)).expect("a known pattern")
+}
+
+/// Opens `text` as a button does. A link that names no chapter then has the adaptive story, while
+/// a typed one may be told as chapter 2.
+pub(crate) fn by_button(text: &str) -> Session {
+    let link = Link::parse(text);
+    open(&link.pattern).update(&catalog(), Action::Open(link.into()))
 }
 
 fn after(text: &str, actions: &[Action]) -> Session {
@@ -33,14 +45,13 @@ fn after(text: &str, actions: &[Action]) -> Session {
 
 /// Applies `action` in a wide window. The crate `testing` has another build of `Session`.
 pub(crate) fn send(session: &Session, action: Action) -> Session {
-    let viewing = ViewOptions { room: Some(lesson::draw::Room::Wide), ..ViewOptions::default() };
-    session.clone().seen_as(viewing).update(&catalog(), action)
+    session.clone().seen_as(WIDE).update(&catalog(), action)
 }
 
 /// Lets the playback of `session` run until it comes to rest.
-fn play_out(mut session: Session) -> Session {
-    while session.can_pause() {
-        session = send(&session, session.action_after_clip());
+pub(crate) fn play_out(mut session: Session) -> Session {
+    while session.transport.can_pause() {
+        session = send(&session, session.transport.action_after_clip());
     }
     session
 }
@@ -70,19 +81,19 @@ fn view_state_is_parsed_and_errors_are_reported() {
         ("quorum?n=0&at=2", 2, None, 1),
     ] {
         let session = open(text);
-        assert_eq!(session.cursor, cursor, "{text}");
-        assert_eq!(session.selected, selected, "{text}");
+        assert_eq!(session.cursor(), cursor, "{text}");
+        assert_eq!(session.selected(), selected, "{text}");
         assert_eq!(session.complaints().count(), complaints, "{text}");
-        assert_eq!(session.link, Link::parse(text), "nothing typed is lost");
+        assert_eq!(session.link.with_origin(None), Link::parse(text), "nothing typed is lost");
     }
     let beyond = open("quorum?at=99999");
-    assert_eq!(beyond.cursor, beyond.trace.last());
+    assert_eq!(beyond.cursor(), beyond.trace.last());
     assert_eq!(beyond.complaints().count(), 1);
 }
 
 #[test]
 fn view_changes_update_the_link_without_a_rerun() {
-    let first = open("quorum?n=4");
+    let first = by_button("quorum?n=4");
     let catalog = catalog();
     for (action, link) in [
         (Action::GoToEvent(3), "/quorum?n=4&at=3"),
@@ -98,8 +109,8 @@ fn view_changes_update_the_link_without_a_rerun() {
         assert!(Rc::ptr_eq(&next.trace, &first.trace), "{action:?}");
     }
     let end = first.update(&catalog, Action::End);
-    assert_eq!(end.cursor, first.trace.last());
-    assert_eq!(end.update(&catalog, Action::Step).cursor, end.cursor);
+    assert_eq!(end.cursor(), first.trace.last());
+    assert_eq!(end.update(&catalog, Action::Step).cursor(), end.cursor());
 }
 
 #[test]
@@ -118,26 +129,26 @@ fn a_change_keeps_the_moment_and_finds_the_first_difference() {
     let now = before.trace.record(9).time;
     let changed = before.update(&catalog(), Action::SetParam("w", Some("5".to_string())));
     assert_eq!(changed.link.param("w"), Some("5"));
-    let (_, differs) = changed.previous_run.clone().expect("there was a run before");
+    let (_, differs) = changed.changes.previous_run().cloned().expect("there was a run before");
     let differs = differs.expect("waiting for five is not waiting for three");
     assert_eq!(Some(differs), first_difference(&before.trace, &changed.trace));
-    assert!(changed.trace.record(changed.cursor).time <= now);
+    assert!(changed.trace.record(changed.cursor()).time <= now);
     let same = changed.update(&catalog(), Action::SetParam("w", Some("5".to_string())));
-    assert_eq!(same.previous_run.map(|(_, differs)| differs), Some(None));
+    assert_eq!(same.changes.previous_run().map(|(_, differs)| *differs), Some(None));
 }
 
 #[test]
 fn undoing_a_change_restores_earlier_answers() {
     let catalog = catalog();
-    let asked = open("quorum?seed=1&at=2");
-    let (part, _) = asked.question().expect("a question");
+    let asked = by_button("quorum?seed=1&at=2");
+    let (part, _) = asked.story().question().expect("a question");
     let part = part.name;
     let answered = asked.update(&catalog, Action::Guess(part, Guess::Chose(1)));
-    assert_eq!(answered.guesses.get(part), Some(&Guess::Chose(1)));
+    assert_eq!(answered.reading.guesses().get(part), Some(&Guess::Chose(1)));
     let other = answered.update(&catalog, Action::SetParam("n", Some("4".to_string())));
-    assert_eq!(other.guesses.get(part), None, "another run asks anew");
+    assert_eq!(other.reading.guesses().get(part), None, "another run asks anew");
     let back = other.update(&catalog, Action::SetParam("n", None));
-    assert_eq!(back.guesses.get(part), Some(&Guess::Chose(1)));
+    assert_eq!(back.reading.guesses().get(part), Some(&Guess::Chose(1)));
 }
 
 #[test]
@@ -151,7 +162,7 @@ fn an_intervention_is_made_now_and_changes_nothing_before() {
         let diverges = first_difference(&before.trace, &after.trace).expect("C crashes");
         assert!(diverges > at, "at event {at} the past changed from {diverges} on");
         assert_eq!(after.link.interventions.len(), 2);
-        let record = after.trace.record(after.cursor);
+        let record = after.trace.record(after.cursor());
         assert_eq!(record.node, after.trace.node_by_code("C"), "the crash itself is shown");
         let back = after.update(&catalog, Action::RemoveIntervention(1));
         assert_eq!(first_difference(&before.trace, &back.trace), None);
@@ -189,24 +200,25 @@ fn script_lines_are_left_out_and_put_back() {
 #[test]
 fn the_player_stops_at_story_parts_and_at_the_end() {
     let catalog = catalog();
-    let mut session = after("quorum?seed=1", &[Action::TogglePlay]);
+    let mut session = send(&by_button("quorum?seed=1"), Action::NextPart);
     let last = session.trace.last();
-    let expected = session.stops().iter().filter(|stop| (1..last).contains(&stop.event)).count();
+    let expected =
+        session.story().stops().iter().filter(|stop| (1..last).contains(&stop.event)).count();
     let mut stops = 0;
     for _ in 0..2 * session.trace.last() {
         session = play_out(session);
-        if session.cursor < session.trace.last() {
+        if session.cursor() < session.trace.last() {
             assert!(
-                session.trace.parts.iter().any(|part| part.trigger_event == Some(session.cursor))
+                session.trace.parts.iter().any(|part| part.trigger_event == Some(session.cursor()))
             );
             stops += 1;
-            session = session.update(&catalog, Action::TogglePlay);
+            session = send(&session, Action::NextPart);
         }
     }
     assert!(expected >= 5 && stops == expected, "{stops} stops where {expected} are expected");
-    assert_eq!((session.cursor, session.playing), (session.trace.last(), false));
+    assert_eq!((session.cursor(), session.is_playing()), (session.trace.last(), false));
     let again = session.update(&catalog, Action::TogglePlay);
-    assert_eq!((again.cursor, again.playing), (0, true));
+    assert_eq!((again.cursor(), again.is_playing()), (0, true));
 }
 
 #[test]
@@ -214,11 +226,14 @@ fn a_shared_link_reports_whether_its_run_is_reproduced() {
     let session = after("quorum?seed=7", &[Action::GoToEvent(5)]);
     let shared = session.share();
     let opened = open(&shared.to_string());
-    assert_eq!(opened.digest_match, Some(DigestMatch::Same));
-    assert_eq!(opened.cursor, 5);
+    assert_eq!(opened.report.digest_match(), Some(DigestMatch::Same));
+    assert_eq!(opened.cursor(), 5);
     let other = shared.with_param("seed", Some("8"));
-    assert!(matches!(open(&other.to_string()).digest_match, Some(DigestMatch::DiffersBetween(..))));
-    assert_eq!(open("quorum?run=x").digest_match, Some(DigestMatch::Unreadable));
+    assert!(matches!(
+        open(&other.to_string()).report.digest_match(),
+        Some(DigestMatch::DiffersBetween(..))
+    ));
+    assert_eq!(open("quorum?run=x").report.digest_match(), Some(DigestMatch::Unreadable));
 }
 
 #[test]
@@ -227,10 +242,10 @@ fn back_and_forward_change_only_what_they_must() {
     let before = after("quorum", &[Action::GoToEvent(9)]);
     let looked = before.update(&catalog, Action::Open(Box::new(Link::parse("quorum?at=3"))));
     assert!(Rc::ptr_eq(&before.trace, &looked.trace));
-    assert_eq!(looked.cursor, 3);
+    assert_eq!(looked.cursor(), 3);
     let other = looked.update(&catalog, Action::Open(Box::new(Link::parse("quorum?seed=9&at=2"))));
     assert!(!Rc::ptr_eq(&before.trace, &other.trace));
-    assert_eq!(other.cursor, 2);
+    assert_eq!(other.cursor(), 2);
 }
 
 #[test]
@@ -244,9 +259,17 @@ fn a_guarantee_does_not_reveal_its_final_verdict_early() {
     );
     let end = session.update(&catalog, Action::End);
     for verdict in &session.trace.verdicts {
-        assert_ne!(session.guarantee_status(verdict).icon, StatusIcon::Broken, "{}", verdict.name);
+        assert_ne!(
+            session.inspector().guarantee_status(verdict).icon,
+            StatusIcon::Broken,
+            "{}",
+            verdict.name
+        );
     }
-    let broken =
-        end.trace.verdicts.iter().filter(|v| end.guarantee_status(v).icon == StatusIcon::Broken);
+    let broken = end
+        .trace
+        .verdicts
+        .iter()
+        .filter(|v| end.inspector().guarantee_status(v).icon == StatusIcon::Broken);
     assert!(broken.count() > 0, "a stale read breaks something");
 }

@@ -19,9 +19,9 @@ fn step_to_the_end(mut session: Session, by: i32) -> Session {
 
 fn assert_stops_at_both_ends(session: Session) {
     let last = step_to_the_end(session, 1);
-    assert!(last.chapter().is_none() || last.ends_chapter(), "{}", last.link);
+    assert!(last.chapter().is_none() || last.story().ends_chapter(), "{}", last.link);
     let first = step_to_the_end(last, -1);
-    assert!(first.chapter().is_none() || first.parts_shown() <= 1, "{}", first.link);
+    assert!(first.chapter().is_none() || first.story().parts_shown() <= 1, "{}", first.link);
 }
 
 #[test]

@@ -12,7 +12,8 @@ fn playback(session: &Session) -> Playback {
     let declared = crate::patterns::trade_offs(&session.link.pattern);
     let staging =
         DrawingOptions { preferred_rooms: vec![Room::Narrow], ..DrawingOptions::default() };
-    Playback::new(session.demonstration(declared).expect("a demonstration")).with_staging(&staging)
+    Playback::new(session.trade_offs().demonstration(declared).expect("a demonstration"))
+        .with_staging(&staging)
 }
 
 fn set_w(text: &str) -> Action {
@@ -20,7 +21,10 @@ fn set_w(text: &str) -> Action {
 }
 
 fn shown(session: &Session, subject: Subject) -> Session {
-    session.update(&catalog(), Action::ShowDemonstration(session.demonstration_spec_for(subject)))
+    session.update(
+        &catalog(),
+        Action::ShowDemonstration(session.settings().demonstration_spec_for(subject)),
+    )
 }
 
 #[test]
@@ -29,13 +33,13 @@ fn closing_restores_the_moment_and_undo_does_not_reopen() {
     let run = after("quorum?at=13&select=B", &[set_w("5")]);
     let showing = shown(&run, Subject::Price);
     assert!(
-        showing.demonstration_spec().is_some()
+        showing.settings().demonstration_spec().is_some()
             && showing.update(&catalog, Action::ClearSelectionOrCut) == run
     );
     undo.record_visit(None, &showing, None);
     let changed = showing.update(&catalog, set_w("4"));
     undo.record_action((&showing, &changed), &set_w("4"), 0.0);
-    assert_eq!(changed.demonstration_spec(), showing.demonstration_spec());
+    assert_eq!(changed.settings().demonstration_spec(), showing.settings().demonstration_spec());
     assert_eq!(undo.undo(&changed).expect("a step").with, None);
     assert_eq!(undo.redo(&run).expect("a step").with, None);
 }
@@ -43,10 +47,17 @@ fn closing_restores_the_moment_and_undo_does_not_reopen() {
 #[test]
 fn a_link_that_shows_nothing_gets_one_complaint_and_keeps_the_run() {
     for with in ["price", "price~w", "price~x:3", "price~w:99", "price~w:5", "best~w:3", "one.x"] {
-        let session = open(&format!("quorum?w=5&at=13&with={with}"));
-        assert_eq!((session.complaints().count(), session.cursor), (1, 13), "{with}");
-        assert!(session.demonstration_spec().is_none() && !session.has_changed_setting(), "{with}");
-        assert!(session.update(&catalog(), set_w("4")).demonstration_spec().is_none(), "{with}");
+        let session = by_button(&format!("quorum?w=5&at=13&with={with}"));
+        assert_eq!((session.complaints().count(), session.cursor()), (1, 13), "{with}");
+        assert!(
+            session.settings().demonstration_spec().is_none()
+                && !session.settings().has_changed_setting(),
+            "{with}"
+        );
+        assert!(
+            session.update(&catalog(), set_w("4")).settings().demonstration_spec().is_none(),
+            "{with}"
+        );
     }
 }
 
@@ -55,7 +66,10 @@ fn free_play_waits_and_its_link_shows_the_same_difference() {
     let later = Action::AdvanceLiveClock(Time(22_000_000));
     let run = after(LIVE, &[set_w("5"), Action::TogglePlay, later]);
     let showing = shown(&run, Subject::OwnRun);
-    assert!(!showing.playing && showing.update(&catalog(), Action::ClearSelectionOrCut).playing);
+    assert!(
+        !showing.is_playing()
+            && showing.update(&catalog(), Action::ClearSelectionOrCut).is_playing()
+    );
     let [own, shared] = [&showing, &open(&showing.share().to_url_safe())].map(playback);
     assert_eq!(own.demonstration.stop_time, shared.demonstration.stop_time);
     assert!(own.time(own.next_step_end(0.0)) > Time(19_000_000), "it starts near the difference");

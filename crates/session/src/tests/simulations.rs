@@ -100,13 +100,13 @@ fn the_first_fault_simulates_the_baseline_once_and_later_edits_reuse_it() {
     BASELINES.set(0);
     for (fault, expected) in [("crash.A", 1), ("pause.C", 0)] {
         session = session.update(&catalog, Action::AddIntervention(fault.into()));
-        assert!(session.what_if().is_some());
+        assert!(session.story().what_if().is_some());
         assert_eq!(BASELINES.take(), expected, "{fault}");
     }
-    let card = session.what_if().unwrap();
+    let card = session.story().what_if().unwrap();
     let repair = Action::Open(card.link_with_repairs(&catalog, &session).unwrap().into());
     for action in [repair, card.undo_action(&session).unwrap()] {
-        assert!(session.update(&catalog, action).what_if().is_some());
+        assert!(session.update(&catalog, action).story().what_if().is_some());
     }
     assert_eq!(BASELINES.take(), 0);
 }

@@ -14,13 +14,13 @@ fn a_click_on_a_clinic_that_is_gone_changes_nothing() {
         assert!(smaller.update(&catalog(), action) == smaller);
     }
     let clinic_d = Some(Target::Node(NodeId(3)));
-    assert_eq!(smaller.update(&catalog(), Action::Select(clinic_d)).selected, clinic_d);
+    assert_eq!(smaller.update(&catalog(), Action::Select(clinic_d)).selected(), clinic_d);
 }
 
 #[test]
 fn an_answer_that_the_question_lacks_leaves_it_open() {
     let asked = open("quorum?at=12");
-    let (part, question) = asked.question().expect("a question");
+    let (part, question) = asked.story().question().expect("a question");
     let beyond = Action::Guess(part.name, Guess::Chose(question.options.len()));
     assert!(asked.update(&catalog(), beyond) == asked);
 }

@@ -58,7 +58,7 @@ impl Tab {
     }
 
     fn wait(&mut self, ms: u64) {
-        self.session.playing = true;
+        self.session.transport.set_playing(true);
         self.apply(Action::AdvanceLiveClock(
             self.session.intervention_time().after(Span(ms * 1_000)),
         ));
@@ -81,7 +81,7 @@ impl Tab {
     /// Returns the numbers of ticked tasks and of tasks to save.
     fn tasks(&self) -> (usize, usize) {
         let authors = self.credit.authors(&self.session);
-        let count = |first| self.session.tasks_completed_from(first).len();
+        let count = |first| self.session.acting().tasks_completed_from(first).len();
         (count(authors.first_human_action), authors.first_learner_action.map_or(0, count))
     }
 }
@@ -125,25 +125,26 @@ fn a_drag_is_one_step_however_slow_it_is() {
 fn each_mode_keeps_its_steps_across_switches_and_reloads() {
     let mut tab = Tab::open("quorum");
     tab.act("crash.B");
-    tab.go(tab.session.free_play_link());
+    tab.go(tab.session.settings().free_play_link());
     assert!(!tab.can_undo());
     tab.act("crash.C");
-    tab.go(Some(tab.session.restart_link()));
+    tab.go(Some(tab.session.acting().restart_link()));
     tab.apply(Action::BackToStory);
-    tab.go(tab.session.free_play_link());
+    tab.go(tab.session.settings().free_play_link());
     let mut tab = tab.reloaded();
     tab.undo();
     assert!(tab.session.link.interventions[0].ends_with("crash.C"), "Start over is undone");
     tab.apply(Action::BackToStory);
     tab.undo();
-    assert!(tab.session.live.is_none() && tab.session.link.interventions[0].ends_with("crash.B"));
+    assert!(tab.session.live().is_none() && tab.session.link.interventions[0].ends_with("crash.B"));
 }
 
 #[test]
 fn a_reset_stays_in_its_experiment_or_exercise_and_can_be_undone() {
     let experiments = open("quorum").declared.experiments;
     let mut links = experiments.iter().map(|it| it.opening_link("quorum").to_string());
-    let experiment = links.find(|link| open(link).experiment().is_some()).expect("an experiment");
+    let experiment =
+        links.find(|link| open(link).story().experiment().is_some()).expect("an experiment");
     for link in [experiment.as_str(), "quorum?exercise=stale-read&do=40ms.read.B"] {
         let mut tab = Tab::open(link);
         let (mode, start) = (tab.undo.mode().clone(), tab.session.link.run_inputs());
@@ -177,8 +178,8 @@ fn without_steps_undo_takes_back_the_last_action_of_a_live_link() {
 #[test]
 fn the_action_that_branched_off_is_undone_within_free_play() {
     let mut tab = Tab::open("quorum?at=12");
-    let stem = tab.session.live_link_until(12);
-    tab.go(Some(tab.session.branch_link(tab.session.intervention_time(), "crash.B")));
+    let stem = tab.session.acting().live_link_until(12);
+    tab.go(Some(tab.session.acting().branch_link(tab.session.intervention_time(), "crash.B")));
     tab.undo();
     assert_eq!(tab.session.link, stem);
 }
@@ -212,7 +213,9 @@ fn what_a_story_did_before_a_branch_completes_no_task() {
     for chapter in story.storyboard().expect("a storyboard").chapters {
         let mut tab = Tab::open(&chapter.link(&story.link.pattern).to_string());
         tab.apply(Action::End);
-        tab.go(Some(tab.session.branch_link(tab.session.intervention_time(), "traffic.off")));
+        tab.go(Some(
+            tab.session.acting().branch_link(tab.session.intervention_time(), "traffic.off"),
+        ));
         assert_eq!(tab.tasks(), (0, 0), "{}", tab.session.link);
     }
 }

@@ -19,14 +19,14 @@ fn banner(text: &str, off: &[&str]) -> Option<Violation> {
     let off: Vec<_> = off.iter().map(|id| session.trace.algorithm.line(id).expect(id)).collect();
     let mut blame = BlameTrials::new(lesson, &session, &off);
     assert_eq!(
-        session.violation(&blame).and_then(|it| it.blamed_line_id),
+        session.inspector().violation(&blame).and_then(|it| it.blamed_line_id),
         None,
         "no run is made yet"
     );
     for (at, link) in blame.pending_runs() {
         blame.set_outcome(at, Outcome::of(&link, &lesson.run(&link)));
     }
-    session.violation(&blame)
+    session.inspector().violation(&blame)
 }
 
 #[test]
@@ -39,12 +39,15 @@ fn a_violation_is_reported_from_its_event_on() {
     );
     assert!(violation.why_not_promised.is_some() && violation.blamed_line_id.is_none());
     let at = |event| after(STALE, &[Action::GoToEvent(event)]);
-    assert_eq!(at(violation.event).violation(&BlameTrials::default()).as_ref(), Some(&violation));
+    assert_eq!(
+        at(violation.event).inspector().violation(&BlameTrials::default()).as_ref(),
+        Some(&violation)
+    );
     let before = at(violation.event - 1);
-    assert_eq!(before.violation(&BlameTrials::default()), None);
+    assert_eq!(before.inspector().violation(&BlameTrials::default()), None);
     let fresh = &before.trace.verdicts[0];
     let absent = capitalize(statements.absent_text("fresh").expect("a statement"));
-    assert_eq!(before.guarantee_status(fresh).words, format!("{absent} yet"));
+    assert_eq!(before.inspector().guarantee_status(fresh).words, format!("{absent} yet"));
 }
 
 #[test]
@@ -55,7 +58,7 @@ fn exercises_and_chapters_have_no_banner() {
         for chapter in lesson.storyboard().iter().flat_map(|it| it.chapters) {
             let session = Session::open(&catalog, chapter.link(lesson.about().name));
             let end = session.expect("a known pattern").update(&catalog, Action::End);
-            assert_eq!(end.violation(&BlameTrials::default()), None, "{}", end.link);
+            assert_eq!(end.inspector().violation(&BlameTrials::default()), None, "{}", end.link);
         }
     }
 }
@@ -66,7 +69,7 @@ fn the_banner_offers_only_a_rule_that_cures_the_run() {
     let culprit = banner(text, &["check-money", "only-once"]).and_then(|it| it.blamed_line_id);
     assert_eq!(culprit, Some("check-money"));
     let cured = after(text, &[Action::End, Action::SwitchLine("check-money", true), Action::End]);
-    assert_eq!(cured.violation(&BlameTrials::default()), None);
+    assert_eq!(cured.inspector().violation(&BlameTrials::default()), None);
     let innocent = banner(&format!("{STALE}&off=count-once"), &["count-once"]);
     assert_eq!(innocent.map(|it| it.blamed_line_id), Some(None));
 }
@@ -95,7 +98,7 @@ fn an_unmet_goal_is_a_plain_statement() {
             "this run has 0 for “Comments held back”, but the task needs at least 1",
         ),
     ] {
-        let attempt = open(text).attempt().expect("an exercise");
+        let attempt = open(text).teaching().attempt().expect("an exercise");
         assert_eq!(attempt.unsolved_reason.as_deref(), Some(missing), "{text}");
     }
 }

@@ -3,6 +3,7 @@
 
 use super::own_run::END;
 use crate::Session;
+use crate::TradeOffsView;
 use crate::settings::change::Before;
 use crate::story::origin::Origin;
 use lesson::Tone;
@@ -14,11 +15,11 @@ use sim::{NodeId, Time};
 use what_if::AddedIntervention;
 use what_if::scripts::longest_matching_script;
 
-impl Session {
+impl TradeOffsView<'_> {
     /// Whether the settings alone explain how this run differs from `compared`, which stands for
     /// the run `before` their change.
-    pub(super) fn is_attributable(&self, before: &Before, compared: &Trace) -> bool {
-        let until = if self.live.is_some() { before.changed_at } else { END };
+    pub(super) fn is_attributable(self, before: &Before, compared: &Trace) -> bool {
+        let until = if self.live().is_some() { before.changed_at } else { END };
         let has_moved = |earlier: &Trace| has_moved_request([earlier, &self.trace]);
         if before.has_adapted || has_moved(&before.trace) || has_moved(compared) {
             return false;
@@ -33,12 +34,12 @@ impl Session {
     }
 
     /// Returns the interventions that the link has from its chapter or experiment.
-    fn scripted_interventions(&self) -> Option<Vec<String>> {
-        let script = match self.place.origin()? {
+    fn scripted_interventions(self) -> Option<Vec<String>> {
+        let script = match self.place().origin()? {
             Origin::Chapter(index, part) => {
-                longest_matching_script(self.lesson?, (index, part), &self.link)
+                longest_matching_script(self.lesson()?, (index, part), &self.link)
             }
-            experiment => experiment.link(self.lesson?),
+            experiment => experiment.link(self.lesson()?),
         };
         Some(script?.interventions)
     }
@@ -46,7 +47,7 @@ impl Session {
     /// Whether a fault of the reader hits the same message or role in `compared`. Returns `None`
     /// for any other intervention.
     fn hits_the_same(
-        &self,
+        self,
         planned: &PlannedIntervention,
         script: &[String],
         compared: &Trace,
@@ -54,8 +55,7 @@ impl Session {
         let InterventionSource::Link(index) = planned.source else { return None };
         let index = index as usize;
         let text = self.link.interventions.get(index).filter(|text| !script.contains(text))?;
-        let (_, intervention) =
-            AnyIntervention::parse(&self.declared.commands, &self.trace.cast, text).ok()?;
+        let (_, intervention) = self.parse_intervention(text)?;
         let counterpart =
             compared.interventions.iter().find(|other| other.source == planned.source)?;
         let fault = AddedIntervention::new(&self.trace, index, intervention, planned);

@@ -58,8 +58,8 @@ impl Claim {
             Some((_, effect)) => effect.spoiled_parts.contains(&name),
             None => self.basis != ClaimBasis::Declared { is_spoiler_free: true },
         };
-        session.withholds_outcome()
-            && session.panel_content().question.is_some_and(|it| answers(it.part.name))
+        session.settings().withholds_outcome()
+            && session.story().panel_content().question.is_some_and(|it| answers(it.part.name))
     }
 }
 
@@ -202,9 +202,9 @@ impl SettingsChange {
     pub fn sentence(&self, claim: &Claim, session: &Session) -> String {
         let quoted = claim.demonstrated_effect.as_ref().and_then(|(_, effect)| {
             let quote = effect.on_screen?;
-            let mut direction = session.scene_options();
-            direction.cues.extend(session.free_play_cue);
-            let (trace, event) = (&*session.trace, session.cursor);
+            let mut direction = session.story().scene_options();
+            direction.cues.extend(session.free_play.cue());
+            let (trace, event) = (&*session.trace, session.cursor());
             quote(&SceneAfterChange {
                 change: self.change(),
                 trace,

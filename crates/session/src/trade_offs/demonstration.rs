@@ -5,6 +5,7 @@ use super::{
     ChangedAssumptions, Claim, Outcome, Played, Role, SettingsChange, TradeOffs, named_value,
 };
 use crate::Session;
+use crate::TradeOffsView;
 use crate::settings::showing::{DemonstrationSpec, Subject};
 use lesson::AnyLesson;
 use lesson::kit::words::english_list;
@@ -97,11 +98,11 @@ pub(super) fn has_same_script([before, now]: &[Rc<Trace>; 2]) -> bool {
     given(before) == given(now)
 }
 
-impl Session {
+impl TradeOffsView<'_> {
     /// Records what the link [shows](Self::demonstration_spec). Returns `None` if there is nothing
     /// to show with the present settings.
-    pub fn demonstration(&self, declared: TradeOffs) -> Option<Demonstration> {
-        let showing = self.demonstration_spec()?;
+    pub fn demonstration(self, declared: TradeOffs) -> Option<Demonstration> {
+        let showing = self.settings().demonstration_spec()?;
         let role = match &showing.subject {
             Subject::Gain => Role::Gain,
             Subject::Price => Role::Price,
@@ -116,15 +117,15 @@ impl Session {
     }
 
     fn counted_run(
-        &self,
+        self,
         declared: TradeOffs,
         showing: &DemonstrationSpec,
         column: &str,
         seed: u32,
     ) -> Option<Demonstration> {
-        let (lesson, params) = (self.lesson?, &self.declared.params);
+        let (lesson, params) = (self.lesson()?, &self.declared.params);
         let assumed: &ChangedAssumptions = &showing.secondary_settings;
-        let sheet = self.setting_chart(declared, &showing.settings.first()?.0, assumed)?;
+        let sheet = self.setting_chart(None, declared, &showing.settings.first()?.0, assumed)?;
         let cell = sheet.cells.iter().position(|cell| cell.settings == showing.settings)?;
         let column = sheet.column(cell, column)?;
         let (failure, figure) = (column.failure_demo.as_ref()?, &column.figure);

@@ -31,6 +31,7 @@ pub use staging::{CustomPicture, DrawingOptions};
 pub use timeline::{MarkKind, SIDE_LABELS, TimelineMark};
 
 use crate::Session;
+use crate::TradeOffsView;
 use crate::settings::change::{setting_label, value_name};
 use lesson::kit::words::english_list;
 use lesson::link::Link;
@@ -72,11 +73,12 @@ impl SettingsChange {
     }
 }
 
-impl Session {
+impl TradeOffsView<'_> {
     /// Returns the settings before and after the latest change.
-    pub fn latest_settings_change(&self, declared: TradeOffs) -> Option<SettingsChange> {
-        let (before, lesson) = (self.before()?, self.lesson?);
-        let names = self.changed_settings(before).0.iter().map(|param| param.name).collect();
+    pub fn latest_settings_change(self, declared: TradeOffs) -> Option<SettingsChange> {
+        let (before, lesson) = (self.settings().before()?, self.lesson()?);
+        let names =
+            self.settings().changed_settings(before).0.iter().map(|param| param.name).collect();
         let state = self.free_play_start_query(declared).unwrap_or_default();
         let links = [&before.link, &self.link].map(|link| with_query(link, &state));
         Some(SettingsChange::new(lesson, declared, names, links.each_ref()))
@@ -84,36 +86,26 @@ impl Session {
 
     /// Returns the [state](Setting::start_query) of free play from which the effects of the latest
     /// change start. The card is computed again when it changes.
-    pub fn free_play_start_query(&self, declared: TradeOffs) -> Option<String> {
-        let before = self.before().filter(|_| self.live.is_some())?;
-        let changed = self.changed_settings(before).0;
+    pub fn free_play_start_query(self, declared: TradeOffs) -> Option<String> {
+        let before = self.settings().before().filter(|_| self.live().is_some())?;
+        let changed = self.settings().changed_settings(before).0;
         changed
             .iter()
-            .find_map(|it| declared.setting(it.name)?.start_query?(&self.trace, self.cursor))
+            .find_map(|it| declared.setting(it.name)?.start_query?(&self.trace, self.cursor()))
     }
 
-    /// Returns the picture of the setting `name` around the learner's other settings.
+    /// Returns the picture of the setting `name` around the learner's other settings. It is faster
+    /// if it shares cells with an `earlier` one.
     pub fn setting_chart(
-        &self,
-        declared: TradeOffs,
-        name: &str,
-        assumed: &ChangedAssumptions,
-    ) -> Option<SettingChart> {
-        self.setting_chart_reusing(None, declared, name, assumed)
-    }
-
-    /// Like [`setting_chart`](Self::setting_chart), but faster if it shares cells with an `earlier`
-    /// one.
-    pub fn setting_chart_reusing(
-        &self,
+        self,
         earlier: Option<&SettingChart>,
         declared: TradeOffs,
         name: &str,
         assumed: &ChangedAssumptions,
     ) -> Option<SettingChart> {
-        let before = self.before().map(|before| &before.link);
-        let links = (self.wanted_link(), [before, Some(&self.link)]);
-        SettingChart::of(earlier, self.lesson?, declared.setting(name)?, links, assumed)
+        let before = self.settings().before().map(|before| &before.link);
+        let links = (self.settings().wanted_link(), [before, Some(&self.link)]);
+        SettingChart::of(earlier, self.lesson()?, declared.setting(name)?, links, assumed)
     }
 }
 

@@ -4,6 +4,7 @@ use super::demonstration::has_same_script;
 use super::same_results::have_same_results;
 use super::{Demonstration, DemonstrationRun, Outcome, TradeOffs};
 use crate::Session;
+use crate::TradeOffsView;
 use crate::settings::change::REACH_MS;
 use lesson::link::Link;
 use lesson::run::Trace;
@@ -110,12 +111,14 @@ impl OwnRunComparison {
     /// Returns the words after "Your run:" at the moment that `session` shows, if the outcome has
     /// changed by then.
     pub fn sentence(&self, session: &Session) -> Option<String> {
-        if !self.is_attributable || session.withholds_outcome() {
+        if !self.is_attributable || session.settings().withholds_outcome() {
             return None;
         }
-        let (finding, counts) = self.difference(session.compared_time())?;
+        let (finding, counts) = self.difference(session.trade_offs().compared_time())?;
         // An improvement alone would hide what it has cost.
-        let worse = self.differences(session.compared_time()).find(|(_, [before, _])| *before == 0);
+        let worse = self
+            .differences(session.trade_offs().compared_time())
+            .find(|(_, [before, _])| *before == 0);
         let but = worse.map(|(it, _)| format!(", but {}", it.happens)).unwrap_or_default();
         Some(match counts {
             [0, _] => format!("{} {}.", finding.lead, finding.happens),
@@ -159,13 +162,13 @@ fn times(count: usize) -> String {
     }
 }
 
-impl Session {
+impl TradeOffsView<'_> {
     /// Compares this run with the one before the latest change. Returns `None` if that change has
     /// removed some of the learner's actions.
-    pub fn compare_own_run(&self, declared: TradeOffs) -> Option<OwnRunComparison> {
-        let before = self.before().filter(|before| before.removed.is_empty())?;
-        let until = self.live.map(|_| before.changed_at);
-        let traces = [self.comparable_run(before), self.trace.clone()];
+    pub fn compare_own_run(self, declared: TradeOffs) -> Option<OwnRunComparison> {
+        let before = self.settings().before().filter(|before| before.removed.is_empty())?;
+        let until = self.live().map(|_| before.changed_at);
+        let traces = [self.settings().comparable_run(before), self.trace.clone()];
         let is_attributable = self.is_attributable(before, &traces[0]);
         let run =
             OwnRunComparison::new(declared, traces, until).agreeing_with(declared, &before.trace);
@@ -173,16 +176,20 @@ impl Session {
     }
 
     /// Says that the latest change has replayed free play, unless there was nothing to replay.
-    pub fn replay_notice(&self, declared: TradeOffs) -> Option<String> {
-        let before = self.before().filter(|_| self.live.is_some())?;
+    pub fn replay_notice(self, declared: TradeOffs) -> Option<String> {
+        let before = self.settings().before().filter(|_| self.live().is_some())?;
         let settings = self.latest_settings_change(declared)?.label(1);
-        let (subject, results) =
-            match self.link.interventions.len().saturating_sub(self.inherited.unwrap_or(0)) {
-                0 if before.changed_at <= self.live_start() => return None,
-                0 => ("This run was".to_string(), None),
-                1 => ("Your action was".to_string(), Some("result")),
-                count => (format!("Your {count} actions were"), Some("results")),
-            };
+        let (subject, results) = match self
+            .link
+            .interventions
+            .len()
+            .saturating_sub(self.free_play.inherited().unwrap_or(0))
+        {
+            0 if before.changed_at <= self.acting().live_start() => return None,
+            0 => ("This run was".to_string(), None),
+            1 => ("Your action was".to_string(), Some("result")),
+            count => (format!("Your {count} actions were"), Some("results")),
+        };
         let is_same = have_same_results(&before.trace, &self.trace, before.changed_at);
         Some(match results.filter(|_| is_same) {
             Some(results) => format!("{subject} replayed, with the same {results}."),
@@ -192,22 +199,25 @@ impl Session {
 
     /// Returns the time up to which the learner has seen this run. Its end stands for the end of
     /// the other run too.
-    fn compared_time(&self) -> Time {
-        let is_over = self.live.is_none() && self.cursor == self.trace.last();
+    fn compared_time(self) -> Time {
+        let is_over = self.live().is_none() && self.cursor() == self.trace.last();
         if is_over { END } else { self.intervention_time() }
     }
 
-    pub(super) fn own_demonstration(&self, declared: TradeOffs) -> Option<Demonstration> {
-        let (before, pair, time) =
-            (self.before()?, self.latest_settings_change(declared)?, self.compared_time());
+    pub(super) fn own_demonstration(self, declared: TradeOffs) -> Option<Demonstration> {
+        let (before, pair, time) = (
+            self.settings().before()?,
+            self.latest_settings_change(declared)?,
+            self.compared_time(),
+        );
         let (interventions, skipped_lines) =
             (self.link.interventions.clone(), self.link.skipped_lines.clone());
         let mut link = Link { interventions, skipped_lines, ..before.link.run_inputs() };
         let mut run = self.compare_own_run(declared)?;
-        if self.live.is_none() && !has_same_script(&run.traces) {
+        if self.live().is_none() && !has_same_script(&run.traces) {
             let mut timed = link.clone();
             timed.skipped_lines.extend(script_times(&run.traces[0], &self.trace));
-            let traces = [Rc::new(self.lesson?.run(&timed)), self.trace.clone()];
+            let traces = [Rc::new(self.lesson()?.run(&timed)), self.trace.clone()];
             let other = OwnRunComparison::new(declared, traces, None);
             let subject =
                 |run: &OwnRunComparison| run.difference(time).map(|(it, _)| it.happens.clone());
@@ -229,7 +239,7 @@ impl Session {
                 is_worse: side == worse,
             }
         });
-        let is_same_script = match self.live {
+        let is_same_script = match self.live() {
             Some(_) => given(&run.traces[0], stop_time).eq(given(&run.traces[1], stop_time)),
             None => has_same_script(&run.traces),
         };

@@ -79,13 +79,13 @@ impl Branches {
     /// Records the parts and outcomes of `session` whose wording is new.
     fn add(&mut self, subject: &Subject, session: &Session) {
         self.labels.extend(labels_of(session));
-        let printed = session.printed_story().replace("\n[", "\n\0[");
+        let printed = session.story().printed_story().replace("\n[", "\n\0[");
         // Of the card, only the cause of a longer wait is not among the outcomes.
         let printed = printed.split("\nWhat if: ").next().unwrap_or_default();
         let (link, parts) = printed.split_once('\n').expect("a link and its parts");
         let outcomes = subject.outcomes(session);
         let outcomes = outcomes.iter().map(printed_outcome);
-        let rows = session.what_if().map(|card| card.rows).unwrap_or_default();
+        let rows = session.story().what_if().map(|card| card.rows).unwrap_or_default();
         let changed = rows.into_iter().filter(|row| row.is_changed);
         let causes = changed.map(|row| format!("On the card:\n  {}", row.cause));
         let mut new = String::new();

@@ -103,10 +103,10 @@ pub(super) fn grid(start: &Session, points: u32) -> Vec<Changes> {
 /// Returns the note that names the chapter or the further run of `start`.
 fn origin_note(start: &Session) -> String {
     let (index, _) = start.chapter().expect("a chapter");
-    if !start.is_further_run() {
+    if !start.story().is_further_run() {
         return format!("chapter.{}", index + 1);
     }
-    format!("chapter.{}.{}", index + 1, start.panel_content().parts[0].name)
+    format!("chapter.{}.{}", index + 1, start.story().panel_content().parts[0].name)
 }
 
 /// Appends to `grid` each way to continue `chosen` with values for `names`.

@@ -21,7 +21,7 @@ const CASES: u64 = 280;
 impl Subject {
     pub fn assert_causes_true(&self) {
         let mut starts = self.prepared_runs();
-        starts.retain(|start| !start.is_further_run());
+        starts.retain(|start| !start.story().is_further_run());
         let mut faults = Vec::new();
         let mut checked: Vec<Vec<String>> = Vec::new();
         let mut forecasts = Vec::new();
@@ -61,7 +61,7 @@ impl Subject {
 
     fn cause_faults(&self, case: &Case, start: &Session) -> Vec<String> {
         let session = &case.session;
-        let WhatIfCard { rows, remarks, .. } = &session.what_if().expect("a card");
+        let WhatIfCard { rows, remarks, .. } = &session.story().what_if().expect("a card");
         let overreach = remarks.iter().find(|remark| remark.text.starts_with("Your repair"));
         let [usual, now] = [start, session].map(|it| self.outcomes(it));
         let names = self.names(&session.trace);

@@ -27,7 +27,7 @@ pub(super) fn shown_parts(session: &Session) -> Vec<(u32, &ToldPart)> {
         .iter()
         .filter_map(|part| Some((part.trigger_event?, part.declared_index)));
     let all = shown.map(|(event, place)| (event, &parts[place as usize]));
-    let is_own_run = session.is_unchanged_original() && !session.is_further_run();
+    let is_own_run = session.story().is_unchanged_original() && !session.story().is_further_run();
     all.filter(|(_, part)| !is_own_run || part.further_run("").is_none()).collect()
 }
 
@@ -93,7 +93,7 @@ impl Subject {
                 if !are_alike(&story.outcomes(&session.trace), &usual) {
                     continue;
                 }
-                if broken_only_in(&session, &start).is_empty() && !start.is_further_run() {
+                if broken_only_in(&session, &start).is_empty() && !start.story().is_further_run() {
                     harmless += 1;
                     left.extend((!chapter(&session).fits).then(|| session.link.to_string()));
                 }
@@ -114,7 +114,7 @@ impl Subject {
         if parts.is_empty() || !parts.is_sorted_by_key(|(event, _)| *event) {
             faults.push("the parts are out of order".to_string());
         }
-        if !session.is_further_run() && telling.parts[0].event > trace.opening_event {
+        if !session.story().is_further_run() && telling.parts[0].event > trace.opening_event {
             faults.push("the first part is later than the run's opening".to_string());
         }
         for (index, (_, part)) in parts.iter().enumerate() {
@@ -147,7 +147,7 @@ impl Subject {
         for link in effort::thin(15, &self.branches().links) {
             let session = self.open(link.clone());
             for (event, part) in shown_parts(&session) {
-                let direction = session.scene_options_at(event, part.id);
+                let direction = session.story().scene_options_at(event, part.id);
                 for room in Room::ALL {
                     // A large cluster is shown as a ring of cards.
                     let scene = stage::scene(&session.trace, event, room, &direction);
@@ -177,7 +177,8 @@ fn form_faults(session: &Session, part: &ToldPart) -> Vec<String> {
     let mut faults = Vec::new();
     let words = part.text.split(' ').count();
     let is_added = part.id.starts_with("other-") || part.id.starts_with(FAULT_PART_PREFIX);
-    let most = if is_added || session.is_further_run() { ADDED_WORDS_MAX } else { WORDS_MAX };
+    let most =
+        if is_added || session.story().is_further_run() { ADDED_WORDS_MAX } else { WORDS_MAX };
     if part.text.is_empty() || words > most {
         faults.push(format!("{} has {words} words: {}", part.id, part.text));
     }

@@ -86,7 +86,7 @@ impl Subject {
     /// Returns the **What if** card of a query that changes a chapter.
     #[track_caller]
     pub fn card(&self, query: &str) -> session::what_if::WhatIfCard {
-        self.open_query(query).what_if().unwrap_or_else(|| panic!("{query} has no card"))
+        self.open_query(query).story().what_if().unwrap_or_else(|| panic!("{query} has no card"))
     }
 
     fn path(&self, name: &str) -> PathBuf {

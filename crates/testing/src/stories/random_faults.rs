@@ -50,25 +50,26 @@ impl Subject {
             "disk" => format!("disk.{node}.{span}"),
             _ => format!("{verb}.{node}"),
         };
-        let link =
-            before.link_with_fault(&self.catalog(), &Action::AddIntervention(fault.clone()))?;
+        let link = before
+            .story()
+            .link_with_fault(&self.catalog(), &Action::AddIntervention(fault.clone()))?;
         case.session = self.open(link);
         case.faults.push(fault);
         let has_effect =
-            case.session.has_what_if() && !has_ineffective_addition(&before, &case.session);
+            case.session.story().has_what_if() && !has_ineffective_addition(&before, &case.session);
         has_effect.then_some(case)
     }
 
     fn repaired_later(&self, session: &Session, rng: &mut Pcg32) -> Option<Session> {
         let later = self.at_later_part(session, rng);
-        let card = later.what_if().filter(|card| card.can_repair(&later))?;
+        let card = later.story().what_if().filter(|card| card.can_repair(&later))?;
         Some(self.open(card.link_with_repairs(&self.catalog(), &later)?))
     }
 
     fn at_later_part(&self, session: &Session, rng: &mut Pcg32) -> Session {
         let mut events: Vec<u32> = shown_parts(session).iter().map(|(event, _)| *event).collect();
-        events.retain(|event| *event >= session.cursor);
-        let event = pick(rng, &events).copied().unwrap_or(session.cursor);
+        events.retain(|event| *event >= session.cursor());
+        let event = pick(rng, &events).copied().unwrap_or(session.cursor());
         session.update(&self.catalog(), Action::GoToEvent(event))
     }
 }

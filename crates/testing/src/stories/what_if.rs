@@ -23,11 +23,12 @@ impl Subject {
         let mut drawn = 0;
         let mut checked = 0;
         for start in self.prepared_runs() {
-            let quick = if start.is_further_run() { 2 } else { 8 };
+            let quick = if start.story().is_further_run() { 2 } else { 8 };
             for (event, fault) in effort::thin(quick, faults_at_parts(&start)) {
                 drawn += 1;
                 let before = start.update(&catalog, Action::GoToEvent(event));
-                let link = before.link_with_fault(&catalog, &Action::AddIntervention(fault));
+                let link =
+                    before.story().link_with_fault(&catalog, &Action::AddIntervention(fault));
                 let changed = self.open(link.expect("a link in the chapter"));
                 if has_ineffective_addition(&before, &changed) {
                     continue;
@@ -45,7 +46,7 @@ impl Subject {
 
     pub fn assert_rules_answered(&self) {
         let mut faults = Vec::new();
-        for start in self.prepared_runs().iter().filter(|it| !it.is_further_run()) {
+        for start in self.prepared_runs().iter().filter(|it| !it.story().is_further_run()) {
             let algorithm = &start.trace.algorithm;
             faults.extend(algorithm.lines().filter_map(|line| self.rule_text_fault(line.rule?)));
             let rules =
@@ -53,7 +54,7 @@ impl Subject {
             // Switching off an optional rule only restores the default of its setting.
             for rule in effort::thin(3, rules.filter(|rule| rule.enabling_setting.is_none())) {
                 let changed = start.update(&self.catalog(), Action::SwitchLine(rule.line, false));
-                let card = changed.what_if().unwrap_or_else(|| panic!("{}", changed.link));
+                let card = changed.story().what_if().unwrap_or_else(|| panic!("{}", changed.link));
                 assert_ne!(
                     card.broken_guarantee.is_some(),
                     card.harmless_rule_remark.is_some(),
@@ -80,7 +81,7 @@ impl Subject {
     /// Returns what is wrong with the card of `changed`, which adds faults to `start`.
     pub(super) fn card_faults(&self, start: &Session, changed: &Session) -> Vec<String> {
         let mut faults = Vec::new();
-        let card = changed.what_if();
+        let card = changed.story().what_if();
         let broken = broken_only_in(changed, start);
         let named =
             card.as_ref().and_then(|card| card.broken_guarantee.as_ref()).map(|it| it.title);
@@ -117,7 +118,7 @@ impl Subject {
 
     /// Returns what `changed` has lost of `before`: rows, earlier parts, or the way back.
     fn losses(&self, before: &Session, changed: &Session) -> Vec<String> {
-        let Some(card) = changed.what_if() else { return vec!["no card".to_string()] };
+        let Some(card) = changed.story().what_if() else { return vec!["no card".to_string()] };
         let mut faults = Vec::new();
         let [usual, now] = [before, changed].map(|session| self.keys(session));
         if usual != now || now.is_empty() {
@@ -127,7 +128,7 @@ impl Subject {
             faults.push("the card is empty".to_string());
         }
         let undone = changed.update(&self.catalog(), card.undo_action(changed).expect("a change"));
-        if !undone.link.same_run(&before.link) || undone.is_changed() {
+        if !undone.link.same_run(&before.link) || undone.story().is_changed() {
             faults.push(format!("Undo leads to {}", undone.link));
         }
         if changed.complaints().chain(undone.complaints()).count() > 0 {
@@ -152,7 +153,7 @@ impl Subject {
     fn repair_faults(&self, before: &Session, changed: &Session) -> Vec<String> {
         let last = shown_parts(changed).last().map_or(0, |(event, _)| *event);
         let end = changed.update(&self.catalog(), Action::GoToEvent(last));
-        let Some(card) = end.what_if().filter(|card| card.can_repair(&end)) else {
+        let Some(card) = end.story().what_if().filter(|card| card.can_repair(&end)) else {
             return Vec::new();
         };
         let repaired = self.open(card.link_with_repairs(&self.catalog(), &end).expect("a repair"));
@@ -160,7 +161,7 @@ impl Subject {
         if self.keys(&repaired) != self.keys(before) {
             faults.push(format!("the keys are {:?}", self.keys(&repaired)));
         }
-        if repaired.what_if().is_none_or(|card| card.headings[0].repair.is_none()) {
+        if repaired.story().what_if().is_none_or(|card| card.headings[0].repair.is_none()) {
             faults.push("the fault is not marked as repaired".to_string());
         }
         [about(&repaired, faults), self.faults(&repaired), self.card_faults(before, &repaired)]
@@ -192,8 +193,8 @@ fn faults_at_parts(start: &Session) -> Vec<(u32, String)> {
         }
     }
     for code in start.trace.cast.iter().map(|info| &info.code) {
-        all.push((start.cursor, format!("disk.{code}.50ms")));
-        all.push((start.cursor, format!("clock.{code}.-1s,100%")));
+        all.push((start.cursor(), format!("disk.{code}.50ms")));
+        all.push((start.cursor(), format!("clock.{code}.-1s,100%")));
     }
     all
 }

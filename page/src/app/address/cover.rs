@@ -54,7 +54,7 @@ fn pop() {
 
 /// Whether **Show me** is open, whose entry lies over this one.
 fn is_showing() -> bool {
-    super::shown().is_some_and(|(session, _)| session.demonstration_spec().is_some())
+    super::shown().is_some_and(|(session, _)| session.settings().demonstration_spec().is_some())
 }
 
 /// Returns the number of entries between `entry` and the run's own, including itself.

@@ -45,7 +45,7 @@ pub struct Props {
 /// Whether the link defines its own exercise, as opposed to naming a built-in one. Its run is
 /// locked, so it has to be turned back into a draft (`Drafts::reopen`) before it can be edited.
 pub fn is_custom_exercise(session: &Session) -> bool {
-    session.exercise.as_ref().is_some_and(|exercise| exercise.is_custom())
+    session.exercise().is_some_and(|exercise| exercise.is_custom())
 }
 
 /// The editor component. Closing it keeps the draft.
@@ -70,9 +70,10 @@ pub fn Editor(Props { panel, close }: &Props) -> Html {
     }
     let links = (draft.start(session), draft.solution(session));
     let runs = use_memo(links, |_| DraftTraces::new(&catalog(), &draft, session));
-    let review = use_memo((draft.clone(), session.link.run_inputs(), session.exercise.clone()), {
-        |_| draft.review(session, &runs)
-    });
+    let review =
+        use_memo((draft.clone(), session.link.run_inputs(), session.exercise().cloned()), {
+            |_| draft.review(session, &runs)
+        });
     let form = Form { panel: panel.clone(), draft: draft.clone(), runs, store: store.clone() };
     let onexport = use_callback(store.work(), {
         let store = store.clone();
@@ -180,7 +181,7 @@ fn draft_buttons(Form { store, panel, .. }: &Form, drafts: &Drafts) -> Html {
 
 fn exercise(form: &Form, review: &DraftReview) -> Html {
     let (draft, panel) = (&form.draft, &form.panel);
-    if panel.session.exercise.is_some() {
+    if panel.session.exercise().is_some() {
         return html! {
             <>
                 <p class="hint">{ "You can add notes to a built-in exercise. To change its task, \

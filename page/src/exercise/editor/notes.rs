@@ -36,7 +36,7 @@ pub(super) fn notes(form: &Form) -> Html {
             <ol class="cards" data-test="notes">
                 { for (1..).zip(notes).map(|(number, it)| note(form, number, it)) }
             </ol>
-            if session.exercise.is_none() && !draft.is_exercise {
+            if session.exercise().is_none() && !draft.is_exercise {
                 <label class="tick">
                     <input type="checkbox" data-test="hide-story" checked={draft.hides_story}
                         onchange={on_hide} />{ "Hide the built-in story" }</label>
@@ -69,7 +69,7 @@ fn new_note(form: &Form) -> Html {
     };
     // A note can go on any event, and the playback controls are far away in the tab order.
     let step = |label: &'static str, icon_name: &'static str, by: i32| {
-        let event = form.panel.session.cursor.saturating_add_signed(by);
+        let event = form.panel.session.cursor().saturating_add_signed(by);
         html! {
             <button class="button square small" aria-label={label} title={label}
                 data-test={format!("note-{icon_name}")}
@@ -81,7 +81,7 @@ fn new_note(form: &Form) -> Html {
     html! {
         <>
             <label class="caption-of" for="make-note">
-                { format!("New note at {}", moment(form, session.cursor)) }</label>
+                { format!("New note at {}", moment(form, session.cursor())) }</label>
             <textarea id="make-note" class="text" rows="2" data-test="make-note"
                 placeholder="What should they notice here?" value={draft.new_note.clone()}
                 aria-keyshortcuts="Control+Enter" {oninput} {onkeydown} />
@@ -123,7 +123,7 @@ fn note(form: &Form, number: usize, note: &DraftNote) -> Html {
     let rows = (note.text.chars().count() / LINE_CHARS + 1).clamp(2, 8);
     let is_blank = note.text.trim().is_empty();
     html! {
-        <li key={id} class={classes!((event == session.cursor).then_some("here"))}>
+        <li key={id} class={classes!((event == session.cursor()).then_some("here"))}>
             <div class="row">
                 <button class="inline" data-test="note-go"
                     onclick={form.panel.on(Action::GoToEvent(event))}>
@@ -139,9 +139,9 @@ fn note(form: &Form, number: usize, note: &DraftNote) -> Html {
                 <label class="tick grow">
                     <input type="checkbox" data-test="note-stops" checked={note.stops} {onchange} />
                     { "Stop the run here" }</label>
-                if event != session.cursor {
+                if event != session.cursor() {
                     <button class="inline" data-test="note-move" onclick={move_here}>
-                        { format!("Move to event {}", session.cursor) }</button>
+                        { format!("Move to event {}", session.cursor()) }</button>
                 }
             </div>
         </li>

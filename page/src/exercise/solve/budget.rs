@@ -43,7 +43,7 @@ pub(super) fn budget(panel: &Panel, exercise: &Exercise, attempt: &Attempt) -> H
             </li>
         }
     };
-    let instructions = match panel.session.gesture_hints().join(" ").as_str() {
+    let instructions = match panel.session.acting().gesture_hints().join(" ").as_str() {
         "" => "Everything else is locked.".to_string(),
         gestures => {
             let has_bar = !panel.session.embedded();

@@ -22,7 +22,7 @@ pub struct Props {
 
 #[component]
 pub fn Buttons(Props { panel, solved }: &Props) -> Html {
-    let Some(exercise) = &panel.session.exercise else { return html! {} };
+    let Some(exercise) = panel.session.exercise() else { return html! {} };
     let pattern = panel.session.trace.pattern;
     let next_item = next_button("button to-next", "next-exercise");
     let is_coursework = next_item.is_some()

@@ -21,7 +21,7 @@ pub(super) fn explanation(panel: &Panel, exercise: &Exercise, used: u32) -> Html
     let pattern = panel.session.trace.pattern;
     html! {
         <section class="verdict as-said" aria-label="Why it works" data-test="explanation">
-            if panel.session.is_borrowed_solution(&tab().progress()) {
+            if panel.session.teaching().is_borrowed_solution(&tab().progress()) {
                 <p class="soft" data-test="borrowed">{ "This solution came with the link, so \
                     it does not count as your progress. Choose Start again to solve the \
                     exercise yourself." }</p>
@@ -43,7 +43,7 @@ pub(super) fn explanation(panel: &Panel, exercise: &Exercise, used: u32) -> Html
             }
             if used > 1 && !exercise.par.is_some_and(|least| least.proved) {
                 <MinimalityCheck count={used - 1}
-                    link={Link { interventions: Vec::new(), ..panel.session.hand_in_link() }} />
+                    link={Link { interventions: Vec::new(), ..panel.session.teaching().hand_in_link() }} />
             }
             if !exercise.solution_explanation.is_empty() {
                 <p class="reason">{ &exercise.solution_explanation }</p>
@@ -62,7 +62,7 @@ pub(super) fn explanation(panel: &Panel, exercise: &Exercise, used: u32) -> Html
 /// that event.
 fn violations(panel: &Panel) -> Html {
     use lesson::run::trace::VerdictStatus;
-    let goals = panel.session.exercise.iter().flat_map(|it| &it.goals);
+    let goals = panel.session.exercise().into_iter().flat_map(|it| &it.goals);
     let names = goals.filter_map(|goal| match goal {
         exercise::Goal::Break(name) => Some(name.as_str()),
         _ => None,

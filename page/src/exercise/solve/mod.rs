@@ -39,17 +39,17 @@ pub(super) use verdict::{failure_label, play_prompt, waiting};
 #[component]
 pub fn Solve(panel: &Panel) -> Html {
     let session = &panel.session;
-    let attempt = use_memo(attempt_key(session), |_| session.attempt());
-    let solved =
-        attempt.as_ref().as_ref().is_some_and(Attempt::is_solved) && !session.awaits_result();
+    let attempt = use_memo(attempt_key(session), |_| session.teaching().attempt());
+    let solved = attempt.as_ref().as_ref().is_some_and(Attempt::is_solved)
+        && !session.solving.awaits_result();
     let failed = attempt.as_ref().as_ref().filter(|attempt| has_failed(session, attempt));
     let outcomes = use_outcomes(session, failed);
     use_solved(session);
     crate::focus::use_advance(solved);
     // A frame must not take the focus from the page around it.
-    let shown = session.exercise.as_ref().filter(|_| !session.embedded());
+    let shown = session.exercise().filter(|_| !session.embedded());
     crate::focus::use_task_focus(shown.map(|it| (it.id.clone(), it.task.clone())));
-    let (Some(exercise), Some(attempt)) = (&session.exercise, attempt.as_ref()) else {
+    let (Some(exercise), Some(attempt)) = (session.exercise(), attempt.as_ref()) else {
         return html! {};
     };
     if is_assignment(&exercise.id) {
@@ -78,7 +78,7 @@ pub fn Solve(panel: &Panel) -> Html {
                             original exercise.") }</span></p>
                     }
                     { verdict(panel, attempt) }
-                    if let Some(why) = &session.refusal_reason {
+                    if let Some(why) = session.solving.refusal_reason() {
                         <p class="notice warn" role="alert" data-test="refused">
                             <span>{ capitalize(why) }{ ". Nothing was changed." }</span></p>
                     }
@@ -121,7 +121,7 @@ pub(super) fn attempt_key(session: &Session) -> Link {
 fn use_solved(session: &Rc<Session>) {
     let session = session.clone();
     use_effect_with(attempt_key(&session), move |_| {
-        tab().change_progress(|progress| session.record_solution(progress));
+        tab().change_progress(|progress| session.teaching().record_solution(progress));
     });
 }
 
@@ -161,7 +161,7 @@ fn heading(panel: &Panel, exercise: &Exercise) -> Html {
 
 /// The buttons that go to the times that a variant's task names. The timeline counts events.
 fn task_times(panel: &Panel) -> Html {
-    let times = panel.session.times_named_in_task();
+    let times = panel.session.teaching().times_named_in_task();
     let button = |at: &Time| {
         let event = panel.session.trace.event_at(*at);
         html! {

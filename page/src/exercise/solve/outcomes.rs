@@ -19,7 +19,7 @@ const VERDICT_HEIGHT: f64 = 120.0;
 #[hook]
 pub fn use_outcomes(session: &Session, failed: Option<&Attempt>) -> Html {
     // The starting run is simulated at most once, so that dragging a setting stays fast.
-    let start = session.exercise.as_ref().map(|exercise| exercise.start.clone());
+    let start = session.exercise().map(|exercise| exercise.start.clone());
     let starting: Rc<OnceCell<Vec<Outcome>>> = use_memo(start, |_| OnceCell::new());
     let key = failed.map(|_| attempt_key(session));
     let is_explained = !tab().is_assessed();
@@ -27,7 +27,9 @@ pub fn use_outcomes(session: &Session, failed: Option<&Attempt>) -> Html {
     let cause = cause.as_ref().as_ref().filter(|_| is_explained);
     let outcomes = use_memo((key.clone(), is_explained), |(key, _)| match key {
         Some(_) if cause.is_some_and(|it| it.stands_alone) => Vec::new(),
-        Some(_) => session.attempt_outcomes(starting.get_or_init(|| session.starting_outcomes())),
+        Some(_) => session
+            .teaching()
+            .attempt_outcomes(starting.get_or_init(|| session.teaching().starting_outcomes())),
         None => Vec::new(),
     });
     use_effect_with(key, |_| {

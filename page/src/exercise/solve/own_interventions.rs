@@ -21,7 +21,7 @@ pub(super) fn own_intervention(
 }
 
 pub(super) fn item(panel: &Panel, index: u32, planned: &PlannedIntervention) -> Html {
-    let label_text = capitalize(&panel.session.describe_intervention(planned));
+    let label_text = capitalize(&panel.session.acting().describe_intervention(planned));
     let label = format!("Take back: {label_text}");
     let why = match (&planned.parse_error, planned.no_effect) {
         (Some(why), _) => Some(why.as_str()),

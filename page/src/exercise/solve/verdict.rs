@@ -16,7 +16,7 @@ use yew::prelude::*;
 pub(super) fn verdict(panel: &Panel, attempt: &Attempt) -> Html {
     let (session, used) = (&panel.session, attempt.budget_used.count);
     match &attempt.unsolved_reason {
-        _ if session.awaits_result() => html! {
+        _ if session.solving.awaits_result() => html! {
             <p class="pinned open" data-test="awaiting">{ waiting(panel) }</p>
         },
         None => html! {
@@ -40,14 +40,18 @@ pub(super) fn has_failed(session: &Session, attempt: &Attempt) -> bool {
         .interventions
         .iter()
         .any(|intervention| own_intervention(intervention).is_some());
-    (has_acted || attempt.budget_used.count > 0) && !attempt.is_solved() && !session.awaits_result()
+    (has_acted || attempt.budget_used.count > 0)
+        && !attempt.is_solved()
+        && !session.solving.awaits_result()
 }
 
 /// Returns the start of the verdict on an attempt that does not solve the exercise.
 pub(in crate::exercise) fn failure_label(session: &Session) -> &'static str {
-    let mut allowed = session.exercise.iter().flat_map(|exercise| &exercise.budget);
+    let mut allowed = session.exercise().into_iter().flat_map(|exercise| &exercise.budget);
     let has_only_settings = allowed.all(|it| it.verb == "set");
-    if (has_only_settings || session.is_budget_spent()) && !session.needs_repair() {
+    if (has_only_settings || session.teaching().is_budget_spent())
+        && !session.teaching().needs_repair()
+    {
         "Not solved. "
     } else {
         "Not finished. "
@@ -56,9 +60,9 @@ pub(in crate::exercise) fn failure_label(session: &Session) -> &'static str {
 
 /// The text that stands in for the verdict until the run has shown the result.
 pub(in crate::exercise) fn waiting(panel: &Panel) -> Html {
-    let text = if panel.session.playing {
+    let text = if panel.session.is_playing() {
         "Watch what happens. "
-    } else if panel.session.needs_further_action() {
+    } else if panel.session.teaching().needs_further_action() {
         "The run waits for you. Choose the moment for your next action. "
     } else {
         "Play on to see the result. "
@@ -76,7 +80,7 @@ pub(in crate::exercise) fn waiting(panel: &Panel) -> Html {
 /// solution.
 pub(in crate::exercise) fn play_prompt(session: &Session) -> Html {
     html! {
-        if session.is_before_goal_result() {
+        if session.teaching().is_before_goal_result() {
             <span class="play-on" data-test="play-on">{ " Play on to see it happen." }</span>
         }
     }

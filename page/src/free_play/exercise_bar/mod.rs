@@ -37,14 +37,14 @@ pub fn ExerciseBar(panel: &Panel) -> Html {
     let session = &panel.session;
     let chunks = vec![format!("{}-live", session.link.pattern)];
     let has_buttons = use_chunks(chunks, Place::Floating, Urgency::Now) == LoadState::Loaded;
-    let moment = (Rc::as_ptr(&session.trace), session.link.budget.clone(), session.cursor);
+    let moment = (Rc::as_ptr(&session.trace), session.link.budget.clone(), session.cursor());
     let all = use_memo((moment.clone(), session.link.exercise.clone(), has_buttons), |_| {
         let lesson = catalog().get(&session.link.pattern).filter(|_| has_buttons);
-        let usual = lesson.map(|it| it.buttons(&session.trace, session.cursor));
+        let usual = lesson.map(|it| it.buttons(&session.trace, session.cursor()));
         offers(session, &usual.unwrap_or_default())
     });
     let open = use_state_eq(|| None::<InterventionControl>);
-    use_effect_with((moment, session.selected), {
+    use_effect_with((moment, session.selected()), {
         let open = open.setter();
         move |_| open.set(None)
     });
@@ -87,7 +87,7 @@ fn offer(panel: &Panel, offer: &Offer, open: &UseStateHandle<Option<Intervention
     let toggle = {
         let panel = panel.clone();
         set_open.reform(move |_: MouseEvent| {
-            if panel.session.playing {
+            if panel.session.is_playing() {
                 panel.send.emit(Action::TogglePlay);
             }
             (!is_open).then_some(control)

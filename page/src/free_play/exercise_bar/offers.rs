@@ -75,7 +75,9 @@ fn detail<'p>(
         (InterventionControl::Repair, []) if session.link.interventions.is_empty() => {
             "add a fault first"
         }
-        (_, []) if control.verb().is_some_and(|verb| !session.budget_allows_verb(verb)) => {
+        (_, [])
+            if control.verb().is_some_and(|verb| !session.teaching().budget_allows_verb(verb)) =>
+        {
             "none left"
         }
         (_, []) => "not at this moment",

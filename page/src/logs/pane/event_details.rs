@@ -14,7 +14,7 @@ const WHOLE_VECTOR_MAX: usize = 8;
 impl Pane {
     /// The details of the current event.
     pub(super) fn event(&self, send: &Callback<Msg>, pane: usize) -> Html {
-        let (trace, at) = (&self.execution.trace, self.session.cursor);
+        let (trace, at) = (&self.execution.trace, self.session.cursor());
         let (record, details) = (trace.record(at), &self.execution.event_details[at as usize]);
         let host = record.node.map(|node| trace.name(node));
         let line = (details.line > 0).then(|| format!("line {}", details.line));
@@ -38,7 +38,7 @@ impl Pane {
 
     /// The logical time of the current event. The line is empty if the event has no host.
     pub(super) fn timestamps(&self) -> Html {
-        let (trace, at) = (&self.execution.trace, self.session.cursor);
+        let (trace, at) = (&self.execution.trace, self.session.cursor());
         html! {
             <p class="told-event" aria-live="polite" data-test="log-clocks"
                 style="min-height:21px">

@@ -100,13 +100,13 @@ impl Pane {
                 { self.timestamps() }
                 <div class="log-panes" style={format!("--high:clamp(340px,{height}px,66vh)")}>
                     <div class="frame"><Lazy view={LazyView::Diagram(props)} /></div>
-                    <EventList execution={self.execution.clone()} cursor={self.session.cursor}
+                    <EventList execution={self.execution.clone()} cursor={self.session.cursor()}
                         matches={(!self.query.trim().is_empty()).then(|| self.matches.clone())}
                         on_select={send.reform(move |event| {
                             Msg::Do(at, Action::GoToEvent(event))
                         })} />
                 </div>
-                if let Some(Target::Event(event)) = self.session.selected {
+                if let Some(Target::Event(event)) = self.session.selected() {
                     { past_and_future(send, at, &self.execution, event) }
                 }
             </section>

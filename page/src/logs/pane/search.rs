@@ -15,13 +15,13 @@ impl Pane {
     pub fn set_query(&mut self, query: String) -> Option<u32> {
         self.matches = matching_events(&self.execution, &query).into();
         self.query = query;
-        let here = self.session.cursor;
+        let here = self.session.cursor();
         self.matches.iter().find(|at| **at >= here).or(self.matches.first()).copied()
     }
 
     /// Returns the next or the previous match.
     pub fn next(&self, direction: Direction) -> Option<u32> {
-        adjacent_match(&self.matches, self.session.cursor, direction == Direction::Backward)
+        adjacent_match(&self.matches, self.session.cursor(), direction == Direction::Backward)
     }
 
     pub(super) fn search(&self, send: &Callback<Msg>, at: usize) -> Html {
@@ -38,7 +38,7 @@ impl Pane {
                 }
             })
         };
-        let index = self.matches.binary_search(&self.session.cursor);
+        let index = self.matches.binary_search(&self.session.cursor());
         let count = match (self.matches.len(), index) {
             _ if self.query.trim().is_empty() => String::new(),
             (0, _) => "No event says that.".to_string(),

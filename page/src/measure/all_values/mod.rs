@@ -48,12 +48,16 @@ pub fn AllValues(Props { panel, entry }: &Props) -> Html {
         update.force_update();
     });
     let assumed = with_kept(pattern, |kept| kept.assumed.clone());
-    let key = (session.declared.values.clone(), session.has_changed_setting(), assumed);
+    let key = (session.declared.values.clone(), session.settings().has_changed_setting(), assumed);
     let latest = use_mut_ref(|| None::<Rc<SettingChart>>);
     let built = use_memo(key, |(.., assumed)| {
         let (earlier, declared) = (latest.take(), trade_offs(&session.link.pattern));
-        let sheet =
-            session.setting_chart_reusing(earlier.as_deref(), declared, entry.names[0], assumed)?;
+        let sheet = session.trade_offs().setting_chart(
+            earlier.as_deref(),
+            declared,
+            entry.names[0],
+            assumed,
+        )?;
         Some(Shared(latest.borrow_mut().insert(Rc::new(sheet)).clone()))
     });
     // The card's button takes the focus along, to the learner's value.

@@ -267,7 +267,7 @@ impl SurveyChart {
                     <p id="chart-hint">
                         { format!("Repeats this run with {RUNS} seeds, so that the random delays \
                                    and losses differ. ") }
-                        if session.live.is_some() { { IN_FREE_PLAY } }
+                        if session.live().is_some() { { IN_FREE_PLAY } }
                     </p>
                     if let (Some(lesson), Some((survey, _))) = (self.lesson, &self.snapshot) {
                         <SurveyResults survey={survey.clone()} kind={SurveyKind::AdHoc}

@@ -41,8 +41,10 @@ pub fn duration(typed: &str) -> Result<Span, String> {
 pub fn form(panel: &Panel, draft: Draft, time: Option<Time>, fields: Html) -> Html {
     let session = &panel.session;
     let action = draft.and_then(|intervention| {
-        let allowed =
-            session.budget_allows(&intervention).then(|| action(session, &intervention, time));
+        let allowed = session
+            .teaching()
+            .budget_allows(&intervention)
+            .then(|| action(session, &intervention, time));
         allowed.ok_or_else(|| "The exercise does not allow this now.".to_string())
     });
     let obstacle = action.clone().err();
@@ -51,7 +53,7 @@ pub fn form(panel: &Panel, draft: Draft, time: Option<Time>, fields: Html) -> Ht
         event.prevent_default();
         action.iter().for_each(|action| send.emit(action.clone()));
     };
-    let label = if session.playing {
+    let label = if session.is_playing() {
         "Add it now".to_string()
     } else {
         format!("Add it at {}", text::time(session.intervention_time()))

@@ -28,7 +28,7 @@ pub fn MessageFields(Props { panel, kind }: &Props) -> Html {
     let chosen = use_state(String::new);
     let delay = use_state(String::new);
     let session = &panel.session;
-    let all: Vec<(u32, &Message)> = session.trace.in_flight(session.cursor).collect();
+    let all: Vec<(u32, &Message)> = session.trace.in_flight(session.cursor()).collect();
     let current = all.iter().find(|(id, _)| id.to_string() == *chosen).or(all.first());
     let Some(&(id, message)) = current else {
         let reason = "No message is on its way at this moment.".to_string();
@@ -53,7 +53,7 @@ pub fn MessageFields(Props { panel, kind }: &Props) -> Html {
             }
         </>
     };
-    let may_go_back = session.live.is_none() && *kind != MessageKind::Deliver;
-    let time = session.fault_time(id, message).filter(|_| may_go_back);
+    let may_go_back = session.live().is_none() && *kind != MessageKind::Deliver;
+    let time = session.acting().fault_time(id, message).filter(|_| may_go_back);
     form(panel, fault.map(|fault| AnyIntervention::MessageFault(message.name, fault)), time, fields)
 }

@@ -64,7 +64,7 @@ fn offers(session: &Session) -> Vec<Offer> {
     let has_effect = |verb| verb != "disk" || session.trace.costs.forced_writes > 0;
     requests
         .chain(FAULTS)
-        .filter(|(verb, ..)| session.offers_verb(verb) && has_effect(*verb))
+        .filter(|(verb, ..)| session.teaching().offers_verb(verb) && has_effect(*verb))
         .collect()
 }
 

@@ -31,7 +31,7 @@ pub fn NetworkFields(Props { panel, kind }: &Props) -> Html {
     let direction = use_state(|| OUTGOING.to_string());
     let trace = &panel.session.trace;
     let (chosen, others): (Vec<_>, Vec<_>) = nodes(trace).partition(|node| side.contains(node));
-    let is_whole = trace.state_queries().cut_connections(panel.session.cursor).is_empty();
+    let is_whole = trace.state_queries().cut_connections(panel.session.cursor()).is_empty();
     let draft = match kind {
         NetworkKind::Heal if is_whole => Err("No connection is cut at this moment."),
         NetworkKind::Heal => Ok(AnyIntervention::Heal),

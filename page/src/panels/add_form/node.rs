@@ -29,7 +29,7 @@ pub struct Props {
 #[component]
 pub fn NodeFields(Props { panel, kind }: &Props) -> Html {
     let session = &panel.session;
-    let chosen = use_state(|| match session.selected {
+    let chosen = use_state(|| match session.selected() {
         Some(Target::Node(node)) => node,
         _ => NodeId(0),
     });

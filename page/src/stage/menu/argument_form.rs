@@ -32,7 +32,7 @@ pub fn ArgumentForm(Props { session, send, spec, node }: &Props) -> Html {
             <div class="menu-field">
                 <span aria-hidden="true">{ capitalize(argument.spec.label) }</span>
                 { control(&session.trace, argument) }
-                if session.exercise.is_some() { { slider(argument) } }
+                if session.exercise().is_some() { { slider(argument) } }
             </div>
         }
     };

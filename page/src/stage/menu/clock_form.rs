@@ -28,15 +28,15 @@ const TRUE_CLOCK: Setting = (0, 1_000_000);
 pub fn Clock(props: &Props) -> Html {
     let (session, node) = (&props.session, props.node);
     let trace = &session.trace;
-    let clock = trace.clocks.clock_after(node, session.cursor);
-    let now = trace.record(session.cursor).time;
+    let clock = trace.clocks.clock_after(node, session.cursor());
+    let now = trace.record(session.cursor()).time;
     let setting: Setting = (clock.offset_us(), clock.rate_ppm());
     // The setting that is previewed while the user turns the dial. It is discarded when the cursor,
     // the node or the run changes, which includes setting the clock.
     let preview_state = use_state(|| None::<Setting>);
     {
         let preview_state = preview_state.setter();
-        let at = (Rc::as_ptr(trace), session.cursor, node);
+        let at = (Rc::as_ptr(trace), session.cursor(), node);
         use_effect_with(at, move |_| preview_state.set(None));
     }
     let preview = preview_state.unwrap_or(setting);
@@ -99,7 +99,7 @@ fn ExactFields(ExactFieldsProps { props, preview }: &ExactFieldsProps) -> Html {
                 field.map_or_else(String::new, |field| field.value().trim().replace('−', "-"))
             };
             if let Some((offset_us, rate_ppm)) = read(&value(&offset), &value(&rate)) {
-                send.emit(session.action_to_add(&AnyIntervention::SetClock(
+                send.emit(session.acting().action_to_add(&AnyIntervention::SetClock(
                     node.into(),
                     offset_us,
                     rate_ppm,

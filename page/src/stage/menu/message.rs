@@ -33,8 +33,8 @@ pub(super) fn contents(menu: &Menu, id: u32) -> Option<Contents> {
 
 pub(super) fn can_delay(session: &Session, id: u32) -> bool {
     let Some(message) = session.trace.messages.get(id as usize) else { return false };
-    (session.live.is_none() || is_in_flight(session, id))
-        && session.budget_allows(&AnyIntervention::MessageFault(
+    (session.live().is_none() || is_in_flight(session, id))
+        && session.teaching().budget_allows(&AnyIntervention::MessageFault(
             message.name,
             MessageFault::Delay(Span(1)),
         ))
@@ -51,7 +51,7 @@ fn describe(session: &Session, id: u32, message: &Message) -> String {
     if !is_in_flight(session, id) {
         return labels::message_label(trace, message);
     }
-    let now = trace.record(session.cursor).time;
+    let now = trace.record(session.cursor()).time;
     let is_paused = status(session, message.name.to) == Status::Paused;
     labels::message_label_so_far(trace, message, now, is_paused && message.sent_at < now)
 }
@@ -73,7 +73,7 @@ fn overview(menu: &Menu, id: u32, message: &Message) -> Html {
     let is_empty = tiles.is_empty() && lines.is_empty();
     html! {
         <>
-            if is_empty && session.exercise.is_some() { { nothing_allowed(session) } }
+            if is_empty && session.exercise().is_some() { { nothing_allowed(session) } }
             if !tiles.is_empty() && !is_in_flight(session, id) { { note("When it is sent") } }
             { menu.tiles(tiles, &name) }
             { list(lines) }
@@ -84,12 +84,12 @@ fn overview(menu: &Menu, id: u32, message: &Message) -> Html {
 
 fn delay_form(menu: &Menu, id: u32, message: &Message) -> Html {
     let session = &menu.panel.session;
-    let is_exercise = session.exercise.is_some();
+    let is_exercise = session.exercise().is_some();
     let submit = if is_exercise {
         on_flight_time(menu.panel, id)
     } else {
         let name = message.name;
-        let time = session.fault_time(id, message).filter(|_| session.live.is_none());
+        let time = session.acting().fault_time(id, message).filter(|_| session.live().is_none());
         menu.perform(time)
             .reform(move |span| AnyIntervention::MessageFault(name, MessageFault::Delay(span)))
     };
@@ -120,7 +120,7 @@ fn on_flight_time(panel: &Panel, id: u32) -> Callback<Span> {
     let Panel { session, send } = panel.clone();
     Callback::from(move |span| {
         send.emit(Action::Select(None));
-        for action in session.delay_actions(id, span) {
+        for action in session.acting().delay_actions(id, span) {
             send.emit(action);
         }
     })

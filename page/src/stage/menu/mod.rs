@@ -106,7 +106,7 @@ fn SelectionMenu(Props { panel, target, effect, place, side, inspect }: &Props) 
     // A choice may lead to free play. That navigation reports a failed download.
     let branch = use_memo(*effect, |effect| {
         if *effect == Effect::Branch {
-            chunks::of_run(&session.live_link_until(0))
+            chunks::of_run(&session.acting().live_link_until(0))
         } else {
             Vec::new()
         }
@@ -135,7 +135,7 @@ fn SelectionMenu(Props { panel, target, effect, place, side, inspect }: &Props) 
     };
     html! {
         <MenuBox place={place.clone()} side={*side} {title} {subtitle} {label} test_id="selected"
-            class={classes!(session.shown_query_operator.map(|_| "with-rows"))}
+            class={classes!(session.selection.operator().map(|_| "with-rows"))}
             back={form.map(|_| menu.open.reform(|_: MouseEvent| None))}
             close={panel.send.reform(|()| Action::Select(None))}>
             { body }
@@ -146,7 +146,7 @@ fn SelectionMenu(Props { panel, target, effect, place, side, inspect }: &Props) 
 /// Returns the forms that the menu of `target` leads to.
 fn forms(session: &Session, target: Target) -> Vec<Form> {
     match target {
-        Target::Node(node) if session.shown_query_operator.is_none() => node::forms(session, node),
+        Target::Node(node) if session.selection.operator().is_none() => node::forms(session, node),
         Target::Message(id) if message::can_delay(session, id) => vec![Form::Delay],
         _ => Vec::new(),
     }
@@ -154,7 +154,7 @@ fn forms(session: &Session, target: Target) -> Vec<Form> {
 
 /// Returns the form to begin with, if an exercise allows nothing else with `target`.
 fn only_form(session: &Session, target: Target) -> Option<Form> {
-    session.exercise.as_ref()?;
+    session.exercise()?;
     let [only] = forms(session, target)[..] else { return None };
     let has_more = match target {
         Target::Node(node) => node::has_one_click_action(session, node),

@@ -24,7 +24,7 @@ const SLOW_DISK: Span = Span(500_000);
 pub(super) fn contents(menu: &Menu, node: NodeId, place: Option<&Place>) -> Contents {
     let Panel { session, send } = menu.panel;
     let name = session.trace.name(node);
-    let body = match (session.shown_query_operator, menu.form) {
+    let body = match (session.selection.operator(), menu.form) {
         (Some(index), _) => html! {
             <>{ operator_rows(menu.panel, node, index) }{ menu.footer(&[], name) }</>
         },
@@ -39,7 +39,7 @@ pub(super) fn contents(menu: &Menu, node: NodeId, place: Option<&Place>) -> Cont
         Some(Place::Beside(fitted, _)) => fitted.scene.summary.as_str(),
         _ => "",
     };
-    let label = labels::scene_node_labels(&session.trace, session.cursor, summary)
+    let label = labels::scene_node_labels(&session.trace, session.cursor(), summary)
         .swap_remove(node.index());
     Contents { name: name.to_string(), state: state(session, node), label, body }
 }
@@ -49,7 +49,7 @@ fn state(session: &Session, node: NodeId) -> String {
         Status::Down => "Crashed".to_string(),
         Status::Paused => "Paused".to_string(),
         Status::Up => {
-            let line = session.trace.state_queries().card(session.cursor, node).line;
+            let line = session.trace.state_queries().card(session.cursor(), node).line;
             let repeats_name = session.trace.name(node).ends_with(&line);
             if repeats_name { String::new() } else { capitalize(&line) }
         }
@@ -80,20 +80,24 @@ pub(super) fn commands(session: &Session, node: NodeId) -> Vec<CommandSpec> {
     }
     let kind = session.trace.cast[node.index()].kind;
     let all = session.declared.commands.iter().filter(|spec| spec.to == kind);
-    all.filter(|spec| session.budget_allows(&AnyIntervention::command(node, spec.verb, [])))
-        .copied()
-        .collect()
+    all.filter(|spec| {
+        session.teaching().budget_allows(&AnyIntervention::command(node, spec.verb, []))
+    })
+    .copied()
+    .collect()
 }
 
 /// Returns the forms for the clock and the disk of `node`, if the session allows them.
 fn devices(session: &Session, node: NodeId) -> Vec<Form> {
     let mut all = Vec::new();
-    if session.budget_allows(&AnyIntervention::SetClock(node.into(), 0, TRUE_RATE_PPM)) {
+    if session.teaching().budget_allows(&AnyIntervention::SetClock(node.into(), 0, TRUE_RATE_PPM)) {
         all.push(Form::Clock);
     }
     // Disk speed is irrelevant in a run without an fsync.
-    let uses_disk = session.trace.costs.forced_writes > 0 || session.live.is_some();
-    if uses_disk && session.budget_allows(&AnyIntervention::SetFsyncLatency(node.into(), None)) {
+    let uses_disk = session.trace.costs.forced_writes > 0 || session.live().is_some();
+    if uses_disk
+        && session.teaching().budget_allows(&AnyIntervention::SetFsyncLatency(node.into(), None))
+    {
         all.push(Form::Disk);
     }
     all
@@ -114,7 +118,7 @@ pub(super) fn has_one_click_action(session: &Session, node: NodeId) -> bool {
 fn lines(menu: &Menu, node: NodeId) -> Vec<Html> {
     let session = &menu.panel.session;
     let name = session.trace.name(node);
-    let mut own = session.trace.live_menu(session.cursor, node);
+    let mut own = session.trace.live_menu(session.cursor(), node);
     let mut lines = Vec::new();
     let mut branching = Vec::new();
     for spec in commands(session, node) {
@@ -150,10 +154,10 @@ fn own_line(panel: &Panel, click: ClickEffect) -> Html {
 /// The form that sets how long an fsync takes. Like the clock, it edits the open run, and stays
 /// open for further adjustments.
 fn disk_form(Panel { session, send }: &Panel, node: NodeId) -> Html {
-    let latency = session.trace.state_queries().fsync_latencies(session.cursor)[node.index()];
+    let latency = session.trace.state_queries().fsync_latencies(session.cursor())[node.index()];
     let session = session.clone();
     let set = send.reform(move |latency| {
-        session.action_to_add(&AnyIntervention::SetFsyncLatency(node.into(), latency))
+        session.acting().action_to_add(&AnyIntervention::SetFsyncLatency(node.into(), latency))
     });
     html! {
         <DurationForm label="A write to disk (fsync) takes" button="Set disk" test_id="disk"

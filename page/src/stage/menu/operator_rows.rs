@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 /// The rows of the operator with the index `shown`, below a list that leads to the others.
 pub fn operator_rows(panel: &Panel, node: NodeId, shown: usize) -> Html {
-    let (trace, event) = (&panel.session.trace, panel.session.cursor);
+    let (trace, event) = (&panel.session.trace, panel.session.cursor());
     let operators = trace.tree(event).operators;
     let onchange = panel.send.reform(move |event: Event| {
         let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();

@@ -94,7 +94,7 @@ pub(super) fn note(text: &str) -> Html {
 
 /// Says that a fault leads to free play, as it does outside a chapter.
 pub(super) fn branch_note(session: &Session, effect: Effect) -> Html {
-    let branches = effect == Effect::Branch && !session.keeps_faults_in_story();
+    let branches = effect == Effect::Branch && !session.story().keeps_faults_in_story();
     html! { if branches { { note("Faults open Free play") } } }
 }
 
@@ -102,7 +102,9 @@ pub(super) fn branch_note(session: &Session, effect: Effect) -> Html {
 pub(super) fn nothing_allowed(session: &Session) -> Html {
     let takes_command = |node: &NodeId| !commands(session, *node).is_empty();
     let text = match nodes(&session.trace).filter(takes_command).collect::<Vec<_>>()[..] {
-        _ if session.is_budget_spent() => "No interventions left. Remove one first.".to_string(),
+        _ if session.teaching().is_budget_spent() => {
+            "No interventions left. Remove one first.".to_string()
+        }
         [only] => format!("This exercise allows nothing here. Click {}.", session.trace.name(only)),
         _ => "This exercise allows nothing here.".to_string(),
     };

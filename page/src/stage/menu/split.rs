@@ -42,7 +42,7 @@ impl CutMenu {
             format!("Split the network: {} from {}", english_list(&first), english_list(&second));
         // Both describe the same split, but an exercise may name the nodes that can be cut off.
         let [split, mirrored] = sides.map(|side| AnyIntervention::partition(side.iter().copied()));
-        let split = if session.budget_allows(&split) { split } else { mirrored };
+        let split = if session.teaching().budget_allows(&split) { split } else { mirrored };
         let set = self.set.clone();
         html! {
             <MenuBox place={self.place()} side={self.side} title="Split the network" {label}
@@ -50,12 +50,12 @@ impl CutMenu {
                 class={classes!(self.is_horizontal().then_some("stacked"))}>
                 { branch_note(session, self.effect) }
                 <div class="menu-sides">{ side(first) }{ self.crack() }{ side(second) }</div>
-                if session.offers_verb("split") {
+                if session.teaching().offers_verb("split") {
                     <button class="button primary menu-split" data-test="knife-split"
                         onclick={self.on(split)}>{ glyph(ActionStyle::NetworkFault) }{ "Split" }
                             </button>
                 }
-                if session.offers_verb("cut") { { self.one_way_cuts() } }
+                if session.teaching().offers_verb("cut") { { self.one_way_cuts() } }
             </MenuBox>
         }
     }
@@ -119,7 +119,7 @@ impl CutMenu {
                     { sign }{ label }</button>
             }
         };
-        let has_split = self.panel.session.offers_verb("split");
+        let has_split = self.panel.session.teaching().offers_verb("split");
         list(vec![
             note(if has_split { "Or lose messages one way" } else { "Lose messages one way" }),
             line(there, "knife-there", glyph(ActionStyle::Request), [first, second]),

@@ -38,7 +38,7 @@ pub fn Summary(panel: &Panel) -> Html {
     });
     use_effect_with(pattern, |_| crate::focus::expect_heading());
     let recap = html! { <Recap ..panel.clone() /> };
-    if session.is_in_presentation_mode() {
+    if session.transport.is_presented() {
         return html! {
             <main class="closing" aria-label="Summary" data-test="closing">{ recap }</main>
         };

@@ -16,13 +16,13 @@ pub(super) fn pager(catalog: &Catalog, pattern: &str) -> Html {
     };
     let previous = index.checked_sub(1).map(|previous| CLOSINGS[previous].0);
     let (onward, label) = match next(pattern) {
-        Some(name) => (Session::summary_link(name), title(catalog, name)),
+        Some(name) => (session::summary_link(name), title(catalog, name)),
         None => (Link::of(Page::Interview.name()), Page::Interview.title()),
     };
     html! {
         <nav class="summary-pager" aria-label="Summaries">
             if let Some(name) = previous {
-                <a class="button" rel="prev" href={href(&Session::summary_link(name))}
+                <a class="button" rel="prev" href={href(&session::summary_link(name))}
                     aria-label={format!("Previous: {}", title(catalog, name))}
                     data-test="previous-summary">
                     { icon("previous") }<span>{ title(catalog, name) }</span></a>

@@ -58,11 +58,12 @@ pub(super) fn Recap(panel: &Panel) -> Html {
     let session = &panel.session;
     let AppContext { catalog } = use_context::<AppContext>().expect("the page has a catalog");
     let pattern = session.declared.about.name;
-    let page = session.panel_content();
+    let page = session.story().panel_content();
     let (extent, judged) = match session.chapter().and(session.storyboard()) {
-        Some(story) => {
-            (pluralize(story.chapters.len() as u64, "chapter"), session.answer_correctness())
-        }
+        Some(story) => (
+            pluralize(story.chapters.len() as u64, "chapter"),
+            session.story().answer_correctness(),
+        ),
         None => {
             let all = page.earlier_answers.iter().chain(&page.recent_answers);
             let judged = all.map(|one| one.question.is_correct() == Some(true)).collect();
@@ -71,7 +72,7 @@ pub(super) fn Recap(panel: &Panel) -> Html {
     };
     let right = judged.iter().filter(|is_right| **is_right).count();
     let card = |moment: KeyMoment| {
-        let direction = session.scene_options_at(moment.at, "");
+        let direction = session.story().scene_options_at(moment.at, "");
         html! {
             <button class="card seen" data-test="seen"
                 onclick={panel.on(Action::GoToEvent(moment.at))}>

@@ -28,16 +28,16 @@ pub fn ShowMe(panel: &Panel) -> Html {
     adopt_styles(include_str!("style.css"));
     let session = &panel.session;
     let recorded = use_memo(session.link.clone(), |_| {
-        let playback = Playback::new(session.demonstration(super::declared(session))?);
+        let playback = Playback::new(session.trade_offs().demonstration(super::declared(session))?);
         Some((verdict(session, &playback), ByAddress(Rc::new(playback))))
     });
-    let subject = session.demonstration_spec().map(|showing| showing.subject);
+    let subject = session.settings().demonstration_spec().map(|showing| showing.subject);
     surroundings::use_focus(subject.clone().filter(|_| !session.embedded()));
     surroundings::use_inert_column();
     let close =
         use_callback(panel.send.clone(), |(), send| send.emit(Action::ShowDemonstration(None)));
     let is_one = matches!(subject, Some(Subject::CountedRun(..)));
-    let way_back = match session.live {
+    let way_back = match session.live() {
         _ if is_one && !session.embedded() => "Back to all values",
         Some(_) => "Back to free play",
         None => "Back to the story",
@@ -72,7 +72,7 @@ pub fn ShowMe(panel: &Panel) -> Html {
 
 /// Returns the line beside the settings, if it is about them and not about one run's events.
 fn verdict(session: &Session, playback: &Playback) -> Option<(String, Color)> {
-    let own = session.scene(Room::Narrow)?.verdict_line;
+    let own = session.inspector().scene(Room::Narrow)?.verdict_line;
     let side = playback.demonstration.runs.last()?;
     let is_same =
         |event: &u32| side.scene(*event, Room::Narrow).is_some_and(|it| it.verdict_line == own);

@@ -20,7 +20,7 @@ pub(super) fn page(session: &Session, part: &ToldPart) -> Markup {
                 (stage::key_settings(session))
                 section.stage aria-label="Stage" {}
                 div.subtitle.silent {}
-                p.stage-hint { (session.gesture_hints().join(" ")) }
+                p.stage-hint { (session.acting().gesture_hints().join(" ")) }
                 (playback_bar(session))
             }
         }
@@ -68,7 +68,7 @@ fn header(session: &Session) -> Markup {
 }
 
 fn playback_bar(session: &Session) -> Markup {
-    let (cursor, last) = (session.cursor, session.trace.last());
+    let (cursor, last) = (session.cursor(), session.trace.last());
     let speed_label = |percent: u16| match percent {
         25 => "¼".to_string(),
         50 => "½".to_string(),
@@ -94,7 +94,7 @@ fn playback_bar(session: &Session) -> Markup {
             p.time aria-hidden="true" { (stage::time(session)) }
             select.speed inert {
                 @for speed in SPEEDS {
-                    option selected[speed == session.speed] { (speed_label(speed)) "× speed" }
+                    option selected[speed == session.transport.speed()] { (speed_label(speed)) "× speed" }
                 }
             }
             button.button.drawer-button aria-expanded="false" data-live=(live_selector("drawer")) {

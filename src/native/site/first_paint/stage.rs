@@ -63,7 +63,7 @@ pub(super) fn key_settings(session: &Session) -> Markup {
     html! {
         div.key-settings.fields[has_fields] {
             @for (param, label) in shown { (setting(session, param, label)) }
-            @if let Some((label, link)) = session.key_settings_shortcut() {
+            @if let Some((label, link)) = session.settings().key_settings_shortcut() {
                 a.more-settings href={ "#" (link.to_url_safe()) }
                     data-live=(live_selector("to-key-settings")) { (label) }
             } @else {
@@ -161,6 +161,6 @@ fn amount(param: &Param, value: Value, (least, most): (i64, i64)) -> Markup {
 
 /// Formats the time of the current event.
 pub(super) fn time(session: &Session) -> String {
-    let time = session.trace.record(session.cursor).time;
+    let time = session.trace.record(session.cursor()).time;
     if time.0 == 0 { "0\u{a0}ms".to_string() } else { time.to_string() }
 }

@@ -26,7 +26,7 @@ pub(super) fn column(session: &Session, part: &ToldPart) -> Markup {
             }
         }
         div.steps {
-            @if session.previous_chapter_link().is_some() {
+            @if session.story().previous_chapter_link().is_some() {
                 button.button data-live=(live_selector("beat-back")) { "Back" }
             } @else {
                 button.button aria-disabled="true" { "Back" }
@@ -37,7 +37,7 @@ pub(super) fn column(session: &Session, part: &ToldPart) -> Markup {
 }
 
 fn next_button(session: &Session) -> Markup {
-    let has_question = session.question().is_some();
+    let has_question = session.story().question().is_some();
     html! {
         button.button.next.primary[!has_question] data-live=(live_selector("beat-next")) {
             @if has_question { "Skip question" } @else { "Next part" (icon("right")) }
@@ -48,7 +48,7 @@ fn next_button(session: &Session) -> Markup {
 fn progress(session: &Session) -> Markup {
     let chapters = session.storyboard().map_or(&[][..], |storyboard| storyboard.chapters);
     let (current, shown) =
-        (session.chapter().map(|(index, _)| index), session.panel_content().stop_number);
+        (session.chapter().map(|(index, _)| index), session.story().panel_content().stop_number);
     html! {
         div.progress {
             nav.chapters aria-label="Chapters" {
@@ -71,11 +71,11 @@ fn progress(session: &Session) -> Markup {
                 }
             }
             p.part-count {
-                span.number { "Part " (shown) " of " (session.panel_content().total_stops) }
-                @if let Some(link) = session.first_chapter_link() {
+                span.number { "Part " (shown) " of " (session.story().panel_content().total_stops) }
+                @if let Some(link) = session.story().first_chapter_link() {
                     a.to-problem href={ "#" (link.to_url_safe()) }
                         data-live=(live_selector("start-with-problem")) { "Start with the problem" }
-                } @else if session.has_just_switched_run() {
+                } @else if session.inspector().has_just_switched_run() {
                     span.new-run { "a new run starts here" }
                 }
             }
@@ -149,12 +149,12 @@ fn extras(session: &Session, part: &ToldPart) -> Markup {
 }
 
 fn question(session: &Session) -> Markup {
-    let Some((_, question)) = session.question() else { return html! {} };
+    let Some((_, question)) = session.story().question() else { return html! {} };
     html! {
         section.predict aria-label="Prediction" {
             h3 { (question.question) }
             div.options.four[question.options.len() > 3] {
-                @for (index, option) in session.option_order(question).into_iter().enumerate() {
+                @for (index, option) in session.story().option_order(question).into_iter().enumerate() {
                     button.option data-live=(live_selector("option")) {
                         kbd aria-hidden="true" { (index + 1) }
                         span { (question.options[option]) }

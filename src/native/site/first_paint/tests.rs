@@ -51,7 +51,7 @@ fn every_chapter_is_prerendered_with_its_first_text_and_its_scene_in_every_room(
                 assert!(text.contains(words), "{file} lacks {words}");
             }
             let session = Session::open(&catalog, chapter.link(name)).expect(name);
-            let scenes = Room::ALL.into_iter().filter_map(|room| session.scene(room));
+            let scenes = Room::ALL.into_iter().filter_map(|room| session.inspector().scene(room));
             for (index, scene) in scenes.enumerate() {
                 let drawn: Vec<String> = with_xml(&page["scenes"][index]["svg"], |xml| {
                     xml.descendants().filter(|it| it.has_tag_name("text")).map(text_of).collect()

@@ -11,18 +11,24 @@ fn play_rests_at_every_part_and_stops_only_at_questions_and_at_the_end() {
     check_patterns(|lesson| {
         for link in effort::thin(1, chapters(lesson)) {
             let mut session = open(link.clone());
-            let mut told = vec![session.panel_content().stop_number];
-            while !session.ends_chapter() {
+            let mut told = vec![session.story().panel_content().stop_number];
+            while !session.story().ends_chapter() {
                 let (clips, stopped) = watch(&session, Action::TogglePlay);
-                let read =
-                    clips.iter().filter(|it| it.is_in_reading_pause() && it.clip_ms() > 2_000.0);
-                told.extend(read.chain([&stopped]).map(|it| it.panel_content().stop_number));
-                assert!(stopped.question().is_some() || stopped.ends_chapter(), "{link}");
-                assert!(clips.iter().all(|it| it.question().is_none()), "{link}");
+                let read = clips.iter().filter(|it| {
+                    it.transport.is_in_reading_pause() && it.transport.clip_ms() > 2_000.0
+                });
+                told.extend(
+                    read.chain([&stopped]).map(|it| it.story().panel_content().stop_number),
+                );
+                assert!(
+                    stopped.story().question().is_some() || stopped.story().ends_chapter(),
+                    "{link}"
+                );
+                assert!(clips.iter().all(|it| it.story().question().is_none()), "{link}");
                 session = stopped;
             }
             assert!(
-                told.iter().copied().eq(1..=session.panel_content().total_stops),
+                told.iter().copied().eq(1..=session.story().panel_content().total_stops),
                 "{link}: {told:?}"
             );
         }
@@ -32,7 +38,7 @@ fn play_rests_at_every_part_and_stops_only_at_questions_and_at_the_end() {
 
 #[test]
 fn play_stops_at_the_note_of_a_teacher() {
-    assert_eq!(watch(&at("quorum?note=6.Look"), Action::TogglePlay).1.cursor, 6);
+    assert_eq!(watch(&at("quorum?note=6.Look"), Action::TogglePlay).1.cursor(), 6);
 }
 
 #[test]
@@ -42,12 +48,12 @@ fn next_part_shows_the_text_at_once_and_pause_stops_during_any_clip() {
         for session in clips {
             let skipped = press(&session, Action::NextPart);
             assert_eq!(
-                (skipped.narration_source(), &skipped.link),
+                (skipped.playback().narration_source(), &skipped.link),
                 (NarrationSource::Part, &end.link)
             );
             let paused = press(&session, Action::TogglePlay);
-            assert!(!paused.can_pause() && paused.cursor == session.cursor, "{link}");
-            assert_ne!(paused.narration_source(), NarrationSource::Title, "{link}");
+            assert!(!paused.transport.can_pause() && paused.cursor() == session.cursor(), "{link}");
+            assert_ne!(paused.playback().narration_source(), NarrationSource::Title, "{link}");
         }
     }
 }
@@ -56,13 +62,16 @@ fn next_part_shows_the_text_at_once_and_pause_stops_during_any_clip() {
 fn replay_plays_the_same_way_again() {
     for link in catalog().iter().take(3).flat_map(chapters) {
         let mut session = open(link);
-        assert_eq!(session.replay_actions(), None);
-        while !session.ends_chapter() {
+        assert_eq!(session.playback().replay_actions(), None);
+        while !session.story().ends_chapter() {
             let (first, arrived) = watch(&session, Action::NextPart);
-            if let Some([back, onward]) = arrived.replay_actions() {
+            if let Some([back, onward]) = arrived.playback().replay_actions() {
                 let (again, end) = watch(&press(&arrived, back), onward);
-                assert!(again[0].rewinds_from(&arrived) && !first[0].rewinds_from(&session));
-                assert_eq!(end.part().unwrap().id, arrived.part().unwrap().id);
+                assert!(
+                    again[0].playback().rewinds_from(&arrived)
+                        && !first[0].playback().rewinds_from(&session)
+                );
+                assert_eq!(end.story().part().unwrap().id, arrived.story().part().unwrap().id);
                 assert_eq!(again.last().unwrap().clip(), first.last().unwrap().clip());
             } else {
                 assert!(first.is_empty(), "{}", arrived.link);
@@ -75,16 +84,16 @@ fn replay_plays_the_same_way_again() {
 #[test]
 fn an_answer_gets_its_verdict_and_its_title_after_the_last_frame() {
     let asking = at("two-phase-commit?at=7");
-    let guess = Action::Guess(asking.question().unwrap().0.name, Guess::Chose(0));
+    let guess = Action::Guess(asking.story().question().unwrap().0.name, Guess::Chose(0));
     let (clips, end) = watch(&press(&asking, guess), Action::NextPart);
-    for page in clips.iter().map(Session::panel_content) {
+    for page in clips.iter().map(|it| it.story().panel_content()) {
         assert!(
             page.recent_answers.is_empty()
                 && page.question.unwrap().correct_option_and_event.is_none()
         );
-        assert_eq!(page.stop_number, asking.panel_content().stop_number);
+        assert_eq!(page.stop_number, asking.story().panel_content().stop_number);
     }
-    assert!(!clips.is_empty() && end.panel_content().recent_answers.len() == 1);
+    assert!(!clips.is_empty() && end.story().panel_content().recent_answers.len() == 1);
 }
 
 #[test]
@@ -94,14 +103,17 @@ fn play_goes_on_after_a_menu_a_hover_and_a_changed_setting() {
     assert_eq!(press(&playing, Action::Hover(node)).clip(), playing.clip());
     let held = press(&playing, Action::Select(node));
     assert!(held.clip().is_none());
-    assert!(watch(&held, Action::ClearSelectionOrCut).1.question().is_some());
-    assert!(watch(&playing, Action::SetParam("n", Some("7".into()))).1.cursor > 10);
+    assert!(watch(&held, Action::ClearSelectionOrCut).1.story().question().is_some());
+    assert!(watch(&playing, Action::SetParam("n", Some("7".into()))).1.cursor() > 10);
 }
 
 #[test]
 fn an_exercise_is_never_fast_forwarded() {
     let (clips, end) = watch(&at("raft?exercise=deposed"), Action::TogglePlay);
-    assert!(end.cursor == end.trace.last() && !clips.iter().any(Session::is_fast_forwarding));
+    assert!(
+        end.cursor() == end.trace.last()
+            && !clips.iter().any(|it| it.transport.fast_forward_label().is_some())
+    );
 }
 
 #[test]
@@ -111,15 +123,18 @@ fn the_result_of_an_exercise_shows_a_retry_twice_and_then_fast_forwards() {
         session = watch(&session, Action::Step).1;
     }
     let (clips, end) = watch(&session, Action::AddIntervention("crash.N2".to_string()));
-    assert!(clips[0].awaits_result() && !end.awaits_result());
-    assert!(clips.iter().any(Session::is_fast_forwarding) && total_ms(&clips) <= 20_000.0);
+    assert!(clips[0].solving.awaits_result() && !end.solving.awaits_result());
+    assert!(
+        clips.iter().any(|it| it.transport.fast_forward_label().is_some())
+            && total_ms(&clips) <= 20_000.0
+    );
 }
 
 #[test]
 fn the_controls_lead_to_the_same_places_before_the_code_for_motion_has_loaded() {
     let places = |action: &Action| {
         let mut all = vec![at("quorum?chapter=2")];
-        while let Some(last) = all.last().filter(|it| !it.ends_chapter()) {
+        while let Some(last) = all.last().filter(|it| !it.story().ends_chapter()) {
             all.push(watch(last, action.clone()).1);
         }
         all.into_iter().map(|it| it.link).collect::<Vec<_>>()
@@ -127,7 +142,7 @@ fn the_controls_lead_to_the_same_places_before_the_code_for_motion_has_loaded() 
     for action in [Action::NextPart, Action::Step, Action::TogglePlay] {
         set_is_loaded_hook(|_| true);
         let expected = places(&action);
-        set_is_loaded_hook(|chunk| chunk != Session::motion_chunk());
+        set_is_loaded_hook(|chunk| chunk != session::chunks::motion());
         assert_eq!(places(&action), expected, "{action:?}");
         assert_eq!(watch(&at("quorum?at=2"), Action::NextPart).0.len(), 1);
     }
@@ -136,8 +151,8 @@ fn the_controls_lead_to_the_same_places_before_the_code_for_motion_has_loaded() 
 #[test]
 fn a_story_opens_at_normal_speed_and_keeps_a_chosen_one() {
     let swim = Action::SetParam("detector", Some("swim".to_string()));
-    assert_eq!(at("failure-detector?detector=swim").speed, 100);
+    assert_eq!(at("failure-detector?detector=swim").transport.speed(), 100);
     let start = at("failure-detector");
-    assert_eq!(press(&start, swim.clone()).speed, 100);
-    assert_eq!(press(&press(&start, Action::Speed(50)), swim).speed, 50);
+    assert_eq!(press(&start, swim.clone()).transport.speed(), 100);
+    assert_eq!(press(&press(&start, Action::Speed(50)), swim).transport.speed(), 50);
 }

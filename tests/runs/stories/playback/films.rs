@@ -4,7 +4,7 @@ use super::*;
 use session::footage::{FilmExtent, Segment};
 
 fn film(link: &Link) -> Vec<Segment> {
-    open(link.clone()).film_segments(&catalog(), FilmExtent::Loop, Some(Room::Wide))
+    open(link.clone()).playback().film_segments(&catalog(), FilmExtent::Loop, Some(Room::Wide))
 }
 
 #[test]
@@ -15,7 +15,7 @@ fn a_default_film_is_short_and_ends_on_the_whole_text_of_a_part() {
             let film = film(&link);
             let ms: f64 = film.iter().map(|it| it.clip.ms()).sum();
             let last = film.last().unwrap();
-            let text = last.session.panel_content().parts.last().unwrap().text.clone();
+            let text = last.session.story().panel_content().parts.last().unwrap().text.clone();
             let words = last.clip.subtitle.as_deref().unwrap_or_default();
             if ms > 25_000.0 || words != text {
                 faults.push(format!("{link}: {ms:.0} ms, and ends on “{words}”"));

@@ -28,18 +28,18 @@ fn findings(lesson: &dyn AnyLesson) -> Vec<Link> {
 fn check_story(lesson: &dyn AnyLesson, found: Link) -> Vec<String> {
     let start = open(story_link(lesson, &found).unwrap_or_else(|| panic!("{found} has no story")));
     let (clips, end) = watch(&start, Action::TogglePlay);
-    let VerdictStatus::Broken(failure, _) = end.found_verdict().unwrap().status else {
+    let VerdictStatus::Broken(failure, _) = end.story().found_verdict().unwrap().status else {
         panic!("{} holds", start.link)
     };
     let told = start.trace.parts.iter().find(|part| part.name == "found-failure");
     assert_eq!(told.and_then(|part| part.trigger_event), Some(failure), "{}", start.link);
-    assert!(!end.trace.record(end.cursor).violated_guarantees.is_empty(), "{}", start.link);
-    assert_eq!(end.found_time(), open(found).found_time());
-    assert!(clips.iter().all(|session| session.question().is_none()));
+    assert!(!end.trace.record(end.cursor()).violated_guarantees.is_empty(), "{}", start.link);
+    assert_eq!(end.story().found_time(), open(found).story().found_time());
+    assert!(clips.iter().all(|session| session.story().question().is_none()));
     assert!(start.trace.parts.iter().all(|part| part.title != "What is not repaired"));
-    let read = clips.iter().filter(|it| it.is_in_reading_pause()).map(|it| it.cursor);
-    let stops: Vec<u32> = start.stops().iter().map(|stop| stop.event).collect();
-    assert!(read.chain([end.cursor]).eq(stops), "{} does not rest at each part", start.link);
+    let read = clips.iter().filter(|it| it.transport.is_in_reading_pause()).map(|it| it.cursor());
+    let stops: Vec<u32> = start.story().stops().iter().map(|stop| stop.event).collect();
+    assert!(read.chain([end.cursor()]).eq(stops), "{} does not rest at each part", start.link);
     ways::faults(LAPTOP, &start.link)
 }
 
@@ -63,13 +63,15 @@ fn the_story_has_a_sentence_at_the_fault_each_request_and_the_failure() {
     assert!(parts[1].text.contains("latex") && parts[1].text.contains("is saved"), "{parts:?}");
     assert_eq!(session.trace.record(parts[2].trigger_event.unwrap()).kind, RecordKind::Command);
     let (_, end) = watch(&session, Action::TogglePlay);
-    assert_eq!(press(&end, Action::TogglePlay).cursor, session.cursor, "Play starts over");
+    assert_eq!(press(&end, Action::TogglePlay).cursor(), session.cursor(), "Play starts over");
     let (settings, remedy) =
-        end.fix_by_resetting(catalog().get("quorum").unwrap()).unwrap_or_default();
+        end.story().fix_by_resetting(catalog().get("quorum").unwrap()).unwrap_or_default();
     assert!(settings.contains("= 3"), "{settings}");
     let (_, kept) = watch(&open(remedy), Action::TogglePlay);
     assert!(
-        kept.follows_found_run_story() && kept.is_at_story_end() && kept.found_time().is_none()
+        kept.story().follows_found_run_story()
+            && kept.story().is_at_story_end()
+            && kept.story().found_time().is_none()
     );
 }
 
@@ -78,6 +80,6 @@ fn a_chapter_that_breaks_is_told_as_a_counterexample_and_again_as_the_chapter() 
     let chapter = at("quorum?chapter=1");
     let noted = Link { notes: vec!["breaks.fresh".into()], origin: None, ..chapter.link.clone() };
     let told = press(&chapter, Action::Open(Box::new(noted)));
-    assert!(told.follows_found_run_story() && told.chapter().is_none());
+    assert!(told.story().follows_found_run_story() && told.chapter().is_none());
     assert!(press(&told, Action::Open(Box::new(chapter.link))).chapter().is_some());
 }

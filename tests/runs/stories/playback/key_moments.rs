@@ -8,12 +8,12 @@ use session::clip::Kind;
 /// Plays a chapter. Returns the id of each part that has a key moment, with the groups that play.
 fn played(viewing: ViewOptions, mut session: Session) -> Vec<(&'static str, Vec<&'static str>)> {
     let mut all = Vec::new();
-    while !session.ends_chapter() {
+    while !session.story().ends_chapter() {
         let (clips, arrived) = watch_in(viewing, &session, Action::NextPart);
         for clip in clips.iter().filter_map(Session::clip) {
             if let Kind::KeyMoment(sequence) = &clip.kind {
                 assert!(sequence.duration_ms() - sequence.arrival_ms() <= 3_500.0);
-                all.push((arrived.part().unwrap().id, sequence.groups().to_vec()));
+                all.push((arrived.story().part().unwrap().id, sequence.groups().to_vec()));
             }
         }
         session = arrived;
@@ -56,7 +56,7 @@ fn the_four_main_ones_play_under_changed_settings() {
     ] {
         for (name, value) in changes {
             let changed = set(&at(pattern), name, value);
-            assert!(changed.is_changed(), "{name}");
+            assert!(changed.story().is_changed(), "{name}");
             for viewing in [LAPTOP, PHONE] {
                 let all = played(viewing, changed.clone());
                 // With many nodes, a phone has no room for some of the items.

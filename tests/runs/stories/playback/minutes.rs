@@ -20,12 +20,12 @@ fn reading_ms(text: &str) -> f64 {
 fn chapter_ms(link: Link) -> f64 {
     let stop_ms = |session: &Session| {
         let text_ms: f64 =
-            session.panel_content().parts.iter().map(|part| reading_ms(&part.text)).sum();
-        text_ms + if session.question().is_some() { QUESTION_MS } else { 0.0 }
+            session.story().panel_content().parts.iter().map(|part| reading_ms(&part.text)).sum();
+        text_ms + if session.story().question().is_some() { QUESTION_MS } else { 0.0 }
     };
     let mut session = open(link);
     let mut ms = stop_ms(&session);
-    while !session.ends_chapter() {
+    while !session.story().ends_chapter() {
         let (clips, stopped) = watch(&session, Action::TogglePlay);
         ms += total_ms(&clips) + stop_ms(&stopped);
         session = stopped;

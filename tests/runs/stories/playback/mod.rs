@@ -50,10 +50,10 @@ fn watch_in(viewing: ViewOptions, start: &Session, action: Action) -> (Vec<Sessi
     let mut clips = Vec::new();
     let mut session = press_in(viewing, start, action);
     while session.clip().is_some() {
-        let next = press_in(viewing, &session, session.action_after_clip());
+        let next = press_in(viewing, &session, session.transport.action_after_clip());
         clips.push(std::mem::replace(&mut session, next));
     }
-    assert!(!session.can_pause(), "{} is stuck", session.link);
+    assert!(!session.transport.can_pause(), "{} is stuck", session.link);
     (clips, session)
 }
 
@@ -62,7 +62,11 @@ fn watch(start: &Session, action: Action) -> (Vec<Session>, Session) {
 }
 
 fn is_over(session: &Session) -> bool {
-    if session.chapter().is_some() { session.ends_chapter() } else { session.is_at_story_end() }
+    if session.chapter().is_some() {
+        session.story().ends_chapter()
+    } else {
+        session.story().is_at_story_end()
+    }
 }
 
 /// Returns the start and the session after each **Step**, up to the last part.
@@ -71,12 +75,15 @@ fn steps(viewing: ViewOptions, link: &Link) -> Vec<Session> {
     while let Some(last) = all.last().filter(|it| !is_over(it) && all.len() < STEPS_MAX) {
         all.push(watch_in(viewing, last, Action::Step).1);
     }
-    assert!(all.len() < STEPS_MAX || all[0].is_changed() || all[0].chapter().is_none(), "{link}");
+    assert!(
+        all.len() < STEPS_MAX || all[0].story().is_changed() || all[0].chapter().is_none(),
+        "{link}"
+    );
     all
 }
 
 fn total_ms(clips: &[Session]) -> f64 {
-    clips.iter().map(Session::clip_ms).sum()
+    clips.iter().map(|it| it.transport.clip_ms()).sum()
 }
 
 /// Returns what a scene draws, without its halos and marks.

@@ -65,7 +65,7 @@ fn the_subtitles_of_every_chapter_are_golden_and_few_say_that_something_is_recei
                     *counts = (counts.0 + 1, counts.1 + usize::from(words.contains("receives")));
                     writeln!(text, "  {words}").unwrap();
                 }
-                writeln!(text, "[{}]", arrived.part().unwrap().id).unwrap();
+                writeln!(text, "[{}]", arrived.story().part().unwrap().id).unwrap();
                 if total_ms(&clips) > PART_MAX_MS {
                     faults.push(format!("{}: takes {:.0} ms", arrived.link, total_ms(&clips)));
                 }
@@ -100,7 +100,7 @@ fn the_main_chapters_play_within_their_times() {
 /// Whether the state before `event`, drawn at the time of that event, differs from that after it,
 /// or the event's message is drawn. `session` is on its way through that event.
 fn is_drawn(session: &Session, event: u32, room: Room) -> bool {
-    let (trace, direction) = (&session.trace, session.scene_options());
+    let (trace, direction) = (&session.trace, session.story().scene_options());
     let record = trace.record(event);
     let draw = |at| trace.state_queries().scene_at(trace, (at, record.time), room, &direction);
     let Some((before, after)) = draw(event - 1).zip(draw(event)) else { return true };
@@ -121,7 +121,7 @@ fn is_always_told(trace: &Trace, event: u32) -> bool {
 
 /// Whether the picture shows `event` with all that its subtitle names.
 fn is_shown(session: &Session, row: &Row, event: u32, room: Room) -> bool {
-    let (trace, options) = (&*session.trace, &session.scene_options());
+    let (trace, options) = (&*session.trace, &session.story().scene_options());
     let camera = SceneRenderer { trace, room, options, painter: None };
     let Some((before, after)) = camera.scene_after(event - 1).zip(camera.scene_after(event)) else {
         return true;
@@ -136,7 +136,7 @@ fn skipped_key_events(clips: &[Session], room: Room) -> Vec<String> {
     let table = Table::of(trace);
     let spoken = captions(clips).into_iter().filter(|it| it.words.is_some());
     let spoken: Vec<Vec<u32>> = spoken.map(|it| it.events()).collect();
-    let least = if clips[0].chapter().is_some() && !clips[0].is_changed() { 3 } else { 1 };
+    let least = if clips[0].chapter().is_some() && !clips[0].story().is_changed() { 3 } else { 1 };
     let mut faults = Vec::new();
     for session in clips.iter().filter(|it| words(it).as_deref() == Some("Fast forward")) {
         let clip = session.clip().unwrap();
@@ -192,7 +192,8 @@ fn subtitle_faults(caption: &Caption, arrived: &Session, room: Room) -> Vec<Stri
         if !is_drawn(session, *first, room) && !is_drawn(&on_its_way, *first, room) {
             faults.push(format!("“{words}” is about the hidden event {first}"));
         }
-        let absent = session.scene(room).map(|scene| absent_names(&scene, trace, words));
+        let absent =
+            session.inspector().scene(room).map(|scene| absent_names(&scene, trace, words));
         faults.extend(absent.into_iter().flatten());
     }
     for event in events.iter().filter(|it| events.len() > 1 && table.row(trace, **it) == row) {

@@ -13,7 +13,7 @@ fn faults(viewing: ViewOptions, link: &Link) -> Vec<String> {
     let start = open(link.clone());
     let mut clips = vec![press_in(viewing, &start, Action::TogglePlay)];
     while let Some(last) = clips.last().filter(|it| it.clip().is_some()) {
-        let next = press_in(viewing, last, last.action_after_clip());
+        let next = press_in(viewing, last, last.transport.action_after_clip());
         if clips.len() >= CLIPS_MAX && words(&next) != words(last) {
             break;
         }
@@ -57,8 +57,8 @@ fn an_embedded_live_run_plays_step_by_step_until_it_is_paused() {
     let playing = press_in(viewing, &at(link), Action::TogglePlay);
     let later = press_in(viewing, &playing, Action::Tick);
     assert!(words(&playing).unwrap().contains("latex"));
-    assert!(later.can_pause() && later.cursor > playing.cursor);
-    assert!(!press_in(viewing, &later, Action::TogglePlay).can_pause());
+    assert!(later.transport.can_pause() && later.cursor() > playing.cursor());
+    assert!(!press_in(viewing, &later, Action::TogglePlay).transport.can_pause());
 }
 
 #[test]
@@ -75,10 +75,13 @@ fn an_exercise_shows_two_lost_retries_each_time_that_its_result_plays() {
         let moves = clips.iter().filter_map(Session::clip).filter(|clip| clip.kind == Kind::Move);
         let losses = moves.filter(|clip| {
             let text = &end.trace.record(clip.to).text;
-            clip.to < end.cursor && text.contains("COMMIT") && text.contains("lost")
+            clip.to < end.cursor() && text.contains("COMMIT") && text.contains("lost")
         });
-        let told: Vec<_> = clips.iter().map(|it| (it.cursor, words(it))).collect();
+        let told: Vec<_> = clips.iter().map(|it| (it.cursor(), words(it))).collect();
         assert_eq!(losses.count(), 2, "{told:?}");
-        assert!(clips.iter().any(Session::is_fast_forwarding) && total_ms(&clips) <= 20_000.0);
+        assert!(
+            clips.iter().any(|it| it.transport.fast_forward_label().is_some())
+                && total_ms(&clips) <= 20_000.0
+        );
     }
 }

@@ -44,7 +44,9 @@ fn the_heart_arrives_before_the_count_rises() {
 fn the_status_does_not_give_away_the_merge() {
     let start = at("vector-clock?at=4.1");
     let (clips, end) = watch(&start, Action::NextPart);
-    let status = |it: &Session| it.status_line(&it.scene(Room::Wide).unwrap()).cloned();
+    let status = |it: &Session| {
+        it.playback().status_line(&it.inspector().scene(Room::Wide).unwrap()).cloned()
+    };
     assert!(clips.iter().all(|it| status(it) == status(&start)));
     assert_ne!(status(&end), status(&start));
 }
@@ -81,7 +83,7 @@ fn a_reply_lands_on_its_slot_before_the_coordinator_counts_it() {
 fn the_slow_write_stays_where_it_is_while_the_read_passes() {
     let place =
         |scene: &Scene| labels(scene).find(|it| it.message.id == 3).unwrap().body_bounds().center();
-    let start = place(&at("quorum?chapter=2&at=11").scene(Room::Wide).unwrap());
+    let start = place(&at("quorum?chapter=2&at=11").inspector().scene(Room::Wide).unwrap());
     for link in ["quorum?chapter=2&at=11", "quorum?chapter=2&at=12"] {
         for frame in film(link, LAPTOP) {
             assert!(place(&frame.scene).distance(start) < 8.0, "{link} at {} ms", frame.ms);
@@ -95,13 +97,15 @@ fn the_halo_is_on_the_clinic_that_crashes_and_returns_to_the_focus() {
     let (clips, end) = watch(&start, Action::NextPart);
     let frames = frames(&start, &clips[..1], Room::Wide).unwrap();
     assert_eq!(halos(&frames[frames.len() / 2].scene), ["clinic-E"]);
-    let focus = end.part().unwrap().focus;
-    assert!(halos(&end.scene(Room::Wide).unwrap()).iter().all(|key| focus.contains(key)));
+    let focus = end.story().part().unwrap().focus;
+    assert!(
+        halos(&end.inspector().scene(Room::Wide).unwrap()).iter().all(|key| focus.contains(key))
+    );
 }
 
 #[test]
 fn a_step_marks_the_value_that_has_changed() {
-    let scene = at("2pc?chapter=2&at=9").scene(Room::Wide).unwrap();
+    let scene = at("2pc?chapter=2&at=9").inspector().scene(Room::Wide).unwrap();
     let texts = scene.item("bank-2").unwrap().texts();
     let balance = texts.iter().find(|text| text.content == "$3,500").unwrap().bounds();
     let mut marks = scene.items.iter().filter(|item| item.key.starts_with("changed-"));
@@ -133,7 +137,7 @@ fn a_new_layout_is_a_move_of_its_own_with_words() {
 fn version_vectors_change_their_layout_once_in_chapter_2() {
     let mut session = at("version-vector?chapter=2");
     let mut count = 0;
-    while !session.ends_chapter() {
+    while !session.story().ends_chapter() {
         let (clips, arrived) = watch(&session, Action::NextPart);
         count += clips.iter().filter(|it| it.clip().unwrap().kind == Kind::LayoutChange).count();
         session = arrived;
@@ -143,7 +147,7 @@ fn version_vectors_change_their_layout_once_in_chapter_2() {
 
 #[test]
 fn a_phone_does_not_call_the_money_complete_between_the_credit_and_the_debit() {
-    let scene = at("2pc?chapter=2&at=9").scene(Room::Narrow).unwrap();
+    let scene = at("2pc?chapter=2&at=9").inspector().scene(Room::Narrow).unwrap();
     assert!(shows(&scene, "total", "Still to debit") && shows(&scene, "total", "$1,000"));
 }
 
@@ -151,7 +155,9 @@ fn a_phone_does_not_call_the_money_complete_between_the_credit_and_the_debit() {
 fn the_knob_finds_its_line_all_the_way() {
     let start = at("failure-detector?chapter=2&at=41");
     let (clips, end) = watch(&start, Action::NextPart);
-    let line = |it: &Session| it.draggable_lines(&it.scene(Room::Wide).unwrap()).remove(0);
+    let line = |it: &Session| {
+        it.inspector().draggable_lines(&it.inspector().scene(Room::Wide).unwrap()).remove(0)
+    };
     let (from, to) = (line(&start), line(&end));
     let frames = frames(&start, &clips, Room::Wide).unwrap();
     let places: Vec<f64> =
@@ -170,11 +176,12 @@ fn the_knob_finds_its_line_all_the_way() {
 fn a_message_that_has_ended_does_not_fly_again_after_a_fast_forward() {
     let mut session = at("idempotency?chapter=3");
     let mut count = 0;
-    while !session.ends_chapter() {
+    while !session.story().ends_chapter() {
         let (clips, arrived) = watch(&session, Action::NextPart);
-        for pair in clips.windows(2).filter(|pair| pair[0].is_fast_forwarding()) {
-            let [from, to] = [0, 1].map(|it| pair[it].scene(Room::Wide).unwrap());
-            let frame = pair[1].clip_frame(&from, &to, 0.2);
+        for pair in clips.windows(2).filter(|pair| pair[0].transport.fast_forward_label().is_some())
+        {
+            let [from, to] = [0, 1].map(|it| pair[it].inspector().scene(Room::Wide).unwrap());
+            let frame = pair[1].playback().clip_frame(&from, &to, 0.2);
             for past in frame.capsules.iter().filter(|it| !it.message.is_in_transit()) {
                 let resting = to.capsules.iter().find(|it| it.message.id == past.message.id);
                 assert_eq!(Some(past.track_fraction), resting.map(|it| it.track_fraction));
@@ -189,7 +196,7 @@ fn a_message_that_has_ended_does_not_fly_again_after_a_fast_forward() {
 #[test]
 fn a_message_that_a_cut_stops_is_lost_at_the_cut() {
     let session = at("raft?chapter=3&at=182");
-    let scene = session.scene(Room::Wide).unwrap();
+    let scene = session.inspector().scene(Room::Wide).unwrap();
     let id = session.trace.record(182).message.unwrap();
     let lost = scene.capsules.iter().find(|it| it.message.id == id).unwrap();
     let line = vertices(&scene.item("crack").unwrap().shapes[0]).unwrap();

@@ -51,11 +51,14 @@ fn a_step_names_only_nodes_that_its_scene_shows() {
     check_patterns(|lesson| {
         let all = chapters(lesson).into_iter().flat_map(|link| steps(LAPTOP, &link));
         let absent = |step: Session| {
-            let text = sentence(step.trace.record(step.cursor));
-            let names = absent_names(&step.scene(Room::Wide).unwrap(), &step.trace, &text);
+            let text = sentence(step.trace.record(step.cursor()));
+            let names =
+                absent_names(&step.inspector().scene(Room::Wide).unwrap(), &step.trace, &text);
             names.into_iter().map(move |name| format!("{}: {name}", step.link))
         };
-        all.filter(|it| it.narration_source() == NarrationSource::Step).flat_map(absent).collect()
+        all.filter(|it| it.playback().narration_source() == NarrationSource::Step)
+            .flat_map(absent)
+            .collect()
     });
 }
 
@@ -66,7 +69,7 @@ fn a_burst_of_reports_is_cut_short_but_keeps_each_kind() {
     let burst = events.max_by_key(|event| start.trace.record(*event).notes.len()).unwrap();
     let session = press(&start, Action::GoToEvent(burst));
     let all = &session.trace.record(burst).notes;
-    let text = session.event_sentence();
+    let text = session.playback().event_sentence();
     let shown: Vec<_> = all.iter().filter(|note| text.contains(&note.text)).collect();
     let (_, omitted) = text.rsplit_once("(And ").unwrap();
     let omitted: usize = omitted.split(' ').next().unwrap().parse().unwrap();
@@ -83,14 +86,17 @@ fn a_subtitle_sums_up_a_list_and_counts_what_it_names() {
     );
     let repairs = text("quorum?chapter=2&at=21");
     assert!(names(&repairs, "Clinic D") && names(&repairs, "Clinic E"), "{repairs}");
-    assert_ne!(press(&at("federated-query?chapter=2&replicas=1&at=48"), Action::Step).cursor, 49);
+    assert_ne!(press(&at("federated-query?chapter=2&replicas=1&at=48"), Action::Step).cursor(), 49);
     assert!(text("sharding?chapter=2&nodes=5&at=8").contains("no cart to move"));
 }
 
 #[test]
 fn a_part_has_its_title_below_the_scene_once_the_reader_has_moved_on() {
     let start = at("quorum");
-    assert_eq!(start.subtitle(LAPTOP), Subtitle::NotStarted);
+    assert_eq!(start.playback().subtitle(LAPTOP), Subtitle::NotStarted);
     let next = watch(&start, Action::NextPart).1;
-    assert_eq!(next.subtitle(LAPTOP), Subtitle::Title(next.part().unwrap().title));
+    assert_eq!(
+        next.playback().subtitle(LAPTOP),
+        Subtitle::Title(next.story().part().unwrap().title)
+    );
 }

@@ -23,7 +23,10 @@ fn in_rooms(playback: Playback, rooms: &[Room]) -> Playback {
 
 fn show_me(link: &str) -> Playback {
     let session = at(link);
-    let shown = session.demonstration(test_catalog::trade_offs(&session.link.pattern)).unwrap();
+    let shown = session
+        .trade_offs()
+        .demonstration(test_catalog::trade_offs(&session.link.pattern))
+        .unwrap();
     in_rooms(Playback::new(shown), &[Room::Narrow])
 }
 
@@ -265,7 +268,8 @@ fn step_stops_at_the_same_events_as_in_a_story_even_inside_a_fast_forward() {
     let stops: Vec<u32> =
         steps_of(&playback).iter().map(|(it, _, to)| it.event_and_time(0, *to).0).collect();
     let in_story = steps(LAPTOP, &Link::parse(link));
-    let cursors = in_story.iter().take_while(|it| !it.is_further_run()).map(|it| it.cursor);
+    let cursors =
+        in_story.iter().take_while(|it| !it.story().is_further_run()).map(|it| it.cursor());
     assert_eq!(stops, cursors.filter(|it| (1..=27).contains(it)).collect::<Vec<_>>());
 }
 

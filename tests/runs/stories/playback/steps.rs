@@ -4,41 +4,48 @@ use super::*;
 use session::NarrationSource;
 
 fn place(session: &Session) -> (u64, u32, usize) {
-    (session.trace.digest(), session.cursor, session.panel_content().stop_number)
+    (session.trace.digest(), session.cursor(), session.story().panel_content().stop_number)
 }
 
 /// Whether the step to `next` changes nothing but what follows the time. Both states are drawn at
 /// the same instant, so that a moving bar does not count.
 fn is_empty(previous: &Session, next: &Session, room: Room) -> bool {
-    let (trace, direction) = (&next.trace, next.scene_options());
-    let now = trace.record(next.cursor).time;
+    let (trace, direction) = (&next.trace, next.story().scene_options());
+    let now = trace.record(next.cursor()).time;
     let draw = |event| trace.state_queries().scene_at(trace, (event, now), room, &direction);
     let is_same_run = trace.digest() == previous.trace.digest();
-    is_same_run && previous.cursor < next.cursor && draw(previous.cursor) == draw(next.cursor)
+    is_same_run
+        && previous.cursor() < next.cursor()
+        && draw(previous.cursor()) == draw(next.cursor())
 }
 
 fn faults(viewing: ViewOptions, link: &Link) -> Vec<String> {
     let all = steps(viewing, link);
-    let draw = |session: &Session| session.scene(viewing.room?).map(|scene| picture(&scene));
+    let draw =
+        |session: &Session| session.inspector().scene(viewing.room?).map(|scene| picture(&scene));
     let pictures: Vec<_> = all.iter().map(draw).collect();
     let mut faults = Vec::new();
-    let mut told = all[0].panel_content().stop_number;
+    let mut told = all[0].story().panel_content().stop_number;
     for (index, next) in all.iter().enumerate().skip(1) {
-        let record = next.trace.record(next.cursor);
-        if next.narration_source() == NarrationSource::Part {
-            if next.panel_content().stop_number > told + 1 {
+        let record = next.trace.record(next.cursor());
+        if next.playback().narration_source() == NarrationSource::Part {
+            if next.story().panel_content().stop_number > told + 1 {
                 faults.push(format!("{}: skips a part", next.link));
             }
-            told = next.panel_content().stop_number;
+            told = next.story().panel_content().stop_number;
         } else if pictures[index].is_some() && record.violated_guarantees.is_empty() {
-            let has_next = next.cursor < next.trace.last();
+            let has_next = next.cursor() < next.trace.last();
             if pictures[index] == pictures[index - 1]
                 || has_next && is_empty(&all[index - 1], next, viewing.room.unwrap())
             {
                 faults.push(format!("{}: changes nothing", next.link));
             }
-            if next.subtitle(viewing) == all[index - 1].subtitle(viewing) {
-                faults.push(format!("{}: repeats {:?}", next.link, next.subtitle(viewing)));
+            if next.playback().subtitle(viewing) == all[index - 1].playback().subtitle(viewing) {
+                faults.push(format!(
+                    "{}: repeats {:?}",
+                    next.link,
+                    next.playback().subtitle(viewing)
+                ));
             }
         }
         let back = press_in(viewing, next, Action::StepBack);
@@ -72,7 +79,7 @@ fn preparing_playback_changes_no_step() {
         let mut faults = Vec::new();
         for session in effort::thin(2, steps(viewing, link)).iter().take(12) {
             let [prepared, fresh] = [(); 2].map(|()| open(session.share()));
-            assert!(prepared.prepare_playback(viewing, &|| true));
+            assert!(prepared.playback().prepare_playback(viewing, &|| true));
             let clip = |it| press_in(viewing, it, Action::Step).clip().cloned();
             if clip(&prepared) != clip(&fresh) {
                 faults.push(session.link.to_string());
@@ -86,30 +93,30 @@ fn preparing_playback_changes_no_step() {
 fn an_undrawn_event_is_a_step_only_where_events_are_shown() {
     // Event 3 only slows a message down.
     let start = at("quorum?at=2");
-    assert_eq!(press(&start, Action::Step).cursor, 4);
+    assert_eq!(press(&start, Action::Step).cursor(), 4);
     for viewing in
         [ViewOptions { shows_events: true, ..LAPTOP }, ViewOptions { room: None, ..LAPTOP }]
     {
-        assert_eq!(press_in(viewing, &start, Action::Step).cursor, 3);
+        assert_eq!(press_in(viewing, &start, Action::Step).cursor(), 3);
     }
-    assert_eq!(press(&at("quorum?at=2&note=3.Look"), Action::Step).cursor, 3);
-    assert_eq!(start.update(&catalog(), Action::Step).cursor, 3);
+    assert_eq!(press(&at("quorum?at=2&note=3.Look"), Action::Step).cursor(), 3);
+    assert_eq!(start.update(&catalog(), Action::Step).cursor(), 3);
 }
 
 #[test]
 fn in_an_exercise_every_event_is_a_step() {
     let mut session = at("raft?exercise=deposed");
-    assert!(session.exercise.is_some());
-    for event in session.cursor + 1..session.cursor + 20 {
+    assert!(session.exercise().is_some());
+    for event in session.cursor() + 1..session.cursor() + 20 {
         session = press(&session, Action::Step);
-        assert_eq!(session.cursor, event);
+        assert_eq!(session.cursor(), event);
     }
 }
 
 #[test]
 fn the_halo_is_on_the_item_that_changed() {
     for (link, text) in [("quorum?at=5", "Clinic B"), ("quorum?at=8", "Write coordinator")] {
-        let scene = at(link).scene(Room::Wide).unwrap();
+        let scene = at(link).inspector().scene(Room::Wide).unwrap();
         let lit: Vec<_> =
             scene.items.iter().filter_map(|it| it.key.strip_prefix("focus-")).collect();
         assert_eq!(lit.len(), 1, "{link}");
@@ -122,14 +129,14 @@ fn like_steps_after_the_first_are_one_step_that_names_their_nodes() {
     // Three clinics store the write at events 5 to 7.
     let first = watch(&at("quorum?at=4"), Action::Step).1;
     let rest = watch(&first, Action::Step).1;
-    assert_eq!((first.cursor, rest.cursor), (5, 7));
+    assert_eq!((first.cursor(), rest.cursor()), (5, 7));
     let words = super::ways::words(&rest).unwrap();
     assert!(words.starts_with("Clinic C ") && words.ends_with("for Clinic A.)"), "{words}");
     let shared = open(rest.share());
-    assert_eq!(shared.subtitle(LAPTOP), rest.subtitle(LAPTOP));
-    assert_eq!(shared.scene(Room::Wide), rest.scene(Room::Wide));
+    assert_eq!(shared.playback().subtitle(LAPTOP), rest.playback().subtitle(LAPTOP));
+    assert_eq!(shared.inspector().scene(Room::Wide), rest.inspector().scene(Room::Wide));
     assert_eq!(
-        press_in(ViewOptions { shows_events: true, ..LAPTOP }, &first, Action::Step).cursor,
+        press_in(ViewOptions { shows_events: true, ..LAPTOP }, &first, Action::Step).cursor(),
         6
     );
 }
@@ -139,11 +146,15 @@ fn replies_that_differ_are_never_one_step() {
     for link in ["quorum?chapter=1&at=12", "quorum?chapter=2&at=12"] {
         // Five clinics reply to the read at events 13 to 17.
         let mut session = at(link);
-        while session.cursor < 17 {
+        while session.cursor() < 17 {
             let next = watch(&session, Action::Step).1;
             let has_allergy = |event| next.trace.record(event).text.contains("penicillin");
-            let mut events = session.cursor + 1..=next.cursor;
-            assert!(events.all(|it| has_allergy(it) == has_allergy(next.cursor)), "{}", next.link);
+            let mut events = session.cursor() + 1..=next.cursor();
+            assert!(
+                events.all(|it| has_allergy(it) == has_allergy(next.cursor())),
+                "{}",
+                next.link
+            );
             session = next;
         }
     }
@@ -153,7 +164,7 @@ fn replies_that_differ_are_never_one_step() {
 fn a_repeated_heartbeat_leaves_and_arrives_in_one_step() {
     // Service 2 sends its second heartbeat at event 11.
     let (clips, arrived) = watch(&at("failure-detector?chapter=2&at=4"), Action::Step);
-    assert_eq!((clips.len(), arrived.cursor), (2, 12));
+    assert_eq!((clips.len(), arrived.cursor()), (2, 12));
     let sent = arrived.trace.record(12).message.unwrap();
     let leaving = clips[0].clip().unwrap().end_scene().unwrap();
     assert!(leaving.visible_capsules().any(|it| it.message.id == sent));
@@ -162,10 +173,10 @@ fn a_repeated_heartbeat_leaves_and_arrives_in_one_step() {
 #[test]
 fn a_step_during_a_key_moment_shows_its_part() {
     let merging = press(&at("vector-clock?at=4.1"), Action::Step);
-    assert_eq!(merging.narration_source(), NarrationSource::Title);
+    assert_eq!(merging.playback().narration_source(), NarrationSource::Title);
     let next = press(&merging, Action::Step);
     assert_eq!(
-        (next.narration_source(), next.part().unwrap().id),
+        (next.playback().narration_source(), next.story().part().unwrap().id),
         (NarrationSource::Part, "maximum")
     );
 }
@@ -175,11 +186,13 @@ fn a_question_stays_open_under_its_own_title_while_the_reader_steps() {
     let mut count = 0;
     for link in catalog().iter().take(3).flat_map(chapters) {
         for pair in steps(LAPTOP, &link).windows(2) {
-            if pair[0].question().is_some() && pair[1].narration_source() == NarrationSource::Step {
-                assert!(pair[1].panel_content().question.is_some(), "{}", pair[1].link);
+            if pair[0].story().question().is_some()
+                && pair[1].playback().narration_source() == NarrationSource::Step
+            {
+                assert!(pair[1].story().panel_content().question.is_some(), "{}", pair[1].link);
                 assert_eq!(
-                    pair[1].panel_content().stop_number,
-                    pair[0].panel_content().stop_number,
+                    pair[1].story().panel_content().stop_number,
+                    pair[0].story().panel_content().stop_number,
                     "{}",
                     pair[1].link
                 );

@@ -11,7 +11,7 @@ use view::narration::{Importance, Table};
 const WAY_MAX_MS: f64 = 20_000.0;
 
 pub fn words(session: &Session) -> Option<String> {
-    match session.subtitle(LAPTOP) {
+    match session.playback().subtitle(LAPTOP) {
         Subtitle::Sentence(words) | Subtitle::FastForward(words) => Some(words),
         _ => None,
     }
@@ -19,15 +19,15 @@ pub fn words(session: &Session) -> Option<String> {
 
 /// Returns the frames of `clips`, which set out from the resting session `start`.
 pub fn frames(start: &Session, clips: &[Session], room: Room) -> Option<Vec<Frame>> {
-    let mut all = vec![Frame { ms: 0.0, scene: start.scene(room)?, words: None }];
+    let mut all = vec![Frame { ms: 0.0, scene: start.inspector().scene(room)?, words: None }];
     for session in clips {
         let Frame { ms: begin_ms, scene: from, .. } = all.last()?.clone();
-        let (target, words) = (session.scene(room)?, words(session));
-        let count = (session.clip_ms() / FRAME_MS).ceil() as u32;
+        let (target, words) = (session.inspector().scene(room)?, words(session));
+        let count = (session.transport.clip_ms() / FRAME_MS).ceil() as u32;
         for share in (1..=count).map(|number| f64::from(number) / f64::from(count)) {
-            let scene = session.clip_frame(&from, &target, share);
+            let scene = session.playback().clip_frame(&from, &target, share);
             all.push(Frame {
-                ms: begin_ms + share * session.clip_ms(),
+                ms: begin_ms + share * session.transport.clip_ms(),
                 scene,
                 words: words.clone(),
             });
@@ -40,7 +40,7 @@ pub fn frames(start: &Session, clips: &[Session], room: Room) -> Option<Vec<Fram
 /// a reply that leaves before the receiver has changed, or a status that changes before the end.
 fn order_faults(session: &Session, frames: &[Frame]) -> Vec<String> {
     let [first, .., last] = frames else { return Vec::new() };
-    let record = session.trace.record(session.cursor);
+    let record = session.trace.record(session.cursor());
     let texts = |frame: &Frame| -> Vec<String> {
         let node = record.node.and_then(|node| frame.scene.node(node));
         node.into_iter().flat_map(Item::texts).map(|text| text.content.clone()).collect()
@@ -57,17 +57,17 @@ fn order_faults(session: &Session, frames: &[Frame]) -> Vec<String> {
             is_its_message && labels(&pair[1].scene).any(|new| moves_on(&new))
         });
         if is_flying && now.iter().any(|text| !text.is_empty() && !before.contains(text)) {
-            faults.push(format!("event {} acts before its message arrives", session.cursor));
+            faults.push(format!("event {} acts before its message arrives", session.cursor()));
         }
         let has_left = labels(&pair[0].scene).any(|it| {
             record.sent.contains(&it.message.id)
                 && matches!(it.message.progress, DeliveryProgress::Moving(_))
         });
         if has_left && now.iter().any(|text| !text.is_empty() && !after.contains(text)) {
-            faults.push(format!("event {} replies before its node changes", session.cursor));
+            faults.push(format!("event {} replies before its node changes", session.cursor()));
         }
         if pair[1].scene.verdict_line != first.scene.verdict_line {
-            faults.push(format!("the status gives event {} away", session.cursor));
+            faults.push(format!("the status gives event {} away", session.cursor()));
         }
     }
     faults.dedup();
@@ -79,7 +79,7 @@ fn move_faults(clips: &[Session], frames: &[Frame]) -> Vec<String> {
     let mut faults = Vec::new();
     let mut first = 0;
     for session in clips {
-        let last = first + (session.clip_ms() / FRAME_MS).ceil() as usize;
+        let last = first + (session.transport.clip_ms() / FRAME_MS).ceil() as usize;
         if session.clip().is_some_and(|clip| clip.kind == Kind::Move && clip.from < clip.to) {
             faults.extend(order_faults(session, &frames[first..=last]));
         }
@@ -110,7 +110,7 @@ pub fn faults(viewing: ViewOptions, link: &Link) -> Vec<String> {
         if total_ms(&clips) > WAY_MAX_MS && has_spare_words(&clips) {
             report(format!("takes {:.0} ms", total_ms(&clips)));
         }
-        if clips.iter().any(|it| it.narration_source() != NarrationSource::Title) {
+        if clips.iter().any(|it| it.playback().narration_source() != NarrationSource::Title) {
             report("speaks early".to_string());
         }
         if let Some(frames) = frames(&session, &clips, room).filter(|_| !clips.is_empty()) {
@@ -118,7 +118,7 @@ pub fn faults(viewing: ViewOptions, link: &Link) -> Vec<String> {
                 .into_iter()
                 .chain(move_faults(&clips, &frames))
                 .for_each(&mut report);
-            if arrived.scene(room).as_ref() != frames.last().map(|frame| &frame.scene) {
+            if arrived.inspector().scene(room).as_ref() != frames.last().map(|frame| &frame.scene) {
                 report("ends with another picture than its part's".to_string());
             }
         }
@@ -155,9 +155,9 @@ fn a_fault_that_changes_nothing_lights_the_nodes_that_it_is_about() {
         (second_cut, 2, &["focus-member-1", "focus-member-2"]),
     ] {
         let (clips, _) = watch(&at(link), Action::NextPart);
-        let session = clips.iter().find(|it| it.cursor == event).unwrap();
-        let end = session.scene(Room::Wide).unwrap();
-        let midway = session.clip_frame(&end, &end, 0.5);
+        let session = clips.iter().find(|it| it.cursor() == event).unwrap();
+        let end = session.inspector().scene(Room::Wide).unwrap();
+        let midway = session.playback().clip_frame(&end, &end, 0.5);
         let mut halos: Vec<_> = midway.items.iter().map(|item| item.key.as_str()).collect();
         halos.retain(|key| key.starts_with("focus-"));
         halos.sort_unstable();
@@ -170,9 +170,9 @@ fn a_fault_that_changes_nothing_lights_the_nodes_that_it_is_about() {
 fn like_events_play_together_under_a_subtitle_that_names_their_nodes() {
     // Three clinics store the write at events 5 to 7.
     let (clips, _) = watch(&at("quorum?at=2"), Action::NextPart);
-    let stores: Vec<_> = clips.iter().filter(|it| (5..=7).contains(&it.cursor)).collect();
+    let stores: Vec<_> = clips.iter().filter(|it| (5..=7).contains(&it.cursor())).collect();
     let [together] = stores[..] else { panic!("{} moves", stores.len()) };
-    assert_eq!((together.clip().unwrap().from, together.cursor), (4, 7));
+    assert_eq!((together.clip().unwrap().from, together.cursor()), (4, 7));
     assert!(words(together).unwrap().starts_with("Clinics A, B and C each store"));
 }
 
@@ -188,9 +188,11 @@ fn every_further_run_begins_with_a_statement_of_its_own() {
         let mut openings = Vec::new();
         for link in chapters(lesson) {
             let mut session = open(link);
-            while !session.ends_chapter() {
+            while !session.story().ends_chapter() {
                 let (clips, arrived) = watch(&session, Action::NextPart);
-                if arrived.trace.digest() != session.trace.digest() && arrived.is_further_run() {
+                if arrived.trace.digest() != session.trace.digest()
+                    && arrived.story().is_further_run()
+                {
                     openings.push((arrived.link.clone(), clips.first().and_then(words)));
                 }
                 session = arrived;
@@ -208,17 +210,21 @@ fn every_further_run_begins_with_a_statement_of_its_own() {
 fn routine_heartbeats_and_repeats_give_way_to_what_happens() {
     let (clips, end) = watch(&at("failure-detector?chapter=2&at=42"), Action::NextPart);
     let moves = clips.iter().filter_map(Session::clip).filter(|clip| clip.kind == Kind::Move);
-    assert!(moves.map(|clip| clip.to).eq([end.cursor]));
+    assert!(moves.map(|clip| clip.to).eq([end.cursor()]));
     // The coordinator restarts amid the participants' retries.
     let (clips, end) = watch(&at("2pc?chapter=3&at=12"), Action::NextPart);
-    let restart = (13..end.cursor).find(|at| end.trace.fault_kind(*at).is_some()).unwrap();
-    assert!(clips.iter().any(|it| it.cursor == restart && !it.is_fast_forwarding()));
+    let restart = (13..end.cursor()).find(|at| end.trace.fault_kind(*at).is_some()).unwrap();
+    assert!(
+        clips
+            .iter()
+            .any(|it| it.cursor() == restart && !it.transport.fast_forward_label().is_some())
+    );
 }
 
 #[test]
 fn the_silence_grows_at_one_speed() {
     let (clips, end) = watch(&at("failure-detector?at=74"), Action::NextPart);
-    assert_eq!(end.part().unwrap().id, "sure-enough");
+    assert_eq!(end.story().part().unwrap().id, "sure-enough");
     let time = |event: u32| end.trace.record(event).time.0 as f64;
     let waits = clips.iter().filter_map(Session::clip).filter(|clip| clip.kind == Kind::Wait);
     let speeds: Vec<f64> = waits.map(|it| (time(it.to) - time(it.from)) / it.ms()).collect();
@@ -234,11 +240,11 @@ fn only_an_unchanged_run_says_what_it_fast_forwards() {
     ] {
         let mut session = at(&format!("{duel}{rest}"));
         let mut labels = Vec::new();
-        while !session.ends_chapter() {
+        while !session.story().ends_chapter() {
             let (clips, arrived) = watch(&session, Action::NextPart);
             // A further run is never a changed one.
-            let own = clips.iter().filter(|it| !it.is_further_run());
-            labels.extend(own.filter_map(Session::fast_forward_label));
+            let own = clips.iter().filter(|it| !it.story().is_further_run());
+            labels.extend(own.filter_map(|it| it.transport.fast_forward_label().map(String::from)));
             session = arrived;
         }
         assert!(labels.iter().any(|it| it == label), "{labels:?}");
@@ -253,10 +259,14 @@ fn with_reduced_motion_each_move_is_a_still_picture() {
     let (clips, _) = watch_in(viewing, &start, Action::NextPart);
     assert!(clips.len() > 1 && total_ms(&clips) <= WAY_MAX_MS);
     for session in clips {
-        let target = session.scene(Room::Wide).unwrap();
-        let first = session.clip_frame(&start.scene(Room::Wide).unwrap(), &target, 0.01);
+        let target = session.inspector().scene(Room::Wide).unwrap();
+        let first = session.playback().clip_frame(
+            &start.inspector().scene(Room::Wide).unwrap(),
+            &target,
+            0.01,
+        );
         assert!(
-            session.clip_ms() >= 700.0
+            session.transport.clip_ms() >= 700.0
                 && first.items_back_to_front() == target.items_back_to_front()
         );
     }

@@ -81,7 +81,11 @@ fn the_delays_go_when_r_is_raised_again() {
     let lowered = set(&chapter(2), "r", 2);
     assert_eq!(lowered.link.interventions.len(), 3);
     let raised = set(&lowered, "r", 3);
-    assert!(raised.link.interventions.is_empty() && !raised.is_changed(), "{}", raised.link);
+    assert!(
+        raised.link.interventions.is_empty() && !raised.story().is_changed(),
+        "{}",
+        raised.link
+    );
     assert_eq!(raised.trace.digest(), chapter(2).trace.digest());
 }
 
@@ -195,8 +199,10 @@ fn no_larger_quorum_is_advised_while_the_writer_is_cut_off() {
 fn the_story_and_the_card_say_that_another_n_has_moved_the_reader() {
     const MOVED: &str = "has moved from Clinic D to Clinic B";
     let cut_off = open("do=20.411ms.split.D&note=chapter.2");
-    assert!(!cut_off.printed_story().contains("has moved"));
+    assert!(!cut_off.story().printed_story().contains("has moved"));
     let smaller = set(&cut_off, "n", 4);
     assert!(part(&smaller, "asks-every-clinic").text.contains(MOVED));
-    assert!(smaller.what_if().expect("a card").rows.iter().any(|row| row.cause.contains(MOVED)));
+    assert!(
+        smaller.story().what_if().expect("a card").rows.iter().any(|row| row.cause.contains(MOVED))
+    );
 }

@@ -260,7 +260,8 @@ fn the_suggested_shipment_fits_the_current_stock_of_its_warehouse() {
     let start = Session::open(&Catalog::new(vec![entry()]), link).expect("a known pattern");
     let end = start.update(&Catalog::new(vec![entry()]), Action::End);
     let suggested = |session: &Session, verb| {
-        [0, 1, 2].map(|node| session.number_field_default_at(NodeId(node), verb, (1, 20)))
+        [0, 1, 2]
+            .map(|node| session.teaching().number_field_default_at(NodeId(node), verb, (1, 20)))
     };
     assert_eq!(suggested(&start, "ship"), [20, 20, 20]);
     assert_eq!(suggested(&end, "ship"), [7, 1, 20]);

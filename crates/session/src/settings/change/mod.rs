@@ -2,9 +2,9 @@
 //! it. `trade_offs/` says what the change buys and costs.
 
 mod older;
-mod place;
 
 use crate::Session;
+use crate::SettingsView;
 use course::catalog::Catalog;
 use lesson::kit::words::english_list;
 use lesson::link::Link;
@@ -84,7 +84,7 @@ impl Before {
 
     /// Whether `next` has the earlier value of `names`, and of all else that the learner changed.
     fn is_restored_by(&self, names: &[&'static str], next: &Session) -> bool {
-        let (typed, moved) = next.changed_settings(self);
+        let (typed, moved) = next.settings().changed_settings(self);
         typed.is_empty() && moved.iter().all(|param| !names.contains(&param.name))
     }
 
@@ -104,29 +104,26 @@ impl Before {
     }
 }
 
-impl Session {
-    /// Returns this session, which resulted from changing a setting in `earlier`. Consecutive
+impl<'s> SettingsView<'s> {
+    /// Returns the change that made this session of `earlier`. Consecutive
     /// changes of one setting are all compared with the run before the first. One that
     /// returns to that run ends the series, so that the next is compared with it too.
-    pub(crate) fn with_change_from(
-        mut self,
+    pub(crate) fn change_from(
+        self,
         catalog: &Catalog,
         earlier: &Session,
         names: &[&'static str],
         applied: &AppliedChange,
-    ) -> Session {
-        if self.exercise.is_some() {
-            return self;
-        }
+    ) -> Option<Before> {
         if self.declared.values == earlier.declared.values {
-            let kept = |it: &Before| Before { after: self.link.run_inputs(), ..it.clone() };
-            self.before = earlier.before().map(kept).map(Rc::new);
-            return self;
+            return Some(Before {
+                after: self.link.run_inputs(),
+                ..earlier.settings().before()?.clone()
+            });
         }
-        self = self.with_place_of(earlier);
-        let is_interrupted = earlier.is_asking() || earlier.withholds_outcome();
-        let interrupted_at = is_interrupted.then_some(self.cursor);
-        let series = earlier.before().filter(|before| before.is_continued_by(names));
+        let is_interrupted = earlier.story().is_asking() || earlier.settings().withholds_outcome();
+        let interrupted_at = is_interrupted.then_some(self.cursor());
+        let series = earlier.settings().before().filter(|before| before.is_continued_by(names));
         let has_returned = series.is_some_and(|it| it.is_restored_by(names, &self));
         let first = series.filter(|_| !has_returned);
         let (mut link, values, mut trace) = match first {
@@ -155,7 +152,7 @@ impl Session {
         removed.extend(gone.map(|it| it.text.clone()));
         let (after, changed_at) = (self.link.run_inputs(), self.intervention_time());
         let adapted = applied.adapted_interventions;
-        let before = Before {
+        Some(Before {
             link,
             values,
             trace,
@@ -169,28 +166,30 @@ impl Session {
             is_older: false,
             is_restored: false,
             ends_series: has_returned,
-        };
-        self.before = Some(Rc::new(before));
-        self
+        })
     }
 
-    /// Returns this session as if the learner had just changed `typed` in the run of `link`.
-    pub(crate) fn with_before(mut self, mut link: Link, typed: Vec<&'static str>) -> Session {
-        let Some(lesson) = self.lesson else { return self };
+    /// Returns the change of the settings `typed` that leads from the run of `link` to this one.
+    pub(crate) fn restored_change(
+        self,
+        mut link: Link,
+        typed: Vec<&'static str>,
+    ) -> Option<Before> {
+        let lesson = self.lesson()?;
         let params = &self.declared.params;
         let values = params.resolve(&link.params).0;
         link.params = params.canonicalize(&link.params);
-        if let Some(scope) = lesson.scope(&values).filter(|_| self.live.is_none()) {
+        if let Some(scope) = lesson.scope(&values).filter(|_| self.live().is_none()) {
             scope.retain_valid(&mut link);
         }
         let trace = Rc::new(lesson.run(&link));
-        if self.live.is_none() {
+        if self.live().is_none() {
             // That run has other events and messages, so only the time carries over.
             link.cursor_event =
                 link.cursor_event.map(|_| trace.event_at(self.intervention_time()).to_string());
             link.select = None;
         }
-        self.before = Some(Rc::new(Before {
+        Some(Before {
             trace,
             link,
             values,
@@ -204,22 +203,21 @@ impl Session {
             is_older: false,
             is_restored: true,
             ends_series: false,
-        }));
-        self
+        })
     }
 
     /// Whether a change of settings adapted the script, which was that of `earlier`.
-    fn has_other_script(&self, earlier: &Link) -> bool {
+    fn has_other_script(self, earlier: &Link) -> bool {
         let is_same = earlier.interventions == self.link.interventions
             && earlier.skipped_lines == self.link.skipped_lines;
-        self.live.is_none() && !is_same
+        self.live().is_none() && !is_same
     }
 
     /// Returns the run to compare this one with. If the change has adapted the script, that script
     /// runs under the earlier settings, so that the comparison shows the effect of the settings
     /// alone. Only the card calls this, so the extra run does not delay the scene.
-    pub(crate) fn comparable_run(&self, before: &Before) -> Rc<Trace> {
-        let lesson = self.lesson.filter(|_| self.has_other_script(&before.link));
+    pub(crate) fn comparable_run(self, before: &Before) -> Rc<Trace> {
+        let lesson = self.lesson().filter(|_| self.has_other_script(&before.link));
         let (interventions, skipped_lines) =
             (self.link.interventions.clone(), self.link.skipped_lines.clone());
         let run = lesson.map(|lesson| {
@@ -229,46 +227,46 @@ impl Session {
         fitting.map_or_else(|| before.trace.clone(), Rc::new)
     }
 
-    pub(crate) fn before(&self) -> Option<&Before> {
-        self.before.as_deref().filter(|before| before.after.same_run(&self.link))
+    pub(crate) fn before(self) -> Option<&'s Before> {
+        self.changes.before.as_deref().filter(|before| before.after.same_run(&self.link))
     }
 
-    /// Returns this newly opened session with the latest change of `earlier`, so that Redo or Back
-    /// shows it again. A prepared run explains itself.
-    pub(crate) fn with_change_of(mut self, earlier: &Session) -> Session {
-        let is_prepared = self.is_unchanged_original();
+    /// Returns the change that this newly opened run shows: its own, or else that of `earlier`, so
+    /// that Redo or Back shows it again. A prepared run explains itself.
+    pub(crate) fn change_kept_from(self, earlier: &Session) -> Option<Rc<Before>> {
+        let is_prepared = self.story().is_unchanged_original();
         let is_hidden = |it: &Rc<Before>| is_prepared && it.after.same_run(&self.link);
-        let kept = earlier.before.clone().filter(|it| self.exercise.is_none() && !is_hidden(it));
-        self.before = self.before.or(kept);
-        self
+        let kept =
+            earlier.changes.before.clone().filter(|it| self.exercise().is_none() && !is_hidden(it));
+        self.changes.before.clone().or(kept)
     }
 
     /// Whether both sessions have the same settings, and show the same change of them or none.
-    pub fn has_same_change(&self, other: &Session) -> bool {
-        let [ours, theirs] = [self, other].map(|it| it.before().map(std::ptr::from_ref));
+    pub fn has_same_change(self, other: &Session) -> bool {
+        let [ours, theirs] = [self, other.settings()].map(|it| it.before().map(std::ptr::from_ref));
         Rc::ptr_eq(&self.declared, &other.declared) && ours == theirs
     }
 
     /// Whether the latest edit of the run was a change of settings.
-    pub fn has_changed_setting(&self) -> bool {
+    pub fn has_changed_setting(self) -> bool {
         self.before().is_some()
     }
 
     /// Whether the change of settings came with a link, and not from a control.
-    pub fn is_change_from_link(&self) -> bool {
+    pub fn is_change_from_link(self) -> bool {
         self.before().is_some_and(|before| before.is_restored)
     }
 
     /// Whether the outcome of the run must not be told yet, because it could answer a question that
     /// is pending, or that was pending at this event when a setting changed.
-    pub fn withholds_outcome(&self) -> bool {
+    pub fn withholds_outcome(self) -> bool {
         let interrupted_at = self.before().and_then(|before| before.interrupted_at);
-        self.cursor < self.trace.last()
-            && (self.is_asking() || interrupted_at.is_some_and(|at| self.cursor <= at))
+        self.cursor() < self.trace.last()
+            && (self.story().is_asking() || interrupted_at.is_some_and(|at| self.cursor() <= at))
     }
 
     /// Describes the latest change of settings.
-    pub fn settings_change(&self) -> Option<Change> {
+    pub fn settings_change(self) -> Option<Change> {
         let before = self.before()?;
         let (typed, moved) = self.changed_settings(before);
         let moves = |params: &[&Param]| self.moves(params, &before.values);
@@ -287,9 +285,9 @@ impl Session {
         let what = if typed.is_empty() { "a setting".to_string() } else { moves(&typed) };
         let changed = |param: &&Param| ChangedSetting {
             name: param.name,
-            label: self.setting_label(param),
-            from: self.value_name(param, before.values.get(param.name)),
-            to: self.value_name(param, self.declared.values.get(param.name)),
+            label: self.declared.setting_label(param),
+            from: self.declared.value_name(param, before.values.get(param.name)),
+            to: self.declared.value_name(param, self.declared.values.get(param.name)),
             is_choice: matches!(param.kind, Kind::Choice(_)),
         };
         Some(Change {
@@ -303,7 +301,7 @@ impl Session {
 
     /// Returns the figures on the scoreboard of the run before, if they differed at the time of
     /// the change. The others are `None`.
-    pub fn scores_before(&self) -> Vec<Option<String>> {
+    pub fn scores_before(self) -> Vec<Option<String>> {
         let Some(before @ Before { changed_at, .. }) = self.before() else { return Vec::new() };
         let pairs = self.score_pairs(before);
         let was = |(then, now): (Score, Score)| {
@@ -316,19 +314,19 @@ impl Session {
 
     /// Whether this run lacks a promise that the default settings make, or that the settings before
     /// the latest change made.
-    pub fn lacks_earlier_guarantee(&self) -> bool {
+    pub fn lacks_earlier_guarantee(self) -> bool {
         let earlier = self.before().map_or(&[][..], |before| &before.trace.verdicts[..]);
         let is_lost = |now: &Verdict| {
             now.promised.is_err()
                 && now.when != "sometimes"
                 && earlier.iter().any(|then| then.name == now.name && then.promised.is_ok())
         };
-        self.lacks_promise || self.trace.verdicts.iter().any(is_lost)
+        self.declared.lacks_promise || self.trace.verdicts.iter().any(is_lost)
     }
 
     /// Names the settings in which the link query `query` differs from this run, as in "N = 3".
     /// Returns `None` if it differs only in its timing and workload.
-    pub fn differing_settings(&self, query: &str) -> Option<String> {
+    pub fn differing_settings(self, query: &str) -> Option<String> {
         let link = Link::parse(&format!("{}?{query}", self.link.pattern));
         let (own, params) = (&self.declared.values, &self.declared.params);
         let theirs = params.resolve(&link.params).0;
@@ -337,14 +335,18 @@ impl Session {
         let differing = params.applicable(&theirs).filter(matters);
         let differing = differing.filter(|it| theirs.get(it.name) != own.get(it.name));
         let text = |it: &Param| {
-            format!("{} = {}", self.setting_label(it), self.value_name(it, theirs.get(it.name)))
+            format!(
+                "{} = {}",
+                self.declared.setting_label(it),
+                self.declared.value_name(it, theirs.get(it.name))
+            )
         };
         let all: Vec<String> = differing.map(text).collect();
         (!all.is_empty()).then(|| english_list(&all))
     }
 
     /// Returns the settings that the learner changed, and those that moved with them.
-    pub(crate) fn changed_settings(&self, before: &Before) -> (Vec<&Param>, Vec<&Param>) {
+    pub(crate) fn changed_settings(self, before: &Before) -> (Vec<&'s Param>, Vec<&'s Param>) {
         let values = &self.declared.values;
         let differs = |it: &&Param| before.values.get(it.name) != values.get(it.name);
         let changed = self.declared.params.iter().filter(differs);
@@ -356,31 +358,26 @@ impl Session {
     }
 
     /// Lists changes, as in "R and W from 3 to 1".
-    fn moves(&self, params: &[&Param], before: &Values) -> String {
+    fn moves(self, params: &[&Param], before: &Values) -> String {
         let mut groups: Vec<(Vec<&str>, String)> = Vec::new();
         for param in params {
             let [from, to] = [before, &self.declared.values].map(|it| it.get(param.name));
-            let how =
-                format!("from {} to {}", self.value_name(param, from), self.value_name(param, to));
+            let how = format!(
+                "from {} to {}",
+                self.declared.value_name(param, from),
+                self.declared.value_name(param, to)
+            );
             match groups.iter_mut().find(|(_, other)| *other == how) {
-                Some((labels, _)) => labels.push(self.setting_label(param)),
-                None => groups.push((vec![self.setting_label(param)], how)),
+                Some((labels, _)) => labels.push(self.declared.setting_label(param)),
+                None => groups.push((vec![self.declared.setting_label(param)], how)),
             }
         }
         let group = |(labels, how): &(Vec<&str>, String)| format!("{} {how}", english_list(labels));
         english_list(&groups.iter().map(group).collect::<Vec<_>>())
     }
 
-    pub(crate) fn setting_label(&self, param: &Param) -> &'static str {
-        setting_label(self.storyboard, param)
-    }
-
-    pub(crate) fn value_name(&self, param: &Param, value: Value) -> String {
-        value_name(self.storyboard, param, value)
-    }
-
     /// Returns each figure of the scoreboard at the time of the change, before it and now.
-    fn score_pairs(&self, before: &Before) -> impl Iterator<Item = (Score, Score)> {
+    fn score_pairs(self, before: &Before) -> impl Iterator<Item = (Score, Score)> {
         let score = |trace: &Trace, name| {
             Some(trace.live()?.journal.score_at(name, trace.event_at(before.changed_at)))
         };

@@ -1,6 +1,7 @@
 //! The heading lines of the **What if** card: one for each fault, request or switched-off rule.
 
 use crate::Session;
+use crate::StoryView;
 use lesson::link::intervention::AnyIntervention;
 use lesson::run::Trace;
 use lesson::run::fault_kinds::FaultKind;
@@ -31,8 +32,8 @@ pub struct FaultRepair {
     pub label: &'static str,
 }
 
-impl Session {
-    pub(super) fn headings(&self, edits: &Edits, texts: FaultTexts) -> Vec<ChangeHeading> {
+impl StoryView<'_> {
+    pub(super) fn headings(self, edits: &Edits, texts: FaultTexts) -> Vec<ChangeHeading> {
         let trace = &self.trace;
         let ends: Vec<u32> = edits.faults.iter().filter_map(|it| it.end_event(trace)).collect();
         let mut all = Vec::new();

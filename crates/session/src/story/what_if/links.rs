@@ -2,6 +2,7 @@
 //! chapter's requests, and opens at the part about its change.
 
 use super::WhatIfCard;
+use crate::StoryView;
 use crate::story::origin::Origin;
 use crate::{Action, Session};
 use course::catalog::Catalog;
@@ -15,14 +16,14 @@ use what_if::{AddedIntervention, ConditionalRequests, is_request, numbered_part_
 /// The time from a moved fault to the request that it precedes, in µs.
 const LEAD_US: u64 = 1_000;
 
-impl Session {
+impl StoryView<'_> {
     /// Whether a fault stays in this run's story, and gets a **What if** card.
-    pub fn keeps_faults_in_story(&self) -> bool {
-        self.follows_story() && self.place.is_in_chapter()
+    pub fn keeps_faults_in_story(self) -> bool {
+        self.follows_story() && self.place().is_in_chapter()
     }
 
     /// Whether `intervention` is a fault or a repair that stays in this run's story.
-    pub fn keeps_in_story(&self, intervention: &AnyIntervention) -> bool {
+    pub fn keeps_in_story(self, intervention: &AnyIntervention) -> bool {
         let needs_free_play = matches!(
             intervention,
             AnyIntervention::Repair
@@ -30,13 +31,13 @@ impl Session {
                 | AnyIntervention::ChaosOn
                 | AnyIntervention::ChaosOff
         );
-        let is_fault = self.lesson.is_some_and(|lesson| !is_request(lesson, intervention));
+        let is_fault = self.lesson().is_some_and(|lesson| !is_request(lesson, intervention));
         self.keeps_faults_in_story() && is_fault && !needs_free_play
     }
 
     /// Returns the link to open in place of `action`, which edits the chapter's interventions.
     /// Returns `None` if [`Session::update`] does all that is needed.
-    pub fn link_with_fault(&self, catalog: &Catalog, action: &Action) -> Option<Link> {
+    pub fn link_with_fault(self, catalog: &Catalog, action: &Action) -> Option<Link> {
         let is_at_cursor = match action {
             Action::AddIntervention(_) | Action::SetClock(..) => true,
             Action::AddTimedIntervention(_)
@@ -55,16 +56,17 @@ impl Session {
         if link.same_run_in_any_order(&edited) {
             return None;
         }
-        let event = self.lesson?.run(&link).event_at(self.intervention_time());
+        let event = self.lesson()?.run(&link).event_at(self.intervention_time());
         Some(Link { cursor_event: Some(event.to_string()), ..link })
     }
 
     /// Returns `edited` with the requests that it must keep from `since` on, and without a moment.
-    fn keeping_requests(&self, edited: Link, since: Time) -> Option<Link> {
-        let (lesson, place) = (self.lesson?, self.place.origin().and_then(Origin::script_location));
-        let released = ConditionalRequests::of(lesson, place, &self.link, &self.baselines)
+    fn keeping_requests(self, edited: Link, since: Time) -> Option<Link> {
+        let (lesson, place) =
+            (self.lesson()?, self.place().origin().and_then(Origin::script_location));
+        let released = ConditionalRequests::of(lesson, place, &self.link, self.reading.baselines())
             .unpin_requests_after(edited, since);
-        let kept = ConditionalRequests::of(lesson, place, &released, &self.baselines)
+        let kept = ConditionalRequests::of(lesson, place, &released, self.reading.baselines())
             .pin_requests_after(lesson, released, since);
         let Link { embed, show_clocks, notes, origin, .. } = self.link.clone();
         Some(self.with_own_origin(Link { embed, show_clocks, notes, origin, ..kept.run_inputs() }))
@@ -72,7 +74,7 @@ impl Session {
 
     /// Returns the value of `at=` for this run's last part at `event`. In the unchanged chapter, a
     /// plain number may select a closing part there, which is about another run.
-    fn own_moment(&self, event: u32) -> String {
+    fn own_moment(self, event: u32) -> String {
         let chapter = self.storyboard().zip(self.chapter()).filter(|_| !self.is_further_run());
         let written = chapter.map_or(&[][..], |(all, (index, _))| all.chapters[index].parts);
         let count = written.iter().filter(|part| part.event == event).count();
@@ -81,9 +83,9 @@ impl Session {
     }
 
     /// Returns `link` at the last of its additions that this run does not have.
-    fn at_addition(&self, catalog: &Catalog, link: Link) -> Option<Link> {
+    fn at_addition(self, catalog: &Catalog, link: Link) -> Option<Link> {
         let next = self.open_next(catalog, link)?;
-        let edits = next.place.edits()?;
+        let edits = next.place().edits()?;
         let is_new = |it: &AddedIntervention| {
             !self.link.interventions.contains(&next.link.interventions[it.index])
         };
@@ -126,16 +128,20 @@ impl WhatIfCard {
         };
         let is_last = undone.len() == self.edits.additions().count();
         let since = if is_last { Time(0) } else { time_of(latest) };
-        let link = session.keeping_requests(edited, since)?;
+        let link = session.story().keeping_requests(edited, since)?;
         let before = undone.iter().map(|it| it.injection_event).min()?.saturating_sub(1);
         // The run without the change may end before the time of that change.
-        let event = before.min(session.lesson?.run(&link).last()).max(session.trace.opening_event);
-        Some(Action::Open(Box::new(Link { cursor_event: Some(session.own_moment(event)), ..link })))
+        let event =
+            before.min(session.lesson()?.run(&link).last()).max(session.trace.opening_event);
+        Some(Action::Open(Box::new(Link {
+            cursor_event: Some(session.story().own_moment(event)),
+            ..link
+        })))
     }
 
     /// Returns the link that continues in free play at the cursor, but not before the first fault.
     pub fn free_play_link(&self, session: &Session) -> Link {
-        session.live_link_until(session.cursor.max(self.edits.first_effect_event()))
+        session.acting().live_link_until(session.cursor().max(self.edits.first_effect_event()))
     }
 
     /// Whether one of the reader's faults is in effect at the cursor, and can be repaired.
@@ -149,10 +155,9 @@ impl WhatIfCard {
         let repairs = self.repairs(session);
         let mut edited = session.link.clone();
         // A repair that the reader made at a later moment moves here.
-        let superseded =
-            self.edits.faults.iter().filter(|it| {
-                it.injection_event > session.cursor && repairs.contains(&it.intervention)
-            });
+        let superseded = self.edits.faults.iter().filter(|it| {
+            it.injection_event > session.cursor() && repairs.contains(&it.intervention)
+        });
         for later in superseded {
             edited
                 .interventions
@@ -161,13 +166,15 @@ impl WhatIfCard {
         edited.interventions.extend(
             repairs.iter().map(|intervention| intervention.text_at(now, &session.trace.cast)),
         );
-        session.at_addition(catalog, session.keeping_requests(edited, now)?)
+        session.story().at_addition(catalog, session.story().keeping_requests(edited, now)?)
     }
 
     fn repairs(&self, session: &Session) -> Vec<AnyIntervention> {
         let mut all = Vec::new();
-        for fault in self.edits.faults.iter().filter(|fault| fault.effect_event <= session.cursor) {
-            let is_over = fault.end_event(&session.trace).is_some_and(|end| end <= session.cursor);
+        for fault in self.edits.faults.iter().filter(|fault| fault.effect_event <= session.cursor())
+        {
+            let is_over =
+                fault.end_event(&session.trace).is_some_and(|end| end <= session.cursor());
             let Some(repair) = fault.repair(&session.trace) else { continue };
             if !is_over && !all.contains(&repair) {
                 all.push(repair);
@@ -186,8 +193,8 @@ impl WhatIfCard {
         let time = self.earlier_time(session)?;
         let index = self.edits.faults.last()?.index;
         let (_, fault) = split_time(&session.link.interventions[index])?;
-        let edited = session.with_intervention((index, format!("{}.{fault}", time.exact())));
-        session.at_addition(catalog, session.keeping_requests(edited, time)?)
+        let edited = session.acting().link_with((index, format!("{}.{fault}", time.exact())));
+        session.story().at_addition(catalog, session.story().keeping_requests(edited, time)?)
     }
 
     fn earlier_time(&self, session: &Session) -> Option<Time> {

@@ -11,7 +11,6 @@ mod links;
 mod printed;
 mod remarks;
 mod rows;
-mod update;
 
 pub use headings::{ChangeHeading, ChangeIcon, FaultRepair};
 pub use remarks::Remark;
@@ -19,6 +18,7 @@ pub use rows::{Row, Trend};
 pub use what_if::is_outcome_only;
 
 use crate::Session;
+use crate::StoryView;
 use lesson::algorithm::Rule;
 use lesson::link::Link;
 use lesson::run::Trace;
@@ -28,7 +28,7 @@ use what_if::{
     Comparison, Edits, FaultTexts, broken_verdicts, first_event_using_rule, newly_broken,
 };
 
-/// The card of one run. The session says how much of it is [revealed](Session::card_reveals).
+/// The card of one run. The session says how much of it is [revealed](crate::StoryView::card_reveals).
 pub struct WhatIfCard {
     pub headings: Vec<ChangeHeading>,
     /// The name of the run without the changes in `--story`.
@@ -67,22 +67,22 @@ impl WhatIfCard {
     pub fn revealed_rule_remark(&self, session: &Session) -> Option<&HarmlessRuleRemark> {
         self.harmless_rule_remark
             .as_ref()
-            .filter(|_| self.rows.iter().all(|row| session.card_reveals(row.event)))
+            .filter(|_| self.rows.iter().all(|row| session.story().card_reveals(row.event)))
     }
 }
 
-impl Session {
+impl StoryView<'_> {
     /// Whether this run has a **What if** card.
-    pub fn has_what_if(&self) -> bool {
+    pub fn has_what_if(self) -> bool {
         self.is_changed()
             && self.follows_story()
             && self.chapter().is_some_and(|(_, it)| it.has_user_changes)
     }
 
     /// Returns the card, which does not depend on the cursor.
-    pub fn what_if(&self) -> Option<WhatIfCard> {
-        let edits = self.place.edits().filter(|_| self.has_what_if())?;
-        let story = self.lesson?.story()?;
+    pub fn what_if(self) -> Option<WhatIfCard> {
+        let edits = self.place().edits().filter(|_| self.has_what_if())?;
+        let story = self.lesson()?.story()?;
         let baseline = edits.baseline.as_deref()?;
         let comparison = edits.comparison(story, &self.trace);
         let texts = FaultTexts { story, trace: &self.trace };
@@ -105,10 +105,10 @@ impl Session {
 
     /// Returns the text of `part` for a place without the card, such as a film. A result then
     /// keeps its cause.
-    pub fn text_without_card(&self, part: &StoryPart) -> String {
+    pub fn text_without_card(self, part: &StoryPart) -> String {
         let told = self.chapter().and_then(|(_, it)| it.parts.iter().find(|it| it.id == part.name));
         let key = told.and_then(|told| told.outcome_row_keys.first());
-        match key.and_then(|key| self.place.edits()?.outcome_cause(key)) {
+        match key.and_then(|key| self.place().edits()?.outcome_cause(key)) {
             None | Some("") => part.text.clone(),
             Some(cause) => format!("{} {cause}", part.text),
         }
@@ -116,7 +116,7 @@ impl Session {
 
     /// Returns the heading and the text of `part`, once the reader has reached it. A part about an
     /// outcome has its result as the heading. Its title only names the subject, for the way there.
-    pub fn heading_and_text<'p>(&self, part: &'p StoryPart) -> (&'p str, &'p str) {
+    pub fn heading_and_text(self, part: &StoryPart) -> (&str, &str) {
         let told = self.chapter().and_then(|(_, it)| it.parts.iter().find(|it| it.id == part.name));
         if !told.is_some_and(is_outcome_only) {
             return (part.title, &part.text);
@@ -125,15 +125,16 @@ impl Session {
     }
 
     /// Whether the card shows what `event` decides. The run's last part reveals everything.
-    pub fn card_reveals(&self, event: u32) -> bool {
+    pub fn card_reveals(self, event: u32) -> bool {
         let has_later_part =
-            self.trace.parts.iter().any(|part| part.trigger_event > Some(self.cursor));
-        let is_told =
-            !(has_later_part || self.has_another_part_here() || self.is_part_still_moving());
-        self.has_shown(event) || is_told
+            self.trace.parts.iter().any(|part| part.trigger_event > Some(self.cursor()));
+        let is_told = !(has_later_part
+            || self.playhead.has_pending_part()
+            || self.playback().is_part_still_moving());
+        self.playback().has_shown(event) || is_told
     }
 
-    fn luck(&self, rule: &Rule, baseline: &Trace) -> HarmlessRuleRemark {
+    fn luck(self, rule: &Rule, baseline: &Trace) -> HarmlessRuleRemark {
         let is_broken =
             broken_verdicts(&self.trace).any(|verdict| verdict.name == rule.protected_guarantee);
         let text = if first_event_using_rule(&self.trace, rule)
@@ -147,7 +148,17 @@ impl Session {
             "The missing rule breaks no guarantee in this run, but it can in others."
         };
         let example = Link::parse(&format!("{}?{}", self.link.pattern, rule.run));
-        HarmlessRuleRemark { text, counterexample: self.switched_in(example, rule.line, false) }
+        HarmlessRuleRemark {
+            text,
+            counterexample: self.inspector().switched_in(example, rule.line, false),
+        }
+    }
+
+    pub(crate) fn has_other_faults_than(self, earlier: &Session) -> bool {
+        (self.has_what_if() || earlier.story().has_what_if())
+            && self.link.interventions != earlier.link.interventions
+            && self.link.params == earlier.link.params
+            && self.link.origin() == earlier.link.origin()
     }
 }
 

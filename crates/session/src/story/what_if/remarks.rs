@@ -17,8 +17,11 @@ impl WhatIfCard {
     /// Returns the remarks that the story has reached, except one that the current part tells.
     pub fn revealed_remarks(&self, session: &Session) -> Vec<&Remark> {
         let is_told =
-            |it: &Remark| session.part().is_some_and(|part| part.text.ends_with(&it.text));
-        self.remarks.iter().filter(|it| session.card_reveals(it.event) && !is_told(it)).collect()
+            |it: &Remark| session.story().part().is_some_and(|part| part.text.ends_with(&it.text));
+        self.remarks
+            .iter()
+            .filter(|it| session.story().card_reveals(it.event) && !is_told(it))
+            .collect()
     }
 
     pub(super) fn find_remarks(&self, texts: FaultTexts) -> Vec<Remark> {

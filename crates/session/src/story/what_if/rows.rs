@@ -163,9 +163,9 @@ fn why_not_made(edits: &Edits, texts: FaultTexts) -> String {
 impl Row {
     /// Whether the current part has revealed this row.
     pub fn is_newly_revealed(&self, session: &Session) -> bool {
-        let since = self.event..session.cursor;
+        let since = self.event..session.cursor();
         let mut parts = session.trace.parts.iter().filter_map(|part| part.trigger_event);
-        session.card_reveals(self.event) && !parts.any(|event| since.contains(&event))
+        session.story().card_reveals(self.event) && !parts.any(|event| since.contains(&event))
     }
 
     /// Whether the reader needs its cause to understand the run.
@@ -179,12 +179,12 @@ impl WhatIfCard {
     /// essential row, and a slide has room only for those that a part tells.
     pub fn shown_rows(&self, session: &Session) -> Vec<&Row> {
         let mut rows: Vec<&Row> = self.rows.iter().collect();
-        let room = if session.is_in_presentation_mode() { PRESENTED_ROWS } else { USUAL_ROWS };
+        let room = if session.transport.is_presented() { PRESENTED_ROWS } else { USUAL_ROWS };
         while rows.len() > room {
             let minor = rows.iter().rposition(|row| !row.is_essential());
             let untold = rows
                 .iter()
-                .rposition(|row| session.is_in_presentation_mode() && !row.is_told_in_part);
+                .rposition(|row| session.transport.is_presented() && !row.is_told_in_part);
             let Some(index) = minor.or(untold) else { break };
             rows.remove(index);
         }
@@ -193,7 +193,7 @@ impl WhatIfCard {
 
     /// Counts the changed results among the revealed ones, if there are any.
     pub fn changed_count_text(&self, session: &Session) -> Option<String> {
-        let revealed = self.rows.iter().filter(|row| session.card_reveals(row.event));
+        let revealed = self.rows.iter().filter(|row| session.story().card_reveals(row.event));
         let total = revealed.clone().count();
         let end = if total < self.rows.len() { " so far" } else { "" };
         match revealed.filter(|row| row.is_changed).count() {
@@ -208,7 +208,7 @@ impl WhatIfCard {
     /// latest one of the current part.
     pub fn explained_rows(&self, session: &Session) -> Vec<&Row> {
         let mut rows = self.shown_rows(session);
-        rows.retain(|row| session.card_reveals(row.event) && !row.cause.is_empty());
+        rows.retain(|row| session.story().card_reveals(row.event) && !row.cause.is_empty());
         if rows.iter().any(|row| row.is_essential()) {
             rows.retain(|row| row.is_essential());
             return rows;

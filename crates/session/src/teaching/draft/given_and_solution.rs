@@ -73,12 +73,12 @@ impl Draft {
     /// Whether the draft defines a new exercise. It does not if `session` already has an exercise,
     /// because the author can then only add notes.
     pub fn makes_exercise(&self, session: &Session) -> bool {
-        self.is_exercise && session.exercise.is_none()
+        self.is_exercise && session.exercise().is_none()
     }
 
     /// Returns the run in which the students start.
     pub fn start(&self, session: &Session) -> Link {
-        if let Some(exercise) = &session.exercise {
+        if let Some(exercise) = session.exercise() {
             return exercise.start.run_inputs();
         }
         if !self.is_exercise {

@@ -71,7 +71,7 @@ impl Draft {
     /// Starts a draft from the run of `session`, with the notes that its link has.
     pub fn new(session: &Session) -> Draft {
         Draft {
-            hides_story: session.hides_story(),
+            hides_story: session.story().hides_story(),
             notes: notes::read(session),
             run: run_of(session),
             ..Draft::default()

@@ -66,7 +66,7 @@ impl DraftNote {
 
     /// Moves the note to the current event.
     pub fn move_to(&mut self, session: &Session) {
-        self.anchor = Anchor::new(&session.trace, session.cursor);
+        self.anchor = Anchor::new(&session.trace, session.cursor());
     }
 
     /// Returns a sentence that says why a link cannot hold the note, if it cannot.
@@ -119,7 +119,7 @@ impl Draft {
             id: ids.max().unwrap_or(0),
             text: std::mem::take(&mut self.new_note),
             stops: true,
-            anchor: Anchor::new(&session.trace, session.cursor),
+            anchor: Anchor::new(&session.trace, session.cursor()),
         });
     }
 

@@ -92,7 +92,7 @@ impl Draft {
             show_clocks: session.link.show_clocks.clone(),
             ..self.start(session)
         };
-        if let Some(exercise) = &session.exercise {
+        if let Some(exercise) = session.exercise() {
             link = exercise.hand_in_link(&exercise.attempt_link(&Link {
                 goal: session.link.goal.clone(),
                 budget: session.link.budget.clone(),

@@ -118,7 +118,7 @@ impl Drafts {
         // Pin the current event in the link, because adding notes can change the event at which a
         // link opens.
         let cursor_event =
-            session.link.cursor_event.clone().or_else(|| Some(session.cursor.to_string()));
+            session.link.cursor_event.clone().or_else(|| Some(session.cursor().to_string()));
         let origin = session.link.origin().filter(|_| !self.current.hides_story);
         Some(
             Link { notes, cursor_event, ..session.link.clone() }
@@ -129,7 +129,7 @@ impl Drafts {
     /// Starts a draft from the exercise of `session`. Returns the link in which to edit it: the
     /// same run without the exercise. Returns `None` if `session` has no exercise.
     pub fn reopen(&mut self, session: &Session) -> Option<Link> {
-        let draft = Draft::of_exercise(session, session.exercise.as_ref()?);
+        let draft = Draft::of_exercise(session, session.exercise()?);
         let link = Link { cursor_event: session.link.cursor_event.clone(), ..draft.run.clone() };
         self.replace(draft);
         Some(link)

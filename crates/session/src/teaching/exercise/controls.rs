@@ -103,10 +103,10 @@ pub fn allowed_controls(session: &Session) -> Vec<InterventionControl> {
     let commands = session.declared.commands.iter().copied().map(InterventionControl::Command);
     let others = [Crash, Pause, Split, Cut, Clock, Disk, Drop, Duplicate, Hold, Delay, Repair];
     let is_allowed = |control: &InterventionControl| match control.verb() {
-        Some(verb) => session.offers_verb(verb),
-        None => {
-            ["restart", "resume", "heal", "deliver"].iter().any(|verb| session.offers_verb(verb))
-        }
+        Some(verb) => session.teaching().offers_verb(verb),
+        None => ["restart", "resume", "heal", "deliver"]
+            .iter()
+            .any(|verb| session.teaching().offers_verb(verb)),
     };
     commands.chain(others).filter(is_allowed).collect()
 }
@@ -120,7 +120,7 @@ pub fn choices(
     if let Some(fault) = control.message_fault() {
         return messages(session, fault, filter);
     }
-    let statuses = session.trace.state_queries().statuses(session.cursor);
+    let statuses = session.trace.state_queries().statuses(session.cursor());
     let nodes = (0..).map(NodeId).zip(statuses);
     let mut all: Vec<ControlChoice> =
         nodes.filter_map(|(node, status)| node_pick(session, control, node, status)).collect();
@@ -136,7 +136,7 @@ pub fn choices(
 pub fn allowed_split(session: &Session, nodes: &[NodeId]) -> Option<AnyIntervention> {
     let has_two_sides = (1..session.trace.cast.len()).contains(&nodes.len());
     Some(AnyIntervention::partition(nodes.iter().copied()))
-        .filter(|intervention| has_two_sides && session.budget_allows(intervention))
+        .filter(|intervention| has_two_sides && session.teaching().budget_allows(intervention))
 }
 
 /// Returns the cut of all messages from `senders` to `receivers`, if the exercise allows it.
@@ -147,7 +147,7 @@ pub fn allowed_cut(
 ) -> Option<AnyIntervention> {
     let has_connection = senders.iter().any(|from| receivers.iter().any(|to| from != to));
     let intervention = AnyIntervention::cut_connections(senders.to_vec(), receivers.to_vec());
-    (has_connection && session.budget_allows(&intervention)).then_some(intervention)
+    (has_connection && session.teaching().budget_allows(&intervention)).then_some(intervention)
 }
 
 /// Returns the stops of a slider from `least` to `most`. A wide range, such as that of a duration
@@ -205,7 +205,7 @@ fn node_pick(
     };
     let is_complete = control.can_be_postponed()
         || matches!(control, InterventionControl::Crash | InterventionControl::Pause);
-    session.budget_allows(&intervention).then(|| ControlChoice {
+    session.teaching().budget_allows(&intervention).then(|| ControlChoice {
         heading: "",
         label: format!("{verb}{}", info.name),
         target: Some(Target::Node(node)),
@@ -224,9 +224,9 @@ fn crashes_in_steps(session: &Session, crashes: &[ControlChoice]) -> Vec<Control
     let parse =
         |point: CrashPoint| AnyIntervention::parse(&[], &trace.cast, &point.intervention).ok();
     let mut all = Vec::new();
-    for event in (session.cursor..=trace.last()).filter(sends).take(STEPS_MAX) {
+    for event in (session.cursor()..=trace.last()).filter(sends).take(STEPS_MAX) {
         let mut interventions: Vec<_> =
-            session.crash_points(event).into_iter().filter_map(parse).collect();
+            session.acting().crash_points(event).into_iter().filter_map(parse).collect();
         interventions
             .retain(|(_, intervention)| matches!(intervention, AnyIntervention::CrashAfter(..)));
         let sent = trace.record(event).sent.iter().map(|id| &trace.messages[*id as usize]);
@@ -253,9 +253,11 @@ fn messages(session: &Session, fault: MessageFault, filter: MessageFilter) -> Ve
     let trace = &session.trace;
     // A budget depends only on the sender, except that a delay can always be adjusted.
     let mut senders: Vec<Option<bool>> = vec![None; trace.cast.len()];
-    let own = session.own_interventions();
+    let own = session.teaching().own_interventions();
     let mut is_allowed = |message: &Message| {
-        let accepts = || session.budget_allows(&AnyIntervention::MessageFault(message.name, fault));
+        let accepts = || {
+            session.teaching().budget_allows(&AnyIntervention::MessageFault(message.name, fault))
+        };
         let is_about_it = |intervention: &AnyIntervention| match intervention {
             AnyIntervention::MessageFault(name, _) => *name == message.name,
             _ => false,
@@ -273,11 +275,14 @@ fn messages(session: &Session, fault: MessageFault, filter: MessageFilter) -> Ve
             && is_allowed(it)
     });
     let (earlier, coming): (Vec<_>, Vec<_>) = listed.partition(|(_, it)| match it.outcome {
-        MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => event <= session.cursor,
+        MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => {
+            event <= session.cursor()
+        }
         MessageOutcome::InFlight(_) => false,
     });
     let pick = |heading, &(id, message): &(u32, &Message)| {
-        let time = session.fault_time(id, message).unwrap_or_else(|| session.intervention_time());
+        let time =
+            session.acting().fault_time(id, message).unwrap_or_else(|| session.intervention_time());
         let needs_length = matches!(fault, MessageFault::Delay(_));
         let intervention =
             (!needs_length).then_some((time, AnyIntervention::MessageFault(message.name, fault)));
@@ -318,7 +323,7 @@ fn network_repairs(session: &Session) -> Vec<ControlChoice> {
     let now = session.intervention_time();
     let mut all = Vec::new();
     let mut offer = |label, target, intervention| {
-        if session.budget_allows(&intervention) {
+        if session.teaching().budget_allows(&intervention) {
             all.push(ControlChoice {
                 heading: "",
                 label,
@@ -327,10 +332,10 @@ fn network_repairs(session: &Session) -> Vec<ControlChoice> {
             });
         }
     };
-    if !trace.state_queries().cut_connections(session.cursor).is_empty() {
+    if !trace.state_queries().cut_connections(session.cursor()).is_empty() {
         offer("Heal the network".to_string(), None, AnyIntervention::Heal);
     }
-    for (id, message) in trace.in_flight(session.cursor) {
+    for (id, message) in trace.in_flight(session.cursor()) {
         if message.held_at.is_some_and(|since| since <= now) {
             let intervention = AnyIntervention::MessageFault(message.name, MessageFault::Deliver);
             offer(

@@ -1,6 +1,7 @@
 //! Selects what to tell about an attempt's run: what the people in the scene got.
 
 use crate::Session;
+use crate::TeachingView;
 use lesson::run::Trace;
 use lesson::telling::Outcome;
 use sim::sorted::sort_by_key;
@@ -9,16 +10,16 @@ use what_if::is_about_final_state;
 /// Maximum number of outcomes that are told.
 const TOLD_MAX: usize = 3;
 
-impl Session {
+impl TeachingView<'_> {
     /// Simulates the exercise without the learner's changes, and returns its outcomes.
-    pub fn starting_outcomes(&self) -> Vec<Outcome> {
-        let start = self.lesson.zip(self.starting_link());
+    pub fn starting_outcomes(self) -> Vec<Outcome> {
+        let start = self.lesson().zip(self.starting_link());
         start.map(|(lesson, link)| self.outcomes_of(&lesson.run(&link))).unwrap_or_default()
     }
 
     /// Returns a few outcomes of this run, in order. It prefers those that the `starting` run
     /// lacks, and then the latest requests. A cause is given only once.
-    pub fn attempt_outcomes(&self, starting: &[Outcome]) -> Vec<Outcome> {
+    pub fn attempt_outcomes(self, starting: &[Outcome]) -> Vec<Outcome> {
         let all = self.outcomes_of(&self.trace);
         let mut chosen: Vec<&Outcome> = Vec::new();
         let mut candidates = missing_from(&all, starting);
@@ -41,8 +42,8 @@ impl Session {
         told
     }
 
-    fn outcomes_of(&self, trace: &Trace) -> Vec<Outcome> {
-        let story = self.lesson.and_then(|lesson| lesson.story());
+    fn outcomes_of(self, trace: &Trace) -> Vec<Outcome> {
+        let story = self.lesson().and_then(|lesson| lesson.story());
         story.map(|story| story.outcomes(trace)).unwrap_or_default()
     }
 }

@@ -2,6 +2,7 @@
 //! that come with the exercise, and their effects. A student's variant opens near its action.
 
 use crate::Session;
+use crate::TeachingView;
 use crate::reducer::on_demand;
 use course::exercise::assignment::{reference_solution, student_of};
 use course::exercise::{BudgetEntry, Exercise};
@@ -11,7 +12,7 @@ use sim::Time;
 use sim::fault::MessageFault::Delay;
 use sim::time::parse_us;
 
-impl Session {
+impl TeachingView<'_> {
     /// Returns the event that is shown first if the link does not name one with `at=`.
     ///
     /// A student's variant opens before its action. Otherwise, an unmodified exercise opens at the
@@ -19,26 +20,30 @@ impl Session {
     ///
     /// - A hand-in, so that stored hand-ins open where they always did.
     /// - A link with notes, because a note may be within the setup.
-    pub(crate) fn opening(&self) -> u32 {
-        let exercise = self.exercise.as_deref().filter(|_| !self.link.has_notes_or_origin());
-        let setup = exercise.and_then(|it| (on_demand::later().setup_end)(self, it));
-        setup.unwrap_or(if self.hides_story() { 0 } else { self.trace.opening_event })
+    pub(crate) fn opening(self) -> u32 {
+        let exercise = self.exercise().filter(|_| !self.link.has_notes_or_origin());
+        let setup = exercise.and_then(|it| (on_demand::later().setup_end)(self.session, it));
+        setup.unwrap_or(if self.story().hides_story() { 0 } else { self.trace.opening_event })
     }
 
     /// Returns the last event of `exercise` that the learner need not watch, if there is one.
-    pub(crate) fn setup_end(&self, exercise: &Exercise) -> Option<u32> {
+    pub(crate) fn setup_end(self, exercise: &Exercise) -> Option<u32> {
         let is_untouched = self.link.same_run(&exercise.start);
         let start = || is_untouched.then(|| self.start_of(exercise));
         let end = self.before_action(exercise).or_else(start)?;
         // A story may open at its first request, which is too late for a fault.
         let needs_lead = is_untouched && !exercise.is_custom() && self.allows_faults(exercise);
-        Some(if needs_lead || self.hides_story() { end } else { end.max(self.trace.opening_event) })
+        Some(if needs_lead || self.story().hides_story() {
+            end
+        } else {
+            end.max(self.trace.opening_event)
+        })
     }
 
     /// Returns the times that the task of a student's variant names, as in "at 45 s" or "from 3 s
     /// to 4.5 s", in the task's order.
-    pub fn times_named_in_task(&self) -> Vec<Time> {
-        let variant = self.exercise.iter().filter(|it| student_of(&it.id).is_some());
+    pub fn times_named_in_task(self) -> Vec<Time> {
+        let variant = self.exercise().into_iter().filter(|it| student_of(&it.id).is_some());
         let words: Vec<&str> = variant.flat_map(|it| it.task.split_whitespace()).collect();
         let time = |at: usize| {
             let is_moment = match words[at - 1] {
@@ -55,7 +60,7 @@ impl Session {
 
     /// Returns the last event before the first time that a variant's task names, if the student
     /// injects faults, has not acted earlier, and can still solve the variant from there.
-    fn before_action(&self, exercise: &Exercise) -> Option<u32> {
+    fn before_action(self, exercise: &Exercise) -> Option<u32> {
         let event = self.before_task_times().filter(|_| self.allows_faults(exercise))?;
         let solution = reference_solution(exercise)?;
         let is_late = self.is_past(&solution.interventions, event)
@@ -63,13 +68,13 @@ impl Session {
         (!is_late).then_some(event)
     }
 
-    fn before_task_times(&self) -> Option<u32> {
+    fn before_task_times(self) -> Option<u32> {
         let first = self.times_named_in_task().into_iter().min()?;
         Some(self.trace.event_at(Time(first.0.checked_sub(1)?)))
     }
 
     /// Whether `event` comes too late for one of the interventions `interventions`.
-    fn is_past(&self, interventions: &[String], event: u32) -> bool {
+    fn is_past(self, interventions: &[String], event: u32) -> bool {
         let trace = &self.trace;
         let time = |text: &String| match AnyIntervention::parse(
             &self.declared.commands,
@@ -86,7 +91,7 @@ impl Session {
 
     /// Returns the event at which an untouched exercise opens. That is the end of its setup, unless
     /// it is too late to act there, or the whole run is setup and only settings may change.
-    fn start_of(&self, exercise: &Exercise) -> u32 {
+    fn start_of(self, exercise: &Exercise) -> u32 {
         let setup = self.setup_events(exercise);
         let is_command = |event: &u32| self.trace.record(*event).kind == RecordKind::Command;
         let first_command = (0..=self.trace.last()).find(is_command).unwrap_or(u32::MAX);
@@ -103,7 +108,7 @@ impl Session {
         end.map_or(0, |end| [end].into_iter().chain(earlier).find(is_early).unwrap_or(0))
     }
 
-    fn allows_faults(&self, exercise: &Exercise) -> bool {
+    fn allows_faults(self, exercise: &Exercise) -> bool {
         let is_fault = |allowed: &BudgetEntry| {
             allowed.verb != "set" && self.declared.commands.iter().all(|it| it.verb != allowed.verb)
         };
@@ -113,7 +118,7 @@ impl Session {
     /// Returns the events of the exercise's setup: its given interventions, and the messages and
     /// disk writes that they cause. The setup ends before a delayed message arrives, because the
     /// learner is meant to act during that delay.
-    fn setup_events(&self, exercise: &Exercise) -> Vec<u32> {
+    fn setup_events(self, exercise: &Exercise) -> Vec<u32> {
         let trace = &self.trace;
         let is_given = |index: u32| {
             matches!(trace.interventions[index as usize].source, InterventionSource::Given(_))

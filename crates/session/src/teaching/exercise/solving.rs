@@ -1,8 +1,8 @@
-//! The page's reducer in an exercise. It turns down an intervention without effect, so that the
-//! budget stays as it is, and holds the run while the task needs a further intervention. Grading
-//! does not depend on any of this.
+//! Judges an intervention in an exercise: whether it has any effect, and whether the task needs a
+//! further one. Grading does not depend on any of this.
 
 use super::controls::can_affect;
+use crate::TeachingView;
 use crate::{Action, Session};
 use course::catalog::Catalog;
 use lesson::link::intervention::AnyIntervention;
@@ -10,32 +10,10 @@ use lesson::run::trace::{FaultIntervalKind, InterventionSource, Message};
 use sim::Time;
 use sim::fault::{MessageFault, MessageName};
 
-impl Session {
-    pub(crate) fn update_solving(&self, catalog: &Catalog, action: Action) -> Session {
-        match action {
-            Action::AddIntervention(_) | Action::AddTimedIntervention(_) => {
-                let next = self.apply(catalog, action.clone()).with_messages_of(self, catalog);
-                next.with_playback_after(self, &action).added_to(self)
-            }
-            Action::RemoveIntervention(index) => {
-                let next = self.taken_back(catalog, index).with_messages_of(self, catalog);
-                next.with_playback_after(self, &action)
-            }
-            Action::SetClock(node, offset_us, rate_ppm) if !self.budget_allows_verb("clock") => {
-                let adjustment = self.clock_adjustment(&AnyIntervention::SetClock(
-                    node.into(),
-                    offset_us,
-                    rate_ppm,
-                ));
-                self.apply(catalog, adjustment.unwrap_or(action))
-            }
-            _ => self.apply(catalog, action),
-        }
-    }
-
+impl TeachingView<'_> {
     /// Whether the learner has interventions left that the task calls for.
-    pub fn needs_further_action(&self) -> bool {
-        let Some((exercise, attempt)) = self.exercise.as_ref().zip(self.attempt()) else {
+    pub fn needs_further_action(self) -> bool {
+        let Some((exercise, attempt)) = self.exercise().zip(self.attempt()) else {
             return false;
         };
         // Playing on by itself would give away how few are enough.
@@ -48,8 +26,8 @@ impl Session {
     }
 
     /// Whether the learner has yet to end a pause, or a fault whose repair the task names.
-    pub fn needs_repair(&self) -> bool {
-        let task = self.exercise.as_ref().map_or("", |it| it.task.as_str());
+    pub fn needs_repair(self) -> bool {
+        let task = self.exercise().map_or("", |it| it.task.as_str());
         let is_named = |verb: &str| task.split(' ').any(|word| word.eq_ignore_ascii_case(verb));
         let own = self.own_interventions();
         own.iter().filter_map(|(_, intervention)| repair_of(intervention)).any(|repair| {
@@ -59,39 +37,18 @@ impl Session {
     }
 
     /// Returns the link's interventions, without those that cannot be read.
-    pub(crate) fn own_interventions(&self) -> Vec<(Time, AnyIntervention)> {
+    pub(crate) fn own_interventions(self) -> Vec<(Time, AnyIntervention)> {
         (0..self.link.interventions.len())
             .filter_map(|index| self.own_intervention(index))
             .collect()
     }
 
-    fn own_intervention(&self, index: usize) -> Option<(Time, AnyIntervention)> {
-        AnyIntervention::parse(
-            &self.declared.commands,
-            &self.trace.cast,
-            self.link.interventions.get(index)?,
-        )
-        .ok()
-    }
-
-    /// Keeps each fault on the message that it had in `before`. A link names a message by its
-    /// number on its connection, which an earlier intervention can change.
-    fn with_messages_of(self, before: &Session, catalog: &Catalog) -> Session {
-        let mut link = self.link.clone();
-        for (index, text) in link.interventions.iter_mut().enumerate() {
-            if let Some((time, AnyIntervention::MessageFault(name, fault))) =
-                self.own_intervention(index)
-                && let Some(renamed) = self.new_name(before, name)
-            {
-                *text =
-                    AnyIntervention::MessageFault(renamed, fault).text_at(time, &self.trace.cast);
-            }
-        }
-        if link == self.link { self } else { self.rerun(catalog, link) }
+    pub(crate) fn own_intervention(self, index: usize) -> Option<(Time, AnyIntervention)> {
+        self.parse_intervention(self.link.interventions.get(index)?)
     }
 
     /// Returns the name in this run of the message `name` of `before`, if it has changed.
-    fn new_name(&self, before: &Session, name: MessageName) -> Option<MessageName> {
+    pub(crate) fn new_name(self, before: &Session, name: MessageName) -> Option<MessageName> {
         let old = before.trace.messages.iter().find(|it| it.name == name)?;
         let identity = |it: &Message| (it.name.from, it.name.to, it.sent_at, it.role);
         let alike = self.trace.messages.iter().filter(|it| identity(it) == identity(old));
@@ -99,24 +56,12 @@ impl Session {
         names.first().copied().filter(|_| !names.contains(&name))
     }
 
-    /// Returns the session to show, given that this one adds an intervention to `before`.
-    fn added_to(self, before: &Session) -> Session {
-        let Some((_, intervention)) = self.own_intervention(before.link.interventions.len()) else {
-            return self;
-        };
-        if let Some(why) = self.futility(before, &intervention) {
-            let refusal_reason = Some(format!("that would have no effect, because {why}"));
-            return Session { refusal_reason, playing: false, ..before.clone() };
-        }
-        if !self.needs_further_action() {
-            return self;
-        }
-        let event = self.crash_in_step(&intervention).unwrap_or(self.cursor);
-        Session { awaits_result: event < self.trace.last(), ..self.seek(event) }
-    }
-
     /// Returns the reason why `intervention`, which this session adds to `before`, changes nothing.
-    fn futility(&self, before: &Session, intervention: &AnyIntervention) -> Option<&'static str> {
+    pub(crate) fn futility(
+        self,
+        before: &Session,
+        intervention: &AnyIntervention,
+    ) -> Option<&'static str> {
         let source = InterventionSource::Link(before.link.interventions.len() as u32);
         let planned = self.trace.interventions.iter().find(|it| it.source == source)?;
         planned.no_effect.or_else(|| match intervention {
@@ -137,40 +82,19 @@ impl Session {
 
     /// Returns the step in which `intervention` crashes its node. Only then can the node be
     /// restarted.
-    fn crash_in_step(&self, intervention: &AnyIntervention) -> Option<u32> {
+    pub(crate) fn crash_in_step(self, intervention: &AnyIntervention) -> Option<u32> {
         let AnyIntervention::CrashAfter(target, _) = intervention else { return None };
         let down = FaultIntervalKind::Down(target.node()?);
         let crashes = self.trace.fault_intervals.iter().filter(|it| it.kind == down);
-        crashes.map(|it| it.start_event).find(|event| *event >= self.cursor)
-    }
-
-    /// Removes an intervention together with its repairs, which are not allowed without it.
-    fn taken_back(&self, catalog: &Catalog, index: u32) -> Session {
-        let repair = self
-            .own_intervention(index as usize)
-            .and_then(|(_, intervention)| repair_of(&intervention));
-        let faults = self
-            .own_interventions()
-            .iter()
-            .filter(|(_, intervention)| repair_of(intervention) == repair)
-            .count();
-        let position =
-            self.position_of(&|_, intervention| Some(intervention) == repair.as_ref()) as u32;
-        if faults == 1 && (position as usize) < self.link.interventions.len() {
-            let next = self.apply(catalog, Action::RemoveIntervention(position));
-            if next.link.interventions.len() < self.link.interventions.len() {
-                return next.taken_back(catalog, index - u32::from(position < index));
-            }
-        }
-        self.apply(catalog, Action::RemoveIntervention(index))
+        crashes.map(|it| it.start_event).find(|event| *event >= self.cursor())
     }
 
     /// Returns the action that puts `intervention` in place of the learner's change of the same
     /// clock. It keeps the earlier time, because the run has usually been played past the moment
     /// that counts.
-    fn clock_adjustment(&self, intervention: &AnyIntervention) -> Option<Action> {
+    pub(crate) fn clock_adjustment(self, intervention: &AnyIntervention) -> Option<Action> {
         let AnyIntervention::SetClock(node, ..) = intervention else { return None };
-        let index = self.position_of(
+        let index = self.acting().position_of(
             &|_, it| matches!(it, AnyIntervention::SetClock(other, ..) if other == node),
         );
         let time = self.own_intervention(index)?.0.min(self.intervention_time());
@@ -178,7 +102,7 @@ impl Session {
     }
 }
 
-fn repair_of(intervention: &AnyIntervention) -> Option<AnyIntervention> {
+pub(crate) fn repair_of(intervention: &AnyIntervention) -> Option<AnyIntervention> {
     match intervention {
         AnyIntervention::MessageFault(name, MessageFault::Hold) => {
             Some(AnyIntervention::MessageFault(*name, MessageFault::Deliver))

@@ -3,6 +3,7 @@
 
 use super::{Walk, failure};
 use crate::patterns::catalog;
+use crate::tests::WIDE;
 use crate::{Action, Session};
 use lesson::link::Link;
 use std::mem::{Discriminant, discriminant};
@@ -39,7 +40,9 @@ impl Walk {
             self.apply(Action::GoToEvent(event));
             let kind = discriminant(&action);
             if !reached.contains(&kind) {
-                reached.extend(self.session.link_with_fault(&self.catalog, &action).map(|_| kind));
+                reached.extend(
+                    self.session.story().link_with_fault(&self.catalog, &action).map(|_| kind),
+                );
             }
             self.apply(action);
             let steps = self.second_steps();
@@ -52,7 +55,7 @@ impl Walk {
     fn second_steps(&mut self) -> Vec<Action> {
         let mut all = vec![self.input().setting(), Action::AddIntervention(self.input().act())];
         let Walk { session, catalog, .. } = &*self;
-        let Some(card) = session.what_if() else { return all };
+        let Some(card) = session.story().what_if() else { return all };
         let links = [
             card.link_with_repairs(catalog, session),
             card.link_with_earlier_fault(catalog, session),
@@ -90,7 +93,7 @@ fn in_a_chapter_with_faults() {
     let mut reached = Vec::new();
     let mut failures = Vec::new();
     for (seed, start) in (0..).zip(starts.iter().cycle().take(count)) {
-        let walk = Walk::new(start.clone(), seed).with_reducer_of_page();
+        let walk = Walk::new(start.clone().seen_as(WIDE), seed);
         failures.extend(failure(walk, |walk| walk.edit(&mut reached)));
     }
     assert!(failures.is_empty(), "{}", failures.join("\n\n"));

@@ -82,14 +82,16 @@ impl Input<'_> {
 
     /// Returns the action of a click on an item of the source's scene, or on one of its buttons.
     pub fn click(&mut self) -> Option<Action> {
-        let Session { trace, cursor, .. } = self.source;
-        let scene = self.source.scene(Room::Wide)?;
-        let items = trace.live_click_effects(*cursor, &scene).into_iter().map(|(_, click)| click);
-        let buttons = trace.live_buttons(*cursor).into_iter().filter_map(|button| button.action);
+        let (trace, cursor) = (&self.source.trace, self.source.cursor());
+        let scene = self.source.inspector().scene(Room::Wide)?;
+        let items = trace.live_click_effects(cursor, &scene).into_iter().map(|(_, click)| click);
+        let buttons = trace.live_buttons(cursor).into_iter().filter_map(|button| button.action);
         let all: Vec<ClickEffect> =
             items.chain(buttons.map(|it| ClickEffect::Intervention(String::new(), it))).collect();
         Some(match self.dice.pick(&all)? {
-            ClickEffect::Intervention(_, intervention) => self.session.action_to_add(intervention),
+            ClickEffect::Intervention(_, intervention) => {
+                self.session.acting().action_to_add(intervention)
+            }
             ClickEffect::ChangeSetting(_, name, value) => {
                 Action::SetParam(name, Some(value.to_string()))
             }
@@ -113,7 +115,9 @@ impl Input<'_> {
 
     /// Returns the action of **Show me** for the source's latest change.
     pub fn demonstration(&mut self) -> Option<Action> {
-        Some(Action::ShowDemonstration(Some(self.source.demonstration_spec_for(self.subject())?)))
+        Some(Action::ShowDemonstration(Some(
+            self.source.settings().demonstration_spec_for(self.subject())?,
+        )))
     }
 
     pub fn target(&mut self) -> Target {
@@ -189,8 +193,8 @@ impl Input<'_> {
 
     /// Returns one of the settings above the scene, which tend to change the nodes, with a value.
     fn setting_and_value(&mut self) -> (&'static str, String) {
-        let Session { declared, storyboard, .. } = self.source;
-        let shown = storyboard.iter().flat_map(|storyboard| storyboard.shown_settings);
+        let declared = &self.source.declared;
+        let shown = declared.storyboard.iter().flat_map(|storyboard| storyboard.shown_settings);
         let shown: Vec<_> = shown.filter_map(|(name, _)| declared.params.get(name)).collect();
         let Some(param) = self.dice.pick(&shown) else { return ("none", "1".to_string()) };
         let (least, most) = param.range_for(&declared.values);
@@ -238,10 +242,11 @@ impl Input<'_> {
     /// Returns a link that the source offers, or its own, to which Back leads.
     fn link(&mut self) -> Link {
         let source = self.source;
-        let branch = source.branch_link(source.intervention_time(), &self.act());
+        let branch = source.acting().branch_link(source.intervention_time(), &self.act());
         let embedded = Link { embed: Some("story".to_string()), ..source.address() };
-        let mut all = vec![source.address(), source.share(), source.story_link(), branch, embedded];
-        all.extend(source.free_play_link());
+        let mut all =
+            vec![source.address(), source.share(), source.story().story_link(), branch, embedded];
+        all.extend(source.settings().free_play_link());
         self.any(&all)
     }
 

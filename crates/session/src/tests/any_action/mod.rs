@@ -105,7 +105,7 @@ impl Walk {
 }
 
 fn chunks_to_open(catalog: &Catalog, link: &Link) -> Vec<String> {
-    [Session::chunks_for(link), Session::story_chunks_for(catalog, link)].concat()
+    [crate::chunks::of_run(link), crate::chunks::of_story(catalog, link)].concat()
 }
 
 /// Takes the `steps`, and returns the actions up to the first panic, if there is one.

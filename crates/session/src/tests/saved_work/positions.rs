@@ -11,8 +11,9 @@ use saved_work::progress::Progress;
 /// Returns the sessions of a reader who presses **Next part** up to the closing page.
 fn reading(link: &str) -> Vec<Session> {
     let catalog = catalog();
-    let next =
-        |it: &Session| (!it.shows_closing_page()).then(|| it.update(&catalog, Action::NextPart));
+    let next = |it: &Session| {
+        (!it.story().shows_closing_page()).then(|| it.update(&catalog, Action::NextPart))
+    };
     let first = Session::open(&catalog, Link::parse(link)).expect("a known pattern");
     std::iter::successors(Some(first), next).take(200).collect()
 }
@@ -22,7 +23,7 @@ fn open(memory: &Memory) -> Tab {
 }
 
 fn save_as_text(tab: &Tab, session: &Session) {
-    if let Some(position) = session.position() {
+    if let Some(position) = session.story().position() {
         tab.save_position_as_text(&position);
     }
 }
@@ -41,9 +42,9 @@ fn progress_is_the_same_whenever_the_json_code_arrives() {
                 if at < early {
                     save_as_text(&tab, session);
                 } else {
-                    tab.change_progress(|it| session.record_position(it));
+                    tab.change_progress(|it| session.story().record_position(it));
                 }
-                session.record_position(&mut expected);
+                session.story().record_position(&mut expected);
                 assert_eq!(tab.progress(), expected, "{}", session.link);
             }
             open(&memory).migrate_progress();
@@ -64,7 +65,7 @@ fn a_jump_counts_once_the_parts_before_it_are_read_and_rereading_takes_no_room()
         sessions.iter().for_each(|it| save_as_text(&tab, it));
         memory.browser.borrow().clone()
     });
-    assert_eq!(part(), sessions[6].place_in_story().map(|it| it.0));
+    assert_eq!(part(), sessions[6].story().place_in_story().map(|it| it.0));
     assert_eq!(once, twice);
 }
 
@@ -85,7 +86,7 @@ fn a_skipped_chapter_does_not_count_as_read() {
 
 fn read(progress: &mut Progress, link: &str) {
     let session = Session::open(&catalog(), Link::parse(link));
-    session.expect("a known pattern").record_position(progress);
+    session.expect("a known pattern").story().record_position(progress);
 }
 
 #[test]

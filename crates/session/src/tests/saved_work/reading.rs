@@ -50,13 +50,15 @@ impl Reader {
         let Reader { tab, sheet, session, at } = &*self;
         let opened = tab.worksheet_position().and_then(|(_, item)| item);
         assert_eq!(
-            session.worksheet_item_index(sheet, STUDENT, opened),
+            session.teaching().worksheet_item_index(sheet, STUDENT, opened),
             Some(*at),
             "{}",
             session.link
         );
         assert_eq!(tab.is_last_item(), Some(at + 1 == sheet.items.len()));
-        if let Some(answer) = session.worksheet_answer(&catalog(), &sheet.items[*at], STUDENT) {
+        if let Some(answer) =
+            session.teaching().worksheet_answer(&catalog(), &sheet.items[*at], STUDENT)
+        {
             tab.record_answer(sheet, *at, answer);
         }
     }
@@ -69,7 +71,7 @@ impl Reader {
     /// Presses **Next part**, and lets the run play to its next stop.
     fn next_part(&mut self) {
         self.act(Action::NextPart);
-        while self.session.can_pause() {
+        while self.session.transport.can_pause() {
             self.act(Action::Tick);
         }
     }
@@ -78,7 +80,7 @@ impl Reader {
     fn read(&mut self) -> Vec<&'static str> {
         let mut ids = Vec::new();
         loop {
-            ids.push(self.session.part().expect("a part").id);
+            ids.push(self.session.story().part().expect("a part").id);
             if self.is_done() {
                 return ids;
             }
@@ -100,9 +102,15 @@ fn every_chapter_stays_assigned_until_its_last_part_completes_it() {
             let written: Vec<&str> = chapter.parts.iter().map(|part| part.id).collect();
             assert_eq!(reader.read(), written);
             // The page then shows "Next item".
-            assert!(reader.session.ends_chapter() && reader.session.question().is_none());
+            assert!(
+                reader.session.story().ends_chapter()
+                    && reader.session.story().question().is_none()
+            );
             let reloaded = open(reader.session.address());
-            assert_eq!(reloaded.worksheet_item_index(&reader.sheet, STUDENT, None), Some(at));
+            assert_eq!(
+                reloaded.teaching().worksheet_item_index(&reader.sheet, STUDENT, None),
+                Some(at)
+            );
             count += 1;
         }
     }
@@ -121,19 +129,22 @@ fn a_changed_chapter_is_completed_in_its_further_run() {
 fn a_pasted_moment_of_a_chapter_keeps_its_further_run() {
     let kinds = [Kind::Chapter(Link::of("quorum")), Kind::Run(Link::parse("quorum?at=10"))];
     let mut reader = Reader::new(&kinds, 1);
-    while !reader.session.ends_chapter() {
+    while !reader.session.story().ends_chapter() {
         reader.next_part();
     }
-    assert!(reader.session.is_further_run() && reader.is_done());
+    assert!(reader.session.story().is_further_run() && reader.is_done());
 }
 
 #[test]
 fn other_runs_are_practice_and_the_closing_page_completes_no_chapter() {
     let sheet = sheet_of(&[Kind::Chapter(Link::of("quorum"))]);
     let closing = open(Link::parse("quorum?at=end"));
-    assert_eq!(closing.worksheet_answer(&catalog(), &sheet.items[0], STUDENT), None);
-    for other in ["quorum?r=4&note=chapter.1", "quorum?note=3.Why", "quorum?n=4", "lease"] {
-        assert_eq!(open(Link::parse(other)).worksheet_item_index(&sheet, STUDENT, Some(0)), None);
+    assert_eq!(closing.teaching().worksheet_answer(&catalog(), &sheet.items[0], STUDENT), None);
+    for other in ["quorum?r=4&note=chapter.1", "quorum?note=3.Why", "quorum?skip=all", "lease"] {
+        assert_eq!(
+            open(Link::parse(other)).teaching().worksheet_item_index(&sheet, STUDENT, Some(0)),
+            None
+        );
     }
 }
 
@@ -145,7 +156,10 @@ fn free_play_stays_assigned_when_the_student_acts_or_changes_a_setting() {
         reader.act(Action::AddIntervention(format!("crash.{}", reader.session.trace.cast[0].code)));
         assert!(reader.is_done(), "{}", reader.session.link);
         // The browser's Back may return here from another item.
-        assert_eq!(reader.session.worksheet_item_index(&reader.sheet, STUDENT, Some(0)), Some(1));
+        assert_eq!(
+            reader.session.teaching().worksheet_item_index(&reader.sheet, STUDENT, Some(0)),
+            Some(1)
+        );
         reader.act(Action::SetParam("seed", Some("77".into())));
     }
 }

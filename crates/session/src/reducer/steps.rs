@@ -1,0 +1,153 @@
+//! **Step** and **Step back**. In free play, they have the picture and the subtitle of a story's
+//! steps, until any other action moves the run. An embedded live run plays as a row of such steps.
+
+use crate::Action;
+use crate::Session;
+use crate::playback::clip::Clip;
+use crate::playback::displayed_run::ViewOptions;
+use crate::playback::on_demand::motion;
+use crate::playback::transport::Drive;
+use course::catalog::Catalog;
+use std::rc::Rc;
+use view::narration::first_sentence;
+use view::narration::reading_ms;
+
+impl Session {
+    /// Plays the next step. If the step before it is still reaching a part, only ends that one.
+    pub(super) fn stepped_forward(mut self, catalog: &Catalog) -> Session {
+        let viewing = self.transport.view_options();
+        let has_unread_part =
+            self.playback().is_part_still_moving() && !self.playback().steps_by_event(viewing);
+        self = self.without_playback();
+        if has_unread_part {
+            return self;
+        }
+        let is_at_end = self.cursor() == self.trace.last();
+        let leaves_run = is_at_end
+            || self.playhead.has_pending_part()
+            || !self.playback().steps_by_event(viewing);
+        if leaves_run && self.story().has_next_part_elsewhere() {
+            return self.apply(catalog, Action::NextPart).without_playback();
+        }
+        if self.playhead.has_pending_part() {
+            let next = self.apply(catalog, Action::Part(1));
+            return next.driven_by(Drive::Step).with_move_in_place(&self);
+        }
+        if is_at_end {
+            return self;
+        }
+        let events = self.playback().steps_from(self.cursor(), viewing).after(self.cursor());
+        let to = events[events.len() - 1];
+        let next = self.apply(catalog, Action::GoToEvent(to)).at_first_part().noting_midway();
+        let clips = (motion().plan_step)(&self, &next, &events);
+        next.driven_by(Drive::Step).with_clips(clips)
+    }
+
+    pub(super) fn stepped_back(self, catalog: &Catalog) -> Session {
+        if self.playback().steps_back_to_part() {
+            return self.apply(catalog, Action::Part(-1));
+        }
+        let Some(previous) = self.cursor().checked_sub(1) else { return self };
+        let steps = self.playback().steps_from(previous, self.transport.view_options());
+        let first = steps.ending_at(self.cursor())[0];
+        self.apply(catalog, Action::GoToEvent(steps.before(first).unwrap_or(0)))
+    }
+
+    /// Like [`Session::paced`], for a live run. A challenge steps through single events,
+    /// beside its code.
+    pub(crate) fn paced_live(&self, catalog: &Catalog, action: Action) -> Session {
+        let viewing = self.transport.view_options();
+        match action {
+            Action::TogglePlay | Action::NextPart
+                if self.embedded() && self.transport.can_pause() =>
+            {
+                self.clone().without_playback()
+            }
+            Action::TogglePlay | Action::NextPart if self.embedded() => {
+                self.played_step(catalog, viewing)
+            }
+            Action::Tick if self.clip().is_some() => {
+                let next = self.clone().after_clip();
+                let plays_on = self.transport.drive() == Drive::Play && next.clip().is_none();
+                if plays_on { next.played_step(catalog, viewing) } else { next }
+            }
+            Action::Step if !self.playback().is_challenge() => {
+                let idle = || self.after_idle_step(catalog).unpaced();
+                let play =
+                    |(next, clips): (Session, _)| next.driven_by(Drive::Step).with_clips(clips);
+                self.before_step(viewing).next_step(catalog).map_or_else(idle, play)
+            }
+            Action::StepBack if !self.playback().is_challenge() => {
+                let start = || self.edit(catalog, Action::MoveBy(i32::MIN)).unpaced();
+                self.before_step(viewing).previous_step(catalog).unwrap_or_else(start)
+            }
+            _ => {
+                let next = self.edit(catalog, action.by_event());
+                let is_same_moment = (next.live(), next.cursor()) == (self.live(), self.cursor());
+                let stays =
+                    is_same_moment && !next.is_playing() && Rc::ptr_eq(&next.trace, &self.trace);
+                if stays { next } else { next.unpaced() }
+            }
+        }
+    }
+
+    fn before_step(&self, viewing: ViewOptions) -> Session {
+        let mut resting = self.clone().without_playback();
+        // The trace may have grown since the last step.
+        resting.transport.set_view_options(viewing);
+        resting.transport.forget_scenes();
+        resting
+    }
+
+    /// Plays the next visible step for as long as its subtitle needs. An embedded run has no clock,
+    /// so that is how it plays.
+    fn played_step(&self, catalog: &Catalog, viewing: ViewOptions) -> Session {
+        let resting = self.before_step(ViewOptions { shows_events: false, ..viewing });
+        let Some((mut next, mut clips)) = resting.next_step(catalog) else { return resting };
+        let words = first_sentence(&next.trace.record(next.cursor()).text);
+        if let Some(last) = clips.last_mut() {
+            last.move_ms = last.move_ms.max(reading_ms(words));
+            last.subtitle = Some(words.into());
+        }
+        // Unlike a step, this plays its last move with reduced motion too.
+        next.transport.queue(clips);
+        next.driven_by(Drive::Play)
+    }
+
+    /// Returns the session after the next step, and the clips that lead there.
+    fn next_step(&self, catalog: &Catalog) -> Option<(Session, Vec<Clip>)> {
+        let steps = self.playback().steps_from(self.cursor(), self.transport.view_options());
+        let events = steps.after(self.cursor());
+        if self.cursor() == self.trace.last() || !steps.has(events[0]) {
+            return None;
+        }
+        let next = self.stepped_to(catalog, *events.last()?);
+        let clips = (motion().plan_step)(self, &next, &events);
+        Some((next, clips))
+    }
+
+    fn previous_step(&self, catalog: &Catalog) -> Option<Session> {
+        let steps = self.playback().steps_from(self.cursor(), self.transport.view_options());
+        let first = if self.playback().is_at_event() {
+            steps.ending_at(self.cursor())[0]
+        } else {
+            self.cursor() + 1
+        };
+        let event = steps.before(first)?;
+        let is_in_warm_up = self.trace.record(event).time < self.acting().live_start();
+        (!is_in_warm_up).then(|| self.stepped_to(catalog, event))
+    }
+
+    fn stepped_to(&self, catalog: &Catalog, event: u32) -> Session {
+        let mut next = self.apply(catalog, Action::GoToEvent(event));
+        next.free_play.set_follows_step(true);
+        next
+    }
+
+    fn unpaced(mut self) -> Session {
+        self.free_play.set_follows_step(false);
+        self.transport.drop_clips();
+        self.transport.forget_scenes();
+        self
+    }
+}

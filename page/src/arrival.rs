@@ -5,10 +5,11 @@
 //! page that is read from its top moves the focus to its heading.
 
 use crate::focus::expect_heading;
-use crate::stage::announcer::{passages, spoken};
+use crate::stage::announcer::focused_control;
 use crate::widgets::live_region::LiveRegion;
 use gloo_timers::callback::Timeout;
 use session::Session;
+use session::announcer::{passages, way_to_answers};
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -110,5 +111,5 @@ fn current_part(session: &Session) -> String {
         let index = usize::from(session.chapter().is_some()).min(all.len());
         all.insert(index, crate::story::part_number(session, &page) + ".");
     }
-    format!(" {}", spoken(&all))
+    format!(" {}{}", all.join(" "), way_to_answers(session, focused_control()))
 }

@@ -88,8 +88,8 @@ pub enum LazyView {
     CutMenu(Rc<CutMenu>),
     /// The keyboard shortcuts.
     Shortcuts,
-    /// Saves the reader's progress, and starts the warm-up. While the reader works on a worksheet,
-    /// also shows the worksheet's bar.
+    /// Saves the reader's progress, and prefetches the pattern's adaptive story. While the reader
+    /// works on a worksheet, also shows the worksheet's bar.
     Progress(Rc<Session>),
     /// The share dialog, with the callback that opens the editor.
     Share(Panel, Callback<()>),

@@ -5,18 +5,18 @@
 //! Each region of the page has a folder, and `frame` arranges them: `story` or the feed of
 //! `free_play` on the left, then `stage`, and the `drawer` with `diagram`, `algorithm` and
 //! `panels`. All regions share `widgets` and `browser`, and those two modules import no region.
-//! `lazy` loads the views that a first visit does not need.
+//! `lazy` loads the views that a first visit does not need, and `schedule` has the animation clock
+//! and postpones work.
 //!
 //! Data flows in a loop:
 //!
 //! 1. `App` reads the address and passes the session, as an `Rc<Session>`, to the panels and to the
-//!    player. The player animates playback in a single animation frame loop.
+//!    player, which keeps the time of playback.
 //! 2. The panels send back an `Action` for what the user does. The player sends a `Tick` action
 //!    whenever a clip has ended.
 //! 3. `App` applies each action with `Session::update` and writes the result to the address.
 #![cfg(target_arch = "wasm32")]
 
-mod after_paint;
 mod algorithm;
 mod app;
 mod arrival;
@@ -29,7 +29,6 @@ mod clipboard;
 mod code;
 mod computer;
 mod context;
-mod deferred_redraw;
 mod diagram;
 mod drawer;
 mod embedded;
@@ -59,6 +58,7 @@ mod reason;
 mod replay;
 mod save;
 mod saved_progress;
+mod schedule;
 #[cfg(not(feature = "chunks"))]
 mod search_index;
 mod share;
@@ -72,7 +72,6 @@ mod text_file;
 mod text_lesson;
 mod theme;
 mod trade_offs;
-mod warm_up;
 mod what_if;
 mod widgets;
 mod workers;

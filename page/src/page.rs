@@ -2,7 +2,6 @@
 //! challenge or the summary. It also owns what the modes share, such as the drawer's state.
 
 use super::code;
-use super::deferred_redraw::{Deferred, Region};
 use super::embedded::embedded;
 use super::frame::{Regions, frame};
 use super::free_play;
@@ -18,11 +17,11 @@ use super::story::Column;
 use super::story::question::use_answer_keys;
 use super::widgets::experiment::use_experiment;
 use super::widgets::scroll::scroll_to_top;
-use crate::after_paint::use_after_scene;
 use crate::chunks::{LATER, Wait};
 use crate::drawer::{Change, Drawer, Tab, use_linked_place, use_needed_tab, use_new_drawer};
 use crate::lazy::{Lazy, LazyView, lazy};
 use crate::measure::place::{uncovering, use_requested_values};
+use crate::schedule::redraw::{Deferred, Region, use_after_scene};
 use crate::shortcuts::intercept;
 use session::{Action, Embed, Session};
 use std::rc::Rc;

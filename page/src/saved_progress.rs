@@ -1,11 +1,11 @@
 //! Saves the reader's progress in stories and free play. The crate `saved_work` decides what is
 //! recorded, and for whom. `app/mod.rs` turns off saving in an embedded run.
 
-use crate::after_paint::use_after_scene;
 use crate::chunks::{LATER, is_loaded};
 use crate::context::PlayContext;
 use crate::owner::tab;
 use crate::save::save_text;
+use crate::schedule::redraw::use_after_scene;
 use lesson::chunk;
 use lesson::link::Link;
 use lesson::split::Chunk;

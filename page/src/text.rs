@@ -3,6 +3,7 @@
 
 pub use lesson::text::capitalize;
 use lesson::text::split_bracketed_spans;
+pub use session::text::{time, with_period};
 use sim::{LocalTime, Time};
 use yew::prelude::*;
 
@@ -16,16 +17,6 @@ pub fn prose(text: &str) -> Html {
         }
     };
     split_bracketed_spans(text).into_iter().map(piece).collect()
-}
-
-/// Ends `text` with a period, unless it has a closing mark.
-pub fn with_period(text: &str) -> String {
-    if text.ends_with(['.', '?', '!']) { text.to_string() } else { format!("{text}.") }
-}
-
-/// Formats a time with a space before its unit: `20.6 ms`.
-pub fn time(time: Time) -> String {
-    if time.0 == 0 { "0\u{a0}ms".to_string() } else { time.to_string() }
 }
 
 /// Formats a node's local time to the microsecond, so that clocks can be compared.

@@ -35,7 +35,6 @@ mod mangled_links;
 mod patterns;
 mod presenting;
 mod questions;
-mod rehearsal;
 mod released;
 mod run_end;
 mod screen_reader;

@@ -23,6 +23,7 @@ mod story;
 mod teaching;
 #[cfg(test)]
 mod tests;
+pub mod text;
 pub mod trade_offs;
 mod views;
 
@@ -46,10 +47,10 @@ pub use self::measure::{found_run, jobs};
 pub use inspection::{blame, columns, verdict};
 pub use opening::{page_names, target_text};
 pub use settings::change;
-pub use story::{predictions, tour};
+pub use story::{announcer, predictions, tour};
 pub use teaching::exercise::controls;
 pub use teaching::{draft, notes};
-pub use {settings::rehearsal, settings::showing, teaching::code_grading};
+pub use {settings::showing, teaching::code_grading};
 
 pub use acting::announcements::Announcements;
 pub use acting::branch::CRAWL_SPEED_PERCENT;
@@ -69,6 +70,7 @@ pub use acting::tasks::{AuthorBoundaries, AuthorshipTracker};
 pub use opening::reason::GuideReference;
 pub use opening::shared_view::SharedView;
 pub use playback::live_picture::LivePicture;
+pub use playback::paced::Reducer;
 pub use playback::{
     clip, displayed_run::ViewOptions, footage, narrator::NarrationSource, narrator::Subtitle,
 };

@@ -10,8 +10,8 @@ mod scrolling;
 pub mod tab;
 
 use crate::browser::{adopt_styles, is_present};
-use crate::deferred_redraw::{Region, use_deferred};
 use crate::panel::Panel;
+use crate::schedule::redraw::{Region, use_deferred};
 use gloo_timers::callback::Timeout;
 use lesson::algorithm::{Line, Row};
 use line::{ListingLine, Progress};

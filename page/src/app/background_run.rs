@@ -6,17 +6,16 @@
 //! action is applied after the last slice.
 
 use crate::app::{App, Msg};
+use crate::schedule::slices::{self, time_slice};
 use gloo_timers::callback::Timeout;
 use lesson::link::Link;
-use lesson::run::{IncrementalRun, Trace};
+use lesson::run::IncrementalRun;
 use session::{Action, Route};
 use view::format_length;
 use yew::prelude::*;
 
-/// Main-thread time slice, in ms: half a frame.
-pub(super) const SLICE_MS: f64 = 8.0;
-/// The first slice after an action, in ms. It is longer, so that the run of a story is ready before
-/// the browser draws another frame of the old one.
+/// The first slice after an action, in ms. It is longer than the others, so that the run of a story
+/// is ready before the browser draws another frame of the old one.
 const FIRST_SLICE_MS: f64 = 30.0;
 /// Interval between progress bar updates, in ms. Rendering also takes time.
 const BAR_MS: f64 = 100.0;
@@ -72,8 +71,7 @@ impl App {
         mut pending: PendingRun,
         slice_ms: f64,
     ) -> Option<Action> {
-        let until = js_sys::Date::now() + slice_ms;
-        if let Some(trace) = pending.run.advance(|| js_sys::Date::now() < until) {
+        if let Some(trace) = pending.run.advance(time_slice(slice_ms)) {
             self.catalog.cache_trace(&pending.link, trace);
             for next in pending.queue {
                 ctx.link().send_message(Msg::Do(next));
@@ -95,7 +93,7 @@ impl App {
         if should_redraw {
             pending.drawn_at = now;
         }
-        match self.advance_run(ctx, pending, SLICE_MS) {
+        match self.advance_run(ctx, pending, slices::RUN.length_ms) {
             Some(action) => {
                 self.apply(action);
                 true
@@ -113,17 +111,6 @@ impl App {
                 <span>{ "Working out the run…" }</span>
                 <progress max="100" value={percent} aria-label="Working out the run"></progress>
             </div>
-        }
-    }
-}
-
-/// Computes a run in time slices and calls `notify` with the result.
-pub fn derive(mut run: IncrementalRun, notify: impl FnOnce(Trace) + 'static) {
-    let until = js_sys::Date::now() + SLICE_MS;
-    match run.advance(|| js_sys::Date::now() < until) {
-        Some(trace) => notify(trace),
-        None => {
-            Timeout::new(0, move || derive(run, notify)).forget();
         }
     }
 }

@@ -69,11 +69,6 @@ pub fn redraw() {
     SEND.with_borrow(Clone::clone).emit(Msg::Redraw);
 }
 
-/// Renders every view of the session again.
-pub fn redraw_all() {
-    SEND.with_borrow(Clone::clone).emit(Msg::RedrawAll);
-}
-
 /// Opens `link` as a click on it would.
 pub fn navigate(link: &Link) {
     if open_in_place(link) {

@@ -3,10 +3,10 @@
 
 use super::address::{self, Arrival, Origin};
 use super::{App, Msg};
-use crate::after_paint::after_paint;
 use crate::browser::{read_in_tab, write_in_tab};
 use crate::chunks::{LATER, are_loaded, is_loaded};
 use crate::owner::tab;
+use crate::schedule::redraw::after_paint;
 use crate::speed;
 use crate::widgets::player::reduced_motion;
 use crate::widgets::undo::History;

@@ -7,6 +7,7 @@
 
 use crate::algorithm::Listing;
 use crate::break_it::found::Found;
+use crate::chunks::prefetch::AdaptiveStory;
 use crate::diagram::Diagram;
 use crate::drawer::tabs;
 use crate::exercise::editor::Editor;
@@ -38,7 +39,6 @@ use crate::story::end;
 use crate::story::experiments::experiments;
 use crate::story::summary::Summary;
 use crate::trade_offs;
-use crate::warm_up::WarmUp;
 use crate::what_if;
 use crate::worksheet::{self, BarIfActive};
 use crate::{replay, text_lesson};
@@ -181,7 +181,7 @@ fn later(view: &LazyView) -> Html {
         LazyView::Progress(session) => html! {
             <>
                 if session.live().is_none() && !session.settings().key_settings().is_empty() {
-                    <WarmUp session={session.clone()} />
+                    <AdaptiveStory pattern={session.trace.pattern} />
                 }
                 <SaveProgress session={session.clone()} />
                 <BarIfActive session={session.clone()} />

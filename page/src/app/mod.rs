@@ -28,8 +28,7 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-pub use background_run::derive;
-pub use events::{navigate, redraw, redraw_all, reopen};
+pub use events::{navigate, redraw, reopen};
 
 pub use history::forget_work;
 
@@ -69,8 +68,6 @@ pub enum Msg {
     GiveUp,
     /// Render again, because a setting or the state of a download has changed.
     Redraw,
-    /// Render every view of the session again, though nothing has changed.
-    RedrawAll,
 }
 
 /// The root component.
@@ -181,10 +178,6 @@ impl Component for App {
             Msg::Download => self.on_download(ctx),
             Msg::GiveUp => self.give_up(),
             Msg::Redraw => true,
-            Msg::RedrawAll => {
-                self.send = ctx.link().callback(Msg::Do);
-                true
-            }
             Msg::Address => self.follow_address(ctx),
             Msg::Open(link) => {
                 self.go_to(ctx, *link);

@@ -2,12 +2,12 @@
 //! result. Meanwhile, the old view stays on screen with "Loading the pattern…". A failed download
 //! shows an error with "Try again" and "Go back".
 
-use crate::app::background_run::derive;
 use crate::app::{App, Msg, address, lazy_views};
 use crate::browser::{hash, window};
 use crate::chunks::{self, LoadState, Place, Urgency, Wait, are_loaded};
 use crate::code;
 use crate::owner::tab;
+use crate::schedule::slices::derive;
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::run::Trace;

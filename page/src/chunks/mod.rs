@@ -9,6 +9,7 @@
 //! chunks one at a time. The service worker then stores all files, the smallest first.
 
 mod notice;
+pub mod prefetch;
 mod wait;
 
 use crate::browser::hash;

@@ -13,7 +13,7 @@ mod toolbar;
 mod viewport;
 
 use crate::browser::adopt_styles;
-use crate::deferred_redraw::{Region, use_deferred};
+use crate::schedule::redraw::{Region, use_deferred};
 use crate::stage::Props;
 use lanes::Lanes;
 use lesson::run::Trace;

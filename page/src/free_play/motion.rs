@@ -6,23 +6,21 @@
 
 use super::clock::Clock;
 use super::stage::Framing;
-use crate::browser::{is_dialog_open, is_present, window};
-use crate::deferred_redraw;
+use crate::browser::{is_present, window};
+use crate::schedule::frames::{Frame, Ticker};
+use crate::schedule::redraw;
 use crate::stage::scene_patch::{Handle, Layers};
+use crate::widgets::elapsed::Stopwatch;
 use crate::widgets::player::reduced_motion;
 use lesson::draw::Scene;
 use session::{Action, LivePicture, Session, ViewOptions};
 use sim::Time;
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
 use web_sys::Element;
 use yew::prelude::*;
 
 /// The session learns the time at least this often, in ms.
 const REPORT_MS: f64 = 200.0;
-/// A frame counts for at most this long, in ms. So no time passes while the tab is hidden.
-const FRAME_MAX_MS: f64 = 100.0;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -43,17 +41,14 @@ pub struct Props {
 pub struct Motion {
     layers: Layers,
     picture: LivePicture,
-    last_frame_ms: Option<f64>,
+    stopwatch: Stopwatch,
     since_report_ms: f64,
     is_held: bool,
-    on_frame: Closure<dyn FnMut(f64)>,
-    /// The id of the pending animation frame.
-    request: Option<i32>,
+    ticker: Ticker,
 }
 
 impl Component for Motion {
-    /// The time of an animation frame, in ms.
-    type Message = f64;
+    type Message = Frame;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Motion {
@@ -61,11 +56,10 @@ impl Component for Motion {
         Motion {
             layers: Layers::default(),
             picture: LivePicture::default(),
-            last_frame_ms: None,
+            stopwatch: Stopwatch::default(),
             since_report_ms: 0.0,
             is_held: false,
-            on_frame: Closure::new(move |now_ms: f64| link.send_message(now_ms)),
-            request: None,
+            ticker: Ticker::new(move |frame| link.send_message(frame)),
         }
     }
 
@@ -74,13 +68,12 @@ impl Component for Motion {
         false
     }
 
-    fn update(&mut self, ctx: &Context<Self>, now_ms: f64) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, frame: Frame) -> bool {
         let Props { session, send, clock, scene, holds, set_held, .. } = ctx.props();
-        self.request = None;
-        let last_ms = self.last_frame_ms.replace(now_ms).unwrap_or(now_ms);
-        let elapsed_ms = (now_ms - last_ms).clamp(0.0, FRAME_MAX_MS);
+        let elapsed_ms = self.stopwatch.limited_lap_ms(frame.now_ms);
         self.picture.advance_transition(elapsed_ms);
-        let is_held = session.is_playing() && (*holds || waits_for_user(ctx.props()));
+        let is_held =
+            session.is_playing() && (*holds || frame.is_dialog_open || waits_for_user(ctx.props()));
         if std::mem::replace(&mut self.is_held, is_held) != is_held {
             set_held.emit(is_held);
         }
@@ -88,11 +81,11 @@ impl Component for Motion {
             if self.picture.is_changing() {
                 self.draw(ctx, scene.as_deref());
             }
-            deferred_redraw::flush();
+            redraw::all_regions();
         } else if let Some(now) = self.tick(session, clock, elapsed_ms) {
             // The new session brings its own scene.
             clock.report(send, now);
-            deferred_redraw::skip_frame();
+            redraw::skip_frame();
         } else {
             let room = scene.as_ref().map(|scene| scene.room);
             let (trace, event) = (&session.trace, session.cursor());
@@ -103,12 +96,12 @@ impl Component for Motion {
                 (framing.adjust)(session, scene);
             }
             self.draw(ctx, scene.as_ref());
-            deferred_redraw::redraw_next();
+            redraw::next_region();
         }
         if session.is_playing() || self.picture.is_changing() {
-            self.request_frame();
+            self.ticker.request_frame();
         } else {
-            self.last_frame_ms = None;
+            self.stopwatch = Stopwatch::default();
         }
         false
     }
@@ -119,12 +112,6 @@ impl Component for Motion {
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         self.follow(ctx);
-    }
-
-    fn destroy(&mut self, _: &Context<Self>) {
-        if let Some(request) = self.request {
-            let _ = window().cancel_animation_frame(request);
-        }
     }
 }
 
@@ -137,7 +124,7 @@ impl Motion {
         let viewing = ViewOptions { room, shows_events: false, reduces_motion: reduced_motion() };
         self.picture.transition_to(session, viewing);
         self.draw(ctx, scene.as_deref());
-        self.request_frame();
+        self.ticker.request_frame();
     }
 
     /// Moves the clock, and returns its time if the session should learn it now.
@@ -157,17 +144,10 @@ impl Motion {
         let Some(scene) = scene else { return self.picture = LivePicture::default() };
         self.layers.draw(self.picture.frame(session, scene), scene, handles);
     }
-
-    fn request_frame(&mut self) {
-        if self.request.is_none() {
-            let callback = self.on_frame.as_ref().unchecked_ref();
-            self.request = window().request_animation_frame(callback).ok();
-        }
-    }
 }
 
-/// Whether a menu or a dialog is open, or the user types in a panel. This runs in every frame, and
-/// a list of selectors would be matched against each element of the page.
+/// Whether a menu is open, or the user types in a panel. This runs in every frame, and a list
+/// of selectors would be matched against each element of the page.
 fn waits_for_user(Props { session, scene, .. }: &Props) -> bool {
     let Some(document) = window().document() else { return false };
     let is_typed_in = |it: Element| it.matches(".drawer .text:focus").unwrap_or_default();
@@ -175,5 +155,4 @@ fn waits_for_user(Props { session, scene, .. }: &Props) -> bool {
     let may_have_menu = session.selected().is_some() || scene.is_none();
     document.active_element().is_some_and(is_typed_in)
         || may_have_menu && is_present(".free .picked")
-        || is_dialog_open()
 }

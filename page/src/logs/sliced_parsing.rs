@@ -3,6 +3,7 @@
 
 use super::msg::Msg;
 use super::regex_search::RegexSearch;
+use crate::schedule::slices::time_slice;
 use gloo_timers::callback::Timeout;
 use logs::{Log, LogReader, Progress, SearchMatches};
 use yew::Callback;
@@ -34,8 +35,7 @@ impl Loader {
     /// Parses for one time slice. Returns the log or an error once parsing has finished, and `None`
     /// until then.
     pub fn slice(&mut self) -> Option<Result<Log, String>> {
-        let until = js_sys::Date::now() + SLICE_MS;
-        match self.reader.advance(|| js_sys::Date::now() < until) {
+        match self.reader.advance(time_slice(SLICE_MS)) {
             Progress::Done(log) => return Some(log),
             Progress::Pending => self.schedule(),
             Progress::Search(search) => {

@@ -1,10 +1,10 @@
 //! Downloads the patterns of excerpts and derives their runs, one after the other.
 
 use super::Shared;
-use crate::app::derive;
 use crate::by_address::ByAddress;
 use crate::chunks::{self, LoadState, Place, Urgency, use_chunks};
 use crate::context::AppContext;
+use crate::schedule::slices::derive;
 use session::trade_offs::{DemonstrationRun, Excerpt, Playback};
 use std::cell::Cell;
 use std::rc::Rc;

@@ -16,9 +16,10 @@ use crate::by_address::ByAddress;
 use crate::context::AppContext;
 use crate::shortcuts::intercept;
 use crate::speed::use_speed;
-use clock::{Msg, Opening, use_clock};
+use clock::use_clock;
 use lesson::link::Link;
 use session::Action;
+use session::trade_offs::playhead::Msg;
 use session::trade_offs::{Excerpt, FirstPlayPhase, Playback};
 use sides::Sides;
 use staging::use_staged;
@@ -79,27 +80,11 @@ struct LoadedProps {
 
 #[component]
 fn Loaded(LoadedProps { playback, phase, on_phase, view }: &LoadedProps) -> Html {
-    let opening = match phase {
-        FirstPlayPhase::Waiting => Opening::Start,
-        FirstPlayPhase::Playing => Opening::Playing,
-        FirstPlayPhase::Stopped => Opening::Stop,
-    };
     let staged = use_staged(playback, view);
     let (speed, set_speed) = use_speed();
-    let clock = use_clock(&staged.playback, opening, speed);
-    let reached = match clock.position {
-        position if position >= clock.playback.0.stop_position => FirstPlayPhase::Stopped,
-        position if position > 0.0 => FirstPlayPhase::Playing,
-        _ => FirstPlayPhase::Waiting,
-    };
-    let send = clock.send.clone();
-    use_effect_with(*phase, move |phase| match (phase, reached) {
-        (FirstPlayPhase::Playing, FirstPlayPhase::Waiting) => send.emit(Msg::Open(opening)),
-        (FirstPlayPhase::Stopped, FirstPlayPhase::Waiting | FirstPlayPhase::Playing) => {
-            send.emit(Msg::Open(opening))
-        }
-        _ => {}
-    });
+    let clock = use_clock(&staged.playback, *phase, speed);
+    let (reached, send) = (clock.phase, clock.send.clone());
+    use_effect_with(*phase, move |phase| send.emit(Msg::Reach(*phase)));
     let news = on_phase
         .clone()
         .filter(|_| *phase != FirstPlayPhase::Stopped && reached != FirstPlayPhase::Waiting);

@@ -1,10 +1,11 @@
 //! The playback bar of excerpts, which looks like a story's, and the buttons that step.
 
-use super::clock::{Clock, Msg};
+use super::clock::Clock;
 use super::sides::words;
 use crate::playback_controls::speed_list;
 use crate::text;
 use crate::widgets::icon::icon;
+use session::trade_offs::playhead::Msg;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

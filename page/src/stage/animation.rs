@@ -3,7 +3,7 @@
 //! the session's clip draws the frames. The easing is in `crates/view/src/stage/motion.rs`.
 
 use super::scene_patch::{Handle, Layers};
-use crate::browser::{is_dialog_open, window};
+use crate::schedule::frames::{Frame, Ticker};
 use crate::widgets::elapsed::Elapsed;
 use crate::widgets::player::reduced_motion;
 use lesson::draw::Scene;
@@ -11,8 +11,6 @@ use session::Session;
 use session::clip::Clip;
 use std::rc::Rc;
 use view::stage::frame;
-use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -52,24 +50,21 @@ struct Transition {
 pub struct Animation {
     shown: Rc<Scene>,
     transition: Option<Transition>,
-    on_frame: Closure<dyn FnMut(f64)>,
-    /// The id of the pending animation frame.
-    request: Option<i32>,
+    ticker: Ticker,
     root: NodeRef,
     layers: Layers,
 }
 
 impl Component for Animation {
-    /// The time of an animation frame, in ms.
-    type Message = f64;
+    type Message = Frame;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Animation {
         let link = ctx.link().clone();
-        let on_frame = Closure::new(move |now_ms: f64| link.send_message(now_ms));
+        let ticker = Ticker::new(move |frame| link.send_message(frame));
         let (shown, root, layers) =
             (ctx.props().scene.clone(), NodeRef::default(), Default::default());
-        Animation { shown, transition: None, on_frame, request: None, root, layers }
+        Animation { shown, transition: None, ticker, root, layers }
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
@@ -97,19 +92,18 @@ impl Component for Animation {
             });
             new.on_draw.iter().for_each(|it| it.emit(self.shown.clone()));
             self.mark_moving();
-            self.request_frame();
+            self.ticker.request_frame();
         }
         false
     }
 
-    fn update(&mut self, ctx: &Context<Self>, now_ms: f64) -> bool {
-        self.request = None;
+    fn update(&mut self, ctx: &Context<Self>, Frame { now_ms, is_dialog_open }: Frame) -> bool {
         let Some(transition) = &mut self.transition else { return false };
         let playback = ctx.props().playback.as_ref();
         // A clip waits together with the player.
-        if playback.is_some() && is_dialog_open() {
+        if playback.is_some() && is_dialog_open {
             transition.elapsed.wait(now_ms);
-            self.request_frame();
+            self.ticker.request_frame();
             return false;
         }
         let (time, target) = (transition.elapsed.advance(now_ms), &ctx.props().scene);
@@ -127,7 +121,7 @@ impl Component for Animation {
         });
         self.draw(ctx);
         if time < 1.0 {
-            self.request_frame();
+            self.ticker.request_frame();
         }
         false
     }
@@ -138,12 +132,6 @@ impl Component for Animation {
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         self.draw(ctx);
-    }
-
-    fn destroy(&mut self, _: &Context<Self>) {
-        if let Some(request) = self.request {
-            let _ = window().cancel_animation_frame(request);
-        }
     }
 }
 
@@ -164,13 +152,6 @@ impl Animation {
     fn mark_moving(&self) {
         if let Some(root) = self.root.cast::<Element>() {
             let _ = root.toggle_attribute_with_force("data-moving", self.transition.is_some());
-        }
-    }
-
-    fn request_frame(&mut self) {
-        if self.request.is_none() {
-            let callback = self.on_frame.as_ref().unchecked_ref();
-            self.request = window().request_animation_frame(callback).ok();
         }
     }
 }

@@ -1,81 +1,14 @@
-//! Tells a screen reader what is new whenever a story or an exercise comes to rest. That is the
-//! reader's answer, the chapter, the story's part, a note or a question, each of them once. If none
-//! of these is new, as after a single step, it is the event, and beside the algorithm also the line
-//! that runs. Events that go by during playback are not announced.
+//! The live region of a story or an exercise. [`Heard`] chooses its text.
 //!
 //! `arrival.rs` announces a new page, and the card a changed setting.
 
-use crate::browser::is_present;
+use crate::browser::window;
 use crate::drawer::{Tab, use_drawer};
 use crate::panel::Panel;
-use crate::text;
 use crate::widgets::live_region::LiveRegion;
-use session::predictions::Question;
-use session::tour::{GradedAnswer, PanelContent};
-use session::{Embed, Guess, NarrationSource, Session};
+use session::Embed;
+use session::announcer::{Focus, Heard, Surroundings};
 use yew::prelude::*;
-
-/// Confirms a press whose result takes seconds to come.
-const PLAYING: &str = "Playing.";
-/// The start of the passage with an open question.
-const QUESTION: &str = "Question: ";
-
-/// The pattern, and the task of the open exercise.
-type Subject = (&'static str, Option<String>);
-
-/// The state of the page at the last announcement.
-struct Heard {
-    passages: Vec<String>,
-    event: String,
-    subject: Subject,
-    settings: Vec<(String, String)>,
-    is_running: bool,
-    /// The content of the live region.
-    text: String,
-}
-
-impl Heard {
-    /// Returns the state in which all of `session` counts as heard.
-    fn all_of(session: &Session) -> Heard {
-        Heard {
-            passages: passages(session, &session.story().panel_content()),
-            event: spoken_event(session),
-            subject: subject(session),
-            settings: session.link.params.clone(),
-            is_running: session.transport.can_pause(),
-            text: String::new(),
-        }
-    }
-
-    fn follow_playback(&mut self, session: &Session) {
-        // An answer may start playback, and must be confirmed all the same.
-        let choice = session.story().panel_content().question.as_ref().and_then(choice);
-        if let Some(choice) = choice.filter(|choice| !self.passages.contains(choice)) {
-            self.passages.push(choice.clone());
-            self.text = choice;
-        } else if session.transport.can_pause() && !self.is_running && session.exercise().is_none()
-        {
-            self.text = PLAYING.to_string();
-        }
-    }
-
-    /// Takes in a session at rest. `code` is the sentence about the line that runs.
-    fn come_to_rest(&mut self, session: &Session, code: &str) {
-        let passages = passages(session, &session.story().panel_content());
-        let event = spoken_event(session);
-        let mut new = passages.clone();
-        new.retain(|passage| !self.passages.contains(passage));
-        if !new.is_empty() {
-            self.text = spoken(&new);
-        } else if event != self.event {
-            self.text = format!("{event}{code}");
-        } else if self.text == PLAYING {
-            self.text.clear();
-        }
-        self.passages = passages;
-        self.event = event;
-    }
-}
 
 /// The live region of a recorded run.
 #[component]
@@ -84,104 +17,19 @@ pub fn Announcer(Panel { session, .. }: &Panel) -> Html {
     let shows_code = tab == Some(Tab::Algorithm) || session.embed() == Some(Embed::Code);
     let heard = use_mut_ref(|| Heard::all_of(session));
     let mut heard = heard.borrow_mut();
-    let is_at_rest = !session.is_playing() && !session.playback().is_part_still_moving();
-    let has_card = session.settings().has_changed_setting() && !session.embedded();
-    let is_new_change = has_card && heard.settings != session.link.params;
-    if heard.subject != subject(session) || is_new_change && is_at_rest {
-        *heard = Heard::all_of(session);
-    } else if is_at_rest {
-        let code = if shows_code { spoken_line(session) } else { String::new() };
-        heard.come_to_rest(session, &code);
+    heard.follow(session, Surroundings { focus: focused_control(), shows_code });
+    html! { <LiveRegion text={heard.text().to_string()} test="announcement" /> }
+}
+
+/// Returns the control that has the keyboard's focus.
+pub fn focused_control() -> Focus {
+    let active = window().document().and_then(|document| document.active_element());
+    let is = |css| active.as_ref().is_some_and(|it| it.matches(css).unwrap_or_default());
+    if is(".next:focus") {
+        Focus::NextButton
+    } else if is(".transport :focus") {
+        Focus::PlaybackBar
     } else {
-        heard.follow_playback(session);
+        Focus::Elsewhere
     }
-    heard.settings.clone_from(&session.link.params);
-    heard.is_running = session.transport.can_pause();
-    html! { <LiveRegion text={heard.text.clone()} test="announcement" /> }
-}
-
-fn subject(session: &Session) -> Subject {
-    (session.trace.pattern, session.exercise().map(|exercise| exercise.task.clone()))
-}
-
-/// Returns the current event's time and description.
-fn spoken_event(session: &Session) -> String {
-    let record = session.trace.record(session.cursor());
-    // Screen readers skip the bar between the sides of a partition.
-    let event = session.playback().event_sentence().replace(" | ", ", apart from ");
-    format!("{}: {event}", text::time(record.time))
-}
-
-fn spoken_line(session: &Session) -> String {
-    let Some(line) = session.inspector().highlighted_line() else { return String::new() };
-    let code = line.text(&session.declared.params, &session.declared.values);
-    format!(" Line {} runs: {code}.", line.number)
-}
-
-/// Joins `passages`. A question ends with the way to its answers, because a screen reader keeps
-/// the digit keys for itself.
-pub fn spoken(passages: &[String]) -> String {
-    let mut text = passages.join(" ");
-    if passages.last().is_some_and(|last| last.starts_with(QUESTION)) {
-        if is_present(".next:focus") {
-            text.push_str(" This button now skips the question.");
-        }
-        if is_present(".next:focus, .transport :focus") {
-            text.push_str(" Shift+Tab reaches the answers.");
-        }
-    }
-    text
-}
-
-/// Returns the name of the chapter or the experiment.
-fn place(session: &Session) -> Option<String> {
-    match session.chapter() {
-        Some((index, chapter)) => Some(format!("Chapter {}: {}.", index + 1, chapter.title)),
-        None => {
-            Some(format!("Experiment: {}", text::with_period(session.story().experiment()?.title)))
-        }
-    }
-}
-
-/// Returns the texts of the story column, in reading order.
-pub fn passages(session: &Session, page: &PanelContent) -> Vec<String> {
-    let mut all = Vec::new();
-    let has_story = session.exercise().is_none() && !session.story().hides_story();
-    let is_on_the_way =
-        session.follows_story() && session.playback().narration_source() != NarrationSource::Part;
-    if has_story {
-        all.extend(place(session));
-    }
-    if has_story && !is_on_the_way {
-        for part in &page.parts {
-            let (heading, body) = session.story().heading_and_text(part);
-            all.push(format!("{} {body}", text::with_period(heading)));
-        }
-        all.extend(page.recent_answers.iter().filter_map(verdict));
-        all.extend(session.story().experiment_result().map(|result| format!("Result: {result}")));
-    }
-    let notes = session.reading.notes().iter().filter(|note| note.event == session.cursor());
-    all.extend(notes.map(|note| format!("Note from the link: {}", note.text)));
-    all.extend(page.question.as_ref().and_then(choice));
-    if let Some((_, question)) = session.story().question() {
-        let options = session.story().option_order(question).into_iter();
-        let options: String = options.map(|at| format!(" {}.", question.options[at])).collect();
-        all.push(format!("{QUESTION}{}{options}", question.question));
-    }
-    all
-}
-
-fn choice(question: &Question) -> Option<String> {
-    let Some(Guess::Chose(at)) = question.guess else { return None };
-    Some(format!("You chose “{}”.", question.question.options[at]))
-}
-
-fn verdict(GradedAnswer { question, reason }: &GradedAnswer) -> Option<String> {
-    let right = question.question.options[question.correct_option_and_event?.0];
-    let verdict = match choice(question) {
-        Some(choice) if question.is_correct() == Some(true) => format!("{choice} That is right."),
-        Some(choice) => format!("{choice} The answer is “{right}”."),
-        None => format!("The answer is “{right}”."),
-    };
-    Some(format!("{verdict} {}", reason.as_deref().unwrap_or_default()))
 }

@@ -1,10 +1,10 @@
 //! Classifies the coming events in short slices while the reader reads, so that **Next part** and
 //! **Step** start to move at once.
 
+use crate::schedule::slices::Slices;
 use crate::widgets::player::Player;
-use gloo_timers::callback::Timeout;
 use session::Session;
-use std::rc::{Rc, Weak};
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// Time without a change of the stage before the work starts, in ms.
@@ -12,31 +12,22 @@ const QUIET_MS: u32 = 450;
 /// The same once a setting has changed. It outlasts the pause between repeated clicks, each of
 /// which would wait for a slice and then make the work useless.
 const CHANGED_QUIET_MS: u32 = 800;
-/// The length of a slice, and of the pause after it, in ms.
-const SLICE_MS: u32 = 4;
+/// Nobody waits for this work, so it leaves half of the time free.
+const SLICES: Slices = Slices { length_ms: 4.0, pause_ms: 4 };
 
 /// Prepares the playback that follows a resting `session`, until the component renders again.
 #[hook]
 pub fn use_look_ahead(session: &Rc<Session>, player: &Player) {
     let job = Rc::new((session.clone(), player.clone()));
-    if session.live().is_none()
-        && (session.clip().is_none() || session.transport.is_in_reading_pause())
-    {
-        let quiet_ms =
-            if session.settings().has_changed_setting() { CHANGED_QUIET_MS } else { QUIET_MS };
-        continue_in(quiet_ms, Rc::downgrade(&job));
+    if session.live().is_none() && (session.clip().is_none() || session.transport.is_in_reading_pause()) {
+        let quiet_ms = if session.settings().has_changed_setting() { CHANGED_QUIET_MS } else { QUIET_MS };
+        let job = Rc::downgrade(&job);
+        let prepare = move |has_time: &dyn Fn() -> bool| {
+            let Some(current) = job.upgrade() else { return true };
+            let (session, player) = &*current;
+            session.playback().prepare_playback(player.viewing(), has_time)
+        };
+        SLICES.run_after(quiet_ms, Box::new(prepare));
     }
     use_mut_ref(|| job.clone()).replace(job);
-}
-
-fn continue_in(delay_ms: u32, job: Weak<(Rc<Session>, Player)>) {
-    let slice = move || {
-        let Some(current) = job.upgrade() else { return };
-        let (session, player) = &*current;
-        let until = js_sys::Date::now() + f64::from(SLICE_MS);
-        if !session.playback().prepare_playback(player.viewing(), &|| js_sys::Date::now() < until) {
-            continue_in(SLICE_MS, job);
-        }
-    };
-    Timeout::new(delay_ms, slice).forget();
 }

@@ -5,8 +5,8 @@
 use super::Props as Run;
 use super::announcer::Announcer;
 use super::broken_guarantee::banner_headline;
-use crate::after_paint::use_after_scene;
 use crate::by_address::ByAddress;
+use crate::schedule::redraw::use_after_scene;
 use crate::story::paragraph::colored;
 use crate::text;
 use session::what_if::is_outcome_only;

@@ -17,11 +17,10 @@ mod step_buttons;
 pub mod summary;
 mod try_it_yourself;
 
-use crate::after_paint::use_after_scene;
 use crate::break_it::{change_card, found_banner, risk_line};
-use crate::deferred_redraw::{Region, use_deferred};
 use crate::lazy::{LazyView, lazy};
 use crate::panel::{Memo, Panel};
+use crate::schedule::redraw::{Region, use_after_scene, use_deferred};
 use crate::what_if::what_if_card;
 use crate::widgets::experiment::use_experiment;
 use crate::widgets::scroll::scroll_into_view;

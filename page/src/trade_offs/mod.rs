@@ -18,8 +18,6 @@ pub enum Part {
     /// **All values** in a presentation.
     AllValues,
     Measure,
-    /// The invisible rehearsal of changes.
-    WarmUp,
 }
 
 fn declared(session: &Session) -> TradeOffs {
@@ -32,6 +30,5 @@ pub fn render(part: Part, panel: Panel) -> Html {
         Part::ShowMe => html! { <show_me::ShowMe ..panel /> },
         Part::AllValues => html! { <Presented ..panel /> },
         Part::Measure => html! { <Measure ..panel /> },
-        Part::WarmUp => crate::warm_up::render(panel.session),
     }
 }

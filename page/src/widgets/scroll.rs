@@ -36,6 +36,6 @@ pub fn scroll_to_element(element: &web_sys::Element, (above, below): (f64, f64))
     let room_above = inner.top() - above - outer.top();
     let hidden_below = inner.bottom() + below - outer.bottom();
     // When scrolling down, stop before the element's top would leave the view.
-    let by = if room_above < 0.0 { room_above } else { hidden_below.max(0.0).min(room_above) };
+    let by = if room_above < 0.0 { room_above } else { hidden_below.clamp(0.0, room_above) };
     container.set_scroll_top(container.scroll_top() + by.round() as i32);
 }

@@ -4,6 +4,7 @@
 use super::{OnProgress, Screen, hire};
 use crate::browser::window;
 use crate::chunks::Wait;
+use crate::schedule::slices::time_slice;
 use course::catalog::Catalog;
 use gloo_timers::callback::Timeout;
 use js_sys::Function;
@@ -176,8 +177,7 @@ fn start_on_main_thread(number: u32) {
 
 /// Runs one time slice on the main thread.
 fn slice() {
-    let until = js_sys::Date::now() + SLICE_MS;
-    let has_time = || js_sys::Date::now() < until;
+    let has_time = time_slice(SLICE_MS);
     while let Some(report) = POOL.with_borrow_mut(|pool| pool.scheduler.run_slice(&has_time)) {
         deliver_report(report);
         if !has_time() {

@@ -5,9 +5,10 @@
 
 use crate::code::engine;
 use crate::film::encoder::Encoder;
+use crate::schedule::slices::time_slice;
 use course::catalog::Catalog;
 use gloo_timers::callback::Timeout;
-use js_sys::{Date, Uint8Array};
+use js_sys::Uint8Array;
 use session::jobs::{Report, Request, Scheduler};
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
@@ -75,8 +76,7 @@ fn schedule(number: u32, request: Option<Request>) {
 /// share a slice, because the browser delays each timer by 4 ms.
 fn schedule_slice() {
     let slice = || {
-        let until = Date::now() + SLICE_MS;
-        let has_time = || Date::now() < until;
+        let has_time = time_slice(SLICE_MS);
         while let Some(report) = SCHEDULER.with_borrow_mut(|it| it.run_slice(&has_time)) {
             post_report(&report);
             if !has_time() {

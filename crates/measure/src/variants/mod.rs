@@ -18,7 +18,7 @@
 
 mod outcome;
 mod table;
-pub mod values;
+mod values;
 
 use lesson::link::Link;
 use lesson::run::trace::InterventionSource;

@@ -4,8 +4,9 @@
 //! after it. Silent events play together in at most 3 s, or else as a fast-forward.
 
 use super::clip::{Clip, Kind, Pictures};
+use super::fast_forward::FAST_FORWARD_MS;
 use super::groups::{GroupKind, Priority, Speech, StepGroup};
-use super::moves::Novelty;
+use super::moves::{Novelty, PLAIN_MOVE_MS};
 use super::plan::{Destination, EventRange};
 use lesson::draw::Scene;
 use std::rc::Rc;
@@ -19,7 +20,7 @@ const LAST_MOVE_MS: f64 = 1_500.0;
 const SILENCE_MAX_MS: f64 = 3_000.0;
 /// The longest wait before the first move of a range.
 const FIRST_WAIT_MAX_MS: f64 = 1_200.0;
-/// More silent moves than this cannot fit into that time, so their scenes are not even drawn.
+/// More silent moves than this are fast-forwarded, and their scenes are not even drawn.
 const SILENT_MOVES_MAX: usize = 4;
 /// More silent events than this are fast-forwarded without being classified.
 pub(super) const SILENT_EVENTS_MAX: u32 = 40;
@@ -42,6 +43,27 @@ impl Pace {
     pub const BRISK: Pace = Pace { waits_ms: 1_200.0, ..Pace::USUAL };
     pub const HURRIED: Pace = Pace { waits_ms: 600.0, silent_moves_ms: 1_600.0 };
 }
+
+const _: () = {
+    assert!(
+        (SILENT_MOVES_MAX + 1) as f64 * PLAIN_MOVE_MS > SILENCE_MAX_MS,
+        "plain moves that are skipped unseen must be too many for one silence"
+    );
+    assert!(
+        Pace::USUAL.silent_moves_ms <= SILENCE_MAX_MS,
+        "only the waits of a silence shrink, so its moves must fit"
+    );
+    assert!(
+        Pace::HURRIED.waits_ms < Pace::BRISK.waits_ms
+            && Pace::BRISK.waits_ms < Pace::USUAL.waits_ms
+            && Pace::HURRIED.silent_moves_ms <= Pace::BRISK.silent_moves_ms,
+        "the planner tries the paces in turn, so each must be quicker than the one before"
+    );
+    assert!(
+        FAST_FORWARD_MS <= Pace::HURRIED.silent_moves_ms,
+        "a fast-forward must not outlast the moves that it replaces for being too long"
+    );
+};
 
 /// Moves and waits that share a subtitle, or a silence.
 #[derive(Default)]

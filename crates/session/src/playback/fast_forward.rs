@@ -6,7 +6,7 @@ use lesson::draw::Scene;
 use std::rc::Rc;
 
 /// The least time of a fast-forward with all its pictures.
-const FAST_FORWARD_MS: f64 = 1_600.0;
+pub(super) const FAST_FORWARD_MS: f64 = 1_600.0;
 /// Number of pictures in a fast-forward. More would flicker.
 const PICTURES: u32 = 6;
 

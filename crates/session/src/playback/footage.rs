@@ -26,6 +26,11 @@ const RESTING_SHARE_MAX: f64 = 0.45;
 /// The largest factor by which a move slows down for a part's sentence.
 const STRETCH_MAX: f64 = 1.4;
 
+const _: () = {
+    assert!(LOOP_MIN_MS < LOOP_MAX_MS, "a loop that fits must be able to start at its cause");
+    assert!(STRETCH_MAX >= 1.0, "no move speeds up for a sentence");
+};
+
 /// The stretch of a story or a run that a film covers.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum FilmExtent {

@@ -33,6 +33,11 @@ const LABELED_MAX: usize = 10;
 /// The fraction of its track at which a live scene draws a lost message.
 const LOST_AT: f64 = 0.8;
 
+const _: () = {
+    assert!(FRAME_MS < CHANGE_MS, "a change must not be over when it starts");
+    assert!(FLIGHT_MS < CROSSING_MS, "a long flight must take longer than a short one");
+};
+
 /// The state of the picture between two frames.
 #[derive(Default)]
 pub struct LivePicture {

@@ -88,6 +88,11 @@ impl Limit {
         Limit { aim_ms: 14_900.0, max_ms: 19_900.0, min_kept_priority: Priority::Key };
 }
 
+const _: () = assert!(
+    Limit::STORY.aim_ms < Limit::STORY.max_ms,
+    "plain events must lose their subtitles before key events do"
+);
+
 impl<'r> EventRange<'r> {
     /// Creates a range without a destination.
     pub fn new(run: DisplayedRun<'r>, start: u32, end: u32) -> EventRange<'r> {

@@ -22,6 +22,7 @@ use view::narration::{
 
 /// The limit for the wait of a single step.
 const STEP_WAIT_MAX_MS: f64 = 1_000.0;
+const _: () = assert!(WAIT_MIN_MS <= STEP_WAIT_MAX_MS, "a shortened wait must still be seen");
 
 /// The most events among which the next visible change is looked for.
 const SEARCHED_MAX: u32 = 300;

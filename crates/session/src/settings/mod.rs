@@ -4,7 +4,6 @@
 //! `change/` remembers the run before a change, and `showing.rs` has the link of **Show me**.
 
 pub mod change;
-pub mod rehearsal;
 pub mod showing;
 pub(crate) mod state;
 

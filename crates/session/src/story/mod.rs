@@ -4,6 +4,7 @@
 //! `what_if` tells the chapter in a changed run, and `what_if/` makes the card about that run.
 //! `chapters.rs` and `tour.rs` move through the parts, and `panel.rs` collects what is shown.
 
+pub mod announcer;
 pub(crate) mod answers;
 pub(crate) mod chapters;
 pub(crate) mod coming_part;

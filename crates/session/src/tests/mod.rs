@@ -1,6 +1,7 @@
 //! Tests of sessions, written as sequences of actions on the quorum pattern.
 
 mod all_values;
+mod announcer;
 #[cfg(not(target_arch = "wasm32"))]
 mod any_action;
 mod branches;
@@ -8,6 +9,7 @@ mod exercises;
 mod free_play;
 mod interaction;
 mod part_keys;
+mod playhead;
 mod saved_work;
 mod set_param;
 mod showing;

@@ -10,7 +10,7 @@ use sim::time::Time;
 use std::rc::Rc;
 
 /// How far excerpts have been played for the first time.
-#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum FirstPlayPhase {
     /// They rest before their first event.
     Waiting,

@@ -3,7 +3,7 @@
 //! `demonstration.rs` the runs of **Show me**. `sheet.rs` lists the runs of **All values**, and
 //! `measurements.rs` holds their results.
 //! `staging.rs` says what a demonstration plays, `playback.rs` shows it, and `timeline.rs` marks
-//! it. `excerpt.rs` makes one from ordinary links.
+//! it. `playhead.rs` moves through it, and `excerpt.rs` makes one from ordinary links.
 //!
 //! The page loads all this on demand, so nothing else in the crate may call it.
 
@@ -14,6 +14,7 @@ mod excerpt;
 mod measurements;
 mod own_run;
 mod playback;
+pub mod playhead;
 mod same_results;
 mod sheet;
 mod staging;

@@ -4,7 +4,9 @@
 use super::{Demonstration, DrawingOptions};
 use crate::clip::{Clip, Kind, reading_ms};
 use crate::playback::displayed_run::Cache;
-use crate::playback::side_by_side::{Budget, PlayedRun, Schedule, SideAction, TimeSlot};
+use crate::playback::side_by_side::{
+    Budget, PlayedRun, SHARED_SHARE, Schedule, SideAction, TAIL_MS, TimeSlot,
+};
 use lesson::draw::Scene;
 use lesson::live::duration;
 use sim::time::{Span, Time};
@@ -23,6 +25,15 @@ const CHANGE_AIM_MS: f64 = 12_000.0;
 const EXCERPTS_AIM_MS: f64 = 9_000.0;
 /// The share of a move after which its event counts as shown.
 const LANDED: f64 = 0.6;
+
+const _: () = {
+    let total_ms = CHANGE_MAX_MS.min(EXCERPTS_MAX_MS);
+    assert!(
+        SHARED_SHARE * total_ms + 2.0 * TAIL_MS < total_ms,
+        "each run needs time of its own after the fork"
+    );
+    assert!(SINGLE_AIM_MS + TAIL_MS <= total_ms, "a single run must have time for its aim");
+};
 
 /// The origin of a playback's runs.
 #[derive(Copy, Clone, PartialEq, Eq)]

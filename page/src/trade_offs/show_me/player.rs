@@ -2,12 +2,14 @@
 
 use super::timeline::Timeline;
 use crate::replay::Shared;
-use crate::replay::clock::{Msg, Opening, use_clock};
+use crate::replay::clock::use_clock;
 use crate::replay::sides::Sides;
 use crate::replay::staging::use_staged;
 use crate::shortcuts::{Listener, capture, is_inside, unclaimed_key};
 use crate::speed::use_speed;
 use session::Session;
+use session::trade_offs::FirstPlayPhase;
+use session::trade_offs::playhead::Msg;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -22,7 +24,7 @@ pub(super) struct Props {
 pub(super) fn Player(Props { playback, session, close }: &Props) -> Html {
     let (speed, set_speed) = use_speed();
     let staged = use_staged(playback, &None);
-    let clock = use_clock(&staged.playback, Opening::Playing, speed);
+    let clock = use_clock(&staged.playback, FirstPlayPhase::Playing, speed);
     let is_over = clock.position >= clock.playback.0.end_position && !clock.is_playing;
     let latest = use_mut_ref(|| is_over);
     latest.replace(is_over);

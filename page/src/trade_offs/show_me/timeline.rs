@@ -1,11 +1,12 @@
 //! The controls of a demonstration: play, step, speed, the position with its marks, and the time.
 
 use crate::playback_controls::speed_factor;
-use crate::replay::clock::{Clock, Msg};
+use crate::replay::clock::Clock;
 use crate::replay::transport::step_buttons;
 use crate::widgets::icon::icon;
 use crate::widgets::size::use_size;
 use session::Session;
+use session::trade_offs::playhead::Msg;
 use session::trade_offs::{MarkKind, TimelineMark};
 use std::rc::Rc;
 use view::format_length;
@@ -30,7 +31,7 @@ pub(super) struct Props {
 
 #[component]
 pub(super) fn Timeline(Props { clock, session, set_speed }: &Props) -> Html {
-    let Clock { playback, position, is_playing, speed, send } = clock;
+    let Clock { playback, position, is_playing, speed, send, .. } = clock;
     let track = use_node_ref();
     let (width, _) = use_size(&track);
     let marks = use_memo((playback.clone(), width), |_| {

@@ -161,6 +161,5 @@ fn amount(param: &Param, value: Value, (least, most): (i64, i64)) -> Markup {
 
 /// Formats the time of the current event.
 pub(super) fn time(session: &Session) -> String {
-    let time = session.trace.record(session.cursor()).time;
-    if time.0 == 0 { "0\u{a0}ms".to_string() } else { time.to_string() }
+    session::text::time(session.trace.record(session.cursor()).time)
 }

@@ -70,7 +70,6 @@ mod text_lesson;
 mod translation;
 mod typed_links;
 mod physical_clocks;
-mod warm_up;
 mod webkit;
 mod what_if;
 mod workers;

@@ -54,7 +54,6 @@ fn trap_after_click(page: &Page, button: &str) {
 fn broken_page() -> Page {
     let page = Page::open("#/quorum?at=4");
     page.wait_event(4);
-    // One script, because the warm-up sets attributes too.
     page.exec(&format!("{REJECT_ATTRIBUTE}; document.querySelector('[data-test=share]').click()"));
     page.wait_for(BREAKDOWN);
     page

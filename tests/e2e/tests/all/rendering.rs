@@ -40,11 +40,10 @@ fn pausing_and_resuming_starts_no_further_animation_loops() {
              await null;
            }
            for (let frame = 0; frame < 30; frame += 1) await new Promise(request);
-           // In the first frame, the story also waits once for the scene. That is no loop.
-           return Math.max(0, ...[...callbacks.values()].slice(1));
+           return Math.max(0, ...callbacks.values());
          })()",
     );
-    assert!((1..=2).contains(&most.as_u64().unwrap_or(0)), "the player and the scene: {most}");
+    assert_eq!(most, 1, "one clock serves the player, the scene and the story");
 }
 
 #[test]
@@ -155,4 +154,30 @@ fn no_style_rule_restyles_the_page_whenever_an_element_is_added() {
         let is_common = ["*", "span", "button", "div", "p", "li", "g", "path"].contains(&last);
         assert!(!(is_common && selector.contains(')')), "{selector}");
     }
+}
+
+#[test]
+fn the_card_and_the_address_follow_the_frame_of_the_scene() {
+    let page = Page::open("#/quorum?at=20");
+    page.wait_until("the card's code", "patternscope.has('trade-offs')");
+    page.wait_still("[data-test=stage] .scene");
+    let without_a_frame = page.exec(
+        "return (async () => {
+           const find = (css) => document.querySelector(css);
+           const request = window.requestAnimationFrame;
+           const held = [];
+           window.requestAnimationFrame = (callback) => held.push(callback);
+           find('[data-test=\"key-r+1\"]').click();
+           while (!/4\\s\\+\\s3/.test(find('.stage .scene').textContent)) {
+             await new Promise((done) => setTimeout(done, 5));
+           }
+           const seen = [find('#key-r').textContent, !!find('[data-test=change]'), location.hash];
+           window.requestAnimationFrame = request;
+           held.forEach((callback) => requestAnimationFrame(callback));
+           return seen;
+         })()",
+    );
+    assert_eq!(without_a_frame, serde_json::json!(["4", false, "#/quorum?at=20"]));
+    page.wait_for("[data-test=change]");
+    assert!(page.link().contains("r=4"));
 }

@@ -163,7 +163,7 @@ impl Timeline<'_> {
 
     fn bar(&self, term: &Term, rect: Rect) -> Item {
         let ink = term.holder.map_or(Color::Warn, color);
-        let used = Rect { width: self.x(term.end()) - rect.x, ..rect };
+        let used = Rect { width: self.rect_between(term.from, term.end()).width, ..rect };
         let mut names = term.holder.map_or(vec!["waits".to_string()], |holder| {
             vec![node(holder), letter(holder.0).to_string()]
         });
@@ -171,7 +171,7 @@ impl Timeline<'_> {
             names.insert(0, format!("{}, for {}", names[0], seconds(term.to.since(term.from))));
         }
         // Put the name before or after the needle, so that the needle never crosses it.
-        let needle = self.x(self.ctx.shot.now()).max(used.x).min(used.right());
+        let needle = self.x(self.ctx.shot.now()).clamp(used.x, used.right());
         let (before, after) = (needle - used.x, used.right() - needle);
         let (left, max_width) =
             if before >= after.min(60.0) { (used.x, before) } else { (needle, after) };

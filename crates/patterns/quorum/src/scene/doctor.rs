@@ -87,7 +87,7 @@ pub(super) fn items(ctx: &SceneContext<'_>, side: OpKind) -> Vec<Item> {
 fn clinic_label(ctx: &SceneContext<'_>, side: OpKind, doctor: &Item) -> Option<Item> {
     let caption = format!("at {}", clinic(ctx.requests.clinic(side)?));
     let margin = text::width(&caption, MIN_FONT_SIZE) / 2.0 + 2.0;
-    let x = doctor.bounds.center().x.max(margin).min(ctx.layout.room.area().width - margin);
+    let x = doctor.bounds.center().x.clamp(margin, ctx.layout.room.area().width - margin);
     let label =
         Shape::centered_label(Point::new(x, doctor.bounds.bottom() + 10.0), caption, MIN_FONT_SIZE);
     Some(Item::of_text(format!("{}-place", doctor.key), label.fill(color(side))))

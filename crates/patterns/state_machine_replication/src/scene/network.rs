@@ -73,7 +73,7 @@ impl PartitionLine {
             let far = end.toward(ring.center(), -reach / end.distance(ring.center()).max(1.0));
             let floor = if ctx.layout.is_narrow() { 182.0 } else { ring.bottom() + 50.0 };
             let right = (ring.right() + 36.0).min(ctx.layout.room.area().right() - 4.0);
-            Point::new(far.x.max(ring.x - 36.0).min(right), far.y.max(4.0).min(floor))
+            Point::new(far.x.clamp(ring.x - 36.0, right), far.y.clamp(4.0, floor))
         };
         let tail = |end: Point, other: Point| match beside_sensor(ctx, end) {
             // The other end does not pass the second sensor, so this one runs in front of both.

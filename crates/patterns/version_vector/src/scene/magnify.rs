@@ -6,7 +6,7 @@ use lesson::draw::{Geometry, Item, Point, Rect, Shape};
 /// Never shrinks them, because their text may already have the minimum size.
 pub(super) fn magnified(mut items: Vec<Item>, area: Rect, max_zoom: f64) -> Vec<Item> {
     let Some(all) = items.iter().filter_map(extent).reduce(Rect::union) else { return items };
-    let zoom = (area.width / all.width).min(area.height / all.height).max(1.0).min(max_zoom);
+    let zoom = (area.width / all.width).min(area.height / all.height).clamp(1.0, max_zoom);
     let (from, to) = (all.center(), area.center());
     let map = |at: Point| to.offset((at.x - from.x) * zoom, (at.y - from.y) * zoom);
     items.iter_mut().for_each(|item| transform(item, &map, zoom));

@@ -20,9 +20,9 @@ use std::rc::Rc;
 use view::narration::first_sentence;
 
 /// The time that is set aside for a run that goes on from its stop to its outcome.
-const TAIL_MS: f64 = 6_000.0;
+pub(crate) const TAIL_MS: f64 = 6_000.0;
 /// The largest share of the time that the events before the fork may take.
-const SHARED_SHARE: f64 = 0.36;
+pub(crate) const SHARED_SHARE: f64 = 0.36;
 
 /// The events of one run that are played.
 pub(crate) struct PlayedRun<'r> {

@@ -91,7 +91,8 @@
         drawn = scene;
         stage.innerHTML = scene.svg;
         settings.querySelector('strong')?.remove();
-        settings.lastChild.insertAdjacentHTML('beforebegin', scene.verdict);
+        const more = settings.querySelector('.more-settings');
+        (more ?? settings).insertAdjacentHTML(more ? 'beforebegin' : 'beforeend', scene.verdict);
       }
       if (scene) stage.firstChild.setAttribute('viewBox', viewBox);
     });

@@ -21,12 +21,12 @@
     }
 
     // Staying on the home page counts as interest in every picture, which is small, and in the
-    // lesson that the page suggests.
+    // lesson of the first scenario.
     const stay = () => {
       const home = document.querySelector(':root:not(.away) #home');
       if (!home || savesData()) return;
       for (const card of home.querySelectorAll('a.entry')) window.firstPaint?.download(card.hash);
-      prefetch(home.querySelector('a.go'));
+      prefetch(home.querySelector('a.scenario'));
     };
     const whenIdle = () =>
       window.requestIdleCallback ? requestIdleCallback(stay, { timeout: IDLE_MS }) : stay();

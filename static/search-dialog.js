@@ -15,6 +15,8 @@ const GROUPS = {
 };
 // Number of results that a group shows before "Show more".
 const GROUP_SIZE = 2;
+// Number of frames that the page takes to replace one run's text with another's.
+const ARRIVAL_FRAMES = 8;
 // A static page is a file beside the lab.
 const LAB = document.body.matches('.document') ? './index.html' : '';
 
@@ -210,6 +212,14 @@ function expand(more) {
   input.focus();
 }
 
+/**
+ * Asks for the focus to move to a result in a lesson. The other pages move it themselves.
+ * @param {HTMLAnchorElement} link
+ */
+function focusResult(link) {
+  window.focusOnArrival?.(/[?&]tab=/.test(link.hash) ? '.drawer-body' : '.column h2', ARRIVAL_FRAMES);
+}
+
 input.addEventListener('input', update);
 input.addEventListener('keydown', (event) => {
   if (event.isComposing) return;
@@ -227,6 +237,7 @@ list.addEventListener('pointermove', ({ target }) => {
 });
 dialog.addEventListener('click', ({ target, ctrlKey, metaKey, shiftKey }) => {
   const isFollowed = target.closest('a') && !ctrlKey && !metaKey && !shiftKey;
+  if (isFollowed) focusResult(target.closest('a'));
   if (target.matches('.search-more')) expand(target);
   // A click on the backdrop has the dialog as its target.
   else if (isFollowed || target === dialog || closeButton.contains(target)) dialog.close();
@@ -240,6 +251,6 @@ dialog.addEventListener('close', () => {
   const buttons = [...document.querySelectorAll('.search-button')];
   const target = opener?.isConnected ? opener : buttons.find((button) => button.offsetParent);
   // A page that a result has opened may have the focus already.
-  if (!dialog.open && !document.querySelector('main :focus')) target?.focus({ preventScroll: true });
+  if (!dialog.open && !document.querySelector('main :focus, [data-arrived]')) target?.focus({ preventScroll: true });
 });
 addEventListener('hashchange', () => dialog.close());

@@ -4,6 +4,7 @@
 //! A lesson announces its name and its part, and leaves the focus on the next thing to press. A
 //! page that is read from its top moves the focus to its heading.
 
+use crate::browser::find;
 use crate::focus::expect_heading;
 use crate::stage::announcer::focused_control;
 use crate::widgets::live_region::LiveRegion;
@@ -69,7 +70,8 @@ pub fn Arrival(Props { session }: &Props) -> Html {
             // Each new run of a presentation is briefly not presented.
             if announced.replace(name.clone()) != name {
                 let session = latest.borrow().clone();
-                tell.set(name.map(|name| name + &current_part(&session)).unwrap_or_default());
+                let whole = name.map(|name| name + &open_tab() + &current_part(&session));
+                tell.set(whole.unwrap_or_default());
             }
         });
         move || drop(delay)
@@ -94,6 +96,12 @@ fn page_name(session: &Session) -> Option<String> {
         "Story"
     };
     Some(format!("{}. {mode}.", session.declared.about.title))
+}
+
+/// Names the drawer's open tab, after a space.
+fn open_tab() -> String {
+    let title = find(".drawer-head h2").and_then(|it| it.text_content());
+    title.map(|title| format!(" {title} is open.")).unwrap_or_default()
 }
 
 /// Returns the number and the text of the part that is showing, after a space.

@@ -119,6 +119,14 @@ fn focus_heading(selector: &str) -> bool {
     focus(&heading)
 }
 
+/// Focuses the next thing to press if nothing visible has the focus. A screen reader would
+/// otherwise be silent.
+pub fn ensure() {
+    if !is_present("body :focus:not(dialog *)") {
+        advance();
+    }
+}
+
 /// Asks for the focus to move to the next menu of a selection, which may still be loading.
 pub fn expect_menu() {
     IS_MENU_EXPECTED.set(true);

@@ -4,6 +4,7 @@
 
 use crate::app::navigate;
 use crate::browser::focus;
+use crate::drawer::{self, Layout, use_drawer};
 use crate::help::Help;
 use crate::lazy::{Lazy, LazyView};
 use crate::panel::Panel;
@@ -43,7 +44,7 @@ pub fn header(panel: &Panel, modes: &Modes) -> Html {
     let about = panel.session.declared.about;
     html! {
         <header class="top">
-            { skip_button() }
+            <SkipButton />
             { brand() }
             <span class="slash" aria-hidden="true">{ "/" }</span>
             <div class="title-and-modes">
@@ -62,11 +63,24 @@ pub fn header(panel: &Panel, modes: &Modes) -> Html {
     }
 }
 
-/// The button that leads the keyboard past the story.
-pub fn skip_button() -> Html {
+/// The button that leads the keyboard past the story: to the stage, or to a tab of the drawer that
+/// covers it. The usual skip link (`href="#stage"`) would not work, because the page parses the URL
+/// fragment as the link to a run.
+#[component]
+pub fn SkipButton() -> Html {
+    let covering = use_drawer().filter(|it| it.layout() == Layout::Enlarged);
+    let place = covering.and_then(|it| it.tab()).map_or("the stage", drawer::label);
+    let onclick = |_: MouseEvent| {
+        let targets = [
+            ".values-body [tabindex='0']",
+            ".enlarged .drawer-body",
+            "[data-test=stage], .show-title",
+        ];
+        let _ = targets.into_iter().any(focus);
+    };
     html! {
-        <button class="button skip" data-test="skip" onclick={|_: MouseEvent| focus_stage()}>
-            { "Skip to the stage" }</button>
+        <button class="button skip" data-test="skip" {onclick}>
+            { format!("Skip to {place}") }</button>
     }
 }
 
@@ -209,12 +223,6 @@ pub fn PresentButton(PresentProps { present }: &PresentProps) -> Html {
             onclick={present.reform(|_: MouseEvent| ())}>{ icon("screen") }
             <span>{ "Present" }</span></button>
     }
-}
-
-/// Moves the focus past the story to the stage. The usual skip link (`href="#stage"`) would not
-/// work, because the page parses the URL fragment as the link to a run.
-fn focus_stage() {
-    focus("[data-test=stage], .show-title");
 }
 
 /// The button that opens the search. `static/search-button.js` handles its clicks, and has no

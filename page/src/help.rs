@@ -23,7 +23,7 @@ pub fn open_help() {
 }
 
 /// The help dialog. The browser traps the focus, closes the dialog on Escape and restores the
-/// focus.
+/// focus, if an element had it.
 #[component]
 pub fn Help() -> Html {
     let handler = use_callback((), move |key: String, ()| {
@@ -36,7 +36,8 @@ pub fn Help() -> Html {
     use_keys(handler);
     let close = |_: MouseEvent| dialog().iter().for_each(HtmlDialogElement::close);
     html! {
-        <dialog id={DIALOG_ID} class="sheet" aria-labelledby="keys-title" data-test="keys">
+        <dialog id={DIALOG_ID} class="sheet" aria-labelledby="keys-title" data-test="keys"
+            onclose={|_: Event| crate::focus::ensure()}>
             <div class="title">
                 <h2 id="keys-title">{ "Keyboard" }</h2>
                 <button class="button square small bare" aria-label="Close" onclick={close}>

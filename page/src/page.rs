@@ -45,6 +45,7 @@ pub fn Page(props: &Props) -> Html {
     let aside = use_aside(&panel);
     let presenting = use_state(|| false);
     let (shows_diagram, hides_scene) = (use_state(|| false), use_state(|| false));
+    let shows_settings = use_state(|| false);
     use_move_on(session, *aside, &drawer);
     use_needed_tab(session, &drawer);
     use_requested_values(&panel, &drawer);
@@ -90,10 +91,11 @@ pub fn Page(props: &Props) -> Html {
         return code::draw(props);
     }
     let leave = {
-        let states = [&presenting, &shows_diagram, &hides_scene].map(UseStateHandle::setter);
+        let states = [&presenting, &shows_diagram, &hides_scene, &shows_settings];
+        let states = states.map(UseStateHandle::setter);
         Callback::from(move |()| states.iter().for_each(|state| state.set(false)))
     };
-    let presenter = Presenter { leave, shows_diagram, hides_scene };
+    let presenter = Presenter { leave, shows_diagram, hides_scene, shows_settings };
     let is_showing = session.settings().demonstration_spec().is_some();
     let is_live = session.live().is_some() && !(*presenting && is_showing);
     let send = if *presenting { uncovering(&panel) } else { props.send.clone() };

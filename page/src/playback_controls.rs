@@ -7,6 +7,7 @@ use crate::drawer::DrawerButton;
 use crate::panel::Panel;
 use crate::stage::subtitle::time;
 use crate::widgets::icon::icon;
+use crate::widgets::live_region::timeline_speech;
 use crate::widgets::undo::UndoButton;
 use lesson::SortedSet;
 use lesson::run::trace::RecordKind;
@@ -132,11 +133,12 @@ fn scrubber(panel: &Panel) -> Html {
     // Set `--done` on the input, not on its parent, or every step would restyle all the marks.
     let done = format!("--done:{}%", percent(cursor, last));
     let text = format!("event {cursor} of {last}: {}", session.trace.record(cursor).text);
+    let (now, text) = timeline_speech((!session.transport.can_pause()).then_some(text));
     html! {
         <div class="scrub">
             <input type="range" style={done} min="0" max={last.to_string()} step="1"
                 value={cursor.to_string()} {oninput} aria-label="Event" aria-valuetext={text}
-                data-test="scrub" />
+                aria-valuenow={now} data-test="scrub" />
             <Marks all={marks(session)} {last} />
             <p class="where" data-test="position">{ format!("event {cursor} / {last}") }</p>
         </div>

@@ -1,6 +1,7 @@
-//! Presentation mode, for a projector: the title and the buttons, the main settings, the scene at
-//! full width, and the story's text. The scene's text has a minimum size, and the story's text
-//! shrinks to fit. The keys are in `presenter.rs`, and the layout is in `present.css`.
+//! Presentation mode, for a projector: the title and the buttons, the scene at full width, and the
+//! story's text. The main settings come on request, and give way to each new question. The scene's
+//! text has a minimum size, and the story's text shrinks to fit. The keys are in `presenter.rs`,
+//! and the layout is in `present.css`.
 
 use super::presenter::{Clicker, Presenter};
 use super::stage::subtitle::subtitle;
@@ -9,18 +10,23 @@ use super::story::{current_part, next_button, progress};
 use super::widgets::scroll::scroll_into_view;
 use super::widgets::size::use_size;
 use crate::break_it::change_card;
-use crate::browser::adopt_base_styles;
+use crate::browser::{adopt_base_styles, find, focus, is_present};
+use crate::free_play::icons::outline;
 use crate::lazy::{Lazy, LazyView, lazy, trade_off};
 use crate::measure::place::values_cover;
 use crate::playback_controls::step_buttons;
+use crate::stage::key_settings::has_key_settings;
 use crate::stage::{mechanism_class, narrator_class};
 use crate::trade_offs::Part;
 use crate::what_if::what_if_card;
+use session::Session;
 use web_sys::Element;
 use yew::prelude::*;
 
 /// Text scale factors. The first at which the text fits is used.
 const TEXT_SCALES: [&str; 4] = ["1", ".92", ".84", ".76"];
+
+const SLIDERS_ICON: &str = "M2 5h6m4 0h2M2 11h2m4 0h6M10 3a2 2 0 1 0 .01 0zM6 9a2 2 0 1 0 .01 0z";
 
 /// Minimum font size in the scene, in CSS pixels.
 pub const SCENE_TEXT_PX: f64 = 20.0;
@@ -77,6 +83,10 @@ fn Lecture(Props { run, presenter }: &Props) -> Html {
             scroll_into_view(".speech .verdict", (0.0, 12.0));
         }
     });
+    let has_settings = has_key_settings(session);
+    let shows_settings = has_settings && *presenter.shows_settings;
+    use_settings_on_request(session, &presenter.shows_settings);
+    let settings_button = has_settings.then(|| settings_button(&presenter.shows_settings));
     let leave_button = leave_button(&presenter.leave);
     let shows_diagram = *presenter.shows_diagram;
     let ((view, switch_label), presenter) = (presenter.view(), presenter.clone());
@@ -89,11 +99,16 @@ fn Lecture(Props { run, presenter }: &Props) -> Html {
             </div>
         };
     }
-    let title =
-        session.story().experiment().filter(|_| !session.story().hides_story()).map(|it| it.title);
+    let title = session.story().experiment().filter(|_| !session.story().hides_story()).map(|it| it.title);
+    let class = classes!(
+        "lecture",
+        shows_settings.then_some("with-settings"),
+        session.story().question().map(|_| "asking"),
+        mechanism_class(session),
+        narrator_class(session),
+    );
     html! {
-        <div class={classes!("lecture", mechanism_class(session), narrator_class(session))}
-            data-test="lecture" data-view={view}>
+        <div {class} data-test="lecture" data-view={view}>
             <main class="run">
                 <h1 class="hidden">{ session.declared.about.title }</h1>
                 <Stage text_px={SCENE_TEXT_PX} ..run.clone() />
@@ -125,11 +140,47 @@ fn Lecture(Props { run, presenter }: &Props) -> Html {
                     <button class="button" data-test="lecture-view" aria-keyshortcuts="D"
                         onclick={move |_: MouseEvent| presenter.switch_view()}>
                         { switch_label }</button>
+                    { for settings_button }
                     { leave_button }
                 </div>
             </aside>
         </div>
     }
+}
+
+fn settings_button(is_shown: &UseStateHandle<bool>) -> Html {
+    let (was_shown, show) = (**is_shown, is_shown.setter());
+    html! {
+        <button class="button slide-settings" data-test="slide-settings" aria-keyshortcuts="S"
+            title="S" aria-expanded={was_shown.to_string()}
+            onclick={move |_: MouseEvent| show.set(!was_shown)}>
+            { outline(SLIDERS_ICON) }{ "Settings" }</button>
+    }
+}
+
+/// Hides the settings for each new question, unless a change of theirs has raised it. The focus
+/// goes to their row and not to a field, which would take the arrow keys of a clicker.
+#[hook]
+fn use_settings_on_request(session: &Session, is_shown: &UseStateHandle<bool>) {
+    let question = session.story().question().map(|(part, _)| part.name);
+    let (earlier, show) = (use_mut_ref(|| None), is_shown.setter());
+    use_effect_with((question, session.link.params.clone()), move |(question, settings)| {
+        let is_same_run = earlier.replace(Some(settings.clone())).as_ref() == Some(settings);
+        if question.is_some() && is_same_run {
+            show.set(false);
+        }
+    });
+    use_effect_with(**is_shown, |&is_shown| {
+        if let Some(row) = find(".with-settings .key-settings") {
+            row.set_tab_index(-1);
+            let _ = row.focus();
+        }
+        move || {
+            if is_shown && is_present(".key-settings:focus-within, :root:not(:focus-within)") {
+                focus("[data-test=next-stop]");
+            }
+        }
+    });
 }
 
 /// Picks the largest scale at which the story's text fits. If none fits, sets `data-tall`, which

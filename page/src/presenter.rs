@@ -4,6 +4,7 @@
 use crate::app::navigate;
 use crate::shortcuts::{capture, is_inside, unclaimed_key};
 use crate::stage::Props as Run;
+use crate::stage::key_settings::has_key_settings;
 use gloo_timers::callback::Timeout;
 use session::Action;
 use web_sys::HtmlElement;
@@ -22,6 +23,8 @@ pub struct Presenter {
     pub shows_diagram: UseStateHandle<bool>,
     /// Whether a diagram that is shown replaces the scene.
     pub hides_scene: UseStateHandle<bool>,
+    /// Whether a slide has its row of settings. Free play always has it.
+    pub shows_settings: UseStateHandle<bool>,
 }
 
 impl Presenter {
@@ -123,6 +126,7 @@ impl Props {
         let is_over = session.cursor() == session.trace.last() && !session.is_playing();
         let has_next = session.live().is_some() || session.follows_story() || !is_over;
         let has_parts = session.live().is_none() && session.exercise().is_none();
+        let has_settings = has_parts && !session.story().shows_closing_page() && has_key_settings(session);
         match key {
             // A demonstration has its own keys.
             _ if session.settings().demonstration_spec().is_some() => return false,
@@ -132,6 +136,10 @@ impl Props {
             {
                 send.emit(Action::ClearSelectionOrCut);
             }
+            "Escape" if has_settings && *presenter.shows_settings => {
+                presenter.shows_settings.set(false);
+            }
+            "s" | "S" if has_settings => presenter.shows_settings.set(!*presenter.shows_settings),
             "Escape" => presenter.leave.emit(()),
             "d" | "D" => presenter.switch_view(),
             " " if session.acting().runs_until_paused() || !has_next => {

@@ -52,6 +52,7 @@ pub const SHORTCUTS: [(&str, &[Line]); 3] = [
             (&["X"], "put a cut at this event, take it away"),
             (&["F"], "present: large, for a projector"),
             (&["D"], "while presenting: scene, both, diagram"),
+            (&["S"], "while presenting: show, hide the settings"),
             (&["←", "→", "page ↑", "page ↓"], "while presenting: one part back, on"),
             (&["shift ←", "shift →"], "while presenting: one step back, on"),
             (&["B", "."], "while presenting: a blank screen"),

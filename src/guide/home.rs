@@ -1,6 +1,6 @@
-//! Renders the home page: the headline, the main button ("Start with" or "Continue with"), an
-//! animated scene in which the reader can crash a node, a card for each pattern, and links to the
-//! guide. The tagline's text is in `assemble.rs`.
+//! Renders the home page: the headline, "Continue with" for a reader who returns, the three
+//! scenarios, an animated scene in which the reader can crash a node, a card for each pattern, and
+//! links to the guide. The tagline's text is in `assemble.rs`.
 
 mod cards;
 mod flipbook;
@@ -8,6 +8,7 @@ mod live;
 mod footer_links;
 mod numbering;
 mod rows;
+mod scenarios;
 
 pub use cards::{Entry, entries, hook};
 pub use live::{LIVE, LIVE_PATTERN, live_scene};
@@ -106,8 +107,9 @@ pub fn home_with_challenges(
         div.hero {
             h1 { (HEADLINE) }
             div.way-in {
-                p { (TAGLINE) } (search::button(SEARCH_LABEL)) (start_button(&cards, recent))
+                p { (TAGLINE) } (search::button(SEARCH_LABEL)) (continue_button(&cards, recent))
             }
+            (scenarios::scenarios(&cards))
             div.live data-picture=(LIVE) data-test="live" { (PreEscaped(picture(LIVE))) }
         }
         div.catalog data-test="catalog" {
@@ -140,27 +142,24 @@ fn lesson_section(card: &Card, lesson: &TextLesson) -> Section<Markup> {
     Section { width, content }
 }
 
-/// Renders the main button. It continues the most `recent` story that is in progress, or else
-/// starts the first one that is new. Renders nothing if all stories are finished.
-fn start_button(cards: &[Card], recent: &[&str]) -> Markup {
+/// Renders the button that continues the most `recent` story in progress, or else starts the first
+/// one that is new. Renders nothing on a first visit, or if all stories are finished.
+fn continue_button(cards: &[Card], recent: &[&str]) -> Markup {
     let is_new = |card: &&Card| card.progress == StoryProgress::New;
     let by_recency =
         recent.iter().flat_map(|name| cards.iter().find(|it| it.entry.pattern == *name));
     let begun =
         by_recency.chain(cards).find(|card| matches!(card.progress, StoryProgress::Begun(..)));
     let is_first_visit = cards.iter().all(|card| is_new(&card));
+    let next = begun.or_else(|| cards.iter().find(is_new)).filter(|_| !is_first_visit);
     html! {
-        @if let Some(card) = begun.or_else(|| cards.iter().find(is_new)) {
-            @let href = format!("#{}", card.link);
-            a.button.go.primary[!is_first_visit] href=(href) data-test="start" {
+        @if let Some(card) = next {
+            a.button.go.primary href={ "#" (card.link.to_string()) } data-test="start" {
                 @if let StoryProgress::Begun(part, total) = card.progress {
                     strong { "Continue with " (card.title) }
                     span { (part_number(card.entry.pattern, part, total)) }
                 } @else {
-                    strong {
-                        @if is_first_visit { "Start with " } @else { "Go on with " }
-                        (card.title)
-                    }
+                    strong { "Go on with " (card.title) }
                 }
             }
         }

@@ -46,7 +46,7 @@ use view::Target;
 pub use self::measure::{found_run, jobs};
 pub use inspection::{blame, columns, verdict};
 pub use opening::{page_names, target_text};
-pub use settings::change;
+pub use settings::{change, shortcut};
 pub use story::{announcer, predictions, tour};
 pub use teaching::exercise::controls;
 pub use teaching::{draft, notes};
@@ -70,7 +70,6 @@ pub use acting::tasks::{AuthorBoundaries, AuthorshipTracker};
 pub use opening::reason::GuideReference;
 pub use opening::shared_view::SharedView;
 pub use playback::live_picture::LivePicture;
-pub use playback::paced::Reducer;
 pub use playback::{
     clip, displayed_run::ViewOptions, footage, narrator::NarrationSource, narrator::Subtitle,
 };

@@ -34,7 +34,8 @@ pub fn shown_place<'d>(drawer: &'d Drawer, session: &Session) -> Option<&'d Plac
     drawer.open().filter(|place| is_offered(place.tab, session))
 }
 
-fn label(tab: Tab) -> &'static str {
+/// Returns the name of `tab`.
+pub fn label(tab: Tab) -> &'static str {
     match tab {
         Tab::Diagram => "Diagram",
         Tab::Algorithm => "Algorithm",

@@ -5,6 +5,7 @@ use super::icons::{glyph, tone};
 use crate::panel::Panel;
 use crate::playback_controls::{buttons, play_button};
 use crate::text::prose;
+use crate::widgets::live_region::timeline_speech;
 use crate::widgets::size::use_size;
 use lesson::live::{ActionStyle, LiveRun, duration};
 use lesson::run::trace::RecordKind;
@@ -176,11 +177,13 @@ fn scrubber(panel: &Panel, run: &LiveRun, clock: LiveClock) -> Html {
     let marks = run.journal.timeline_marks(clock.latest_reached).rev().take(MARKS_MAX);
     let marks: Vec<_> = marks.map(|(time, style)| (step_of(time), style)).collect();
     let done = format!("--done:{}%", percent(step_of(clock.now)));
+    let resting_at = (!panel.session.is_playing()).then(|| duration(Span(clock.now.0)));
+    let (now, spoken) = timeline_speech(resting_at);
     html! {
         <div class="scrub">
             <input type="range" style={done} min="0" step="5"
                 max={STEPS.to_string()} value={step_of(clock.now).to_string()} {oninput}
-                aria-label="Time" aria-valuetext={duration(Span(clock.now.0))} data-test="scrub" />
+                aria-label="Time" aria-valuenow={now} aria-valuetext={spoken} data-test="scrub" />
             <Marks {marks} />
         </div>
     }

@@ -7,6 +7,7 @@ use crate::panel::Panel;
 use crate::story::{announcement, notes};
 use crate::text::{capitalize, prose, time};
 use crate::widgets::icon::icon;
+use crate::widgets::live_region::LiveRegion;
 use crate::widgets::player::reduced_motion;
 use patternscope::guide::Page;
 use patternscope::guide::reasons::{Explanation, explanation};
@@ -39,8 +40,7 @@ pub fn Reason(panel: &Panel) -> Html {
                     data-test="close-reason" onclick={close}>{ icon("cross") }</button>
                 { entry.as_ref().as_ref().map_or_else(unknown, banner) }
                 if entry.as_ref().as_ref().is_none_or(Explanation::has_run) {
-                    <p class="why-moment" role="status" data-test="moment">
-                        { moment(panel, event) }</p>
+                    { moment(panel, event) }
                 }
             </section>
             { announcement(panel) }
@@ -72,19 +72,32 @@ fn unknown() -> Html {
     html! { <h2>{ "The guide has no entry for this link" }</h2> }
 }
 
-/// Says whether the event that shows the reason is on the screen, or else links to it.
+/// Says whether the event that shows the reason is on the screen, or else links to it. The live
+/// region is apart, because a screen reader leaves a button out of an announcement.
 fn moment(panel: &Panel, event: u32) -> Html {
+    const SHOWN: &str = "The picture shows it now.";
     let session = &panel.session;
-    if session.cursor() == event {
-        return html! { <b>{ "The picture shows it now." }</b> };
-    }
+    let at = time(session.trace.record(event).time);
+    let (before, after) = if session.cursor() < event {
+        ("The run stops at ", ", where it shows this.")
+    } else {
+        ("The run showed it at ", ".")
+    };
+    let is_shown = session.cursor() == event;
+    let spoken = if is_shown { SHOWN.to_string() } else { format!("{before}{at}{after}") };
     html! {
         <>
-            { if session.cursor() < event { "The run stops at " } else { "The run showed it at " } }
-            <span class="inline" role="button" tabindex="0"
-                onclick={panel.on(Action::GoToEvent(event))}>
-                { time(session.trace.record(event).time) }</span>
-            { if session.cursor() < event { ", where it shows this." } else { "." } }
+            <p class="why-moment" data-test="moment">
+                if is_shown {
+                    <b>{ SHOWN }</b>
+                } else {
+                    { before }
+                    <span class="inline" role="button" tabindex="0"
+                        onclick={panel.on(Action::GoToEvent(event))}>{ at }</span>
+                    { after }
+                }
+            </p>
+            <LiveRegion text={spoken} test="moment-news" />
         </>
     }
 }

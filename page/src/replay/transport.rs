@@ -6,6 +6,7 @@ use crate::playback_controls::speed_list;
 use crate::text;
 use crate::widgets::icon::icon;
 use session::trade_offs::playhead::Msg;
+use crate::widgets::live_region::timeline_speech;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -19,13 +20,15 @@ pub(super) fn transport(clock: &Clock, set_speed: Callback<u16>) -> Html {
         let step = event.target_unchecked_into::<HtmlInputElement>().value_as_number();
         Msg::Seek(positions[last.min(step as usize)])
     });
+    let resting_at = (!clock.is_playing).then(|| format!("{time} {}", words(clock)));
+    let (now, spoken) = timeline_speech(resting_at);
     let (label, sign) = if clock.is_playing { ("Pause", "pause") } else { ("Play", "play") };
     html! {
         <div class="transport recorded" role="group" aria-label="Playback">
             <div class="scrub">
                 <input type="range" style={format!("--done:{}%", step * 100 / last)} min="0"
                     max={last.to_string()} value={step.to_string()} {oninput} aria-label="Time"
-                    aria-valuetext={format!("{time} {}", words(clock))} data-test="scrub" />
+                    aria-valuenow={now} aria-valuetext={spoken} data-test="scrub" />
             </div>
             <div class="buttons">
                 <button class="button play" aria-label={label} title={label} data-test="play"

@@ -1,7 +1,7 @@
 //! The row above the scene with the pattern's most important settings, a live verdict that sums up
 //! their effect, and **More settings**. A number gets − and + buttons, a slider or a text field,
 //! depending on its range. An exercise hides the settings, and a phone shortens the verdict. A
-//! chapter without settings links to the chapter that has them.
+//! first chapter that lacks a main setting has a button to it, in place of **More settings**.
 //!
 //! The values are no live regions, because the card announces a change.
 
@@ -14,9 +14,10 @@ use crate::widgets::field::{Editor, STOPS_MAX, choice, off_switch, slider, switc
 use crate::widgets::icon::icon;
 use crate::widgets::typed_setting::TypedSetting;
 use lesson::draw::Color;
-use lesson::link::Link;
 use lesson::text::capitalize;
 use lesson::{Choice, Kind, Param, Switch, Value, Values};
+use session::Session;
+use session::shortcut::SettingsShortcut;
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -38,20 +39,16 @@ pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
     html! {
         <div class={classes!("key-settings", fields)} data-test="key-settings">
             <Settings panel={panel.clone()} {shown} />
-            if let Some((text, color)) = verdict {
-                <strong data-test="live-verdict"
-                    style={format!("color:var({})", color.css_variable())}>
-                    { match color {
-                        Color::Answer => icon("check"),
-                        Color::Bad => icon("cross"),
-                        _ => html! {},
-                    } }
-                    { clauses(&text) }
-                </strong>
-            }
-            <MoreSettings way_to_settings={session.settings().key_settings_shortcut()} />
+            <RowEnd {verdict} shortcut={SettingsShortcut::of(session)} />
         </div>
     }
+}
+
+/// Whether the row has a setting to change.
+pub fn has_key_settings(session: &Session) -> bool {
+    let (declared, shown) = (&session.declared, session.settings().key_settings());
+    let mut params = shown.iter().filter_map(|(name, _)| declared.params.get(name));
+    params.any(|param| param.applies(&declared.values))
 }
 
 /// Adds `warning` to a green verdict, which covers only one aspect. If the row has no room for
@@ -69,24 +66,42 @@ fn qualified(verdict: &str, color: Color, warning: Option<Warning>) -> (String, 
 }
 
 #[derive(Properties, PartialEq)]
-struct MoreProps {
-    /// The label and the link that lead to the main settings, if this chapter has none.
-    way_to_settings: Option<(String, Link)>,
+struct RowEndProps {
+    verdict: Option<(String, Color)>,
+    shortcut: Option<SettingsShortcut>,
 }
 
+/// The verdict, and the way to the settings that the row lacks. A slide and an embed have no
+/// drawer, and only the verdict.
 #[component]
-fn MoreSettings(MoreProps { way_to_settings }: &MoreProps) -> Html {
-    let Some(drawer) = use_drawer() else { return html! {} };
+fn RowEnd(RowEndProps { verdict, shortcut }: &RowEndProps) -> Html {
+    let drawer = use_drawer();
     // A worksheet's item is one chapter.
-    if let Some((label, link)) = way_to_settings.as_ref().filter(|_| tab().is_last_item().is_none())
-    {
-        return html! {
-            <a class="more-settings" href={href(link)} data-test="to-key-settings">{ label }</a>
-        };
-    }
+    let shortcut = shortcut.as_ref().filter(|_| drawer.is_some() && tab().is_last_item().is_none());
     html! {
-        <button class="more-settings" data-test="more-settings"
-            onclick={on_show(&drawer, Tab::Settings)}>{ "More settings" }</button>
+        <>
+            if let Some(SettingsShortcut { label, link, setting }) = shortcut {
+                // `static/arrival-focus.js` moves the focus.
+                <a class="to-settings" href={href(link)} data-test="to-key-settings"
+                    data-focus={format!("[data-setting={setting}] :enabled")}>
+                    { label }{ icon("right") }</a>
+            }
+            if let Some((text, color)) = verdict {
+                <strong data-test="live-verdict"
+                    style={format!("color:var({})", color.css_variable())}>
+                    { match color {
+                        Color::Answer => icon("check"),
+                        Color::Bad => icon("cross"),
+                        _ => html! {},
+                    } }
+                    { clauses(text) }
+                </strong>
+            }
+            if let Some(drawer) = drawer.filter(|_| shortcut.is_none()) {
+                <button class="more-settings" data-test="more-settings"
+                    onclick={on_show(&drawer, Tab::Settings)}>{ "More settings" }</button>
+            }
+        </>
     }
 }
 
@@ -150,7 +165,8 @@ fn setting(panel: &Panel, param: &Param, label: &'static str, changed: &[&str]) 
                 };
                 let can_step = (least..=most).contains(&next);
                 html! {
-                    <button aria-label={format!("{verb} {label}")} data-test={format!("{id}{by:+}")}
+                    <button aria-label={format!("{verb} {label}, now {}", param.text(value))}
+                        data-test={format!("{id}{by:+}")}
                         aria-disabled={(!can_step).then_some("true")}
                         onclick={can_step.then_some(onclick)}>
                         { sign }</button>

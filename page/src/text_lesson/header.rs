@@ -2,7 +2,7 @@
 
 use super::reader::Reader;
 use crate::clipboard::copy;
-use crate::header::{PresentButton, brand, search_button, skip_button};
+use crate::header::{PresentButton, SkipButton, brand, search_button};
 use crate::help::Help;
 use crate::share::links::url;
 use yew::prelude::*;
@@ -11,7 +11,7 @@ pub(super) fn header(reader: &Reader, present: Callback<()>) -> Html {
     html! {
         <header class="top">
             if reader.part().is_some() {
-                { skip_button() }
+                <SkipButton />
             }
             { brand() }
             <span class="slash" aria-hidden="true">{ "/" }</span>

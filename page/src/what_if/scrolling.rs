@@ -1,6 +1,6 @@
 //! Scrolls the story's column to the card, and to the rows that a part reveals.
 
-use crate::browser::{is_narrow, is_phone};
+use crate::browser::{find, is_narrow, is_phone, matches_media};
 use crate::by_address::ByAddress;
 use crate::widgets::scroll::scroll_into_view;
 use gloo_timers::callback::Timeout;
@@ -10,6 +10,7 @@ use yew::prelude::*;
 
 /// Room for the buttons, which stick to the column's lower edge, in pixels.
 const PINNED_HEIGHT: f64 = 50.0;
+const SIDEWAYS: &str = "(min-width: 600px) and (max-width: 959px) and (min-aspect-ratio: 4/3)";
 const LAST_CAUSE: &str = ".fault-card .explained:not(:has(~ .explained))";
 
 /// Scrolls to the row with this index among the shown ones, and to its cause.
@@ -19,7 +20,10 @@ pub fn show_row(index: usize) {
 
 fn show(selector: &str) {
     let below = if is_narrow() { 0.0 } else { PINNED_HEIGHT };
-    scroll_into_view(selector, (0.0, below));
+    // A low column keeps the table's headings at its upper edge (`style.css`).
+    let headings = find(".left .fault-card thead").filter(|_| matches_media(SIDEWAYS));
+    let above = headings.map_or(0, |it| it.offset_height());
+    scroll_into_view(selector, (f64::from(above), below));
 }
 
 fn show_text() {

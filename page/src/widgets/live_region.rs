@@ -1,10 +1,13 @@
-//! Invisible live regions, which only a screen reader presents.
+//! Invisible live regions, which only a screen reader presents, and the speech of a timeline.
 //!
 //! They have no role, because Orca reads an empty `status` as "statusbar".
 
-use crate::browser::{Watcher, is_dialog_open};
+use crate::browser::{Watcher, is_dialog_open, is_present};
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
+
+/// A value of Measure's chart that has the focus. Its label says what a key press has changed.
+const SPEAKS_FOR_ITSELF: &str = ".values-body :is([data-cell], [aria-valuetext]):focus";
 
 #[derive(Properties, PartialEq)]
 pub struct RegionProps {
@@ -13,7 +16,8 @@ pub struct RegionProps {
     pub test: &'static str,
 }
 
-/// Announces each new `text`, but not the one that it is created with.
+/// Announces each new `text`, but not the one that it is created with, nor one that comes while the
+/// reader moves through a chart.
 ///
 /// A dialog empties it until the next text. The page returns to the accessibility tree when the
 /// dialog closes, and a screen reader would take the old text for news.
@@ -36,7 +40,8 @@ pub fn LiveRegion(RegionProps { text, test }: &RegionProps) -> Html {
         let watcher = Watcher::of("focusin", on_focus.into());
         move || drop(watcher)
     });
-    let shown = if is_dismissed { "" } else { text };
+    let is_muted = *use_memo(text.clone(), |_| is_present(SPEAKS_FOR_ITSELF));
+    let shown = if is_dismissed || is_muted { "" } else { text };
     html! {
         <p class="hidden" aria-live="polite" aria-atomic="true" data-test={*test}>{ shown }</p>
     }
@@ -62,4 +67,14 @@ pub fn Announcement(AnnouncementProps { text, test, delay_ms }: &AnnouncementPro
         move || drop(delay)
     });
     html! { <LiveRegion text={(*told).clone()} test={*test} /> }
+}
+
+/// Returns `aria-valuenow` and `aria-valuetext` of a timeline. `resting_at` describes its position,
+/// and is `None` during playback. Both then stand still, because a screen reader speaks every
+/// change of a slider that has the focus.
+pub fn timeline_speech(resting_at: Option<String>) -> (Option<&'static str>, String) {
+    match resting_at {
+        Some(text) => (None, text),
+        None => (Some("0"), "Playing".to_string()),
+    }
 }

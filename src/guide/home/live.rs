@@ -84,10 +84,9 @@ pub fn live_scene(catalog: &Catalog) -> Option<Markup> {
     let summary = |event| Some(transfer.scene(event, Room::Wide)?.summary);
     Some(html! {
         div.frames { (PreEscaped(frames)) }
-        p.hidden aria-live="polite" {
-            span.when-running { (summary(transfer.crash - 1)?) }
-            span.when-crashed { (summary(transfer.crash)?) }
-        }
+        // Only the crash is announced, because the reader has not asked for the rest.
+        p.hidden.when-running { (summary(transfer.crash - 1)?) }
+        p.hidden aria-live="polite" { span.when-crashed { (summary(transfer.crash)?) } }
         details style=(targets) {
             summary data-test="live-crash" {
                 span.invite.when-running {

@@ -7,6 +7,7 @@ use lesson::{Kind as ParamKind, Value};
 use patternscope::guide::text_lessons::worksheet::item_from_link;
 use saved_work::progress::Progress;
 use session::change::value_name;
+use session::shortcut::SettingsShortcut;
 use session::{Action, Session};
 use test_catalog::{catalog, is_complete};
 use testing::page::send;
@@ -137,25 +138,37 @@ fn a_part_is_counted_in_the_run_as_it_is_told() {
 }
 
 #[test]
-fn a_chapter_without_main_settings_leads_to_them() {
+fn a_first_chapter_leads_to_the_main_settings_that_it_lacks() {
+    let names = |session: &Session| Vec::from_iter(main_values(session).iter().map(|it| it.0));
     for lesson in catalog().iter() {
-        let first = open(&format!("{}?chapter=1", lesson.about().name));
-        match first.settings().key_settings_shortcut() {
-            Some((_, link)) => {
-                let next = main_values(&super::open(link));
-                assert_ne!(next, []);
-                let is_new = |name| main_values(&first).iter().all(|(own, _)| own != name);
-                assert!(next.iter().all(|(name, _)| is_new(name)), "{}", first.link);
+        let (pattern, chapters) = (lesson.about().name, lesson.storyboard().unwrap().chapters);
+        let first = open(&format!("{pattern}?chapter=1"));
+        let second = super::open(chapters.get(1).unwrap_or(&chapters[0]).link(pattern));
+        let (own, mut lacking) = (names(&first), names(&second));
+        lacking.retain(|name| !own.contains(name));
+        match SettingsShortcut::of(&first) {
+            Some(shortcut) => {
+                assert_eq!(super::open(shortcut.link).link, second.link);
+                assert!(lacking.contains(&shortcut.setting), "{pattern}: {}", shortcut.setting);
             }
-            None => assert_ne!(main_values(&first), [], "{}", first.link),
+            None => assert!(lacking.is_empty() && !own.is_empty(), "{pattern}: {lacking:?}"),
         }
+        assert_eq!(SettingsShortcut::of(&second), None, "{pattern}");
     }
-    let (label, _) =
-        open("quorum?chapter=1&r=3&w=3").settings().key_settings_shortcut().expect("a link");
-    assert_eq!(label, "Set N, R and W");
-    let (label, _) =
-        open("failure-detector?chapter=1").settings().key_settings_shortcut().expect("a link");
-    assert_eq!(label, "Set φ");
+}
+
+#[test]
+fn the_way_to_the_main_settings_names_them() {
+    for (text, label, setting) in [
+        ("quorum?chapter=1&r=3&w=3", "Set N, R and W", "n"),
+        ("failure-detector?chapter=1", "Set φ", "phi"),
+        ("paxos?chapter=1", "Set Q1 and Q2", "q1"),
+        ("caching?chapter=1", "Set the lifetime (TTL)", "ttl"),
+        ("version-vector?chapter=1", "Set the versions", "scheme"),
+    ] {
+        let shortcut = SettingsShortcut::of(&open(text)).expect(text);
+        assert_eq!((shortcut.label.as_str(), shortcut.setting), (label, setting));
+    }
 }
 
 #[test]

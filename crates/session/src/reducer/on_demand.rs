@@ -5,7 +5,6 @@
 //! The session's methods cannot report a missing chunk, so [`later`] panics then. Call it only with
 //! an exercise, a live run or such an action at hand. `tests/any_action/` checks that.
 
-use crate::Reducer;
 use crate::opening::numbered_part::has_part;
 use crate::story::narration::can_narrate;
 use crate::story::origin::Origin;

@@ -4,6 +4,7 @@
 //! `change/` remembers the run before a change, and `showing.rs` has the link of **Show me**.
 
 pub mod change;
+pub mod shortcut;
 pub mod showing;
 pub(crate) mod state;
 
@@ -13,20 +14,12 @@ use crate::SettingsView;
 use crate::story::origin::Origin;
 use course::catalog::Catalog;
 use lesson::Param;
-use lesson::kit::words::english_list;
 use lesson::link::Link;
 use lesson::live::is_live;
 use lesson::setting_change::{self, AppliedChange};
 use sim::time::Time;
 use std::rc::Rc;
 use what_if::ConditionalRequests;
-
-/// Returns the symbol by which a setting's label names it: "R", or the φ of "Alert at φ".
-fn symbol(label: &str) -> Option<&str> {
-    let last = label.rsplit(' ').next()?;
-    let is_symbol = last.chars().count() == 1 && (last == label || !last.is_ascii());
-    is_symbol.then_some(last)
-}
 
 /// The names of settings, each with its new text, or `None` for its default.
 pub(crate) type NewValues<'c> = [(&'static str, Option<&'c str>)];
@@ -42,33 +35,6 @@ impl<'s> SettingsView<'s> {
         shown.copied().collect()
     }
 
-    /// Returns a label such as "Set N, R and W", and the link to the next chapter, if that chapter
-    /// has settings above the scene and this one has none of them.
-    pub fn key_settings_shortcut(self) -> Option<(String, Link)> {
-        let (index, _) =
-            self.chapter().filter(|_| self.follows_story() && self.reading.notes().is_empty())?;
-        let storyboard = self.storyboard()?;
-        let next = storyboard.chapters.get(index + 1).filter(|_| index == 0)?;
-        let link = next.link(&self.link.pattern);
-        let Declarations { params, values, .. } = &*self.declared;
-        let applies = |name, values| params.get(name).is_some_and(|param| param.applies(values));
-        let next_values = params.resolve(&link.params).0;
-        let mut wanted = storyboard.shown_settings.to_vec();
-        wanted.retain(|(name, _)| {
-            !next.hidden_settings.contains(name) && applies(name, &next_values)
-        });
-        let is_here = |setting: &_| self.key_settings().contains(setting);
-        if wanted.is_empty() || wanted.iter().any(|it| is_here(it) && applies(it.0, values)) {
-            return None;
-        }
-        let mut symbols: Vec<&str> = wanted.iter().filter_map(|(_, label)| symbol(label)).collect();
-        symbols.dedup();
-        // Only symbols read well as a list, and fit beside the verdict on a phone.
-        if symbols.is_empty() {
-            return Some(("Change the main settings".to_string(), link));
-        }
-        Some((format!("Set {}", english_list(&symbols)), link))
-    }
 
     /// Returns the names of the settings that have another value because the learner chose it.
     pub fn learner_settings(self) -> Vec<&'static str> {

@@ -136,9 +136,9 @@ fn spoken_line(session: &Session) -> String {
 pub fn way_to_answers(session: &Session, focus: Focus) -> &'static str {
     match session.story().question().map(|_| focus) {
         Some(Focus::NextButton) => {
-            " This button now skips the question. Shift+Tab reaches the answers."
+            " This button now skips the question. The answers follow the question's heading."
         }
-        Some(Focus::PlaybackBar) => " Shift+Tab reaches the answers.",
+        Some(Focus::PlaybackBar) => " The answers follow the question's heading.",
         Some(Focus::Elsewhere) | None => "",
     }
 }

@@ -131,17 +131,28 @@ impl Figures {
         all.filter(|(_, offer)| offer.cell == Some(cell)).map(|(index, _)| badge(index)).collect()
     }
 
-    /// Describes a cell, whose settings are called `name`, with all its figures.
-    pub fn describe(&self, cell: usize, name: &str) -> String {
+    /// Describes a cell, whose settings are called `name`, with its figures in `columns`.
+    pub fn describe_briefly(
+        &self,
+        cell: usize,
+        name: &str,
+        columns: impl Iterator<Item = usize>,
+    ) -> String {
         let mut text = format!("{name}.");
-        for (index, column) in self.sheet.columns.iter().enumerate() {
-            let figure = match self.reading(cell, index) {
+        for column in columns {
+            let figure = match self.reading(cell, column) {
                 Some(reading) if reading.is_final => reading.text.clone(),
                 Some(reading) => format!("{} so far", reading.text),
                 None => "not measured".to_string(),
             };
-            text += &format!(" {}: {figure}.", column.label);
+            text += &format!(" {}: {figure}.", self.sheet.columns[column].label);
         }
+        text
+    }
+
+    /// Describes a cell, whose settings are called `name`, with all its figures and marks.
+    pub fn describe(&self, cell: usize, name: &str) -> String {
+        let mut text = self.describe_briefly(cell, name, 0..self.sheet.columns.len());
         for offer in self.sheet.use_case_options.iter().filter(|offer| offer.cell == Some(cell)) {
             text += &format!(" Meets the need: {}.", offer.use_case.title);
         }

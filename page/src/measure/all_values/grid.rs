@@ -68,6 +68,10 @@ pub fn Grid(Props { figures, labels }: &Props) -> Html {
     html! {
         <div {class} {style} ref={root}>
             { layout.heading() }{ layout.squares(squares) }{ layout.margin(1) }{ layout.margin(0) }
+            if let Some(cell) = sheet.current_cell {
+                <p class="hidden" data-test="all-figures">
+                    { figures.describe(cell, &layout.full_name(cell)) }</p>
+            }
         </div>
     }
 }
@@ -94,6 +98,17 @@ impl Layout<'_> {
         format!("{}\u{a0}=\u{a0}{value}", self.symbol(axis))
     }
 
+    fn full_name(&self, cell: usize) -> String {
+        format!("{}, {}", self.name(cell, 0), self.name(cell, 1))
+    }
+
+    /// Returns the label of a square: its own figure, and the first one of each margin.
+    fn label(&self, cell: usize) -> String {
+        let margins = self.along.iter().filter_map(|columns| columns.first().copied());
+        let own = (0..self.figures.sheet.columns.len()).take(1);
+        self.figures.describe_briefly(cell, &self.full_name(cell), own.chain(margins))
+    }
+
     fn heading(&self) -> Html {
         let (figures, sheet) = (self.figures, &self.figures.sheet);
         let [x, y] = self.position(sheet.current_cell.unwrap_or(0));
@@ -102,7 +117,7 @@ impl Layout<'_> {
             x.abs_diff(other_x).pow(2) + y.abs_diff(other_y).pow(2)
         };
         let show_one = figures.nearest_failure(0, distance).and_then(|cell| {
-            let place = format!(" at {}, {}", self.name(cell, 0), self.name(cell, 1));
+            let place = format!(" at {}", self.full_name(cell));
             figures.show_one(cell, 0, if sheet.current_cell == Some(cell) { "" } else { &place })
         });
         html! {
@@ -127,7 +142,6 @@ impl Layout<'_> {
             let (mark, share) = (figures.mark(cell), figures.share(cell, 0));
             let is_frail = self.along.iter().flatten().any(|it| self.survives_none(cell, *it));
             let shade = if share > 0.0 { Some("shaded") } else { is_frail.then_some("frail") };
-            let name = format!("{}, {}", self.name(cell, 0), self.name(cell, 1));
             let (click, drag) = (figures.clone(), figures.clone());
             let onpointerenter = move |event: PointerEvent| {
                 if event.buttons() == 1 && event.pointer_type() == "mouse" {
@@ -138,7 +152,7 @@ impl Layout<'_> {
                 <button class={classes!(shade, mark.map(|it| it.0), figures.rough(cell, 0))}
                     role="radio"
                     aria-checked={(figures.sheet.current_cell == Some(cell)).to_string()}
-                    aria-label={figures.describe(cell, &name)} style={format!("--share:{share:.2}")}
+                    aria-label={self.label(cell)} style={format!("--share:{share:.2}")}
                     tabindex={if cell == figures.asked() { "0" } else { "-1" }} data-test="value"
                     data-cell={cell.to_string()} {onpointerenter}
                     onclick={move |_: MouseEvent| click.set(cell)}>
@@ -150,7 +164,8 @@ impl Layout<'_> {
         };
         let cells = (0..height).rev().flat_map(|y| (0..width).map(move |x| y * width + x));
         html! {
-            <div class="squares" role="radiogroup" aria-label={self.labels.join(" and ")}
+            <div class="squares" role="radiogroup"
+                aria-label={format!("Measure: {}", self.labels.join(" and "))}
                 onkeydown={on_keys(figures, width, 1)} ref={node}>
                 { for cells.map(square) }
                 <svg viewBox={format!("0 0 {width} {height}")} preserveAspectRatio="none"
@@ -191,7 +206,7 @@ impl Layout<'_> {
     }
 
     /// Draws the values of one setting and their figures: below the squares for the first setting,
-    /// and beside them for the second. A screen reader gets these figures with each square.
+    /// and beside them for the second. A screen reader finds the chosen square's after the grid.
     fn margin(&self, axis: usize) -> Html {
         let (figures, sheet, [width, height]) = (self.figures, &self.figures.sheet, self.size);
         let cell = |at: usize| if axis == 0 { at } else { at * width };

@@ -83,7 +83,8 @@ fn stepper(trace: &Rc<Trace>, argument: &Argument, (least, most): (i64, i64)) ->
     let step = |by: i64, sign: &'static str, verb: &str| {
         let next = value.unwrap_or(0).saturating_add(by).clamp(least, most);
         html! {
-            <button type="button" aria-label={format!("{verb}: {}", argument.spec.label)}
+            <button type="button"
+                aria-label={format!("{verb}: {}, now {}", argument.spec.label, argument.text)}
                 aria-disabled={(Some(next) == value).then_some("true")}
                 onclick={argument.set.reform(move |_: MouseEvent| next.to_string())}>
                 { sign }</button>

@@ -53,19 +53,23 @@ pub fn ShowMe(panel: &Panel) -> Html {
     };
     html! {
         <main class="show-me" data-test="demonstration">
-            <h1 class="hidden show-pattern">{ session.declared.about.title }</h1>
-            <div class="show-bar">
-                { key_settings(panel, verdict.flatten().as_ref()) }
-                <button class="button primary show-back" data-test="show-back"
-                    aria-keyshortcuts="Escape" onclick={close.reform(drop)}>
-                    { icon("right") }{ way_back }</button>
-            </div>
-            <h2 class="show-title" data-test="show-title" tabindex="-1">{ title }</h2>
-            if let Some(playback) = playback.clone() {
-                <Player {playback} session={session.clone()} {close} />
-            } else {
-                <player::Nothing {why} {close} />
-            }
+            // Orca follows a `<select>` that appears in the same landmark as its cursor, unless
+            // they also share a section.
+            <section class="show-content">
+                <h1 class="hidden show-pattern">{ session.declared.about.title }</h1>
+                <div class="show-bar">
+                    { key_settings(panel, verdict.flatten().as_ref()) }
+                    <button class="button primary show-back" data-test="show-back"
+                        aria-keyshortcuts="Escape" onclick={close.reform(drop)}>
+                        { icon("right") }{ way_back }</button>
+                </div>
+                <h2 class="show-title" data-test="show-title" tabindex="-1">{ title }</h2>
+                if let Some(playback) = playback.clone() {
+                    <Player {playback} session={session.clone()} {close} />
+                } else {
+                    <player::Nothing {why} {close} />
+                }
+            </section>
         </main>
     }
 }

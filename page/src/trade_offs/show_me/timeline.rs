@@ -4,6 +4,7 @@ use crate::playback_controls::speed_factor;
 use crate::replay::clock::Clock;
 use crate::replay::transport::step_buttons;
 use crate::widgets::icon::icon;
+use crate::widgets::live_region::timeline_speech;
 use crate::widgets::size::use_size;
 use session::Session;
 use session::trade_offs::playhead::Msg;
@@ -48,6 +49,7 @@ pub(super) fn Timeline(Props { clock, session, set_speed }: &Props) -> Html {
         Msg::Seek(if (wanted - stop / end).abs() < SNAP { stop } else { wanted * end })
     });
     let (time, done) = (playback.0.format_time(playback.0.time(*position)), position / end);
+    let (now, spoken) = timeline_speech((!is_playing).then(|| time.clone()));
     html! {
         <div class="show-timeline" role="group" aria-label="Transport">
             <button class="round big" aria-label={label} title={label} data-test="show-play"
@@ -56,7 +58,8 @@ pub(super) fn Timeline(Props { clock, session, set_speed }: &Props) -> Html {
             { speed_button(*speed, set_speed.clone()) }
             <div class="show-track" ref={track}>
                 <input type="range" min="0" max={format_length(STEPS)} {oninput} aria-label="Time"
-                    value={format_length((done * STEPS).round())} aria-valuetext={time.clone()}
+                    value={format_length((done * STEPS).round())} aria-valuetext={spoken}
+                    aria-valuenow={now}
                     style={format!("--share:{done:.4}")} data-test="show-position" />
                 <Marks {marks} has_outcomes={*position >= stop} />
             </div>

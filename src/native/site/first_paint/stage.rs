@@ -7,6 +7,7 @@ use lesson::text::capitalize;
 use lesson::{Choice, Kind, Param, Switch, Value, Values};
 use maud::{Markup, PreEscaped, html};
 use session::Session;
+use session::shortcut::SettingsShortcut;
 use view::stage::{element, opacity_attribute, source_code_attributes};
 
 /// Maximum range of a number setting that gets − and + buttons.
@@ -63,9 +64,12 @@ pub(super) fn key_settings(session: &Session) -> Markup {
     html! {
         div.key-settings.fields[has_fields] {
             @for (param, label) in shown { (setting(session, param, label)) }
-            @if let Some((label, link)) = session.settings().key_settings_shortcut() {
-                a.more-settings href={ "#" (link.to_url_safe()) }
-                    data-live=(live_selector("to-key-settings")) { (label) }
+            @if let Some(shortcut) = SettingsShortcut::of(session) {
+                a.to-settings href={ "#" (shortcut.link.to_url_safe()) }
+                    data-focus={ "[data-setting=" (shortcut.setting) "] :enabled" }
+                    data-live=(live_selector("to-key-settings")) {
+                    (shortcut.label) (icon("right"))
+                }
             } @else {
                 button.more-settings data-live=(live_selector("more-settings")) { "More settings" }
             }
@@ -94,7 +98,7 @@ fn setting(session: &Session, param: &Param, label: &str) -> Markup {
         (_, Value::Number(number)) if has_stepper(param, values) => {
             let step = |by: i64, verb: &str, sign: &str| {
                 html! {
-                    button aria-label={ (verb) " " (label) }
+                    button aria-label={ (verb) " " (label) ", now " (param.text(value)) }
                         aria-disabled=[(!(least..=most).contains(&(number + by))).then_some("true")]
                         data-live=(live_selector(&format!("{id}{by:+}"))) { (sign) }
                 }

@@ -61,6 +61,7 @@ fn measure_starts_with_rows_or_curves_that_the_keyboard_sets() {
 fn a_presentation_is_covered_until_escape_or_the_next_slide() {
     let page = Page::open("#/quorum?at=0");
     page.click("[data-test=present]");
+    page.click("[data-test=slide-settings]");
     page.click("[data-test=lecture] [data-test='key-w+1']");
     page.click("[data-test=lecture] [data-test=fold-change]");
     let ways: [fn(&Page); 2] =

@@ -37,7 +37,7 @@ fn from_home_into_the_story_and_back() {
 fn an_unknown_pattern_is_reported() {
     let page = Page::open("#/no-such-pattern?n=3");
     page.wait_text("[data-test=complaints]", "no-such-pattern");
-    page.wait_for("[data-test=start]");
+    page.wait_for("[data-test=scenario-vector-clock]");
     assert_eq!(page.link(), "#/no-such-pattern?n=3", "nothing typed is lost");
 }
 

@@ -146,10 +146,19 @@ fn no_frame_shows_the_home_page_or_lacks_the_picture() {
 }
 
 #[test]
+fn an_early_click_on_the_way_to_the_settings_ends_with_the_focus_on_them() {
+    let site = Site::with_first_paint("#/quorum?chapter=1");
+    site.page.click(".first-paint .to-settings");
+    site.page.wait_for(".first-paint .stepper");
+    site.release();
+    site.page.wait_for("[data-setting=n] :focus");
+}
+
+#[test]
 fn an_early_click_is_carried_out_once() {
     let site = Site::with_first_paint("#/quorum");
     for _ in 0..3 {
-        site.page.click(".first-paint [aria-label='Increase W']");
+        site.page.click(".first-paint [aria-label='Increase W, now 3']");
     }
     site.page.wait_text(".arrival", "Loading the engine");
     // This key has no binding, so it does not replace the queued click.
@@ -278,7 +287,7 @@ fn the_lab_starts_without_its_openings() {
 fn the_home_page_prefetches_the_suggested_lesson_and_a_card_under_the_pointer() {
     let site = Site::start();
     site.visit("#/");
-    let start = site.page.attr("[data-test=start]", "href").expect("a link");
+    let start = site.page.attr("[data-test=scenario-vector-clock]", "href").expect("a link");
     let suggested = start[2..].split('?').next().expect("a pattern");
     site.wait_requested(&format!("-{suggested}.wasm"));
     let other = crate::patterns().into_iter().find(|it| it != suggested).expect("a pattern");

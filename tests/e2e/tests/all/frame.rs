@@ -134,17 +134,6 @@ fn a_phone_shows_a_chart_over_the_scene() {
 }
 
 #[test]
-fn a_chapter_without_settings_links_to_them() {
-    for (width, height) in [(1440, 790), (390, 750)] {
-        let page = Page::open_sized("#/quorum?chapter=1", width, height);
-        page.wait_loaded();
-        page.wait_text("[data-test=to-key-settings]", "Set N, R and W");
-        page.click("[data-test=to-key-settings]");
-        page.wait_for("[data-test=key-r-1]");
-    }
-}
-
-#[test]
 fn switching_tabs_keeps_the_focus() {
     let page = Page::open("#/quorum?at=20&tab=diagram");
     page.click("[data-test=tab-diagram]");

@@ -73,7 +73,7 @@ fn nothing_overlaps_is_cut_or_scrolls_sideways_on_any_screen() {
     for (width, height) in SIZES {
         page.set_viewport(width, height);
         page.visit("#/");
-        page.wait_for("[data-test=start]");
+        page.wait_for("[data-test=scenario-vector-clock]");
         found.extend(layout_problems(
             &page,
             Height::Unlimited,
@@ -96,7 +96,7 @@ fn the_layout_holds_at_200_percent_zoom() {
     page.click("[data-test=forward]");
     page.wait_event(15);
     page.visit("#/");
-    page.wait_for("[data-test=start]");
+    page.wait_for("[data-test=scenario-vector-clock]");
     found.extend(layout_problems(&page, Height::Unlimited, "home at 200 %"));
     assert_no_problems(&found);
 }

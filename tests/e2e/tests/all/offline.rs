@@ -296,7 +296,7 @@ fn the_page_makes_no_third_party_request_and_violates_no_csp_rule() {
     site.visit("#/");
     site.page.wait_for("[data-test=catalog]");
     site.page.click("[data-test=theme]");
-    site.page.click("[data-test=start]");
+    site.page.click("[data-test=scenario-vector-clock]");
     site.page.click("[data-test=play]");
     site.page.wait_for("[data-test=beat-text]");
     site.page.exec("return navigator.serviceWorker.ready.then(() => true)");
@@ -391,7 +391,7 @@ fn missing_webassembly_support_is_reported() {
     site.inject_script("delete window.WebAssembly");
     site.visit("#/");
     site.page.wait_text("[data-test=catalog]", "Vector clocks");
-    site.page.click("[data-test=start]");
+    site.page.click("[data-test=scenario-vector-clock]");
     site.page.wait_text("[data-test=failure]", "WebAssembly is switched off");
 }
 

@@ -72,11 +72,12 @@ fn a_presenter_changes_a_setting_and_goes_on_with_the_clicker() {
     page.wait_for("[data-test=stage] .node");
     page.press('f');
     page.wait_text("[data-test=lecture] [data-test=new-run]", "a new run starts here");
+    page.click("[data-test=slide-settings]");
     let (x, y) = page.center("[data-test='key-w+1']");
     page.click("[data-test='key-w+1']");
     page.wait_for("[data-test=lecture] [data-test=change]");
     let under_pointer = page.exec(&format!("return document.elementFromPoint({x}, {y}).ariaLabel"));
-    assert_eq!(under_pointer, "Increase W");
+    assert_eq!(under_pointer, "Increase W, now 4");
     page.click("[data-test=fold-change][aria-expanded=false]");
     let (left, top, width, height) = page.rect("[data-test=change]");
     assert!(top + height <= page.rect(".speech").1, "the card is above the text");

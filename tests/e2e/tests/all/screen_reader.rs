@@ -6,6 +6,7 @@ const EXERCISE: &str = "#/quorum?exercise=stale-read";
 const NEXT: &str = "[data-test=beat-next]";
 const ARRIVAL: &str = "[data-test=arrival]";
 const NEWS: &str = "[data-test=announcement]";
+const SLIDER: &str = "[data-test=scrub]";
 
 /// A script that collects the new text of every live region in `announced`.
 const LISTEN: &str = "
@@ -140,7 +141,8 @@ fn a_changed_setting_announces_only_the_change() {
 fn a_question_says_where_its_answers_are() {
     let page = Page::open("#/quorum?at=10");
     page.click(NEXT);
-    page.wait_text(NEWS, "Shift+Tab reaches the answers.");
+    page.wait_text(NEWS, "The answers follow the question's heading.");
+    assert_eq!(page.count(".predict h3 + .options"), 1);
     assert!(!page.text(NEWS).contains(" 1: "), "a screen reader keeps the digits for itself");
 }
 
@@ -182,4 +184,84 @@ fn the_people_in_a_scene_are_buttons_before_the_focus_gets_there() {
     let page = Page::open("#/quorum");
     page.press(Key::Tab);
     page.wait_for("[data-test=stage] [data-key=reader].acts");
+}
+
+#[test]
+fn a_search_result_in_a_lesson_gets_the_focus() {
+    let page = Page::open("#/quorum");
+    page.wait_loaded();
+    for (query, title) in [("fencing token", "Fencing token"), ("partition", "Partition")] {
+        page.click(".top .search-button");
+        page.type_keys(".search-dialog[open] input", query);
+        page.wait_text(".search-dialog [aria-selected=true]", query);
+        page.press(Key::Enter);
+        page.wait_text("[data-test=reason] h2:focus", title);
+    }
+    // A screen reader would leave the time, which is a button, out of an announcement.
+    page.click("[data-test=moment] [role=button]");
+    page.wait_text("[data-test=moment-news]", "The picture shows it now.");
+    page.click("[data-test=back]");
+    page.wait_text("[data-test=moment]", "The run stops at");
+    page.wait_text("[data-test=moment-news]", &page.text("[data-test=moment]"));
+    assert_eq!(page.count(".why :is([role=status], [aria-live]) [role=button]"), 0);
+}
+
+#[test]
+fn a_key_in_the_grid_speaks_only_the_main_figures_of_its_square() {
+    const SQUARE: &str = "[data-test=value][aria-checked=true]:focus";
+    let page = Page::open("#/quorum?n=3&tab=measure.values-r");
+    page.wait_text(ARRIVAL, "Measure is open.");
+    page.wait_for("[data-state=final] [role=radiogroup][aria-label^=Measure]");
+    page.exec("document.querySelector('[data-test=value][aria-checked=true]').focus()");
+    page.exec(LISTEN);
+    let before = page.attr(SQUARE, "aria-label").expect("a label");
+    page.press(Key::Left);
+    page.wait_for("[data-test=change][aria-busy=false]");
+    page.exec("return new Promise((done) => setTimeout(done, 1000))");
+    assert_eq!(announcements(&page), [""; 0]);
+    let label = page.attr(SQUARE, "aria-label").expect("a label");
+    let all = page.prop("[data-test=all-figures]", "textContent").expect("a text");
+    assert!(label != before && label.split(' ').count() <= 30, "{label}");
+    assert!(all.len() > label.len() && all.split('.').next() == label.split('.').next(), "{all}");
+}
+
+#[test]
+fn a_stepper_says_the_name_and_the_value_of_its_setting() {
+    let page = Page::open("#/quorum");
+    page.click("[data-test=key-r-1][aria-label='Decrease R, now 3']");
+    page.wait_for("[data-test='key-r+1'][aria-label='Increase R, now 2']");
+}
+
+#[test]
+fn closing_the_list_of_keys_leaves_the_focus_on_a_control() {
+    let page = Page::open("#/quorum");
+    page.wait_loaded();
+    page.exec("document.activeElement.blur()");
+    page.press('?');
+    page.wait_for("[data-test=keys][open]");
+    page.press(Key::Escape);
+    page.wait_for(&format!("{NEXT}:focus"));
+}
+
+#[test]
+fn the_home_page_announces_its_demonstration_only_after_the_crash() {
+    let page = Page::open("#/");
+    page.wait_for("[data-test=live-crash]");
+    let heard = "document.querySelector('.live [aria-live]').innerText";
+    assert_eq!(page.exec(&format!("return {heard}")), "");
+    page.click("[data-test=live-crash]");
+    page.wait_until("the crash", &format!("{heard}.includes('Crashed')"));
+}
+
+#[test]
+fn a_timeline_keeps_its_spoken_value_while_it_plays() {
+    let page = Page::open_animated("#/quorum?workload=empty&live=on");
+    let spoken = || ["aria-valuenow", "aria-valuetext"].map(|it| page.attr(SLIDER, it));
+    let time = "document.querySelector('[data-test=time]').dataset.us";
+    page.wait_for(&format!("{SLIDER}[aria-valuenow]"));
+    let (before, start) = (spoken(), page.exec(&format!("return {time}")));
+    page.wait_until("a later time", &format!("{time} != {start}"));
+    assert_eq!(spoken(), before);
+    page.click("[data-test=play]");
+    page.wait_for(&format!("{SLIDER}[aria-valuetext$=s]:not([aria-valuenow])"));
 }

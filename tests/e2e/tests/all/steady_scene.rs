@@ -64,6 +64,10 @@ fn an_unsafe_change_leaves_the_scene_in_place_in_free_play_and_on_slides() {
         at_every_size(link, |page| {
             page.press('f');
             page.wait_for(":is(.lecture, .presenting) .node");
+            if link != FREE_PLAY {
+                page.press('s');
+                page.wait_for(".with-settings");
+            }
             assert_scene_stays(page, lower_read_quorum);
         });
     }

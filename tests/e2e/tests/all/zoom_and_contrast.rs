@@ -1,6 +1,6 @@
-//! Tests the pages at 400% zoom (WCAG 1.4.10), and controls under forced colors.
+//! Tests the pages at 200% and 400% zoom (WCAG 1.4.10), and controls under forced colors.
 
-use e2e::{Browser, Page};
+use e2e::{Browser, Key, Page};
 use serde_json::json;
 
 /// A script that lists what keeps a page from being one column with a readable scene.
@@ -45,6 +45,35 @@ fn a_story_opens_at_its_top_after_a_scrolled_page() {
     page.wait_for(".predict");
     page.wait_still(".stage");
     assert_eq!(page.exec("return scrollY"), 0);
+}
+
+#[test]
+fn at_200_percent_the_skip_button_leads_to_the_grid() {
+    let page = Page::open("#/");
+    page.set_zoomed_viewport(720, 450, 2.0);
+    page.visit("#/quorum?n=3&tab=measure.values-r");
+    page.wait_for("[data-test=all-values] .squares");
+    page.press(Key::Tab);
+    page.wait_text("[data-test=skip]:focus", "Skip to Measure");
+    page.press(Key::Enter);
+    page.wait_for("[data-test=value][aria-checked=true]:focus");
+}
+
+#[test]
+fn at_200_percent_the_headings_of_what_if_stay_above_its_rows() {
+    let page = Page::open("#/two-phase-commit?do=29.544ms.crash.C&note=chapter.2");
+    page.set_zoomed_viewport(720, 330, 2.0);
+    page.click(".bar[data-test=beat]:last-child");
+    page.wait_for("[data-test=now]");
+    page.wait_still(".fault-card");
+    page.exec(
+        "const column = document.querySelector('.column');
+         const row = column.querySelector('.fault-card tbody');
+         column.scrollTop += row.getBoundingClientRect().top - column.getBoundingClientRect().top",
+    );
+    let edge = page.rect(".column").1;
+    assert!(page.rect(".fault-card table").1 < edge - 2.0, "the table has scrolled");
+    assert!(page.rect(".fault-card thead").1 >= edge - 1.0);
 }
 
 #[test]

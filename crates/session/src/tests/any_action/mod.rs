@@ -6,7 +6,6 @@ mod edits;
 mod input;
 mod render;
 
-use crate::Reducer;
 use crate::ViewOptions;
 use crate::patterns::catalog;
 use crate::{Action, Session, UndoHistory};

@@ -83,7 +83,7 @@ pub fn measure() -> Result<Vec<Row>, String> {
     Ok(rows)
 }
 
-/// Measures a click without a preceding hover, on the suggested lesson and on the largest.
+/// Measures a click without a preceding hover, on the first scenario and on the largest.
 pub fn from_home() -> Result<Vec<Row>, String> {
     eprintln!("from the home page to a lesson");
     let open = |css: &str| -> Result<(Vec<f64>, Vec<f64>), String> {
@@ -95,11 +95,10 @@ pub fn from_home() -> Result<Vec<Row>, String> {
         };
         (0..VISITS).map(once).collect()
     };
-    let (_, suggested) = open("[data-test=start]")?;
+    let (_, suggested) = open("[data-test=scenario-vector-clock]")?;
     let (picture, responds) = open("[data-test=entry-federated-query]")?;
     Ok(vec![
-        Row::new("home to the suggested lesson after 5 s, responds", "ms", suggested)
-            .at_most(500.0),
+        Row::new("home to the first scenario after 5 s, responds", "ms", suggested).at_most(500.0),
         Row::new("  to another lesson: picture and text", "ms", picture).at_most(500.0),
         Row::new("  to another lesson: responds", "ms", responds),
     ])

@@ -37,8 +37,8 @@
   held.layout = () => {
     const parts = `.brand, .modes button, .present, .chapters a, .bars i, .telling h2,
       .telling > p, .more-detail, .option, .steps .button, .key-setting, .key-settings strong,
-      .part-count, .more-settings, .stage, .scene text, .stage-hint, .transport .button,
-      .scrub input, .speed, .transport > .time`;
+      .part-count, .more-settings, .to-settings, .stage, .scene text, .stage-hint,
+      .transport .button, .scrub input, .speed, .transport > .time`;
     const lab = document.querySelector('.lab');
     const describe = (element) => {
       const copy = element.cloneNode(true);

@@ -1,0 +1,100 @@
+//! Tests the way of a new reader: from the home page to one of the three scenarios, and from a
+//! story's first screen to its main settings.
+
+use e2e::{Key, Page};
+use serde_json::json;
+
+const SIZES: [(u32, u32); 2] = [(1366, 650), (390, 750)];
+const CONTINUE: &str = "[data-test=start]";
+const TO_SETTINGS: &str = "[data-test=to-key-settings]";
+/// The pattern of each scenario, its name and its pattern's title.
+const SCENARIOS: [(&str, &str, &str); 3] = [
+    ("vector-clock", "Likes on a post", "Vector clocks"),
+    ("two-phase-commit", "A bank transfer", "Two-phase commit"),
+    ("quorum", "One patient, five clinics", "Quorum reads and writes"),
+];
+
+/// Checks that each scenario is whole on the first screen, with its picture.
+#[track_caller]
+fn assert_scenarios_in_view(page: &Page, (width, height): (u32, u32)) {
+    assert_eq!(page.exec("return scrollY"), json!(0));
+    for (pattern, name, title) in SCENARIOS {
+        let css = format!("[data-test=scenario-{pattern}]");
+        let (left, top, wide, high) = page.rect(&css);
+        let fits = left + wide <= f64::from(width) && top + high <= f64::from(height);
+        assert!(left >= 0.0 && top >= 0.0 && fits, "{pattern} at {width}×{height}");
+        assert_eq!(page.text(&format!("{css} strong")), name);
+        assert_eq!(page.text(&format!("{css} span")), title);
+        assert!(page.rect(&format!("{css} svg")).3 >= 48.0, "{pattern} has a picture");
+    }
+}
+
+#[test]
+fn the_three_scenarios_are_on_the_first_screen_and_one_click_opens_each() {
+    for (width, height) in SIZES {
+        let page = Page::open_sized("#/", width, height);
+        assert_scenarios_in_view(&page, (width, height));
+        assert_eq!(page.count(CONTINUE), 0);
+        for (pattern, _, title) in SCENARIOS {
+            page.click(&format!("[data-test=scenario-{pattern}]"));
+            page.wait_for("[data-test=chapter-1][aria-current]");
+            page.wait_text(".top h1", title);
+            page.click("[data-test=brand]");
+        }
+        page.assert_no_console_errors();
+    }
+}
+
+#[test]
+fn continue_comes_before_the_three_scenarios_which_stay_in_view() {
+    let page = Page::open("#/state-machine-replication?chapter=1");
+    page.wait_loaded();
+    page.press_with(Key::Shift, Key::Right);
+    page.wait_text("[data-test=beat-count]", "Part 2 of");
+    page.click("[data-test=brand]");
+    page.wait_text(CONTINUE, "Continue with State machine replication");
+    for (width, height) in SIZES {
+        page.set_viewport(width, height);
+        assert_scenarios_in_view(&page, (width, height));
+        let (_, top, _, high) = page.rect(CONTINUE);
+        assert!(top + high <= page.rect(".scenarios").1, "{width}×{height}");
+    }
+}
+
+#[test]
+fn the_button_to_the_main_settings_puts_the_focus_on_them() {
+    let page = Page::open("#/");
+    for (width, height) in SIZES {
+        page.set_viewport(width, height);
+        for (pattern, label, setting) in
+            [("quorum", "Set N, R and W", "n"), ("failure-detector", "Set φ", "phi")]
+        {
+            page.visit(&format!("#/{pattern}?chapter=1"));
+            // The second time, the reader has come back.
+            for _ in 0..2 {
+                page.wait_text(TO_SETTINGS, label);
+                page.click(TO_SETTINGS);
+                page.wait_for(&format!("[data-setting={setting}] :focus"));
+                page.click("[data-test=chapter-1]");
+            }
+        }
+    }
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn every_first_screen_has_its_main_settings_or_leads_the_keyboard_to_them() {
+    let page = Page::open("#/");
+    for pattern in crate::patterns() {
+        page.visit(&format!("#/{pattern}?chapter=1"));
+        page.wait_for("[data-test=stage] .scene");
+        if page.count(TO_SETTINGS) == 0 {
+            assert!(page.count(".key-setting") > 0, "{pattern}");
+            continue;
+        }
+        assert_eq!(page.count("[data-test=more-settings]"), 0, "{pattern}");
+        page.exec(&format!("document.querySelector('{TO_SETTINGS}').focus()"));
+        page.press(Key::Enter);
+        page.wait_for(".lab:has([data-test=chapter-2][aria-current]) .key-setting :focus");
+    }
+}

@@ -30,11 +30,8 @@ thread_local! {
 /// Saves the position of `session` while [`SaveProgress`] has not loaded. Progress advances one
 /// part at a time, so a single missed part would stop it for the rest of the chapter.
 pub fn keep_early_position(session: &Session) {
-    if !is_loaded(LATER)
-        && !session.embedded()
-        && let Some(position) = session.story().position()
-    {
-        tab().save_position_as_text(&position);
+    if !is_loaded(LATER) && !session.embedded() {
+        session.story().positions().iter().for_each(|position| tab().save_position_as_text(position));
     }
 }
 
@@ -66,11 +63,8 @@ pub struct Props {
 #[component]
 pub fn SaveProgress(Props { session }: &Props) -> Html {
     let session = use_after_scene(session);
-    let position = (
-        session.link.run_inputs(),
-        session.story().panel_content().stop_number,
-        session.story().shows_closing_page(),
-    );
+    // The column names a part before the reader arrives there, so its number would miss an arrival.
+    let position = session.story().positions().pop().map(|it| (it.part, it.kind, it.ends_chapter));
     let first =
         use_context::<PlayContext>().and_then(|context| context.authors.first_learner_action);
     let (session, played) = (session.clone(), session.clone());
@@ -84,7 +78,7 @@ pub fn SaveProgress(Props { session }: &Props) -> Html {
             tab().change_progress(|it| it.record_task(pattern, task.id));
         }
     });
-    use_effect_with((position, session.follows_story(), session.is_playing()), move |_| {
+    use_effect_with((session.link.run_inputs(), position), move |_| {
         tab().change_progress(|progress| {
             session.story().record_position(progress);
             progress.visit(session.declared.about.name);

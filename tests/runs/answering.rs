@@ -1,8 +1,8 @@
-//! Tests that an answer to a story's question plays on.
+//! Tests that an answer to a story's question plays on, and that a reload keeps it.
 
 use course::catalog::Catalog;
 use lesson::link::Link;
-use session::{Action, Guess, Session};
+use session::{Action, Guess, KeptAnswers, Session};
 use test_catalog::catalog;
 use testing::page::{play_out, send};
 
@@ -71,4 +71,106 @@ fn a_guess_alone_starts_no_playback() {
     let name = asked.story().question().expect("a question").0.name;
     let guessed = asked.update(&catalog, Action::Guess(name, Guess::Chose(0)));
     assert_eq!((guessed.is_playing(), guessed.cursor()), (false, asked.cursor()));
+}
+
+/// Returns the first session of every chapter.
+fn chapter_starts(catalog: &Catalog) -> Vec<Session> {
+    let mut all = Vec::new();
+    for lesson in catalog.iter() {
+        for chapter in lesson.storyboard().iter().flat_map(|it| it.chapters) {
+            all.extend(Session::open(catalog, chapter.link(lesson.about().name)));
+        }
+    }
+    all
+}
+
+fn played(catalog: &Catalog, session: &Session, action: Action) -> Session {
+    play_out(catalog, send(catalog, session, action))
+}
+
+#[test]
+fn play_goes_on_after_each_answer_until_the_chapter_ends() {
+    let catalog = catalog();
+    for start in effort::thin(8, chapter_starts(&catalog)) {
+        let mut session = played(&catalog, &start, Action::TogglePlay);
+        while session.story().question().is_some() {
+            session = answered(&catalog, session);
+        }
+        assert!(session.story().ends_chapter(), "{} stops at {}", start.link, session.link);
+    }
+}
+
+#[test]
+fn only_an_answer_to_the_question_at_which_play_has_stopped_plays_on() {
+    let catalog = catalog();
+    let start = opened(&catalog, "two-phase-commit?chapter=2");
+    let stopped = played(&catalog, &start, Action::TogglePlay);
+    let skip = Action::Guess(stopped.question().expect("a question").0.name, Guess::Skipped);
+    let skipped = played(&catalog, &played(&catalog, &stopped, skip), Action::NextPart);
+    let left = played(&catalog, &stopped, Action::Part(-1));
+    let returned = answered(&catalog, played(&catalog, &left, Action::NextPart));
+    let part = |session: &Session| session.story().panel_content().stop_number;
+    assert_eq!([part(&skipped), part(&returned)], [part(&stopped) + 1; 2]);
+    assert!(part(&answered(&catalog, stopped.clone())) > part(&stopped) + 1);
+}
+
+fn opened(catalog: &Catalog, link: &str) -> Session {
+    let link = Session::full_link(catalog, Link::parse(link));
+    Session::open(catalog, link).expect("a known pattern")
+}
+
+/// Opens the address of `session` anew, with the text that its tab has kept.
+fn reloaded(catalog: &Catalog, session: &Session) -> Session {
+    let mut kept = KeptAnswers::default();
+    kept.record(session);
+    KeptAnswers::read(kept.text()).restored(opened(catalog, &session.address().to_string()))
+}
+
+/// Returns the shown answers, each with whether it is right and its explanation.
+fn shown_answers(session: &Session) -> Vec<(Option<Guess>, Option<bool>, Option<String>)> {
+    let answers = session.story().panel_content().recent_answers.into_iter();
+    answers.map(|it| (it.question.guess, it.question.is_correct(), it.reason)).collect()
+}
+
+#[test]
+fn every_answer_outlasts_two_reloads() {
+    let catalog = catalog();
+    let adaptive = catalog.iter().map(|it| Link::parse(&format!("{}?seed=1", it.about().name)));
+    let chapters = chapter_starts(&catalog).into_iter().map(|it| it.link);
+    let mut graded = 0;
+    for link in chapters.chain(adaptive) {
+        for asked in at_questions(&catalog, link) {
+            let guess =
+                Action::Guess(asked.question().expect("a question").0.name, Guess::Chose(1));
+            let session = asked.update(&catalog, guess).update(&catalog, Action::Part(1));
+            let again = reloaded(&catalog, &reloaded(&catalog, &session));
+            assert_eq!(shown_answers(&again), shown_answers(&session), "{}", session.link);
+            assert_eq!(again.answer_correctness(), session.story().answer_correctness());
+            graded += shown_answers(&again).iter().filter(|it| it.1.is_some()).count();
+        }
+    }
+    assert!(graded >= 30, "only {graded} graded answers");
+}
+
+#[test]
+fn a_reload_in_a_later_chapter_keeps_the_answers_of_an_earlier_one() {
+    let catalog = catalog();
+    let asked = at_questions(&catalog, opened(&catalog, "quorum?chapter=1").link).remove(0);
+    let first = answered(&catalog, asked);
+    let open = |session: &Session, link: Link| send(&catalog, session, Action::Open(link.into()));
+    let second = reloaded(&catalog, &open(&first, Link::of("quorum")));
+    assert_eq!((second.guesses.len(), second.answer_correctness().len()), (0, 1));
+    assert_eq!(shown_answers(&open(&second, first.link.clone())), shown_answers(&first));
+}
+
+#[test]
+fn kept_answers_stay_with_their_pattern_and_damaged_lines_have_no_effect() {
+    let catalog = catalog();
+    let session = answered(&catalog, at_questions(&catalog, Link::of("quorum")).remove(0));
+    let mut kept = KeptAnswers::read("\nquorum\nquorum read x 1 1\n");
+    assert!(kept.restored(opened(&catalog, "quorum")).guesses.is_empty());
+    assert!(kept.record(&session) && !kept.record(&session));
+    assert!(!kept.record(&opened(&catalog, "lease")));
+    assert!(kept.restored(opened(&catalog, "lease")).answer_correctness().is_empty());
+    assert_eq!(kept.restored(opened(&catalog, "quorum")).guesses, session.guesses);
 }

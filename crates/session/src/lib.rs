@@ -74,6 +74,7 @@ pub use playback::{
     clip, displayed_run::ViewOptions, footage, narrator::NarrationSource, narrator::Subtitle,
 };
 pub use reducer::{mode::Mode, undo::UndoHistory};
+pub use story::answers::kept::KeptAnswers;
 
 pub use opening::short_link::{expanded_link, full_link};
 pub use opening::{declarations::Declarations, report::LinkReport};

@@ -9,7 +9,8 @@ mod rule_off;
 mod scrolling;
 pub mod tab;
 
-use crate::browser::{adopt_styles, is_present};
+use crate::break_it::{breaks_by, search};
+use crate::browser::{adopt_styles, is_phone, is_present};
 use crate::panel::Panel;
 use crate::schedule::redraw::{Region, use_deferred};
 use gloo_timers::callback::Timeout;
@@ -155,11 +156,18 @@ impl Code {
             1 => html! { <span class="tone-bad">{ "1 rule is off" }</span> },
             more => html! { <span class="tone-bad">{ format!("{more} rules are off") }</span> },
         };
+        // A phone's drawer covers the column, which has this button on other screens.
+        let has_search = is_phone()
+            && !off.is_empty()
+            && session.exercise().is_none()
+            && !session.embedded()
+            && !breaks_by(session, &[], session.cursor());
         html! {
             <div class="code-notes">
                 <div class="title">
                     <h2 data-test="runs-this">{ heading.as_deref().unwrap_or("The algorithm") }</h2>
                     { status }
+                    if has_search { { search::button(session, Vec::new()) } }
                     <tab::PlanButton name={session.trace.tree_name} />
                 </div>
                 <div class="remark" role="status" data-test="remark"

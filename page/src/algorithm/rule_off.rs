@@ -1,6 +1,6 @@
 //! The remark beside the pseudocode while a rule is switched off. It names the guarantee that
-//! breaks, compares a few metrics with the rule on and off, and offers "See a run that needs
-//! it" and "Find the shortest run that breaks it".
+//! has broken so far, compares a few metrics with the rule on and off, and offers "See a run
+//! that needs it" and "Find the shortest run that breaks it".
 //!
 //! The metrics come from two runs: the current one, and a copy with the rules switched back on.
 
@@ -15,12 +15,15 @@ use lesson::algorithm::{Line, Rule};
 use lesson::link::Link;
 use lesson::run::trace::{Verdict, VerdictStatus};
 use lesson::{CheckProgress, CheckResult, Counterexample, pluralize};
-use measure::variants::{Cell, ComparisonLine as Metric, Outcome, VariantComparison};
+use measure::variants::{
+    Cell, ComparisonCategory, ComparisonLine as Metric, Outcome, VariantComparison,
+};
 use patternscope::guide::offered_links;
 use patternscope::patterns::catalog;
-use session::Session;
 use session::blame::{BlameTrials, Cause};
 use session::jobs::{Report, Request};
+use session::verdict::broken_so_far;
+use session::{Action, Session};
 use yew::prelude::*;
 
 /// Maximum number of changed metrics to show.
@@ -159,10 +162,9 @@ impl RuleOff {
         let session = &panel.session;
         let statements = session.trace.plain_statements();
         // Hide the violation while a question is open, because it would give the answer away.
-        let blamed = self
-            .blame
-            .verdict_to_show(line, &session.trace.verdicts)
-            .filter(|_| !session.story().has_open_question());
+        let broken = broken_so_far(session);
+        let blamed =
+            self.blame.verdict_to_show(line, &broken).filter(|_| !session.story().has_open_question());
         let shown = blamed.map(|(verdict, _)| verdict).filter(|it| !self.is_on_card(session, it));
         let cause_text = blamed.map(|(_, cause)| cause.report_suffix(line)).unwrap_or_default();
         let is_blamed = blamed.is_some_and(|(_, cause)| cause == Cause::ThisRule);
@@ -212,7 +214,13 @@ impl RuleOff {
         if panel.session.story().has_open_question() {
             return html! {};
         }
-        let lines = variants.lines();
+        let mut lines = variants.lines();
+        // These are the verdicts at the end of the run, which the cursor may not have reached.
+        let session = &panel.session;
+        let is_ahead = session.trace.verdicts.iter().any(
+            |it| matches!(it.status, VerdictStatus::Broken(event, _) if event > session.cursor()),
+        );
+        lines.retain(|line| !is_ahead || line.topic != ComparisonCategory::Guarantee);
         let differ = lines.iter().filter(|line| line.differs).take(METRICS_MAX);
         let cell =
             |cell: &Option<Cell>| cell.as_ref().map_or("–".to_string(), |it| it.text.clone());
@@ -236,21 +244,20 @@ impl RuleOff {
                         <tbody>{ for differ.map(row) }</tbody>
                     </table>
                 </details>
-            } else {
+            } else if !is_ahead {
                 <p class="hint">{ "Nothing else comes out differently in this run." }</p>
             }
         }
     }
 }
 
-/// Says that no guarantee is broken in this run. Renders nothing if one is broken. Also renders
+/// Says that no guarantee is broken up to the cursor. Renders nothing if one is. Also renders
 /// nothing during a question or an exercise, because the statement would give the answer away.
 fn nothing_broken(panel: &Panel) -> Html {
     let session = &panel.session;
-    let is_broken = |verdict: &Verdict| matches!(verdict.status, VerdictStatus::Broken(..));
     if session.story().has_open_question()
         || session.exercise().is_some()
-        || session.trace.verdicts.iter().any(is_broken)
+        || !broken_so_far(session).is_empty()
     {
         return html! {};
     }
@@ -258,9 +265,16 @@ fn nothing_broken(panel: &Panel) -> Html {
         [line] => format!("line {}", line.number),
         lines => format!("{} rules", lines.len()),
     };
+    let has_more = session.live().is_none() && session.cursor() < session.trace.last();
+    let extent = if has_more || session.live().is_some() { "so far" } else { "in this run" };
     html! {
         <p data-test="nothing-broken">
-            <b>{ format!("No guarantee is broken in this run, even with {rules} off.") }</b></p>
+            <b>{ format!("No guarantee is broken {extent}, even with {rules} off.") }</b>
+            if has_more {
+                { " " }<button class="inline" data-test="to-run-end"
+                    onclick={panel.on(Action::End)}>{ "Go to the end" }</button>
+            }
+        </p>
     }
 }
 

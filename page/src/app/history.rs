@@ -11,13 +11,15 @@ use crate::speed;
 use crate::widgets::player::reduced_motion;
 use crate::widgets::undo::History;
 use lesson::link::Link;
-use session::{Action, AuthorshipTracker, Route, Session, SharedView, UndoHistory};
+use session::{Action, AuthorshipTracker, KeptAnswers, Route, Session, SharedView, UndoHistory};
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::Context;
 
 const UNDO_KEY: &str = "patternscope-undo";
 const CREDIT_KEY: &str = "patternscope-credit";
+/// Only the tab has them, so that the next person at a shared computer is asked anew.
+const PREDICTIONS_KEY: &str = "patternscope-predictions";
 
 thread_local! {
     /// Whether the stored memory was deleted, and the one in use has yet to follow.
@@ -33,14 +35,16 @@ fn key(name: &str) -> String {
 pub fn forget_work() {
     write_in_tab(&key(UNDO_KEY), "");
     write_in_tab(&key(CREDIT_KEY), "");
+    write_in_tab(&key(PREDICTIONS_KEY), "");
     super::moments::forget();
     IS_FORGOTTEN.set(true);
 }
 
-/// The undo stack and task attribution, persisted in `sessionStorage` across reloads.
+/// The undo stack, task attribution and answers, persisted in `sessionStorage` across reloads.
 pub struct Memory {
     pub undo: UndoHistory,
     credit: AuthorshipTracker,
+    answers: KeptAnswers,
     is_unsaved: bool,
 }
 
@@ -50,6 +54,7 @@ impl Memory {
         Memory {
             undo: UndoHistory::read(&undo),
             credit: AuthorshipTracker::read(&credit),
+            answers: KeptAnswers::read(&read_in_tab(&key(PREDICTIONS_KEY))),
             is_unsaved: false,
         }
     }
@@ -58,7 +63,12 @@ impl Memory {
         if std::mem::take(&mut self.is_unsaved) && !IS_FORGOTTEN.get() {
             write_in_tab(&key(UNDO_KEY), &self.undo.text());
             write_in_tab(&key(CREDIT_KEY), &self.credit.text());
+            write_in_tab(&key(PREDICTIONS_KEY), self.answers.text());
         }
+    }
+
+    fn keep_answers(&mut self, session: &Session) {
+        self.is_unsaved |= !session.embedded() && self.answers.record(session);
     }
 }
 
@@ -144,6 +154,9 @@ impl App {
         let mode = memory.undo.mode().clone();
         memory.undo.record_action((before, next), action, js_sys::Date::now());
         let is_other_run = !next.link.same_run(&before.link);
+        if is_other_run || next.reading.guesses() != before.reading.guesses() {
+            memory.keep_answers(next);
+        }
         if is_other_run {
             tab().claim_run();
             memory.credit.record_run_change(Some(before), next, Some(action));
@@ -244,6 +257,12 @@ impl App {
             crate::example::with_way_back(next, before.as_deref()),
             &self.catalog,
         );
+        // A new link to the start of a story asks its questions again.
+        let is_continued = mode.is_some() || !next.story().is_at_start();
+        let is_carried = before.as_ref().is_some_and(|it| it.link.pattern == next.link.pattern);
+        if is_continued && !is_carried && !next.embedded() {
+            next = self.memory.borrow().answers.restored(next);
+        }
         // A found run rests at its failure.
         let has_clock =
             next.live.is_some() && !next.embedded() && !next.story().is_at_found_violation();
@@ -261,6 +280,7 @@ impl App {
         let (next, memory) = (Rc::new(next), &mut *self.memory.borrow_mut());
         memory.undo.record_visit(before.as_deref(), &next, mode);
         memory.credit.record_run_change(before.as_deref(), &next, None);
+        memory.keep_answers(&next);
         memory.is_unsaved |= !next.embedded();
         self.play.authors = memory.credit.authors(&next);
         address::open(&next, memory.undo.mode());

@@ -41,7 +41,7 @@ pub fn use_setting_lines(
         let (root, lines, scale) = (root.clone(), lines.clone(), fitted.scale);
         Callback::from(move |picture: Rc<Scene>| follow_lines(&root, &lines, &picture, scale))
     });
-    let grip = |line: DraggableSettingLine| {
+    let grip = |line: &DraggableSettingLine, class: &'static str, content: Html| {
         let Fitted { scale, frame, .. } = *fitted;
         let [left, top, height, knob] = [
             line.lower_end.x - frame.x,
@@ -56,7 +56,7 @@ pub fn use_setting_lines(
             line.color.css_variable(),
             name = line.setting,
         );
-        let (setting, root, drag) = (line.setting, root.clone(), drag.clone());
+        let (setting, line, root, drag) = (line.setting, line.clone(), root.clone(), drag.clone());
         let onpointerdown = move |event: PointerEvent| {
             let Some(root) = root.cast::<Element>().filter(|_| event.button() == 0) else { return };
             event.prevent_default();
@@ -67,8 +67,8 @@ pub fn use_setting_lines(
                 Some(Drag { line: line.clone(), pointer, from, scale, sent: None });
         };
         html! {
-            <div class="setting-line" data-setting-line={setting} {style}
-                title="Drag to change this threshold" {onpointerdown}><i /></div>
+            <div class={classes!("setting-line", class)} data-setting-line={setting} {style}
+                title="Drag to change this threshold" {onpointerdown}>{ content }</div>
         }
     };
     let onpointermove = {
@@ -88,7 +88,9 @@ pub fn use_setting_lines(
     let knobs = html! {
         <div class="setting-lines" aria-hidden="true" ref={root.clone()} {onpointermove}
             onpointerup={release.clone()} onpointercancel={release}>
-            { for lines.into_iter().map(grip) }
+            // Each grip is a stacking context, so all knobs have to follow all strips.
+            { for lines.iter().map(|line| grip(line, "is-strip", html! {})) }
+            { for lines.iter().map(|line| grip(line, "has-knob", html! { <i /> })) }
         </div>
     };
     (knobs, on_draw)

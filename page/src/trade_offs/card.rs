@@ -7,7 +7,7 @@ use crate::app::address::cover;
 use crate::break_it::breaks_by;
 use crate::break_it::risk::Risk;
 use crate::break_it::search::button;
-use crate::browser::{adopt_styles, href, is_phone};
+use crate::browser::{adopt_styles, find, href, is_phone, is_present};
 use crate::example::Example;
 use crate::free_play::icons::outline;
 use crate::panel::Panel;
@@ -32,6 +32,7 @@ const ANNOUNCE_AFTER_MS: u32 = 600;
 /// scene nor a drag.
 const REST_MS: u32 = 120;
 const WAITING: &str = "Gain and price follow your answer.";
+const PART_TITLE: &str = ".column .telling > h2";
 
 const PLUS: &str = "M8 1.2a6.8 6.8 0 1 0 .01 0zM8 5v6M5 8h6";
 const MINUS: &str = "M8 1.2a6.8 6.8 0 1 0 .01 0zM5 8h6";
@@ -193,10 +194,17 @@ pub fn Card(panel: &Panel) -> Html {
     }
 }
 
-/// Scrolls to the card. If it is too high, the price outranks the heading.
+/// Scrolls to the card. If it is too high, the price outranks the heading. A phone has no room for
+/// both the card and a part's text, so there the text that is being read outranks them.
 fn show_gain_and_price() {
+    let top = |css| find(css).map(|it| it.get_bounding_client_rect().top());
+    let is_read =
+        top(PART_TITLE).zip(top(".column")).is_some_and(|(title, edge)| title >= edge - 1.0);
     for part in [".effect-head", ".effect-row:not(:has(~ .effect-row))"] {
         scroll_into_view(part, (0.0, 0.0));
+    }
+    if is_read && is_phone() && !is_present(".drawer") {
+        scroll_into_view(PART_TITLE, (0.0, 0.0));
     }
 }
 

@@ -3,9 +3,10 @@
 use super::walk::any_text;
 use lesson::link::Link;
 use lesson::live::Dice;
-use lesson::{Param, setting_change};
+use lesson::{Kind, Param, setting_change};
 use session::{Action, Session};
 use test_catalog::catalog;
+use testing::page::send;
 
 fn open(link: &str) -> Session {
     Session::open(&catalog(), Link::parse(link)).expect("a pattern")
@@ -158,4 +159,57 @@ fn a_switch_names_the_actions_that_it_removes() {
 fn a_live_link_in_another_spelling_is_changed_like_any_other() {
     let session = set(open("quorum?live=on&skip=all&N=7&r=6"), &[("w", "6")]);
     assert_eq!(numbers(&session, ["n", "r", "w"]), [7, 6, 6]);
+}
+
+/// Returns every value that differs between two sessions, as "r: 3 → 2".
+fn moved(before: &Session, after: &Session) -> Vec<String> {
+    let texts =
+        |param: &Param| [before, after].map(|it| param.text(it.declared.values.get(param.name)));
+    let all = before.declared.params.iter().map(|param| (param.name, texts(param)));
+    all.filter(|(_, [was, is])| was != is)
+        .map(|(name, [was, is])| format!("{name}: {was} → {is}"))
+        .collect()
+}
+
+fn set_in_page(session: &Session, name: &'static str, text: &str) -> Session {
+    send(&catalog(), session, Action::SetParam(name, Some(text.to_string())))
+}
+
+#[test]
+fn the_alert_returns_whenever_the_failover_threshold_leaves_it_room() {
+    for link in ["failure-detector", "failure-detector?at=41", "failure-detector?chapter=3"] {
+        let mut session = open(link);
+        for (phi, alert) in [("1.1", 11), ("16", 30), ("0.5", 5), ("2", 20), ("8", 30)] {
+            session = set_in_page(&session, "phi", phi);
+            assert_eq!(numbers(&session, ["alert"]), [alert], "{link}: {}", session.link);
+        }
+    }
+}
+
+#[test]
+fn every_setting_returns_after_another_has_gone_to_its_ends_and_back() {
+    let mut faults = Vec::new();
+    for lesson in catalog().iter() {
+        let Some(storyboard) = lesson.storyboard() else { continue };
+        let chapters = storyboard.chapters.iter().map(|it| it.link(lesson.about().name));
+        for link in chapters.chain([lesson.free_play()]) {
+            let start = open(&link.to_string());
+            let (params, values) = (&start.declared.params, &start.declared.values);
+            let shown = storyboard.shown_settings.iter().filter_map(|(name, _)| params.get(name));
+            for param in shown.filter(|it| it.applies(values)) {
+                let texts: Vec<String> = match param.kind {
+                    Kind::Choice(words) => words.iter().map(|(word, _)| word.to_string()).collect(),
+                    _ => {
+                        let (least, most) = param.range_for(values);
+                        [least, most].map(|it| param.text(param.value_from_amount(it))).into()
+                    }
+                };
+                let way = texts.into_iter().chain([param.text(values.get(param.name))]);
+                let end = way.fold(start.clone(), |now, text| set_in_page(&now, param.name, &text));
+                let moved = moved(&start, &end).into_iter();
+                faults.extend(moved.map(|it| format!("{link}, after {}: {it}", param.name)));
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
 }

@@ -306,12 +306,28 @@ fn a_result_is_better_or_worse_and_a_wrong_baseline_is_marked() {
         ("2pc?do=29.544ms.crash.C&note=chapter.2", "Never ends", (Trend::Worse, false)),
         ("quorum?do=20.411ms.split.D&note=chapter.2", "No chart", (Trend::Worse, false)),
         ("quorum?do=20.411ms.crash.B&note=chapter.2", "Sees the allergy", (Trend::Same, false)),
-        (lucky, "No money lost", (Trend::Better, true)),
+        (lucky, "No money lost", (Trend::Different, true)),
+        ("2pc?do=0.crash.C&note=chapter.2", "Never locked", (Trend::Different, false)),
         (frozen, "Old, cannot check", (Trend::Different, true)),
     ] {
         let rows = at(link).story().what_if().unwrap().rows;
         let row = rows.iter().rfind(|row| row.now == cell).expect(link);
         assert_eq!((row.trend, row.usually_fails), expected, "{link}");
+    }
+}
+
+#[test]
+fn a_second_like_of_one_user_is_explained_by_what_a_counter_cannot_know() {
+    for (merge, cell, has_remark) in
+        [("per-slot-max", "3 likes", true), ("set-of-users", "2 likes", false)]
+    {
+        for server in ["S1", "S2"] {
+            let link = format!("vector-clock?merge={merge}&do=90ms.like.{server}.B&note=chapter.2");
+            let row = at(&link).what_if().unwrap().rows.remove(0);
+            let remark =
+                row.cause.contains("cannot tell who") && row.cause.contains("set of users");
+            assert_eq!((row.now.as_str(), remark), (cell, has_remark), "{link}: {}", row.cause);
+        }
     }
 }
 

@@ -1,6 +1,7 @@
 //! Runs every declared gain and price. Each complete pattern also has a file that says which
 //! effects to expect, and checks its pictures and needs. `meanings.rs` checks what counts as a
-//! gain, and `on_screen.rs` that the card fits the learner's own run.
+//! gain, `on_screen.rs` that the card fits the learner's own run, and `promises.rs` that it keeps
+//! its word.
 
 mod failure_detector;
 mod federated_query;
@@ -9,6 +10,7 @@ mod leader_follower;
 mod lease;
 mod meanings;
 mod on_screen;
+mod promises;
 mod quorum;
 mod sharding;
 mod state_machine_replication;

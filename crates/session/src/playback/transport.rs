@@ -34,6 +34,8 @@ pub(crate) enum Drive {
     NextPart,
     Step,
     Play,
+    /// **Play** has stopped at a question, and goes on once that is answered.
+    PlayAfterAnswer,
 }
 
 impl Default for Transport {

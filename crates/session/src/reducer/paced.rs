@@ -1,9 +1,9 @@
 //! The reducer's outer layer, in which playback follows the picture. It plays a range clip by clip,
 //! puts a key moment in place of its last move, and lets **Play** go on from part to part until a
-//! question. A menu holds the playback while it is open. In an exercise, an intervention plays its
-//! result, and the verdict waits for that result.
+//! question, and on from its answer. A menu holds the playback while it is open. In an exercise, an
+//! intervention plays its result, and the verdict waits for that result.
 
-use crate::Action;
+use crate::{Action, Guess};
 use crate::Session;
 use crate::playback::clip::Clip;
 use crate::playback::clip::Kind;
@@ -32,6 +32,10 @@ impl Session {
             }
             Action::TogglePlay if self.story().has_next_part_elsewhere() => {
                 now().driven_by(Drive::Play).reading_for(0.0)
+            }
+            Action::Guess(_, guess) if self.transport.drive() == Drive::PlayAfterAnswer => {
+                let drive = if guess == Guess::Skipped { Drive::NextPart } else { Drive::Play };
+                self.edit(catalog, action).driven_by(drive).settled()
             }
             _ => self.edit(catalog, action.clone()).paced_after(self, &action),
         }
@@ -153,10 +157,12 @@ impl Session {
             && self.follows_story()
             && has_more
             && !self.story().ends_chapter()
-            && self.story().question().is_none()
             && !self.story().has_stopping_note(self.cursor());
         if !plays_on {
             return self.without_playback();
+        }
+        if self.story().question().is_some() {
+            return self.without_playback().driven_by(Drive::PlayAfterAnswer);
         }
         let page = self.story().panel_content();
         let texts = page.parts.iter().map(|part| &part.text);

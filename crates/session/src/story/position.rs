@@ -7,20 +7,26 @@ use lesson::link::Link;
 use saved_work::progress::{Position, PositionKind, Progress};
 
 impl StoryView<'_> {
+    /// Returns the positions that count as reached: the reader's own, after those of the earlier
+    /// parts at its event. The event slider cannot stop at those.
+    pub fn positions(self) -> Vec<Position<'static>> {
+        let earlier = (self.playhead.pending_parts() + 1..self.parts_at(self.cursor())).rev();
+        let earlier = earlier.map(|pending| self.session.clone().with_pending_parts(pending).story().position());
+        earlier.chain([self.position()]).flatten().collect()
+    }
+
     /// Returns the reader's position, if this run is a chapter or a pattern's default run. The
     /// summary has none, because it can be opened without reading the story.
-    pub fn position(self) -> Option<Position<'static>> {
+    fn position(self) -> Option<Position<'static>> {
         if self.playhead.is_where_retold() || self.shows_closing_page() {
             return None;
         }
         self.position_in_chapter().or_else(|| self.position_in_default_run())
     }
 
-    /// Records the [position](Self::position) in `progress`, if there is one.
+    /// Records the [positions](Self::positions) in `progress`.
     pub fn record_position(self, progress: &mut Progress) {
-        if let Some(position) = self.position() {
-            progress.reach(&position);
-        }
+        self.positions().iter().for_each(|position| progress.reach(position));
     }
 
     fn position_in_chapter(self) -> Option<Position<'static>> {

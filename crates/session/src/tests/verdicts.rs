@@ -3,7 +3,7 @@
 
 use super::*;
 use crate::inspection::blame::BlameTrials;
-use crate::inspection::verdict::Violation;
+use crate::inspection::verdict::{Violation, broken_so_far};
 use ::measure::survey::Survey;
 use ::measure::variants::{Outcome, VariantComparison};
 use lesson::text::{capitalize, split_bracketed_spans};
@@ -128,4 +128,18 @@ fn vectors_are_found_in_a_sentence() {
     for text in ["no vector", "] and [", &long] {
         assert_eq!(split_bracketed_spans(text), [(text, false)]);
     }
+}
+
+#[test]
+fn a_violation_counts_only_from_its_event_on_also_in_free_play() {
+    let story = open(STALE);
+    let is_broken = |event: &u32| !story.trace.record(*event).violated_guarantees.is_empty();
+    let event = (0..=story.trace.last()).find(is_broken).expect("a stale read");
+    let count = |session: &Session| broken_so_far(session).len().min(1);
+    let at = |event| count(&after(STALE, &[Action::GoToEvent(event)]));
+    assert_eq!([event - 1, event, event - 1].map(at), [0, 1, 0]);
+
+    let [early, late] = ["39ms", "80ms"].map(|time| open(&format!("{STALE}&live=on&at={time}")));
+    assert!(::what_if::broken_verdicts(&early.trace).next().is_some(), "it is simulated ahead");
+    assert_eq!([count(&early), count(&late)], [0, 1]);
 }

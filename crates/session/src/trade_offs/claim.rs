@@ -7,11 +7,13 @@ use super::{
 };
 use crate::Session;
 use crate::settings::change::{setting_label, value_name};
-use lesson::Param;
 use lesson::link::Link;
+use lesson::{Group, Param};
 
 /// Maximum number of other settings that are tried as the cause of a vanished effect.
 const SUSPECTS_MAX: usize = 5;
+/// The reservation after a gain. Its sentence was written for a protocol that keeps its rules.
+const WITHOUT_RULE: &str = " With a rule off, other runs may differ.";
 
 /// The meaning of a row of the card.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -198,7 +200,7 @@ impl SettingsChange {
     }
 
     /// Returns the sentence of `claim`, with the figures of the scene that `session` shows if the
-    /// pattern can quote them.
+    /// pattern can quote them. A gain promises nothing beyond its runs while a rule is off.
     pub fn sentence(&self, claim: &Claim, session: &Session) -> String {
         let quoted = claim.demonstrated_effect.as_ref().and_then(|(_, effect)| {
             let quote = effect.on_screen?;
@@ -212,7 +214,12 @@ impl SettingsChange {
                 scene_options: &direction,
             })
         });
-        quoted.unwrap_or_else(|| claim.text.clone())
+        let is_broken =
+            |it: &Param| it.group == Group::Mistake && self.links[1].param(it.name).is_some();
+        let is_limited = claim.role == Role::Gain
+            && claim.basis == ClaimBasis::Demonstrated
+            && self.params.iter().any(is_broken);
+        quoted.unwrap_or_else(|| claim.text.clone()) + if is_limited { WITHOUT_RULE } else { "" }
     }
 
     fn change(&self) -> Change<'_> {

@@ -48,6 +48,8 @@ fn a_rule_is_switched_off_and_on_again() {
     let page = open("#/quorum?n=3");
     page.click("[data-test=switch-read-repair]");
     page.wait_for("[data-test=line-read-repair].off");
+    page.wait_text("[data-test=nothing-broken]", "so far");
+    page.click("[data-test=to-run-end]");
     page.wait_text("[data-test=without-broken]", "The clinics ended up with different charts");
     page.click("[data-test=compare-rule] > summary");
     page.wait_text("[data-test=with-and-without]", "Rule off");
@@ -109,6 +111,7 @@ fn a_run_that_does_not_need_a_rule_leads_to_one_that_does() {
     // This sentence comes later, and moves the buttons.
     page.wait_text("[data-test=algorithm]", "Nothing else comes out differently");
     page.click("[data-test=needs-it]");
+    page.click("[data-test=to-run-end]");
     page.wait_text("[data-test=without-broken]", "this does not happen");
     page.click("[data-test=shortest]");
     page.wait_for("[data-test=shortest-run]");
@@ -187,5 +190,29 @@ fn the_legend_is_in_view_beside_and_over_the_scene() {
         page.wait_count(".side-panel", usize::from(width >= 1340));
         page.wait_text("[data-test=code-legend]", "has run");
         assert!(crate::frame::is_in_view(&page, "[data-test=code-legend]"), "{width}");
+    }
+}
+
+#[test]
+fn free_play_reports_no_violation_ahead_of_its_clock() {
+    let run = "#/quorum?n=3&off=wait-for-r&live=on&latency=constant&skip=all&tab=algorithm\
+               &do=0.delay.B-A.1.500ms~5ms.write.B.penicillin~40ms.read.A";
+    let page = Page::open(&format!("{run}&at=39ms"));
+    page.wait_text("[data-test=nothing-broken]", "so far");
+    assert_eq!(page.count("[data-test=without-broken]"), 0);
+    page.visit(&format!("{run}&at=80ms"));
+    page.wait_for("[data-test=without-broken]");
+}
+
+#[test]
+fn a_phone_offers_break_it_while_a_rule_is_off() {
+    const SEARCH: &str = ".code-notes [data-test=search] .button";
+    let page = Page::open_sized("#/quorum?tab=algorithm", 390, 750);
+    for _ in 0..2 {
+        page.click("[data-test=switch-wait-for-r]");
+        page.wait_for(SEARCH);
+        assert!(crate::frame::is_in_view(&page, SEARCH));
+        page.click("[data-test=switch-wait-for-r]");
+        page.wait_gone(SEARCH);
     }
 }

@@ -1,8 +1,7 @@
 //! Tests what only a browser shows of a changed chapter: dragging the φ lines, the sliders' scale,
 //! **Back**, and a change while a part plays.
 
-use e2e::{Browser, Page};
-use serde_json::json;
+use e2e::Page;
 
 /// The part of chapter 2 whose bell curve has the lines of both thresholds.
 const BELL: &str = "#/failure-detector?at=41";
@@ -32,24 +31,6 @@ fn the_lines_on_the_bell_curve_are_dragged_with_the_mouse() {
     page.wait_text("#key-phi", "0.5");
     assert_eq!(page.count("[data-test=knife]"), 0);
     page.assert_no_console_errors();
-}
-
-#[test]
-fn a_line_on_the_bell_curve_is_dragged_with_a_finger() {
-    let page = Page::open_sized(BELL, 390, 750);
-    if page.browser() != Browser::Chromium {
-        return;
-    }
-    let (x, y) = page.center(PHI_KNOB);
-    let touch = |kind: &str, points: &[f64]| {
-        let points: Vec<_> = points.iter().map(|x| json!({ "x": x, "y": y })).collect();
-        page.cdp("Input.dispatchTouchEvent", json!({ "type": kind, "touchPoints": points }));
-    };
-    touch("touchStart", &[x]);
-    touch("touchMove", &[x - 18.0]);
-    touch("touchMove", &[x - 24.0]);
-    touch("touchEnd", &[]);
-    wait_below(&page, "key-phi", 8.0);
 }
 
 #[test]

@@ -58,3 +58,13 @@ fn the_text_stays_in_view_and_the_verdict_is_said_once() {
     let has_verdict = places.map(|css| page.text(css).contains("saw an outdated chart"));
     assert_eq!(has_verdict, [false, true, false]);
 }
+
+#[test]
+fn a_phone_keeps_the_text_in_view_through_a_change_and_back() {
+    let page = Page::open_sized("#/quorum?at=20", 390, 750);
+    for button in ["key-r-1", "key-r-1", "key-r+1"] {
+        page.click(&format!("[data-test='{button}']"));
+        page.wait_for(&format!("{CARD} .effect-row"));
+        assert_eq!(out_of_view(&page, &[".telling h2", "[data-test=beat-text]"]), json!([]));
+    }
+}

@@ -70,6 +70,7 @@ mod sweeps;
 mod text_encodings;
 mod text_lesson;
 mod translation;
+mod twice_and_back;
 mod typed_links;
 mod physical_clocks;
 mod webkit;

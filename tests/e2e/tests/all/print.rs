@@ -46,3 +46,21 @@ fn one_sheet_has_the_scene_and_the_current_part() {
         }
     }
 }
+
+#[test]
+fn no_option_of_a_question_looks_chosen_on_paper() {
+    const OPTION: &str = "[data-test=option]";
+    let page = Page::open("#/quorum?at=12");
+    if page.browser() != Browser::Chromium {
+        return;
+    }
+    page.hover(OPTION);
+    page.exec(&format!("document.querySelector('{OPTION}').focus({{ focusVisible: true }})"));
+    let looks = format!(
+        "const all = [...document.querySelectorAll('{OPTION}')].map((it) => getComputedStyle(it));
+         return new Set(all.map((it) => it.outlineStyle + it.borderColor + it.background)).size"
+    );
+    assert_eq!(page.exec(&looks), 2);
+    page.emulate_print();
+    assert_eq!(page.exec(&looks), 1);
+}

@@ -8,6 +8,7 @@ mod key_moments;
 mod minutes;
 mod narration;
 mod other_modes;
+mod progress;
 mod rules;
 mod scenarios;
 mod sentences;

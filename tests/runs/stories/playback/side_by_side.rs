@@ -281,6 +281,7 @@ fn a_comparison_tells_the_cause_that_only_one_side_has() {
         ("paxos?q1=1&note=chapter.2&with=price~q1:2", 1, "keeps its own"),
     ] {
         let told = subtitles(&show_me(link));
+        eprintln!("ZZ {link} {} {told:#?}", show_me(link).end_position);
         let is_cause =
             |it: &(Option<usize>, String)| it.0.unwrap_or(side) == side && it.1.contains(cause);
         assert!(told.iter().any(is_cause), "{link}: {told:?}");

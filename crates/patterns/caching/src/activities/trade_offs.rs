@@ -82,7 +82,9 @@ fn on_write(change: &Change<'_>) -> Effects {
         let (title, query) = ("Server B changes the price.", "skip=all&do=100ms.write.B.30");
         return Effects::of([
             (sale().metric("stale_reads"))
-                .better("After a sale, shoppers **see the new price** without waiting for expiry.")
+                .better(
+                    "After a sale, shoppers **can see the new price** without waiting for expiry.",
+                )
                 .worse("After a sale, shoppers **see a stale price** while the copy lives."),
             Effect::new("messages", title, query, Figure::messages(), tell_messages)
                 .either("A write takes **{now}**, not {before}."),
@@ -90,7 +92,7 @@ fn on_write(change: &Change<'_>) -> Effects {
     }
     Effects::of([
         (crossed_writes().metric("stale_reads"))
-            .better("Two deletes may arrive in any order, so shoppers **see the new price**.")
+            .better("Two deletes may arrive in any order, and **neither hides the new price**.")
             .worse("If two updates cross, shoppers **see a stale price**."),
         (sale().metric("db_queries"))
             .better("The next read after a write **still hits**.")

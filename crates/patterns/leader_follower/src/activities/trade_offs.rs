@@ -199,7 +199,7 @@ fn replication(change: &Change<'_>) -> Effects {
         .better("Ana sees “Saved” **without waiting for a follower**.")
         .worse("Ana **waits for a follower** before she sees “Saved”.");
     let late = effect(("late", SAVES), change, |_| save("", ""), share("timeouts"), tell_save)
-        .better("Saves **no longer time out**, because they wait for no follower.")
+        .better("Saves **no longer time out** because of the lag: they wait for no follower.")
         .worse("**Saves time out**, because the followers take longer than Ana waits.");
     Effects::of(match change.choice_keywords("replication") {
         [_, "async"] | ["async", "semi"] => vec![lost, late, wait],
@@ -217,11 +217,11 @@ fn reads(change: &Change<'_>) -> Effects {
         Figure::guarantee_broken(OWN_WRITES),
         tell_page,
     )
-    .better("After Ana saves, a lagging follower **cannot show her the old address**.")
+    .better("Once Ana sees “Saved”, a lagging follower **cannot show her the old address**.")
     .worse("Ana can save a new address, reload, and **see the old one**.")
     .spoiling_parts(&["ana-moves", "saved"]);
     let outdated = ben_reloads(change, BEN_RELOADS)
-        .better("Ben **sees a saved address at once**, however far the followers lag.");
+        .better("Unless the leader fails, Ben **sees a saved address at once**, whatever the lag.");
     let twice = "Ana saves. Ben reloads the page twice, while a follower lags.";
     let figure = Figure::guarantee_broken(MONOTONIC);
     let back = effect(("goes-back", twice), change, Design::two_reloads, figure, tell_second_page)
@@ -307,8 +307,16 @@ fn wait(run: &Played<'_>, event: u32) -> String {
 }
 
 fn tell_copies(run: &Played<'_>) -> Outcome {
-    let Some(event) = run.first_with_fact("confirmed") else { return tell_save(run) };
-    Outcome::new(event, "saved", format!("Ana sees “Saved” when {} her address.", run.text()))
+    let Some(saved) = run.first_with_fact("confirmed") else { return tell_save(run) };
+    let when = format!("Ana sees “Saved” when {} her address.", run.text());
+    let is_loss = |event: &u32| run.trace.record(*event).kind == RecordKind::Lost;
+    match (saved..=run.end()).find(is_loss) {
+        Some(loss) => Outcome::new(loss, "missed", format!("{when} The slow one never gets it.")),
+        None => {
+            let cut = run.trace.fault_intervals.first().map_or(saved, |it| it.start_event);
+            Outcome::new(cut.max(saved), "copied", format!("{when} The cut loses nothing."))
+        }
+    }
 }
 
 fn tell_save(run: &Played<'_>) -> Outcome {

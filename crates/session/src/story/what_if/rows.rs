@@ -47,10 +47,11 @@ pub enum Trend {
 }
 
 impl Trend {
-    /// Compares two results that differ. A lower cost does not make up for a failure.
+    /// Compares two results that differ. A failure is never the better one, even if it does less
+    /// harm or costs less.
     fn between(usual: Option<Harm>, now: Harm) -> Trend {
         let Some(usual) = usual else { return Trend::Different };
-        if now.failed_results > 0 && now.failed_results == usual.failed_results {
+        if now.failed_results > 0 && now.failed_results <= usual.failed_results {
             return Trend::Different;
         }
         match now.cmp(&usual) {
@@ -126,7 +127,28 @@ pub(super) fn table(
             cause: why_not_made(edits, texts),
         });
     }
+    if has_lost_request(comparison) {
+        for row in rows.iter_mut().filter(|row| row.trend == Trend::Better) {
+            row.trend = Trend::Different;
+        }
+    }
     rows
+}
+
+/// Whether the change keeps some request from being made, or from being carried out as usual.
+/// Another result may then look better only because less has happened.
+fn has_lost_request(comparison: &Comparison) -> bool {
+    let mut requests = comparison.baseline_outcomes.iter().filter(|it| !is_about_final_state(it));
+    requests.any(|usual| {
+        let Some(usual_row) = &usual.row else { return false };
+        let mut outcomes = comparison.edited_outcomes.iter();
+        let now = outcomes
+            .find_map(|it| Some((it.row.as_ref().filter(|it| it.key == usual_row.key)?, it.harm)));
+        now.is_none_or(|(row, harm)| {
+            row.compared_value != usual_row.compared_value
+                && (harm.failed_results > 0 || harm > usual.harm)
+        })
+    })
 }
 
 /// Returns the cause of `outcome`, and says so if its reply has escaped the stop of its sender.

@@ -23,9 +23,7 @@ fn open(memory: &Memory) -> Tab {
 }
 
 fn save_as_text(tab: &Tab, session: &Session) {
-    if let Some(position) = session.story().position() {
-        tab.save_position_as_text(&position);
-    }
+    session.story().positions().iter().for_each(|position| tab.save_position_as_text(position));
 }
 
 #[test]

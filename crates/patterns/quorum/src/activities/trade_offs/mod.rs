@@ -3,14 +3,16 @@
 
 mod pictures;
 
+use crate::Quorum;
 use crate::engine::algorithm::OFF_VALUES;
-use crate::engine::record::letter;
+use crate::engine::record::{self, letter};
 use lesson::kit::trade_offs::{
     BadEvent, Change, Effect, Effects, Figure, FigureUnit, Outcome, Played, Setting, TradeOffs,
     has_fact,
 };
 use lesson::run::trace::{MessageOutcome, Record, RecordKind, Trace};
-use lesson::{Value, Values};
+use lesson::{Shot, Value, Values};
+use sim::NodeId;
 
 pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[
@@ -128,7 +130,7 @@ impl Design {
         self.r + self.w > self.n
     }
 
-    /// Whether overlapping quorums prevent outdated reads.
+    /// Whether overlapping quorums make every read find a confirmed write.
     fn is_strict(&self) -> bool {
         self.keeps_rules && !self.is_sloppy
     }
@@ -198,11 +200,12 @@ fn quorums(change: &Change<'_>) -> Effects {
         effects
     } else if now.r > before.r {
         effects.or_gain(
-            "Nothing more: **the quorums already overlapped**, which prevents outdated reads.",
+            "Nothing more: **the quorums already overlapped**, so reads find every confirmed write.",
         )
     } else {
-        effects
-            .or_price("Nothing yet: **the quorums still overlap**, which prevents outdated reads.")
+        effects.or_price(
+            "Nothing yet: **the quorums still overlap**, so reads find every confirmed write.",
+        )
     }
 }
 
@@ -287,33 +290,31 @@ fn outdated(sides @ [before, now]: [Design; 2]) -> Option<Effect> {
     })
 }
 
-/// Each side loses the messages that are still on their way when it confirms the write.
+/// Cuts off as many clinics as the smaller W, right after the write is confirmed. Each side loses
+/// the messages that are still on their way then.
 fn copies(sides @ [before, now]: [Design; 2]) -> Option<Effect> {
     let (low, high) = (before.w.min(now.w), before.w.max(now.w));
     if low == high || low == 0 {
         return None;
     }
+    let group = Vec::from_iter((0..low).map(|clinic| letter(clinic).to_string())).join(",");
     let queries = sides.map(|it| {
         let write = format!("{START}us.{}", WRITE.command);
         if !it.asks_all {
             return format!("{CALM}{write}");
         }
         let slow = it.slow_write(0, low..high.min(it.n), 3) + &it.slow_write(0, high..it.n, 5);
-        format!("{CALM}{slow}{write}~{}us.split.A", it.after_write(if it.w > low { 9 } else { 5 }))
+        let cut = it.after_write(if it.w > low { 9 } else { 5 });
+        format!("{CALM}{slow}{write}~{cut}us.split.{group}")
     });
     let title = if now.asks_all {
-        "A write is slow to reach some clinics. Once it is confirmed, Clinic A is cut off."
+        let who = named(0..low, ["is", "are"]);
+        format!("A write is slow to reach some clinics. Once it is confirmed, {who} cut off.")
     } else {
-        "A doctor records an allergy."
+        "A doctor records an allergy.".to_string()
     };
     let figure = Figure::from_trace_fn(copies_when_confirmed, CLINICS).more_is_better();
-    let effect =
-        Effect::new("copies", title, "", figure, |run| match run.first_with_fact("confirmed") {
-            Some(event) => {
-                Outcome::new(event, "saved", format!("Saved when it is on {}.", run.text()))
-            }
-            None => tell_request(run),
-        });
+    let effect = Effect::new("copies", title, "", figure, tell_copies);
     let (effect, clinics, other) =
         (effect.queries_per_side(queries), count(CLINICS, now.w), before.w);
     Some(if now.w < before.w {
@@ -407,6 +408,32 @@ fn copies_when_confirmed(trace: &Trace) -> Option<f64> {
     let endings = sending(trace)?.sent.iter().map(|it| trace.messages[*it as usize].outcome);
     Some(endings.filter(|it| matches!(it, MessageOutcome::Arrived(at) if *at < confirmed)).count()
         as f64)
+}
+
+/// Says how many copies a confirmed write has, and how many of them a cut leaves to the others.
+fn tell_copies(run: &Played<'_>) -> Outcome {
+    let Some(confirmed) = run.first_with_fact("confirmed") else { return tell_request(run) };
+    let saved = format!("Saved when it is on {}.", run.text());
+    let Some(cut) = run.trace.fault_intervals.first() else {
+        return Outcome::new(confirmed, "saved", saved);
+    };
+    let writes = sending(run.trace).into_iter().flat_map(|record| &record.sent);
+    let losses = writes.filter_map(|it| match run.trace.messages[*it as usize].outcome {
+        MessageOutcome::Lost(event, _) => Some(event),
+        _ => None,
+    });
+    let event = losses.fold(confirmed.max(cut.start_event), u32::max);
+    let holders = run.trace.with_shot(event, |quorum: &Quorum, shot: &Shot<'_, Quorum>| {
+        let beyond = quorum.replicas().filter(|id| shot.is_cut(NodeId(0), *id));
+        beyond.filter(|id| shot.world.node(*id).copy != record::Copy::default()).count() as u16
+    });
+    let (mark, who) = match holders.unwrap_or(0) {
+        0 => ("out of reach", "no clinic has".to_string()),
+        holders => {
+            ("within reach", count(FigureUnit::Count("clinic has", "clinics have"), holders))
+        }
+    };
+    Outcome::new(event, mark, format!("{saved} Beyond the cut, {who} the allergy."))
 }
 
 /// Says how the only request of a run ends.

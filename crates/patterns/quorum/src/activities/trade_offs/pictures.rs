@@ -38,7 +38,7 @@ fn with_network(picture: Picture) -> Picture {
 
 fn with_needs(mut picture: Picture, design @ Design { n, .. }: Design) -> Picture {
     let may_be_down = |spare: u16| match spare {
-        _ if !design.asks_all => "Every read asks a clinic that has the write.".to_string(),
+        _ if !design.asks_all => "Every read asks a clinic with the confirmed write.".to_string(),
         0 => "A write needs every clinic.".to_string(),
         1 => "One clinic may be down.".to_string(),
         _ => format!("{spare} clinics may be down."),

@@ -2,7 +2,7 @@
 
 use super::taps::{Tap, are_lost_anyway, counted_users, likes_of, why_uncounted};
 use super::{NOTICED, copies};
-use crate::checks::history::{count_by_users, expected_likes};
+use crate::checks::history::expected_likes;
 use crate::engine::algorithm::Line;
 use crate::engine::feed::VersionOrder;
 use crate::engine::message::{Comparison, MergeAction, Note};
@@ -20,7 +20,7 @@ const COUNT_MAX: i128 = 999;
 const NO_DOUBLE_COUNT: &str =
     "Adding totals can count a like twice, but no such merge happens here.";
 const COUNTS_CLICKS: &str =
-    "The counter counts clicks, not users, because it does not know who clicked.";
+    "A counter cannot tell who clicked, so it counts clicks. A set of users counts each user once.";
 
 pub(super) fn outcome(run: &Run, taps: &[Tap], id: NodeId) -> Outcome {
     if run.end.status(id) == Status::Up { connected(run, taps, id) } else { halted(run, id) }
@@ -34,8 +34,12 @@ fn count(run: &Run, id: NodeId) -> i128 {
     run.end.world.node(id).feed.post.likes.count()
 }
 
+/// Whether server `id` has counted every click, and so more or fewer than there are users who like
+/// the post.
 fn differs_from_users(run: &Run, id: NodeId) -> bool {
-    count_by_users(run.settings, run.notes(0)).is_some_and(|users| users != count(run, id))
+    run.settings.merge != Merge::SetOfUsers
+        && run.end.world.history().users() != run.end.world.history().clicks()
+        && count(run, id) == run.end.world.history().clicks()
 }
 
 fn halted(run: &Run, id: NodeId) -> Outcome {

@@ -1,9 +1,11 @@
 //! Carries the reader's answers from one run to the next. An answer belongs to its question, since
 //! a part may ask another one, or have another right answer, once the run has changed.
 
-use crate::StoryView;
-use crate::{Guess, Session};
+pub(crate) mod kept;
+
+use crate::{Guess, StoryView};
 use lesson::run::Trace;
+use lesson::run::digest::extend_hash;
 use lesson::run::trace::Question;
 use sim::sorted::SortedMap;
 use std::rc::Rc;
@@ -16,9 +18,9 @@ pub(crate) struct Answer {
     /// The digest of that run.
     run: u64,
     /// The id of the part that asked.
-    part: &'static str,
-    question: String,
-    options: Vec<&'static str>,
+    part: String,
+    /// The hash of the question and its options.
+    wording: u64,
     guess: Guess,
 }
 
@@ -30,7 +32,7 @@ pub(crate) struct Answers {
     /// Shared, because every action clones the session.
     given: Vec<Rc<Answer>>,
     /// Whether the latest graded answer to each part of a chapter was right.
-    verdicts: SortedMap<&'static str, bool>,
+    verdicts: SortedMap<String, bool>,
 }
 
 /// Returns the question of the part with this id, and the event at which it is asked.
@@ -39,12 +41,26 @@ fn asked<'t>(trace: &'t Trace, id: &str) -> Option<(&'t Question, u32)> {
     part.question.as_ref().zip(part.trigger_event)
 }
 
+fn wording(question: &Question) -> u64 {
+    let start = extend_hash(0, &question.question);
+    question.options.iter().fold(start, |hash, option| extend_hash(hash, option))
+}
+
 impl Answer {
     /// Returns the event at which `trace` asks the same question in the same part.
     fn asked_in(&self, trace: &Trace) -> Option<u32> {
-        let (question, event) = asked(trace, self.part)?;
-        (question.question == self.question && question.options == self.options).then_some(event)
+        let (question, event) = asked(trace, &self.part)?;
+        (wording(question) == self.wording).then_some(event)
     }
+}
+
+/// Returns those of `given` that answer the questions of `trace` in that very run.
+fn guesses_in(trace: &Trace, given: &[Rc<Answer>]) -> Vec<(&'static str, Guess)> {
+    let own = given.iter().filter(|it| it.run == trace.digest() && it.asked_in(trace).is_some());
+    let guess = |answer: &Rc<Answer>| {
+        Some((trace.parts.iter().find(|part| part.name == answer.part)?.name, answer.guess))
+    };
+    own.filter_map(guess).collect()
 }
 
 impl StoryView<'_> {
@@ -55,16 +71,15 @@ impl StoryView<'_> {
     }
 
     /// Returns the verdicts of earlier runs, and those that this run gives up to `event`.
-    fn verdicts_until(self, event: u32) -> SortedMap<&'static str, bool> {
+    fn verdicts_until(self, event: u32) -> SortedMap<String, bool> {
         let mut verdicts = self.reading.answered.verdicts.clone();
-        for (part, guess) in self.reading.guesses().iter().filter(|_| self.place().is_in_chapter())
-        {
+        for (part, guess) in self.reading.guesses().iter().filter(|_| self.place().is_in_chapter()) {
             let answer =
                 asked(&self.trace, part).and_then(|(question, _)| question.revealed_answer);
             if let (Guess::Chose(chosen), Some((right, decided))) = (*guess, answer)
                 && decided <= event
             {
-                verdicts.insert(part, chosen == right);
+                verdicts.insert(part.to_string(), chosen == right);
             }
         }
         verdicts
@@ -89,13 +104,7 @@ impl StoryView<'_> {
         let mut guesses = SortedMap::new();
         for (&part, &guess) in self.reading.guesses().iter() {
             let Some((question, _)) = asked(&self.trace, part) else { continue };
-            let answer = Answer {
-                run,
-                part,
-                question: question.question.clone(),
-                options: question.options.clone(),
-                guess,
-            };
+            let answer = Answer { run, part: part.to_string(), wording: wording(question), guess };
             if answer.asked_in(fresh).is_some_and(|event| event < until) {
                 // An answer is not graded again if the reader has seen an outcome that has changed.
                 let decided = question.revealed_answer.map(|(_, event)| event);
@@ -106,11 +115,7 @@ impl StoryView<'_> {
             answers.given.push(Rc::new(answer));
         }
         // Undoing a change restores the answers that were given before it.
-        for answer in earlier.iter().filter(|answer| answer.run == fresh.digest()) {
-            if answer.asked_in(fresh).is_some() {
-                guesses.insert(answer.part, answer.guess);
-            }
-        }
+        guesses.extend(guesses_in(fresh, &earlier));
         (guesses, answers)
     }
 }

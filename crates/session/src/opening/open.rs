@@ -195,7 +195,10 @@ fn tell_chapter(
     let further = part.and_then(|part| {
         let (_, own_event) = written.parts[part].further_run(&link.pattern)?;
         let event = told.as_ref().map_or(own_event, |it| it.parts[part].event);
-        Some(FurtherRun::new(lesson, written, (part, event), trace))
+        let run = FurtherRun::new(lesson, written, (part, event), trace);
+        let place = (index, Some(written.parts[part].id));
+        let declared = lesson.story().and_then(|story| story.further_run_start(place));
+        Some(FurtherRun { start: declared.filter(|_| !is_changed).unwrap_or(run.start), ..run })
     });
     let telling = Rc::new(told.unwrap_or_else(|| Telling::from(written)));
     trace.parts = match further {

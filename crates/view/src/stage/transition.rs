@@ -213,6 +213,8 @@ impl TransitionContext<'_> {
         let is_in = |group: &str| group.split(", ").any(|key| matches(key, path));
         if is_in(self.order.cause_keys) {
             Some(Turn::Cause)
+        } else if is_in(self.order.simultaneous_keys) {
+            Some(Turn::Own)
         } else {
             is_in(self.order.effect_keys).then_some(Turn::Effect)
         }

@@ -1,6 +1,7 @@
 //! Checks the page's playback, which follows the picture, in every chapter and in samples of
 //! changed runs, faults and experiments, and the other playbacks that share its plan.
 
+mod bank_and_clinics;
 mod controls;
 mod films;
 mod found_runs;

@@ -8,7 +8,12 @@ use session::clip::Kind;
 use session::{NarrationSource, Subtitle};
 use view::narration::{Importance, Table};
 
+/// The limit for any way that has subtitles to spare.
 const WAY_MAX_MS: f64 = 20_000.0;
+/// The limit for a way of a changed chapter, even if all its subtitles are about key events.
+const CHANGED_WAY_MAX_MS: f64 = 40_000.0;
+/// The limit for a way of the twelve main chapters.
+const MAIN_WAY_MAX_MS: f64 = 15_000.0;
 
 pub fn words(session: &Session) -> Option<String> {
     match session.playback().subtitle(LAPTOP) {
@@ -88,7 +93,8 @@ fn move_faults(clips: &[Session], frames: &[Frame]) -> Vec<String> {
     faults
 }
 
-/// Whether any subtitle before the last one is not about a key event. Only those outrank the limit.
+/// Whether any subtitle before the last one is not about a key event. Only those outrank
+/// [`WAY_MAX_MS`].
 fn has_spare_words(clips: &[Session]) -> bool {
     let trace = &clips[0].trace;
     let table = Table::of(trace);
@@ -107,8 +113,10 @@ pub fn faults(viewing: ViewOptions, link: &Link) -> Vec<String> {
     while !is_over(&session) {
         let (clips, arrived) = watch_in(viewing, &session, Action::NextPart);
         let mut report = |fault: String| faults.push(format!("{}: {fault}", session.link));
-        if total_ms(&clips) > WAY_MAX_MS && has_spare_words(&clips) {
-            report(format!("takes {:.0} ms", total_ms(&clips)));
+        let ms = total_ms(&clips);
+        let is_overlong = session.chapter().is_some() && ms > CHANGED_WAY_MAX_MS;
+        if is_overlong || ms > WAY_MAX_MS && has_spare_words(&clips) {
+            report(format!("takes {ms:.0} ms"));
         }
         if clips.iter().any(|it| it.playback().narration_source() != NarrationSource::Title) {
             report("speaks early".to_string());
@@ -130,6 +138,25 @@ pub fn faults(viewing: ViewOptions, link: &Link) -> Vec<String> {
 #[test]
 fn a_way_is_short_keeps_the_rules_of_motion_and_ends_before_its_text() {
     check_runs(faults);
+}
+
+#[test]
+fn no_way_of_the_main_chapters_takes_over_15_seconds() {
+    let catalog = catalog();
+    let mut long = Vec::new();
+    for name in ["vector-clock", "two-phase-commit", "quorum", "failure-detector"] {
+        for link in chapters(catalog.get(name).unwrap()) {
+            let mut session = open(link);
+            while !session.story().ends_chapter() {
+                let (clips, arrived) = watch(&session, Action::NextPart);
+                if total_ms(&clips) > MAIN_WAY_MAX_MS {
+                    long.push(format!("{}: {:.0} ms", session.link, total_ms(&clips)));
+                }
+                session = arrived;
+            }
+        }
+    }
+    assert!(long.is_empty(), "{}", long.join("\n"));
 }
 
 #[test]

@@ -11,6 +11,7 @@ pub struct Further<L: Lesson> {
     pub(super) tell: WritePartsFn<L>,
     pub(super) scripts: &'static [ScriptOverride<L>],
     pub(super) opening: Option<&'static str>,
+    pub(super) start: Option<u32>,
 }
 
 /// The way from a chapter into a further run.
@@ -31,7 +32,14 @@ impl<L: Lesson> Further<L> {
         query: &'static str,
         tell: WritePartsFn<L>,
     ) -> Self {
-        Further { id, entry: Entry { event, button, query }, tell, scripts: &[], opening: None }
+        Further {
+            id,
+            entry: Entry { event, button, query },
+            tell,
+            scripts: &[],
+            opening: None,
+            start: None,
+        }
     }
 
     /// Creates a further run without a place in the chapter's own run. It can be added to a
@@ -54,6 +62,12 @@ impl<L: Lesson> Further<L> {
     /// before it, and does not give away the result.
     pub const fn opening_with(self, statement: &'static str) -> Self {
         Further { opening: Some(statement), ..self }
+    }
+
+    /// Lets the unchanged run begin to play after this event, and so skip what the reader has seen
+    /// already. The [opening statement](Self::opening_with) has to say what that was.
+    pub const fn starting_after(self, event: u32) -> Self {
+        Further { start: Some(event), ..self }
     }
 }
 

@@ -37,12 +37,20 @@ impl KeyMoment {
     }
 }
 
-/// The items that change before and after the values of the node that acts. Each field is a group,
-/// as in a [`KeyMoment`], with paths of at most two steps.
+/// The items that change before, with and after the values of the node that acts. Each field is a
+/// group, as in a [`KeyMoment`], with paths of at most two steps.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
 pub struct AnimationOrder {
     /// The items that lead to those values, such as the banknotes of a balance.
     pub cause_keys: &'static str,
+    /// The other items that change together with those values, such as a total of all balances.
+    pub simultaneous_keys: &'static str,
     /// The parts of that node which follow from them, such as its lock.
     pub effect_keys: &'static str,
+}
+
+impl AnimationOrder {
+    /// The usual order: the node that acts changes first, and then everything else.
+    pub const DEFAULT: AnimationOrder =
+        AnimationOrder { cause_keys: "", simultaneous_keys: "", effect_keys: "" };
 }

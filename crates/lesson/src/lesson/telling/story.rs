@@ -159,7 +159,7 @@ impl<L: Lesson> Story<L> {
             layout_cues: &[],
             repetitions: &[],
             key_moments: &[],
-            change_order: AnimationOrder { cause_keys: "", effect_keys: "" },
+            change_order: AnimationOrder::DEFAULT,
             chapters: OnceLock::new(),
         }
     }
@@ -293,6 +293,8 @@ pub trait AnyStory: Sync {
     fn change_order(&self) -> AnimationOrder;
     /// Returns the [statement](Further::opening_with) that opens the further run at `place`.
     fn opening_statement(&self, place: Place) -> Option<&'static str>;
+    /// Returns the [event](Further::starting_after) after which the further run at `place` starts.
+    fn further_run_start(&self, place: Place) -> Option<u32>;
     /// Returns the [scripts](Plot::scripts_for_settings) of `place` under these settings.
     fn scripts_for_settings(&self, place: Place, values: &Values) -> Vec<Option<String>>;
 }
@@ -346,6 +348,10 @@ impl<L: Lesson> AnyStory for Story<L> {
 
     fn opening_statement(&self, place: Place) -> Option<&'static str> {
         self.further_run(place)?.opening
+    }
+
+    fn further_run_start(&self, place: Place) -> Option<u32> {
+        self.further_run(place)?.start
     }
 
     fn scripts_for_settings(

@@ -1,6 +1,10 @@
-//! The order in which the scene shows the causes of each chapter's key moment.
+//! The order in which the scene shows the causes of a move, and of each chapter's key moment.
 
-use lesson::telling::KeyMoment;
+use lesson::telling::{AnimationOrder, KeyMoment};
+
+/// The card and the tally change together with the charge or the parcel that they count.
+pub(crate) const CHANGE_ORDER: AnimationOrder =
+    AnimationOrder { simultaneous_keys: "card, inset", ..AnimationOrder::DEFAULT };
 
 pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
     // The retry's key; the same key in the database; the card, unchanged. Then the stored reply

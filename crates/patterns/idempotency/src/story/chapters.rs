@@ -8,7 +8,7 @@ use super::meaning::meaning;
 use super::outcomes::outcomes;
 use crate::Idempotency;
 use crate::scene::ANA_COLOR;
-use crate::scene::key_moments::KEY_MOMENTS;
+use crate::scene::key_moments::{CHANGE_ORDER, KEY_MOMENTS};
 use crate::text::rules_off::RULES_OFF;
 use lesson::draw::Color;
 use lesson::split_story;
@@ -30,6 +30,7 @@ pub(crate) static STORY: Story<Idempotency> =
             ("keys-expire", 9..12, "the phone resumes and retries"),
         ])
         .key_moments(KEY_MOMENTS)
+        .changing_in(CHANGE_ORDER)
         .suggested_experiments(&["still-running", "two-writes", "storm"]);
 
 const WORDS: &[ColoredWord] = &[

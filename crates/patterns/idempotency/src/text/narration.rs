@@ -12,7 +12,7 @@ pub(crate) fn has(lesson: &Idempotency, shot: &Shot<'_, Idempotency>, name: &str
         "crowd" => is_about_crowd(shot),
         "from-ana" => shot.deliveries().next_back().is_some_and(|(_, sent)| sent.from != CROWD),
         "spread" => lesson.backoff == Backoff::Jitter && has_crowd_retried(shot),
-        "in-step" => lesson.backoff != Backoff::Jitter && has_crowd_retried(shot),
+        "in-step" => lesson.backoff != Backoff::Jitter && does_crowd_retry_now(shot),
         _ => false,
     }
 }
@@ -24,6 +24,15 @@ fn has_crowd_retried(shot: &Shot<'_, Idempotency>) -> bool {
     since_payment.any(|(_, node, note)| {
         *node == CROWD && matches!(note, Note::Sleeps(..) | Note::Retries(_))
     })
+}
+
+/// Whether a phone of the crowd retries at the very time of this event.
+fn does_crowd_retry_now(shot: &Shot<'_, Idempotency>) -> bool {
+    let now = shot.trace.record(shot.event).time;
+    let records = &shot.trace.records;
+    let from_now = &records[records.partition_point(|record| record.time < now)..];
+    let simultaneous = from_now.iter().take_while(|record| record.time == now);
+    simultaneous.flat_map(|it| &it.notes).any(|it| it.node == CROWD && it.fact_id == "retries")
 }
 
 fn is_about_crowd(shot: &Shot<'_, Idempotency>) -> bool {

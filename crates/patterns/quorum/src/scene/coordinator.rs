@@ -5,12 +5,13 @@ use super::cue::NO_QUORUMS;
 use super::labels::version;
 use super::orders::stopped_clinic;
 use super::requests::{Request, State};
-use super::{SceneContext, color};
+use super::{SceneContext, color, timeout};
 use crate::engine::algorithm::Line;
 use crate::engine::message::OpKind;
 use crate::engine::record::{clinic, letter};
 use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Color, Dash, Item, Point, Rect, Room, Shape, things};
+use lesson::live::duration;
 use sim::{NodeId, Status};
 
 const LOST: &str = "A crash lost the request";
@@ -119,6 +120,7 @@ fn reply_counter(ctx: &SceneContext<'_>, side: OpKind, body: Rect) -> Vec<Item> 
     let chosen = chosen.filter(|_| needs > 1 && ctx.lesson.is_enabled(Line::NewestCopy));
     let hints: usize =
         request.map_or(0, |it| ctx.nodes().map(|id| it.replaced_by(id).count()).sum());
+    let time_left = request.and_then(|it| timeout::time_left(ctx, it));
     let tally = match chosen {
         _ if takes_first && side == OpKind::Write => "Waits for only one reply".to_string(),
         _ if takes_first => "Trusts the first reply".to_string(),
@@ -131,6 +133,9 @@ fn reply_counter(ctx: &SceneContext<'_>, side: OpKind, body: Rect) -> Vec<Item> 
         _ if counted.len() >= usize::from(needs) => format!("Has {received}: enough"),
         _ => format!("Has {received}, needs {needs}"),
     };
+    let tally = time_left.map_or(tally, |left| {
+        format!("{} of {needs} {several}, {} left", counted.len(), duration(left.span))
+    });
     let ink = if request.is_some_and(Request::has_failed) { Color::Bad } else { Color::Ink };
     let tally = Shape::centered_label(body.at(body.width / 2.0, 14.0), tally, 14.0).fill(ink);
     let pip = |index: u16| {
@@ -158,5 +163,6 @@ fn reply_counter(ctx: &SceneContext<'_>, side: OpKind, body: Rect) -> Vec<Item> 
         let panel = Shape::rect(frame, 8.0).tinted(Color::Warn).stroke(Color::Warn, 2.0);
         Item::new("warning", frame).shape(panel).into_backdrop()
     });
-    warning.into_iter().chain([Item::of_text(several, tally)]).chain((0..needs).map(pip)).collect()
+    let counter = warning.into_iter().chain([Item::of_text(several, tally)]);
+    counter.chain((0..needs).map(pip)).chain(time_left.map(|it| timeout::bar(body, it))).collect()
 }

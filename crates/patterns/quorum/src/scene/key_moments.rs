@@ -1,6 +1,12 @@
-//! The order in which the scene shows the causes of each chapter's key moment.
+//! The order in which the scene shows the causes of a move, and of each chapter's key moment.
 
-use lesson::telling::KeyMoment;
+use lesson::telling::{AnimationOrder, KeyMoment};
+
+/// A tally or a label changes together with the clinics that it counts.
+pub(crate) const CHANGE_ORDER: AnimationOrder = AnimationOrder {
+    simultaneous_keys: "clinic-*, *seat, *-row, result-*, legend, has it-*, slow-*, missed-*",
+    ..AnimationOrder::DEFAULT
+};
 
 pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
     // “Saved”; Clinic D still has v1; Doctor 2 sees “No allergies”.

@@ -26,6 +26,7 @@ mod results;
 mod rules_panel;
 mod status_line;
 mod summary;
+mod timeout;
 #[cfg(test)]
 mod tests;
 
@@ -41,7 +42,8 @@ pub(super) use poster::poster;
 use requests::Requests;
 use sim::NodeId;
 
-pub(crate) const STAGE: Stage<Quorum> = Stage { outlines: cards::outlines, ..Stage::DEFAULT };
+pub(crate) const STAGE: Stage<Quorum> =
+    Stage { outlines: cards::outlines, countdown: timeout::latest_deadline, ..Stage::DEFAULT };
 
 const WRITE: Color = Color::Id(0);
 const READ: Color = Color::Id(1);

@@ -9,7 +9,7 @@ use super::outcomes::outcomes;
 use super::script::conditional_lines;
 use crate::Quorum;
 use crate::scene::cue::{NO_OVERLAP, NO_REPAIR, TWO_WRITERS};
-use crate::scene::key_moments::KEY_MOMENTS;
+use crate::scene::key_moments::{CHANGE_ORDER, KEY_MOMENTS};
 use crate::text::rules_off::RULES_OFF;
 use lesson::draw::Color;
 use lesson::split_story;
@@ -51,10 +51,11 @@ pub(crate) static STORY: Story<Quorum> =
             ColoredWord::for_node("Clinic E", Color::Ink, "E"),
         ])
         .fast_forwarding(&[
-            ("choose-quorums", 0..11, "a read needs only one reply"),
             ("disappears-again", 28..36, "a second read begins"),
-            ("write-back-first", 43..65, "the second read writes back too"),
+            ("write-back-first", 40..65, "the read answers, and a second one follows"),
+            ("two-writers", 12..21, "both writes are confirmed"),
         ])
         .key_moments(KEY_MOMENTS)
+        .changing_in(CHANGE_ORDER)
         .suggested_experiments(&["add-at-once", "three-down", "new-then-old"])
         .layout_cues(&[NO_OVERLAP, NO_REPAIR, TWO_WRITERS]);

@@ -6,6 +6,7 @@ pub(crate) mod decisions;
 pub(crate) mod guarantees;
 pub(crate) mod history;
 pub(crate) mod lock_time;
+pub(crate) mod majority;
 pub(crate) mod lock_waits;
 pub(crate) mod measures;
 pub(crate) mod model_checks;

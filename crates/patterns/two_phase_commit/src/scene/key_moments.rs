@@ -2,9 +2,13 @@
 
 use lesson::telling::{AnimationOrder, KeyMoment};
 
-/// The banknotes move before the balance changes, and the lock opens after it.
-pub(crate) const CHANGE_ORDER: AnimationOrder =
-    AnimationOrder { cause_keys: "bank-*/note-*", effect_keys: "bank-*/lock" };
+/// The banknotes move before the balance changes, and the lock opens after it. The total and the
+/// statuses change with the balance.
+pub(crate) const CHANGE_ORDER: AnimationOrder = AnimationOrder {
+    cause_keys: "bank-*/note-*",
+    simultaneous_keys: "total, coordinator, notice, no-credit",
+    effect_keys: "bank-*/lock",
+};
 
 pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
     // A is debited; the coordinator crashes; B gets nothing; the total drops.

@@ -87,7 +87,7 @@ pub(super) fn draw(
         scene.send(
             flight,
             ctx.layout.track(sent.from, sent.to),
-            messages::capsule_content(&ctx, sent.message),
+            messages::capsule_content(&ctx, &sent),
         );
     }
     scene.verdict_line =

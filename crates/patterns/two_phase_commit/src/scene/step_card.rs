@@ -6,6 +6,7 @@ use super::SceneContext;
 use crate::Variant;
 use crate::checks::balances::bank_state;
 use crate::checks::lock_time::LockTime;
+use crate::checks::majority::lacks_majority;
 use crate::engine::record::{Tx, account, money, node};
 use lesson::draw::text::{MIN_FONT_SIZE, first_fitting};
 use lesson::draw::{Color, Item, Shape};
@@ -104,8 +105,11 @@ fn content(ctx: &SceneContext<'_>) -> Option<(String, Vec<String>, Color)> {
             [_, _] => say("Neither decides", &wordings, Color::Warn),
             _ => say("None decides", &wordings, Color::Warn),
         }
-    } else if ctx.successor().is_some() {
-        let wordings = ["No wait for the coordinator", "No need to wait"];
+    } else if let Some(backup) = ctx.successor() {
+        if lacks_majority(lesson, shot.world, backup) {
+            return say("No majority", &["Too few can answer", "Too few answer"], Color::Warn);
+        }
+        let wordings = ["Even if the crash is for good", "It ends the wait"];
         say("A backup decides", &wordings, Color::Answer)
     } else {
         None

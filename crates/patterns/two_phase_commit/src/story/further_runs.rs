@@ -22,7 +22,8 @@ pub(super) const BACKUPS: Further<TwoPhaseCommit> = Further::new(
     "coordinators=3&latency=constant&do=31ms.crash.C",
     remedies,
 )
-.opening_with("This is a new run, with two backups.");
+.opening_with("This is a new run, with two backups and a lasting crash.")
+.starting_after(15);
 
 fn remedies(run: &Run, story: &mut Telling) -> Option<()> {
     let transfer = Transfer::find(run)?;
@@ -51,14 +52,14 @@ fn remedies(run: &Run, story: &mut Telling) -> Option<()> {
 
 fn backups_decide(story: &mut Telling, transfer: &Transfer, at: u32) {
     story
-        .part(REMEDIES, at, "How systems avoid the wait")
+        .part(REMEDIES, at, "How systems limit the wait")
         .focus(focus_on(&transfer.banks))
         .cues(&[TAKEOVER])
         .keep_cues()
         .say(
-            "Databases add backups that can decide when the [[coordinator]] is down. Other \
-             systems use a saga, which takes no locks: debit A, then credit B, and refund A if \
-             that fails.",
+            "Databases add backups, which end the wait even if the [[coordinator]] never returns. \
+             Other systems use a saga, which takes no locks: debit A, then credit B, and refund A \
+             if that fails.",
         )
         .detail(
             "The backups agree on each decision by majority, with an algorithm such as Raft. A \

@@ -11,6 +11,7 @@ mod commands;
 pub(crate) mod events;
 mod metrics;
 pub(crate) mod names;
+pub(crate) mod narration;
 mod notes;
 pub(crate) mod pseudocode;
 mod reactions;

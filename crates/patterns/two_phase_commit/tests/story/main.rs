@@ -60,6 +60,7 @@ const SUBJECT: Subject = Subject {
         "off=read-log&latency=constant&do=30ms.crash.C~400ms.restart.C&note=chapter.3",
         "protocol=three-phase&do=29.544ms.split.N2&note=chapter.2",
         "off=commit-point&note=chapter.2",
+        "off=commit-point&do=40ms.crash.C~200ms.restart.C&note=chapter.2",
         "off=all-votes&note=chapter.2",
         "off=read-log&do=30ms.crash.C~1s.restart.C&note=chapter.2",
         "do=0.pause.C&note=chapter.2",

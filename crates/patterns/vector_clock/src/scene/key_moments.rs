@@ -2,9 +2,9 @@
 
 use lesson::telling::{AnimationOrder, KeyMoment};
 
-/// The heart reaches the server before its count rises.
+/// The heart reaches the server before its count rises. The inset's counts rise with it.
 pub(crate) const CHANGE_ORDER: AnimationOrder =
-    AnimationOrder { cause_keys: "tap-*", effect_keys: "" };
+    AnimationOrder { cause_keys: "tap-*", simultaneous_keys: "inset", effect_keys: "" };
 
 pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
     // Server 1 takes the later count; B's like is overwritten; both phones show 1.

@@ -43,15 +43,16 @@ fn one_post(facts: &Facts, story: &mut Telling) {
 }
 
 fn likes_arrive(facts: &Facts, story: &mut Telling, last: &Like) {
-    let number = opening_count(facts.likes.len());
-    let title = match facts.likes.len() {
+    let likes = facts.likes_by(last.event);
+    let number = opening_count(likes.len());
+    let title = match likes.len() {
         1 => "A single like",
         _ => intern_label(format!("{number} likes at almost the same time")),
     };
     let part = story.part("two-likes", last.event, title).focus(&["server-1", "server-2"]);
     let user = last.user;
     let place = marked(last.server);
-    part.say(match &facts.likes[..] {
+    part.say(match likes {
         [_] => format!(
             "With Users set to 2, only [[User {user}]] likes the post, because User A wrote it."
         ),

@@ -157,7 +157,7 @@ fn show_or_count(facts: &Facts, event: u32) -> &'static str {
 }
 
 fn further_likes(facts: &Facts, story: &mut Telling, first: &Like, event: u32) {
-    let later = facts.likes.get(1..).unwrap_or_default();
+    let later = facts.likes_by(event).get(1..).unwrap_or_default();
     let part = story.part("two-more", event, "No further likes").focus(inset(facts, S1));
     let Some(last) = later.last() else {
         part.cues(&[cue::SEEN]).say(
@@ -194,7 +194,7 @@ fn further_likes(facts: &Facts, story: &mut Telling, first: &Like, event: u32) {
         part.say(format!("Server 2 still lacks the earlier like from [[User {}]].", first.user));
         return;
     }
-    part.say(format!("In all, {} people have liked the post.", number_in_words(facts.likes.len())));
+    part.say(format!("In all, {} people have liked the post.", number_in_words(later.len() + 1)));
 }
 
 fn tested_merge<'t>(

@@ -29,7 +29,6 @@ pub(crate) static STORY: Story<VectorClocks> =
             ("topology=line", "in a line"),
         ])
         .colored_words(WORDS)
-        .fast_forwarding(&[("safe-merge", 0..6, "the same three likes, and the same syncs")])
         .key_moments(KEY_MOMENTS)
         .changing_in(CHANGE_ORDER)
         .suggested_experiments(&["add", "split", "reply-waits"]);
@@ -65,7 +64,8 @@ const SAFE_MERGE: Further<VectorClocks> = Further::new(
      42ms.like.S2.C~60ms.sync.S1~80ms.sync.S2",
     |run, story| tell(run, story, chapter_3::safe_merge),
 )
-.opening_with("This is a new run, with the same likes and the safe merge.")
+.opening_with("This is a new run, with the same three likes and the safe merge.")
+.starting_after(6)
 .with_script_overrides(&[chapter_scripts::safe_merge]);
 
 const WORDS: &[ColoredWord] = &[

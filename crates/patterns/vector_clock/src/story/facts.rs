@@ -211,6 +211,11 @@ impl<'r> Facts<'r> {
         self.likes.get(usize::from(self.run.settings.users).checked_sub(2)?)
     }
 
+    /// Returns the likes that have been given by `event`.
+    pub(super) fn likes_by(&self, event: u32) -> &[Like] {
+        &self.likes[..self.likes.partition_point(|like| like.event <= event)]
+    }
+
     /// Returns the copy at `server` after `event`.
     pub(super) fn version(&self, server: NodeId, event: u32) -> &Version {
         let change = self.changes.iter().rfind(|(at, id, _)| *id == server && *at <= event);

@@ -238,7 +238,22 @@ fn read_result<'m>(now: &Now<'m>) -> Option<ReadResult<'m>> {
     })
 }
 
+/// Returns a sentence about the write in `copy`, unless the story has told it. Of the plain writes,
+/// it tells only the first.
+pub(crate) fn untold_write(history: &History, copy: &Copy) -> Option<String> {
+    let is_plain = |entry: &Entry| entry.version.is_some() && !is_chart(&entry.value);
+    let writes = || history.entries().filter(|(_, entry)| is_plain(entry));
+    let (_, told) = writes().min_by_key(|(_, entry)| entry.began)?;
+    let (op, write) = writes().find(|(_, entry)| entry.version == Some(copy.newest()))?;
+    (write.value != told.value).then(|| wording::another_write(op.node, &write.value))
+}
+
 pub(crate) fn answer(now: &Now) -> Option<String> {
+    let (text, (_, copy)) = (explained_answer(now)?, completed_read(now)?);
+    Some(untold_write(now.world.history(), copy).map_or(text.clone(), |it| format!("{it} {text}")))
+}
+
+fn explained_answer(now: &Now) -> Option<String> {
     let result = read_result(now)?;
     let history = now.world.history();
     let (_, _, copy, newest) = history.last_read()?;

@@ -28,6 +28,7 @@ pub(super) const PATTERN: Plot<Quorum> = Plot::new("The pattern", "", pattern)
         further_runs::choose_quorums,
     )
     .opening_with("This is a new run, with R\u{a0}=\u{a0}1 and W\u{a0}=\u{a0}5.")
+    .starting_after(13)
     .with_script_overrides(&[chapter_scripts::write_after_crash])]);
 
 fn pattern(run: &Run, story: &mut Telling) -> Option<()> {

@@ -52,6 +52,7 @@ pub(super) const LIMIT: Plot<Quorum> = Plot::new("Where it breaks", QUERY, limit
             further_runs::two_writes,
         )
         .opening_with("This is a new run, in which both doctors write at once.")
+        .starting_after(2)
         .with_script_overrides(&[chapter_scripts::two_writes]),
     ]);
 

@@ -9,6 +9,7 @@ use crate::checks::guarantees::{AGREEMENT, ISOLATED, MONEY, OVERDRAFT, RESOLVED,
 use crate::checks::history::TxHistory;
 use crate::checks::transit;
 use crate::engine::message::{Note, Why};
+use crate::engine::nodes::COORDINATOR;
 use crate::engine::participant::Since;
 use crate::engine::record::{Decision, Task, Tx};
 use crate::text::{Names, reason, took_over, tx_name};
@@ -26,6 +27,9 @@ pub(super) fn epilogue(run: &Run) -> Epilogue {
     let banks = bank_states(run.protocol, run.world);
     add_requests(&mut epilogue, run, &banks);
     add_harms(&mut epilogue, run, &banks);
+    if let Some(sentence) = missing_majority(run, &banks) {
+        epilogue.add_final_state(sentence);
+    }
     let initial = initial_total(run.protocol);
     let in_accounts = banks.iter().map(|(_, bank)| bank.balance).sum();
     let total = transit::total(run.protocol, run.world, run.envelopes);
@@ -46,6 +50,15 @@ pub(super) fn epilogue(run: &Run) -> Epilogue {
         _ => {}
     }
     epilogue
+}
+
+/// Says so if a node is left in doubt while too few coordinators run to form a majority.
+fn missing_majority(run: &Run, banks: &Banks) -> Option<String> {
+    let lesson = run.protocol;
+    let running = lesson.backups().chain([COORDINATOR]).filter(|id| run.world.is_up(*id)).count();
+    let is_waiting = banks.iter().any(|(_, bank)| !bank.held.is_empty());
+    (lesson.is_replicated() && is_waiting && running < lesson.majority())
+        .then(|| text::no_majority(running, lesson.coordinators))
 }
 
 fn add_requests(epilogue: &mut Epilogue, run: &Run, banks: &Banks) {

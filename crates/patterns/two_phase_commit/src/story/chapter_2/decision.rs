@@ -4,15 +4,16 @@ use super::{last_part, say_total};
 use crate::checks::balances::initial_total;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Note, Why};
+use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, money};
 use crate::scene::step_card::{COMMIT_POINT, PHASE_TWO};
 use crate::story::facts::votes::{Count, Votes, applied, verdict};
-use crate::story::facts::{PAYEE, PAYER, Transfer};
+use crate::story::facts::{PAYEE, PAYER, TX, Transfer};
 use crate::story::phrases::{all, by_count, focus_on, nodes, payees};
 use crate::{TwoPhaseCommit, Variant};
 use lesson::kit::words::capitalize;
 use lesson::telling::{Question, Telling, ToldPart, intern_all, intern_label};
-use sim::Span;
+use sim::{Span, Status};
 
 const ON_DISK: &str = "When COMMIT is on the coordinator’s disk";
 /// The rules without which a failure can still undo a commit.
@@ -205,10 +206,22 @@ fn ending<'t>(
     (transfer.missing(at) == 0).then_some(())?;
     let part = last_part(story, transfer.settings, at);
     if transfer.ended().is_none() {
-        part.say(
-            "The [[coordinator]] has not received every acknowledgment (ACK), so the transfer \
-             stays in its log.",
-        );
+        part.say(if is_in_log(transfer, at) {
+            "The [[coordinator]] has not counted every acknowledgment (ACK), so the transfer \
+             stays in its log."
+        } else {
+            "A crash has erased the transfer from the [[coordinator]]’s log, because no record of \
+             it was on disk yet."
+        });
     }
     Some(part)
+}
+
+/// Whether the coordinator's log has a record of the transfer after `event`.
+fn is_in_log(transfer: &Transfer, event: u32) -> bool {
+    transfer.run.at(event, |shot| {
+        let log = shot.world.node(COORDINATOR).wal();
+        let has_memory = shot.status(COORDINATOR) != Status::Down;
+        log.durable().any(|it| it.tx() == TX) || has_memory && log.records().any(|it| it.tx() == TX)
+    })
 }

@@ -132,7 +132,12 @@ fn sentences(first: &str, second: &str) -> String {
 
 /// Returns the outcome of the audit with this `number`, counted from 1.
 fn audit(run: &Run, order: &Order, number: usize) -> Outcome {
-    let name = if number == 1 { "The audit".to_string() } else { format!("Audit {number}") };
+    // The events number audits and transfers together, so "Audit 2" may be the first audit there.
+    let name = match number {
+        1 => "The audit".to_string(),
+        2 => "The second audit".to_string(),
+        _ => format!("Audit {number} of the run"),
+    };
     let key = format!("audit-{number}");
     let unanswered = |(event, cause): (u32, String)| {
         let outcome = Outcome::new(

@@ -128,6 +128,10 @@ pub(crate) fn write(node: NodeId, value: &str, version: Version, to: u16, acks: 
     )
 }
 
+pub(crate) fn another_write(node: NodeId, value: &str) -> String {
+    format!("A doctor at {} has also written “{value}”.", clinic(node))
+}
+
 /// Narrates a write that the coordinator `node` has confirmed. `lacking` is the number of clinics
 /// that do not have the version yet. `late` is one of them to which the write is still in flight,
 /// if there is any.

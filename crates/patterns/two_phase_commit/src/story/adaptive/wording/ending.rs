@@ -99,3 +99,8 @@ pub(crate) fn wrong_audit(sum: i64, initial: i64) -> String {
 pub(crate) fn blocked(all: &[NodeId]) -> String {
     format!("{} never learned the decision.", nodes(all))
 }
+
+pub(crate) fn no_majority(running: usize, coordinators: u16) -> String {
+    let verb = if running == 1 { "is" } else { "are" };
+    format!("{running} of {coordinators} coordinators {verb} running, which is no majority.")
+}

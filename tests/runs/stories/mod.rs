@@ -24,6 +24,7 @@ mod quorum;
 mod sharding;
 mod state_machine_replication;
 mod stored_places;
+mod told_causes;
 mod two_phase_commit;
 mod typed_links;
 mod vector_clock;

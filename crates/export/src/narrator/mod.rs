@@ -5,6 +5,7 @@ mod counterexample;
 mod ending;
 mod faults;
 mod outcomes;
+mod requests;
 mod unrepaired;
 
 use lesson::narration::ENDING_PART_ID;
@@ -15,6 +16,7 @@ use unrepaired::UNREPAIRED;
 pub use counterexample::{Cause, counterexample_story};
 pub use faults::untold_fault_parts;
 pub use outcomes::untold_outcome_parts;
+pub use requests::untold_request_parts;
 
 /// The start of the id of every part about faults.
 const FAULT_PREFIX: &str = "fault-";
@@ -30,6 +32,11 @@ pub(crate) fn parts(trace: &Trace) -> Vec<StoryPart> {
 /// Whether the narrator added `part` to tell a fault, a repair, or the faults that remain.
 pub fn is_about_faults(part: &StoryPart) -> bool {
     part.name.starts_with(FAULT_PREFIX)
+}
+
+/// Whether the narrator added `part` to tell the fault or the repair at its event.
+pub fn is_about_one_fault(part: &StoryPart) -> bool {
+    is_about_faults(part) && part.name != UNREPAIRED
 }
 
 /// Inserts `parts` into `story`, each after the parts that its event has already. Only the ending

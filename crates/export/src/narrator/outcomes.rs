@@ -2,11 +2,12 @@
 //! skips it, and all of them, with its violations, for a pattern that declares no parts.
 
 use super::ending::ending;
+use super::requests::last_request;
 use super::{is_narrated, part};
 use lesson::inspect::Tone;
 use lesson::kit::words::capitalize;
 use lesson::narration::ENDING_PART_ID;
-use lesson::run::trace::{EventNote, Record, RecordKind, StoryPart, Trace, VerdictStatus};
+use lesson::run::trace::{EventNote, Record, StoryPart, Trace, VerdictStatus};
 
 const GOES_WRONG: &str = "Something goes wrong";
 
@@ -92,20 +93,6 @@ fn part_at<'p>(
         parts.insert(index, part(name, title, report(&record.text, record), event));
     }
     &mut parts[index]
-}
-
-/// Tells the last request, if no part tells anything that followed from it. A story skips a request
-/// that ends like an earlier one, but a run is usually about its last.
-fn last_request(trace: &Trace) -> Option<StoryPart> {
-    let request = (0..=trace.last()).rfind(|at| trace.record(*at).kind == RecordKind::Command)?;
-    let follows = consequences(trace, request);
-    let own_parts = trace.parts.iter().filter(|part| part.name != ENDING_PART_ID);
-    if own_parts.filter_map(|part| part.trigger_event).any(|event| follows[event as usize]) {
-        return None;
-    }
-    let outcome = outcome_of(trace, request)?;
-    let text = report(&trace.record(request).text, trace.record(outcome));
-    Some(part("last-request", "The last request", text, outcome))
 }
 
 /// Returns, for each event, whether it is `request` or follows from it.

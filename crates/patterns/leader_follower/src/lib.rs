@@ -110,6 +110,7 @@ impl Lesson for LeaderFollower {
     fn narration_table() -> NarrationTable<Self> {
         lesson::split_narration_table!(include_str!("text/narration.txt"))
             .with_node_names(text::narration::name)
+            .with_conditions(text::narration::has)
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {

@@ -10,7 +10,9 @@ use crate::measure::found_run::told_finding;
 use course::catalog::Catalog;
 use export::narrator;
 use lesson::link::Link;
+use lesson::link::intervention::AnyIntervention;
 use lesson::run::Trace;
+use lesson::run::trace::{InterventionSource, StoryPart};
 use lesson::split::Chunk;
 use lesson::{AnyLesson, Experiment, chunk};
 use what_if::PartWriters;
@@ -51,6 +53,7 @@ fn outside(lesson: &dyn AnyLesson, link: &Link, trace: &mut Trace) -> StoryPlace
     let name = told_finding(link);
     let Some(verdict) = trace.verdicts.iter().find(|verdict| Some(verdict.name) == name) else {
         add_narrator(trace);
+        follow_additions(link, &[], trace);
         return StoryPlace::Outside;
     };
     trace.parts = super::found::parts(lesson, link, trace, verdict);
@@ -68,6 +71,7 @@ fn experiment(
 ) -> StoryPlace {
     if Origin::Experiment(experiment).is_changed_in(lesson, link) {
         tell_experiment(lesson, trace);
+        follow_additions(link, &experiment.opening_link(trace.pattern).interventions, trace);
         return StoryPlace::ChangedExperiment(experiment);
     }
     let stops =
@@ -88,6 +92,34 @@ fn add_narrator(trace: &mut Trace) {
     narrator::insert_parts(&mut trace.parts, outcomes);
     let faults = narrator::untold_fault_parts(trace, &trace.parts);
     narrator::insert_parts(&mut trace.parts, faults);
+}
+
+/// Adapts the story of `trace` to the interventions of `link` that are not `prepared`. Adds the
+/// requests that it skips, and removes its parts about faults whose message is never sent.
+fn follow_additions(link: &Link, prepared: &[String], trace: &mut Trace) {
+    let is_added = |index: usize| !prepared.contains(&link.interventions[index]);
+    let misses = |event: u32| {
+        let planned = &trace.interventions[trace.record(event).intervention? as usize];
+        let InterventionSource::Link(index) = planned.source else { return None };
+        match AnyIntervention::parse(&[], &trace.cast, &link.interventions[index as usize]).ok()? {
+            (_, AnyIntervention::MessageFault(name, _)) => {
+                Some(trace.messages.iter().all(|message| message.name != name))
+            }
+            _ => None,
+        }
+    };
+    // A part also tells the faults of its kind that come right before its own.
+    let is_void = |part: &StoryPart| {
+        let Some(event) = part.trigger_event.filter(|_| narrator::is_about_one_fault(part)) else {
+            return false;
+        };
+        let kind = trace.fault_kind(event);
+        let mut burst = (0..=event).rev().take_while(|at| trace.fault_kind(*at) == kind);
+        kind.is_some() && burst.all(|at| misses(at) == Some(true))
+    };
+    trace.parts = trace.parts.iter().filter(|part| !is_void(part)).cloned().collect();
+    let requests = narrator::untold_request_parts(trace, &is_added);
+    narrator::insert_parts(&mut trace.parts, requests);
 }
 
 /// Like [`add_narrator`], but leaves out what an experiment does not need.

@@ -63,6 +63,9 @@ impl FaultTexts<'_> {
             AnyIntervention::Partition(_) => self.split_title(fault),
             AnyIntervention::CutConnections(ref from, ref to) => self.cut_title(from, to),
             AnyIntervention::Heal => "The network is repaired".to_string(),
+            AnyIntervention::MessageFault(..) if fault.message(self.trace).is_none() => {
+                "A fault finds no message".to_string()
+            }
             AnyIntervention::MessageFault(name, kind) => {
                 format!("A message to {} is {}", self.noun_for_node(name.to), participle(kind))
             }

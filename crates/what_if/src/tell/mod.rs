@@ -9,6 +9,7 @@ mod length;
 mod outcome_parts;
 mod result_parts;
 mod script_parts;
+mod skipped_faults;
 
 use crate::edits::Edits;
 use crate::edits::scripts::ScriptLocation;
@@ -16,6 +17,7 @@ use lesson::algorithm::Rule;
 use lesson::run::Trace;
 use lesson::storyboard::{Chapter, Part};
 use lesson::telling::{AnyStory, OTHER_RUN_EVENT, Telling, ToldPart, intern_all, intern_label};
+use skipped_faults::written_parts;
 
 pub use outcome_parts::is_outcome_only;
 
@@ -165,8 +167,10 @@ impl Teller<'_> {
 
     /// Adds the parts about the reader's changes and their outcomes.
     fn tell_edits(&self, telling: &mut Telling) {
+        let written = written_parts(telling);
         self.tell_outcomes(telling);
         self.tell_changes(telling);
+        self.recall_skipped_faults(telling, &written);
     }
 
     /// Goes on as a chapter does if the reader has added something after a part of the further
@@ -192,7 +196,9 @@ impl Teller<'_> {
                 previous.question = None;
                 part.event = part.event.max(previous.event);
             }
+            let earlier = written_parts(telling);
             telling.parts.push(part);
+            self.recall_skipped_faults(telling, &earlier);
         }
         self.tell_limit(telling);
     }

@@ -8,7 +8,7 @@ use lesson::link::intervention::{AnyIntervention, Target};
 use lesson::run::trace::{FaultInterval, FaultIntervalKind};
 use lesson::telling::{Telling, ToldPart, intern_label};
 
-const SCRIPTED_FAULT: &str = "other-fault";
+pub(super) const SCRIPTED_FAULT: &str = "other-fault";
 
 /// Returns the crash, the pause or the cut that begins `interval`.
 fn intervention_of(interval: &FaultInterval) -> Option<AnyIntervention> {

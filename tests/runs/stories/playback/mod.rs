@@ -10,6 +10,7 @@ mod minutes;
 mod narration;
 mod other_modes;
 mod progress;
+mod replicated_data;
 mod rules;
 mod scenarios;
 mod sentences;

@@ -6,10 +6,12 @@ use super::format::{price, seconds};
 use super::shapes::plain;
 use super::{INSET, SceneContext, cue};
 use crate::engine::cast::{ENGINE, MANAGER};
-use crate::engine::message::Note;
+use crate::engine::message::{Message, Note};
+use lesson::Shot;
 use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, things};
-use sim::{LocalTime, Span};
+use lesson::run::trace::{self, MessageOutcome};
+use sim::{LocalTime, NodeId, Span};
 
 /// Maximum number of recent price changes to draw.
 const STEPS_MAX: usize = 16;
@@ -43,7 +45,8 @@ impl<'s> PriceChart<'s> {
             ("copy", copy.version as usize, copy.as_of, ctx.clock(ENGINE))
         } else {
             let mut replicas = (1..lesson.replicas).map(|number| lesson.replica(feed, number));
-            let node = replicas.find(|node| ctx.has_missed_update(*node))?;
+            let behind = replicas.clone().find(|node| ctx.has_missed_update(*node));
+            let node = behind.or_else(|| replicas.find(|node| stays_after_repair(ctx, *node)))?;
             let replica = ctx
                 .source(node)
                 .filter(|_| replaces_latency_bars(ctx, ticks.last().map(|it| it.at)))?;
@@ -135,6 +138,17 @@ impl<'s> PriceChart<'s> {
             plain(frame.at(frame.width - 12.0, 16.0), &self.gap(), Anchor::End, self.ink()).bold(),
         ])
     }
+}
+
+/// Whether a part about prices keeps the chart of `replica` after it has made up for a lost update.
+fn stays_after_repair(ctx: &SceneContext<'_>, replica: NodeId) -> bool {
+    let Shot { trace, event, payloads, .. } = ctx.shot;
+    let is_lost_update = |(message, payload): (&trace::Message, &Message)| {
+        matches!(payload, Message::Replicate { .. })
+            && message.name.to == replica
+            && matches!(message.outcome, MessageOutcome::Lost(at, _) if at <= *event)
+    };
+    ctx.shot.has_cue(cue::PRICE) && trace.messages.iter().zip(*payloads).any(is_lost_update)
 }
 
 /// Returns an inset that shows only the live price. It is used while the central database is down

@@ -47,8 +47,8 @@ pub(crate) static STORY: Story<Federation> =
         ])
         .colored_words(WORDS)
         .fast_forwarding(&[
-            ("catches-up", 58..65, "the manager sells at a loss"),
-            ("catches-up", 73..86, "the query runs again"),
+            ("catches-up", 58..63, "the manager orders a sale"),
+            ("catches-up", 69..86, "the manager sends her query again"),
             ("behind-again", 9..26, "the first query runs as before"),
             ("behind-again", 33..43, "the replica of Feed B misses more updates"),
         ])

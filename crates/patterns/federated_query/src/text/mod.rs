@@ -12,6 +12,7 @@ mod format;
 pub(crate) mod formats;
 mod messages;
 mod metrics;
+pub(crate) mod narration;
 pub(crate) mod plan;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;

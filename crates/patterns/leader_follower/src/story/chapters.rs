@@ -33,8 +33,10 @@ pub(crate) static STORY: Story<LeaderFollower> =
         ])
         .colored_words(WORDS)
         .fast_forwarding(&[
-            ("second-copy", 8..22, "a follower takes over, and Ana reloads"),
+            ("second-copy", 0..5, "Ana saves Elm St, and Follower C gets a copy"),
+            ("second-copy", 6..22, "Node A crashes, a follower takes over, and Ana reloads"),
             ("consistent-or-available", 0..5, "the leader still confirms Elm St"),
+            ("consistent-or-available", 6..8, "Ben reloads from Follower B"),
         ])
         .key_moments(KEY_MOMENTS)
         .suggested_experiments(&["wait-for-all", "safe-failover", "stay-available"])

@@ -15,13 +15,16 @@ use sim::OpId;
 
 const DUEL: &str = "The robots duel: each new Prepare closes the other's ballot.";
 
-/// Returns the latest command for `request` that is due by `event`.
+/// Returns the latest command for `request` that is due by `event`, unless its robot was busy and
+/// ignored it.
 pub(super) fn order_of<'r>(
     run: &Run<'r>,
     request: OpId,
     event: u32,
 ) -> Option<PlannedCommand<'r, Paxos>> {
-    let mut due = run.orders().into_iter().filter(|it| it.due_event < event);
+    let ignored = run.events_with_note(|note| matches!(note, Note::Busy));
+    let is_taken = |it: &PlannedCommand<Paxos>| it.event.is_none_or(|at| !ignored.contains(&at));
+    let mut due = run.orders().into_iter().filter(|it| it.due_event < event && is_taken(it));
     due.rfind(|it| it.node == request.node && it.command.car == request.number)
 }
 

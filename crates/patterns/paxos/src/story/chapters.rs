@@ -26,9 +26,12 @@ pub(crate) static STORY: Story<Paxos> =
         ])
         .fast_forwarding(&[
             ("keep-first", 0..7, "Acceptor B crashes, and Acceptor A votes for gold"),
+            ("keep-first", 8..10, "Acceptor A stays with gold, and B is down"),
             ("keep-first", 11..18, "no color gets a majority"),
             ("duel-ends", 38..135, "the robots outbid each other until Mia's gives up"),
+            ("with-backoff", 15..24, "Tom's ballot goes through undisturbed"),
             ("with-backoff", 25..37, "a promise reports purple, so Mia's robot adopts it"),
+            ("lone-vote", 0..11, "Mia's robot gets its promises, and sends Accept"),
             ("two-colors", 16..25, "B and C report no color, so Tom's purple is accepted"),
         ])
         .value_names(&[

@@ -1,21 +1,36 @@
 //! The conditions of `narration.txt` that only the settings or the typed state can decide.
 
 use crate::Paxos;
+use crate::engine::cast::{ROBOTS, acceptors};
 use crate::engine::message::Message;
 use crate::engine::protocol::Node;
 use lesson::Shot;
+use sim::{NodeId, World};
 
 /// Decides the condition `has=NAME`.
-pub(crate) fn has(_: &Paxos, shot: &Shot<'_, Paxos>, name: &str) -> bool {
+pub(crate) fn has(paxos: &Paxos, shot: &Shot<'_, Paxos>, name: &str) -> bool {
     let record = shot.trace.record(shot.event);
     let id = match name {
         "retry" => return is_retry(shot),
         "overtaken-accept" => return overtakes_accept(shot),
+        "no-quorum" => return record.node.is_some_and(|id| lacks_quorum(paxos, shot.world, id)),
+        "lost-quorum" => {
+            let is_stuck = |world| ROBOTS.into_iter().all(|id| lacks_quorum(paxos, world, id));
+            return is_stuck(shot.world) && !is_stuck(shot.before);
+        }
         "color" => record.message,
         "color-to-report" => record.sent.first().copied(),
         _ => None,
     };
     id.is_some_and(|id| matches!(shot.payloads[id as usize], Message::Promise(_, Some(_))))
+}
+
+/// Whether too few acceptors are running and connected to `robot` for it to paint.
+fn lacks_quorum(paxos: &Paxos, world: &World<Paxos>, robot: NodeId) -> bool {
+    let can_answer = |id: &NodeId| {
+        world.is_up(*id) && world.is_link_intact(robot, *id) && world.is_link_intact(*id, robot)
+    };
+    acceptors(paxos.0.n).filter(can_answer).count() < paxos.0.largest_quorum().into()
 }
 
 /// Whether the robot that acts, or whose message arrives, is past its first try.

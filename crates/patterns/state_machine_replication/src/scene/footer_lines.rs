@@ -155,7 +155,7 @@ fn overwritten(ctx: &SceneContext<'_>) -> Option<StatusLine> {
     let nodes: Vec<String> =
         removed.iter().rev().filter(is_same).map(|it| letter(it.0).to_string()).collect();
     let (age, wording) = if ctx.shot.has_cue(OVERWRITTEN) {
-        ("old ", "was never committed".to_string())
+        ("old ", format!("overwritten on {}", english_list(&nodes)))
     } else {
         ("", format!("removed from {}", english_list(&nodes)))
     };

@@ -1,6 +1,10 @@
 //! The order in which the scene shows the causes of each chapter's key moment.
 
-use lesson::telling::KeyMoment;
+use lesson::telling::{AnimationOrder, KeyMoment};
+
+/// A node changes together with the table of logs, which counts its votes and repeats its state.
+pub(crate) const CHANGE_ORDER: AnimationOrder =
+    AnimationOrder { cause_keys: "", effect_keys: "node-*" };
 
 pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
     // Node A gets the alert; the machine shuts down; Node B still says running.
@@ -11,7 +15,7 @@ pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
         "majority-commits",
         &["logs/copies-*, stored-*", "logs/column, logs/commit-line", "logs/row-C, machine"],
     ),
-    // The new leader's log; Node C follows in term 2; the uncommitted entry is marked as
-    // overwritten.
+    // The new leader's log; Node C follows in term 2; the leader's entries replace the uncommitted
+    // one.
     KeyMoment::new("heals", &["node-D, logs/row-D", "node-C", "logs"]),
 ];

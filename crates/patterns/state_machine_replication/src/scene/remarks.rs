@@ -46,7 +46,7 @@ pub(crate) mod cue {
     pub(crate) const UP_TO_DATE: &str = "up-to-date";
     /// Marks the leader that steps down, and hides routine traffic.
     pub(crate) const STEPS_DOWN: &str = "steps-down";
-    /// Shows the entries that were just removed, the messages that replace them, and the
+    /// Names the entry that was just overwritten, and shows the messages that replace it and the
     /// consistency check that those messages passed.
     pub(crate) const OVERWRITTEN: &str = "overwritten";
     /// States how often the sensor had to send its alert, and for how long the machine overheated.

@@ -2,7 +2,7 @@
 //! machine's state. Each entry is a tile, dashed until it is committed. Chooses which indexes are
 //! in view, and when tiles shrink to show only their term. Entries are named in `../text/names.rs`.
 
-use super::cue::{OVERWRITTEN, SAME_ID};
+use super::cue::SAME_ID;
 use super::factory_state::Condition;
 use super::footer_lines::ReplicaCount;
 use super::node::{CROWN, crown_color};
@@ -67,7 +67,6 @@ impl Window {
 enum EntryState {
     Uncommitted,
     Committed,
-    Removed,
 }
 
 /// The lower half of a tile.
@@ -78,13 +77,11 @@ enum Footnote {
     Counted,
 }
 
-/// Draws a node's row. If the node has just truncated its log, `removed` holds the index of the
-/// first removed entry and the removed entries.
+/// Draws a node's row.
 pub(super) fn row(
     ctx: &SceneContext<'_>,
     window: &Window,
     (id, server): (NodeId, &Server),
-    removed: Option<(u32, &[Entry])>,
     counts: &[ReplicaCount],
 ) -> Item {
     let grid = &ctx.layout.grid;
@@ -101,12 +98,11 @@ pub(super) fn row(
         row = row.child(Item::new("crown", frame).shape(crown).into_backdrop());
     }
     let cells = Rect { x: grid.cells.x, width: grid.cells.width, ..frame };
-    let overwritten = removed.filter(|_| ctx.shot.has_cue(OVERWRITTEN));
     // With two leaders, a check mark would not say whose count it belongs to.
     let current = counts.iter().filter(|it| it.is_current && counts.len() == 1);
     let counted = current.filter(|it| it.stored.contains(&id));
     let counted: Vec<u32> = counted.map(|it| it.index).collect();
-    let tiles = tiles(ctx, window, cells, (id, server), overwritten, &counted);
+    let tiles = tiles(ctx, window, cells, (id, server), &counted);
     let opacity = if is_down { 0.5 } else { 1.0 };
     row = row.child(Item { opacity, ..Item::new("log", cells).children(tiles) });
     let rest = Rect { x: cells.right(), width: frame.right() - cells.right(), ..frame };
@@ -118,7 +114,6 @@ fn tiles(
     window: &Window,
     cells: Rect,
     (id, server): (NodeId, &Server),
-    overwritten: Option<(u32, &[Entry])>,
     counted: &[u32],
 ) -> Vec<Item> {
     let (log, committed) = (ctx.log_of(id, server), ctx.shot.world.history().committed());
@@ -143,14 +138,10 @@ fn tiles(
         tiles.push(snapshot(span(window.first, base), base));
     }
     for index in window.indexes() {
-        let (entry, entry_state) = match overwritten.filter(|(from, _)| index >= *from) {
-            Some((from, entries)) => (entries.get((index - from) as usize), EntryState::Removed),
-            None if !ctx.is_replicated() || log.get(index) == committed.get(index as usize - 1) => {
-                (log.get(index), EntryState::Committed)
-            }
-            None => (log.get(index), EntryState::Uncommitted),
-        };
-        let Some(entry) = entry else { continue };
+        let Some(entry) = log.get(index) else { continue };
+        let is_committed = !ctx.is_replicated() || committed.get(index as usize - 1) == Some(entry);
+        let entry_state =
+            if is_committed { EntryState::Committed } else { EntryState::Uncommitted };
         let key = format!("entry-{index}-{}", entry.term);
         let footnote = match entry.what {
             _ if counted.contains(&index) => Footnote::Counted,
@@ -161,12 +152,6 @@ fn tiles(
             Payload::Noop | Payload::Apply(_) => Footnote::Text(format!("term {}", entry.term)),
         };
         tiles.push(tile(key, span(index, index), entry, entry_state, footnote));
-    }
-    if let Some((from, entries)) = overwritten {
-        let (next, end) = (from + entries.len() as u32, window.indexes().end - 1);
-        let wordings = ["overwritten".to_string(), String::new()];
-        let is_visible = window.indexes().contains(&next);
-        tiles.extend(is_visible.then(|| remark(span(next, end), &wordings, Color::Bad)));
     }
     let note = remarks::entry_note(ctx, server).filter(|_| window.indexes().contains(&(last + 1)));
     let rest = || span(last + 1, window.indexes().end - 1);
@@ -207,8 +192,7 @@ fn tile(
     entry_state: EntryState,
     footnote: Footnote,
 ) -> Item {
-    let color =
-        if entry_state == EntryState::Removed { Color::Bad } else { term_color(entry.term) };
+    let color = term_color(entry.term);
     let (frame, is_counted) = (inner(cell), footnote == Footnote::Counted);
     let (edge, width) = if is_counted { (Color::Answer, 2.4) } else { (color, 1.3) };
     let outline = Shape::rect(frame, 5.0).stroke(edge, width);
@@ -216,7 +200,6 @@ fn tile(
         EntryState::Uncommitted => outline.dash(Dash::Dashed),
         EntryState::Committed if entry.term == 0 => outline.fill(Color::WALL),
         EntryState::Committed => outline.fill(color.tint()),
-        EntryState::Removed => outline.fill(color.tint()).dash(Dash::Dashed),
     };
     let is_dense = cell.width < 2.0 * DENSE_COLUMN_WIDTH;
     let mut wordings =

@@ -33,11 +33,7 @@ pub(super) fn table(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Item {
         table = table.child(slots(ctx, &window)).children(column(ctx, &window, counts));
     }
     table = table.children(headings(ctx, &window));
-    let removed = footer_lines::truncations(ctx);
-    let rows = ctx.servers().map(|(id, server)| {
-        let removed = removed.iter().find(|it| it.0 == id).map(|it| (it.1, it.2));
-        row::row(ctx, &window, (id, server), removed, counts)
-    });
+    let rows = ctx.servers().map(|server| row::row(ctx, &window, server, counts));
     table = table.children(rows);
     if !ctx.is_replicated() {
         return table;
@@ -104,7 +100,7 @@ fn headings(ctx: &SceneContext<'_>, window: &Window) -> Vec<Item> {
 fn commit_line(ctx: &SceneContext<'_>, window: &Window, title: &str) -> Option<Item> {
     let (grid, committed) = (&ctx.layout.grid, ctx.shot.world.history().committed());
     let last = (committed.len() as u32).min(window.indexes().end - 1);
-    if last == 0 || last + 1 < window.first || ctx.shot.has_cue(OVERWRITTEN) {
+    if last == 0 || last + 1 < window.first {
         return None;
     }
     let mut item = Item::new("commit-line", grid.frame).into_backdrop();

@@ -130,7 +130,7 @@ fn the_larger_rooms_spell_out_counts_and_retries() {
         ("gives-up", "node-C", "steps down"),
         ("heals", "remark", "D: is your entry 2 from term 1? B and C: yes"),
         ("heals", "remark", "see entry 5"),
-        ("heals", "logs", "old ALERT was never committed"),
+        ("heals", "logs", "old ALERT overwritten on B and C"),
         ("two-nodes", "remark", "the other takes over"),
         ("follower-crashes", "remark", "5 nodes need 3, so 2 may crash"),
         ("elected", "remark", "C A E 3 votes for C B D 2 cannot elect a rival"),

@@ -3,7 +3,7 @@
 
 use super::facts::cluster::{Crash, crashes, replaceable_leader, running};
 use super::facts::requests::Request;
-use super::wording::{LOGS, MACHINE_AND_LOGS, keys, name, with_size};
+use super::wording::{LOGS, MACHINE_AND_LOGS, keys, name, share, with_size};
 use super::{Run, elections, no_replication, replication};
 use crate::engine::machine::Action;
 use crate::scene::{GUIDED, TIMER, cue};
@@ -86,6 +86,7 @@ fn follower_crashes(run: &Run, story: &mut Telling, crash: &Crash) -> Option<()>
     let at = crash.at.max(story.parts.last()?.event);
     let left = run.at(at, |now| run.settings.largest_group(now.world));
     if left < voters.majority() {
+        majority_is_lost(run, story, crash);
         return None;
     }
     let rest = if left + 1 == voters.count() {
@@ -105,6 +106,25 @@ fn follower_crashes(run: &Run, story: &mut Telling, crash: &Crash) -> Option<()>
     }
     odd_sizes(part, voters.count());
     Some(())
+}
+
+/// Tells the script's first crash, if other faults have left no node to spare.
+fn majority_is_lost(run: &Run, story: &mut Telling, crash: &Crash) {
+    let raft = run.settings;
+    let had_majority = run.with_world_before(crash.at, |world| raft.has_majority(world));
+    let left = run.at(crash.at, |now| raft.largest_group(now.world));
+    let needed = raft.initial_voters().majority();
+    if !had_majority || left >= needed || story.parts.iter().any(|part| part.event > crash.at) {
+        return;
+    }
+    let part = story.part("follower-crashes", crash.at, "One crash too many");
+    let left = share(run, part, left);
+    part.focus(keys(&[crash.node])).say(format!(
+        "Now {} crashes too, and that costs the majority. Only {left} nodes can still work \
+         together, but a commit or an election takes {}.",
+        name(crash.node),
+        number_in_words(needed)
+    ));
 }
 
 /// Says how many crashes a cluster of three to nine nodes survives.

@@ -8,7 +8,7 @@ use super::meaning::meaning;
 use super::outcomes::outcomes;
 use super::script::conditional_lines;
 use crate::Raft;
-use crate::scene::key_moments::KEY_MOMENTS;
+use crate::scene::key_moments::{CHANGE_ORDER, KEY_MOMENTS};
 use crate::scene::{GUIDED, TIMER};
 use crate::text::rules_off::RULES_OFF;
 use lesson::draw::Color;
@@ -49,6 +49,7 @@ pub(crate) static STORY: Story<Raft> =
             ("heals", 210..307, "the larger side commits a reading"),
         ])
         .key_moments(KEY_MOMENTS)
+        .changing_in(CHANGE_ORDER)
         .suggested_experiments(&["leader-crashes", "majority", "false-alert"])
         .layout_cues(&[GUIDED, TIMER]);
 

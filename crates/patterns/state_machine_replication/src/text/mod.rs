@@ -13,6 +13,7 @@ mod commands;
 mod events;
 mod metrics;
 pub(crate) mod names;
+pub(crate) mod narration;
 mod obstacles;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;

@@ -60,6 +60,7 @@ const OTHER_RUNS: &[&str] = &[
     changed!(3, "&seed=2", ""),
     changed!(retry, "&off=apply-once"),
     // Faults
+    "do=350ms.crash.A~350ms.crash.B&note=chapter.2",
     changed!(1, "", "~300ms.crash.A"),
     changed!(1, "", "~0.drop.S1-A.1"),
     changed!(1, "", "~0.crash.S1"),

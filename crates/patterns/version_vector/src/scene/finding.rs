@@ -83,6 +83,7 @@ pub(super) fn latest(ctx: &SceneContext<'_>) -> (NodeId, Finding) {
     let warehouses = || ctx.shot.mentioned_nodes().filter(|it| it.0 < ctx.lesson.warehouses);
     let named = warehouses().find(|it| *it == id).or_else(|| warehouses().next());
     let (story_names_another, id) = (named.is_some_and(|it| it != id), named.unwrap_or(id));
+    let id = steady(ctx, id, note);
     let stock = ctx.stock(id);
     let finding = match note {
         _ if stock.siblings().is_some() => Some(Finding::Conflict(conflict(ctx, id))),
@@ -93,6 +94,14 @@ pub(super) fn latest(ctx: &SceneContext<'_>) -> (NodeId, Finding) {
         _ => compared(ctx, note).map(Finding::Compared),
     };
     (id, finding.unwrap_or(Finding::StockVsTruth))
+}
+
+/// Returns the warehouse to report on after `note`, usually `id`. The large history keeps showing a
+/// conflict while syncs reach warehouses that have not heard of it.
+fn steady(ctx: &SceneContext<'_>, id: NodeId, note: &Note) -> NodeId {
+    let stays = ctx.shot.has_cue(cue::HISTORY) && !matches!(note, Note::Booked(_));
+    let mut all = [id].into_iter().chain(ctx.lesson.ids().filter(|_| stays));
+    all.find(|it| ctx.stock(*it).siblings().is_some()).unwrap_or(id)
 }
 
 fn compared(ctx: &SceneContext<'_>, note: &Note) -> Option<VectorComparison> {

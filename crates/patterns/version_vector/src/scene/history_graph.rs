@@ -144,7 +144,12 @@ impl VersionCard {
         } else {
             (outline.stroke(Color::ThinLine, 1.2), Color::Ink)
         };
-        let item = Item::new(format!("version-{}", self.event), frame).shape(outline);
+        // The merged stock keeps the key that it has in a conflict, so that it stays in view.
+        let key = match self.event {
+            u32::MAX => "join".to_string(),
+            event => format!("version-{event}"),
+        };
+        let item = Item::new(key, frame).shape(outline);
         let start = self.dot.is_none().then_some("at start");
         let label = match &self.tag {
             Some(dot @ Tag::Dot(_)) => Some(format!("dot {dot}")),

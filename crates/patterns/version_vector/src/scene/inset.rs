@@ -300,8 +300,8 @@ impl Panel<'_> {
         };
         let reason = caption(self.middle(397.0), outlook);
         vec![
-            chip("verdict", self.middle(369.0), &verdict, Color::Answer, Some(Sign::Check)),
-            Item::of_text("reason", reason),
+            chip("replaced", self.middle(369.0), &verdict, Color::Answer, Some(Sign::Check)),
+            Item::of_text("outlook", reason),
         ]
     }
 

@@ -1,6 +1,10 @@
 //! The order in which the scene shows the causes of each chapter's key moment.
 
-use lesson::telling::KeyMoment;
+use lesson::telling::{AnimationOrder, KeyMoment};
+
+/// A warehouse changes together with the inset, which repeats its stock.
+pub(crate) const CHANGE_ORDER: AnimationOrder =
+    AnimationOrder { cause_keys: "", effect_keys: "warehouse-*" };
 
 pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
     // B shipped 40; every record says 130; only 90 items exist.

@@ -9,7 +9,7 @@ use super::outcomes::outcomes;
 use super::script::conditional_lines;
 use crate::VersionVectors;
 use crate::scene::cue::{ABSORBED, CUSTOMERS, HISTORY, NO_ACKS, NO_REPLY, RESOLVED};
-use crate::scene::key_moments::KEY_MOMENTS;
+use crate::scene::key_moments::{CHANGE_ORDER, KEY_MOMENTS};
 use crate::text::rules_off::RULES_OFF;
 use lesson::draw::Color;
 use lesson::split_story;
@@ -55,5 +55,6 @@ pub(crate) static STORY: Story<VersionVectors> =
             ColoredWord::new("−1", Color::Bad),
         ])
         .key_moments(KEY_MOMENTS)
+        .changing_in(CHANGE_ORDER)
         .suggested_experiments(&["clocks-right", "clerks", "last-piece"])
         .layout_cues(&[ABSORBED, CUSTOMERS, HISTORY, NO_ACKS, NO_REPLY, RESOLVED]);

@@ -14,6 +14,7 @@ mod commands;
 mod events;
 mod metrics;
 pub(crate) mod names;
+pub(crate) mod narration;
 mod notes;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;

@@ -76,6 +76,7 @@ pub(crate) fn narration() -> Narration<Federation> {
         .part(part("adapter", formats::adapter))
         .part(part("whole-file", formats::whole_file))
         .part(part("misread", formats::misread))
+        .part(part("asks-again", planning::asks_again))
         .question("file", formats::what_is_sent)
         .question("cents", formats::what_is_used)
         .question("split", questions::is_faster)
@@ -116,7 +117,8 @@ fn completeness(now: &Now) -> Option<&'static str> {
 }
 
 /// The parts whose text says that their step sends a message.
-pub(crate) const SENDING_PARTS: &[&str] = &["query", "hedge", "next-replica", "sells"];
+pub(crate) const SENDING_PARTS: &[&str] =
+    &["query", "asks-again", "hedge", "next-replica", "sells"];
 
 /// Returns the story parts for cache hits, rejections, hedging, failover and missing sources.
 fn fallback_parts(it: &Federation) -> Vec<Beat<Federation>> {

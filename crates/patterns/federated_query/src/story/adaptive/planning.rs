@@ -6,10 +6,12 @@ use super::wording::{self, CatalogState, CopyCoverage};
 use super::{Now, note};
 use crate::engine::algorithm::Line;
 use crate::engine::cast::ENGINE;
-use crate::engine::message::Note;
+use crate::engine::message::{Message, Note, Timer};
 use crate::engine::relation::Name;
 use crate::{Known, text};
 use lesson::Switch;
+use sim::Event;
+use sim::simulation::DeliveryStatus;
 
 pub(super) fn copied(now: &Now) -> Option<String> {
     note(now, |_, note| match note {
@@ -18,6 +20,27 @@ pub(super) fn copied(now: &Now) -> Option<String> {
         }
         _ => None,
     })
+}
+
+/// Narrates the manager's retry, and whether a crash has erased her query at the engine.
+pub(super) fn asks_again(now: &Now) -> Option<String> {
+    let Some(Event::Timer { timer: Timer::Retry(number), .. }) = now.step.event else {
+        return None;
+    };
+    now.sent().next()?;
+    let has_arrived = now.envelopes.iter().any(|it| {
+        it.message == Message::Ask { number } && matches!(it.status, DeliveryStatus::Arrived(_))
+    });
+    let is_answered = now.envelopes.iter().any(|it| match &it.message {
+        Message::Answer(answer) => answer.number == number,
+        _ => false,
+    });
+    let engine = now.world.node(ENGINE).engine()?;
+    let is_open =
+        engine.running.contains_key(&number) || engine.queue.iter().any(|it| it.0 == number);
+    let is_forgotten = has_arrived && !is_answered && !is_open && now.world.is_up(ENGINE);
+    let cause = if is_forgotten { wording::FORGOTTEN } else { "" };
+    Some(wording::asks_again(number, now.protocol.manager_timeout()) + cause)
 }
 
 pub(super) fn query(now: &Now) -> Option<String> {

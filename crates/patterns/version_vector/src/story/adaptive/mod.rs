@@ -74,6 +74,8 @@ pub(crate) fn narration() -> Narration<VersionVectors> {
         .question("two-clerks", questions::which_write)
         .once_per_outcome("write", write_outcome)
         .once_per_outcome("blind", blind_outcome)
+        .once_per_outcome("by-hand", |now| unseen_decision(now).map(|_| "rival"))
+        .once_per_outcome("conflict", |now| has_rival_decisions(now).then_some("decisions"))
         .once_per_outcome("agree", agreement_outcome)
         .once_per_outcome("oversold", deficit_outcome)
 }
@@ -231,7 +233,22 @@ fn sends(now: &Now) -> Option<String> {
 
 fn conflict(now: &Now) -> Option<String> {
     let (node, it) = compared(now).filter(|(_, it)| it.found == CausalOrder::Concurrent)?;
-    Some(text::conflict(node, it, &warehouse_at(now, node).record))
+    let cause = if has_rival_decisions(now) { text::RIVAL_DECISIONS } else { "" };
+    Some(text::conflict(node, it, &warehouse_at(now, node).record) + cause)
+}
+
+/// Whether a sync brings together versions that people have picked or merged independently.
+fn has_rival_decisions(now: &Now) -> bool {
+    let Some((_, it)) = compared(now).filter(|(_, it)| it.is_conflict()) else { return false };
+    let has_own = |one: &[Dot], other: &[Dot]| {
+        one.iter().any(|dot| is_decision(now, *dot) && !now.world.history().includes(other, *dot))
+    };
+    has_own(&it.had, &it.came) && has_own(&it.came, &it.had)
+}
+
+/// Whether the write `dot` is a pick or a merge. Every other write is a movement.
+fn is_decision(now: &Now, dot: Dot) -> bool {
+    now.world.history().movements().get(&dot).is_none()
 }
 
 fn newer(now: &Now) -> Option<String> {
@@ -382,7 +399,15 @@ fn wrong_stock(now: &Now) -> Option<String> {
 
 fn manual_resolution(now: &Now) -> Option<String> {
     let (node, stored) = stored_write(now)?;
-    text::manual_resolution(node, stored)
+    let rival = unseen_decision(now).map(text::unseen_decision).unwrap_or_default();
+    Some(text::manual_resolution(node, stored)? + &rival)
+}
+
+/// If a person decides in this step, returns an earlier decision that has not reached them.
+fn unseen_decision(now: &Now) -> Option<Dot> {
+    let (node, _) = stored_write(now).filter(|(_, it)| is_decision(now, it.dot))?;
+    let mut held = now.protocol.others(node).flat_map(|id| warehouse_at(now, id).record.dots());
+    held.find(|dot| is_decision(now, *dot) && !now.world.history().has_seen(node, *dot))
 }
 
 // Clerks.

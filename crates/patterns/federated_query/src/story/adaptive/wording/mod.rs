@@ -56,6 +56,7 @@ pub(crate) const PARTS: &[Phrase] = &[
     phrase("cents", "A feed replies in cents", ""),
     phrase("adapter", "The adapter reads the prices", ""),
     phrase("misread", "The engine combines the rows", ""),
+    phrase("asks-again", "The manager asks again", ""),
 ];
 
 // The query.
@@ -104,6 +105,13 @@ pub(crate) fn query(question: &str, locations: &[TableLocation], coverage: CopyC
     };
     format!("The portfolio manager asks: {question}? The engine needs {needs}. {then}.")
 }
+
+pub(crate) fn asks_again(number: u32, timeout: Span) -> String {
+    let timeout = short_duration(timeout);
+    format!("Query {number} has had no result for {timeout}, so the manager sends it again.")
+}
+
+pub(crate) const FORGOTTEN: &str = " The engine has forgotten it in a crash.";
 
 // Query execution.
 

@@ -397,6 +397,12 @@ pub(crate) fn manual_resolution(who: NodeId, stored: &StoredWrite) -> Option<Str
     Some(format!("A person at {} {how}. {then} is {}.", warehouse(who), held.shows))
 }
 
+pub(crate) fn unseen_decision(other: Dot) -> String {
+    format!(" This person has not heard of the decision at {}.", warehouse(other.participant))
+}
+
+pub(crate) const RIVAL_DECISIONS: &str = " So two independent decisions conflict again.";
+
 pub(crate) fn newer(who: NodeId, comparison: &Comparison) -> String {
     let Comparison { by, mine, theirs, .. } = comparison;
     let (who, mine, theirs) =

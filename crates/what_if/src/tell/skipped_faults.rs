@@ -1,0 +1,83 @@
+//! Recalls the chapter's own faults whose parts a change has removed. A later result may depend on
+//! them. Each becomes a sentence of the next part, so that no part changes its number.
+
+use super::Teller;
+use super::length::shorten;
+use super::script_parts::SCRIPTED_FAULT;
+use crate::explain::fault_texts::FaultTexts;
+use lesson::kit::words::english_list;
+use lesson::run::trace::{FaultInterval, FaultIntervalKind};
+use lesson::telling::{FAULT_PART_PREFIX, Telling, ToldPart};
+
+/// The id and the event of a part that the chapter's function has written.
+pub(super) type Written = (&'static str, u32);
+
+pub(super) fn written_parts(telling: &Telling) -> Vec<Written> {
+    telling.parts.iter().map(|part| (part.id, part.event)).collect()
+}
+
+impl Teller<'_> {
+    /// Adds each fault and repair of the script that no part tells to the next part.
+    pub(super) fn recall_skipped_faults(&self, telling: &mut Telling, written: &[Written]) {
+        let own_parts = telling.parts.iter().filter(|part| part.id.starts_with(SCRIPTED_FAULT));
+        let mut with_part: Vec<u32> = own_parts.map(|part| part.event).collect();
+        with_part.extend(self.edits.faults.iter().map(|fault| fault.effect_event));
+        let is_skipped = |event: u32| !with_part.contains(&event) && !self.is_told(event, written);
+        let mut from = self.trace.opening_event;
+        for part in telling.parts.iter_mut().filter(|part| !self.is_about_rule(part)) {
+            let is_recalled =
+                |event: u32| (from + 1..=part.event).contains(&event) && is_skipped(event);
+            let intervals = self.trace.fault_intervals.iter();
+            let mut clauses: Vec<String> =
+                intervals.filter_map(|it| self.clause(it, &is_recalled)).collect();
+            clauses.dedup();
+            from = from.max(part.event);
+            if !clauses.is_empty() {
+                shorten(part.say(format!("Before that, {}.", english_list(&clauses))));
+            }
+        }
+    }
+
+    /// Whether a written part tells the script's fault at `event`. In the baseline, the first part
+    /// from that fault on does. If the baseline lacks the fault, any later part is trusted to.
+    fn is_told(&self, event: u32, written: &[Written]) -> bool {
+        let usual = self.usual_event_of_fault(event);
+        let teller = usual.and_then(|at| self.usual_parts.iter().find(|part| part.event >= at));
+        written.iter().any(|&(id, at)| at >= event && teller.is_none_or(|part| part.id == id))
+    }
+
+    fn usual_event_of_fault(&self, event: u32) -> Option<u32> {
+        let own = &self.trace.interventions[self.trace.record(event).intervention? as usize];
+        let mut same = self.edits.baseline.as_ref()?.interventions.iter();
+        same.find(|usual| usual.text == own.text && usual.event.is_some())?.event
+    }
+
+    fn is_about_rule(&self, part: &ToldPart) -> bool {
+        !self.edits.rules_off.is_empty() && part.id.starts_with(FAULT_PART_PREFIX)
+    }
+
+    /// Words the start and the end of `interval`, as far as they are recalled.
+    fn clause(
+        &self,
+        interval: &FaultInterval,
+        is_recalled: &dyn Fn(u32) -> bool,
+    ) -> Option<String> {
+        let noun = |node| FaultTexts { story: self.story, trace: self.trace }.noun_for_node(node);
+        let (subject, start, end) = match interval.kind {
+            FaultIntervalKind::Down(node) => (noun(node), "crashed", "restarted"),
+            FaultIntervalKind::Paused(node) => (noun(node), "paused", "resumed"),
+            FaultIntervalKind::Cut(_) => ("connections were".to_string(), "cut", "repaired"),
+            FaultIntervalKind::ClockSkewed(_) | FaultIntervalKind::SlowDisk(_) => return None,
+        };
+        // A further cut ends the interval of the first one too.
+        let is_replaced =
+            |event: u32| self.trace.fault_intervals.iter().any(|other| other.start_event == event);
+        let repair = interval.end_event.filter(|event| !is_replaced(*event));
+        match (is_recalled(interval.start_event), repair.is_some_and(is_recalled)) {
+            (true, true) => Some(format!("{subject} {start} and then {end}")),
+            (true, false) => Some(format!("{subject} {start}")),
+            (false, true) => Some(format!("{subject} {end}")),
+            (false, false) => None,
+        }
+    }
+}

@@ -71,7 +71,7 @@ const CLAIMS: &[(&str, &str, &[&str])] = &[
         "S3 process = running; S3 instance = 1; before orders-failover; false_alarms = 0",
         &["back in time", "dead after"],
     ),
-    ("plan-for-false-alarms", "refutes at M3; false_deaths = 0", &["Objects: I am alive"]),
+    ("plan-for-false-alarms", "before refutes at M3; false_deaths = 0", &["Objects: I am alive"]),
     ("remedies", "C is down; before aborts at N1; aborts at N2", &["A backup decides"]),
     ("coordinate", "at A; A stock = 0; holds not_oversold", &["leader: sold out"]),
     (

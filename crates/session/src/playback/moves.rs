@@ -4,8 +4,10 @@
 use super::clip::{Clip, Kind, Pictures};
 use super::displayed_run::DisplayedRun;
 use super::plan::Destination;
-use lesson::draw::{Capsule, CapsuleContent, CapsuleDetail, Scene, Subject};
+use lesson::SceneOptions;
+use lesson::draw::{Capsule, CapsuleContent, CapsuleDetail, Item, Scene, Subject};
 use lesson::run::trace::RecordKind;
+use sim::NodeId;
 use std::rc::Rc;
 use view::narration::is_intervention;
 use view::narration::reading_ms;
@@ -93,8 +95,32 @@ impl DisplayedRun<'_> {
         if !has_moved {
             return None;
         }
+        let words = format!("The view turns to {}.", self.noun(self.main_node(&after)?, event));
         let pictures = Pictures::between(before.clone(), Rc::new(self.focused_scene(event)?));
-        Some(told_layout(event, "The view changes.", Some(pictures)))
+        Some(told_layout(event, &words, Some(pictures)))
+    }
+
+    /// Returns the node of `scene` that the coming part highlights, or else one that it names, or
+    /// else the largest.
+    fn main_node(&self, scene: &Scene) -> Option<NodeId> {
+        let node_of = |item: &Item| match item.click_target {
+            Some(Subject::Node(node)) => Some(node),
+            _ => None,
+        };
+        let SceneOptions { focus, mentioned_nodes, .. } = &self.scene_options;
+        let highlighted = focus.iter().filter_map(|key| node_of(scene.item(key)?));
+        let named = mentioned_nodes.iter().filter_map(|code| self.trace.node_by_code(code));
+        let nodes = scene.items.iter().filter(|item| node_of(item).is_some());
+        let largest = nodes.max_by_key(|item| (item.bounds.width * item.bounds.height) as u32);
+        highlighted.chain(named).find(|it| scene.node(*it).is_some()).or_else(|| node_of(largest?))
+    }
+
+    /// Returns the name of `node` inside a sentence.
+    fn noun(&self, node: NodeId, event: u32) -> String {
+        let name = self.trace.name(node);
+        let noun = self.lesson.and_then(|lesson| lesson.story()?.noun_for_node(name));
+        let own = self.trace.state_queries().node_name(self.trace, event, node);
+        own.unwrap_or_else(|| noun.unwrap_or(name).to_string())
     }
 }
 

@@ -15,6 +15,7 @@ mod rules;
 mod scenarios;
 mod sentences;
 mod side_by_side;
+mod silences;
 mod steps;
 mod tables;
 mod ways;

@@ -129,7 +129,7 @@ fn a_new_layout_is_a_move_of_its_own_with_words() {
     for action in [Action::NextPart, Action::Step] {
         let (clips, _) = watch(&at("failure-detector?chapter=2&at=42"), action);
         assert_eq!(clips[0].clip().unwrap().kind, Kind::LayoutChange);
-        assert_eq!(words(&clips[0]).unwrap(), "The view changes.");
+        assert!(words(&clips[0]).unwrap().contains("Service 3"));
     }
 }
 

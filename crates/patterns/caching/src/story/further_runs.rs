@@ -28,7 +28,8 @@ pub(super) const FURTHER_RUNS: &[Further<Caching>] = &[
         "leases=on&skip=all&do=100ms.rush.A.8",
         crowd_with_leases,
     )
-    .opening_with("This is a new run, with the same crowd and with leases."),
+    .opening_with("This is a new run, with leases. The same 8 shoppers have opened the page.")
+    .starting_after(8),
 ];
 
 fn fill_with_leases(run: &Run, story: &mut Telling) -> Option<()> {

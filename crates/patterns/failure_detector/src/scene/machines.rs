@@ -43,7 +43,7 @@ pub(super) fn add(fleet: &Fleet<'_>, scene: &mut Scene) {
         scene.add(Item::of_text("heartbeats", title.anchor(Anchor::Middle)));
     }
     if fleet.detector.model.is_graded() || fleet.detector.action == Action::Alert {
-        scene.add(on_call(fleet));
+        scene.add(on_call(fleet, rows.iter().find_map(Row::alarm)));
     }
 }
 
@@ -147,9 +147,10 @@ fn connection_marks(fleet: &Fleet<'_>, row: &Row<'_>) -> Vec<Item> {
     wave.into_iter().chain([text]).collect()
 }
 
-pub(super) fn on_call(fleet: &Fleet<'_>) -> Item {
+/// Returns the on-call engineer, whose bell rings if there is an `alarm`.
+pub(super) fn on_call(fleet: &Fleet<'_>, alarm: Option<Color>) -> Item {
     let Layout { on_call: frame, .. } = fleet.layout;
-    let is_ringing = fleet.rows.iter().any(|row| row.alarm().is_some());
+    let is_ringing = alarm.is_some();
     let has_person = frame.height > 110.0;
     let (x, scale) = (frame.width / 2.0, if fleet.layout.is_narrow() { 0.75 } else { 1.0 });
     let bell = frame.at(x, if has_person { frame.height - 96.0 } else { 14.0 * scale });

@@ -8,7 +8,7 @@ use super::phrases::{every, exact, rounded};
 use crate::scene::cue::{LONG_TIMEOUT, ROLES, SPARED, TRAFFIC};
 use crate::{Detector, Model};
 use lesson::kit::words::{capitalize, number_in_words};
-use lesson::telling::{Question, Telling, intern_label};
+use lesson::telling::{Question, Telling, ToldPart, intern_label};
 use sim::Span;
 
 /// The extra delay that the questions name.
@@ -45,7 +45,8 @@ pub(super) fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     }
     still_alive(facts, story, slowdown)?;
     let delay = facts.delay(slowdown)?;
-    slow_network(facts, story, "slow-network", &delay);
+    // The clients appear here already, so that the picture is steady when the timeout expires.
+    slow_network(facts, story, "slow-network", &delay).cues(&[TRAFFIC]).keep_cues();
     match delay.reaction {
         Reaction::Failover(alarm) => {
             declared_dead(facts, story, &delay, &alarm)?;
@@ -78,7 +79,12 @@ fn still_alive(facts: &Facts, story: &mut Telling, until: u32) -> Option<()> {
 }
 
 /// Appends the part at which Service 2 sends its first slow heartbeat. Chapter 2 has it too.
-pub(super) fn slow_network(facts: &Facts, story: &mut Telling, id: &'static str, delay: &Delay) {
+pub(super) fn slow_network<'t>(
+    facts: &Facts,
+    story: &'t mut Telling,
+    id: &'static str,
+    delay: &Delay,
+) -> &'t mut ToldPart {
     let part = story.part(id, delay.sent, "The network slows down").focus(SECOND);
     part.say(format!(
         "[[Service 2]] is healthy, but its messages to the monitor now take {} longer.",
@@ -90,6 +96,7 @@ pub(super) fn slow_network(facts: &Facts, story: &mut Telling, id: &'static str,
              comes first.",
         );
     }
+    part
 }
 
 /// Compares the long gap with the timeout, which is already formatted.

@@ -59,7 +59,8 @@ pub(crate) static STORY: Story<FailureDetector> =
             ("real-crash", 43..73, "the heartbeats keep coming"),
             ("crash-and-pause", 0..30, "the heartbeats keep coming"),
             ("no-right-threshold", 37..43, "Service 2 counts as dead, as before"),
-            ("plan-for-false-alarms", 34..42, "the suspicion spreads"),
+            ("plan-for-false-alarms", 20..53, "no ack comes, so Member 3 is suspected"),
+            ("plan-for-false-alarms", 54..85, "the objection spreads"),
         ])
         .key_moments(KEY_MOMENTS)
         .suggested_experiments(&["calm-crash", "low-threshold", "slow-refutes"])
@@ -104,6 +105,7 @@ const WITH_SWIM: Further<FailureDetector> = Further::new(
     further_runs::time_to_object,
 )
 .opening_with("This is a new run, with SWIM.")
+.starting_after(19)
 .with_script_overrides(&[chapter_scripts::paused_service]);
 
 pub(super) const MONITOR: &[&str] = &["monitor"];

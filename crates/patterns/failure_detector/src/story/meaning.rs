@@ -26,7 +26,11 @@ pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<St
 
 fn with_monitor(fault: &FaultOrRepair) -> Option<&'static str> {
     Some(match fault {
-        Crash(MONITOR) | Pause(MONITOR) | Command(_, "freeze") => {
+        Command(_, "freeze") => {
+            "While it is paused, no crash can be detected. Clients do not need it to reach a \
+             running service."
+        }
+        Crash(MONITOR) | Pause(MONITOR) => {
             "No crash can be detected until the monitor is back. Clients do not need it to reach a \
              running service."
         }

@@ -11,6 +11,7 @@ mod captions;
 pub(crate) mod cards;
 mod events;
 mod metrics;
+pub(crate) mod narration;
 mod notes;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;

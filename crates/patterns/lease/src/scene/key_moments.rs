@@ -8,9 +8,8 @@ pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
         "second-trader",
         &["node-A, store", "node-B", "trader-2, bubble-2, harm-2, bill"],
     ),
-    // The holder is down; its lease has ended on the timeline; token 34 is granted. Then the key
-    // leaves.
-    KeyMoment::new("next-holder", &["node-A", "inset", "coordinator"]),
+    // The holder is down; token 34 is granted, which the timeline shows too. Then the key leaves.
+    KeyMoment::new("next-holder", &["node-A", "inset, coordinator"]),
     // Token 33 meets the gate's 34; the write is rejected; the store keeps $96.
     KeyMoment::new("late-write-arrives", &["gate", "barrier, decision", "store"]),
 ];

@@ -5,8 +5,8 @@ use super::facts::leases::{Grant, Margin, has_clock_fault, has_renewed, time_lef
 use super::facts::requests::{Fate, Trade, Update};
 use super::facts::{first_event, next_fault_interval};
 use super::wording::{
-    NODE_A, NODE_B, TRADERS, drift, grantor, grantor_focus, marked_token, rounded, second_token,
-    without_fencing,
+    NODE_A, NODE_B, TRADERS, drift, grantor, grantor_focus, marked_token, node_key, rounded,
+    second_token, without_fencing,
 };
 use super::{Run, chapter_scripts, takeover};
 use crate::Lease;
@@ -15,9 +15,10 @@ use crate::engine::message::{Loss, Note, Why};
 use crate::engine::roles::{A, B};
 use crate::engine::safety_margin::true_span;
 use crate::scene::cue;
+use crate::text::node;
 use lesson::kit::words::capitalize;
 use lesson::run::trace::FaultIntervalKind;
-use lesson::telling::{Plot, Telling, ToldPart};
+use lesson::telling::{Plot, Telling, ToldPart, intern_all};
 use sim::Span;
 use sim::sorted::sort_by_key;
 
@@ -49,8 +50,26 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     let crash = next_fault_interval(run, grant.at, &FaultIntervalKind::Down(A))
         .filter(|it| it.end_event.is_none());
     story.parts.retain(|part| crash.is_none_or(|crash| part.event < crash.start_event));
+    new_lease(run, story, grant);
     takeover::tell(run, story)?;
     told.into_iter().collect()
+}
+
+/// Tells the first new lease before the holder's last crash that no other part tells. Later parts
+/// would otherwise skip its token.
+fn new_lease(run: &Run, story: &mut Telling, first: Grant) -> Option<()> {
+    let told = story.parts.last()?.event;
+    let crash = next_fault_interval(run, told, &FaultIntervalKind::Down(A));
+    let until = crash.map_or(told, |it| it.start_event);
+    let grants = std::iter::successors(Grant::after(run, first.at), |it| Grant::after(run, it.at));
+    let is_untold = |grant: &Grant| story.parts.iter().all(|part| part.event != grant.at);
+    let grant = grants.take_while(|it| it.at < until).find(is_untold)?;
+    let part = story.part("new-lease", grant.at, "A new lease");
+    let token = marked_token(part, grant.token);
+    part.focus(intern_all([node_key(grant.to)]));
+    part.say(format!("[[{}]] has asked again and gets a new lease, with {token}.", node(grant.to)));
+    sort_by_key(&mut story.parts, |part| part.event);
+    Some(())
 }
 
 /// Tells the write of Node B, if that node has got a lease beside Node A's.

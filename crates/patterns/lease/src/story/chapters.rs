@@ -14,7 +14,7 @@ use crate::text::rules_off::RULES_OFF;
 use lesson::draw::Color;
 use lesson::split_story;
 use lesson::storyboard::ColoredWord;
-use lesson::telling::Story;
+use lesson::telling::{AnimationOrder, Story};
 
 pub(crate) static STORY: Story<Lease> =
     split_story!(Lease, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
@@ -40,12 +40,15 @@ pub(crate) static STORY: Story<Lease> =
         .colored_words(WORDS)
         .fast_forwarding(&[
             ("holder-crashes", 23..26, "Node A renews again"),
-            ("next-holder", 30..35, "Trader 2 reads from the store"),
+            ("next-holder", 30..34, "Trader 2 reads from the store"),
             ("updates-continue", 39..43, "Node B prepares a write"),
             ("worst-pause", 0..7, "Node A gets the lease"),
             ("others-move-on", 12..17, "Node B prepares a write"),
+            ("others-move-on", 18..21, "Trader 2 asks Node B"),
         ])
         .key_moments(KEY_MOMENTS)
+        // The timeline repeats what the nodes show, so it changes together with them.
+        .changing_in(AnimationOrder { simultaneous_keys: "inset", ..AnimationOrder::DEFAULT })
         .suggested_experiments(&["two-writers", "paused", "slow-clock"])
         .layout_cues(&[BOTH_TRADES, GRADUAL, NO_HISTORY, TIMELINE]);
 

@@ -12,6 +12,7 @@ mod commands;
 mod events;
 mod metrics;
 mod names;
+pub(crate) mod narration;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;
 mod settings;

@@ -34,6 +34,8 @@ const OTHER_RUNS: &[&str] = &[
     "skew=-34%&note=chapter.2",
     "deadline=5s&skew=-1%&skip=all&do=1s.update.A.95~1.5s.read.T1.A~1.75s.read.T2.B~\
      2.5s.update.B.97~3.536s.cut.A-L~7.141s.update.B.96~7.191s.read.T1.A&note=chapter.2",
+    // A holder that needs a new lease after a restart
+    "do=1.5s.crash.A~1.6s.restart.A&note=chapter.2",
     // A stored link, in which the slow holder crashes
     "skew=-50%&note=chapter.2",
     // Settings from the drawer

@@ -35,6 +35,8 @@ const OVERTAKEN: &str = "placement=mod&latency=constant&off=hand-off&skip=all&no
                          do=100ms.view.R.63~200ms.join.K.D~400ms.view.R.63~0.crash.A";
 
 const OTHER_RUNS: &[&str] = &[
+    // A cart that does not exist yet
+    "do=119ms.view.R.16&note=chapter.2",
     // Hidden settings, and those from the drawer
     changed!(1, "off=hand-off", 63),
     changed!(1, "off=hand-off&vnodes=1", 63),

@@ -162,7 +162,7 @@ impl Chart<'_> {
     /// Returns the mark at the silence that causes a failover. Its label begins with `prefix`.
     fn failover(&self, prefix: &str) -> Item {
         let limit = self.crossing(self.fleet.detector.acting_threshold());
-        let text = format!("{prefix}failover after {}", seconds(limit));
+        let text = format!("{prefix}{} after {}", self.fleet.action(), seconds(limit));
         let at = Point::new(self.at(limit).x, self.label_y(0.0));
         self.item(FAILOVER)
             .shape(self.post(limit, self.label_y(0.5), Color::Bad))

@@ -35,7 +35,7 @@ pub(super) fn add(fleet: &Fleet<'_>, subject: &Row<'_>, scene: &mut Scene) {
     } else {
         scene.add(outline(fleet, "gateway", layout.gateway, GATEWAY));
         if followed.len() == 1 && fleet.detector.model.is_graded() && !is_teaching(fleet, subject) {
-            scene.add(machines::on_call(fleet));
+            scene.add(machines::on_call(fleet, subject.alarm()));
         }
     }
     for row in rows {
@@ -48,7 +48,7 @@ pub(super) fn add(fleet: &Fleet<'_>, subject: &Row<'_>, scene: &mut Scene) {
             .add(machines::blade(&key, frame, &name(row.id), row.color(), row.outage).node(row.id));
         add_heartbeat_track(fleet, row, scene);
     }
-    add_helpers(fleet, scene);
+    add_helpers(fleet, &followed, scene);
     scene.add(board::monitor(fleet, subject, &followed));
     add_messages(fleet, &followed, scene);
 }
@@ -143,13 +143,14 @@ fn client_note(fleet: &Fleet<'_>, row: &Row<'_>, client: Rect) -> Option<Item> {
     Some(Item::new(row.key("wait"), Rect::around(center, 80.0, 32.0)).shapes(shapes))
 }
 
-/// Adds the standby and the orchestrator. They are outlines unless they take part in the traffic.
-fn add_helpers(fleet: &Fleet<'_>, scene: &mut Scene) {
-    let Fleet { shot, layout, rows, .. } = fleet;
+/// Adds the standby and the orchestrator. They are outlines unless they work for one of the
+/// `followed` services.
+fn add_helpers(fleet: &Fleet<'_>, followed: &[&Row<'_>], scene: &mut Scene) {
+    let Fleet { shot, layout, .. } = fleet;
     let is_serving =
-        shot.status(STANDBY) == Status::Up && rows.iter().any(|row| row.site == Site::Standby);
-    let is_replacing = rows.iter().any(|row| row.alarm() == Some(Color::Bad));
-    let is_starting = rows.iter().any(Row::is_starting);
+        shot.status(STANDBY) == Status::Up && followed.iter().any(|row| row.site == Site::Standby);
+    let is_replacing = followed.iter().any(|row| row.alarm() == Some(Color::Bad));
+    let is_starting = followed.iter().any(|row| row.is_starting());
     let role = if is_serving {
         Some(("has taken over", Color::Answer))
     } else {
@@ -211,11 +212,20 @@ fn add_messages(fleet: &Fleet<'_>, followed: &[&Row<'_>], scene: &mut Scene) {
     for (flight, sent) in fleet.shot.visible_messages() {
         let track = || layout.track(sent.from, sent.to);
         let content = || messages::capsule_content(layout, sent.message);
+        let service = match *sent.message {
+            Message::Route { service, .. }
+            | Message::Serve { service, .. }
+            | Message::Ready { service, .. }
+            | Message::Replace { service, .. } => service,
+            Message::Start { .. } => sent.to,
+            _ => sent.from,
+        };
         match sent.message {
-            Message::Heartbeat { .. } if followed.iter().any(|row| row.id == sent.from) => {
+            _ if followed.iter().all(|row| row.id != service) => {}
+            Message::Heartbeat { .. } => {
                 scene.add_absorbed_message(flight, track(), CapsuleContent::new("Heartbeat", "♥"));
             }
-            Message::Heartbeat { .. } | Message::Routed { .. } | Message::Started { .. } => {}
+            Message::Routed { .. } | Message::Started { .. } => {}
             _ if layout.framing == Framing::Board => {}
             // At the end of its track, the arrowhead of this order would point into the bend.
             Message::Route { .. } => {

@@ -3,6 +3,7 @@
 //! be compared.
 
 use super::board::{Board, Canvas, arrow};
+use crate::Action;
 use crate::engine::message::{MONITOR, Note, ORCHESTRATOR, Site, name};
 use crate::scene::cue;
 use crate::scene::fleet::Fleet;
@@ -71,7 +72,8 @@ fn spared(fleet: &Fleet<'_>, row: &Row<'_>) -> Option<(Span, Span)> {
 fn can_replace(fleet: &Fleet<'_>, row: &Row<'_>) -> bool {
     let reaches =
         |from, to| fleet.shot.status(to) == Status::Up && fleet.shot.world.is_link_intact(from, to);
-    row.is_starting() || (reaches(MONITOR, ORCHESTRATOR) && reaches(ORCHESTRATOR, row.id))
+    let gets_through = reaches(MONITOR, ORCHESTRATOR) && reaches(ORCHESTRATOR, row.id);
+    fleet.detector.action != Action::Alert && (row.is_starting() || gets_through)
 }
 
 fn headline(fleet: &Fleet<'_>, row: &Row<'_>) -> (String, Color) {
@@ -93,6 +95,9 @@ fn headline(fleet: &Fleet<'_>, row: &Row<'_>) -> (String, Color) {
         }
         None if view.alarm() == Some(Color::Bad) && row.outage.is_none() => {
             (format!("{service} is declared dead,\nalthough it is running."), Color::Bad)
+        }
+        None if view.alarm() == Some(Color::Bad) && fleet.detector.action == Action::Alert => {
+            (format!("{service} is declared dead,\nbut the monitor only alerts."), Color::Bad)
         }
         None if view.alarm() == Some(Color::Bad) && !can_replace(fleet, row) => {
             (format!("{service} is declared dead,\nbut cannot be replaced."), Color::Bad)
@@ -204,7 +209,8 @@ fn timeline(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>, canvas: Ca
                 Color::MutedText,
             ))
         });
-    let kind = if fleet.detector.model.is_graded() { "failover after" } else { "timeout" };
+    let is_graded = fleet.detector.model.is_graded();
+    let kind = if is_graded { format!("{} after", fleet.action()) } else { "timeout".to_string() };
     let top = Point::new(deadline, area.y + line / 2.0);
     let edge = [Point::new(deadline, body.y), Point::new(deadline, body.bottom())];
     let zone = Rect::new(deadline, body.y, body.right() - deadline, body.height);

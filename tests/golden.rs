@@ -13,6 +13,9 @@
 //! `digests.txt` has one line per link. `tests/wasm.rs` runs the same links in a browser and must
 //! find the same digests.
 
+mod causes;
+mod vocabulary;
+
 use testing::support;
 
 use export::json::transcript;

@@ -46,6 +46,9 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     ("crates/sim/src/search/reduction/oracle.rs", "BTreeSet"),
 ];
 
+/// The folders whose text files generic code reads.
+const GENERIC_TEXTS: [&str; 3] = ["crates", "src", "page/src"];
+
 const COLUMNS: usize = 100;
 
 struct Source {
@@ -76,19 +79,24 @@ fn root() -> PathBuf {
 
 /// Returns every Rust file below `folder`, sorted by path.
 fn sources(folder: &str) -> Vec<Source> {
-    fn walk(folder: &Path, found: &mut Vec<PathBuf>) {
+    files(folder, "rs")
+}
+
+/// Returns every file with this `extension` below `folder`, sorted by path.
+fn files(folder: &str, extension: &str) -> Vec<Source> {
+    fn walk(folder: &Path, extension: &str, found: &mut Vec<PathBuf>) {
         let entries = fs::read_dir(folder).expect("a folder of sources");
         for path in entries.map(|entry| entry.expect("an entry").path()) {
             if path.is_dir() && !path.ends_with("target") {
-                walk(&path, found);
-            } else if path.extension().is_some_and(|end| end == "rs") {
+                walk(&path, extension, found);
+            } else if path.extension().is_some_and(|end| end == extension) {
                 found.push(path);
             }
         }
     }
     let base = root().join(folder);
     let mut paths = Vec::new();
-    walk(&base, &mut paths);
+    walk(&base, extension, &mut paths);
     paths.sort();
     let source = |path: PathBuf| Source {
         path: path.strip_prefix(&base).expect("below").to_string_lossy().replace('\\', "/"),
@@ -243,7 +251,7 @@ fn an_import_is_found_in_any_form() {
 }
 
 /// Lessons, views and sessions treat all patterns alike, so they must not name a pattern even in a
-/// string literal.
+/// string literal or a table. The guide's texts in `src/guide/` are about the patterns.
 #[test]
 fn generic_code_names_no_pattern() {
     let catalog = patternscope::patterns::catalog();
@@ -260,6 +268,19 @@ fn generic_code_names_no_pattern() {
             for (number, line) in source.code() {
                 if names.iter().any(|name| line.contains(name)) {
                     problems.push(format!("{}:{number} names a pattern: {line}", source.path));
+                }
+            }
+        }
+    }
+    for folder in GENERIC_TEXTS {
+        let is_generic = |it: &Source| {
+            !it.is_test() && !["patterns/", "guide/"].iter().any(|own| it.path.starts_with(own))
+        };
+        for source in files(folder, "txt").into_iter().filter(is_generic) {
+            for (number, line) in (1..).zip(source.text.lines()) {
+                if catalog.iter().any(|lesson| contains_word(line, lesson.about().name)) {
+                    let path = &source.path;
+                    problems.push(format!("{folder}/{path}:{number} names a pattern: {line}"));
                 }
             }
         }

@@ -1,31 +1,35 @@
 //! Names the cause of a failed attempt at a built-in exercise, in the terms of its task.
 //!
-//! `causes.txt` has a section for each exercise, which also serves its variants. Each line is a
-//! rule (see `crates/session/src/evidence/rule.rs`), and the first one that fits the run is told.
-//! The section `any` is tried last. These texts are not in the patterns' crates, so that a first
-//! visit does not download them.
+//! The pattern's `causes.txt` has a section `[exercise ID]`, which also serves that exercise's
+//! variants. The first of its cause templates that fits the run is told.
 
 mod evidence;
 
 use course::exercise::Outcome;
 use course::exercise::assignment::base_name;
 use session::Session;
-use session::evidence::Rule;
+use session::evidence::{CauseTemplate, section};
 
-const CAUSES: &str = include_str!("causes.txt");
+/// The templates that are tried last, in any exercise.
+const SHARED: [&str; 2] = [
+    "unsent | You chose a message from {1.node} to {1.to}, but this run never sends it.",
+    "unpromised | The settings do not guarantee what the task asks for, because {1.text}.",
+];
 
 /// The reason why an attempt misses its goal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Cause {
     pub text: String,
+    /// The line that the text comes from.
+    pub template: &'static str,
     /// Whether the pattern's usual outcomes have nothing to do with the task. The section's heading
     /// then ends in `alone`.
     pub stands_alone: bool,
 }
 
-/// Returns the cause, if the attempt is within its budget, is unsolved, and a rule fits its run.
-/// If it meets every goal, only the rules that start with `unintended` count.
+/// Returns the cause, if the attempt is within its budget, is unsolved, and a template fits its
+/// run. If it meets every goal, only the templates that start with `unintended` count.
 pub fn cause(session: &Session) -> Option<Cause> {
     let exercise = session.exercise()?;
     let trace = &session.trace;
@@ -39,21 +43,14 @@ pub fn cause(session: &Session) -> Option<Cause> {
         return None;
     }
     let evidence = evidence::collect(session, &missed);
-    let name = format!("{} {}", trace.pattern, base_name(&exercise.id));
-    CAUSES.split("# ").find_map(|section| {
-        let mut lines = section.lines();
-        let heading = lines.next()?;
-        if heading != "any" && heading.trim_end_matches(" alone") != name {
-            return None;
-        }
-        let lines = lines.filter(|line| !missed.is_empty() || line.starts_with("unintended"));
-        let text = lines.filter_map(Rule::parse).find_map(|rule| rule.tell(trace, &evidence))?;
-        Some(Cause { text, stands_alone: heading.ends_with(" alone") })
+    let heading = format!("exercise {}", base_name(&exercise.id));
+    let alone = section(trace.causes_text(), &format!("{heading} alone")).map(|line| (line, true));
+    let others = section(trace.causes_text(), &heading).chain(SHARED).map(|line| (line, false));
+    let mut lines = alone
+        .chain(others)
+        .filter(|(line, _)| !missed.is_empty() || line.starts_with("unintended"));
+    lines.find_map(|(template, stands_alone)| {
+        let told = CauseTemplate::parse(template, &|_| true).ok()?.tell(&evidence)?;
+        Some(Cause { text: told.text, template, stands_alone })
     })
-}
-
-/// Returns the lines of `causes.txt` that cannot be read.
-pub fn invalid_rules() -> Vec<&'static str> {
-    let rules = CAUSES.lines().filter(|line| !line.is_empty() && !line.starts_with("# "));
-    rules.filter(|line| Rule::parse(line).is_none()).collect()
 }

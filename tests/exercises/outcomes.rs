@@ -3,7 +3,7 @@
 use super::HAND_INS;
 use course::exercise::Outcome;
 use lesson::link::Link;
-use patternscope::causes::{cause, invalid_rules};
+use patternscope::causes::cause;
 use session::Session;
 use test_catalog::catalog;
 
@@ -58,7 +58,6 @@ fn every_near_miss_tells_a_few_results() {
 /// that is too long gets a further one.
 #[test]
 fn every_near_miss_of_a_goal_has_a_cause() {
-    assert_eq!(invalid_rules(), [""; 0]);
     let mut wrong = Vec::new();
     for link in near_misses() {
         let session = Session::open(&catalog(), link).expect("a run");

@@ -18,7 +18,7 @@ mod event_clock;
 mod experiments;
 mod exports;
 mod logs;
-mod fault_search;
+pub(crate) mod fault_search;
 mod mid_step_crashes;
 mod narrator;
 mod nemesis;

@@ -8,6 +8,7 @@ use crate::heartbeats::notable_events;
 use crate::inspect::{FirstViolation, HandlerReport, handler_report_at};
 use crate::json;
 use crate::protocol::{ChallengeProtocol, Message, Note, Trigger};
+use crate::requests::{IDEMPOTENCY_KEY, RequestKind};
 use crate::texts::phrases::clock;
 use lesson::run::Trace;
 use script::Warning;
@@ -51,21 +52,25 @@ pub fn repeat_causing(
 
 fn first_repeat(trace: &Trace, last: u32) -> Option<u32> {
     let notable = notable_events(trace);
-    trace.with_shot::<ChallengeProtocol, _>(last, |_, shot| {
+    trace.with_shot::<ChallengeProtocol, _>(last, |protocol, shot| {
+        let requests = protocol.challenge.spec().requests;
         let mut applied = SortedSet::new();
         shot.notes().iter().find_map(|(event, node, note)| {
             let Note::Handled(call) = note else { return None };
             let Trigger::Message { from, message } = &call.trigger else { return None };
             let has_effect = call.changes_disk || call.changes_memory;
-            let is_repeat = has_effect && !applied.insert((*node, *from, identity(message)));
+            let is_repeat =
+                has_effect && !applied.insert((*node, *from, identity(requests, message)));
             (is_repeat && notable.binary_search(event).is_ok()).then_some(*event)
         })
     })?
 }
 
-/// Returns what two copies of `message` share. Payments with one key may have different ids.
-fn identity(message: &Message) -> Message {
-    match json::parse(&message.fields).get("key").filter(|_| *message.kind == *"pay") {
+/// Returns what two copies of `message` share. Requests with one key may have different ids.
+fn identity(requests: &[RequestKind], message: &Message) -> Message {
+    let request = requests.iter().find(|it| *it.verb == *message.kind);
+    let has_key = request.is_some_and(|it| it.args.iter().any(|arg| arg.label == IDEMPOTENCY_KEY));
+    match json::parse(&message.fields).get(IDEMPOTENCY_KEY).filter(|_| has_key) {
         Some(key) => Message { fields: key.to_string().into(), ..message.clone() },
         None => message.clone(),
     }

@@ -13,6 +13,9 @@ use sim::NodeId;
 /// The kind of node that makes requests.
 pub(crate) const CLIENT: &str = "client";
 
+/// The label of an argument that identifies its request, whatever the other fields say.
+pub(crate) const IDEMPOTENCY_KEY: &str = "key";
+
 /// An argument of a request. Its label is the name of the field in the message.
 pub type RequestArg = ArgSpec;
 
@@ -48,7 +51,7 @@ impl RequestKind {
     pub(crate) fn act(&self, (client, server): (NodeId, NodeId), serial: usize) -> AnyIntervention {
         let value = |arg: &RequestArg| match (arg.label, arg.kind) {
             ("payer", _) => Arg::Node(NodeId((serial % 2) as u16)),
-            ("key", _) => Arg::Word(format!("k{}", serial + 1)),
+            (IDEMPOTENCY_KEY, _) => Arg::Word(format!("k{}", serial + 1)),
             ("price", ArgKind::Number(.., first)) => Arg::Number(first + serial as i64),
             (_, ArgKind::Word(words)) => Arg::Word(match serial / words.len() {
                 0 => words[serial].to_string(),

@@ -47,7 +47,7 @@ pub use self::measure::{found_run, jobs};
 pub use inspection::{blame, columns, verdict};
 pub use opening::{page_names, target_text};
 pub use settings::{change, shortcut};
-pub use story::{announcer, predictions, tour};
+pub use story::{announcer, found, predictions, tour};
 pub use teaching::exercise::controls;
 pub use teaching::{draft, notes};
 pub use {settings::showing, teaching::code_grading};

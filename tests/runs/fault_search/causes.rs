@@ -1,13 +1,11 @@
-//! Checks **Break it**'s table of causes, and the stories that it gives to runs of a known cause.
+//! Checks the stories that **Break it** gives to runs of a known cause.
 
 use super::without_each_rule;
 use lesson::link::Link;
 use lesson::run::trace::{RecordKind, StoryPart};
 use session::Session;
-use session::evidence::Rule;
+use session::evidence::section;
 use test_catalog::catalog;
-
-const CAUSES: &str = include_str!("../../../crates/session/src/story/found/causes.txt");
 
 fn open(link: &str) -> Session {
     Session::open(&catalog(), Link::parse(link)).expect("a known pattern")
@@ -15,29 +13,6 @@ fn open(link: &str) -> Session {
 
 fn named<'s>(session: &'s Session, id: &str) -> Vec<&'s StoryPart> {
     session.trace.parts.iter().filter(|part| part.name == id).collect()
-}
-
-/// Returns the pattern and the name of each section.
-fn sections() -> Vec<(&'static str, &'static str)> {
-    CAUSES.lines().filter_map(|line| line.strip_prefix("# ")?.split_once(' ')).collect()
-}
-
-#[test]
-fn every_line_can_be_read() {
-    let lines = CAUSES.lines().filter(|line| !line.is_empty() && !line.starts_with("# "));
-    for line in lines {
-        assert!(Rule::parse(line.trim_start_matches("or ")).is_some(), "{line}");
-    }
-}
-
-#[test]
-fn the_sections_are_those_of_the_rules() {
-    let catalog = catalog();
-    for (pattern, name) in sections() {
-        let story = catalog.get(pattern).and_then(|lesson| lesson.story()).expect(pattern);
-        let is_shared = ["always", "otherwise"].contains(&name);
-        assert!(is_shared || story.rule_off_text(name).is_some(), "{pattern} has no rule {name}");
-    }
 }
 
 #[test]
@@ -126,32 +101,83 @@ fn each_request_is_titled_with_its_own_sentence() {
     assert_eq!((titles.len(), titles), (4, captions));
 }
 
-/// Returns the words after the last placeholder of each sentence about this rule.
-fn endings(pattern: &str, rule: &str) -> impl Iterator<Item = &'static str> {
-    let heading = format!("# {pattern} {rule}\n");
-    let section = CAUSES.split("\n\n").find(|section| section.starts_with(&heading));
-    let lines = section.unwrap_or_default().lines().skip(1);
-    lines.filter_map(|line| line.rsplit(['}', '|']).next()).filter(|ending| ending.len() > 1)
-}
-
 /// The story falls back on a rule's general text if no line of its section fits the run.
 #[test]
 fn the_example_of_every_rule_is_told_with_a_cause_of_its_own() {
     let mut problems = Vec::new();
     for lesson in catalog().iter() {
         for (rule, link) in without_each_rule(lesson) {
-            let Some(general) = lesson.story().and_then(|it| it.rule_off_text(rule.line)) else {
+            if lesson.story().and_then(|it| it.rule_off_text(rule.line)).is_none() {
                 continue;
-            };
+            }
             let query =
                 format!("{}&off={}&note=breaks.{}", rule.run, rule.line, rule.protected_guarantee);
             let link = Link::parse(&format!("{}?{query}", link.pattern));
-            let story = Session::open(&catalog(), link.clone()).unwrap().story().printed_story();
-            let is_told = endings(&link.pattern, rule.line).any(|ending| story.contains(ending));
-            if story.contains(general.text) || !is_told {
-                problems.push(story);
+            let session = Session::open(&catalog(), link).unwrap();
+            let verdict = session.story().found_verdict().expect(rule.line);
+            let causes = session::found::causes(lesson, &session.link, &session.trace, verdict);
+            let own: Vec<&str> = section(session.trace.causes_text(), rule.line).collect();
+            let is_quoted = causes.iter().any(|it| it.template.is_none());
+            if is_quoted || !causes.iter().filter_map(|it| it.template).any(|it| own.contains(&it)) {
+                problems.push(session.story().printed_story());
             }
         }
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
+}
+
+fn cause_texts(session: &Session) -> String {
+    let lesson = catalog().get(&session.link.pattern).unwrap();
+    let verdict = session.story().found_verdict().unwrap();
+    let causes = session::found::causes(lesson, &session.link, &session.trace, verdict);
+    causes.iter().map(|cause| cause.text.as_str()).collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn the_blamed_voter_has_voted_for_the_winner() {
+    let session = open(
+        "state-machine-replication?off=compare-logs&do=1.618s.remove.B.B~1.67s.remove.B.C&skip=all\
+         &note=breaks.complete",
+    );
+    let (trace, causes) = (&session.trace, named(&session, "found-cause"));
+    let vote = trace.record(causes.last().unwrap().trigger_event.unwrap());
+    let winner = trace.record(named(&session, "found-failure")[0].trigger_event.unwrap()).node;
+    let mut sent = vote.sent.iter().map(|id| &trace.messages[*id as usize]);
+    assert!(sent.any(|it| Some(it.name.to) == winner && it.label.ends_with("yes")), "{vote:?}");
+    assert!(causes.last().unwrap().text.starts_with(trace.name(vote.node.unwrap())));
+}
+
+#[test]
+fn a_false_alarm_is_blamed_on_the_pause_or_the_clock_that_caused_it() {
+    for (faults, told, untrue) in [
+        ("10s.pause.S2~20s.resume.S2", "Service 2 was paused", "lost"),
+        ("10s.clock.M.0ms,1000%25", "its own clock", "has not arrived"),
+    ] {
+        let text = cause_texts(&open(&format!(
+            "failure-detector?skip=all&latency=constant&do={faults}&note=breaks.accurate"
+        )));
+        assert!(text.contains(told) && !text.contains(untrue), "{text}");
+    }
+}
+
+#[test]
+fn a_setting_that_switches_off_several_rules_blames_only_those_with_an_effect() {
+    let session = open(
+        "leader-follower?reads=any&skip=all&note=breaks.own_writes\
+         &do=0.delay.A-C.1.500ms~100ms.save.Ben.elm~200ms.reload.Ben.C",
+    );
+    let text = cause_texts(&session);
+    assert!(text.contains("does not keep its position") && !text.contains("asks for a"), "{text}");
+}
+
+#[test]
+fn a_disagreement_that_the_scene_does_not_show_plays_on_to_the_lost_money() {
+    let link = Link::parse("two-phase-commit?off=commit-point");
+    let lesson = catalog().get(&link.pattern).unwrap();
+    let found = super::search(&link, fault_search::DEFAULT_RUNS).unwrap();
+    let story = session::found_run::story_link(lesson, &found.link).unwrap();
+    let session = Session::open(&catalog(), story).unwrap();
+    let last = session.trace.record(session.trace.parts.last().unwrap().trigger_event.unwrap());
+    let name = |index: &u32| session.trace.verdicts[*index as usize].name;
+    assert!(last.violated_guarantees.iter().any(|it| name(it) == "money"), "{}", session.link);
 }

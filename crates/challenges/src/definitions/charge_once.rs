@@ -1,6 +1,7 @@
 //! Charge once: each key has one receipt of its own, and the total counts each payment once.
 
 use super::*;
+use crate::requests::IDEMPOTENCY_KEY;
 use lesson::kit::words::dollars;
 use sim::SortedSet;
 
@@ -13,7 +14,7 @@ pub(super) const DEFINITION: Definition = Definition {
                 verb: "pay",
                 label: "Pay",
                 only_server: Some(A),
-                args: &[word("key", &["k1", "k2", "k3"]), number("amount", 40)],
+                args: &[word(IDEMPOTENCY_KEY, &["k1", "k2", "k3"]), number("amount", 40)],
                 phrases: [
                     "pay ${amount} with key {key}",
                     "Paying ${amount}",

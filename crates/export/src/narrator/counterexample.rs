@@ -30,6 +30,8 @@ pub struct Cause {
     pub title: &'static str,
     /// The sentence.
     pub text: String,
+    /// The line of `causes.txt` that the sentence comes from, if any.
+    pub template: Option<&'static str>,
 }
 
 /// Returns the story of `trace` about the guarantee of `verdict`. If the run keeps that guarantee,
@@ -103,7 +105,7 @@ fn join_losses(row: &[StoryPart]) -> Vec<StoryPart> {
 /// Gives `cause` a part, or adds it to that of an earlier cause at its event. If that event is a
 /// fault, the cause tells the fault too, and replaces its general part.
 fn add_cause(trace: &Trace, parts: &mut Vec<StoryPart>, cause: &Cause) {
-    let Cause { event, title, text } = cause.clone();
+    let Cause { event, title, text, .. } = cause.clone();
     if let Some(told) =
         parts.iter_mut().find(|it| it.trigger_event == Some(event) && it.name == CAUSE)
     {
@@ -117,13 +119,16 @@ fn add_cause(trace: &Trace, parts: &mut Vec<StoryPart>, cause: &Cause) {
     parts.insert(0, part(CAUSE, title, text, event));
 }
 
-/// Splits the caption of a request into its first sentence, as a title without any reason, and
-/// the other sentences.
+/// Splits the caption of a request into its first sentence, as a title, and the other sentences. A
+/// request without effect keeps its whole caption, which gives the reason.
 fn request_title(trace: &Trace, request: u32) -> (&'static str, &str) {
-    let caption = &trace.record(request).text;
-    let (first, rest) = caption.split_once(". ").unwrap_or((caption, ""));
-    let title = first.split_once(", because ").map_or(first, |(action, _)| action);
-    (intern_label(title.trim_end_matches('.')), rest)
+    let record = trace.record(request);
+    let planned = record.intervention.map(|index| &trace.interventions[index as usize]);
+    if planned.is_some_and(|it| it.no_effect.is_some()) {
+        return ("A request has no effect", &record.text);
+    }
+    let (first, rest) = record.text.split_once(". ").unwrap_or((&record.text, ""));
+    (intern_label(first.trim_end_matches('.')), rest)
 }
 
 /// Tells a request, together with its outcome if that comes before the event of the `next` part.

@@ -368,14 +368,12 @@ fn depth(text: &str) -> u8 {
     ((text.len() - text.trim_start().len()) / 2) as u8
 }
 
-fn parts(mut text: &str) -> Vec<LineSegment> {
+fn parts(text: &str) -> Vec<LineSegment> {
     let mut parts = Vec::new();
-    while let Some((before, rest)) = text.split_once('{') {
-        let (name, after) = rest.split_once('}').expect("every { must have a closing }");
-        parts.extend([LineSegment::Text(before.to_string()), LineSegment::Param(name.to_string())]);
-        text = after;
+    for (literal, name) in super::template::segments(text) {
+        parts.push(LineSegment::Text(literal.to_string()));
+        parts.extend(name.map(|name| LineSegment::Param(name.to_string())));
     }
-    parts.push(LineSegment::Text(text.to_string()));
     parts.retain(|part| *part != LineSegment::Text(String::new()));
     parts
 }

@@ -33,6 +33,7 @@ pub mod study;
 pub mod sweep;
 mod tables;
 pub mod telling;
+pub mod template;
 pub mod text;
 pub mod tree;
 
@@ -47,7 +48,7 @@ pub use experiment::AT_SETUP;
 pub use experiment::{Experiment, ExperimentPurpose};
 pub(crate) use features::has_scene;
 pub use features::{
-    Charts, Checks, Controls, Diagram, Narrator, QueryPlan, SimOptions, Stage, Wording,
+    Charts, Checks, Controls, DerivedFact, Diagram, Narrator, QueryPlan, SimOptions, Stage, Wording,
 };
 pub use guarantee::{Guarantee, Guarantees};
 pub use inspect::{

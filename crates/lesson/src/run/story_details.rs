@@ -1,6 +1,9 @@
 //! The facts about a run's story as a whole, such as whether its ending reports a failed request.
 
 use super::trace::{StoryPart, Trace};
+use crate::DerivedFact;
+
+type DeriveFacts = fn(&Trace) -> Option<Vec<DerivedFact>>;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct StoryDetails {
@@ -8,12 +11,24 @@ pub(crate) struct StoryDetails {
     pub(crate) declared: u32,
     pub(crate) has_failed_request: bool,
     pub(crate) experiment_stops: &'static str,
+    pub(crate) causes: &'static str,
+    pub(crate) derived_facts: Option<DeriveFacts>,
 }
 
 impl Trace {
     /// Returns the pattern's `stops.txt`. It loads with the adaptive story, and is empty before.
     pub fn experiment_stops_text(&self) -> &'static str {
         self.story.experiment_stops
+    }
+
+    /// Returns the pattern's `causes.txt`, which loads like its stops.
+    pub fn causes_text(&self) -> &'static str {
+        self.story.causes
+    }
+
+    /// Returns the pattern's [further evidence](crate::Narrator::derived_facts) about this run.
+    pub fn derived_facts(&self) -> Vec<DerivedFact> {
+        self.story.derived_facts.and_then(|derive| derive(self)).unwrap_or_default()
     }
 
     /// Whether `part` is the first telling of one of `Lesson::beats`.

@@ -27,7 +27,7 @@ settings! {
         /// before it answers, and a write first asks for the newest version.
         write_back: bool;
         /// The handling of writes to unresponsive clinics.
-        handoff: Handoff;
+        handoff: Handoff, aliases(&[("hints", "hinted handoff")]);
         /// The conflict resolution policy.
         conflict: Conflict;
         /// The mean interval between a clinic's anti-entropy exchanges, or `None` for no

@@ -14,7 +14,12 @@ settings! {
     /// The pattern with its settings.
     pub struct TwoPhaseCommit with SETTINGS {
         /// The commit protocol.
-        variant as protocol: Variant, default(|_| Value::Choice(Variant::Basic.word()));
+        variant as protocol: Variant, default(|_| Value::Choice(Variant::Basic.word())),
+            aliases(&[
+                ("basic", "2pc"),
+                ("three-phase", "3pc"),
+                ("three-phase", "three-phase commit"),
+            ]);
         /// Number of participants, each with one account.
         participants: u16, range(|_| (2, 6)), default(|_| Value::Number(2));
         /// Number of scripted transfers that start at the same time.

@@ -21,7 +21,7 @@ settings! {
         /// Number of users, including the author of the post.
         users: u16, range(|_| (2, USERS.len() as i64)), default(|_| Value::Number(3));
         /// The rule for merging two like counts.
-        merge: Merge;
+        merge: Merge, aliases(&[("set-of-users", "OR-set")]);
         /// The mean interval between gossip rounds, or `None` if gossip is off.
         gossip: Option<Span>, range(|_| (50_000, 5_000_000)),
             default(|_| Value::Span(Span::seconds(1)));

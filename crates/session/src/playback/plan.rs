@@ -60,7 +60,7 @@ pub(crate) struct Destination {
     pub picture: Option<Rc<Scene>>,
     pub key_moment: Option<&'static KeyMoment>,
     /// The events before it that the story declares to be repeats.
-    pub repetitions: Vec<&'static RepeatedEvents>,
+    pub repetitions: Vec<RepeatedEvents>,
     /// The words of the last move, in place of the table's.
     pub subtitle: Option<String>,
     /// The words of the last move if the table has none.

@@ -10,6 +10,7 @@ use super::on_demand::motion;
 use super::plan::{Destination, EventRange};
 use crate::PlaybackView;
 use crate::Session;
+use crate::story::found;
 use lesson::SceneOptions;
 use lesson::draw::Scene;
 use lesson::run::trace::InterventionSource;
@@ -195,11 +196,13 @@ impl<'s> PlaybackView<'s> {
         (is_same || moment.fits_any_run).then_some(moment)
     }
 
-    /// Returns the fast-forwards that an unchanged chapter declares before its parts at `event`.
-    fn repetitions_before(self, event: u32) -> Vec<&'static RepeatedEvents> {
-        let Some(story) = self.lesson().and_then(|lesson| lesson.story()) else {
-            return Vec::new();
-        };
+    /// Returns the fast-forwards that an unchanged chapter declares before its parts at `event`,
+    /// or those of a found run.
+    fn repetitions_before(self, event: u32) -> Vec<RepeatedEvents> {
+        if self.story().follows_found_run_story() {
+            return Vec::from_iter(found::preamble(&self.trace, event));
+        }
+        let Some(story) = self.lesson().and_then(|lesson| lesson.story()) else { return Vec::new() };
         if self.story().is_changed() || !self.place().is_in_chapter() {
             return Vec::new();
         }
@@ -210,7 +213,7 @@ impl<'s> PlaybackView<'s> {
             let mut placed = self.story().parts_on(event);
             placed.any(|it| it.name == id) && own.clone().any(|it| it.id == id)
         };
-        story.fast_forwarded_events().iter().filter(|(id, ..)| is_here(id)).collect()
+        story.fast_forwarded_events().iter().filter(|(id, ..)| is_here(id)).cloned().collect()
     }
 
     fn under_way_at(self, event: u32) -> Session {

@@ -12,7 +12,7 @@ mod counterpart;
 mod detour;
 pub(crate) mod experiments;
 mod exported;
-mod found;
+pub mod found;
 pub(crate) mod further_run;
 pub(crate) mod narration;
 pub(crate) mod origin;

@@ -44,7 +44,7 @@ pub fn is_intervention(record: &Record) -> bool {
 }
 
 /// Whether `event` is a request or a fault without effect.
-pub(crate) fn has_no_effect(trace: &Trace, event: u32) -> bool {
+pub fn has_no_effect(trace: &Trace, event: u32) -> bool {
     let record = trace.record(event);
     let intervention =
         record.intervention.and_then(|intervention| trace.interventions.get(intervention as usize));

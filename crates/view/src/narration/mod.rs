@@ -13,8 +13,7 @@ mod subtitle;
 mod table;
 
 pub use condition::Condition;
-pub(crate) use kinds::has_no_effect;
-pub use kinds::{are_alike, is_intervention, is_periodic, message_type};
+pub use kinds::{are_alike, has_no_effect, is_intervention, is_periodic, message_type};
 pub use sentences::{
     describe_event, described_together, first_sentence, have_same_values, reading_ms, to_sentence,
 };

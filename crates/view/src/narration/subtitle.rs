@@ -8,18 +8,13 @@ use crate::stage::Change;
 use lesson::run::Trace;
 use lesson::run::fault_kinds::FaultKind;
 use lesson::run::trace::{Message, RecordKind};
-use lesson::text::capitalize;
+use lesson::template::{expand, placeholders};
 use sim::time::NodeId;
 
 /// The placeholders whose values have to be the same for all events of a subtitle.
 const VALUES: [&str; 7] = ["from", "to", "message", "sent", "sentence", "note", "text"];
 /// The placeholders that describe those events together.
 const TOTALS: [&str; 3] = ["node", "nodes", "count"];
-
-/// Returns the names of the placeholders in `template`.
-fn placeholders(template: &str) -> impl Iterator<Item = &str> {
-    template.split('{').skip(1).map(|rest| rest.split_once('}').map_or("", |(name, _)| name))
-}
 
 pub(super) fn is_valid(template: &str) -> bool {
     placeholders(template).all(|name| VALUES.contains(&name) || TOTALS.contains(&name))
@@ -28,15 +23,8 @@ pub(super) fn is_valid(template: &str) -> bool {
 impl Row {
     /// Returns the subtitle for `events`, which have this row. It is empty if the row is quiet.
     pub fn subtitle(&self, trace: &Trace, events: &[u32]) -> String {
-        let mut pieces = self.template(trace, events).split('{');
-        let mut all = pieces.next().unwrap_or_default().to_string();
-        for (placeholder, rest) in pieces.filter_map(|piece| piece.split_once('}')) {
-            let value = value(placeholder, trace, events);
-            let starts_sentence = all.is_empty() || all.ends_with(". ");
-            all.push_str(&if starts_sentence { capitalize(&value) } else { value });
-            all.push_str(rest);
-        }
-        all.trim().to_string()
+        let filled = expand(self.template(trace, events), &|name| Some(value(name, trace, events)));
+        filled.unwrap_or_default().trim().to_string()
     }
 
     /// Chooses between the row's two subtitles. A plural needs different nodes, unless it counts.

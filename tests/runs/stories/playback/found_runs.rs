@@ -83,3 +83,14 @@ fn a_chapter_that_breaks_is_told_as_a_counterexample_and_again_as_the_chapter() 
     assert!(told.story().follows_found_run_story() && told.chapter().is_none());
     assert!(press(&told, Action::Open(Box::new(chapter.link))).chapter().is_some());
 }
+
+#[test]
+fn the_election_before_the_first_request_is_one_fast_forward() {
+    let start = at("state-machine-replication?off=compare-logs&skip=all&note=breaks.complete\
+                    &do=1.618s.remove.B.B~1.67s.remove.B.C");
+    let (clips, _) = watch(&start, Action::NextPart);
+    let request = start.trace.records.iter().position(|it| it.kind == RecordKind::Command).unwrap();
+    let mut early = clips.iter().filter(|it| it.clip().is_some_and(|it| (it.to as usize) < request));
+    assert_eq!(start.cursor, 0);
+    assert!(early.clone().count() > 0 && early.all(|it| it.is_fast_forwarding()));
+}

@@ -28,7 +28,7 @@ pub use charts::Charts;
 pub use checks::Checks;
 pub use controls::Controls;
 pub use diagram::Diagram;
-pub use narrator::Narrator;
+pub use narrator::{DerivedFact, Narrator};
 pub use query_plan::QueryPlan;
 pub use simulation::SimOptions;
 pub use stage::Stage;

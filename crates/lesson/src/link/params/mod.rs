@@ -92,6 +92,7 @@ pub struct Param {
     offers: fn(&Values, &str) -> bool,
     /// The display names that the pattern's story declares, for all of its settings.
     value_names: ValueNames,
+    aliases: ValueNames,
 }
 
 impl Param {
@@ -112,6 +113,7 @@ impl Param {
             applies: |_| true,
             offers: |_, _| true,
             value_names: &[],
+            aliases: &[],
         }
     }
 

@@ -13,17 +13,12 @@ const COMMON: ValueNames = &[
     ("latency=exponential", "a lot (exponential)"),
 ];
 
-/// Further names of options, which also select a pattern with that option.
-const ALIASES: ValueNames = &[
-    ("protocol=basic", "2pc"),
-    ("protocol=three-phase", "3pc"),
-    ("protocol=three-phase", "three-phase commit"),
-    ("merge=set-of-users", "OR-set"),
-    ("handoff=hints", "hinted handoff"),
-    ("detector=swim", "gossip"),
-];
-
 impl Param {
+    /// Sets further names that a link may use for options, each after the option's keyword.
+    pub fn aliases(self, aliases: &'static [(&'static str, &'static str)]) -> Param {
+        Param { aliases, ..self }
+    }
+
     /// Returns the name under which `value` is shown, given a pattern's `own` names. A name for
     /// this setting outranks one for any.
     pub fn value_name(&self, own: &[(&str, &str)], value: Value) -> String {
@@ -39,8 +34,7 @@ impl Param {
         let Kind::Choice(options) = self.kind else { return None };
         let is_named = |word: &&'static str| {
             let shown = self.value_name(self.value_names, Value::Choice(word));
-            let key = format!("{}={word}", self.name);
-            let aliases = ALIASES.iter().filter(|(it, _)| *it == key).map(|(_, name)| *name);
+            let aliases = self.aliases.iter().filter(|(it, _)| it == word).map(|(_, name)| *name);
             let mut names = shown.split('(').chain([shown.as_str()]).chain(aliases);
             names.any(|name| find_equivalent(text, [name]).is_some())
         };

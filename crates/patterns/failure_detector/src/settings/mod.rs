@@ -18,7 +18,7 @@ settings! {
     /// The failure detector pattern and its settings.
     pub struct FailureDetector with SETTINGS {
         /// The detection protocol.
-        detector: Detector;
+        detector: Detector, aliases(&[("swim", "gossip")]);
         /// The model that maps silence to a suspicion level.
         model: Model, applies_when(uses_heartbeats);
         /// The value of φ at which a service is suspected (the failover threshold), in tenths: 80

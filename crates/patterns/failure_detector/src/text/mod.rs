@@ -9,6 +9,7 @@
 pub(crate) mod about;
 mod captions;
 pub(crate) mod cards;
+pub(crate) mod causes;
 mod events;
 mod metrics;
 pub(crate) mod narration;

@@ -21,6 +21,7 @@ pub(crate) const NARRATOR: Narrator<Federation> = Narrator {
     narration: |_| adaptive::narration(),
     sending_parts: adaptive::SENDING_PARTS,
     stops: include_str!("../activities/stops.txt"),
+    causes: include_str!("../text/causes.txt"),
     ..Narrator::DEFAULT
 };
 

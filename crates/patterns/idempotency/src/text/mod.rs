@@ -4,6 +4,7 @@ pub(crate) mod narration;
 pub(crate) mod about;
 pub(crate) mod captions;
 pub(crate) mod cards;
+pub(crate) mod causes;
 mod events;
 mod network;
 pub(crate) mod notes;

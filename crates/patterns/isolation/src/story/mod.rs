@@ -22,6 +22,7 @@ use lesson::Narrator;
 pub(crate) const NARRATOR: Narrator<Isolation> = Narrator {
     failed_outcomes: |_, end| failures::sentences(end),
     stops: include_str!("../activities/stops.txt"),
+    causes: include_str!("../text/causes.txt"),
     ..Narrator::DEFAULT
 };
 

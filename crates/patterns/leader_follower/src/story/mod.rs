@@ -21,6 +21,7 @@ use lesson::Narrator;
 pub(crate) const NARRATOR: Narrator<LeaderFollower> = Narrator {
     narration: |_| adaptive::narration(),
     stops: include_str!("../activities/stops.txt"),
+    causes: include_str!("../text/causes.txt"),
     ..Narrator::DEFAULT
 };
 

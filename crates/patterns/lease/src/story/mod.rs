@@ -22,6 +22,8 @@ pub(crate) const NARRATOR: Narrator<Lease> = Narrator {
     narration: |_| adaptive::narration(),
     sending_parts: adaptive::wording::SENDING_PARTS,
     stops: include_str!("../activities/stops.txt"),
+    causes: include_str!("../text/causes.txt"),
+    derived_facts: crate::text::causes::derived_facts,
     ..Narrator::DEFAULT
 };
 

@@ -24,6 +24,8 @@ pub(crate) const NARRATOR: Narrator<Paxos> = Narrator {
     deciding_events: |lesson, end| choices::deciding_accepts(&lesson.0, end),
     failed_outcomes: |lesson, end| failures::sentences(&lesson.0, end),
     stops: include_str!("../activities/stops.txt"),
+    causes: include_str!("../text/causes.txt"),
+    derived_facts: crate::text::causes::derived_facts,
     ..Narrator::DEFAULT
 };
 

@@ -5,6 +5,7 @@ pub(crate) mod narration;
 pub(crate) mod about;
 pub(crate) mod captions;
 pub(crate) mod cards;
+pub(crate) mod causes;
 pub(crate) mod choices;
 pub(crate) mod failures;
 pub(crate) mod pseudocode;

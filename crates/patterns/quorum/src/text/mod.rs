@@ -6,6 +6,7 @@ pub(crate) mod about;
 mod actors;
 mod captions;
 pub(crate) mod cards;
+pub(crate) mod causes;
 mod events;
 mod metrics;
 pub(crate) mod names;

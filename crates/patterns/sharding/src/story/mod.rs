@@ -24,6 +24,7 @@ pub(crate) const NARRATOR: Narrator<Sharding> = Narrator {
     narration: |_| adaptive::narration(),
     sending_parts: adaptive::wording::SENDING_PARTS,
     stops: include_str!("../activities/stops.txt"),
+    causes: include_str!("../text/causes.txt"),
     ..Narrator::DEFAULT
 };
 

@@ -8,6 +8,7 @@
 pub(crate) mod about;
 pub(crate) mod captions;
 pub(crate) mod cards;
+pub(crate) mod causes;
 mod cluster;
 mod commands;
 mod events;

@@ -7,6 +7,7 @@
 pub(crate) mod about;
 mod captions;
 pub(crate) mod cards;
+pub(crate) mod causes;
 mod commands;
 pub(crate) mod events;
 mod metrics;

@@ -20,5 +20,6 @@ pub(crate) const NARRATOR: Narrator<VectorClocks> = Narrator {
     narration: |_| adaptive::narration(),
     sending_parts: adaptive::SENDING_PARTS,
     stops: include_str!("../activities/stops.txt"),
+    causes: include_str!("../text/causes.txt"),
     ..Narrator::DEFAULT
 };

@@ -10,6 +10,7 @@
 pub(crate) mod about;
 mod captions;
 pub(crate) mod cards;
+pub(crate) mod causes;
 mod commands;
 mod events;
 mod metrics;

@@ -20,7 +20,7 @@ pub(super) struct Culprit {
 
 impl Culprit {
     fn new(failure: &Failure<'_>, rule: &'static Rule) -> Culprit {
-        let corrected = failure.lesson.run(&with_rule_on(failure.link.clone(), rule));
+        let corrected = failure.lesson.run(&with_only_rule_on(failure, rule));
         Culprit { rule, first_difference: first_difference(failure.trace, &corrected), corrected }
     }
 
@@ -40,7 +40,7 @@ impl Culprit {
 }
 
 /// Returns the rules that prevent the failure by themselves. If only all rules together do, returns
-/// those that protect its guarantee.
+/// those that change an event before it.
 pub(super) fn culprits(failure: &Failure<'_>) -> Vec<Culprit> {
     let Failure { lesson, link, verdict, .. } = *failure;
     let protects = |rule: &Rule| rule.protected_guarantee == verdict.name;
@@ -57,7 +57,9 @@ pub(super) fn culprits(failure: &Failure<'_>) -> Vec<Culprit> {
     }
     let with_all_rules = lesson.run(&off.iter().copied().fold(link.clone(), with_rule_on));
     let is_cured = violation_time(&with_all_rules, verdict.name).is_none();
-    others.retain(|it| is_cured && protects(it.rule));
+    let has_effect = |it: &Culprit| it.first_difference.is_some_and(|at| at <= failure.event);
+    others.retain(|it| is_cured && has_effect(it));
+    prefer(&mut others, &protects);
     others
 }
 
@@ -78,6 +80,19 @@ fn is_chosen(failure: &Failure<'_>, rule: &Rule) -> bool {
 
 fn named_rules(link: &Link) -> Vec<&str> {
     link.param("off").map(|ids| ids.split(RULE_SEPARATOR).collect()).unwrap_or_default()
+}
+
+/// Returns the failure's link with `rule` on. One setting may switch off several rules, so the
+/// others are then switched off by their ids.
+fn with_only_rule_on(failure: &Failure<'_>, rule: &Rule) -> Link {
+    let corrected = with_rule_on(failure.link.clone(), rule);
+    let still_off = rules_off(failure.lesson, &corrected);
+    let mut others = rules_off(failure.lesson, failure.link);
+    others.retain(|it| *it != rule && !still_off.contains(it));
+    let mut named = named_rules(&corrected);
+    named.extend(others.iter().map(|it| it.line));
+    let named = named.join(&RULE_SEPARATOR.to_string());
+    corrected.with_param("off", Some(named.as_str()).filter(|it| !it.is_empty()))
 }
 
 fn with_rule_on(link: Link, rule: &Rule) -> Link {

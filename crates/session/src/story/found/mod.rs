@@ -1,6 +1,6 @@
 //! Tells a run that **Break it** has found, and names its cause.
 //!
-//! `causes.txt` has the sentences, in sections that are headed by a pattern and one of these:
+//! The pattern's `causes.txt` has the cause templates, in sections with one of these headings:
 //!
 //! | Section | Applies if |
 //! |---|---|
@@ -8,35 +8,23 @@
 //! | `otherwise` | No rule is to blame |
 //! | `always` | In both cases. It tells the events around a cause |
 //!
-//! Each line is a rule (see `crates/session/src/evidence/rule.rs`) over the events up to the
-//! failure, with an optional title before its sentence. Every line that fits is told, at the event
-//! of its last clause. If that is a fault, the sentence must tell the fault too. A line that starts
-//! with `or` is an alternative to those above it. These kinds of evidence are added:
-//!
-//! | Kind | Meaning |
-//! |---|---|
-//! | `failure`, `broken.ID` | The violation, of any guarantee or of this one |
-//! | `unpromised` | The guarantee is not promised. The text is the reason |
-//! | `skips` | A step reaches the line of the section's rule |
-//! | `differs` | The first event that would be different with that rule on |
-//!
-//! If no line fits, the story quotes the rule's general text, or the reason why the settings do not
-//! promise the guarantee.
+//! Every template that fits the events up to the failure is told. If none does, the story quotes
+//! the rule's general text, or the reason why the settings do not promise the guarantee.
 
 mod blame;
+mod preamble;
 
-use crate::evidence::{self, Evidence, Rule};
+pub(crate) use preamble::preamble;
+
+use crate::evidence::{CauseTemplate, Evidence, Kind, RunEvidence, Told, section};
 use blame::Culprit;
 use export::narrator::{Cause, counterexample_story};
-use lesson::AnyLesson;
+use lesson::draw::{Color, Room};
+use lesson::{AnyLesson, SceneOptions};
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::{StoryPart, Verdict, VerdictStatus};
-use lesson::telling::intern_label;
-use sim::sorted::sort_by_key;
 
-const CAUSES: &str = include_str!("causes.txt");
-const ALTERNATIVE: &str = "or ";
 const GENERAL_TITLE: &str = "The cause";
 
 /// Returns the story of `trace`, the run of `link`, about the guarantee of `verdict`.
@@ -46,12 +34,19 @@ pub(super) fn parts(
     trace: &Trace,
     verdict: &Verdict,
 ) -> Vec<StoryPart> {
-    let VerdictStatus::Broken(event, _) = verdict.status else {
+    let Some(event) = broken_at(verdict) else {
         return counterexample_story(trace, verdict, &[], None);
     };
     let failure = Failure { lesson, link, trace, verdict, event };
     let culprits = blame::culprits(&failure);
     counterexample_story(trace, verdict, &failure.causes(&culprits), failure.later_harm(&culprits))
+}
+
+/// Returns the causes that the story of `trace`, the run of `link`, gives for `verdict`.
+pub fn causes(lesson: &dyn AnyLesson, link: &Link, trace: &Trace, verdict: &Verdict) -> Vec<Cause> {
+    let Some(event) = broken_at(verdict) else { return Vec::new() };
+    let failure = Failure { lesson, link, trace, verdict, event };
+    failure.causes(&blame::culprits(&failure))
 }
 
 /// A violation in a run.
@@ -78,7 +73,8 @@ impl<'r> Failure<'r> {
     }
 
     /// Returns a guarantee that breaks later for the same cause, and matters more: the one that a
-    /// culprit protects, or else the most important that the run breaks.
+    /// culprit protects, or else the most important that the run breaks. If the scene does not show
+    /// the failure as harm, it is the most important one that follows.
     fn later_harm(&self, culprits: &[Culprit]) -> Option<&'r Verdict> {
         let broken = || self.trace.verdicts.iter().filter(|it| broken_at(it).is_some());
         let follows = |verdict: &&Verdict| {
@@ -90,7 +86,18 @@ impl<'r> Failure<'r> {
         let worst = self.trace.plain_statements().most_important(broken());
         // A check at the end of the run would only repeat what has gone wrong.
         let worst = worst.filter(|verdict| verdict.when != "finally");
-        broken().filter(is_protected).chain(worst).find(follows)
+        broken().filter(is_protected).chain(worst).find(follows).or_else(|| {
+            let later = broken().filter(|it| it.when != "finally" && follows(it));
+            let next = self.trace.plain_statements().most_important(later);
+            next.filter(|_| !culprits.is_empty() && !self.is_shown_as_harm())
+        })
+    }
+
+    /// Whether the scene's status line reports harm at the failure.
+    fn is_shown_as_harm(&self) -> bool {
+        let queries = self.trace.state_queries();
+        let scene = queries.scene(self.trace, self.event, Room::Wide, &SceneOptions::default());
+        scene.is_none_or(|scene| matches!(scene.verdict_line, Some((_, Color::Bad))))
     }
 
     fn tell_rule(&self, culprit: &Culprit) -> Vec<Cause> {
@@ -105,65 +112,48 @@ impl<'r> Failure<'r> {
             None => format!("This run lacks a rule. {}", culprit.rule.purpose),
         };
         let first_effect = culprit.first_difference.filter(|event| (1..self.event).contains(event));
-        vec![Cause { event: first_effect.unwrap_or(self.event), title, text }]
+        vec![Cause { event: first_effect.unwrap_or(self.event), title, text, template: None }]
     }
 
-    /// Quotes why the guarantee is not promised, unless its violation names a cause itself.
+    /// Quotes why the guarantee is not promised.
     fn tell_reason(&self) -> Option<Cause> {
-        let VerdictStatus::Broken(_, why) = &self.verdict.status else { return None };
-        if why.contains(", because ") {
-            return None;
-        }
         let reason = self.verdict.promised.as_ref().err()?.trim_end_matches('.');
         let text = format!("This can happen here, because {reason}.");
-        Some(Cause { event: self.event, title: GENERAL_TITLE, text })
+        Some(Cause { event: self.event, title: GENERAL_TITLE, text, template: None })
     }
 
-    /// Tells the lines of a section that fit. `title` is for those that have none.
-    fn tell(&self, section: &str, title: &'static str, evidence: &[Evidence]) -> Vec<Cause> {
+    /// Tells the templates of a section that fit. `general` is the title of those that have none.
+    fn tell(&self, heading: &str, general: &'static str, evidence: &RunEvidence<'_>) -> Vec<Cause> {
         let mut causes = Vec::new();
         let mut is_group_told = false;
-        for line in lines_of(self.trace.pattern, section) {
-            let alternative = line.strip_prefix(ALTERNATIVE);
-            if alternative.is_some() && is_group_told {
+        for line in section(self.trace.causes_text(), heading) {
+            let Ok(template) = CauseTemplate::parse(line, &|_| true) else { continue };
+            if template.is_alternative && is_group_told {
                 continue;
             }
-            let rule = Rule::parse(alternative.unwrap_or(line));
-            let told = rule.and_then(|rule| rule.tell_at(self.trace, evidence));
+            let told = template.tell(evidence);
             is_group_told = told.is_some();
-            let Some((event, text)) = told else { continue };
-            causes.push(match text.split_once(" | ") {
-                Some((own, text)) => {
-                    Cause { event, title: intern_label(own), text: text.to_string() }
-                }
-                None => Cause { event, title, text },
-            });
+            causes.extend(told.map(|Told { event, title, text }| Cause {
+                event,
+                title: title.unwrap_or(general),
+                text,
+                template: Some(line),
+            }));
         }
         causes
     }
 
-    /// Returns the evidence up to the failure, in the order of events.
-    fn evidence(&self, culprit: Option<&Culprit>) -> Vec<Evidence> {
+    /// Returns the evidence up to the failure.
+    fn evidence(&self, culprit: Option<&Culprit>) -> RunEvidence<'r> {
         let (trace, params) = (self.trace, self.lesson.params());
-        let at = |kind: &str, event: u32| {
-            let node = trace.record(event).node;
-            Evidence { event, node, ..Evidence::new(kind, String::new()) }
-        };
-        let mut all = evidence::of_run(trace, &params, &params.resolve(&self.link.params).0);
-        all.push(at("failure", self.event));
-        all.push(at(&format!("broken.{}", self.verdict.name), self.event));
-        all.extend(self.verdict.promised.clone().err().map(|why| Evidence::new("unpromised", why)));
-        if let Some(culprit) = culprit {
-            all.extend(culprit.first_difference.map(|event| at("differs", event)));
-            let line = trace.algorithm.line(culprit.rule.line);
-            let reaches = |event: &u32| {
-                line.is_some_and(|it| trace.record(*event).pseudocode_lines.intersects(it.bit))
-            };
-            all.extend((1..=self.event).filter(reaches).map(|event| at("skips", event)));
+        let mut added = vec![Evidence::at(trace, Kind::Failure, self.verdict.name, self.event)];
+        if let Err(reason) = &self.verdict.promised {
+            added.push(Evidence { text: reason.clone(), ..Evidence::new(Kind::Unpromised, "") });
         }
-        all.retain(|it| it.event <= self.event);
-        sort_by_key(&mut all, |it| it.event);
-        all
+        let differs = culprit.and_then(|it| it.first_difference);
+        added.extend(differs.map(|event| Evidence::at(trace, Kind::Differs, "", event)));
+        let values = params.resolve(&self.link.params).0;
+        RunEvidence::complete(trace, &params, &values).with(added).until(self.event)
     }
 }
 
@@ -172,10 +162,4 @@ fn broken_at(verdict: &Verdict) -> Option<u32> {
         VerdictStatus::Broken(event, _) => Some(event),
         _ => None,
     }
-}
-
-fn lines_of(pattern: &str, section: &str) -> impl Iterator<Item = &'static str> {
-    let heading = format!("# {pattern} {section}");
-    let rest = CAUSES.lines().skip_while(move |line| *line != heading).skip(1);
-    rest.take_while(|line| !line.is_empty())
 }

@@ -1,0 +1,26 @@
+//! The facts that `causes.txt` needs, and that no single note reports.
+
+use crate::Caching;
+use crate::engine::message::Note;
+use lesson::{DerivedFact, Shot};
+
+/// Returns these facts:
+///
+/// - `stale-fill`: The cache stores a price that the database has replaced.
+/// - `stale-hit`: It replies with such a price.
+pub(crate) fn derived_facts(_: &Caching, shot: &Shot<'_, Caching>) -> Vec<DerivedFact> {
+    let (mut facts, mut newest) = (Vec::new(), 0);
+    for &(event, node, ref note) in shot.notes() {
+        match note {
+            Note::Saved(_, price) => newest = price.version,
+            Note::Stored(price, _) | Note::Updated(_, price) if price.version < newest => {
+                facts.push(DerivedFact::new("stale-fill", event, node));
+            }
+            Note::Hit(price) if price.version < newest => {
+                facts.push(DerivedFact::new("stale-hit", event, node));
+            }
+            _ => {}
+        }
+    }
+    facts
+}

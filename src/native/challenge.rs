@@ -33,8 +33,8 @@ pub(super) fn challenge(name: &str, file: &str, out: &mut Output) -> Result<(), 
     let verdict = finish_on_all_cores(ChallengeTest::new(challenge, &source));
     let details: Vec<String> = match &verdict {
         Verdict::Passed { costs, .. } => {
-            let explanation =
-                task_texts(challenge.name()).map(|it| it.passed_explanation.to_string());
+            let explanation = task_texts(challenge.name())
+                .map(|it| format!("{} {}", it.why_it_works, it.possible_saving));
             // In a class list, a leading slash would be read as the end of the student's name.
             let link = new_run_link(challenge, &source).to_url_safe();
             let hand_in = ["To hand in:", link.trim_start_matches('/')].map(str::to_string);

@@ -205,9 +205,8 @@ fn a_passing_file_exits_with_status_0_and_gets_a_link_to_hand_in_in_quickjs() {
     let file = format!("{SOLUTIONS}/reference.js");
     let (output, text) = command(&["--challenge", "order-numbers", &file]);
     assert!(output.status.success() && text.starts_with("Passed 1,000 runs"), "{text}");
-    assert!(
-        text.contains(challenges::texts::task_texts("order-numbers").unwrap().passed_explanation)
-    );
+    let task = challenges::texts::task_texts("order-numbers").unwrap();
+    assert!(text.contains(&[task.why_it_works, task.possible_saving].join(" ")));
 
     let catalog = catalog();
     let plan = Plan::parse("write?challenge=order-numbers&test=2").unwrap();

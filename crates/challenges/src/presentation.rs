@@ -11,9 +11,9 @@ use lesson::draw::{Room, Scene};
 use lesson::kit::cards::adjust_for_node_status;
 use lesson::kit::words::english_list;
 use lesson::{
-    About, Arg, Card, Checks, CommandSpec, Controls, Cue, Lesson, MessageKind, Metric, Moment,
-    NoteKind, Params, Phrases, Row, Run, Shot, SimOptions, Stage, Tables, Tone, Values, Wording,
-    answer, fact, request,
+    About, Arg, Caption, Card, Checks, CommandSpec, Controls, Cue, Lesson, MessageKind, Metric,
+    Moment, NoteKind, Params, Phrases, Row, Run, Shot, SimOptions, Stage, Tables, Tone, Values,
+    Wording, answer, caption, fact, request,
 };
 use sim::{Delay, Event, Fault, Network, NodeId, Span, World};
 
@@ -146,21 +146,21 @@ impl Lesson for ChallengeProtocol {
     }
 }
 
-fn caption(moment: &Moment<'_, ChallengeProtocol>) -> Option<String> {
+fn caption(moment: &Moment<'_, ChallengeProtocol>) -> Option<Caption> {
     let challenge = moment.protocol.challenge;
-    let name = |node: NodeId| challenge.node_name(node);
+    let name = |node: NodeId| Caption::node(node, challenge.node_name(node));
     if let Some(Event::Fault(Fault::Cut(pairs))) = &moment.step.event {
         let names = describe_split(challenge, pairs)?;
-        return Some(format!("The network cuts off {names} from the other servers."));
+        return Some(caption!("The network cuts off {names} from the other servers."));
     }
     let (node, note) = moment.notes().next()?;
     match (note, moment.step.event.as_ref()?) {
         (Note::Handled(handled), Event::Timer { .. }) => Some(match &handled.trigger {
-            Trigger::Timer(timer) => format!("The timer “{timer}” of {} fires.", name(node)),
-            _ => format!("{} starts.", name(node)),
+            Trigger::Timer(timer) => caption!("The timer “{timer}” of {} fires.", name(node)),
+            _ => caption!("{} starts.", name(node)),
         }),
         (Note::Requested { command, .. }, _) => {
-            Some(format!("{} makes a request to {}.", name(node), name(command.to)))
+            Some(caption!("{} makes a request to {}.", name(node), name(command.to)))
         }
         _ => None,
     }

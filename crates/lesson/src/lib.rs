@@ -5,6 +5,8 @@
 pub use self::lesson::*;
 // The exported macros reach `sim` by this path, and so do patterns that do not depend on it.
 pub use sim;
+#[doc(hidden)]
+pub use template_macro::template_values;
 
 pub mod check;
 pub mod draw;

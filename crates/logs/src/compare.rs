@@ -85,7 +85,14 @@ pub fn trace_with_flagged_events(execution: &Execution, only: &[u32]) -> Rc<Trac
         let Some(node) = record.node else { continue };
         let flag_label = Some(FLAG.to_string());
         let text = String::new();
-        record.notes.push(EventNote { node, fact_id: "", text, flag_label, tone: Tone::Warn });
+        record.notes.push(EventNote {
+            node,
+            fact_id: "",
+            caption: None,
+            text,
+            flag_label,
+            tone: Tone::Warn,
+        });
     }
     Rc::new(imported.into_trace())
 }

@@ -58,6 +58,7 @@ impl EventMark {
         record.notes.push(EventNote {
             node,
             fact_id: self.label(),
+            caption: None,
             text: self.sentence().to_string(),
             flag_label: Some(self.label().to_string()),
             tone: if self == EventMark::Error { Tone::Bad } else { Tone::Warn },

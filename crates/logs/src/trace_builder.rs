@@ -214,6 +214,7 @@ fn blank_record(text: &str, kind: RecordKind) -> Record {
         time: Time(0),
         kind,
         node: None,
+        caption: None,
         text: text.to_string(),
         cause: None,
         previous_at_node: None,

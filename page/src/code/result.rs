@@ -10,6 +10,7 @@ use crate::browser::window;
 use crate::owner::tab;
 use crate::story::notices::notices;
 use crate::widgets::icon::icon;
+use challenges::Challenge;
 use challenges::check::{Cost, RUNS_WITH_FAULTS};
 use challenges::run_list::Row;
 use challenges::texts::card;
@@ -72,7 +73,7 @@ pub fn result(view: &View) -> Html {
                 Outcome::Testing(tried) => tally("Tried so far", tried),
                 Outcome::Passed { tried, costs, .. } => html! { <>
                     if !tab().is_assessed() {
-                        { explanation(task_of(view.challenge).passed_explanation) }
+                        { explanation(view.challenge) }
                     }
                     { cost_table(costs) }
                     { tally("What was tried", tried) }
@@ -85,12 +86,12 @@ pub fn result(view: &View) -> Html {
 }
 
 /// The two sentences about a pass. The second describes what the code could do, not what it does.
-fn explanation(text: &'static str) -> Html {
-    let (why, costs) = text.split_at(text.find(". ").map_or(text.len(), |end| end + 1));
+fn explanation(challenge: Challenge) -> Html {
+    let task = task_of(challenge);
     html! {
         <div class="write-why" data-test="explanation">
-            <h3>{ "Why it works" }</h3><p>{ why }</p>
-            <h3>{ "Where its cost could fall" }</h3><p>{ costs.trim_start() }</p>
+            <h3>{ "Why it works" }</h3><p>{ task.why_it_works }</p>
+            <h3>{ "Where its cost could fall" }</h3><p>{ task.possible_saving }</p>
         </div>
     }
 }

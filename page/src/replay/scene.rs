@@ -104,7 +104,7 @@ pub(super) fn event_clocks() -> View {
     let picture = Callback::from(|DemonstrationRun { trace, .. }: DemonstrationRun| {
         event_clocks::scene(&trace, 0)?;
         let painter = Rc::new(move |event| event_clocks::scene(&trace, event));
-        Some(CustomPicture { painter, rewording: None })
+        Some(CustomPicture { painter, rows: Default::default() })
     });
     View { picture, show: Callback::from(|side: Props| html! { <SideView ..side /> }) }
 }

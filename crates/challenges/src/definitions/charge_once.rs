@@ -86,9 +86,10 @@ const TASK: TaskTexts = TaskTexts {
         IDS,
     ],
     passed_text: "Every payment was charged once and kept its receipt.",
-    passed_explanation: "The server recognizes a repeated key even after a crash, so it can \
-                  answer again without charging again. Disk writes fall below one per payment \
-                  only if several payments wait and are saved together.",
+    why_it_works: "The server recognizes a repeated key even after a crash, so it can answer again \
+        without charging again.",
+    possible_saving: "Disk writes fall below one per payment only if several payments wait and are \
+        saved together.",
     hints: [
         "Lose a reply and watch the phone retry. Which field tells the server that it has seen \
          this payment before?",

@@ -57,9 +57,10 @@ const TASK: TaskTexts = TaskTexts {
     ],
     faults: &[NETWORK, CRASHES, DEATH, PAUSES],
     passed_text: "No term had two leaders, and a failed leader was replaced.",
-    passed_explanation: "Each term belongs to at most one controller, even across crashes, and a \
-                  failed leader leads to a new term. Messages fall with slower heartbeats, at the \
-                  price of noticing a failure later.",
+    why_it_works: "Each term belongs to at most one controller, even across crashes, and a failed \
+        leader leads to a new term.",
+    possible_saving: "Messages fall with slower heartbeats, at the price of noticing a failure \
+        later.",
     hints: [
         "Crash A. How can the others notice, and what keeps both of them from taking over at the \
          same time?",

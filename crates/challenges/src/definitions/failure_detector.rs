@@ -63,9 +63,10 @@ const TASK: TaskTexts = TaskTexts {
         CLOCKS,
     ],
     passed_text: "Every crash was noticed in time, and no healthy server was suspected.",
-    passed_explanation: "Your detector waits longer than a running server can stay silent, and \
-                  less than the deadline allows. Fewer messages mean longer silences, so they can \
-                  fall only until those two limits meet.",
+    why_it_works: "Your detector waits longer than a running server can stay silent, and less than \
+        the deadline allows.",
+    possible_saving: "Fewer messages mean longer silences, so they can fall only until those two \
+        limits meet.",
     hints: [
         "How long can a healthy server stay silent if two heartbeats in a row are lost, and the \
          third is 300\u{a0}ms late?",

@@ -92,9 +92,10 @@ const TASK: TaskTexts = TaskTexts {
         IDS,
     ],
     passed_text: "The history kept every confirmed price, and the workers kept going.",
-    passed_explanation: "A worker that has lost its turn cannot overwrite newer prices, however \
-                  late its write arrives. Messages fall when a worker keeps its turn for several \
-                  prices, or stores several with one write.",
+    why_it_works: "A worker that has lost its turn cannot overwrite newer prices, however late its \
+        write arrives.",
+    possible_saving: "Messages fall when a worker keeps its turn for several prices, or stores \
+        several with one write.",
     hints: [
         "Crash a worker while it holds the lock. The lock has to expire, but what can a worker \
          that was only paused still do afterward?",

@@ -76,9 +76,10 @@ const TASK: TaskTexts = TaskTexts {
     ],
     faults: &[NETWORK, CRASHES, DEATH, IDS],
     passed_text: "Every post reached every surviving server, within the budget.",
-    passed_explanation: "Servers also pass on the posts of others and keep trying, so a post does \
-                  not depend on one message or one server. Messages fall when each carries more \
-                  posts, at the price of a slower spread.",
+    why_it_works: "Servers also pass on the posts of others and keep trying, so a post does not \
+        depend on one message or one server.",
+    possible_saving: "Messages fall when each carries more posts, at the price of a slower \
+        spread.",
     hints: [
         "A post that is sent only once never reaches a server that was down. One message can carry \
          many posts, so repeating need not cost more.",

@@ -77,9 +77,10 @@ const TASK: TaskTexts = TaskTexts {
     ],
     faults: &[NETWORK, CRASHES, IDS],
     passed_text: "No like was lost or counted twice, and the servers caught up.",
-    passed_explanation: "A confirmed like survives a crash, and hearing of it late or twice does \
-                  no harm. Messages fall when the servers exchange likes less often, or only \
-                  while another server may be behind.",
+    why_it_works: "A confirmed like survives a crash, and hearing of it late or twice does no \
+        harm.",
+    possible_saving: "Messages fall when the servers exchange likes less often, or only while \
+        another server may be behind.",
     hints: [
         "The message `liked` means “add one”. What happens to the count if that message is lost, \
          or arrives twice?",

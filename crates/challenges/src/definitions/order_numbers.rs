@@ -63,9 +63,10 @@ const TASK: TaskTexts = TaskTexts {
     ],
     faults: &[NETWORK, CRASHES, IDS],
     passed_text: "Every order got its own number, and every checkout kept answering.",
-    passed_explanation: "No two checkouts pick the same number, and a crash makes none forget \
-                  which numbers it may have used. Disk writes fall when one write reserves a \
-                  block of numbers, and a restart skips the rest of the block.",
+    why_it_works: "No two checkouts pick the same number, and a crash makes none forget which \
+        numbers it may have used.",
+    possible_saving: "Disk writes fall when one write reserves a block of numbers, and a restart \
+        skips the rest of the block.",
     hints: [
         "Take a number, crash that checkout, restart it and take another. What happened to \
          `memory.taken`?",

@@ -78,9 +78,10 @@ const TASK: TaskTexts = TaskTexts {
     ],
     faults: &[NETWORK, CRASHES, CLOCKS, IDS],
     passed_text: "No customer went back to an older address, and the followers caught up.",
-    passed_explanation: "A load is answered only with an address that is at least as new as the \
-                  customer’s latest. The wait cannot fall below one round trip of 20\u{a0}ms, \
-                  which a load takes whenever its server can answer alone.",
+    why_it_works: "A load is answered only with an address that is at least as new as the \
+        customer’s latest.",
+    possible_saving: "The wait cannot fall below one round trip of 20\u{a0}ms, which a load takes \
+        whenever its server can answer alone.",
     hints: [
         "Cut off a follower, save an address and load it there. How could the follower know that \
          it is behind this customer?",

@@ -75,9 +75,10 @@ const TASK: TaskTexts = TaskTexts {
     ],
     faults: &[NETWORK, CRASHES, DEATH, CLOCKS, IDS],
     passed_text: "The clinics acted like one copy and kept answering.",
-    passed_explanation: "Any two majorities share a clinic, so a request finds whatever an \
-                  earlier one has stored or returned. Messages and waits fall when a read skips \
-                  storing a value that a majority already holds.",
+    why_it_works: "Any two majorities share a clinic, so a request finds whatever an earlier one \
+        has stored or returned.",
+    possible_saving: "Messages and waits fall when a read skips storing a value that a majority \
+        already holds.",
     hints: [
         "Any clinic can fail, so each needs a copy. If every write and every read waits for two of \
          the three, how many clinics do they share?",

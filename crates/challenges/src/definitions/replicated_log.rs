@@ -68,9 +68,10 @@ const TASK: TaskTexts = TaskTexts {
     ],
     faults: &[NETWORK, CRASHES, DEATH, PAUSES, IDS],
     passed_text: "All answers agreed on one order, and the log kept growing.",
-    passed_explanation: "An entry is confirmed only once it would survive the loss of any \
-                  controller, and every later decision builds on it. Messages fall when each \
-                  carries several entries or heartbeats are slower, at the price of longer waits.",
+    why_it_works: "An entry is confirmed only once it would survive the loss of any controller, \
+        and every later decision builds on it.",
+    possible_saving: "Messages fall when each carries several entries or heartbeats are slower, at \
+        the price of longer waits.",
     hints: [
         "Start from your leader election. Forward each request to the leader inside a message, as \
          `{request: msg}`, so that the leader can `reply(msg.request, …)`. When is an entry safe, \

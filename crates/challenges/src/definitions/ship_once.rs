@@ -76,9 +76,10 @@ const TASK: TaskTexts = TaskTexts {
     ],
     faults: &[NETWORK, CRASHES, IDS],
     passed_text: "Every confirmed order was shipped once, and in order.",
-    passed_explanation: "The shop’s disk keeps an order for as long as the warehouse may lack it, \
-                  and a repeat can be told from a new order. Messages fall when each carries \
-                  several orders, and when none is sent while the warehouse is up to date.",
+    why_it_works: "The shop’s disk keeps an order for as long as the warehouse may lack it, and a \
+        repeat can be told from a new order.",
+    possible_saving: "Messages fall when each carries several orders, and when none is sent while \
+        the warehouse is up to date.",
     hints: [
         "Split the network, place an order and repair the split. Which server still has a record \
          of that order?",

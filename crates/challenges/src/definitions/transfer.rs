@@ -86,9 +86,10 @@ const TASK: TaskTexts = TaskTexts {
     ],
     faults: &[NETWORK, CRASHES, (ActionStyle::Crash, "At the end, C may fail for good."), IDS],
     passed_text: "Every transfer happened at both banks or at neither.",
-    passed_explanation: "Each transfer has one outcome that survives crashes, and no answer shows \
-                  a balance that contradicts it. Messages fall when a bank asks for an outcome \
-                  only once it is overdue, instead of acknowledging each one.",
+    why_it_works: "Each transfer has one outcome that survives crashes, and no answer shows a \
+        balance that contradicts it.",
+    possible_saving: "Messages fall when a bank asks for an outcome only once it is overdue, \
+        instead of acknowledging each one.",
     hints: [
         "Crash a bank after it has voted yes. What does it know about the transfer when it \
          restarts, and what has C told the customer?",

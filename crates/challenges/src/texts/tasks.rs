@@ -18,8 +18,10 @@ pub struct TaskTexts {
     pub faults: &'static [(ActionStyle, &'static str)],
     /// A sentence about the runs of a passed test.
     pub passed_text: &'static str,
-    /// Two sentences for a passed test: why any passing design works, and where its cost can fall.
-    pub passed_explanation: &'static str,
+    /// A sentence for a passed test: why any passing design works.
+    pub why_it_works: &'static str,
+    /// A sentence for a passed test: where a design's cost can fall.
+    pub possible_saving: &'static str,
     /// The hints, from a question to an outline of a solution.
     pub hints: [&'static str; 3],
     /// The code that the learner starts from. It works until a fault occurs.

@@ -1,6 +1,9 @@
 //! Describes a cut of network connections in words. A partition lists the groups that exist after
 //! it, which depend on earlier cuts too.
 
+use super::Caption;
+use super::text::node_name;
+use crate::caption;
 use crate::link::node_info::NodeInfo;
 use sim::SortedSet;
 use sim::time::NodeId;
@@ -12,35 +15,33 @@ pub(crate) fn describe_cut(
     pairs: &[(NodeId, NodeId)],
     all: &[(NodeId, NodeId)],
     cast: &[NodeInfo],
-) -> String {
-    let names = |ids: &[NodeId]| {
-        let names: Vec<&str> = ids.iter().map(|id| cast[id.index()].name.as_str()).collect();
-        names.join(", ")
-    };
+) -> Caption {
+    let names =
+        |ids: &[NodeId]| Caption::joined(ids.iter().map(|id| node_name(*id, cast)).collect(), ", ");
     let cut: SortedSet<(NodeId, NodeId)> = pairs.iter().copied().collect();
     if cut.is_empty() {
-        return "the split separates no nodes".to_string();
+        return caption!("the split separates no nodes");
     }
     if splits_network(pairs, cast) {
         let all = all.iter().copied().collect();
         let groups = groups(&all, cast);
         let rest = if is_partition(&groups, &all) { "" } else { ", and earlier cuts remain" };
-        let groups: Vec<String> = groups.iter().map(|group| names(group)).collect();
-        return format!("the network splits: {}{rest}", groups.join(" | "));
+        let groups: Vec<Caption> = groups.iter().map(|group| names(group)).collect();
+        return caption!("the network splits: {}{rest}", Caption::joined(groups, " | "));
     }
     let from: SortedSet<NodeId> = pairs.iter().map(|pair| pair.0).collect();
     let to: SortedSet<NodeId> = pairs.iter().map(|pair| pair.1).collect();
     if cut.len() == from.len() * to.len() {
         let (from, to) = (names(from.as_slice()), names(to.as_slice()));
-        return format!("the connections from {from} to {to} are cut");
+        return caption!("the connections from {from} to {to} are cut");
     }
     // Only a script can cut other sets of connections. Name each sender with its receivers.
     let of_sender = |sender: &NodeId| {
         let to: Vec<NodeId> = cut.iter().filter(|it| it.0 == *sender).map(|it| it.1).collect();
-        format!("from {} to {}", names(&[*sender]), names(&to))
+        caption!("from {} to {}", names(&[*sender]), names(&to))
     };
-    let senders: Vec<String> = from.iter().map(of_sender).collect();
-    format!("the connections {} are cut", senders.join("; "))
+    let senders: Vec<Caption> = from.iter().map(of_sender).collect();
+    caption!("the connections {} are cut", Caption::joined(senders, "; "))
 }
 
 /// Whether cutting `pairs` partitions the network, as opposed to cutting single connections.

@@ -6,6 +6,7 @@
 
 mod about;
 pub mod algorithm;
+mod caption;
 pub mod chart;
 pub(crate) mod cuts;
 mod direction;
@@ -39,6 +40,7 @@ pub mod tree;
 
 pub use about::{About, Citation, TradeOff};
 pub use algorithm::{Algorithm, Rule, lines};
+pub use caption::{Caption, CaptionPart, CaptionValue, Comparison, NodeSwap};
 pub use chart::{
     Chart, ChartSeries, ChartThreshold, CurveSample, Distribution, SampledSeries, ShadedState,
 };

@@ -5,7 +5,9 @@
 //! The functions only format the facts that they are given. Text that is specific to a pattern is
 //! in that pattern's `text` module.
 
+use super::Caption;
 use super::cuts::describe_cut;
+use crate::caption;
 use crate::link::node_info::NodeInfo;
 use sim::fault::{Fault, Intervention, MessageFault, MessageName};
 use sim::machines::DevicesByNodeKind;
@@ -29,51 +31,71 @@ pub fn quote_title_if_needed(title: &str) -> String {
     }
 }
 
+/// Returns the name that the cast gives a node.
+pub(crate) fn node_name(id: NodeId, cast: &[NodeInfo]) -> Caption {
+    Caption::node(id, cast[id.index()].name.clone())
+}
+
 /// Returns the caption for a delivered message.
-pub fn message_delivered(message: &dyn Display, from: &str, to: &str) -> String {
-    format!("{to} receives {message} from {from}.")
+pub(crate) fn message_delivered(message: &dyn Display, from: Caption, to: Caption) -> Caption {
+    caption!("{to} receives {message} from {from}.")
 }
 
 /// Returns the caption for a lost message.
-pub(crate) fn message_lost(message: &dyn Display, from: &str, to: &str, why: &str) -> String {
-    format!("{message} from {from} to {to} is lost: {why}.")
+pub(crate) fn message_lost(
+    message: &dyn Display,
+    from: Caption,
+    to: Caption,
+    why: &'static str,
+) -> Caption {
+    caption!("{message} from {from} to {to} is lost: {why}.")
 }
 
 /// Returns the caption for a timer that fires.
-pub fn timer_fired(node: &str, timer: &dyn Display) -> String {
-    format!("{node}: {timer}.")
+pub(crate) fn timer_fired(node: Caption, timer: &dyn Display) -> Caption {
+    caption!("{node}: {timer}.")
 }
 
 /// Returns the caption for a completed fsync.
-pub fn fsync_completed(node: &str) -> String {
-    format!("The forced write of {node} is on disk.")
+pub(crate) fn fsync_completed(node: Caption) -> Caption {
+    caption!("The forced write of {node} is on disk.")
 }
 
 /// Returns the caption for a client command. If the command had no effect, `no_effect` is the
 /// reason.
-pub fn command_issued(node: &str, command: &dyn Display, no_effect: Option<&str>) -> String {
-    with_effect(format!("{node} is asked: {command}"), no_effect)
+pub fn command_issued(
+    node: Caption,
+    command: &dyn Display,
+    no_effect: Option<&'static str>,
+) -> Caption {
+    with_effect(caption!("{node} is asked: {command}"), no_effect)
 }
 
 /// Turns the description of an intervention into a sentence. If the intervention had no effect,
 /// `no_effect` is the reason, which is appended.
-pub(crate) fn with_effect(description: String, no_effect: Option<&str>) -> String {
+pub(crate) fn with_effect(description: Caption, no_effect: Option<&'static str>) -> Caption {
     match no_effect {
-        None => format!("{}.", capitalize(&description)),
-        Some(why) => format!("{}. It has no effect: {why}.", capitalize(&description)),
+        None => description.sentence(),
+        Some(why) => caption!("{description}. It has no effect: {why}").sentence(),
     }
 }
 
 /// Returns the sentence that is appended when a node crashes in the middle of a step. `recipients`
-/// has one name for each message that the node sent before the crash.
-pub(crate) fn crashes_mid_step(node: &str, recipients: &[&str]) -> String {
+/// has one node for each message that the node sent before the crash.
+pub(crate) fn crashes_mid_step(
+    node: NodeId,
+    recipients: &[NodeId],
+    cast: &[NodeInfo],
+    devices: DevicesByNodeKind,
+) -> Caption {
     let when = match recipients {
-        [] => "before it sends anything".to_string(),
-        [one] if *one == node => "after one message to itself".to_string(),
-        [one] => format!("after one message to {one}"),
-        all => format!("after {} messages", all.len()),
+        [] => caption!("before it sends anything"),
+        [one] if *one == node => caption!("after one message to itself"),
+        [one] => caption!("after one message to {}", node_name(*one, cast)),
+        all => caption!("after {} messages", all.len()),
     };
-    format!("{node} crashes in the middle of it, {when}.")
+    let machine = Caption::node(node, cast[node.index()].machine(devices));
+    caption!("{machine} crashes in the middle of it, {when}.")
 }
 
 /// Rewords a sentence about a message that a crash may have prevented: "It sends" becomes "It is
@@ -119,12 +141,15 @@ pub fn split_bracketed_spans(text: &str) -> Vec<(&str, bool)> {
 /// Capitalizes the first character if it is a Latin-1 letter. This leaves symbols such as φ
 /// unchanged, and keeps the Unicode case tables out of the page's WebAssembly.
 pub fn capitalize(text: &str) -> String {
-    let to_upper = |letter: char| match u8::try_from(letter) {
+    let mut chars = text.chars();
+    chars.next().map(capital).into_iter().chain(chars).collect()
+}
+
+pub(super) fn capital(letter: char) -> char {
+    match u8::try_from(letter) {
         Ok(small @ (b'a'..=b'z' | 0xe0..=0xf6 | 0xf8..=0xfe)) => char::from(small - 0x20),
         _ => letter,
-    };
-    let mut chars = text.chars();
-    chars.next().map(to_upper).into_iter().chain(chars).collect()
+    }
 }
 
 // Linearizability verdicts.
@@ -153,9 +178,9 @@ pub fn describe_intervention<P: Protocol>(
 ) -> String {
     match intervention {
         Intervention::Command(node, command) => describe_command(*node, command, cast),
-        Intervention::Fault(fault) => describe_fault(P::devices_by_node_kind(), fault, cast),
+        Intervention::Fault(fault) => describe_fault(P::devices_by_node_kind(), fault, cast).text(),
         Intervention::MessageFault(message, message_fault) => {
-            describe_message_fault(*message, *message_fault, cast)
+            describe_message_fault(*message, *message_fault, cast).text()
         }
     }
 }
@@ -165,12 +190,12 @@ fn describe_command(node: NodeId, command: &dyn Display, cast: &[NodeInfo]) -> S
 }
 
 /// Describes a message fault.
-pub fn describe_message_fault(
+pub(crate) fn describe_message_fault(
     message: MessageName,
     fault: MessageFault,
     cast: &[NodeInfo],
-) -> String {
-    message_fault(message, fault, cast, ["is", "takes"])
+) -> Caption {
+    message_fault(numbered(message), message, fault, cast, ["is", "takes"])
 }
 
 /// Describes a fault for a message that has not been sent yet, and may never be.
@@ -178,24 +203,40 @@ pub(crate) fn describe_future_message_fault(
     message: MessageName,
     fault: MessageFault,
     cast: &[NodeInfo],
+) -> Caption {
+    message_fault(numbered(message), message, fault, cast, ["will be", "will take"])
+}
+
+/// Describes a fault of the message with this `title`.
+pub fn describe_titled_message_fault(
+    title: &str,
+    message: MessageName,
+    fault: MessageFault,
+    cast: &[NodeInfo],
 ) -> String {
-    message_fault(message, fault, cast, ["will be", "will take"])
+    let title = caption!("“{}”", Caption::value(&title));
+    message_fault(title, message, fault, cast, ["is", "takes"]).text()
+}
+
+fn numbered(message: MessageName) -> Caption {
+    caption!("message {}", message.ordinal)
 }
 
 fn message_fault(
-    MessageName { from, to, ordinal }: MessageName,
+    message: Caption,
+    MessageName { from, to, .. }: MessageName,
     message_fault: MessageFault,
     cast: &[NodeInfo],
-    [is, takes]: [&str; 2],
-) -> String {
-    let name = |id: NodeId| cast[id.index()].name.as_str();
-    let subject = format!("message {ordinal} from {} to {} {is}", name(from), name(to));
+    [is, takes]: [&'static str; 2],
+) -> Caption {
+    let name = |id: NodeId| node_name(id, cast);
+    let subject = caption!("{message} from {} to {} {is}", name(from), name(to));
     match message_fault {
-        MessageFault::Drop => format!("{subject} dropped"),
-        MessageFault::Duplicate => format!("{subject} sent twice"),
-        MessageFault::Hold => format!("{subject} held"),
-        MessageFault::Deliver => format!("{subject} delivered at once"),
-        MessageFault::Delay(span) => format!("{subject} slow: it {takes} {span}"),
+        MessageFault::Drop => caption!("{subject} dropped"),
+        MessageFault::Duplicate => caption!("{subject} sent twice"),
+        MessageFault::Hold => caption!("{subject} held"),
+        MessageFault::Deliver => caption!("{subject} delivered at once"),
+        MessageFault::Delay(span) => caption!("{subject} slow: it {takes} {span}"),
     }
 }
 
@@ -204,35 +245,35 @@ pub(crate) fn describe_fault(
     devices: DevicesByNodeKind,
     fault: &Fault,
     cast: &[NodeInfo],
-) -> String {
-    let name = |id: &NodeId| cast[id.index()].name.as_str();
-    let machine = |id: &NodeId| cast[id.index()].machine(devices);
+) -> Caption {
+    let name = |id: &NodeId| node_name(*id, cast);
+    let machine = |id: &NodeId| Caption::node(*id, cast[id.index()].machine(devices));
     match fault {
-        Fault::Crash(node) => format!("{} crashes", machine(node)),
+        Fault::Crash(node) => caption!("{} crashes", machine(node)),
         Fault::CrashAfter(node, 0) => {
-            format!("{} will crash before its next message", machine(node))
+            caption!("{} will crash before its next message", machine(node))
         }
         Fault::CrashAfter(node, 1) => {
-            format!("{} will crash after sending one more message", machine(node))
+            caption!("{} will crash after sending one more message", machine(node))
         }
         Fault::CrashAfter(node, k) => {
-            format!("{} will crash after sending {k} more messages", machine(node))
+            caption!("{} will crash after sending {k} more messages", machine(node))
         }
-        Fault::Restart(node) => format!("{} restarts", machine(node)),
-        Fault::Pause(node) => format!("{} pauses", machine(node)),
-        Fault::Resume(node) => format!("{} resumes", machine(node)),
+        Fault::Restart(node) => caption!("{} restarts", machine(node)),
+        Fault::Pause(node) => caption!("{} pauses", machine(node)),
+        Fault::Resume(node) => caption!("{} resumes", machine(node)),
         Fault::Cut(pairs) => describe_cut(pairs, pairs, cast),
-        Fault::Heal => "all connections work again".to_string(),
+        Fault::Heal => caption!("all connections work again"),
         Fault::Clock(node, offset_us, rate_ppm) => {
             let sign = if *offset_us < 0 { "−" } else { "+" };
             let offset = Span(offset_us.unsigned_abs());
             let percent = Percent(*rate_ppm);
-            format!("{}'s clock is set to {sign}{offset} and {percent} speed", name(node))
+            caption!("{}'s clock is set to {sign}{offset} and {percent} speed", name(node))
         }
         Fault::Disk(node, Some(span)) => {
-            let takes = if span.0 == 0 { "no time".to_string() } else { span.to_string() };
-            format!("{}'s disk changes speed: a write takes {takes}", name(node))
+            let takes = if span.0 == 0 { caption!("no time") } else { Caption::value(span) };
+            caption!("{}'s disk changes speed: a write takes {takes}", name(node))
         }
-        Fault::Disk(node, None) => format!("{}'s disk is as fast as usual again", name(node)),
+        Fault::Disk(node, None) => caption!("{}'s disk is as fast as usual again", name(node)),
     }
 }

@@ -9,6 +9,7 @@ pub use super::intervals::StateInterval;
 pub use super::stage::StateQueries;
 use super::titles::Titles;
 pub use super::verdict::{Verdict, VerdictStatus};
+use crate::lesson::Caption;
 pub use crate::lesson::MessageRole;
 use crate::lesson::algorithm::Algorithm;
 use crate::lesson::chart::Chart;
@@ -65,6 +66,8 @@ pub struct EventNote {
     pub node: NodeId,
     /// A stable id for what happened. Empty if the pattern has none.
     pub fact_id: &'static str,
+    /// The id and the values of its sentence. An imported log has only the text.
+    pub caption: Option<Caption>,
     /// The sentence shown to the learner.
     pub text: String,
     /// A short label for a flag on the diagram, if the note has one.
@@ -82,7 +85,9 @@ pub struct Record {
     pub kind: RecordKind,
     /// The node at which it happened, or `None` for a global event.
     pub node: Option<NodeId>,
-    /// The caption.
+    /// The id and the values of the caption. An imported log has only the text.
+    pub caption: Option<Caption>,
+    /// The text of the caption.
     pub text: String,
     /// The event that caused this one, for example by sending the message or arming the timer.
     pub cause: Option<u32>,

@@ -159,6 +159,7 @@ impl Reader<'_> {
         let note = |note: &Value| EventNote {
             node: node.unwrap_or(NodeId(0)),
             fact_id: "",
+            caption: None,
             text: note.as_str().unwrap_or_default().to_string(),
             flag_label: None,
             tone: Tone::Plain,
@@ -175,6 +176,7 @@ impl Reader<'_> {
             time: time(event, "time_us")?,
             kind: kind(event["kind"].as_str()?)?,
             node,
+            caption: None,
             text: text(event, "text"),
             cause: earlier("cause"),
             previous_at_node: earlier("before"),

@@ -12,6 +12,7 @@ use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::link::intervention::AnyIntervention;
 use lesson::run::trace::{InterventionSource, Message, PlannedIntervention, RecordKind};
+use lesson::text::describe_titled_message_fault;
 use sim::fault::MessageFault;
 use sim::time::{NodeId, Span, Time};
 
@@ -141,11 +142,10 @@ impl ActingView<'_> {
             let InterventionSource::Link(index) = planned.source else { return None };
             let text = self.link.interventions.get(index as usize)?;
             let (_, intervention) = self.parse_intervention(text)?;
-            let AnyIntervention::MessageFault(name, _) = intervention else { return None };
+            let AnyIntervention::MessageFault(name, fault) = intervention else { return None };
             let message = self.trace.messages.iter().find(|message| message.name == name)?;
             let title = self.trace.message_title(message).replace(['“', '”'], "");
-            let (_, route_and_fault) = planned.text.split_once(" from ")?;
-            Some(format!("“{title}” from {route_and_fault}"))
+            Some(describe_titled_message_fault(&title, name, fault, &self.trace.cast))
         };
         with_title().unwrap_or_else(|| planned.text.clone())
     }

@@ -10,7 +10,7 @@ use super::moves::{Novelty, PLAIN_MOVE_MS};
 use super::plan::{Destination, EventRange};
 use lesson::draw::Scene;
 use std::rc::Rc;
-use view::narration::{first_sentence, reading_ms};
+use view::narration::{first_caption_sentence, reading_ms};
 
 /// The least time of a key event's move, and of the only move of a range.
 const KEY_MOVE_MS: f64 = 2_000.0;
@@ -287,9 +287,8 @@ impl EventRange<'_> {
             silence_ms += clip.move_ms;
             if is_visible(clip) && (silence_ms > Pace::USUAL.silent_moves_ms || Some(index) == last)
             {
-                let own = first_sentence(&self.run.trace.record(clip.from + 1).text);
-                clip.subtitle =
-                    Some(self.run.subtitle(clip.from + 1).as_deref().unwrap_or(own).into());
+                let own = || first_caption_sentence(self.run.trace.record(clip.from + 1));
+                clip.subtitle = Some(self.run.subtitle(clip.from + 1).unwrap_or_else(own).into());
                 silence_ms = 0.0;
             }
         }

@@ -8,7 +8,7 @@ use lesson::{AnyLesson, SceneOptions};
 use sim::Span;
 use std::cell::RefCell;
 use std::rc::Rc;
-use view::narration::{Importance, Table};
+use view::narration::{Importance, PictureRows, Table};
 use view::stage::{Change, Effect, ScenePainter, SceneRenderer, highlight_actors};
 
 /// Screen time from which a wait with a single change would look frozen.
@@ -65,6 +65,8 @@ pub(crate) struct DisplayedRun<'r> {
     pub scene_options: SceneOptions,
     /// Draws other scenes than the pattern's. They do not follow the time between events.
     pub painter: Option<ScenePainter>,
+    /// The rows that narrate the scenes of `painter`.
+    pub picture_rows: PictureRows,
     pub cache: &'r RefCell<Cache>,
 }
 
@@ -141,7 +143,8 @@ impl DisplayedRun<'_> {
     /// Returns the pattern's narration table. Call it only once the chunk `narration` has loaded.
     pub fn narration_table(&self) -> Rc<Table> {
         let table = &mut self.cache.borrow_mut().table;
-        table.get_or_insert_with(|| Rc::new(Table::of(self.trace))).clone()
+        let read = || Table::of(self.trace).with_picture(self.picture_rows, self.trace);
+        table.get_or_insert_with(|| Rc::new(read())).clone()
     }
 
     /// Returns the subtitle that the table gives `event` alone, unless it is quiet or hidden.

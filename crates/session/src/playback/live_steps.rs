@@ -9,7 +9,7 @@ use crate::{Action, Session};
 use course::catalog::Catalog;
 use lesson::{SceneOptions, live};
 use std::rc::Rc;
-use view::narration::{first_sentence, reading_ms};
+use view::narration::{first_caption_sentence, reading_ms};
 
 impl PlaybackView<'_> {
     /// Whether this is a live run that a step has led to.

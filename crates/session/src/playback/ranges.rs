@@ -17,7 +17,7 @@ use lesson::run::trace::InterventionSource;
 use lesson::run::trace::StoryPart;
 use lesson::telling::{KeyMoment, RepeatedEvents};
 use std::rc::Rc;
-use view::narration::{first_sentence, reading_ms};
+use view::narration::{PictureRows, first_caption_sentence, reading_ms};
 
 /// The least time of the move between two parts at one event.
 const IN_PLACE_MS: f64 = 1_200.0;
@@ -36,6 +36,7 @@ impl<'s> PlaybackView<'s> {
             view_options,
             scene_options,
             painter: None,
+            picture_rows: PictureRows::default(),
             cache,
         }
     }
@@ -155,7 +156,7 @@ impl<'s> PlaybackView<'s> {
             .filter(|part| part.trigger_event == Some(self.cursor()) && self.follows_story());
         let title = match part {
             Some(part) => part.title,
-            None => first_sentence(&self.trace.record(self.cursor()).text),
+            None => &first_caption_sentence(self.trace.record(self.cursor())),
         };
         Destination {
             picture: self.resting_picture(),

@@ -9,7 +9,7 @@ use crate::playback::on_demand::motion;
 use crate::playback::transport::Drive;
 use course::catalog::Catalog;
 use std::rc::Rc;
-use view::narration::first_sentence;
+use view::narration::first_caption_sentence;
 use view::narration::reading_ms;
 
 impl Session {
@@ -104,9 +104,9 @@ impl Session {
     fn played_step(&self, catalog: &Catalog, viewing: ViewOptions) -> Session {
         let resting = self.before_step(ViewOptions { shows_events: false, ..viewing });
         let Some((mut next, mut clips)) = resting.next_step(catalog) else { return resting };
-        let words = first_sentence(&next.trace.record(next.cursor()).text);
+        let words = first_caption_sentence(next.trace.record(next.cursor()));
         if let Some(last) = clips.last_mut() {
-            last.move_ms = last.move_ms.max(reading_ms(words));
+            last.move_ms = last.move_ms.max(reading_ms(&words));
             last.subtitle = Some(words.into());
         }
         // Unlike a step, this plays its last move with reduced motion too.

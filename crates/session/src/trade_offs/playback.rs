@@ -161,18 +161,10 @@ impl Playback {
         slot.actions[side].clip.is_some() && share < 1.0
     }
 
-    /// Returns the words about the move at `position`, with the names of the side's picture. Those
-    /// of a [step](Self::single_step) are its full sentence.
+    /// Returns the words about the move at `position`. Those of a [step](Self::single_step) are its
+    /// full sentence.
     pub fn subtitle(&self, position: f64) -> Option<String> {
-        let (slot, _) = self.slot(position);
-        let (side, words) = (slot.focused_run.unwrap_or(0), slot.subtitle.as_deref()?);
-        let clip = slot.actions[side].clip.as_ref();
-        // A wait keeps the subtitle of the move before it.
-        let event = clip.map_or(slot.actions[side].event, Clip::cursor);
-        match self.staging.picture(side).and_then(|it| it.rewording.as_ref()) {
-            Some(reword) => Some(reword(event, words)),
-            None => Some(words.to_string()),
-        }
+        self.slot(position).0.subtitle.as_deref().map(String::from)
     }
 
     /// Returns the picture of a side at `position`, if it has a scene.

@@ -10,21 +10,18 @@ use lesson::run::Trace;
 use lesson::run::trace::{InterventionSource, RecordKind};
 use sim::time::Time;
 use std::cell::RefCell;
-use std::rc::Rc;
+use view::narration::PictureRows;
 use view::stage::{self, ScenePainter};
 
 /// A live run starts this long before its difference, in ms on the screen of free play.
 const LIVE_MS: u64 = 4_000;
 
-/// Rewrites a text about an event.
-pub type Rewording = Rc<dyn Fn(u32, &str) -> String>;
-
 /// A picture that takes the place of the pattern's scene.
 #[derive(Clone)]
 pub struct CustomPicture {
     pub painter: ScenePainter,
-    /// Puts the picture's names into a subtitle, if they are not the pattern's.
-    pub rewording: Option<Rewording>,
+    /// The picture's own words. Without rows, it has the pattern's.
+    pub rows: PictureRows,
 }
 
 /// The way in which the page draws the sides.
@@ -91,6 +88,7 @@ impl DrawingOptions {
             view_options,
             scene_options: side.direction(),
             painter,
+            picture_rows: self.picture(index).map(|picture| picture.rows).unwrap_or_default(),
             cache,
         };
         let first = shown

@@ -3,18 +3,24 @@
 //!
 //! `table.rs` reads a table and finds an event's row, `condition.rs` decides whether a row applies,
 //! and `subtitle.rs` fills in its words. `shared.txt` has the rows that follow every pattern's own.
+//! `kinds.rs` and `repeats.rs` decide which events **Step** joins, and `sentences.rs` words a step.
 //! `crates/session/src/playback/plan.rs` turns the result into timed clips.
 
 mod condition;
 mod kinds;
 mod names;
+mod picture_rows;
+mod repeats;
 mod sentences;
 mod subtitle;
 mod table;
 
 pub use condition::Condition;
 pub use kinds::{are_alike, has_no_effect, is_intervention, is_periodic, message_type};
+pub use picture_rows::{PictureRows, PlaceholderValue};
+pub use repeats::have_same_values;
 pub use sentences::{
-    describe_event, described_together, first_sentence, have_same_values, reading_ms, to_sentence,
+    describe_event, described_together, first_caption_sentence, first_sentence, reading_ms,
+    to_sentence, with_other_nodes,
 };
 pub use table::{Importance, Row, Table};

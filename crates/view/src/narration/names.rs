@@ -38,7 +38,7 @@ pub(super) fn list(names: &[String]) -> String {
 }
 
 /// Whether `word` is a letter or a number that tells nodes of one kind apart.
-pub(super) fn is_code(word: &str) -> bool {
+fn is_code(word: &str) -> bool {
     !word.is_empty() && word.bytes().all(|it| it.is_ascii_uppercase() || it.is_ascii_digit())
 }
 

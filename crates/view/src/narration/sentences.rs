@@ -1,7 +1,9 @@
 //! The sentences of **Step**, which quote the events' own texts, and the time that a subtitle needs
 //! to be read.
 
-use super::names::{is_code, list};
+use super::names::list;
+use super::repeats::other_nodes;
+use lesson::Caption;
 use lesson::run::Trace;
 use lesson::run::trace::{EventNote, Record};
 use lesson::text::capitalize;
@@ -11,10 +13,8 @@ const NOTICING_MS: f64 = 1_000.0;
 const WORD_MS: f64 = 150.0;
 /// Beyond this many words, the text of a step has only one report of each kind.
 const REPEATS_MAX_WORDS: usize = 30;
-/// More fragments than this, such as names of tables, are a list that the event's text sums up.
-const FRAGMENTS_MAX: usize = 3;
-/// The most words of a report that is no sentence.
-const FRAGMENT_WORDS: usize = 3;
+/// More list items than this, such as names of tables, are left to the caption that sums them up.
+const LIST_ITEMS_MAX: usize = 3;
 
 /// Returns the time for which `subtitle` has to stay at normal speed.
 pub fn reading_ms(subtitle: &str) -> f64 {
@@ -44,8 +44,8 @@ fn shown_reports(record: &Record) -> Vec<&EventNote> {
 /// Returns the description of an event with the nodes' reports.
 pub fn describe_event(record: &Record) -> String {
     let mut all = record.text.clone();
-    let is_fragment = |note: &EventNote| note.text.split(' ').count() <= FRAGMENT_WORDS;
-    if record.notes.len() > FRAGMENTS_MAX && record.notes.iter().all(is_fragment) {
+    let is_item = |note: &EventNote| note.caption.as_ref().is_some_and(Caption::is_list_item);
+    if record.notes.len() > LIST_ITEMS_MAX && record.notes.iter().all(is_item) {
         return all;
     }
     let reports = shown_reports(record);
@@ -60,7 +60,16 @@ pub fn describe_event(record: &Record) -> String {
     all
 }
 
-/// Returns the first sentence of `text`. A full stop within quotation marks ends none.
+/// Returns the first sentence of an event's caption.
+pub fn first_caption_sentence(record: &Record) -> String {
+    match &record.caption {
+        Some(caption) => caption.first_sentence(),
+        None => first_sentence(&record.text).to_string(),
+    }
+}
+
+/// Returns the first sentence of prose that has no structure, such as a story's part or a line of
+/// an imported log. A full stop within quotation marks ends none.
 pub fn first_sentence(text: &str) -> &str {
     let mut is_quoted = false;
     for (at, letter) in text.char_indices() {
@@ -74,50 +83,20 @@ pub fn first_sentence(text: &str) -> &str {
     text
 }
 
-/// Whether the sentences of two events are the same, except for one node's name.
-pub fn have_same_values(trace: &Trace, one: u32, other: u32) -> bool {
-    let [one, other] = [one, other].map(|event| describe_event(trace.record(event)));
-    one == other || other_name(trace, &one, &other).is_some()
+/// Adds to `text`, which is about the last of `events`, the nodes of the other events. All of them
+/// [have the same values](super::have_same_values).
+pub fn with_other_nodes(text: String, trace: &Trace, events: &[u32]) -> String {
+    match other_nodes(trace, events).as_slice() {
+        [] => text,
+        names => format!("{text} (The same goes for {}.)", list(names)),
+    }
 }
 
-/// Returns the description of the last of `events`, which [have the same values](have_same_values),
-/// and names the nodes of the others. Returns `None` if they have no other nodes.
+/// Returns the description of the last of `events` [with the other nodes](with_other_nodes), or
+/// `None` if there are none.
 pub fn described_together(trace: &Trace, events: &[u32]) -> Option<String> {
-    let (last, earlier) = events.split_last()?;
-    let text = describe_event(trace.record(*last));
-    let mut names = Vec::new();
-    for event in earlier {
-        let name = other_name(trace, &text, &describe_event(trace.record(*event)));
-        names.extend(name.filter(|name| !names.contains(name)));
-    }
-    (!names.is_empty()).then(|| format!("{text} (The same goes for {}.)", list(&names)))
-}
-
-/// Returns the name that `other` has in place of one in `text`, if nothing else differs.
-fn other_name(trace: &Trace, text: &str, other: &str) -> Option<String> {
-    let [own, others] = [text, other].map(words);
-    if own.len() != others.len() {
-        return None;
-    }
-    let mut found = None;
-    for index in (0..own.len()).filter(|index| own[*index] != others[*index]) {
-        // A name is a capitalized word and a code, as in "Clinic B".
-        let kind = *others.get(index.checked_sub(1)?)?;
-        let is_node = |code: &str| {
-            is_code(code) && trace.cast.iter().any(|it| it.name.rsplit(' ').next() == Some(code))
-        };
-        let is_name =
-            kind.starts_with(char::is_uppercase) && is_node(own[index]) && is_node(others[index]);
-        let name = format!("{kind} {}", others[index]);
-        if !is_name || *found.get_or_insert_with(|| name.clone()) != name {
-            return None;
-        }
-    }
-    found
-}
-
-fn words(text: &str) -> Vec<&str> {
-    text.split([' ', ',', '.', ':', '\'', '’']).collect()
+    let last = events.last().filter(|_| !other_nodes(trace, events).is_empty())?;
+    Some(with_other_nodes(describe_event(trace.record(*last)), trace, events))
 }
 
 #[cfg(test)]

@@ -2,8 +2,9 @@
 
 use super::condition::{Condition, goes_down};
 use super::names::{list, name};
-use super::sentences::{first_sentence, to_sentence};
-use super::table::Row;
+use super::picture_rows::PictureRows;
+use super::sentences::{first_caption_sentence, to_sentence};
+use super::table::{Importance, Row};
 use crate::stage::Change;
 use lesson::run::Trace;
 use lesson::run::fault_kinds::FaultKind;
@@ -16,15 +17,37 @@ const VALUES: [&str; 7] = ["from", "to", "message", "sent", "sentence", "note", 
 /// The placeholders that describe those events together.
 const TOTALS: [&str; 3] = ["node", "nodes", "count"];
 
-pub(super) fn is_valid(template: &str) -> bool {
-    placeholders(template).all(|name| VALUES.contains(&name) || TOTALS.contains(&name))
+pub(super) fn is_valid(template: &str, picture: Option<PictureRows>) -> bool {
+    let is_own = |name: &str| picture.is_some_and(|it| it.placeholder(name).is_some());
+    placeholders(template)
+        .all(|name| VALUES.contains(&name) || TOTALS.contains(&name) || is_own(name))
 }
 
 impl Row {
     /// Returns the subtitle for `events`, which have this row. It is empty if the row is quiet.
     pub fn subtitle(&self, trace: &Trace, events: &[u32]) -> String {
-        let filled = expand(self.template(trace, events), &|name| Some(value(name, trace, events)));
-        filled.unwrap_or_default().trim().to_string()
+        if self.importance == Importance::Quiet {
+            String::new()
+        } else {
+            self.filled(trace, events)
+        }
+    }
+
+    /// Returns the words that **Step** says about `event`, if this is a picture's row that has any.
+    pub fn step_words(&self, trace: &Trace, event: u32) -> Option<String> {
+        (self.picture.is_some() && !self.one.is_empty()).then(|| self.filled(trace, &[event]))
+    }
+
+    fn value(&self, placeholder: &str, trace: &Trace, events: &[u32]) -> String {
+        match self.picture.and_then(|picture| picture.placeholder(placeholder)) {
+            Some(own_value) => own_value(trace, events[0]),
+            None => value(placeholder, trace, events),
+        }
+    }
+
+    fn filled(&self, trace: &Trace, events: &[u32]) -> String {
+        let value = |name: &str| Some(self.value(name, trace, events));
+        expand(self.template(trace, events), &value).unwrap_or_default().trim().to_string()
     }
 
     /// Chooses between the row's two subtitles. A plural needs different nodes, unless it counts.
@@ -47,8 +70,8 @@ impl Row {
             if ["nodes", "count"].contains(&placeholder) {
                 return true;
             }
-            let own = value(placeholder, trace, &[event]);
-            events.iter().all(|other| value(placeholder, trace, &[*other]) == own)
+            let own = self.value(placeholder, trace, &[event]);
+            events.iter().all(|other| self.value(placeholder, trace, &[*other]) == own)
         })
     }
 
@@ -96,7 +119,7 @@ fn value(placeholder: &str, trace: &Trace, events: &[u32]) -> String {
         "to" => sent.map(|it| name(trace, event, it.name.to)),
         "message" => message.map(title),
         "sent" => sent.map(title),
-        "sentence" => Some(first_sentence(&record.text).to_string()),
+        "sentence" => Some(first_caption_sentence(record)),
         "note" => record.notes.first().map(|note| to_sentence(&note.text)),
         _ => Some(record.text.clone()),
     };

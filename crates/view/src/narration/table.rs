@@ -3,6 +3,7 @@
 
 use super::condition::Condition;
 use super::kinds::are_alike;
+use super::picture_rows::PictureRows;
 use lesson::run::Trace;
 use lesson::run::trace::RecordKind;
 
@@ -32,6 +33,8 @@ pub struct Row {
     pub(super) several: &'static str,
     /// Whether it is a row of `shared.txt`, and so stands for events of many kinds.
     pub is_from_shared_table: bool,
+    /// The picture whose row it is, unless it is the pattern's or a shared one.
+    pub(super) picture: Option<PictureRows>,
 }
 
 /// The rows of a run's pattern, followed by the shared ones.
@@ -44,16 +47,32 @@ impl Table {
     /// Reads the table for `trace`. Leaves out any row that [`errors`](Self::errors) reports.
     pub fn of(trace: &Trace) -> Table {
         let own = rows_in(trace.state_queries().narration_table_text());
-        let mut rows: Vec<Row> = own.filter_map(|source| Row::parse(source, trace).ok()).collect();
-        for row in rows_in(SHARED).filter_map(|source| Row::parse(source, trace).ok()) {
+        let mut rows: Vec<Row> =
+            own.filter_map(|source| Row::parse(source, trace, None).ok()).collect();
+        for row in rows_in(SHARED).filter_map(|source| Row::parse(source, trace, None).ok()) {
             rows.push(Row { is_from_shared_table: true, ..row });
         }
         Table { rows }
     }
 
+    /// Puts the rows of a picture first. Leaves out any that
+    /// [`picture_errors`](Self::picture_errors) reports.
+    pub fn with_picture(self, picture: PictureRows, trace: &Trace) -> Table {
+        let sources = picture.texts.iter().flat_map(|text| rows_in(text));
+        let own = sources.filter_map(|source| Row::parse(source, trace, Some(picture)).ok());
+        Table { rows: own.chain(self.rows).collect() }
+    }
+
+    /// Returns a message for each malformed row of a picture.
+    pub fn picture_errors(picture: PictureRows, trace: &Trace) -> Vec<String> {
+        let error =
+            |source| Some(format!("{source}: {}", Row::parse(source, trace, Some(picture)).err()?));
+        picture.texts.iter().flat_map(|text| rows_in(text)).filter_map(error).collect()
+    }
+
     /// Returns a message for each malformed row in `text`.
     pub fn errors(text: &'static str, trace: &Trace) -> Vec<String> {
-        let error = |source| Some(format!("{source}: {}", Row::parse(source, trace).err()?));
+        let error = |source| Some(format!("{source}: {}", Row::parse(source, trace, None).err()?));
         rows_in(text).filter_map(error).collect()
     }
 
@@ -78,12 +97,18 @@ fn rows_in(text: &'static str) -> impl Iterator<Item = &'static str> {
 }
 
 impl Row {
-    fn parse(source: &'static str, trace: &Trace) -> Result<Row, &'static str> {
+    fn parse(
+        source: &'static str,
+        trace: &Trace,
+        picture: Option<PictureRows>,
+    ) -> Result<Row, &'static str> {
         let mut cells = source.split('|').map(str::trim);
-        let importance = match cells.next() {
+        let weight = cells.next();
+        let importance = match weight {
             Some("key") => Importance::Key,
             Some("plain") => Importance::Plain,
             Some("quiet") => Importance::Quiet,
+            Some("step") if picture.is_some() => Importance::Quiet,
             _ => return Err("the weight must be key, plain or quiet"),
         };
         let mut conditions = Vec::new();
@@ -95,13 +120,22 @@ impl Row {
         if cells.next().is_some() {
             return Err("a row has at most four cells");
         }
-        if one.is_empty() != (importance == Importance::Quiet) {
+        if one.is_empty() != (weight == Some("quiet")) {
             return Err("a row needs a subtitle, unless it is quiet");
         }
-        if !super::subtitle::is_valid(one) || !super::subtitle::is_valid(several) {
+        if !super::subtitle::is_valid(one, picture) || !super::subtitle::is_valid(several, picture)
+        {
             return Err("a placeholder is unknown");
         }
-        Ok(Row { source, importance, conditions, one, several, is_from_shared_table: false })
+        Ok(Row {
+            source,
+            importance,
+            conditions,
+            one,
+            several,
+            is_from_shared_table: false,
+            picture,
+        })
     }
 
     /// Whether `later` only repeats `earlier`. Both events have this row. A shared row stands for
@@ -112,7 +146,7 @@ impl Row {
         }
         let record = trace.record(later);
         if record.kind == RecordKind::Fault {
-            return record.text == trace.record(earlier).text;
+            return record.caption == trace.record(earlier).caption;
         }
         are_alike(trace, earlier, later)
     }

@@ -206,7 +206,8 @@ impl SceneRenderer<'_> {
             return Vec::new();
         }
         let all = (0..).map(NodeId).take(trace.cast.len());
-        let is_named = |node: &NodeId| record.text.contains(trace.name(*node));
+        let is_named =
+            |node: &NodeId| record.caption.as_ref().is_some_and(|it| it.names_node(*node));
         let names_none = !all.clone().any(|node| is_named(&node));
         all.filter(|node| names_none || is_named(node)).filter_map(key).collect()
     }

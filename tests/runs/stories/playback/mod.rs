@@ -2,10 +2,12 @@
 //! changed runs, faults and experiments, and the other playbacks that share its plan.
 
 mod bank_and_clinics;
+mod captions;
 mod controls;
 mod films;
 mod found_runs;
 mod key_moments;
+mod lesson_rows;
 mod minutes;
 mod narration;
 mod other_modes;

@@ -30,7 +30,7 @@ fn show_me(link: &str) -> Playback {
     in_rooms(Playback::new(shown), &[Room::Narrow])
 }
 
-fn excerpts(excerpts: &[Excerpt]) -> Playback {
+pub(super) fn excerpts(excerpts: &[Excerpt]) -> Playback {
     let side = |excerpt: &Excerpt| {
         let link = catalog().normalize(excerpt.link.clone());
         let lesson = catalog().get(&link.pattern).unwrap();
@@ -121,7 +121,7 @@ fn faults(playback: &Playback) -> Vec<String> {
 }
 
 /// Returns the playback of each step, with the positions at which it begins and ends.
-fn steps_of(playback: &Playback) -> Vec<(Playback, f64, f64)> {
+pub(super) fn steps_of(playback: &Playback) -> Vec<(Playback, f64, f64)> {
     let mut all: Vec<(Playback, f64, f64)> = Vec::new();
     let mut from = playback.motion_start();
     while from < playback.end_position && all.len() < STEPS_MAX {

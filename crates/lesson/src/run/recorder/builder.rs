@@ -9,6 +9,8 @@ use super::interventions;
 use super::step_summary::{StepKind, StepSummary};
 use super::story::Story;
 use super::topology;
+use crate::caption;
+use crate::lesson::Caption;
 use crate::lesson::algorithm::Algorithm;
 use crate::lesson::chart::Chart;
 use crate::lesson::cuts::describe_cut;
@@ -61,9 +63,9 @@ pub(super) struct TraceBuilder {
 /// The pattern-specific details of a step.
 #[derive(Default)]
 pub(super) struct StepDetails {
-    pub(super) caption: String,
+    pub(super) caption: Caption,
     /// The sentence about a crash in the middle of the step.
-    pub(super) crash: Option<String>,
+    pub(super) crash: Option<Caption>,
     pub(super) notes: Vec<EventNote>,
     pub(super) badge: Option<(String, Tone)>,
     pub(super) clock: Option<VectorClock>,
@@ -74,10 +76,10 @@ pub(super) struct StepDetails {
 impl StepDetails {
     /// If a crash interrupted the step, returns all its sentences in the order of what happened.
     pub(super) fn interruption(&self) -> Option<String> {
-        let crash = self.crash.as_deref()?;
-        let mut all = vec![self.caption.as_str()];
-        all.extend(self.notes.iter().map(|note| note.text.as_str()));
-        all.push(crash);
+        let crash = self.crash.as_ref()?;
+        let mut all = vec![self.caption.text()];
+        all.extend(self.notes.iter().map(|note| note.text.clone()));
+        all.push(crash.text());
         Some(all.join(" "))
     }
 }
@@ -221,14 +223,16 @@ impl TraceBuilder {
         let changed_badge =
             node.zip(details.badge).and_then(|(id, badge)| self.update_badge(id, badge));
         let chained = self.records.last().map_or(0, |record| record.running_digest);
+        let caption = match details.crash {
+            Some(crash) => caption!("{} {crash}", details.caption),
+            None => details.caption,
+        };
         self.records.push(Record {
             time: step.time,
             kind,
             node,
-            text: match details.crash {
-                Some(crash) => format!("{} {crash}", details.caption),
-                None => details.caption,
-            },
+            text: caption.text(),
+            caption: Some(caption),
             cause: step.cause,
             previous_at_node,
             message: step.message,
@@ -247,7 +251,7 @@ impl TraceBuilder {
     /// leaves depend on earlier cuts. `cuts` are the connections that are cut after the step.
     pub(super) fn update_planned_cut(&mut self, step: &StepSummary<'_>, cuts: &[(NodeId, NodeId)]) {
         if let (StepKind::Fault(Fault::Cut(pairs)), Some(at)) = (&step.kind, step.intervention) {
-            self.interventions[at as usize].text = describe_cut(pairs, cuts, &self.cast);
+            self.interventions[at as usize].text = describe_cut(pairs, cuts, &self.cast).text();
         }
     }
 

@@ -50,12 +50,8 @@ impl<L: Lesson> Recorder<'_, L> {
             step.default_caption(cast, L::devices_by_node_kind(), cuts, title())
         });
         let crash = step.crashed.map(|id| {
-            let name = |id: NodeId| cast[id.index()].name.as_str();
-            let recipients: Vec<&str> = moment.sent().map(|it| name(it.name.to)).collect();
-            text::crashes_mid_step(
-                &cast[id.index()].machine(L::devices_by_node_kind()),
-                &recipients,
-            )
+            let recipients: Vec<NodeId> = moment.sent().map(|it| it.name.to).collect();
+            text::crashes_mid_step(id, &recipients, cast, L::devices_by_node_kind())
         });
         let mut notes = Vec::new();
         for (node, note) in moment.notes() {
@@ -65,10 +61,18 @@ impl<L: Lesson> Recorder<'_, L> {
                     self.builder.symbols.push(*symbol);
                 }
             }
-            let text = (const { L::WORDING.note_text })(lesson, world, note);
-            let text = text::as_intention(text, if crash.is_some() { sending_verbs } else { &[] });
+            let caption = (const { L::WORDING.note_text })(lesson, world, note);
+            let verbs = if crash.is_some() { sending_verbs } else { &[] };
+            let text = text::as_intention(caption.text(), verbs);
             let flag_label = flag.map(String::from);
-            notes.push(EventNote { node, fact_id: fact, text, flag_label, tone });
+            notes.push(EventNote {
+                node,
+                fact_id: fact,
+                caption: Some(caption),
+                text,
+                flag_label,
+                tone,
+            });
         }
         let changed = world
             .nodes()

@@ -6,7 +6,7 @@
 //! pattern.
 
 use crate::lesson::cuts::describe_cut;
-use crate::lesson::text;
+use crate::lesson::{Caption, text};
 use crate::run::digest::EventFacts;
 use crate::run::trace::{FaultIntervalKind, NodeInfo, RecordKind};
 use sim::fault::{Fault, MessageFault, MessageName};
@@ -124,14 +124,14 @@ impl<'m> StepSummary<'m> {
         devices: DevicesByNodeKind,
         cuts: &[(NodeId, NodeId)],
         title: Option<String>,
-    ) -> String {
-        let name = |id: NodeId| cast[id.index()].name.as_str();
+    ) -> Caption {
+        let name = |id: NodeId| text::node_name(id, cast);
         let why = match self.outcome {
             Outcome::TookEffect => None,
             Outcome::Lost(why) | Outcome::NoEffect(why) => Some(why),
         };
         match self.kind {
-            StepKind::Start => text::START.to_string(),
+            StepKind::Start => text::START.into(),
             StepKind::Deliver(from, to, label) => {
                 let title = title.as_deref().map(text::quote_title_if_needed);
                 let message = title.as_ref().map_or(label, |title| title as &dyn Display);

@@ -125,7 +125,7 @@ pub enum Note {
 }
 
 describe! {
-    impl Note as NoteKind {
+    impl Note as NoteKind with captions {
         Note::Reads(read, _) => fact("reads").begins(read).sending(&["asks"]),
             "The server asks the cache for the price with a Get.";
         Note::Bypasses(_) => fact("bypassed").flag("skips cache", Tone::Warn).sending(SENDS),

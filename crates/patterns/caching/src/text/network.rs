@@ -2,12 +2,12 @@
 
 use super::captions::name;
 use crate::Caching;
-use lesson::Moment;
+use lesson::{Caption, Moment, caption};
 
 /// Returns the caption of a loss or a message fault, unless its message has yet to be sent.
-pub(super) fn caption(now: &Moment<'_, Caching>) -> Option<String> {
+pub(super) fn caption(now: &Moment<'_, Caching>) -> Option<Caption> {
     let (envelope, fate) = pieces::disturbed_message(now)?;
     let from = name(envelope.name.from);
     let to = name(envelope.name.to);
-    Some(format!("“{}” from {from} to {to} {fate}.", envelope.message))
+    Some(caption!("“{}” from {from} to {to} {fate}.", envelope.message))
 }

@@ -7,27 +7,32 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Note, Price};
 use crate::engine::protocol::{cache, database};
 use crate::settings::OnWrite;
+use lesson::{Caption, caption};
 use sim::World;
 
 /// Returns the sentence for `note`.
-pub(crate) fn sentence(settings: &Caching, world: &World<Caching>, note: &Note) -> String {
+pub(crate) fn sentence(settings: &Caching, world: &World<Caching>, note: &Note) -> Caption {
     let ending = match *note {
         Note::Reads(..) if !settings.cache => {
-            return "The server asks the database for the price with a Query.".to_string();
+            return caption!("The server asks the database for the price with a Query.");
         }
-        Note::Writes(..) if deletes_early(settings) => ", and Delete to the cache at once",
-        Note::Shown(_, price, _) if world.history().stale_read.is_some() => staleness(world, price),
+        Note::Writes(..) if deletes_early(settings) => {
+            caption!(", and Delete to the cache at once")
+        }
+        Note::Shown(_, price, _) if world.history().stale_read.is_some() => {
+            staleness(world, price).into()
+        }
         Note::Shown(read, ..) => match world.history().reads.get(&read).and_then(|it| it.outcome) {
-            Some(Outcome::Shown { wait, .. }) => &format!(" after {wait}"),
-            _ => "",
+            Some(Outcome::Shown { wait, .. }) => caption!(" after {wait}"),
+            _ => Caption::EMPTY,
         },
-        Note::Stored(price, _) | Note::Updated(_, price) => staleness(world, price),
+        Note::Stored(price, _) | Note::Updated(_, price) => staleness(world, price).into(),
         Note::Saved(..) if cache(world).is_some_and(|it| it.entry.is_some()) => {
-            ". The cache's copy is now stale"
+            caption!(". The cache's copy is now stale")
         }
-        _ => "",
+        _ => Caption::EMPTY,
     };
-    [note.to_string().trim_end_matches('.'), ending, "."].concat()
+    note.caption().continued(ending)
 }
 
 fn deletes_early(settings: &Caching) -> bool {

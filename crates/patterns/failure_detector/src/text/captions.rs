@@ -1,19 +1,18 @@
 //! The caption of an event of the monitor and its services, and of any lost or delayed message.
 //! The sentences of the event's notes (`notes.rs`) follow the caption.
 
-use super::{message_name, silent, swim};
+use super::{message_name, service_name, silent, swim};
 use crate::engine::message::{
-    Command, GATEWAY, LinkQuality, MONITOR, Message, Note, ORCHESTRATOR, STANDBY, Site, Timer, name,
+    Command, GATEWAY, LinkQuality, MONITOR, Message, Note, ORCHESTRATOR, STANDBY, Site, Timer,
 };
 use crate::{Detector, FailureDetector};
-use lesson::Moment;
-use lesson::text::capitalize;
+use lesson::{Caption, Moment, caption};
 use sim::{Event, NodeId, Outcome};
 
 pub(super) type Now<'m> = Moment<'m, FailureDetector>;
 
 /// Returns the caption, or `None` if the shared one fits.
-pub(crate) fn caption(now: &Now) -> Option<String> {
+pub(crate) fn caption(now: &Now) -> Option<Caption> {
     let text = match (&now.step.event, now.step.applied.outcome) {
         (Some(Event::Command { node, command }), _) => request(now, *node, command),
         (None, Outcome::TookEffect) | (Some(Event::Deliver { .. }), Outcome::Lost(_)) => {
@@ -25,20 +24,20 @@ pub(crate) fn caption(now: &Now) -> Option<String> {
         (Some(Event::Timer { node, timer }), _) => timeout(now, *node, *timer)?,
         _ => return None,
     };
-    Some(capitalize(&text) + ".")
+    Some(text.sentence())
 }
 
 /// Returns a node's name inside a sentence.
-fn actor(now: &Now, id: NodeId) -> String {
+fn actor(now: &Now, id: NodeId) -> Caption {
     let role = match id {
-        _ if now.protocol.detector == Detector::Swim => return swim::member(id),
+        _ if now.protocol.detector == Detector::Swim => return swim::actor(id),
         MONITOR => "the monitor",
         GATEWAY => "the gateway",
         ORCHESTRATOR => "the orchestrator",
         STANDBY => "the standby",
-        service => return name(service),
+        service => return service_name(service),
     };
-    role.to_string()
+    Caption::node(id, role)
 }
 
 /// Returns a message's name inside a sentence.
@@ -63,15 +62,15 @@ fn is_collecting(now: &Now, who: NodeId) -> bool {
     now.world.node(who).monitor().is_some_and(|monitor| monitor.inbox.is_some())
 }
 
-fn request(now: &Now, who: NodeId, command: &Command) -> String {
+fn request(now: &Now, who: NodeId, command: &Command) -> Caption {
     let who = actor(now, who);
     if now.step.applied.outcome != Outcome::TookEffect {
-        return format!("{who} is not running, so it misses the request to {command}");
+        return caption!("{who} is not running, so it misses the request to {command}");
     }
     let is_idle =
         |note: &Note| matches!(note, Note::Idle | Note::Swim(crate::engine::swim::Note::Idle));
     if now.notes().any(|(_, note)| is_idle(note)) {
-        return format!("{who} is asked to {command}");
+        return caption!("{who} is asked to {command}");
     }
     who + match command {
         Command::Stop => " crashes",
@@ -85,79 +84,85 @@ fn request(now: &Now, who: NodeId, command: &Command) -> String {
     }
 }
 
-fn delivery(now: &Now, from: NodeId, to: NodeId, message: &Message) -> String {
+fn delivery(now: &Now, from: NodeId, to: NodeId, message: &Message) -> Caption {
     let has_notes = now.notes().next().is_some();
     let is_heard = now.notes().any(|(_, note)| matches!(note, Note::Heard { .. }));
     let is_ignored = !has_notes && now.sent().next().is_none() && !now.crashed_mid_step();
-    let receives = [" receives ", label(message), " from "].concat();
+    let receives = || caption!(" receives {} from ", label(message));
     let (verb, object, rest) = match *message {
-        _ if is_collecting(now, to) => (&*receives, from, ", but is paused and leaves it unread"),
+        _ if is_collecting(now, to) => (receives(), from, ", but is paused and leaves it unread"),
         Message::Heartbeat { .. } if !is_heard => {
-            (&*receives, from, ". It is a repeat or out of date, so it does not count")
+            (receives(), from, ". It is a repeat or out of date, so it does not count")
         }
         Message::Heartbeat { number: 1, generation: 2.., .. } => {
-            (" hears a new instance of ", from, "")
+            (caption!(" hears a new instance of "), from, "")
         }
         Message::Route { .. } | Message::Ready { .. } if is_ignored => {
-            (&*receives, from, ", but has already carried out that order or a later one")
+            (receives(), from, ", but has already carried out that order or a later one")
         }
         Message::Route { service, to: Site::Standby, .. } if !has_notes => {
             let asks = if_sent(now, STANDBY, ", and asks the standby to serve its clients");
-            (" receives the order to fail over ", service, asks)
+            (caption!(" receives the order to fail over "), service, asks)
         }
-        Message::Routed { service, .. } => {
-            (" receives the gateway's confirmation of its order for the clients of ", service, "")
-        }
+        Message::Routed { service, .. } => (
+            caption!(" receives the gateway's confirmation of its order for the clients of "),
+            service,
+            "",
+        ),
         Message::Replace { service, .. } => {
             let sends = if_sent(now, service, ", and sends it Start");
-            (" receives the order to replace ", service, sends)
+            (caption!(" receives the order to replace "), service, sends)
         }
         Message::Start { .. } if !has_notes => {
-            (&*receives, from, ", but already has the instance that was asked for")
+            (receives(), from, ", but already has the instance that was asked for")
         }
-        Message::Started { .. } => (" hears from ", from, " that its instance has started"),
-        _ => (&*receives, from, ""),
+        Message::Started { .. } => {
+            (caption!(" hears from "), from, " that its instance has started")
+        }
+        _ => (receives(), from, ""),
     };
-    [&actor(now, to), verb, &actor(now, object), rest].concat()
+    caption!("{}{verb}{}{rest}", actor(now, to), actor(now, object))
 }
 
-fn timeout(now: &Now, who: NodeId, timer: Timer) -> Option<String> {
+fn timeout(now: &Now, who: NodeId, timer: Timer) -> Option<Caption> {
     let beats = if_sent(now, MONITOR, " and sends a heartbeat");
-    let rest: &[&str] = match timer {
-        _ if is_collecting(now, who) => &[" is paused, so it does not notice that a timer expires"],
-        Timer::Beat if beats.is_empty() => &[" is due to send a heartbeat"],
-        Timer::Beat => &[" sends a heartbeat to the monitor, to show that it is alive"],
-        Timer::Started => &[" has finished starting", beats],
-        Timer::Awake => &[" ends its pause", beats],
-        Timer::Fail => &[" crashes"],
+    let rest = match timer {
+        _ if is_collecting(now, who) => {
+            caption!(" is paused, so it does not notice that a timer expires")
+        }
+        Timer::Beat if beats.is_empty() => caption!(" is due to send a heartbeat"),
+        Timer::Beat => caption!(" sends a heartbeat to the monitor, to show that it is alive"),
+        Timer::Started => caption!(" has finished starting{beats}"),
+        Timer::Awake => caption!(" ends its pause{beats}"),
+        Timer::Fail => caption!(" crashes"),
         Timer::Alert(service) | Timer::Convict(service) => return Some(silence(now, service)),
-        Timer::Retell(service) => &[
-            " has not seen ",
-            &name(service),
-            " return to normal, so it is time to repeat the orders",
-        ],
+        Timer::Retell(service) => caption!(
+            " has not seen {} return to normal, so it is time to repeat the orders",
+            service_name(service)
+        ),
         Timer::Reconcile(service) => {
-            &[" checks on ", &name(service), if_sent(now, service, " and sends it Start again")]
+            let sends = if_sent(now, service, " and sends it Start again");
+            caption!(" checks on {}{sends}", service_name(service))
         }
         Timer::Swim(_) => return None,
     };
-    Some(actor(now, who) + &rest.concat())
+    Some(actor(now, who) + rest)
 }
 
-fn silence(now: &Now, watched: NodeId) -> String {
+fn silence(now: &Now, watched: NodeId) -> Caption {
     match now.notes().next().map(|(_, note)| note) {
         Some(
             Note::Alerted { service, silence, since }
             | Note::Suspected { service, silence, since, .. },
         ) => silent(*service, *silence, *since),
-        _ => ["the monitor checks on ", &name(watched)].concat(),
+        _ => caption!("the monitor checks on {}", service_name(watched)),
     }
 }
 
 /// Describes the loss of a message, or a fault of one that has been sent.
-fn mishap(now: &Now) -> Option<String> {
+fn mishap(now: &Now) -> Option<Caption> {
     let (flight, fate) = pieces::disturbed_message(now)?;
     let from = actor(now, flight.name.from);
     let to = actor(now, flight.name.to);
-    Some([label(&flight.message), " from ", &from, " to ", &to, " ", &fate].concat())
+    Some(caption!("{} from {from} to {to} {fate}", label(&flight.message)))
 }

@@ -5,7 +5,7 @@ use super::swim;
 use crate::engine::message::{
     Command, LinkQuality, Message, SilenceStart, Site, Timer, code, name,
 };
-use lesson::group_digits;
+use lesson::{Caption, caption, group_digits};
 use pieces::{MessageKind, answer, describe, question, request};
 use sim::{NodeId, Span};
 use std::fmt;
@@ -110,10 +110,14 @@ impl fmt::Display for Command {
 }
 
 /// Formats a phrase such as "Service 1 has been silent for 1.56 s".
-pub(crate) fn silent(service: NodeId, silence: Span, since: SilenceStart) -> String {
+pub(crate) fn silent(service: NodeId, silence: Span, since: SilenceStart) -> Caption {
     match since {
-        SilenceStart::Heard => format!("{} has been silent for {silence}", name(service)),
-        SilenceStart::Due => format!("The first heartbeat of {} is {silence} late", name(service)),
+        SilenceStart::Heard => {
+            caption!("{} has been silent for {silence}", super::service_name(service))
+        }
+        SilenceStart::Due => {
+            caption!("The first heartbeat of {} is {silence} late", super::service_name(service))
+        }
     }
 }
 

@@ -27,10 +27,17 @@ pub(crate) use notes::note;
 pub(crate) use settings::*;
 
 use crate::FailureDetector;
-use lesson::Wording;
+use crate::engine::message::name;
+use lesson::{Caption, Wording};
+use sim::NodeId;
 
 pub(crate) const WORDING: Wording<FailureDetector> = Wording {
     caption,
     note_text: note,
     message_title: |_, _, message| Some(message_title(message)),
 };
+
+/// Returns the name of a service in a caption.
+fn service_name(id: NodeId) -> Caption {
+    Caption::node(id, name(id))
+}

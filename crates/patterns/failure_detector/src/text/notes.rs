@@ -5,10 +5,10 @@
 use crate::engine::message::{GapHandling, Level, LinkQuality, MONITOR, Note, Site, name};
 use crate::engine::monitor::Recovered;
 use crate::scene::seconds;
-use crate::text::card;
+use crate::text::{card, service_name};
 use crate::{FailureDetector, Model};
-use lesson::Tone;
 use lesson::kit::words::pluralize;
+use lesson::{Caption, Tone, caption};
 use pieces::{NoteKind, describe, fact};
 use sim::World;
 
@@ -17,15 +17,17 @@ pub(crate) fn note(
     detector: &FailureDetector,
     world: &World<FailureDetector>,
     note: &Note,
-) -> String {
+) -> Caption {
     let tenths = match note {
         Note::Alerted { .. } => detector.alert,
         Note::Suspected { .. } if detector.model.is_graded() => detector.phi,
-        Note::Suspected { .. } => return format!("The timeout expires, so {note}"),
-        _ => return heartbeat(detector, world, note).unwrap_or_else(|| note.to_string()),
+        Note::Suspected { .. } => return caption!("The timeout expires, so {}", note.caption()),
+        _ => return heartbeat(detector, world, note).unwrap_or_else(|| note.caption()),
     };
-    let level = format!("{}.{}", tenths / 10, tenths % 10);
-    format!("φ reaches {}, so {note}", level.strip_suffix(".0").unwrap_or(&level))
+    match (tenths / 10, tenths % 10) {
+        (whole, 0) => caption!("φ reaches {whole}, so {}", note.caption()),
+        (whole, tenth) => caption!("φ reaches {whole}.{tenth}, so {}", note.caption()),
+    }
 }
 
 /// Says what the monitor makes of a heartbeat. Returns `None` for one of a backlog, because a step
@@ -34,29 +36,38 @@ fn heartbeat(
     detector: &FailureDetector,
     world: &World<FailureDetector>,
     note: &Note,
-) -> Option<String> {
+) -> Option<Caption> {
     let Note::Heard { service, gap, learning, newest, was } = note else { return None };
     let monitor = world.node(MONITOR).monitor()?;
     let watch = monitor.watches.get(service).filter(|watch| watch.newest == *newest)?;
     let is_replacing = monitor.cases.get(service).is_some_and(|it| it.back == Recovered::No);
     let limit = || seconds(detector.crossing(&watch.gaps, detector.acting_threshold()));
     let it = if *was == Level::Alerted { "It ends the alert, " } else { "It " };
-    let pieces: &[&str] = match learning {
+    Some(match learning {
         GapHandling::Asleep => return None,
         GapHandling::Learns if gap.0 == 0 => return None,
-        _ if is_replacing => &["That is too late, because it has already ordered a restart."],
-        _ if detector.model == Model::Timeout => &["The timeout of ", &limit(), " starts again."],
-        GapHandling::Invents => &["With no gap measured yet, it allows ", &limit(), " of silence."],
-        GapHandling::Outage => &["The gap, ", &seconds(*gap), ", counts as an outage."],
-        GapHandling::Learns => {
-            &[it, "learns the gap, ", &seconds(*gap), ", and now allows ", &limit(), " of silence."]
+        _ if is_replacing => {
+            caption!("That is too late, because it has already ordered a restart.")
         }
-    };
-    Some(pieces.concat())
+        _ if detector.model == Model::Timeout => {
+            caption!("The timeout of {} starts again.", limit())
+        }
+        GapHandling::Invents => {
+            caption!("With no gap measured yet, it allows {} of silence.", limit())
+        }
+        GapHandling::Outage => caption!("The gap, {}, counts as an outage.", seconds(*gap)),
+        GapHandling::Learns => {
+            caption!(
+                "{it}learns the gap, {}, and now allows {} of silence.",
+                seconds(*gap),
+                limit()
+            )
+        }
+    })
 }
 
 describe! {
-    impl Note as NoteKind {
+    impl Note as NoteKind with captions {
         Note::Wanted { services } => fact("wants-services"),
             "The orchestrator keeps {} running.", pluralize(services, "service");
         Note::Started { generation } => fact("runs"), "It now runs as instance {generation}.";
@@ -73,13 +84,13 @@ describe! {
             "Some of its heartbeats take much longer to arrive.";
         Note::Idle => fact("no-effect"), "That changes nothing.";
         Note::Heard { service, learning, was, .. } => fact(heard_id(learning, was)),
-            "{}'s silence ends.", name(service);
+            "{}'s silence ends.", service_name(service);
         Note::Alerted { service, .. } =>
             fact("alerts").flag(format!("{} late", name(service)), Tone::Plain),
-            "{}'s silence triggers the monitor's alert.", name(service);
+            "{}'s silence triggers the monitor's alert.", service_name(service);
         Note::Suspected { service, .. } =>
             fact("suspects").flag(card::suspected(service), Tone::Plain),
-            "{} counts as dead.", name(service);
+            "{} counts as dead.", service_name(service);
         Note::Slept { span } => fact("was-paused").flag("was paused", Tone::Plain),
             "A timer is late, so the monitor was paused. It discounts {span} of silence.";
         Note::SetBack { span } => fact("clock-was-set"),
@@ -89,17 +100,17 @@ describe! {
         Note::Orders { to: Site::Standby, .. } => fact("orders-failover").sending(&["orders"]),
             "The monitor orders both failover and restart.";
         Note::Orders { service, to: Site::Own, .. } => fact("orders-failback").sending(&["orders"]),
-            "It orders the clients back to {}.", name(service);
+            "It orders the clients back to {}.", service_name(service);
         Note::Ready { service } => fact("standby-ready").sending(&["replies"]),
-            "It replies that it is ready for the clients of {}.", name(service);
+            "It replies that it is ready for the clients of {}.", service_name(service);
         Note::Moved { service, to: Site::Standby } =>
             fact("failover").flag(card::moved(service), Tone::Plain),
-            "It now routes the clients of {} to the standby.", name(service);
+            "It now routes the clients of {} to the standby.", service_name(service);
         Note::Moved { service, to: Site::Own } =>
             fact("failback").flag(format!("{} is back", name(service)), Tone::Plain),
-            "It routes the clients back to {}.", name(service);
+            "It routes the clients back to {}.", service_name(service);
         Note::Wants { .. } => fact("wants-instance"), "That asks for a fresh copy of the service.";
-        Note::Swim(ref note) => note.describe(), "{note}";
+        Note::Swim(ref note) => note.describe(), "{}", note.caption();
     }
 }
 

@@ -319,7 +319,8 @@ fn command_captions_describe_their_effect() {
     let all: Vec<&str> = trace.records.iter().map(|record| record.text.as_str()).collect();
     assert!(all.contains(&"All prices on Feed B fall by 8%."), "{all:?}");
     let manager = trace.name(trace.node_by_code("M").expect("the manager"));
-    let [one, other] = ["a", "b"].map(|why| command_issued(manager, &Command::Ask, Some(why)));
+    let issued = |why| command_issued(manager.to_string().into(), &Command::Ask, Some(why)).text();
+    let [one, other] = ["a", "b"].map(issued);
     let has_no_effect = |text: &&&str| text.starts_with(common_prefix(&one, &other));
     assert_eq!(all.iter().filter(has_no_effect).count(), 1, "{all:?}");
 }

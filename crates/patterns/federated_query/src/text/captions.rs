@@ -8,25 +8,20 @@ use crate::engine::cast::{ENGINE, MANAGER, Node};
 use crate::engine::message::{Command, Message, Note, SubId, Timer};
 use crate::engine::query_engine::SubQueryRun;
 use crate::engine::split::Request;
-use lesson::kit::words::{capitalize, pluralize};
-use lesson::{Moment, Switch};
+use lesson::kit::words::pluralize;
+use lesson::{Caption, Moment, Switch, caption};
 use pieces::disturbed_message;
 use sim::{Event, NodeId, Outcome, World};
 
 type Now<'m> = Moment<'m, Federation>;
 
-/// Joins `pieces` into a sentence. It takes less code than a `format!` for each sentence.
-pub(super) fn sentence(pieces: &[&str]) -> String {
-    capitalize(&pieces.concat()) + "."
-}
-
 /// Returns the caption of an event, or `None` if the generic one will do.
-pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
+pub(crate) fn caption(now: &Now<'_>) -> Option<Caption> {
     let lesson = now.protocol;
     if let Some((sent, predicate)) = disturbed_message(now) {
         let to = actor(lesson, sent.name.to);
         let message = describe(lesson, sent.name.from, &sent.message);
-        return Some(sentence(&["On its way to ", &to, ", ", &message, " ", &predicate]));
+        return Some(caption!("On its way to {to}, {message} {predicate}").sentence());
     }
     match now.step.event.as_ref().filter(|_| now.step.applied.outcome == Outcome::TookEffect)? {
         Event::Start if lesson.centralised == Switch::On => Some(timeout(now, ENGINE, Timer::Copy)),
@@ -38,10 +33,10 @@ pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
 }
 
 /// Returns the name of a node inside a sentence, such as "Feed B's replica".
-pub(super) fn actor(lesson: &Federation, id: NodeId) -> String {
+pub(super) fn actor(lesson: &Federation, id: NodeId) -> Caption {
     let source = lesson.source_name(lesson.source_of(id));
     let owner = if source.ends_with('s') { "' " } else { "'s " };
-    match (id, lesson.replica_of(id)) {
+    let name = match (id, lesson.replica_of(id)) {
         (MANAGER, _) => "the manager".to_string(),
         (ENGINE, _) if lesson.centralised == Switch::On => "the central database".to_string(),
         (ENGINE, _) => "the engine".to_string(),
@@ -49,7 +44,13 @@ pub(super) fn actor(lesson: &Federation, id: NodeId) -> String {
         (_, 0) => source + owner + "primary",
         _ if lesson.replicas == 2 => source + owner + "replica",
         _ => lesson.node_in_sentence(id),
-    }
+    };
+    Caption::node(id, name)
+}
+
+/// Returns the name of a source, which its primary stands for.
+pub(super) fn source_name(lesson: &Federation, source: u8) -> Caption {
+    Caption::node(lesson.replica(source, 0), lesson.source_name(source))
 }
 
 /// Returns a sub-query of a running query, or of the one that finished last.
@@ -66,68 +67,69 @@ pub(super) fn table_of(request: &Request) -> &str {
 }
 
 /// Returns a noun phrase for a message.
-fn describe(lesson: &Federation, from: NodeId, message: &Message) -> String {
+fn describe(lesson: &Federation, from: NodeId, message: &Message) -> Caption {
     let (label, _) = capsule(lesson, message);
     let sender = actor(lesson, from);
-    let pieces: &[&str] = match message {
-        Message::Ask { .. } => &["a query"],
+    match message {
+        Message::Ask { .. } => caption!("a query"),
         Message::Query { id: SubId { query: 0, .. }, query, .. } => {
-            &["the request to copy its ", table_of(query)]
+            caption!("the request to copy its {}", table_of(query).to_string())
         }
-        Message::Query { .. } => &["the sub-query for ", &label],
-        Message::Rows { .. } => &["a reply from ", &sender],
-        Message::TooOld { .. } => &["a rejection (too old) from ", &sender],
-        Message::Answer(_) => &["a result"],
-        Message::Replicate { .. } => &["an update from the primary"],
-        Message::Sell { symbol, .. } => &["the order to sell ", symbol],
-        Message::Sold { .. } => &["the sale's confirmation"],
-    };
-    pieces.concat()
+        Message::Query { .. } => caption!("the sub-query for {label}"),
+        Message::Rows { .. } => caption!("a reply from {sender}"),
+        Message::TooOld { .. } => caption!("a rejection (too old) from {sender}"),
+        Message::Answer(_) => caption!("a result"),
+        Message::Replicate { .. } => caption!("an update from the primary"),
+        Message::Sell { symbol, .. } => caption!("the order to sell {symbol}"),
+        Message::Sold { .. } => caption!("the sale's confirmation"),
+    }
 }
 
-fn arrival(now: &Now<'_>, from: NodeId, to: NodeId, message: &Message) -> String {
+fn arrival(now: &Now<'_>, from: NodeId, to: NodeId, message: &Message) -> Caption {
     let lesson = now.protocol;
     let receiver = actor(lesson, to);
     let has_notes = now.notes().next().is_some();
     let effect = match (message, now.world.node(to)) {
         (Message::Ask { .. }, _) if has_notes && lesson.centralised == Switch::On => {
-            return sentence(&["a query arrives"]);
+            return caption!("a query arrives").sentence();
         }
         (Message::Rows { .. }, _) => {
             let (rows, _) = capsule(lesson, message);
-            return sentence(&[&receiver, " receives ", &rows, " from ", &actor(lesson, from)]);
+            return caption!("{receiver} receives {rows} from {}", actor(lesson, from)).sentence();
         }
-        _ if has_notes || now.crashed_mid_step() => "",
+        _ if has_notes || now.crashed_mid_step() => Caption::EMPTY,
         (Message::Ask { number }, Node::Engine(engine)) if engine.running.contains_key(number) => {
-            " that is already running"
+            caption!(" that is already running")
         }
         (Message::Query { .. }, Node::Source(source)) if source.queue.is_empty() => {
-            " and starts to work on it"
+            caption!(" and starts to work on it")
         }
-        (Message::Ask { .. } | Message::Query { .. }, _) => ", which has to wait in the queue",
+        (Message::Ask { .. } | Message::Query { .. }, _) => {
+            caption!(", which has to wait in the queue")
+        }
         (Message::Replicate { as_of, .. }, Node::Source(source)) if source.as_of == *as_of => {
             let age = now.world.slot(to).clock.local(now.step.time).since(*as_of);
-            &[". Its data is now ", &short_duration(age), " old"].concat()
+            caption!(". Its data is now {} old", short_duration(age))
         }
-        (Message::Replicate { .. }, _) => ", but keeps its own, newer data",
-        (Message::Answer(_) | Message::Sold { .. }, _) => ", but no longer waits for it",
+        (Message::Replicate { .. }, _) => caption!(", but keeps its own, newer data"),
+        (Message::Answer(_) | Message::Sold { .. }, _) => caption!(", but no longer waits for it"),
         _ => match now.sent().next().map(|sent| &sent.message) {
             Some(Message::Sold { paid, .. }) => {
-                &[" and confirms the sale at ", &money(*paid), " a share"].concat()
+                caption!(" and confirms the sale at {} a share", money(*paid))
             }
-            _ => "",
+            _ => Caption::EMPTY,
         },
     };
-    sentence(&[&receiver, " receives ", &describe(lesson, from, message), effect])
+    caption!("{receiver} receives {}{effect}", describe(lesson, from, message)).sentence()
 }
 
-fn timeout(now: &Now<'_>, node: NodeId, timer: Timer) -> String {
+fn timeout(now: &Now<'_>, node: NodeId, timer: Timer) -> Caption {
     let lesson = now.protocol;
     let who = actor(lesson, node);
-    let wait = |verb, id: SubId| {
+    let wait = |verb: &'static str, id: SubId| {
         let attempt = sub_query(now.world, id).and_then(|sub| sub.attempts.get(id.attempt_index()));
-        let asked = attempt.map_or_else(|| "a source".to_string(), |it| actor(lesson, it.to));
-        sentence(&[&who, verb, &asked, &for_query(now.world, id)])
+        let asked = attempt.map_or_else(|| caption!("a source"), |it| actor(lesson, it.to));
+        caption!("{}{verb}{asked}{}", who.clone(), for_query(now.world, id)).sentence()
     };
     let predicate = match (timer, now.sent().next().map(|sent| &sent.message)) {
         (Timer::Timeout(id), _) => return wait(" times out waiting on ", id),
@@ -135,7 +137,7 @@ fn timeout(now: &Now<'_>, node: NodeId, timer: Timer) -> String {
         (Timer::Served, Some(reply)) => {
             let (rows, _) = capsule(lesson, reply);
             let engine = actor(lesson, ENGINE);
-            return sentence(&[&who, " finishes reading and sends ", &rows, " to ", &engine]);
+            return caption!("{who} finishes reading and sends {rows} to {engine}").sentence();
         }
         (Timer::Served, None) => " finishes reading",
         (Timer::Retry(_), Some(_)) => " has waited too long for a result, so she resends the query",
@@ -144,7 +146,7 @@ fn timeout(now: &Now<'_>, node: NodeId, timer: Timer) -> String {
         (Timer::Begin, None) => " is due to send a query",
         (Timer::Copy, Some(_)) => {
             let tables = pluralize(now.sent().count() as u64, "table");
-            return sentence(&[&who, " requests ", &tables, " to copy"]);
+            return caption!("{who} requests {tables} to copy").sentence();
         }
         (Timer::Copy, None) => " is due for a new copy",
         (Timer::Tick, Some(_))
@@ -159,14 +161,14 @@ fn timeout(now: &Now<'_>, node: NodeId, timer: Timer) -> String {
         (Timer::Tick, None) if has_new_prices(now) => " updates its prices",
         (Timer::Tick, None) => " has no new data",
     };
-    sentence(&[&who, predicate])
+    caption!("{who}{predicate}").sentence()
 }
 
 fn has_new_prices(now: &Now<'_>) -> bool {
     now.notes().any(|(_, note)| matches!(note, Note::Ticked { .. }))
 }
 
-fn action(now: &Now<'_>, node: NodeId, command: &Command) -> String {
+fn action(now: &Now<'_>, node: NodeId, command: &Command) -> Caption {
     let lesson = now.protocol;
     let predicate = match command {
         Command::Ask if now.sent().next().is_some() => " sends her query",
@@ -175,10 +177,10 @@ fn action(now: &Now<'_>, node: NodeId, command: &Command) -> String {
         Command::Sell(_) => " decides to trade on the result",
         Command::Tick(percent) if has_new_prices(now) => {
             let change = price_change(&lesson.node_name(node), *percent);
-            return sentence(&["all prices on ", &change]);
+            return caption!("all prices on {change}").sentence();
         }
         Command::Tick(_) => " is asked for new prices",
         Command::Speed(_) => " changes its speed",
     };
-    sentence(&[&actor(lesson, node), predicate])
+    caption!("{}{predicate}", actor(lesson, node)).sentence()
 }

@@ -2,7 +2,7 @@
 //! limit is reached. The diagram's flags ("too old") and the command labels ("Send the query") are
 //! here too.
 
-use super::captions::{actor, sentence, sub_query, table_of};
+use super::captions::{actor, source_name, sub_query, table_of};
 use super::{are, bytes, money, short_duration};
 use crate::engine::algorithm::Line;
 use crate::engine::answer::{Answer, Consistency};
@@ -10,7 +10,7 @@ use crate::engine::formats::Formats;
 use crate::engine::message::{Bound, Command, Message, Note, SubId, Timer, Why};
 use crate::{Execution, Federation};
 use lesson::kit::words::{english_list, pluralize};
-use lesson::{Switch, Tone};
+use lesson::{Caption, Switch, Tone, caption};
 use pieces::{MessageKind, NoteKind, answer, describe, fact, question, request};
 use sim::{Span, World};
 use std::fmt;
@@ -89,35 +89,32 @@ pub(crate) fn age_verb(lesson: &Federation) -> &'static str {
 
 impl fmt::Display for Answer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.describe("is", f)
+        f.write_str(&self.caption("is").text())
     }
 }
 
 impl Answer {
     /// Describes the result. `is` is the verb for the age of its data.
-    fn describe(&self, is: &str, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    fn caption(&self, is: &'static str) -> Caption {
         let rows = pluralize(self.rows.rows().len() as u64, "row");
-        write!(f, "Result {} has {rows}", self.number)?;
-        if let Some(total) = self.total {
-            write!(f, ", {} in all", money(total))?;
-        }
-        f.write_str(".")?;
+        let total = self.total.map(|total| caption!(", {} in all", money(total)));
+        let mut all = caption!("Result {} has {rows}{}.", self.number, total.unwrap_or_default());
         if !self.reads.is_empty() && self.is_complete() {
-            write!(f, " Its data {is} up to {} old.", short_duration(self.age()))?;
+            all = caption!("{all} Its data {is} up to {} old.", short_duration(self.age()));
         }
         if !self.missing.is_empty() {
             let missing = english_list(&self.names_of(&self.missing));
-            write!(f, " It is partial: {missing} {} missing.", are(&self.missing))?;
+            all = caption!("{all} It is partial: {missing} {} missing.", are(&self.missing));
         }
         if !self.stale.is_empty() {
-            f.write_str(" It is marked as stale.")?;
+            all = caption!("{all} It is marked as stale.");
         }
-        Ok(())
+        all
     }
 }
 
 describe! {
-    impl Note as NoteKind {
+    impl Note as NoteKind with captions {
         Note::Asked { op } => fact("asks").begins(op), "This is query {}.", op.number;
         Note::Planned { number, ref queried, ref pruned } => fact("plans"),
             "Query {number} needs {}{}.", if pruned.is_empty() { "" } else { "only " },
@@ -138,8 +135,9 @@ describe! {
             "It gives up on sub-query {id}.";
         Note::Answered { ref answer } =>
             fact("has-result").sending(&["returns"]).flag(answer_flag(answer), Tone::Plain),
-            "{answer}";
-        Note::Received { op, ref answer } => fact("receives-result").completes(op), "{answer}";
+            "{}", answer.caption("is");
+        Note::Received { op, ref answer } => fact("receives-result").completes(op),
+            "{}", answer.caption("is");
         Note::TooOld { bound: Bound { at: Some(_), .. }, .. } =>
             fact("rejects").flag("too old", Tone::Plain),
             "It rejects the sub-query, because it has no data from the requested moment yet.";
@@ -211,42 +209,44 @@ fn tick_kind(jump: i64) -> NoteKind {
     }
 }
 
-fn sale(shares: i64, symbol: &str, expected: i64, paid: i64) -> String {
+fn sale(shares: i64, symbol: &str, expected: i64, paid: i64) -> Caption {
+    let symbol = Caption::value(&symbol);
     let sold = match shares {
-        1 => format!("1 share of {symbol} is sold at {}", money(paid)),
-        _ => format!("{shares} shares of {symbol} are sold at {} each", money(paid)),
+        1 => caption!("1 share of {symbol} is sold at {}", money(paid)),
+        _ => caption!("{shares} shares of {symbol} are sold at {} each", money(paid)),
     };
     match (expected - paid) * shares {
-        0 => format!("{sold}, as expected."),
-        loss @ 1.. => format!("{sold}, {} less in all than expected.", money(loss)),
-        loss => format!("{sold}, {} more in all than expected.", money(-loss)),
+        0 => caption!("{sold}, as expected."),
+        loss @ 1.. => caption!("{sold}, {} less in all than expected.", money(loss)),
+        loss => caption!("{sold}, {} more in all than expected.", money(-loss)),
     }
 }
 
 /// Returns the sentence for a note. Unlike the note's `Display`, it uses source names instead of
 /// indices. A note that comes once for each source or table has only a few words.
-pub(crate) fn note(lesson: &Federation, world: &World<Federation>, note: &Note) -> String {
+pub(crate) fn note(lesson: &Federation, world: &World<Federation>, note: &Note) -> Caption {
     let is = age_verb(lesson);
     let is_central = lesson.centralised == Switch::On;
     match note {
-        Note::Planned { .. } if is_central => "The database reads its copy.".to_string(),
+        Note::Planned { .. } if is_central => caption!("The database reads its copy."),
         Note::Answered { answer } => returned(lesson, answer),
-        Note::Received { answer, .. } => fmt::from_fn(|f| answer.describe(is, f)).to_string(),
+        Note::Received { answer, .. } => answer.caption(is),
         // Query number 0 copies all tables to the engine, with one sub-query per table.
         Note::Sent { id: id @ SubId { query: 0, .. }, source, why: Why::First, .. } => {
-            let table = sub_query(world, *id).map_or("rows", |sub| table_of(&sub.query));
+            let table =
+                sub_query(world, *id).map_or("rows", |sub| table_of(&sub.query)).to_string();
             if lesson.execution == Execution::Sequential {
-                sentence(&["It requests ", table, " from ", &lesson.source_name(*source)])
+                caption!("It requests {table} from {}", source_name(lesson, *source)).sentence()
             } else if lesson.is_feed(*source) {
-                sentence(&[&lesson.source_name(*source), "'s ", table])
+                caption!("{}'s {table}", source_name(lesson, *source)).sentence().list_item()
             } else {
-                sentence(&[table])
+                caption!("{table}").sentence().list_item()
             }
         }
         Note::Sent { source, to, why, .. } => match why {
-            Why::First => sentence(&["It asks ", &lesson.source_name(*source)]),
-            Why::Hedged => sentence(&["It asks ", &actor(lesson, *to), " as well"]),
-            _ => sentence(&["It retries at ", &actor(lesson, *to)]),
+            Why::First => caption!("It asks {}", source_name(lesson, *source)).sentence(),
+            Why::Hedged => caption!("It asks {} as well", actor(lesson, *to)).sentence(),
+            _ => caption!("It retries at {}", actor(lesson, *to)).sentence(),
         },
         Note::RowsReceived { age, source, rows, .. } => {
             let unit = match lesson.formats {
@@ -254,27 +254,31 @@ pub(crate) fn note(lesson: &Federation, world: &World<Federation>, note: &Note) 
                 Formats::Changed => ". Cents count as dollars",
                 _ => ". Cents are converted",
             };
-            sentence(&["The data ", is, " ", &short_duration(*age), " old", unit])
+            caption!("The data {is} {} old{unit}", short_duration(*age)).sentence()
         }
         Note::CacheHit { source, age, .. } if is_central => {
             let knows_age =
                 [Line::TimeAtSource, Line::AgeOfData].into_iter().all(|it| lesson.is_enabled(it));
             let taken = if knows_age { ": " } else { ": taken to be " };
-            sentence(&[&lesson.short_source_name(*source), taken, &short_duration(*age), " old"])
+            caption!("{}{taken}{} old", lesson.short_source_name(*source), short_duration(*age))
+                .sentence()
         }
-        Note::CacheHit { source, .. } => sentence(&[&lesson.source_name(*source), ": cached"]),
+        Note::CacheHit { source, .. } => {
+            caption!("{}: cached", source_name(lesson, *source)).sentence()
+        }
         Note::Missing { id, source } => {
-            sentence(&["It gives up on ", &lesson.source_name(*source), &for_query(world, *id)])
+            caption!("It gives up on {}{}", source_name(lesson, *source), for_query(world, *id))
+                .sentence()
         }
         Note::Ticked { source, .. } => {
-            latest_price(lesson, world, *source).unwrap_or_else(|| note.to_string())
+            latest_price(lesson, world, *source).unwrap_or_else(|| note.caption())
         }
-        _ => note.to_string(),
+        _ => note.caption(),
     }
 }
 
 /// Says that the engine sends `answer` to the manager.
-fn returned(lesson: &Federation, answer: &Answer) -> String {
+fn returned(lesson: &Federation, answer: &Answer) -> Caption {
     // The notes about a cache or a copy leave room for only a few words.
     let has_room = lesson.centralised == Switch::Off && lesson.cache.is_none();
     if let (Consistency::Skewed(span), Some(total)) = (answer.consistency, answer.total)
@@ -283,13 +287,8 @@ fn returned(lesson: &Federation, answer: &Answer) -> String {
         && answer.stale.is_empty()
     {
         let skew = short_duration(span.max(Span::ms(1)));
-        return sentence(&[
-            "It returns ",
-            &money(total),
-            ", with prices ",
-            &skew,
-            " apart at most",
-        ]);
+        return caption!("It returns {}, with prices {skew} apart at most", money(total))
+            .sentence();
     }
     let opening = match (answer.missing.len(), answer.stale.len()) {
         (0, 0) if has_room && answer.reads.len() > 1 => "It combines the rows and returns ",
@@ -299,24 +298,26 @@ fn returned(lesson: &Federation, answer: &Answer) -> String {
         _ => "It returns a partial, stale result: ",
     };
     let rows = || pluralize(answer.rows.rows().len() as u64, "row");
-    sentence(&[opening, &answer.total.map_or_else(rows, money)])
+    caption!("{opening}{}", answer.total.map_or_else(rows, money)).sentence()
 }
 
 /// States the live price of the share that the scene shows for `feed`.
-fn latest_price(lesson: &Federation, world: &World<Federation>, feed: u8) -> Option<String> {
+fn latest_price(lesson: &Federation, world: &World<Federation>, feed: u8) -> Option<Caption> {
     let symbol = lesson.shown.get(usize::from(feed))?.as_deref()?;
     let primary = world.node(lesson.replica(feed, 0)).source()?;
     let cents = lesson.price(feed, symbol, &primary.ticks)?;
-    Some(sentence(&["The share ", symbol, " now trades at ", &money(cents)]))
+    Some(
+        caption!("The share {} now trades at {}", Caption::value(&symbol), money(cents)).sentence(),
+    )
 }
 
 /// Returns " for query 2" if several queries are open, and otherwise nothing.
-pub(super) fn for_query(world: &World<Federation>, id: SubId) -> String {
+pub(super) fn for_query(world: &World<Federation>, id: SubId) -> Caption {
     match id.query {
-        own if world.history().stats.open.keys().all(|open| *open == own) => String::new(),
+        own if world.history().stats.open.keys().all(|open| *open == own) => Caption::EMPTY,
         // Query number 0 copies all tables to the engine.
-        0 => " for the copy".to_string(),
-        number => format!(" for query {number}"),
+        0 => caption!(" for the copy"),
+        number => caption!(" for query {number}"),
     }
 }
 

@@ -4,68 +4,68 @@ use super::network;
 use crate::Idempotency;
 use crate::engine::message::{Answer, Message, Note, Pay, Timer};
 use crate::engine::protocol::{ANA, CROWD, SERVICE, WAREHOUSE};
-use lesson::Moment;
-use lesson::text::capitalize;
+use lesson::{Caption, Moment, caption};
 use sim::{Event, Fault, NodeId, Outcome};
 
 type Now<'m> = Moment<'m, Idempotency>;
 
 /// Returns the caption of an event, or `None` if the shared one fits. The captions of commands and
 /// faults do not depend on the settings, because they identify a script when runs are compared.
-pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
+pub(crate) fn caption(now: &Now<'_>) -> Option<Caption> {
     let clause = match (&now.step.event, now.step.applied.outcome) {
         (None, Outcome::TookEffect) | (Some(Event::Deliver { .. }), Outcome::Lost(_)) => {
             return network::caption(now);
         }
         (Some(Event::Command { node, command }), Outcome::Lost(_)) => {
-            format!("{} is not running, so it cannot {command}", name(*node))
+            caption!("{} is not running, so it cannot {command}", name(*node))
         }
         (Some(event), Outcome::TookEffect) => clause(now, event)?,
         _ => return None,
     };
-    Some(capitalize(&clause) + ".")
+    Some(clause.sentence())
 }
 
-fn clause(now: &Now<'_>, event: &Event<Idempotency>) -> Option<String> {
+fn clause(now: &Now<'_>, event: &Event<Idempotency>) -> Option<Caption> {
     Some(match *event {
-        Event::Start => "the payment service waits for its first request".into(),
-        Event::Command { command: Pay::Once, .. } => "Ana starts a purchase on her phone".into(),
-        Event::Command { .. } => "Ana's phone starts many purchases at once".into(),
+        Event::Start => caption!("the payment service waits for its first request"),
+        Event::Command { command: Pay::Once, .. } => caption!("Ana starts a purchase on her phone"),
+        Event::Command { .. } => caption!("Ana's phone starts many purchases at once"),
         Event::Deliver { from, to, message } => arrival(now, from, to, message),
         Event::Timer { timer: Timer::Work(_) | Timer::SaveKey(_), .. }
             if now.crashed_mid_step() =>
         {
-            "the payment is almost done".into()
+            caption!("the payment is almost done")
         }
-        Event::Timer { timer: Timer::Rush, .. } => "the crowd of other customers pays".into(),
-        Event::Timer { node, timer } => [actor(node), timer_action(now, timer)?].join(" "),
+        Event::Timer { timer: Timer::Rush, .. } => caption!("the crowd of other customers pays"),
+        Event::Timer { node, timer } => caption!("{} {}", actor(node), timer_action(now, timer)?),
         Event::Fault(Fault::Restart(SERVICE)) => {
-            "the payment service restarts with its database, but with an empty memory".into()
+            caption!("the payment service restarts with its database, but with an empty memory")
         }
         _ => return None,
     })
 }
 
 /// Returns the name of a node inside a sentence.
-pub(super) fn name(node: NodeId) -> &'static str {
-    match node {
+pub(super) fn name(node: NodeId) -> Caption {
+    let name = match node {
         ANA => "Ana's phone",
         SERVICE => "the payment service",
         WAREHOUSE => "the warehouse",
         _ => "the crowd",
-    }
+    };
+    Caption::node(node, name)
 }
 
-fn actor(node: NodeId) -> &'static str {
-    if node == CROWD { "a phone in the crowd" } else { name(node) }
+fn actor(node: NodeId) -> Caption {
+    if node == CROWD { Caption::node(node, "a phone in the crowd") } else { name(node) }
 }
 
-fn arrival(now: &Now<'_>, from: NodeId, to: NodeId, message: Message) -> String {
+fn arrival(now: &Now<'_>, from: NodeId, to: NodeId, message: Message) -> Caption {
     let title = match message {
-        Message::Charge(request) if request.attempt > 1 => "a retry",
-        Message::OrderPaid(_) => message.title(),
-        Message::Ack(_) => "an ACK",
-        _ => &format!("“{}”", message.title()),
+        Message::Charge(request) if request.attempt > 1 => caption!("a retry"),
+        Message::OrderPaid(_) => message.title().into(),
+        Message::Ack(_) => caption!("an ACK"),
+        _ => caption!("“{}”", message.title()),
     };
     let effect = match message {
         Message::Reply(_, Answer::InProgress | Answer::Busy) => {
@@ -75,7 +75,7 @@ fn arrival(now: &Now<'_>, from: NodeId, to: NodeId, message: Message) -> String 
         Message::Ack(_) => ". That OrderPaid is delivered, so it need not be sent again",
         _ => "",
     };
-    format!("{} receives {title} from {}{effect}", actor(to), name(from))
+    caption!("{} receives {title} from {}{effect}", actor(to), name(from))
 }
 
 fn timer_action(now: &Now<'_>, timer: Timer) -> Option<&'static str> {

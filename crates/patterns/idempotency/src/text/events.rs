@@ -52,7 +52,7 @@ impl Display for Pay {
 // The purchases of the other customers (the crowd) have no milestones, because all start in one
 // step.
 describe! {
-    impl Note as NoteKind {
+    impl Note as NoteKind with captions {
         Note::Pays(id) => fact("pays").begins(id).sending(SENDS),
             "The phone sends “Charge ${PRICE}” to the payment service.";
         Note::Rush(count) => fact("pays").sending(SENDS),
@@ -63,8 +63,8 @@ describe! {
         Note::Retries(_) => fact("retries").sending(&["retries"]), "It retries “Charge ${PRICE}”.";
         Note::GivesUp(_) => fact("gives-up").flag("gives up", Tone::Bad),
             "It gives up without knowing the result.";
-        Note::Confirmed(OpId { node: CROWD, .. }) => fact("confirmed"), "{CONFIRMED}";
-        Note::Confirmed(id) => fact("confirmed").completes(id), "{CONFIRMED}";
+        Note::Confirmed(OpId { node: CROWD, .. }) => fact("confirmed"), "{CONFIRMED}.";
+        Note::Confirmed(id) => fact("confirmed").completes(id), "{CONFIRMED}.";
         Note::Starts(_) => fact("starts"), "It starts to charge the card.";
         Note::Replays(key) => fact("replays").flag("known key", Tone::Good).sending(SENDS),
             "It finds key {key} in its database and sends the stored reply, charging nothing.";
@@ -87,4 +87,4 @@ describe! {
 
 const SENDS: &[&str] = &["sends"];
 const REPLIES: &[&str] = &["replies"];
-const CONFIRMED: &str = "It now knows that the payment went through.";
+const CONFIRMED: &str = "It now knows that the payment went through";

@@ -95,7 +95,7 @@ impl Display for Cause {
 }
 
 describe! {
-    impl Note as NoteKind {
+    impl Note as NoteKind with captions {
         Note(tx, Step::Queued) => fact("queued"),
             "{tx} must first wait for the reply to the previous statement.";
         Note(tx, Step::Skipped) => fact("skipped"),

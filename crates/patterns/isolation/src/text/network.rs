@@ -3,15 +3,15 @@
 use super::captions::statement_name;
 use crate::Isolation;
 use crate::engine::message::Message;
-use lesson::Moment;
+use lesson::{Caption, Moment, caption};
 
 /// Returns the caption of a loss or a message fault, unless its message has yet to be sent.
-pub(super) fn caption(now: &Moment<'_, Isolation>) -> Option<String> {
+pub(super) fn caption(now: &Moment<'_, Isolation>) -> Option<Caption> {
     let (envelope, fate) = pieces::disturbed_message(now)?;
     Some(match envelope.message {
         Message::Statement(id, statement) => {
-            format!("{}'s {} to the database {fate}.", id.tx, statement_name(statement))
+            caption!("{}'s {} to the database {fate}.", id.tx, statement_name(statement))
         }
-        Message::Reply(id, _) => format!("The database's reply to {} {fate}.", id.tx),
+        Message::Reply(id, _) => caption!("The database's reply to {} {fate}.", id.tx),
     })
 }

@@ -6,46 +6,60 @@ use crate::Isolation;
 use crate::engine::commands::Task;
 use crate::engine::message::Statement;
 use crate::engine::note::{Cause, End, Note, Step};
-use crate::engine::protocol::{ANA, BEN, clerk, database, name};
+use crate::engine::protocol::{ANA, BEN, clerk, database};
 use crate::engine::rows::Change;
-use sim::{NodeId, World};
+use lesson::{Caption, caption};
+use sim::World;
 
 /// Returns the sentence for `note`.
-pub(crate) fn sentence(world: &World<Isolation>, note: &Note) -> String {
+pub(crate) fn sentence(world: &World<Isolation>, note: &Note) -> Caption {
     let Note(tx, step) = *note;
     let has_written = || world.history().get(tx).is_some_and(|it| !it.writes.is_empty());
     match step {
-        Step::Ended(End::Committed) if has_written() => format!("It makes {tx}'s changes final."),
+        Step::Ended(End::Committed) if has_written() => caption!("It makes {tx}'s changes final."),
         Step::Ended(End::RolledBack) if has_written() => {
-            format!("It discards {tx}'s changes and frees the locks.")
+            caption!("It discards {tx}'s changes and frees the locks.")
         }
-        Step::Ended(End::Aborted(Cause::Restart)) => format!("It aborts {tx}'s open transaction."),
+        Step::Ended(End::Aborted(Cause::Restart)) => caption!("It aborts {tx}'s open transaction."),
         // The note of the abort follows, and names the transaction.
         Step::Doomed if !database(world).transactions.is_open(tx) => {
-            "It detects a conflict.".into()
+            caption!("It detects a conflict.")
         }
-        Step::Waits(..) => note.to_string(),
-        _ => with_pronoun(tx.clerk, with_statement(world, note)),
+        Step::Waits(..) => note.caption(),
+        _ => with_statement(world, note),
     }
 }
 
 /// Returns the sentence for `note`, with the statement that its clerk sends next.
-fn with_statement(world: &World<Isolation>, note: &Note) -> String {
-    let text = note.to_string();
-    let Some(statement) = sent_after(world, note).map(with_article) else { return text };
-    match *note {
-        Note(tx, Step::Continues) => format!("{tx} sends {statement} to the database."),
-        _ => format!("{}, then sends {statement}.", text.trim_end_matches('.')),
+fn with_statement(world: &World<Isolation>, note: &Note) -> Caption {
+    match (*note, sent_after(world, note).map(with_article)) {
+        (_, None) => with_pronoun(note, note.caption()),
+        (Note(tx, Step::Continues), Some(statement)) => {
+            with_pronoun(note, caption!("{tx} sends {statement} to the database."))
+        }
+        (_, Some(statement)) => {
+            with_pronoun(note, note.caption()).continued(caption!(", then sends {statement}"))
+        }
     }
 }
 
-/// Replaces the clerk's name at the start of `text`, because the caption has just said it.
-fn with_pronoun(clerk: NodeId, text: String) -> String {
-    let rest = text.strip_prefix(name(clerk)).filter(|rest| rest.starts_with(' '));
-    match (clerk, rest) {
-        (ANA, Some(rest)) => ["She", rest].concat(),
-        (BEN, Some(rest)) => ["He", rest].concat(),
-        _ => text,
+/// Replaces the clerk's name where the clerk is the subject, because the caption has just said it.
+fn with_pronoun(&Note(tx, step): &Note, sentence: Caption) -> Caption {
+    use Step::{
+        Begins, Continues, GaveUp, NextBoat, NothingToEnd, Queued, Retries, Saved, Saw, Sells,
+        Skipped, SoldOut, TimedOut,
+    };
+    let pronoun = match tx.clerk {
+        ANA => caption!("She"),
+        BEN => caption!("He"),
+        _ => return sentence,
+    };
+    match step {
+        Queued | Skipped | NothingToEnd | NextBoat | Begins | Continues | Saw(_) | Sells(_)
+        | SoldOut(..) | Saved(..) | Retries | GaveUp | TimedOut => {
+            sentence.with_name(tx.clerk, &pronoun)
+        }
+        _ => sentence,
     }
 }
 

@@ -7,31 +7,35 @@ use crate::engine::manager::{Manager, Phase};
 use crate::engine::message::{Command, Message, Timer};
 use crate::engine::note::Note;
 use crate::engine::protocol::Node;
-use lesson::Moment;
-use lesson::kit::words::{capitalize, pluralize};
+use lesson::kit::words::pluralize;
+use lesson::{Caption, Moment, caption};
 use pieces::disturbed_message;
 use sim::{Event, NodeId, Outcome, World};
 
 type Now<'m> = Moment<'m, LeaderFollower>;
 
 /// Returns the caption of an event, or `None` if the generic one will do.
-pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
+pub(crate) fn caption(now: &Now<'_>) -> Option<Caption> {
     if let Some((sent, predicate)) = disturbed_message(now) {
         let message = describe(now, sent.name.from, &sent.message);
-        return Some(format!("On its way to {}, {message} {predicate}.", actor(now, sent.name.to)));
+        return Some(caption!(
+            "On its way to {}, {message} {predicate}.",
+            actor(now, sent.name.to)
+        ));
     }
     let (node, predicate) = match (now.step.event.as_ref()?, now.step.applied.outcome) {
-        (Event::Deliver { from, to, message }, Outcome::TookEffect) => {
-            (to, format!("receives {}{}", describe(now, *from, message), effect(now, *to, message)))
-        }
+        (Event::Deliver { from, to, message }, Outcome::TookEffect) => (
+            to,
+            caption!("receives {}{}", describe(now, *from, message), effect(now, *to, message)),
+        ),
         (Event::Timer { node, timer }, Outcome::TookEffect) => (node, timeout(now, *timer)),
         (Event::Command { node, command }, Outcome::TookEffect) => (node, action(command)),
         (Event::Command { node, command }, Outcome::Lost(why) | Outcome::NoEffect(why)) => {
-            (node, format!("tries to {command}. It has no effect: {why}"))
+            (node, caption!("tries to {command}. It has no effect: {why}"))
         }
         _ => return None,
     };
-    Some(format!("{} {predicate}.", capitalize(&actor(now, *node))))
+    Some(caption!("{} {predicate}", actor(now, *node)).sentence())
 }
 
 /// Returns the name that the scene gives a node, such as "Leader A".
@@ -46,45 +50,50 @@ pub(super) fn title(world: &World<LeaderFollower>, id: NodeId) -> String {
     }
 }
 
+/// Returns the [title] of a node for a caption.
+pub(super) fn titled(world: &World<LeaderFollower>, id: NodeId) -> Caption {
+    Caption::node(id, title(world, id))
+}
+
 /// Returns the title of a node, without its role if this step changes that.
-fn actor(now: &Now<'_>, id: NodeId) -> String {
+fn actor(now: &Now<'_>, id: NodeId) -> Caption {
     let changes_role = now.notes().any(|(node, note)| {
         node == id && matches!(note, Note::Promoted { .. } | Note::SteppedDown { .. })
     });
-    if changes_role { name(id) } else { title(now.world, id) }
+    if changes_role { Caption::node(id, name(id)) } else { titled(now.world, id) }
 }
 
-fn action(command: &Command) -> String {
+fn action(command: &Command) -> Caption {
     match command {
-        Command::Save(address) => format!("saves {address}"),
-        Command::Reload(_) => "reloads the page".to_string(),
-        Command::Failover => "starts a failover".to_string(),
+        Command::Save(address) => caption!("saves {address}"),
+        Command::Reload(_) => caption!("reloads the page"),
+        Command::Failover => caption!("starts a failover"),
     }
 }
 
-fn timeout(now: &Now<'_>, timer: Timer) -> String {
+fn timeout(now: &Now<'_>, timer: Timer) -> Caption {
     let receivers: Vec<NodeId> = now.sent().map(|sent| sent.name.to).collect();
     let silent = match (timer, receivers.as_slice()) {
-        (Timer::GiveUp(_), _) => return "gets no answer in time".to_string(),
-        (Timer::FindLeader, []) => return "has no answer from the leader".to_string(),
+        (Timer::GiveUp(_), _) => return caption!("gets no answer in time"),
+        (Timer::FindLeader, []) => return caption!("has no answer from the leader"),
         (Timer::FindLeader, _) => {
-            return "had no answer, so the app asks the failover manager who leads".to_string();
+            return caption!("had no answer, so the app asks the failover manager who leads");
         }
-        (Timer::Resend, []) => return "checks for overdue ACKs".to_string(),
-        (Timer::Resend, [one]) => title(now.world, *one),
-        (Timer::Resend, several) => pluralize(several.len() as u64, "node"),
+        (Timer::Resend, []) => return caption!("checks for overdue ACKs"),
+        (Timer::Resend, [one]) => titled(now.world, *one),
+        (Timer::Resend, several) => pluralize(several.len() as u64, "node").into(),
     };
-    format!("still has no ACK from {silent}, so it resends its log")
+    caption!("still has no ACK from {silent}, so it resends its log")
 }
 
 /// Returns a noun phrase for a message.
-fn describe(now: &Now<'_>, from: NodeId, message: &Message) -> String {
-    let sender = title(now.world, from);
+fn describe(now: &Now<'_>, from: NodeId, message: &Message) -> Caption {
+    let sender = titled(now.world, from);
     let noun = match message {
-        Message::Replicate { .. } => return format!("a copy of {sender}’s log"),
-        Message::NewEpoch { epoch } => return format!("the announcement of epoch {epoch}"),
+        Message::Replicate { .. } => return caption!("a copy of {sender}’s log"),
+        Message::NewEpoch { epoch } => return caption!("the announcement of epoch {epoch}"),
         Message::NewLeader { leader, .. } => {
-            return format!("the news that {} leads", letter(*leader));
+            return caption!("the news that {} leads", letter(*leader));
         }
         Message::Write { .. } => "save",
         Message::Saved { .. } => "confirmation",
@@ -96,28 +105,28 @@ fn describe(now: &Now<'_>, from: NodeId, message: &Message) -> String {
         Message::Promote { .. } => "order to lead",
         Message::WhoLeads => "question about who leads",
     };
-    format!("{sender}’s {noun}")
+    caption!("{sender}’s {noun}")
 }
 
 /// Continues the caption of a delivery with the reply, or with the reason that there is none.
-fn effect(now: &Now<'_>, to: NodeId, message: &Message) -> String {
+fn effect(now: &Now<'_>, to: NodeId, message: &Message) -> Caption {
     let replies = || now.sent().map(|sent| &sent.message);
     let reads = replies().filter(|reply| matches!(reply, Message::Value { .. })).count();
     match (message, replies().next()) {
         (Message::Read { .. }, Some(Message::Value { address, .. })) => {
-            format!(" and replies with {address}")
+            caption!(" and replies with {address}")
         }
         (Message::NewEpoch { .. }, Some(Message::Report { end, .. })) => {
-            format!(" and reports that its log ends at {end}")
+            caption!(" and reports that its log ends at {end}")
         }
         (Message::Ack { .. }, Some(Message::Saved { .. })) => {
-            ". It now has enough ACKs, so it confirms the save".to_string()
+            caption!(". It now has enough ACKs, so it confirms the save")
         }
         (Message::Replicate { .. } | Message::Ack { .. }, _) if reads > 0 => {
-            format!(" and answers {}", pluralize(reads as u64, "waiting read"))
+            caption!(" and answers {}", pluralize(reads as u64, "waiting read"))
         }
-        _ if now.crashed_mid_step() || now.notes().next().is_some() => String::new(),
-        _ => quiet_effect(now.world.node(to), message).to_string(),
+        _ if now.crashed_mid_step() || now.notes().next().is_some() => Caption::EMPTY,
+        _ => quiet_effect(now.world.node(to), message).into(),
     }
 }
 

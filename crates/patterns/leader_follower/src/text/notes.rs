@@ -1,7 +1,7 @@
 //! The ids, flags and sentences of notes. The sentences follow an event's caption and give its
 //! effect.
 
-use super::captions::title;
+use super::captions::titled;
 use crate::LeaderFollower;
 use crate::engine::address::Address;
 use crate::engine::algorithm::Line;
@@ -10,65 +10,69 @@ use crate::engine::note::Note;
 use crate::engine::position::Position;
 use crate::engine::protocol::user;
 use crate::settings::Reads;
-use lesson::Tone;
 use lesson::kit::words::{english_list, pluralize};
+use lesson::{Caption, Tone, caption};
 use pieces::{NoteKind, describe, fact};
-use sim::World;
+use sim::{NodeId, World};
 
-/// Returns the sentence for a note: its `Display` text, with the scene's names of the nodes and
+/// Returns the sentence for a note: its plain caption, with the scene's names of the nodes and
 /// with what the settings and the state add.
-pub(crate) fn note(config: &LeaderFollower, world: &World<LeaderFollower>, note: &Note) -> String {
-    let plain = note.to_string();
+pub(crate) fn note(config: &LeaderFollower, world: &World<LeaderFollower>, note: &Note) -> Caption {
+    let plain = note.caption();
     let is_stale = || world.history().pages.last().is_some_and(|page| page.missed.is_some());
     let addition = match note {
         Note::Saving { leader: node, .. }
         | Note::Reloading { replica: node, .. }
         | Note::Chose { replica: node, .. } => {
-            return plain.replace(&name(*node), &title(world, *node));
+            return plain.with_name(*node, &titled(world, *node));
         }
         Note::Appended { position, .. } => {
             let detail = match config.reads {
                 // The first chapter has not yet said what a log is.
-                Reads::Any => " of all changes".to_string(),
+                Reads::Any => caption!(" of all changes"),
                 _ => place(config, *position),
             };
-            format!("{detail}, sends out copies, and {}", confirmation(config))
+            caption!("{detail}, sends out copies, and {}", confirmation(config))
         }
         Note::Applied { position, .. } => place(config, *position),
-        Note::Shown { .. } if is_stale() => ", from a log that lacks a saved change".to_string(),
+        Note::Shown { .. } if is_stale() => caption!(", from a log that lacks a saved change"),
         Note::Saved { op, .. } | Note::Shown { op, .. } if config.reads == Reads::Session => {
-            format!(", and its session is at {}", user(world, op.node).session)
+            caption!(", and its session is at {}", user(world, op.node).session)
         }
         _ => return plain,
     };
-    format!("{}{addition}.", plain.trim_end_matches('.'))
+    plain.continued(addition)
 }
 
 /// Returns " at position 2". It is left out where no read uses it, because the first chapter draws
 /// no positions, and after a failover, where it would make the sentence too long.
-fn place(config: &LeaderFollower, position: Position) -> String {
+fn place(config: &LeaderFollower, position: Position) -> Caption {
     if config.reads == Reads::Any || position.epoch > 1 {
-        return String::new();
+        return Caption::EMPTY;
     }
-    format!(" at {position}")
+    caption!(" at {position}")
 }
 
-fn confirmation(config: &LeaderFollower) -> String {
+fn confirmation(config: &LeaderFollower) -> Caption {
     if config.acks_needed() == 0 || config.off.intersects(Line::WaitForAcks.into()) {
-        return "confirms at once".to_string();
+        return caption!("confirms at once");
     }
-    format!("waits for {}", pluralize(config.acks_needed(), "ACK"))
+    caption!("waits for {}", pluralize(config.acks_needed(), "ACK"))
+}
+
+fn node(id: NodeId) -> Caption {
+    Caption::node(id, name(id))
 }
 
 describe! {
-    impl Note as NoteKind {
+    impl Note as NoteKind with captions {
         Note::Saving { op, leader, .. } => fact("saves").begins(op).sending(&["sends"]),
-            "The app sends the change to {}.", name(leader);
+            "The app sends the change to {}.", node(leader);
         Note::Saved { op, ref address, .. } =>
             fact("confirmed").completes(op).flag("saved", Tone::Plain),
             "The app reports that {address} is saved.";
         Note::Reloading { op, replica } => fact("reloads").begins(op).sending(&["sends"]),
-            "The app sends a read to {}.", name(replica);
+            "The app sends a read to {}.", node(replica);
         Note::Shown { op, ref address, .. } => fact("shown").completes(op),
             "The app shows {address}.";
         Note::SaveTimedOut { ref address } => fact("save-times-out").flag("no answer", Tone::Plain),
@@ -102,7 +106,7 @@ describe! {
             "It announces epoch {epoch}, the next leader’s number, and asks every node for its \
              position.";
         Note::Chose { replica, end } => fact("chooses").sending(&["promotes"]),
-            "It has enough reports and promotes {}, which is at {end}.", name(replica);
+            "It has enough reports and promotes {}, which is at {end}.", node(replica);
         Note::Interrupted { epoch } => fact("failover-interrupted"),
             "The crash interrupted the failover to epoch {epoch}, which it does not resume.";
         Note::NamesNoLeader { epoch } => fact("names-no-leader"),

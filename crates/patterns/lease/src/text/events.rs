@@ -3,7 +3,7 @@
 //! names in `text/names.rs`.
 
 use super::cards::wording;
-use super::names::{comparison, node, price};
+use super::names::{actor, comparison, node, price};
 use crate::engine::message::{Command, Loss, Message, Note, SHARES, Tenure, Timer, Why};
 use lesson::Tone;
 use pieces::{MessageKind, NoteKind, answer, describe, fact, question, request};
@@ -97,7 +97,7 @@ impl fmt::Display for Loss {
 }
 
 describe! {
-    impl Note as NoteKind {
+    impl Note as NoteKind with captions {
         Note::Holds { token, tenure: Tenure::New, left } =>
             fact("holds").flag(wording::token(token), Tone::Plain),
             "It holds the lease, token {token}, with {left} left on its own clock.";
@@ -108,22 +108,22 @@ describe! {
         Note::Lost { token, why } => fact("stops").flag("stops using it", Tone::Warn),
             "It stops using token {token}, because {why}.";
         Note::Denied { why: Why::Held(who) } => fact("denied"),
-            "It does not get the lease, because {} holds it.", node(who);
+            "It does not get the lease, because {} holds it.", actor(who);
         Note::Denied { why } => fact("denied"), "It does not get the lease, because {why}.";
         Note::Renewing { token } => fact("asks-to-renew").sending(&["asks"]),
             "It asks to renew its lease, token {token}.";
         Note::Granted { to, token } => fact("grants").sending(&["grants"]),
-            "It grants the lease to {}, with token {token}.", node(to);
+            "It grants the lease to {}, with token {token}.", actor(to);
         Note::Extended { to, token } => fact("renews"),
-            "It renews {}'s lease, token {token}, and restarts the countdown.", node(to);
+            "It renews {}'s lease, token {token}, and restarts the countdown.", actor(to);
         Note::Promised { to } => fact("promises").sending(&["promises"]),
-            "It promises the lease to {}.", node(to);
+            "It promises the lease to {}.", actor(to);
         Note::Refused { why, .. } => fact("rejects-request"), "It denies that, because {why}.";
         Note::RanOut { of } => fact("expired").flag("expired", Tone::Plain),
-            "{}'s lease has expired.", node(of);
-        Note::Freed { by } => fact("given-back"), "It frees {}'s lease.", node(by);
+            "{}'s lease has expired.", actor(of);
+        Note::Freed { by } => fact("given-back"), "It frees {}'s lease.", actor(by);
         Note::Back { holder: Some(holder), .. } => fact("restarts"),
-            "It reads from its disk that {} holds the lease.", node(holder);
+            "It reads from its disk that {} holds the lease.", actor(holder);
         Note::Back { holder: None, waits: Some(span) } => fact("restarts"),
             "It no longer knows which node holds the lease, so it grants nothing for {span}.";
         Note::Back { holder: None, waits: None } => fact("restarts"),
@@ -168,7 +168,7 @@ describe! {
         Note::Shown { price: is } => fact("shows-copy").sending(&["replies"]),
             "It replies with {} from its own copy.", price(is);
         Note::Asked { op, at } => fact("asks-for-price").begins(op).sending(&["asks"]),
-            "The trader asks {} for the price.", node(at);
+            "The trader asks {} for the price.", actor(at);
         Note::Traded { op, price: paid, .. } =>
             fact("trades").completes(op).flag(price(paid), Tone::Plain),
             "The trader buys {SHARES} shares at {}.", price(paid);

@@ -4,6 +4,7 @@
 
 use crate::Keeping;
 use crate::engine::message::Message;
+use lesson::Caption;
 use lesson::kit::names::named;
 use lesson::kit::words::dollars;
 use sim::NodeId;
@@ -11,6 +12,11 @@ use sim::NodeId;
 /// Returns a node's name: "Node A".
 pub(crate) fn node(id: NodeId) -> String {
     named("Node", id)
+}
+
+/// Returns the name of a [node] in a caption.
+pub(crate) fn actor(id: NodeId) -> Caption {
+    Caption::node(id, node(id))
 }
 
 /// Formats a price: "$1,250".

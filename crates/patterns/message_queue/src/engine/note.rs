@@ -36,7 +36,7 @@ pub(crate) fn op(order: Order) -> OpId {
 }
 
 describe! {
-    impl Note as NoteKind {
+    impl Note as NoteKind with captions {
         Note::Ordered(order) => fact("ordered").begins(op(order)).sending(SENDS),
             "The shop sends it to the broker as order {order}.";
         Note::Appended(order, partition) => fact("appended"),

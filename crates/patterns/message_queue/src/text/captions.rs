@@ -8,34 +8,33 @@ use crate::engine::commands::Command;
 use crate::engine::message::{Message, Order, PackerId, Timer};
 use crate::engine::packer::Stage;
 use crate::engine::protocol::{Cluster, Node, SHOP};
-use lesson::text::capitalize;
-use lesson::{Moment, pluralize};
+use lesson::{Caption, Moment, caption, pluralize};
 use sim::{Event, Fault, NodeId, Outcome};
 
 type Now<'m> = Moment<'m, MessageQueue>;
 
 /// Returns the caption of an event, or `None` if the shared one fits. The captions of commands and
 /// faults do not depend on the settings, because they identify a script when runs are compared.
-pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
+pub(crate) fn caption(now: &Now<'_>) -> Option<Caption> {
     let clause = match (&now.step.event, now.step.applied.outcome) {
         (None, Outcome::TookEffect) | (Some(Event::Deliver { .. }), Outcome::Lost(_)) => {
             return network::caption(now);
         }
         (Some(Event::Command { node, command }), Outcome::Lost(_)) => {
-            format!("{} is not running, so it cannot {command}", name(now, *node))
+            caption!("{} is not running, so it cannot {command}", name(now, *node))
         }
         (Some(event), Outcome::TookEffect) => clause(now, event)?,
         _ => return None,
     };
-    Some(capitalize(&clause) + ".")
+    Some(clause.sentence())
 }
 
-fn clause(now: &Now<'_>, event: &Event<MessageQueue>) -> Option<String> {
+fn clause(now: &Now<'_>, event: &Event<MessageQueue>) -> Option<Caption> {
     Some(match *event {
-        Event::Start => "the shop waits for its first order".into(),
+        Event::Start => caption!("the shop waits for its first order"),
         Event::Command { command, .. } => request(command),
         Event::Deliver { from, to, message } => {
-            format!("{} receives {}", name(now, to), arrival(now, from, to, message))
+            caption!("{} receives {}", name(now, to), arrival(now, from, to, message))
         }
         Event::Timer { node, timer } => timer_fires(now, node, timer),
         Event::Fault(Fault::Restart(node)) => name(now, node) + restart(now.world.node(node)),
@@ -44,12 +43,12 @@ fn clause(now: &Now<'_>, event: &Event<MessageQueue>) -> Option<String> {
 }
 
 /// Returns the name of a node inside a sentence.
-pub(super) fn name(now: &Now<'_>, node: NodeId) -> String {
+pub(super) fn name(now: &Now<'_>, node: NodeId) -> Caption {
     match now.world.node(node) {
-        Node::Shop(_) => "the shop".into(),
-        Node::Broker(_) => "the broker".into(),
-        Node::Packer(_) => now.protocol.packer_at(node).to_string(),
-        Node::Dock(_) => "the dock".into(),
+        Node::Shop(_) => Caption::node(node, "the shop"),
+        Node::Broker(_) => Caption::node(node, "the broker"),
+        Node::Packer(_) => Caption::node(node, now.protocol.packer_at(node).to_string()),
+        Node::Dock(_) => Caption::node(node, "the dock"),
     }
 }
 
@@ -57,13 +56,13 @@ fn has_notes(now: &Now<'_>) -> bool {
     now.notes().next().is_some()
 }
 
-fn request(command: Command) -> String {
+fn request(command: Command) -> Caption {
     match command {
-        Command::Order(customer) => [customer.name(), " places an order"].concat(),
+        Command::Order(customer) => caption!("{} places an order", customer.name()),
         Command::Poison(customer) => {
-            [customer.name(), " places an order with a bad address"].concat()
+            caption!("{} places an order with a bad address", customer.name())
         }
-        Command::Rush(count) => format!("the shop takes these {count} orders at once"),
+        Command::Rush(count) => caption!("the shop takes these {count} orders at once"),
     }
 }
 
@@ -77,7 +76,7 @@ fn restart(node: &Node) -> &'static str {
 }
 
 /// Returns the message that has arrived, followed by its effect unless a note tells that.
-fn arrival(now: &Now<'_>, from: NodeId, to: NodeId, message: Message) -> String {
+fn arrival(now: &Now<'_>, from: NodeId, to: NodeId, message: Message) -> Caption {
     let effect = match (now.world.node(to), message) {
         (Node::Broker(broker), Message::Order(order)) => {
             return order_at_broker(now, broker, order);
@@ -85,39 +84,46 @@ fn arrival(now: &Now<'_>, from: NodeId, to: NodeId, message: Message) -> String 
         (Node::Broker(broker), _) => {
             return request_at_broker(now, broker, now.protocol.packer_at(from), message);
         }
-        _ if has_notes(now) => String::new(),
+        _ if has_notes(now) => Caption::EMPTY,
         (_, Message::Stored(count)) => {
-            format!(", which confirms {} so far", pluralize(count, "order"))
+            caption!(", which confirms {} so far", pluralize(count, "order"))
         }
         (_, Message::Ship { .. }) => {
-            ", but that request is repeated or old, so nothing ships".into()
+            caption!(", but that request is repeated or old, so nothing ships")
         }
         _ => effect_at_packer(now, to, message),
     };
-    let title = message.order().map_or_else(|| format!("“{message}”"), |it| format!("order {it}"));
-    format!("{title} from {}{effect}", name(now, from))
+    let title =
+        message.order().map_or_else(|| caption!("“{message}”"), |it| caption!("order {it}"));
+    caption!("{title} from {}{effect}", name(now, from))
 }
 
-fn order_at_broker(now: &Now<'_>, broker: &Broker, order: Order) -> String {
+fn order_at_broker(now: &Now<'_>, broker: &Broker, order: Order) -> Caption {
     let effect = if order.number > broker.appended() {
-        ", but does not store it, because an earlier order is missing"
+        caption!(", but does not store it, because an earlier order is missing")
     } else if !has_notes(now) {
-        " again, and does not store it a second time"
+        caption!(" again, and does not store it a second time")
     } else if let Some(record) = now.sent().find(|it| it.message.order() == Some(order)) {
-        &format!(" and sends {} a copy", name(now, record.name.to))
+        caption!(" and sends {} a copy", name(now, record.name.to))
     } else {
-        " from the shop"
+        caption!(" from the shop")
     };
-    format!("order {order}{effect}")
+    caption!("order {order}{effect}")
 }
 
-fn request_at_broker(now: &Now<'_>, broker: &Broker, packer: PackerId, message: Message) -> String {
+fn request_at_broker(
+    now: &Now<'_>,
+    broker: &Broker,
+    packer: PackerId,
+    message: Message,
+) -> Caption {
     let noun = match message {
         Message::Heartbeat => "heartbeat",
         Message::Poll { .. } => "poll for work",
         Message::Commit { is_dead: true, .. } => "“Dead letter”",
         _ => "commit",
     };
+    let request = caption!("{}'s {noun}", name(now, now.protocol.node_of(packer)));
     let effect = match message {
         _ if has_notes(now) || now.crashed_mid_step() => "",
         Message::Heartbeat if broker.members.contains(&packer) => {
@@ -129,69 +135,70 @@ fn request_at_broker(now: &Now<'_>, broker: &Broker, packer: PackerId, message: 
         }
         Message::Commit { .. } => ", but the flag is already at that offset",
         _ if broker.polls.contains_key(&packer) => ", but has no order for that packer",
-        _ => &and_sends(now),
+        _ => return request + and_sends(now),
     };
-    format!("{packer}'s {noun}{effect}")
+    request + effect
 }
 
-fn effect_at_packer(now: &Now<'_>, node: NodeId, message: Message) -> String {
+fn effect_at_packer(now: &Now<'_>, node: NodeId, message: Message) -> Caption {
     let is_ignored = now.step.applied.effects.is_empty() && !now.crashed_mid_step();
     match (message, now.world.job(node)) {
-        (Message::Order(_), _) => ", but is busy, so the order waits in its memory".into(),
+        (Message::Order(_), _) => caption!(", but is busy, so the order waits in its memory"),
         _ if is_ignored => {
-            ", but ignores it, because it is no longer waiting for that reply".into()
+            caption!(", but ignores it, because it is no longer waiting for that reply")
         }
         (_, Some(job)) if job.stage == Stage::Packing => {
-            format!(" and starts packing {}", job.order)
+            caption!(" and starts packing {}", job.order)
         }
         (Message::Result { is_accepted: false, .. }, None) => {
-            [", so it gives up its order", &and_sends(now)].concat()
+            caption!(", so it gives up its order{}", and_sends(now))
         }
-        _ if !now.protocol.queue => " and is free for another order".into(),
+        _ if !now.protocol.queue => caption!(" and is free for another order"),
         _ => and_sends(now),
     }
 }
 
 /// Returns " and sends Ana 1 to the dock" or the like, or nothing if no message has left.
-fn and_sends(now: &Now<'_>) -> String {
+fn and_sends(now: &Now<'_>) -> Caption {
     match now.sent().next().map(|it| it.message) {
-        Some(Message::Order(_)) => " and sends unconfirmed orders to the broker".into(),
-        Some(Message::Poll { .. }) => " and polls for work".into(),
-        Some(Message::Record { order, .. }) => format!(" and replies with order {order}"),
-        Some(Message::Ship { order, .. }) => format!(" and sends {order} to the dock"),
+        Some(Message::Order(_)) => caption!(" and sends unconfirmed orders to the broker"),
+        Some(Message::Poll { .. }) => caption!(" and polls for work"),
+        Some(Message::Record { order, .. }) => caption!(" and replies with order {order}"),
+        Some(Message::Ship { order, .. }) => caption!(" and sends {order} to the dock"),
         Some(Message::Commit { is_dead: true, .. }) => {
-            " and sends “Dead letter” to the broker".into()
+            caption!(" and sends “Dead letter” to the broker")
         }
         Some(Message::Commit { .. }) => {
-            " and sends the broker a commit to mark the order as done".into()
+            caption!(" and sends the broker a commit to mark the order as done")
         }
-        _ => String::new(),
+        _ => Caption::EMPTY,
     }
 }
 
-fn timer_fires(now: &Now<'_>, node: NodeId, timer: Timer) -> String {
+fn timer_fires(now: &Now<'_>, node: NodeId, timer: Timer) -> Caption {
     let sending = and_sends(now);
     let has_job = now.world.job(node).is_some();
-    let action: &[&str] = match timer {
+    let action = match timer {
         Timer::Session(packer) => return silence(now, packer),
-        Timer::Heartbeat if now.crashed_mid_step() => &[" prepares a heartbeat"],
-        Timer::Heartbeat => &[" sends a heartbeat to the broker, to show that it is alive"],
-        Timer::Resend if now.crashed_mid_step() => &[" prepares to repeat a request"],
-        Timer::Resend if node == SHOP => &[" still lacks a confirmation", &sending, " again"],
-        Timer::Resend if has_job => &[" has had no reply, so it tries again", &sending],
-        Timer::Resend => &[" still has no order, so it polls the broker for work again"],
-        _ if !has_notes(now) => &[" finishes packing", &sending],
-        _ if has_job => &[" finds a bad address", &sending],
-        _ => &[" finds a bad address"],
+        Timer::Heartbeat if now.crashed_mid_step() => caption!(" prepares a heartbeat"),
+        Timer::Heartbeat => caption!(" sends a heartbeat to the broker, to show that it is alive"),
+        Timer::Resend if now.crashed_mid_step() => caption!(" prepares to repeat a request"),
+        Timer::Resend if node == SHOP => caption!(" still lacks a confirmation{sending} again"),
+        Timer::Resend if has_job => caption!(" has had no reply, so it tries again{sending}"),
+        Timer::Resend => caption!(" still has no order, so it polls the broker for work again"),
+        _ if !has_notes(now) => caption!(" finishes packing{sending}"),
+        _ if has_job => caption!(" finds a bad address{sending}"),
+        _ => caption!(" finds a bad address"),
     };
-    name(now, node) + &action.concat()
+    name(now, node) + action
 }
 
-fn silence(now: &Now<'_>, packer: PackerId) -> String {
+fn silence(now: &Now<'_>, packer: PackerId) -> Caption {
     let effect = if now.protocol.is_on(Line::Rebalance) {
         ""
     } else {
         ". Rebalancing is switched off, so no partition moves"
     };
-    format!("the broker has heard nothing from {packer} for too long{effect}")
+    let packer = name(now, now.protocol.node_of(packer));
+    caption!("the broker has heard nothing from {packer} for too long{effect}")
 }

@@ -114,7 +114,7 @@ pub enum Note {
 }
 
 describe! {
-    impl Note as NoteKind {
+    impl Note as NoteKind with captions {
         Note::Proposes(request, color) => fact("proposes").begins(request),
             "It plans {color}.";
         Note::Busy => fact("ignored"), "It ignores this, because it is still busy with that car.";

@@ -6,6 +6,7 @@ use crate::engine::record::Copy;
 use lesson::registry::{Profile, entry_point};
 
 pub use crate::engine::chart::is_add;
+pub use crate::text::names::change_text;
 
 entry_point!(super::Quorum, crate::activities::free_play::FreePlay);
 

@@ -4,21 +4,26 @@
 use crate::Quorum;
 use crate::engine::chart::is_chart;
 use crate::engine::message::OpKind;
-use crate::engine::record::clinic;
-use sim::{OpId, World};
+use crate::engine::record;
+use lesson::{Caption, caption};
+use sim::{NodeId, OpId, World};
 
-pub(super) fn doctor(world: &World<Quorum>, op: OpId) -> String {
+pub(super) fn clinic(node: NodeId) -> Caption {
+    Caption::node(node, record::clinic(node))
+}
+
+pub(super) fn doctor(world: &World<Quorum>, op: OpId) -> Caption {
     match side(world, op) {
-        Some(OpKind::Write) => "Doctor 1".to_string(),
-        Some(OpKind::Read) => "Doctor 2".to_string(),
+        Some(OpKind::Write) => caption!("Doctor 1"),
+        Some(OpKind::Read) => caption!("Doctor 2"),
         None => clinic(op.node) + "'s doctor",
     }
 }
 
-pub(super) fn coordinator(world: &World<Quorum>, op: OpId) -> String {
+pub(super) fn coordinator(world: &World<Quorum>, op: OpId) -> Caption {
     match side(world, op) {
-        Some(OpKind::Write) => "the write coordinator".to_string(),
-        Some(OpKind::Read) => "the read coordinator".to_string(),
+        Some(OpKind::Write) => caption!("the write coordinator"),
+        Some(OpKind::Read) => caption!("the read coordinator"),
         None => clinic(op.node) + "'s coordinator",
     }
 }

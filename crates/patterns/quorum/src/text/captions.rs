@@ -1,22 +1,22 @@
 //! The caption of each event, in the scene's names. The sentences of `notes.rs` follow it.
 
-use super::actors::{coordinator, is_earlier, is_second_write};
+use super::actors::{clinic, coordinator, is_earlier, is_second_write};
 use super::names::{brief_contents, change_text, copy_label, reply_count};
 use crate::Quorum;
 use crate::engine::algorithm::Line;
 use crate::engine::chart::is_chart;
 use crate::engine::coordinator::Phase;
 use crate::engine::message::{Command, Message, Note, OpKind, Timer};
-use crate::engine::record::{Copy, clinic};
-use lesson::Moment;
+use crate::engine::record::{self, Copy};
 use lesson::kit::faults::restarted_node;
-use lesson::kit::words::{capitalize, english_list, pluralize};
+use lesson::kit::words::{english_list, pluralize};
+use lesson::{Caption, Moment, caption};
 use sim::{DeliveryStatus, Event, NodeId, OpId, Outcome};
 
 type Now<'m> = Moment<'m, Quorum>;
 
 /// Returns the caption of an event, or `None` where the shared one fits.
-pub(crate) fn caption(now: &Now) -> Option<String> {
+pub(crate) fn caption(now: &Now) -> Option<Caption> {
     let text = match (&now.step.event, now.delivered_message()) {
         (_, Some((from, to, message))) => arrival(now, from, to, message),
         (Some(Event::Command { node, command }), _) => request(now, *node, command),
@@ -24,14 +24,14 @@ pub(crate) fn caption(now: &Now) -> Option<String> {
         (Some(Event::Fault(_)), _) => restart(now)?,
         _ => mishap(now)?,
     };
-    Some(capitalize(&text) + ".")
+    Some(text.sentence())
 }
 
-fn request(now: &Now, node: NodeId, command: &Command) -> String {
+fn request(now: &Now, node: NodeId, command: &Command) -> Caption {
     let place = clinic(node);
     let (doctor, verb, object) = match command {
         Command::Write(value) => {
-            let quoted = format!("“{}”", change_text(value));
+            let quoted = caption!("“{}”", change_text(value));
             if is_chart(value) {
                 ("a doctor", "add", quoted)
             } else if starts_second_write(now, node) {
@@ -40,12 +40,12 @@ fn request(now: &Now, node: NodeId, command: &Command) -> String {
                 ("Doctor 1", "record", quoted)
             }
         }
-        Command::Read => ("Doctor 2", "open", "the chart".to_string()),
+        Command::Read => ("Doctor 2", "open", caption!("the chart")),
     };
     if now.step.applied.outcome == Outcome::TookEffect {
-        format!("{doctor} {verb}s {object} at {place}")
+        caption!("{doctor} {verb}s {object} at {place}")
     } else {
-        format!("{doctor} cannot {verb} {object}, because {place} is not running")
+        caption!("{doctor} cannot {verb} {object}, because {place} is not running")
     }
 }
 
@@ -54,22 +54,25 @@ fn starts_second_write(now: &Now, node: NodeId) -> bool {
     now.step.applied.outcome == Outcome::TookEffect && is_second_write(now.world, latest)
 }
 
-fn restart(now: &Now) -> Option<String> {
+fn restart(now: &Now) -> Option<Caption> {
     let node = restarted_node(now).filter(|node| now.protocol.is_replica(*node))?;
     let how = if now.protocol.is_enabled(Line::SaveFirst) {
         "with the chart on its disk"
     } else {
         "without its memory, so it has the initial chart"
     };
-    Some(format!("{} restarts {how}: {}", clinic(node), brief_contents(&now.world.node(node).copy)))
+    Some(caption!(
+        "{} restarts {how}: {}",
+        clinic(node),
+        brief_contents(&now.world.node(node).copy)
+    ))
 }
 
-fn expiry(now: &Now, node: NodeId, timer: Timer) -> String {
+fn expiry(now: &Now, node: NodeId, timer: Timer) -> Caption {
     let name = clinic(node);
     let owner = |number| coordinator(now.world, OpId { node, number });
-    let recipients: Vec<String> = now.sent().map(|it| clinic(it.name.to)).collect();
-    let has_sent = !recipients.is_empty();
-    let to = english_list(&recipients);
+    let has_sent = now.sent().next().is_some();
+    let to = recipients(now);
     match timer {
         Timer::Deadline(number) => owner(number) + " stops waiting",
         Timer::Handoff(_) if has_notes(now) => name + " must resend an unacknowledged write",
@@ -78,11 +81,19 @@ fn expiry(now: &Now, node: NodeId, timer: Timer) -> String {
         }
         Timer::Handoff(number) => owner(number) + " checks for missing ACKs",
         Timer::Replay if has_sent => {
-            format!("{name} sends the write that it kept as a hint to {to}")
+            caption!("{name} sends the write that it kept as a hint to {to}")
         }
         Timer::Replay => name + " checks its hints",
-        Timer::AntiEntropy if has_sent => format!("{name} sends its chart to {to} for comparison"),
+        Timer::AntiEntropy if has_sent => caption!("{name} sends its chart to {to} for comparison"),
         Timer::AntiEntropy => name + " is due to compare its chart, but sends nothing",
+    }
+}
+
+/// Lists the clinics to which the step has sent messages.
+fn recipients(now: &Now) -> Caption {
+    match now.sent().map(|it| it.name.to).collect::<Vec<_>>()[..] {
+        [only] => clinic(only),
+        ref all => english_list(&Vec::from_iter(all.iter().copied().map(record::clinic))).into(),
     }
 }
 
@@ -90,33 +101,33 @@ fn has_notes(now: &Now) -> bool {
     now.notes().next().is_some()
 }
 
-fn arrival(now: &Now, from: NodeId, to: NodeId, message: &Message) -> String {
+fn arrival(now: &Now, from: NodeId, to: NodeId, message: &Message) -> Caption {
     let (effect, response) = match message {
         Message::Ack { op, .. } => return ack(now, *op, from),
         Message::Has { op, copy, .. } => return reply(now, *op, from, copy),
         Message::Read { .. } => {
             let chart = brief_contents(&now.world.node(to).copy);
-            (String::new(), format!(" and replies with its chart: {chart}"))
+            (Caption::EMPTY, caption!(" and replies with its chart: {chart}"))
         }
         Message::Write { op, copy, .. } => {
             let owner = coordinator(now.world, *op);
-            (storing(now, to, copy), format!(". It sends an acknowledgment (ACK) to {owner}"))
+            (storing(now, to, copy), caption!(". It sends an acknowledgment (ACK) to {owner}"))
         }
         Message::Repair { copy } | Message::Replay { copy } => {
-            (storing(now, to, copy), ". It sends an ACK".to_string())
+            (storing(now, to, copy), caption!(". It sends an ACK"))
         }
         Message::Sync { copy, .. } => {
-            (storing(now, to, copy), ". It sends its own chart back".to_string())
+            (storing(now, to, copy), caption!(". It sends its own chart back"))
         }
-        Message::Hint { .. } => (" as a fallback".to_string(), " and sends an ACK".to_string()),
-        Message::Replayed { .. } => (" for a hint".to_string(), String::new()),
+        Message::Hint { .. } => (caption!(" as a fallback"), caption!(" and sends an ACK")),
+        Message::Replayed { .. } => (caption!(" for a hint"), Caption::EMPTY),
     };
-    let response = if now.sent().next().is_some() { &response } else { "" };
-    format!("{} receives {}{effect}{response}", clinic(to), message_name(now, from, message))
+    let response = if now.sent().next().is_some() { response } else { Caption::EMPTY };
+    caption!("{} receives {}{effect}{response}", clinic(to), message_name(now, from, message))
 }
 
 /// Says what a clinic has done with the `copy` that it received.
-fn storing(now: &Now, node: NodeId, copy: &Copy) -> String {
+fn storing(now: &Now, node: NodeId, copy: &Copy) -> Caption {
     let local = &now.world.node(node).copy;
     // The engine reaches this line exactly when the copy changes, even if the rule is off.
     let has_changed = now.step.applied.reached_lines.intersects(Line::SaveFirst.into());
@@ -133,7 +144,7 @@ fn storing(now: &Now, node: NodeId, copy: &Copy) -> String {
     } else {
         ", but keeps its newer "
     };
-    verb.to_string() + &brief_contents(local)
+    caption!("{verb}{}", brief_contents(local))
 }
 
 fn delivers_second_write(now: &Now) -> bool {
@@ -141,52 +152,52 @@ fn delivers_second_write(now: &Now) -> bool {
     is_second_write(now.world, *op)
 }
 
-fn ack(now: &Now, op: OpId, from: NodeId) -> String {
+fn ack(now: &Now, op: OpId, from: NodeId) -> Caption {
     let status = match tally(now, op, Phase::Update) {
         Some(tally) => tally,
-        None if has_notes(now) => String::new(),
-        None => uncounted(now, op).to_string(),
+        None if has_notes(now) => Caption::EMPTY,
+        None => uncounted(now, op).into(),
     };
-    receipt(now, op, "an ACK", from) + &status
+    receipt(now, op, caption!("an ACK"), from) + status
 }
 
 /// Says why the clinic `from` gets a repair, and names the others that the read has found stale.
-fn stale_like(now: &Now, op: OpId, from: NodeId, newest: &Copy) -> String {
+fn stale_like(now: &Now, op: OpId, from: NodeId, newest: &Copy) -> Caption {
     let heard = now.world.node(op.node).ops.get(&op.number).into_iter().flat_map(|it| &it.heard);
     let stale = heard.filter(|(other, copy)| **other != from && *copy != newest);
     match stale.map(|(other, _)| *other).collect::<Vec<_>>()[..] {
-        [] => ". That chart is stale".to_string(),
-        [other] => format!(". Like {}, that clinic needs a repair", clinic(other)),
-        ref others => format!(". Like {} others, that clinic needs a repair", others.len()),
+        [] => caption!(". That chart is stale"),
+        [other] => caption!(". Like {}, that clinic needs a repair", clinic(other)),
+        ref others => caption!(". Like {} others, that clinic needs a repair", others.len()),
     }
 }
 
-fn reply(now: &Now, op: OpId, from: NodeId, copy: &Copy) -> String {
+fn reply(now: &Now, op: OpId, from: NodeId, copy: &Copy) -> Caption {
     let version = copy_label(copy);
     let needs = now.protocol.replies_needed();
     let status = match now.notes().next() {
-        None => tally(now, op, Phase::Query).unwrap_or_else(|| uncounted(now, op).to_string()),
+        None => tally(now, op, Phase::Query).unwrap_or_else(|| uncounted(now, op).into()),
         Some((_, Note::Stale { .. })) if now.notes().count() > 1 => {
-            return clinic(from) + "'s late reply brings " + &version;
+            return caption!("{}'s late reply brings {version}", clinic(from));
         }
         Some((_, Note::Stale { newest, .. })) => stale_like(now, op, from, newest),
         Some((_, Note::Answered { .. })) if now.notes().count() <= 2 => {
             let owner = coordinator(now.world, op);
-            return format!(
+            return caption!(
                 "with {}'s {version}, {owner} has {}",
                 clinic(from),
                 reply_count(needs)
             );
         }
         // The notes are long, and leave room for only a few words.
-        Some(_) => return format!("{}'s reply makes {needs}", clinic(from)),
+        Some(_) => return caption!("{}'s reply makes {needs}", clinic(from)),
     };
-    receipt(now, op, &version, from) + &status
+    receipt(now, op, version.into(), from) + status
 }
 
-fn receipt(now: &Now, op: OpId, content: &str, from: NodeId) -> String {
+fn receipt(now: &Now, op: OpId, content: Caption, from: NodeId) -> Caption {
     let again = if is_repeat(now) { " again" } else { "" };
-    format!("{} receives {content} from {}{again}", coordinator(now.world, op), clinic(from))
+    caption!("{} receives {content} from {}{again}", coordinator(now.world, op), clinic(from))
 }
 
 /// Whether the network has delivered this step's message before.
@@ -199,14 +210,14 @@ fn is_repeat(now: &Now) -> bool {
 }
 
 /// Says how far `op` is from its quorum, if it is still in `phase`.
-fn tally(now: &Now, op: OpId, phase: Phase) -> Option<String> {
+fn tally(now: &Now, op: OpId, phase: Phase) -> Option<Caption> {
     let open = now.world.node(op.node).ops.get(&op.number).filter(|it| it.phase == phase)?;
     let (has, needs) = match phase {
         Phase::Query => (reply_count(open.counted), now.protocol.replies_needed()),
         _ => (pluralize(open.counted, "ACK"), now.protocol.w),
     };
     let subject = if is_earlier(now.world, op) { "That earlier request" } else { "It" };
-    Some(format!(". {subject} has {has} and needs {needs}"))
+    Some(caption!(". {subject} has {has} and needs {needs}"))
 }
 
 /// Says why an ACK or a reply no longer counts for `op`.
@@ -220,14 +231,14 @@ fn uncounted(now: &Now, op: OpId) -> &'static str {
     }
 }
 
-fn message_name(now: &Now, from: NodeId, message: &Message) -> String {
+fn message_name(now: &Now, from: NodeId, message: &Message) -> Caption {
     let is_read = |op: &OpId| now.world.history().entries[op].ask == OpKind::Read;
     match message {
-        Message::Write { op, .. } if is_read(op) => "the write-back".to_string(),
-        Message::Write { .. } | Message::Hint { .. } => "the write".to_string(),
-        Message::Read { .. } => "the read".to_string(),
-        Message::Repair { .. } => "the repair".to_string(),
-        Message::Replay { .. } => "the hint".to_string(),
+        Message::Write { op, .. } if is_read(op) => caption!("the write-back"),
+        Message::Write { .. } | Message::Hint { .. } => caption!("the write"),
+        Message::Read { .. } => caption!("the read"),
+        Message::Repair { .. } => caption!("the repair"),
+        Message::Replay { .. } => caption!("the hint"),
         Message::Ack { .. } | Message::Replayed { .. } => clinic(from) + "'s ACK",
         Message::Has { .. } => clinic(from) + "'s reply",
         Message::Sync { .. } => clinic(from) + "'s chart",
@@ -235,11 +246,11 @@ fn message_name(now: &Now, from: NodeId, message: &Message) -> String {
 }
 
 /// Describes the loss of a message, or a fault that hits one in flight.
-fn mishap(now: &Now) -> Option<String> {
+fn mishap(now: &Now) -> Option<Caption> {
     let (envelope, fate) = pieces::disturbed_message(now)?;
     let to = match envelope.message {
         Message::Ack { op, .. } | Message::Has { op, .. } => coordinator(now.world, op),
         _ => clinic(envelope.name.to),
     };
-    Some(format!("{} to {to} {fate}", message_name(now, envelope.name.from, &envelope.message)))
+    Some(caption!("{} to {to} {fate}", message_name(now, envelope.name.from, &envelope.message)))
 }

@@ -78,7 +78,7 @@ pub(crate) fn value_text(value: &str) -> String {
 }
 
 /// Returns what a write brings: the entry of an add, or else its value.
-pub(crate) fn change_text(value: &str) -> String {
+pub fn change_text(value: &str) -> String {
     chart::added(value).map_or_else(|| value.to_string(), |entry| entry.to_string())
 }
 

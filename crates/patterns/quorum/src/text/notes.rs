@@ -1,23 +1,23 @@
 //! The id, flag and sentence of each note. The sentence follows the event's caption, which
 //! `captions.rs` writes.
 
-use super::actors::doctor;
+use super::actors::{clinic, doctor};
 use super::events::{chart_is_full, quorum_flag, shortfall_flag};
 use super::names::{brief_contents, copy_label, read_result, reply_count, version_label};
 use crate::Quorum;
 use crate::engine::algorithm::Line;
 use crate::engine::chart::is_chart;
 use crate::engine::message::{Note, OpKind};
-use crate::engine::record::{Copy, Version, clinic};
-use lesson::Tone;
+use crate::engine::record::{Copy, Version};
 use lesson::kit::words::pluralize;
+use lesson::{Caption, Tone, caption};
 use pieces::{NoteKind, describe, fact};
 use sim::World;
 
 /// Returns the sentence of a note, with the name that the scene gives its doctor.
-pub(crate) fn note_sentence(quorum: &Quorum, world: &World<Quorum>, note: &Note) -> String {
+pub(crate) fn note_sentence(quorum: &Quorum, world: &World<Quorum>, note: &Note) -> Caption {
     match note {
-        Note::Saved { op, version, needs, .. } => saved(&doctor(world, *op), *version, *needs),
+        Note::Saved { op, version, needs, .. } => saved(doctor(world, *op), *version, *needs),
         Note::Answered { op, copy, heard, .. } => {
             let reason = if quorum.is_enabled(Line::WriteBack) {
                 "That completes the write-back, so "
@@ -28,14 +28,14 @@ pub(crate) fn note_sentence(quorum: &Quorum, world: &World<Quorum>, note: &Note)
             } else {
                 "The first wins: "
             };
-            reason.to_string() + &answered(&doctor(world, *op), copy)
+            caption!("{reason}{}", answered(doctor(world, *op), copy))
         }
-        _ => note.to_string(),
+        _ => note.caption(),
     }
 }
 
 describe! {
-    impl Note as NoteKind, quorum: &Quorum {
+    impl Note as NoteKind with captions, quorum: &Quorum {
         Note::Reading { op, needs } => fact("reads").begins(op).sending(&["asks"]),
             "{}", asking("The read", "the clinics' charts", needs);
         Note::Asking { op, ref value, needs } if is_chart(value) =>
@@ -53,10 +53,10 @@ describe! {
             brief_contents(copy), pluralize(needs, "ACK");
         Note::Saved { op, version, needs, .. } =>
             fact("confirmed").completes(op).flag(quorum_flag('W', needs, quorum.w), Tone::Plain),
-            "{}", saved("the doctor", version, needs);
+            "{}", saved("the doctor".into(), version, needs);
         Note::Answered { op, ref copy, needs, .. } =>
             fact("answered").completes(op).flag(read_flag(quorum, needs), Tone::Plain),
-            "{}", answered("The doctor", copy);
+            "{}", answered("The doctor".into(), copy);
         ref note @ Note::Refused { .. } if note.is_full_chart() =>
             fact("chart-full").flag("full", Tone::Plain), "{}", chart_is_full();
         Note::Refused { ask: OpKind::Read, had, needs, sent, .. } =>
@@ -84,33 +84,37 @@ fn read_flag(quorum: &Quorum, received: u16) -> String {
     quorum_flag(letter, received, size)
 }
 
-fn shortfall(had: u16, needs: String) -> String {
-    let had = if had == 0 { "none" } else { &format!("only {had}") };
-    format!("It needs {needs}, but {had} came in time")
+fn shortfall(had: u16, needs: String) -> Caption {
+    let had = if had == 0 { caption!("none") } else { caption!("only {had}") };
+    caption!("It needs {needs}, but {had} came in time")
 }
 
-fn asking(opening: &str, wanted: &str, needs: u16) -> String {
-    format!("{opening} coordinator asks for {wanted} and waits for {}.", reply_count(needs))
+fn asking(opening: &'static str, wanted: &'static str, needs: u16) -> Caption {
+    caption!("{opening} coordinator asks for {wanted} and waits for {}.", reply_count(needs))
 }
 
-fn writing(value: &str, version: Version, to: u16, needs: u16) -> String {
-    let content = if is_chart(value) { "a new chart" } else { &format!("“{value}”") };
+fn writing(value: &str, version: Version, to: u16, needs: u16) -> Caption {
+    let content = if is_chart(value) {
+        caption!("a new chart")
+    } else {
+        caption!("“{}”", Caption::value(&value))
+    };
     let acks = pluralize(needs, "acknowledgment");
-    let wait = if needs == 0 { "" } else { &format!(" and waits for {acks}") };
+    let wait = if needs == 0 { Caption::EMPTY } else { caption!(" and waits for {acks}") };
     let to = pluralize(to, "clinic");
-    format!("The write coordinator sends {content} ({}) to {to}{wait}.", version_label(version))
+    caption!("The write coordinator sends {content} ({}) to {to}{wait}.", version_label(version))
 }
 
-fn saved(doctor: &str, version: Version, needs: u16) -> String {
+fn saved(doctor: Caption, version: Version, needs: u16) -> Caption {
     let version = version_label(version);
     let reason = match needs {
-        0 => return format!("It reports {version} as saved without any ACK."),
-        1 => "One is enough",
-        _ => &format!("That makes {needs}"),
+        0 => return caption!("It reports {version} as saved without any ACK."),
+        1 => caption!("One is enough"),
+        _ => caption!("That makes {needs}"),
     };
-    format!("{reason}, so {doctor} is told that {version} is saved.")
+    caption!("{reason}, so {doctor} is told that {version} is saved.")
 }
 
-fn answered(doctor: &str, copy: &Copy) -> String {
-    format!("{doctor} sees {}.", read_result(copy))
+fn answered(doctor: Caption, copy: &Copy) -> Caption {
+    caption!("{doctor} sees {}.", read_result(copy))
 }

@@ -1,5 +1,6 @@
 //! The names of messages, timers and commands, and the sentences of notes.
 
+use super::captions::actor;
 use crate::engine::message::{Change, Command, Items, Message, Note, Origin, Request, Timer};
 use crate::engine::message::{contents, describe_carts, keys};
 use crate::engine::placement::{APP, name};
@@ -79,9 +80,9 @@ impl Display for Timer {
 }
 
 describe! {
-    impl Note as NoteKind {
+    impl Note as NoteKind with captions {
         Note::Asked { ref request, to } => fact("asks").begins(op(request.id)).sending(&["sends"]),
-            "Going by the cart's hash, the app server sends the request to {}.", name(to);
+            "Going by the cart's hash, the app server sends the request to {}.", actor(to);
         Note::Answered { request: Request { id, key, item: Some(ref item), .. }, .. } =>
             fact("confirmed").completes(op(id)), "It confirms that “{item}” is in cart {key}.";
         Note::Answered { ref request, ref items, .. } => fact("answered").completes(op(request.id)),
@@ -91,9 +92,9 @@ describe! {
         Note::Learned(map) => fact("learns-map"),
             "It now routes by the map of {}.", pluralize(map.nodes.len(), "node");
         Note::DoubtsMap(node) => fact("doubts-map").sending(&["asks"]),
-            "{} stays silent, so it asks the coordinator for the latest map.", name(node);
+            "{} stays silent, so it asks the coordinator for the latest map.", actor(node);
         Note::Rerouted { key, owner } => fact("reroutes").sending(&["asks"]),
-            "It asks {} for cart {key}.", name(owner);
+            "It asks {} for cart {key}.", actor(owner);
         Note::KeptChanges(count) => fact("keeps-changes"),
             "It finds {} on its disk.", pluralize(count, "postponed change");
         Note::Postponed(change) => fact("postpones"),
@@ -103,11 +104,11 @@ describe! {
             "It sends out a new map, which lists {}.", pluralize(map.nodes.len(), "node");
         Note::Finished(_) => fact("move-done"), "Every node is done, so the change is complete.";
         Note::Redirected { key, owner } => fact("redirects").sending(&["replies"]),
-            "Its map puts cart {key} on {}, so it replies Moved.", name(owner);
+            "Its map puts cart {key} on {}, so it replies Moved.", actor(owner);
         Note::Held { key, from } => fact("waits"),
-            "The request for cart {key} waits for the handoff from {}.", name(from);
+            "The request for cart {key} waits for the handoff from {}.", actor(from);
         Note::HandedOff { to, ref keys, .. } => fact("hands-off").sending(&["hands"]),
-            "It hands {} to {}.", describe_carts(keys), name(to);
+            "It hands {} to {}.", describe_carts(keys), actor(to);
         Note::Imported(ref keys) => fact("imports").sending(&["sends"]),
             "It stores {} and sends an ACK.", describe_carts(keys);
         Note::Deleted(ref keys) => fact("deletes"),

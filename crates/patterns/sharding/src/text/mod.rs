@@ -15,4 +15,5 @@ pub(super) use settings::*;
 use crate::Sharding;
 use lesson::Wording;
 
-pub(crate) const WORDING: Wording<Sharding> = Wording { caption, ..Wording::DEFAULT };
+pub(crate) const WORDING: Wording<Sharding> =
+    Wording { caption, note_text: |_, _, note| note.caption(), ..Wording::DEFAULT };

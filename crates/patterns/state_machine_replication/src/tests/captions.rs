@@ -87,11 +87,11 @@ fn a_single_voter_is_singular() {
 #[test]
 fn a_repair_without_effect_says_so() {
     let trace = run(&format!("{BASE_QUERY}&do=400ms.repair.A"));
-    let name = trace.name(NodeId(0));
+    let name = || crate::text::actor(NodeId(0));
     let is_shown = |phrase: &str| trace.records.iter().any(|record| record.text.contains(phrase));
-    assert!(is_shown(&needs_no_repair(name)));
+    assert!(is_shown(&needs_no_repair(name()).text()));
     assert!(
-        !is_shown(&command_caption(name, &Command::Repair))
+        !is_shown(&command_caption(name(), &Command::Repair).text())
             && !is_shown(&Command::Repair.to_string())
     );
 }
@@ -167,7 +167,7 @@ fn captions_are_true_under_the_nemesis_with_several_rules_off() {
             if now.step.index > CHECKED_STEPS {
                 return;
             }
-            let mut texts: Vec<String> = caption(now).into_iter().collect();
+            let mut texts: Vec<String> = caption(now).iter().map(|it| it.text()).collect();
             texts.extend(now.notes().map(|(_, note)| note.to_string()));
             let mut fail = |what: &str, text: &str| {
                 failures.push(format!("“{what}”: {text} (storm {number}, {})", now.step.time));

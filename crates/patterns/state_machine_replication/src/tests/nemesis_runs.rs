@@ -136,7 +136,7 @@ fn changes_are_accounted_for(now: &Now<'_>, queued: &mut [usize]) -> Result<(), 
         let is_reported = || {
             let [one, other] =
                 [0, 1].map(|id| Forgotten::Changes(&[Change::Add(NodeId(id))]).to_string());
-            caption(now).is_some_and(|it| it.contains(common_suffix(&one, &other)))
+            caption(now).is_some_and(|it| it.text().contains(common_suffix(&one, &other)))
         };
         let settles = |(_, note): &(NodeId, &Note)| {
             matches!(note, Note::Counts { .. } | Note::Reconfigures { .. })

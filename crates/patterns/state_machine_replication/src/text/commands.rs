@@ -2,6 +2,7 @@
 
 use crate::engine::machine::{Action, Quantity};
 use crate::engine::message::Command;
+use lesson::{Caption, caption};
 
 pub(crate) const WHAT: &str = "what";
 pub(crate) const VALUE: &str = "value";
@@ -28,26 +29,26 @@ pub(crate) fn no_addressee(code: &str) -> String {
 }
 
 /// Describes a command to `who` as a sentence without its full stop.
-pub(crate) fn command_caption(who: &str, command: &Command) -> String {
+pub(crate) fn command_caption(who: Caption, command: &Command) -> Caption {
     match command {
         Command::Ask(Action::Reading(quantity, value)) => {
             let (word, unit) = (quantity.word(), quantity.unit());
             let article = if *quantity == Quantity::Energy { "an" } else { "a" };
-            format!("{who} measures {article} {word} of {value} {unit}")
+            caption!("{who} measures {article} {word} of {value} {unit}")
         }
-        Command::Ask(Action::Alert) => format!("{who} measures a dangerous temperature"),
-        Command::Ask(Action::Reset) => format!("{who} orders a reset of the machine"),
-        Command::Ask(Action::Read) => format!("{who} checks the machine's state"),
-        Command::Subscribe => format!("{who} subscribes to the event stream"),
-        Command::Unsubscribe => format!("{who} unsubscribes from the event stream"),
-        Command::Damage => format!("The disk with the log of {who} is damaged"),
-        Command::Repair => format!("{who} gets a new disk for its log"),
-        Command::Reconfigure(change) => format!("{who} is asked to {change}"),
+        Command::Ask(Action::Alert) => caption!("{who} measures a dangerous temperature"),
+        Command::Ask(Action::Reset) => caption!("{who} orders a reset of the machine"),
+        Command::Ask(Action::Read) => caption!("{who} checks the machine's state"),
+        Command::Subscribe => caption!("{who} subscribes to the event stream"),
+        Command::Unsubscribe => caption!("{who} unsubscribes from the event stream"),
+        Command::Damage => caption!("The disk with the log of {who} is damaged"),
+        Command::Repair => caption!("{who} gets a new disk for its log"),
+        Command::Reconfigure(change) => caption!("{who} is asked to {change}"),
         Command::AskNode(action, _) => command_caption(who, &Command::Ask(*action)),
     }
 }
 
 /// Describes a repair command to a node that has not lost its log.
-pub(crate) fn needs_no_repair(who: &str) -> String {
-    format!("{who} is not waiting for repair, so it keeps its disk")
+pub(crate) fn needs_no_repair(who: Caption) -> Caption {
+    caption!("{who} is not waiting for repair, so it keeps its disk")
 }

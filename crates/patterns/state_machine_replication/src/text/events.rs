@@ -4,7 +4,7 @@
 
 use super::captions::{self, range};
 use super::names::{self, nodes};
-use super::{entries, letter, letters, node};
+use super::{actor, entries, letter, letters, node};
 use crate::engine::log::Payload;
 use crate::engine::machine::{Action, Occurrence, Status};
 use crate::engine::message::{
@@ -13,8 +13,8 @@ use crate::engine::message::{
 use crate::engine::rules::{Answer, Refusal, Round};
 use crate::engine::state::{Health, Subscription};
 use crate::engine::voters::Change;
-use lesson::Tone;
 use lesson::kit::words::{english_list, pluralize};
+use lesson::{Caption, Tone, caption};
 use pieces::{MessageKind, NoteKind, answer, describe, fact, question, request};
 use std::fmt;
 
@@ -51,18 +51,18 @@ impl fmt::Display for Forgotten<'_> {
     }
 }
 
-pub(crate) fn crashes_and_forgets(who: &str, forgotten: &Forgotten<'_>) -> String {
-    format!("{who} crashes. It forgets {forgotten}.")
+pub(crate) fn crashes_and_forgets(who: Caption, forgotten: &Forgotten<'_>) -> Caption {
+    caption!("{who} crashes. It forgets {forgotten}.")
 }
 
 /// Like `crashes_and_forgets`, for a crash in the middle of a step whose caption is `step`. The
 /// crash itself is not mentioned here, because the recorder appends a sentence about it.
-pub(crate) fn forgets_in_step(step: &str, forgotten: &Forgotten<'_>) -> String {
-    format!("{step} It forgets {forgotten}, because it does not finish this step.")
+pub(crate) fn forgets_in_step(step: Caption, forgotten: &Forgotten<'_>) -> Caption {
+    caption!("{step} It forgets {forgotten}, because it does not finish this step.")
 }
 
-pub(crate) fn unheard_request(number: u32) -> String {
-    format!("No node listens to it, so request #{number} is not sent.")
+pub(crate) fn unheard_request(number: u32) -> Caption {
+    caption!("No node listens to it, so request #{number} is not sent.")
 }
 
 // The labels in exports, where T2 means term 2, and 3@T2 means the entry of term
@@ -225,56 +225,59 @@ impl fmt::Display for Change {
 
 /// Describes what happens to a membership change. In the returned text, "it" is the node that was
 /// asked for the change.
-fn change_status(change: Change, status: ChangeStatus) -> String {
+fn change_status(change: Change, status: ChangeStatus) -> Caption {
     let (Change::Add(id) | Change::Remove(id)) = change;
-    let who = node(id);
+    let who = actor(id);
     match (status, change) {
-        (ChangeStatus::PassedOn(leader), _) => format!("It asks {} to {change}.", node(leader)),
-        (ChangeStatus::NoVotes, _) => "Here no node votes, so nothing changes.".to_string(),
-        (ChangeStatus::NoLeader, _) => format!(
+        (ChangeStatus::PassedOn(leader), _) => caption!("It asks {} to {change}.", actor(leader)),
+        (ChangeStatus::NoVotes, _) => caption!("Here no node votes, so nothing changes."),
+        (ChangeStatus::NoLeader, _) => caption!(
             "It is not the leader, so it cannot {change}. That change must be requested again."
         ),
-        (ChangeStatus::NotNeeded, Change::Add(_)) => format!(
+        (ChangeStatus::NotNeeded, Change::Add(_)) => caption!(
             "{who} is a voter already, or queued to become one. To add a node, let one stand by in \
              Settings."
         ),
         (ChangeStatus::NotNeeded, Change::Remove(_)) => {
-            format!("{who} is not a voter, or its removal is queued already, so nothing changes.")
+            caption!("{who} is not a voter, or its removal is queued already, so nothing changes.")
         }
         (ChangeStatus::LastVoter, _) => {
-            format!("Without {who} no voter would be left, so it stays.")
+            caption!("Without {who} no voter would be left, so it stays.")
         }
         (ChangeStatus::CopiesFirst, _) => {
-            format!("It sends {who} its log. Until {who} has copied it, it does not vote.")
+            caption!(
+                "It sends {} its log. Until {who} has copied it, it does not vote.",
+                who.clone()
+            )
         }
         (ChangeStatus::AfterOwnCommit, _) => {
-            format!("It queues the change to {change}: no entry of its own term is committed yet.")
+            caption!("It queues the change to {change}: no entry of its own term is committed yet.")
         }
         (ChangeStatus::AfterLastChange, _) => {
-            format!("It queues the change to {change}: the previous change is not committed yet.")
+            caption!("It queues the change to {change}: the previous change is not committed yet.")
         }
         (ChangeStatus::NoProgress, _) => {
-            format!("{who} has not copied the log in time, so it is not added.")
+            caption!("{who} has not copied the log in time, so it is not added.")
         }
-        (ChangeStatus::Dropped, _) => format!("It drops {}.", Forgotten::Changes(&[change])),
+        (ChangeStatus::Dropped, _) => caption!("It drops {}.", Forgotten::Changes(&[change])),
     }
 }
 
 // A sentence usually has the announcing node as its subject.
 describe! {
-    impl Note as NoteKind {
+    impl Note as NoteKind with captions {
         Note::Stands { term, round: Round::Pre } => fact("asks-first").sending(&["checks"]),
             "It first checks whether a majority would vote for it in term {term}.";
         Note::Stands { term, round: Round::Real } => fact("stands"),
             "It becomes a candidate in term {term}.";
         Note::Votes { term, candidate } => fact("votes"),
-            "It votes for {} in term {term}.", node(candidate);
+            "It votes for {} in term {term}.", actor(candidate);
         Note::WouldVote { term, candidate } => fact("would-vote"),
-            "It would vote for {} in term {term}.", node(candidate);
+            "It would vote for {} in term {term}.", actor(candidate);
         Note::Refuses { why, .. } => fact("rejects-vote"), "It rejects that: {why}.";
         Note::Leads { term } => fact("leads").flag(format!("leads term {term}"), Tone::Plain),
             "It now leads term {term}.";
-        Note::Follows { leader, .. } => fact("follows"), "It now follows {}.", node(leader);
+        Note::Follows { leader, .. } => fact("follows"), "It now follows {}.", actor(leader);
         Note::StepsDown { term, why } => fact("steps-down").flag("steps down", Tone::Plain),
             "It steps down from term {term}: {why}.";
         Note::SplitVote { term } => fact("wins-nothing"), "It has not won term {term}.";
@@ -327,9 +330,9 @@ describe! {
         Note::Asked { op, ask } => fact(asked_id(ask)).begins(op).sending(&["sends"]),
             "It sends request #{}: “{ask}”.", op.number;
         Note::AsksAgain { op, node: to } => fact("asks-again").sending(&["sends"]),
-            "It sends request #{} again, to {}.", op.number, node(to);
+            "It sends request #{} again, to {}.", op.number, actor(to);
         Note::Redirected { op, leader: Some(leader) } => fact("redirected").sending(&["is sent"]),
-            "The reply names {} as the leader, so request #{} is sent there.", node(leader),
+            "The reply names {} as the leader, so request #{} is sent there.", actor(leader),
             op.number;
         Note::Redirected { op, leader: None } => fact("redirected"),
             "That node knows no leader, so request #{} has to wait.", op.number;
@@ -360,7 +363,7 @@ describe! {
             "This one says “{}”, which contradicts the first reply.",
             view.describe_difference(&first);
         Note::Published { number, item: Item::Unreadable(who) } => fact("publishes-lost-log"),
-            "Event {number}, for the operator: {}'s log is unreadable.", node(who);
+            "Event {number}, for the operator: {}'s log is unreadable.", actor(who);
         Note::Published { number, item } => fact("publishes"),
             "It publishes event {number}: “{item}”.";
         Note::Subscribed { next, .. } => fact("subscribes").sending(&["sends"]),

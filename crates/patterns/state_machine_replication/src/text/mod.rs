@@ -28,7 +28,7 @@ pub(crate) use commands::{
 };
 pub(crate) use events::{Forgotten, crashes_and_forgets, forgets_in_step, unheard_request};
 pub(crate) use metrics::{COMMIT_TIME, ELECTION_TIME, METRICS, SPLIT_SHARE};
-pub(crate) use names::{alerts, entries, letter, letters, node};
+pub(crate) use names::{actor, alerts, entries, letter, letters, node};
 pub(crate) use obstacles::blocks_election;
 pub(crate) use obstacles::{because, obstacle, timeouts};
 pub(crate) use settings::{MISTAKE, READS, REPLICATION, SETTINGS, WORKLOAD, rule_off_effect};

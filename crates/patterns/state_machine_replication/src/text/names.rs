@@ -8,6 +8,7 @@ use crate::engine::message::{Item, Message};
 use crate::engine::rules::{Answer, Round};
 use crate::engine::state::Subscription;
 use crate::engine::voters::{Change, Voters};
+use lesson::Caption;
 use lesson::kit::names as cast;
 use lesson::kit::words::{english_list, pluralize};
 use sim::NodeId;
@@ -143,6 +144,11 @@ pub(crate) fn letter(id: NodeId) -> char {
 /// Returns a server's name: "Node A".
 pub(crate) fn node(id: NodeId) -> String {
     cast::named("Node", id)
+}
+
+/// Returns a server's name in a caption.
+pub(crate) fn actor(id: NodeId) -> Caption {
+    Caption::node(id, node(id))
 }
 
 /// Returns the voters' letters: "A B D".

@@ -4,6 +4,7 @@
 use super::names::account;
 use crate::engine::message::Command;
 use crate::engine::record::money;
+use lesson::{Caption, caption};
 
 pub(crate) const FROM: &str = "from";
 pub(crate) const TO: &str = "to";
@@ -19,20 +20,20 @@ pub(crate) fn no_command(verb: &str) -> String {
     format!("“{verb}” is not understood")
 }
 
-pub(crate) fn describe_command(command: &Command) -> String {
+pub(crate) fn describe_command(command: &Command) -> Caption {
     match command {
-        Command::Transfer { from, to, amount } => format!(
+        Command::Transfer { from, to, amount } => caption!(
             "A customer transfers {} from {} to {}",
             money(*amount),
             account(*from),
             account(*to)
         ),
         Command::Share { from, amount } => {
-            format!("A customer shares {} of {} among the others", money(*amount), account(*from))
+            caption!("A customer shares {} of {} among the others", money(*amount), account(*from))
         }
-        Command::Audit => "The bank orders an audit of all balances".to_string(),
+        Command::Audit => caption!("The bank orders an audit of all balances"),
         Command::Collect { to, amount } => {
-            format!("A customer collects {} for {} from the others", money(*amount), account(*to))
+            caption!("A customer collects {} for {} from the others", money(*amount), account(*to))
         }
     }
 }

@@ -8,6 +8,7 @@ use crate::engine::message::Message;
 use crate::engine::record::{Record, Task, Tx, money};
 use lesson::kit::names::letter;
 use lesson::kit::words::english_list;
+use lesson::{Caption, caption};
 use sim::{NodeId, World};
 use std::fmt;
 
@@ -205,19 +206,24 @@ pub(crate) fn node(id: NodeId) -> String {
     }
 }
 
+/// Returns the name of a [node] in a caption.
+pub(super) fn actor(id: NodeId) -> Caption {
+    Caption::node(id, node(id))
+}
+
 /// Returns a list of names, such as "Node 1 and Node 2".
 pub(crate) fn nodes(ids: &[NodeId]) -> String {
     english_list(&ids.iter().map(|id| node(*id)).collect::<Vec<String>>())
 }
 
 /// Names the nodes `ids` in at most four words.
-pub(super) fn recipients(lesson: &TwoPhaseCommit, ids: &[NodeId]) -> String {
+pub(super) fn recipients(lesson: &TwoPhaseCommit, ids: &[NodeId]) -> Caption {
     match ids {
-        [one] => node(*one),
-        _ if ids.contains(&NodeId(0)) => format!("{} machines", ids.len()),
-        [_, _] if lesson.participants == 2 && !lesson.is_replicated() => "both nodes".to_string(),
-        [first, second] => format!("Nodes {} and {}", first.min(second).0, first.max(second).0),
-        _ => format!("{} nodes", ids.len()),
+        [one] => actor(*one),
+        _ if ids.contains(&NodeId(0)) => caption!("{} machines", ids.len()),
+        [_, _] if lesson.participants == 2 && !lesson.is_replicated() => caption!("both nodes"),
+        [first, second] => caption!("Nodes {} and {}", first.min(second).0, first.max(second).0),
+        _ => caption!("{} nodes", ids.len()),
     }
 }
 

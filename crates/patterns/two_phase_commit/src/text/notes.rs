@@ -7,9 +7,8 @@ use crate::engine::message::{Note, Vote, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Changes, Decision, Task, Tx, money};
 use crate::{TwoPhaseCommit, Variant};
-use lesson::Tone;
 use lesson::kit::words::pluralize;
-use lesson::text::capitalize;
+use lesson::{Caption, Tone, caption};
 use pieces::{NoteKind, describe, fact};
 use sim::{NodeId, OpId};
 use std::fmt;
@@ -68,92 +67,91 @@ fn verdict_kind(lesson: &TwoPhaseCommit, tx: Tx, decision: Decision) -> NoteKind
 
 impl fmt::Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&note(self, Names::Codes))
+        f.write_str(&note(self, Names::Codes).text())
     }
 }
 
 /// Returns the sentence for a note. The function is long because it has one arm per kind of note.
-pub(crate) fn note(note: &Note, names: Names<'_>) -> String {
+pub(crate) fn note(note: &Note, names: Names<'_>) -> Caption {
     let tx = note.tx().map(|tx| names.of(tx)).unwrap_or_default();
-    let around = |before: &str, after: &str| [before, &tx, after].concat();
-    let sentence = match note {
+    let clause = match note {
         Note::Begun { tx, changes, .. } => begun(*tx, changes, names),
         Note::Queued { behind, .. } => {
-            format!("{tx} has to wait, because {} has locked the account", names.of(*behind))
+            caption!("{tx} has to wait, because {} has locked the account", names.of(*behind))
         }
         Note::Preparing { tx, locks: true } => {
             logs("it locks the account and", "PREPARED", *tx, names)
         }
         Note::Preparing { tx, .. } => logs("without a lock, it", "PREPARED", *tx, names),
         Note::Voted { vote: Vote::Yes, .. } => {
-            around("it votes YES on ", ", which leaves it in doubt about the decision")
+            caption!("it votes YES on {tx}, which leaves it in doubt about the decision")
         }
-        Note::Voted { vote: Vote::No, .. } => around("it votes NO on ", ""),
-        Note::Verdict { decision, why, .. } => verdict(&tx, *decision, *why, names),
+        Note::Voted { vote: Vote::No, .. } => caption!("it votes NO on {tx}"),
+        Note::Verdict { decision, why, .. } => verdict(tx, *decision, *why, names),
         Note::Applied { tx: id, decision, why: Why::Told(_), balance } => {
             let effect = match (decision, names.task(*id)) {
                 (Decision::Commit, Task::Transfer) => " brings the balance to ",
                 (Decision::Commit, Task::Audit) => " leaves the balance at ",
                 (Decision::Abort, _) => " is aborted: the balance stays ",
             };
-            around("", effect) + &money(*balance)
+            caption!("{tx}{effect}{}", money(*balance))
         }
         Note::Applied { decision, why, .. } => {
-            ["it ", &decision_clause(&tx, *decision, *why, names)].concat()
+            caption!("it {}", decision_clause(&tx, *decision, *why, names))
         }
         Note::InDoubt { peers: false, .. } => {
-            around("in doubt about ", ", it asks the coordinator")
+            caption!("in doubt about {tx}, it asks the coordinator")
         }
         Note::InDoubt { peers: true, .. } => {
-            around("in doubt about ", ", it asks the coordinator and its peers")
+            caption!("in doubt about {tx}, it asks the coordinator and its peers")
         }
-        Note::AsksBackups { .. } => around("it asks the backups about ", ", too"),
+        Note::AsksBackups { .. } => caption!("it asks the backups about {tx}, too"),
         Note::Pointless { bank } => {
-            format!("the coordinator rejects the transfer: both accounts are {}", account(*bank))
+            caption!("the coordinator rejects the transfer: both accounts are {}", account(*bank))
         }
-        Note::Blocked { .. } => around("no peer could tell it the decision on ", ""),
-        Note::Precommitted { .. } => around("it logs PRECOMMIT and is ready to commit ", ""),
-        Note::TakesOver { .. } => around("it takes over ", first_act_of_successor(names)),
+        Note::Blocked { .. } => caption!("no peer could tell it the decision on {tx}"),
+        Note::Precommitted { .. } => caption!("it logs PRECOMMIT and is ready to commit {tx}"),
+        Note::TakesOver { .. } => caption!("it takes over {tx}{}", first_act_of_successor(names)),
         Note::Ended { tx, .. } if is_logged(*tx, names) => {
             logs("it expects no more replies and", "END", *tx, names)
         }
-        Note::Ended { .. } => around("that completes ", ""),
-        Note::Recovered { open: 0 } => "it knows of no transfer to resume".to_string(),
+        Note::Ended { .. } => caption!("that completes {tx}"),
+        Note::Recovered { open: 0 } => caption!("it knows of no transfer to resume"),
         Note::Recovered { open } => {
-            ["it resumes ", &pluralize(*open, "unfinished transfer"), " from its log"].concat()
+            caption!("it resumes {} from its log", pluralize(*open, "unfinished transfer"))
         }
         Note::Moved { change: 0, balance, .. } => {
-            around("", " reads the balance: ") + &money(*balance)
+            caption!("{tx} reads the balance: {}", money(*balance))
         }
         Note::Moved { change, balance, .. } => {
-            format!("{tx} changes the balance by {}, to {}", signed(*change), money(*balance))
+            caption!("{tx} changes the balance by {}, to {}", signed(*change), money(*balance))
         }
-        Note::Denied { .. } => around("", " is rejected: the account did not hold enough money"),
-        Note::Audited { sum, .. } => around("", " adds up to ") + &money(*sum),
+        Note::Denied { .. } => caption!("{tx} is rejected: the account did not hold enough money"),
+        Note::Audited { sum, .. } => caption!("{tx} adds up to {}", money(*sum)),
         Note::Pending { amount, .. } => {
-            money(*amount) + &around(" is pending, not spendable, until ", " is complete")
+            caption!("{} is pending, not spendable, until {tx} is complete", money(*amount))
         }
         Note::Compensated { change: 0, .. } => {
-            around("it has not done its step of ", ", and notes that it never will")
+            caption!("it has not done its step of {tx}, and notes that it never will")
         }
         Note::Compensated { change, balance, seen, .. } => {
-            let seen = seen.map(|by| format!(", after {} has used the account", names.of(by)));
+            let seen = seen.map(|by| caption!(", after {} has used the account", names.of(by)));
             let seen = seen.unwrap_or_default();
             let change = signed(*change);
-            format!(
+            caption!(
                 "it undoes its step of {tx}: {change} makes the balance {}{seen}",
                 money(*balance)
             )
         }
         Note::Released { .. } => {
-            around("the money from ", " is no longer pending and can be spent")
+            caption!("the money from {tx} is no longer pending and can be spent")
         }
     };
-    capitalize(&sentence) + "."
+    clause.sentence()
 }
 
-fn logs(subject: &str, kind: &str, tx: Tx, names: Names<'_>) -> String {
-    format!("{subject} writes {} to its log", names.entry(kind, tx))
+fn logs(subject: &'static str, kind: &str, tx: Tx, names: Names<'_>) -> Caption {
+    caption!("{subject} writes {} to its log", names.entry(kind, tx))
 }
 
 /// Whether the coordinator is known to log the start and the end of `tx`.
@@ -162,11 +160,11 @@ fn is_logged(tx: Tx, names: Names<'_>) -> bool {
     !matches!((lesson.variant, names.task(tx)), (Variant::None, _) | (Variant::Saga, Task::Audit))
 }
 
-fn begun(tx: Tx, changes: &Changes, names: Names<'_>) -> String {
+fn begun(tx: Tx, changes: &Changes, names: Names<'_>) -> Caption {
     let start = if is_logged(tx, names) {
         logs("the coordinator", "BEGIN", tx, names)
     } else {
-        ["the coordinator starts ", &names.of(tx)].concat()
+        caption!("the coordinator starts {}", names.of(tx))
     };
     let Names::Words(lesson, _) = names else { return start };
     let (message, change_max) = match (lesson.variant, names.task(tx)) {
@@ -177,10 +175,10 @@ fn begun(tx: Tx, changes: &Changes, names: Names<'_>) -> String {
     };
     let asked = changes.iter().filter(|(_, change)| **change <= change_max);
     let asked: Vec<NodeId> = asked.map(|(id, _)| *id).collect();
-    format!("{start} and sends {message} to {}", recipients(lesson, &asked))
+    caption!("{start} and sends {message} to {}", recipients(lesson, &asked))
 }
 
-fn verdict(tx: &str, decision: Decision, why: Why, names: Names<'_>) -> String {
+fn verdict(tx: String, decision: Decision, why: Why, names: Names<'_>) -> Caption {
     // With a rule off, or in three-phase commit, another node may decide the opposite.
     let is_binding = matches!(names, Names::Words(lesson, _)
         if switched_off(lesson).is_empty() && lesson.variant != Variant::ThreePhase);
@@ -192,7 +190,7 @@ fn verdict(tx: &str, decision: Decision, why: Why, names: Names<'_>) -> String {
         Why::Logged if !is_saga => ", so the coordinator sends that decision to the nodes",
         _ => "",
     };
-    [tx, is, outcome, rest].concat()
+    caption!("{tx}{is}{outcome}{rest}")
 }
 
 fn first_act_of_successor(names: Names<'_>) -> &'static str {

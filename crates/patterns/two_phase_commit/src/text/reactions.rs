@@ -7,48 +7,49 @@ use crate::engine::coordinator::Phase;
 use crate::engine::message::Message;
 use crate::engine::nodes::Node;
 use crate::engine::record::{Decision, Tx};
+use lesson::{Caption, caption};
 use sim::{Effect, NodeId};
 
 /// Returns a clause such as "sends COMMIT to both nodes" or "writes ABORT to its log".
-pub(super) fn action(now: &Now) -> Option<String> {
+pub(super) fn action(now: &Now) -> Option<Caption> {
     sending(now).or_else(|| writing(now))
 }
 
-fn sending(now: &Now) -> Option<String> {
+fn sending(now: &Now) -> Option<Caption> {
     let message = label(now, &now.sent().next()?.message);
     let to: Vec<NodeId> =
         now.sent().filter(|it| label(now, &it.message) == message).map(|it| it.name.to).collect();
     if now.delivered_message().is_some_and(|(from, ..)| to == [from]) {
-        return Some(format!("sends {message} back"));
+        return Some(caption!("sends {message} back"));
     }
-    Some(format!("sends {message} to {}", recipients(now.protocol, &to)))
+    Some(caption!("sends {message} to {}", recipients(now.protocol, &to)))
 }
 
-fn writing(now: &Now) -> Option<String> {
+fn writing(now: &Now) -> Option<Caption> {
     now.step.applied.effects.iter().find_map(|(who, effect)| {
         let Effect::Fsync(token) = effect else { return None };
         let mut lines = now.world.node(*who).wal().lines();
         let (_, line, _) = lines.rfind(|(number, ..)| u64::from(*number) == *token)?;
-        Some(format!("writes {} to its log", line.record.kind()))
+        Some(caption!("writes {} to its log", line.record.kind()))
     })
 }
 
 /// Returns the text that follows "`who` receives `message`" in a step without notes.
-pub(super) fn reaction(now: &Now, who: NodeId, message: &Message) -> String {
+pub(super) fn reaction(now: &Now, who: NodeId, message: &Message) -> Caption {
     let state = now.world.node(who);
     let tx = names(now).message_label(message).0;
     let (action, reason) = match (sending(now), writing(now)) {
         (Some(sends), _) => (sends, reason_to_send(state, tx, message)),
-        _ if now.crashed_mid_step() => return String::new(),
+        _ if now.crashed_mid_step() => return Caption::EMPTY,
         (None, Some(writes)) => (writes, reason_to_write(state, tx, message)),
         (None, None) => {
             return waiting(now, who, tx, message)
-                .unwrap_or_else(|| inaction(state, tx, message).to_string());
+                .unwrap_or_else(|| inaction(state, tx, message).into());
         }
     };
     match reason {
-        Some(reason) => format!(". {reason}, so it {action}"),
-        None => [" and ", &action].concat(),
+        Some(reason) => caption!(". {reason}, so it {action}"),
+        None => caption!(" and {action}"),
     }
 }
 
@@ -86,7 +87,7 @@ fn reason_to_write(state: &Node, tx: Tx, message: &Message) -> Option<&'static s
 }
 
 /// Names the nodes whose replies the coordinator lacks, if `message` is one of those replies.
-fn waiting(now: &Now, who: NodeId, tx: Tx, message: &Message) -> Option<String> {
+fn waiting(now: &Now, who: NodeId, tx: Tx, message: &Message) -> Option<Caption> {
     let transaction = now.world.node(who).coordinator()?.transactions.get(&tx)?;
     let is_missing = |id: &NodeId, change: i64| match (transaction.phase, message) {
         _ if transaction.no.contains(id) || transaction.answered.contains(id) => false,
@@ -99,7 +100,7 @@ fn waiting(now: &Now, who: NodeId, tx: Tx, message: &Message) -> Option<String> 
     let missing = transaction.changes.iter().filter(|(id, change)| is_missing(id, **change));
     let missing: Vec<NodeId> = missing.map(|(id, _)| *id).collect();
     (!missing.is_empty())
-        .then(|| [". It still waits for ", &recipients(now.protocol, &missing)].concat())
+        .then(|| caption!(". It still waits for {}", recipients(now.protocol, &missing)))
 }
 
 fn inaction(state: &Node, tx: Tx, message: &Message) -> &'static str {

@@ -7,6 +7,7 @@ use crate::engine::feed::{Comment, Feed};
 use crate::engine::likes::{Likes, Register};
 use crate::engine::slot::{Slot, likes, server};
 use crate::{Merge, VectorClocks};
+use lesson::Caption;
 use lesson::kit::words::{english_list, pluralize};
 use sim::NodeId;
 
@@ -21,6 +22,11 @@ pub(crate) fn with_comments(likes: String, comments: u32) -> String {
         0 => likes,
         comments => format!("{likes}, {}", pluralize(comments, "comment")),
     }
+}
+
+/// Returns a server's name in a caption.
+pub(super) fn actor(id: NodeId) -> Caption {
+    Caption::node(id, server(id))
 }
 
 /// Lists servers by name, such as "Server 2 and Server 3".

@@ -2,16 +2,17 @@
 //! `captions.rs` writes.
 
 use super::events::comparison_kind;
-use super::names::{copy_summary, hides_clocks, last_write, missing_comments, named, servers};
+use super::names::{
+    actor, copy_summary, hides_clocks, last_write, missing_comments, named, servers,
+};
 use crate::engine::feed::VersionOrder;
 use crate::engine::message::{Comparison, CountedClick, Early, MergeAction, Note};
-use crate::engine::slot::{PostClock, likes, server};
+use crate::engine::slot::{PostClock, likes};
 use crate::{Disk, Merge, VectorClocks};
-use lesson::Tone;
 use lesson::kit::words::pluralize;
+use lesson::{Caption, Tone, caption};
 use pieces::{NoteKind, describe, fact};
 use sim::{NodeId, World};
-use std::fmt;
 
 /// A sentence leaves a clock with more entries than this to the picture.
 const ENTRIES_MAX: usize = 5;
@@ -21,39 +22,39 @@ pub(crate) fn note_sentence(
     settings: &VectorClocks,
     world: &World<VectorClocks>,
     note: &Note,
-) -> String {
+) -> Caption {
     match note {
         // Only the first half of a double click is outdated by the end of its step.
         Note::Liked(click) if click.clock != world.node(click.op.node).feed.post.clock => {
-            "Both clicks arrive.".to_string()
+            caption!("Both clicks arrive.")
         }
-        _ if !hides_clocks(settings) => note.to_string(),
+        _ if !hides_clocks(settings) => note.caption(),
         Note::Liked(click) | Note::Unliked(click) => timed_click(world, click),
         Note::Pushed { to, count, comments, .. } => {
-            sending("count", to, &copy_summary(*count, *comments))
+            sending("count", to, copy_summary(*count, *comments).into())
         }
         Note::Compared(Comparison { had, count, comments, .. }) => {
             let when = if had == count { "still" } else { "now" };
-            format!("It {when} shows {}.{}", likes(*count), new_comments(*comments))
+            caption!("It {when} shows {}.{}", likes(*count), new_comments(*comments))
         }
-        Note::Booted { disk: Disk::Kept, .. } => "Its disk still has its count.".to_string(),
-        Note::Booted { .. } => "Its disk is empty, so it shows 0 likes.".to_string(),
-        _ => note.to_string(),
+        Note::Booted { disk: Disk::Kept, .. } => caption!("Its disk still has its count."),
+        Note::Booted { .. } => caption!("Its disk is empty, so it shows 0 likes."),
+        _ => note.caption(),
     }
 }
 
-fn timed_click(world: &World<VectorClocks>, click: &CountedClick) -> String {
-    let name = server(click.op.node);
+fn timed_click(world: &World<VectorClocks>, click: &CountedClick) -> Caption {
+    let name = actor(click.op.node);
     let count = likes(click.count);
     let dot = (click.slot, click.clock.counts().get(click.slot));
     match last_write(&world.node(click.op.node).feed).filter(|it| (it.by, it.ordinal) == dot) {
-        Some(write) => format!("{name} counts {count} and notes the time, {}.", write.written),
-        None => format!("{name} stays at {count}, because the timestamp of that count wins."),
+        Some(write) => caption!("{name} counts {count} and notes the time, {}.", write.written),
+        None => caption!("{name} stays at {count}, because the timestamp of that count wins."),
     }
 }
 
 describe! {
-    impl Note as NoteKind {
+    impl Note as NoteKind with captions {
         Note::Liked(ref click) => fact("likes").completes(click.op),
             "{}", counting("raises", click);
         Note::Unliked(ref click) => fact("unlikes").completes(click.op),
@@ -62,16 +63,17 @@ describe! {
             "The server has no like from User {user}, so there is nothing to undo.";
         Note::Pushed { ref to, ref clock, comments: comments @ 1.., .. } if clock.sum() == 0 =>
             fact("sends").sending(&["sends"]),
-            "{}", sending("copy", to, &pluralize(comments, "comment"));
+            "{}", sending("copy", to, pluralize(comments, "comment").into());
         Note::Pushed { ref to, ref clock, count, comments } =>
             fact("sends").sending(&["sends"]),
-            "{}", sending("copy", to, &(copy_summary(count, comments) + &with_clock(clock)));
-        Note::Compared(ref comparison) => comparison_kind(comparison), "{comparison}";
+            "{}",
+            sending("copy", to, Caption::from(copy_summary(count, comments)) + with_clock(clock));
+        Note::Compared(ref comparison) => comparison_kind(comparison), "{}", compared(comparison);
         Note::Commented { ref comment, ref to } =>
             fact(if comment.answers.is_some() { "replies" } else { "comments" })
                 .sending(&["sends"]),
-            "{} shows it below {} and sends it on.", server(comment.dot.participant.server),
-            to.as_deref().unwrap_or("the post");
+            "{} shows it below {} and sends it on.", actor(comment.dot.participant.server),
+            to.clone().map_or(caption!("the post"), Caption::from);
         Note::Shown { ref comment, early: Early::No } => fact("shows"),
             "It shows {}.", named(comment);
         Note::Shown { ref comment, early: Early::Yes } =>
@@ -87,15 +89,22 @@ describe! {
     }
 }
 
-fn counting(verb: &str, CountedClick { op, slot, clock, count, .. }: &CountedClick) -> String {
+fn counting(
+    verb: &'static str,
+    CountedClick { op, slot, clock, count, .. }: &CountedClick,
+) -> Caption {
     let whose = if slot.server == op.node { "its own" } else { "the shared" };
-    let shown = likes(*count) + &with_clock(clock);
-    format!("{} {verb} {whose} entry, {slot}, and shows {shown}.", server(op.node))
+    let shown = caption!("{}{}", likes(*count), with_clock(clock));
+    caption!("{} {verb} {whose} entry, {slot}, and shows {shown}.", actor(op.node))
 }
 
-fn sending(noun: &str, to: &[NodeId], contents: &str) -> String {
-    let to = if to.len() > 2 { pluralize(to.len() as u64, "server") } else { servers(to) };
-    format!("It sends its {noun} to {to}: {contents}.")
+fn sending(noun: &'static str, to: &[NodeId], contents: Caption) -> Caption {
+    let to = match to {
+        [only] => actor(*only),
+        [_, _, _, ..] => pluralize(to.len() as u64, "server").into(),
+        _ => servers(to).into(),
+    };
+    caption!("It sends its {noun} to {to}: {contents}.")
 }
 
 fn is_short(clock: &PostClock) -> bool {
@@ -103,34 +112,35 @@ fn is_short(clock: &PostClock) -> bool {
     slots.len() <= ENTRIES_MAX && slots.iter().all(|(slot, _)| slot.generation == 0)
 }
 
-fn with_clock(clock: &PostClock) -> String {
+fn with_clock(clock: &PostClock) -> Caption {
     if is_short(clock) && clock.sum() > 0 {
-        format!(" with the clock {clock}")
+        caption!(" with the clock {clock}")
     } else {
-        String::new()
+        Caption::EMPTY
     }
 }
 
-fn new_comments(count: u32) -> String {
-    if count == 0 { String::new() } else { format!(" It gains {}.", pluralize(count, "comment")) }
+fn new_comments(count: u32) -> Caption {
+    if count == 0 { Caption::EMPTY } else { caption!(" {}", gains(count)) }
 }
 
-impl fmt::Display for Comparison {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Comparison { mine, theirs, .. } = self;
-        let comments = new_comments(self.comments);
-        if mine.sum() + theirs.sum() == 0 {
-            // A run without likes draws no clocks.
-            return f.write_str(comments.strip_prefix(' ').unwrap_or("It finds nothing new."));
-        }
-        let relation = relation(self);
-        if is_short(mine) && is_short(theirs) && self.comments == 0 {
-            write!(f, "Clock {theirs} {relation} its own {mine}")?;
-        } else {
-            write!(f, "That copy's clock {relation} its own")?;
-        }
-        write!(f, ", {} {}.{comments}", consequence(self), likes(self.count))
+fn gains(comments: u32) -> Caption {
+    caption!("It gains {}.", pluralize(comments, "comment"))
+}
+
+fn compared(comparison: &Comparison) -> Caption {
+    let Comparison { mine, theirs, comments, count, .. } = comparison;
+    if mine.sum() + theirs.sum() == 0 {
+        // A run without likes draws no clocks.
+        return if *comments == 0 { caption!("It finds nothing new.") } else { gains(*comments) };
     }
+    let relation = relation(comparison);
+    let finding = if is_short(mine) && is_short(theirs) && *comments == 0 {
+        caption!("Clock {theirs} {relation} its own {mine}")
+    } else {
+        caption!("That copy's clock {relation} its own")
+    };
+    caption!("{finding}, {} {}.{}", consequence(comparison), likes(*count), new_comments(*comments))
 }
 
 fn relation(Comparison { found, mine, theirs, .. }: &Comparison) -> &'static str {

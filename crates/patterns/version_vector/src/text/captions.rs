@@ -1,11 +1,11 @@
 //! The first sentence of each event, which says what happens. `notes.rs` adds the effect.
 
-use super::names::{describe_movement, items};
+use super::names::{actor, describe_movement, items};
 use crate::VersionVectors;
 use crate::engine::message::{Command, Message, Note};
 use crate::engine::record::{Record, Tag};
-use crate::engine::version::{Writer, dotted, letter, number, signed, warehouse};
-use lesson::Moment;
+use crate::engine::version::{dotted, letter, number, signed};
+use lesson::{Caption, Moment, caption};
 use pieces::disturbed_message;
 use sim::{Event, NodeId, Outcome};
 
@@ -15,31 +15,35 @@ type Now<'m> = Moment<'m, VersionVectors>;
 const ENTRIES_MAX: u16 = 3;
 
 /// Returns the caption of an event, or `None` if the generic one will do.
-pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
-    let name = |id| now.protocol.writer(id);
+pub(crate) fn caption(now: &Now<'_>) -> Option<Caption> {
+    let name = |id| writer(now, id);
     if let Some((sent, predicate)) = disturbed_message(now) {
         let from = name(sent.name.from);
         let to = name(sent.name.to);
-        return Some(format!("The {} from {from} to {to} {predicate}.", noun(&sent.message)));
+        return Some(caption!("The {} from {from} to {to} {predicate}.", noun(&sent.message)));
     }
     match (now.step.event.as_ref()?, now.step.applied.outcome) {
         (Event::Deliver { from, to, message }, Outcome::TookEffect) => {
-            Some(format!("{} receives {}.", name(*to), arrival(now, *from, *to, message)))
+            Some(caption!("{} receives {}.", name(*to), arrival(now, *from, *to, message)))
         }
         (Event::Timer { node, .. }, Outcome::TookEffect) => {
-            Some(format!("{}'s sync timer fires{}.", name(*node), obstacle(now)))
+            Some(caption!("{}'s sync timer fires{}.", name(*node), obstacle(now)))
         }
         (Event::Command { node, command }, Outcome::TookEffect) if is_carried_out(now, command) => {
             Some(action(now, name(*node), command))
         }
         (Event::Command { node, command }, Outcome::TookEffect) => {
-            Some(format!("{} is asked to {command}.", name(*node)))
+            Some(caption!("{} is asked to {command}.", name(*node)))
         }
         (Event::Command { node, command }, Outcome::Lost(why) | Outcome::NoEffect(why)) => {
-            Some(format!("{} is asked to {command}. It has no effect: {why}.", name(*node)))
+            Some(caption!("{} is asked to {command}. It has no effect: {why}.", name(*node)))
         }
         _ => None,
     }
+}
+
+fn writer(now: &Now<'_>, id: NodeId) -> Caption {
+    Caption::node(id, now.protocol.writer(id).to_string())
 }
 
 /// Returns a clause about the cuts that stop this event's messages, if there are any.
@@ -66,14 +70,14 @@ fn noun(message: &Message) -> &'static str {
 }
 
 /// Describes a delivered message, with any effect that no note reports.
-fn arrival(now: &Now<'_>, from: NodeId, to: NodeId, message: &Message) -> String {
-    let sender = now.protocol.writer(from);
+fn arrival(now: &Now<'_>, from: NodeId, to: NodeId, message: &Message) -> Caption {
+    let sender = writer(now, from);
     let noun = noun(message);
     let effect = match message {
         Message::Sync { record, .. } | Message::Back { record, .. } => {
-            return format!("{}'s {noun}: {}", letter(from), content(now, record));
+            return caption!("{}'s {noun}: {}", letter(from), content(now, record));
         }
-        Message::Book { delta, .. } => return format!("{sender}'s write of {}", signed(*delta)),
+        Message::Book { delta, .. } => return caption!("{sender}'s write of {}", signed(*delta)),
         Message::Have { revision } => match now.world.node(to).as_warehouse() {
             Some(own) if own.revision() == *revision => ", so it knows that its record has arrived",
             _ => " of an earlier sync, which changes nothing",
@@ -84,21 +88,21 @@ fn arrival(now: &Now<'_>, from: NodeId, to: NodeId, message: &Message) -> String
         }
         _ => "",
     };
-    format!("{sender}'s {noun}{effect}")
+    caption!("{sender}'s {noun}{effect}")
 }
 
 /// Describes a record as its message shows it: "130 with [2, 0, 0]", or "2 siblings".
-fn content(now: &Now<'_>, record: &Record) -> String {
+fn content(now: &Now<'_>, record: &Record) -> Caption {
     let stock = match record.versions().as_slice() {
         [] => number(now.protocol.opening),
         [version] => number(version.value.stock),
-        several => return format!("{} siblings", several.len()),
+        several => return caption!("{} siblings", several.len()),
     };
     let has_room = now.protocol.warehouses <= ENTRIES_MAX && now.notes().count() < 2;
     match record.record_tag() {
-        Some(Tag::Time(time)) => format!("{stock}, written at {time}"),
-        Some(vector) if has_room => format!("{stock} with {vector}"),
-        _ => stock,
+        Some(Tag::Time(time)) => caption!("{stock}, written at {time}"),
+        Some(vector) if has_room => caption!("{stock} with {vector}"),
+        _ => stock.into(),
     }
 }
 
@@ -111,18 +115,18 @@ fn is_carried_out(now: &Now<'_>, command: &Command) -> bool {
 }
 
 /// Describes `who` carrying out `command`.
-fn action(now: &Now<'_>, who: Writer, command: &Command) -> String {
+fn action(now: &Now<'_>, who: Caption, command: &Command) -> Caption {
     match command {
         Command::Receive(delta) | Command::Book(_, delta) => {
-            format!("{who} {}.", describe_movement(*delta))
+            caption!("{who} {}.", describe_movement(*delta))
         }
-        Command::Ship(items) => format!("{who} {}.", describe_movement(-items)),
-        Command::Read => format!("A person reads the record at {who}."),
-        Command::Sync => format!("{who} starts a sync{}.", obstacle(now)),
-        Command::Pick(version) => format!("A person at {who} keeps version {}.", dotted(*version)),
-        Command::Merge => format!("A person at {who} merges the versions."),
-        Command::Count(stock) => format!("A person at {who} counts {}.", items(*stock)),
-        Command::Look(at) => format!("{who} sends a read (Get) to {}.", warehouse(*at)),
-        Command::Forget => format!("{who} forgets the last read."),
+        Command::Ship(items) => caption!("{who} {}.", describe_movement(-items)),
+        Command::Read => caption!("A person reads the record at {who}."),
+        Command::Sync => caption!("{who} starts a sync{}.", obstacle(now)),
+        Command::Pick(version) => caption!("A person at {who} keeps version {}.", dotted(*version)),
+        Command::Merge => caption!("A person at {who} merges the versions."),
+        Command::Count(stock) => caption!("A person at {who} counts {}.", items(*stock)),
+        Command::Look(at) => caption!("{who} sends a read (Get) to {}.", actor(*at)),
+        Command::Forget => caption!("{who} forgets the last read."),
     }
 }

@@ -35,6 +35,6 @@ use lesson::Wording;
 
 pub(crate) const WORDING: Wording<VersionVectors> = Wording {
     caption,
+    note_text: |_, _, note| note.caption(),
     message_title: |_, _, message| Some(message_title(message)),
-    ..Wording::DEFAULT
 };

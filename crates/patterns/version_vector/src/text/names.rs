@@ -9,6 +9,7 @@ use crate::checks::stock_counts::ExpectedStock;
 use crate::engine::message::ShownStock;
 use crate::engine::record::Tag;
 use crate::engine::version::{Vector, dots, dotted, letter, number, signed, versions, warehouse};
+use lesson::Caption;
 use lesson::kit::words::{english_list, pluralize};
 use sim::{Dot, NodeId};
 use std::fmt;
@@ -76,6 +77,11 @@ pub(crate) fn vector_suffix(vector: &Vector) -> String {
 
 pub(crate) fn tag_label(tag: Option<&Tag>) -> String {
     tag.map_or_else(|| "the opening stock".to_string(), Tag::to_string)
+}
+
+/// Returns a warehouse's name in a caption.
+pub(super) fn actor(id: NodeId) -> Caption {
+    Caption::node(id, warehouse(id))
 }
 
 /// Lists warehouses by name, such as "Warehouses B and C".

@@ -2,26 +2,26 @@
 //! effect.
 
 use super::events::comparison_kind;
-use super::names::{items, letters, short_list, warehouses};
+use super::names::{actor, items, letters, short_list, warehouses};
 use crate::VersionVectors;
 use crate::engine::message::{
     CompareBy, Comparison, Note, Read, RecordSummary, ShownStock, StoredWrite, WriteKind,
 };
 use crate::engine::record::Tag;
 use crate::engine::vectors::CausalOrder::{After, Before, Concurrent, Same};
-use crate::engine::version::{Vector, dotted, signed, versions, warehouse};
-use lesson::Tone;
+use crate::engine::version::{Vector, dotted, signed, versions};
+use lesson::{Caption, Tone, caption};
 use pieces::{NoteKind, describe, fact};
-use std::fmt;
+use sim::NodeId;
 
 /// Describes the content of a record: "a stock of 130", or "2 siblings, giving a stock of 90".
-fn content(held: &RecordSummary) -> String {
+fn content(held: &RecordSummary) -> Caption {
     match (held.dots.len(), &held.shows) {
-        (0 | 1, stock) => format!("a stock of {stock}"),
+        (0 | 1, stock) => caption!("a stock of {stock}"),
         (count, stock @ ShownStock::One(_)) => {
-            format!("{count} siblings, giving a stock of {stock}")
+            caption!("{count} siblings, giving a stock of {stock}")
         }
-        (count, ShownStock::Open(_)) => format!("{count} siblings for a person to resolve"),
+        (count, ShownStock::Open(_)) => caption!("{count} siblings for a person to resolve"),
     }
 }
 
@@ -46,46 +46,46 @@ fn finding(comparison: &Comparison) -> &'static str {
     }
 }
 
-impl fmt::Display for Comparison {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Comparison { found, came, had, held, .. } = self;
-        let effect = match found {
-            Same | Before if held.dots == *had => "so it still has",
-            After if held.dots == *came && came != had => "so it adopts",
-            Concurrent if self.is_conflict() => "so it keeps",
-            // Pruning and broken rules can give an outcome that does not follow from the finding.
-            _ => "and it ends with",
-        };
-        write!(f, "{}, {effect} {}.", finding(self), content(held))
-    }
+fn compared(comparison: &Comparison) -> Caption {
+    let Comparison { found, came, had, held, .. } = comparison;
+    let effect = match found {
+        Same | Before if held.dots == *had => "so it still has",
+        After if held.dots == *came && came != had => "so it adopts",
+        Concurrent if comparison.is_conflict() => "so it keeps",
+        // Pruning and broken rules can give an outcome that does not follow from the finding.
+        _ => "and it ends with",
+    };
+    caption!("{}, {effect} {}.", finding(comparison), content(held))
 }
 
-impl fmt::Display for StoredWrite {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let StoredWrite { tag, read, gone, held, .. } = self;
-        let Some(tag) = tag else {
-            return write!(f, "The stored record wins over this write, and says {}.", held.shows);
-        };
-        if held.dots.len() > 1 {
-            return write!(f, "The record now has {}.", content(held));
+fn stored(StoredWrite { tag, read, gone, held, .. }: &StoredWrite) -> Caption {
+    let tag = match tag {
+        None => {
+            return caption!("The stored record wins over this write, and says {}.", held.shows);
         }
-        write!(f, "The record now says {}, with the ", held.shows)?;
-        match tag {
-            Tag::Time(time) => write!(f, "timestamp {time}.")?,
-            _ => write!(f, "vector {}.", held.vector)?,
-        }
-        match (read, gone.len()) {
-            (Read::Nothing, 1) => f.write_str(" That replaces an unread version."),
-            (Read::Before, 1) => f.write_str(" That replaces the stored version."),
-            (_, 0 | 1) => Ok(()),
-            (_, count) => write!(f, " That replaces {count} siblings."),
-        }
+        _ if held.dots.len() > 1 => return caption!("The record now has {}.", content(held)),
+        Some(Tag::Time(time)) => caption!("timestamp {time}"),
+        Some(_) => caption!("vector {}", held.vector),
+    };
+    let replaced = match (read, gone.len()) {
+        (Read::Nothing, 1) => caption!(" That replaces an unread version."),
+        (Read::Before, 1) => caption!(" That replaces the stored version."),
+        (_, 0 | 1) => Caption::EMPTY,
+        (_, count) => caption!(" That replaces {count} siblings."),
+    };
+    caption!("The record now says {}, with the {tag}.{replaced}", held.shows)
+}
+
+fn receivers(ids: &[NodeId]) -> Caption {
+    match ids {
+        [only] => actor(*only),
+        several => warehouses(several).into(),
     }
 }
 
 describe! {
-    impl Note as NoteKind, lesson: &VersionVectors {
-        Note::Booked(ref write) => write_kind(lesson, write), "{write}";
+    impl Note as NoteKind with captions, lesson: &VersionVectors {
+        Note::Booked(ref write) => write_kind(lesson, write), "{}", stored(write);
         Note::Again { .. } => fact("has-it-already"),
             "It already has this write, and does not count it again.";
         Note::TooFew { known, .. } => fact("rejects").flag("rejected", Tone::Plain),
@@ -97,17 +97,17 @@ describe! {
         Note::Said { ref held } => fact("shows"), "The record has {}.", content(held);
         Note::Pushed { ref to, ref held } if held.dots.len() <= 1 =>
             fact("sends").sending(&["sends"]),
-            "It sends its record of {} to {}.", held.shows, warehouses(to);
+            "It sends its record of {} to {}.", held.shows, receivers(to);
         Note::Pushed { ref to, ref held } => fact("sends").sending(&["sends"]),
-            "It sends its {} siblings to {}.", held.dots.len(), warehouses(to);
-        Note::Compared(ref comparison) => comparison_kind(comparison), "{comparison}";
+            "It sends its {} siblings to {}.", held.dots.len(), receivers(to);
+        Note::Compared(ref comparison) => comparison_kind(comparison), "{}", compared(comparison);
         Note::Pruned { ref gone, .. } => fact("drops-entries").flag("pruned", Tone::Plain),
             "It drops {} {}.", if gone.len() == 1 { "entry" } else { "entries" }, letters(gone);
         Note::Booted { ref held } => fact("restarts"), "Its disk still has {}.", content(held);
         Note::HasRead { ref held, .. } => fact("has-read"), "The clerk reads {}.", content(held);
         Note::Sends { op, at, delta, ref context, .. } =>
             fact("asks-to-record").begins(op).sending(&["sends"]),
-            "The clerk sends a write of {} to {}{}.", signed(delta), warehouse(at),
+            "The clerk sends a write of {} to {}{}.", signed(delta), actor(at),
             context_clause(context.as_ref());
         Note::Confirmed { op, .. } => fact("confirmed").completes(op), "The write is confirmed.";
         Note::Forgot => fact("forgets"), "Until another read, this clerk's writes carry no vector.";
@@ -130,10 +130,10 @@ fn write_kind(lesson: &VersionVectors, write: &StoredWrite) -> NoteKind {
     if write.op.node.0 < lesson.warehouses { kind.completes(write.op) } else { kind }
 }
 
-fn context_clause(context: Option<&Vector>) -> String {
+fn context_clause(context: Option<&Vector>) -> Caption {
     match context {
-        Some(context) if context.warehouses == 0 => String::new(),
-        Some(context) => format!(", with the vector last read, {context}"),
-        None => ", without a vector".to_string(),
+        Some(context) if context.warehouses == 0 => Caption::EMPTY,
+        Some(context) => caption!(", with the vector last read, {context}"),
+        None => caption!(", without a vector"),
     }
 }

@@ -3,7 +3,7 @@
 
 use super::PlayedRun;
 use lesson::run::trace::Record;
-use view::narration::{describe_event, first_sentence};
+use view::narration::{describe_event, first_caption_sentence};
 
 /// The most unseen events that are passed over. Finding out that one is unseen takes three scenes.
 const UNSEEN_MAX: usize = 60;
@@ -72,7 +72,7 @@ fn are_same(pair: [&PlayedRun; 2], events: [u32; 2]) -> bool {
     };
     one.time == other.time
         && one.sent.len() == other.sent.len()
-        && first_sentence(&one.text) == first_sentence(&other.text)
+        && first_caption_sentence(one) == first_caption_sentence(other)
         && reports(one) == reports(other)
         && subtitle(0) == subtitle(1)
         && (!is_stop || describe_event(one) == describe_event(other))

@@ -17,7 +17,6 @@ use super::plan::{Destination, EventRange, Limit};
 use fork::SharedEvents;
 use lesson::draw::Scene;
 use std::rc::Rc;
-use view::narration::first_sentence;
 
 /// The time that is set aside for a run that goes on from its stop to its outcome.
 pub(crate) const TAIL_MS: f64 = 6_000.0;
@@ -207,7 +206,7 @@ impl Schedule {
     ) {
         let other = (0..runs.len()).find(|other| *other != index);
         let subtitle = words::last_subtitle(&runs[index], end, other.map(|other| &runs[other]));
-        let title = Some(first_sentence(&runs[index].run.trace.record(end).text).to_string());
+        let title = Some(words::brief_sentence(&runs[index], end));
         let range = EventRange {
             destination: Some(Destination { subtitle, title, ..Destination::default() }),
             other_run_rows: other.map(|other| words::rows_after(&runs[other], forks[other])),

@@ -1,7 +1,7 @@
 //! **Step** beside two runs. As in a story, it goes to the next visible change, also where **Play**
 //! joins events or fast-forwards them. Each step is planned when the reader asks for it.
 
-use super::words::step_sentence;
+use super::words::{brief_sentence, step_sentence};
 use super::{PlayedEvent, PlayedRun, Schedule, TimeSlot};
 use crate::playback::moves::Novelty;
 use crate::playback::steps::Steps;
@@ -63,7 +63,7 @@ impl Schedule {
             let others: Vec<u32> = events.iter().map(|it| shared.counterpart(*it)).collect();
             if step_sentence(&runs[1], &others) != sentence {
                 // The rest holds for only one of the runs.
-                sentence = view::narration::first_sentence(&sentence).to_string();
+                sentence = brief_sentence(&runs[side], last.event);
             }
         }
         clip.subtitle = Some(sentence.into());

@@ -2,7 +2,7 @@
 //! tells the outcomes apart, and the sentence of a step.
 
 use super::PlayedRun;
-use view::narration::{describe_event, described_together};
+use view::narration::{describe_event, first_caption_sentence, with_other_nodes};
 
 /// Returns the words that replace the table's for a last move to `event`. That is the run's outcome
 /// if the table has no words for it, or the same as for the outcome of the `other` run.
@@ -34,10 +34,22 @@ pub(super) fn rows_after(played: &PlayedRun, start: u32) -> Vec<&'static str> {
 
 /// Returns the description of the step over `events`.
 pub(super) fn step_sentence(played: &PlayedRun, events: &[u32]) -> String {
-    let trace = played.run.trace;
-    let record = trace.record(events[events.len() - 1]);
+    let (trace, last) = (played.run.trace, events[events.len() - 1]);
     if !played.shows_reports {
-        return record.text.clone();
+        return trace.record(last).text.clone();
     }
-    described_together(trace, events).unwrap_or_else(|| describe_event(record))
+    let words = picture_words(played, last).unwrap_or_else(|| describe_event(trace.record(last)));
+    with_other_nodes(words, trace, events)
+}
+
+/// Returns the shortest description of `event`, without its effects.
+pub(super) fn brief_sentence(played: &PlayedRun, event: u32) -> String {
+    picture_words(played, event)
+        .unwrap_or_else(|| first_caption_sentence(played.run.trace.record(event)))
+}
+
+/// Returns the words of a picture that has rows of its own.
+fn picture_words(played: &PlayedRun, event: u32) -> Option<String> {
+    let trace = played.run.trace;
+    played.run.narration_table().row(trace, event).step_words(trace, event)
 }

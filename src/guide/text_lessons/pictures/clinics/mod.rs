@@ -1,6 +1,7 @@
 //! Reads the doctors' operations from a quorum run. An add becomes a read and a write.
 
 mod scene;
+mod words;
 
 use super::history::{History, Kind, Operation};
 use super::people::Person;
@@ -14,6 +15,7 @@ use quorum::record::Copy;
 use quorum::{Quorum, guide};
 pub(super) use scene::scene;
 use sim::NodeId;
+pub(super) use words::rows;
 
 const CLINICS: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
 

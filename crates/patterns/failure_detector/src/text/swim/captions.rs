@@ -1,6 +1,6 @@
 //! The caption of a SWIM member's step. The sentences of the step's notes (`events.rs`) follow it.
 
-use super::{member, message_name};
+use super::{actor, message_name};
 use crate::FailureDetector;
 use crate::engine::algorithm::Line;
 use crate::engine::message;
@@ -8,19 +8,20 @@ use crate::engine::protocol::Node;
 use crate::engine::swim::member::Phase;
 use crate::engine::swim::message::{Message, Timer};
 use crate::text::captions::Now;
+use lesson::{Caption, caption};
 use sim::{Event, NodeId};
 
 /// Returns the caption of a delivery, a timer or an fsync, without the full stop.
-pub(crate) fn caption(now: &Now, event: &Event<FailureDetector>) -> Option<String> {
+pub(crate) fn caption(now: &Now, event: &Event<FailureDetector>) -> Option<Caption> {
     Some(match event {
         Event::Deliver { from, to, message: message::Message::Swim(message) } => {
-            member(*to) + &delivery(now, *from, *to, message)
+            actor(*to) + delivery(now, *from, *to, message)
         }
         Event::Timer { node, timer: message::Timer::Swim(timer) } => {
-            member(*node) + timeout(now, *timer)
+            actor(*node) + timeout(now, *timer)
         }
         Event::Fsynced { node, .. } => {
-            member(*node) + " has saved a new instance number on its disk"
+            actor(*node) + " has saved a new instance number on its disk"
         }
         _ => return None,
     })
@@ -48,9 +49,9 @@ fn timeout(now: &Now, timer: Timer) -> &'static str {
 }
 
 /// Returns the text that follows the receiver's name.
-fn delivery(now: &Now, from: NodeId, to: NodeId, message: &Message) -> String {
-    let sender = &member(from);
-    let next = now.sent().next().map(|it| member(it.name.to));
+fn delivery(now: &Now, from: NodeId, to: NodeId, message: &Message) -> Caption {
+    let sender = actor(from);
+    let next = now.sent().next().map(|it| actor(it.name.to));
     let is_in = matches!(now.world.node(to), Node::Member(it) if it.phase == Phase::In);
     let rest = match message {
         _ if now.notes().next().is_some() => "",
@@ -61,17 +62,16 @@ fn delivery(now: &Now, from: NodeId, to: NodeId, message: &Message) -> String {
         Message::Ack { .. } if !now.crashed_mid_step() => ", but is not waiting for it",
         _ => "",
     };
-    let pieces: &[&str] = match (message, &next) {
-        (Message::Ping { .. }, Some(_)) => &[" answers ", sender, "'s ping with an ack"],
+    match (message, next) {
+        (Message::Ping { .. }, Some(_)) => caption!(" answers {sender}'s ping with an ack"),
         (Message::PingReq { .. }, Some(target)) => {
-            &[" pings ", target, " at the request of ", sender]
+            caption!(" pings {target} at the request of {sender}")
         }
-        (Message::Ack { .. }, Some(asker)) => &[" forwards ", sender, "'s ack to ", asker],
-        (Message::Join { .. }, Some(_)) => &[" answers ", sender, "'s Join with Welcome"],
+        (Message::Ack { .. }, Some(asker)) => caption!(" forwards {sender}'s ack to {asker}"),
+        (Message::Join { .. }, Some(_)) => caption!(" answers {sender}'s Join with Welcome"),
         (Message::Ack { by, .. }, _) if *by != from => {
-            &[" receives ", &member(*by), "'s ack through ", sender, rest]
+            caption!(" receives {}'s ack through {sender}{rest}", actor(*by))
         }
-        _ => &[" receives ", label(message), " from ", sender, rest],
-    };
-    pieces.concat()
+        _ => caption!(" receives {} from {sender}{rest}", label(message)),
+    }
 }

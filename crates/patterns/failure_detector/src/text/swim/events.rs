@@ -1,12 +1,12 @@
 //! The wording of SWIM's commands, messages, timers and notes, and of the short labels (flags) that
 //! mark events in the diagram.
 
-use super::{code, member, members};
+use super::{actor, code, member, members};
 use crate::engine::swim::gossip::Update;
 use crate::engine::swim::member_status::{Incarnation, MemberStatus, State};
 use crate::engine::swim::message::{Message, Note, Source, Timer};
-use lesson::Tone;
 use lesson::kit::words::pluralize;
+use lesson::{Caption, Tone, caption};
 use pieces::{MessageKind, NoteKind, answer, describe, fact, question, request};
 use sim::{NodeId, Span};
 use std::fmt;
@@ -133,22 +133,22 @@ impl fmt::Display for Timer {
 }
 
 describe! {
-    impl Note as NoteKind {
+    impl Note as NoteKind with captions {
         Note::Probes { target, .. } => fact("pings").sending(&["pings"]),
-            "It pings {}.", member(target);
+            "It pings {}.", actor(target);
         Note::AsksOthers { target, ref relays } if relays.len() > 3 =>
             fact("asks-others").sending(&["asks"]),
-            "It asks {} others to ping {}.", relays.len(), member(target);
+            "It asks {} others to ping {}.", relays.len(), actor(target);
         Note::AsksOthers { target, ref relays } => fact("asks-others").sending(&["asks"]),
-            "It asks {} to ping {}.", members(relays), member(target);
+            "It asks {} to ping {}.", actors(relays), actor(target);
         Note::LooksAgain { target } => fact("looks-again").sending(&["pings"]),
-            "It also pings {}, which may be back.", member(target);
+            "It also pings {}, which may be back.", actor(target);
         Note::Learns { about, is, from, .. } => update_kind(about, is, from),
-            "{}", update_sentence(&member(about), is, from);
+            "{}", update_sentence(about, is, from);
         Note::Confirmed { about, by, left: Span(0), .. } => fact("suspects-too"),
-            "{} suspects {} too, leaving no time to refute.", member(by), member(about);
+            "{} suspects {} too, leaving no time to refute.", actor(by), actor(about);
         Note::Confirmed { about, by, left, .. } => fact("suspects-too"),
-            "{} suspects {} too, leaving {left} to refute.", member(by), member(about);
+            "{} suspects {} too, leaving {left} to refute.", actor(by), actor(about);
         Note::Accused { is, .. } => fact("is-accused"),
             "It hears that it is {}.",
             if is.state == State::Dead { "declared dead" } else { "suspected" };
@@ -157,7 +157,7 @@ describe! {
         Note::Leaves { ref told } if told.is_empty() => fact("leaves").flag("leaves", Tone::Plain),
             "It tells no other member.";
         Note::Leaves { ref told } => fact("leaves").sending(&["tells"]).flag("leaves", Tone::Plain),
-            "It tells {}.", members(told);
+            "It tells {}.", actors(told);
         Note::Idle => fact("no-effect"), "That changes nothing.";
         Note::Believes => fact("believes-it").flag("stops", Tone::Plain),
             "It accepts that and stops.";
@@ -165,7 +165,7 @@ describe! {
                 .flag(format!("instance {}", of.generation), Tone::Plain),
             "It starts as instance {}.", of.generation;
         Note::Seeks { seed } => fact("asks-to-join").sending(&["asks"]),
-            "It asks {} to let it in.", member(seed);
+            "It asks {} to let it in.", actor(seed);
         Note::Joined { known } => fact("joined").flag("joined", Tone::Plain),
             "It is now in the group, and knows {}.", pluralize(known, "other member");
         Note::Founds => fact("starts-a-group"), "It starts a group of its own.";
@@ -177,9 +177,17 @@ describe! {
             "It sends {}.", pluralize(to, "heartbeat");
         Note::Misses { about, .. } =>
             fact("declares-dead").flag(format!("{} dead", member(about)), Tone::Plain),
-            "It declares the silent {} dead.", member(about);
+            "It declares the silent {} dead.", actor(about);
         Note::HearsAgain { about } => fact("heard-again"),
-            "It lists {} as alive again.", member(about);
+            "It lists {} as alive again.", actor(about);
+    }
+}
+
+/// Lists members in a caption. Only a single one counts as a node.
+fn actors(ids: &[NodeId]) -> Caption {
+    match ids {
+        [only] => actor(*only),
+        several => members(several).into(),
     }
 }
 
@@ -198,25 +206,26 @@ fn update_kind(about: NodeId, is: MemberStatus, from: Source) -> NoteKind {
     }
 }
 
-fn update_sentence(about: &str, is: MemberStatus, from: Source) -> String {
+fn update_sentence(about: NodeId, is: MemberStatus, from: Source) -> Caption {
+    let about = actor(about);
     match (is.state, from) {
         (State::Suspect, Source::Silence) => {
-            format!("No ack came from {about}, so it suspects a crash.")
+            caption!("No ack came from {about}, so it suspects a crash.")
         }
         (State::Dead, Source::Silence) => {
-            format!("No ack came from {about}, so it declares that member dead.")
+            caption!("No ack came from {about}, so it declares that member dead.")
         }
         (State::Dead, Source::Unrefuted(after)) => {
-            format!("No objection came from {about} in {after}, so it declares that member dead.")
+            caption!("No objection came from {about} in {after}, so it declares that member dead.")
         }
         (_, Source::Raised) => {
             let of = is.incarnation;
-            format!("{about} answers, so it raises the incarnation of {about} to {of}.")
+            caption!("{} answers, so it raises the incarnation of {about} to {of}.", about.clone())
         }
         (_, Source::Joins) => {
-            format!("It lets {about} in as instance {}.", is.incarnation.generation)
+            caption!("It lets {about} in as instance {}.", is.incarnation.generation)
         }
-        (_, Source::Told(_)) => format!("It hears that {about} is {}.", describe_status(is)),
-        _ => format!("It now lists {about} as {}.", describe_status(is)),
+        (_, Source::Told(_)) => caption!("It hears that {about} is {}.", describe_status(is)),
+        _ => caption!("It now lists {about} as {}.", describe_status(is)),
     }
 }

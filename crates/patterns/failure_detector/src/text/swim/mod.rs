@@ -13,6 +13,7 @@ pub(crate) use events::*;
 pub(crate) use metrics::*;
 pub(crate) use settings::*;
 
+use lesson::Caption;
 use lesson::kit::words::english_list;
 use sim::NodeId;
 
@@ -29,6 +30,11 @@ pub(crate) fn member_number(id: NodeId) -> u16 {
 /// Returns a member's display name, such as "Member 3".
 pub(crate) fn member(id: NodeId) -> String {
     format!("Member {}", member_number(id))
+}
+
+/// Returns a member's name in a caption.
+pub(crate) fn actor(id: NodeId) -> Caption {
+    Caption::node(id, member(id))
 }
 
 /// Formats a list such as "Member 3 and Member 4".

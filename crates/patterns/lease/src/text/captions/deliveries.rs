@@ -6,24 +6,25 @@ use crate::engine::client::Client;
 use crate::engine::coordinator::Coordinator;
 use crate::engine::message::Message;
 use crate::text::price;
+use lesson::{Caption, caption};
 use sim::NodeId;
 
 /// Returns the words after the receiver's name.
-pub(super) fn predicate(now: &Now<'_>, from: NodeId, to: NodeId, message: &Message) -> String {
+pub(super) fn predicate(now: &Now<'_>, from: NodeId, to: NodeId, message: &Message) -> Caption {
     let sender = name(now.protocol, from);
     if *message == Message::Free {
         let effect = if requests_lease(now) { ", so it asks for it" } else { "" };
-        return format!(" hears from {sender} that the lease is free{effect}");
+        return caption!(" hears from {sender} that the lease is free{effect}");
     }
-    let receipt = format!(" receives {}", noun(message));
+    let receipt = caption!(" receives {}", noun(message));
     let effect = match now.notes().count() {
         0 => effect(now, to, message),
-        1 if was_fetched(now, from, to, message) => ", which read it from the store".to_string(),
-        1 => String::new(),
+        1 if was_fetched(now, from, to, message) => caption!(", which read it from the store"),
+        1 => Caption::EMPTY,
         // Several notes leave no room for more.
         _ => return receipt,
     };
-    receipt + " from " + &sender + &effect
+    caption!("{receipt} from {sender}{effect}")
 }
 
 /// Whether `message` has a price that node `from` has read from the store for trader `to`.
@@ -34,17 +35,17 @@ fn was_fetched(now: &Now<'_>, from: NodeId, to: NodeId, message: &Message) -> bo
 }
 
 /// Describes the effect of a message that causes no note.
-fn effect(now: &Now<'_>, to: NodeId, message: &Message) -> String {
+fn effect(now: &Now<'_>, to: NodeId, message: &Message) -> Caption {
     let receiver = now.world.node(to);
     let effect = match (message, first_sent(now)) {
         (_, Some(Message::Loaded { price: it, .. } | Message::Fetched { price: it, .. })) => {
-            return format!(" and replies with {}", price(*it));
+            return caption!(" and replies with {}", price(*it));
         }
         (Message::Fetched { trader, .. }, Some(_)) => {
-            return format!(" and passes it on to {}", name(now.protocol, *trader));
+            return caption!(" and passes it on to {}", name(now.protocol, *trader));
         }
         (_, Some(Message::Confirm { token, .. })) => {
-            return format!(". A majority has promised, so it asks to confirm token {token}");
+            return caption!(". A majority has promised, so it asks to confirm token {token}");
         }
         (_, Some(Message::Fetch { .. })) => ". It has no usable copy, so it asks the store",
         (Message::Acquire { request }, _)
@@ -61,7 +62,7 @@ fn effect(now: &Now<'_>, to: NodeId, message: &Message) -> String {
         }
         _ => receiver.client().map_or("", |client| effect_on_node(client, message)),
     };
-    effect.to_string()
+    effect.into()
 }
 
 /// Whether the lease for this request of the message's sender still waits for the disk.

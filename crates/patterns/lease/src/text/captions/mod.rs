@@ -8,46 +8,43 @@ mod timers;
 
 use crate::Lease;
 use crate::engine::message::{Command, Message, SHARES};
-use lesson::Moment;
-use lesson::kit::words::capitalize;
+use lesson::{Caption, Moment, caption};
 use nouns::name;
 use sim::{Event, Fault, NodeId, Outcome};
 
 type Now<'m> = Moment<'m, Lease>;
 
 /// Returns the caption of this step, or `None` to use the generic caption.
-pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
+pub(crate) fn caption(now: &Now<'_>) -> Option<Caption> {
     network::caption(now).or_else(|| {
         let (actor, predicate) = action(now)?;
-        Some(capitalize(&name(now.protocol, actor)) + &predicate + ".")
+        Some(caption!("{}{predicate}.", name(now.protocol, actor)).capitalized())
     })
 }
 
 /// Returns the node that acts, and the words after its name.
-fn action(now: &Now<'_>) -> Option<(NodeId, String)> {
+fn action(now: &Now<'_>) -> Option<(NodeId, Caption)> {
     match now.step.event.as_ref()? {
         Event::Command { node, command } => Some((*node, request(now, command))),
         _ if now.step.applied.outcome != Outcome::TookEffect => None,
         Event::Deliver { from, to, message } => {
             Some((*to, deliveries::predicate(now, *from, *to, message)))
         }
-        Event::Timer { node, timer } => Some((*node, timers::predicate(now, *timer).to_string())),
-        Event::Fsynced { node, .. } => {
-            Some((*node, " finishes writing a lease to disk".to_string()))
-        }
+        Event::Timer { node, timer } => Some((*node, timers::predicate(now, *timer).into())),
+        Event::Fsynced { node, .. } => Some((*node, caption!(" finishes writing a lease to disk"))),
         Event::Fault(Fault::Restart(node)) if requests_lease(now) => {
-            Some((*node, " restarts without a lease, and asks for one".to_string()))
+            Some((*node, caption!(" restarts without a lease, and asks for one")))
         }
         Event::Start | Event::Fault(_) => None,
     }
 }
 
-fn request(now: &Now<'_>, command: &Command) -> String {
+fn request(now: &Now<'_>, command: &Command) -> Caption {
     match (now.step.applied.outcome, command) {
-        (Outcome::TookEffect, Command::Read(_)) => format!(" wants to buy {SHARES} shares"),
-        (Outcome::TookEffect, _) => format!(" is asked to {command}"),
+        (Outcome::TookEffect, Command::Read(_)) => caption!(" wants to buy {SHARES} shares"),
+        (Outcome::TookEffect, _) => caption!(" is asked to {command}"),
         (Outcome::Lost(why) | Outcome::NoEffect(why), _) => {
-            format!(" is asked to {command}. It has no effect: {why}")
+            caption!(" is asked to {command}. It has no effect: {why}")
         }
     }
 }

@@ -12,7 +12,7 @@ use crate::engine::message::{Message, Note, Reply};
 use crate::engine::protocol::slot;
 use crate::settings::Settings;
 use lesson::kit::words::pluralize;
-use lesson::{Phrase, phrase};
+use lesson::{Caption, Phrase, caption, phrase};
 use sim::World;
 
 pub(crate) use events::caption;
@@ -30,41 +30,46 @@ pub(crate) const FACTS: &[Phrase] = &[
     phrase("forgot", "A restart erases state", ""),
 ];
 
-pub(crate) fn note_text(settings: &Settings, world: &World<Paxos>, note: Note) -> String {
+pub(crate) fn note_text(settings: &Settings, world: &World<Paxos>, note: Note) -> Caption {
     let car = |vote: Vote| world.history().car(vote.ballot.car);
     let is_naive = !settings.is_paxos();
     let may_miscount = !settings.is_on(Line::CountOnce) || !settings.is_on(Line::ThisBallot);
     match note {
-        Note::Started(..) if is_naive => "It starts an attempt.".to_string(),
-        Note::Abandoned(_) if is_naive => "It abandons the attempt.".to_string(),
+        Note::Started(..) if is_naive => caption!("It starts an attempt."),
+        Note::Abandoned(_) if is_naive => caption!("It abandons the attempt."),
         Note::Accepted(vote) if is_naive => {
-            format!("It holds {} and replies with that color.", vote.color)
+            caption!("It holds {} and replies with that color.", vote.color)
         }
         Note::Accepted(vote) if car(vote).votes[&vote].len() == usize::from(settings.q2) => {
-            format!("{note} A quorum has done so: {} is chosen.", vote.color)
+            caption!("{} A quorum has done so: {} is chosen.", note.caption(), vote.color)
         }
         Note::Accepted(vote) if only_seems_chosen(settings, world, vote) => {
-            format!("{note} A quorum holds it, but from different ballots: it is not chosen.")
+            caption!(
+                "{} A quorum holds it, but from different ballots: it is not chosen.",
+                note.caption()
+            )
         }
         Note::CountedPromise(.., count) if count < settings.q1 => {
-            format!("It has {} and needs {}.", pluralize(count, "promise"), settings.q1)
+            caption!("It has {} and needs {}.", pluralize(count, "promise"), settings.q1)
         }
         Note::CountedPromise(.., count) if may_miscount => {
-            format!("It counts {}.", pluralize(count, "promise"))
+            caption!("It counts {}.", pluralize(count, "promise"))
         }
         Note::CountedAccepted(_, Reply { vote: Some(vote), .. }, count) => {
             let replies = if count == 1 { "reply" } else { "replies" };
-            let tally = format!("It has {count} {replies} for {}", vote.color);
+            let tally = caption!("It has {count} {replies} for {}", vote.color);
             if count < settings.q2 {
-                format!("{tally} and needs {}.", settings.q2)
+                caption!("{tally} and needs {}.", settings.q2)
             } else if may_miscount {
                 tally + "."
             } else {
                 tally + ", a quorum."
             }
         }
-        Note::Painted(vote) if car(vote).is_ruined() => format!("{note} The car is ruined."),
-        _ => note.to_string(),
+        Note::Painted(vote) if car(vote).is_ruined() => {
+            caption!("{} The car is ruined.", note.caption())
+        }
+        _ => note.caption(),
     }
 }
 

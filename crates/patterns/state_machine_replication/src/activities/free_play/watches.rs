@@ -98,7 +98,7 @@ impl Watches {
                 Command::Reconfigure(change) => Some(Goal::Voters(*change)),
                 Command::Subscribe | Command::Unsubscribe => Some(Goal::Subscription),
                 Command::Repair if moment.notes().next().is_none() => {
-                    journal.add_sentence(entry, &text::needs_no_repair(&text::node(*node)));
+                    journal.add_sentence(entry, &text::needs_no_repair(text::actor(*node)).text());
                     None
                 }
                 Command::Repair if raft.replication == Replication::Raft => {
@@ -229,7 +229,7 @@ impl Watches {
             let Some(at) = self.open.iter().rposition(|it| it.goal == Goal::Voters(*change)) else {
                 continue;
             };
-            let sentence = text::captions::note(moment.protocol, moment.world, note);
+            let sentence = text::captions::note(moment.protocol, moment.world, note).text();
             let subject = format!("{} ", text::node(node));
             let sentence = sentence.strip_prefix("It ").map_or(sentence.clone(), |it| subject + it);
             journal.add_sentence(self.open[at].entry, &sentence);

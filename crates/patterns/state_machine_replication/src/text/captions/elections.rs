@@ -5,21 +5,22 @@ use super::{Clauses, has_note, has_notes};
 use crate::engine::message::Note;
 use crate::engine::rules::{Answer, Round};
 use crate::engine::state::{Role, Votes};
-use crate::text::node;
+use crate::text::actor;
+use lesson::{Caption, caption};
 
 pub(super) fn reply(arrival: &Arrival<'_>, answer: Answer, round: Round) -> Clauses {
     let effect = effect(arrival, round);
     let verb = match (round, answer) {
-        (Round::Real, Answer::Yes) => return arrival.receives("a vote", &effect),
+        (Round::Real, Answer::Yes) => return arrival.receives("a vote", effect),
         (Round::Real, Answer::No) => "does not",
         (Round::Pre, Answer::Yes) => "would",
         (Round::Pre, Answer::No) => "would not",
     };
-    let voter = node(arrival.from);
-    vec![format!("{} hears that {voter} {verb} vote for it", node(arrival.to)), effect]
+    let voter = actor(arrival.from);
+    vec![caption!("{} hears that {voter} {verb} vote for it", actor(arrival.to)), effect]
 }
 
-fn effect(arrival: &Arrival<'_>, round: Round) -> String {
+fn effect(arrival: &Arrival<'_>, round: Round) -> Caption {
     let has_won =
         has_note(arrival.now, |it| matches!(it, Note::Stands { .. } | Note::Leads { .. }));
     let effect = match (&arrival.server.role, round) {
@@ -31,14 +32,14 @@ fn effect(arrival: &Arrival<'_>, round: Round) -> String {
         (Role::Candidate(_), _) => ", but it is already a candidate",
         _ => ". That round of voting is over",
     };
-    effect.to_string()
+    effect.into()
 }
 
-fn tally(arrival: &Arrival<'_>, votes: &Votes, noun: &str) -> String {
+fn tally(arrival: &Arrival<'_>, votes: &Votes, noun: &'static str) -> Caption {
     let voters = arrival.now.protocol.voters(arrival.server);
     let count = voters.iter().filter(|id| votes.get(id) == Some(&Answer::Yes)).count();
     if count == 0 {
-        return String::new();
+        return Caption::EMPTY;
     }
-    format!(". It has {count} of {} {noun} and needs {}", voters.count(), voters.majority())
+    caption!(". It has {count} of {} {noun} and needs {}", voters.count(), voters.majority())
 }

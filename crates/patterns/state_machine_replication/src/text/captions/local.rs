@@ -4,29 +4,30 @@ use super::nouns::{name, request};
 use super::{Clauses, Now, has_note, has_notes};
 use crate::engine::message::{Command, Message, Note, Timer};
 use crate::engine::rules::{Answer, Round};
-use crate::text::{command_caption, needs_no_repair, node};
+use crate::text::{actor, command_caption, needs_no_repair};
 use lesson::kit::words::pluralize;
+use lesson::{Caption, caption};
 use sim::{NodeId, Outcome};
 
-pub(super) fn command(now: &Now<'_>, id: NodeId, command: &Command) -> Option<String> {
+pub(super) fn command(now: &Now<'_>, id: NodeId, command: &Command) -> Option<Caption> {
     let who = name(now.protocol, id);
     let action = command.action();
     if let Outcome::Lost(why) | Outcome::NoEffect(why) = now.step.applied.outcome {
         let request = request(action?);
-        return Some(format!("{who} is asked to send {request}. It has no effect: {why}"));
+        return Some(caption!("{who} is asked to send {request}. It has no effect: {why}"));
     }
     if let Some(action) = action.filter(|_| !has_notes(now)) {
         let request = request(action);
-        return Some(format!("{who} queues {request}, because an earlier request is still open"));
+        return Some(caption!("{who} queues {request}, because an earlier request is still open"));
     }
     if *command == Command::Repair && !has_note(now, |it| matches!(it, Note::Repaired { .. })) {
-        return Some(needs_no_repair(&who));
+        return Some(needs_no_repair(who));
     }
     let is_subscription = matches!(command, Command::Subscribe | Command::Unsubscribe);
     if is_subscription && now.sent().next().is_none() {
-        return Some(format!("{who} is about to {command}"));
+        return Some(caption!("{who} is about to {command}"));
     }
-    Some(command_caption(&who, command))
+    Some(command_caption(who, command))
 }
 
 pub(super) fn timer(now: &Now<'_>, id: NodeId, timer: Timer) -> Clauses {
@@ -50,7 +51,7 @@ pub(super) fn timer(now: &Now<'_>, id: NodeId, timer: Timer) -> Clauses {
     vec![who + predicate]
 }
 
-fn heartbeat(now: &Now<'_>, who: String) -> Clauses {
+fn heartbeat(now: &Now<'_>, who: Caption) -> Clauses {
     let to_nodes = || now.sent().filter(|it| it.name.to.0 < now.protocol.nodes);
     let count = to_nodes().count() as u64;
     if count == 0 {
@@ -63,17 +64,17 @@ fn heartbeat(now: &Now<'_>, who: String) -> Clauses {
     } else {
         ", and includes what a node may still lack"
     };
-    vec![format!("{who} sends a heartbeat to {}", pluralize(count, "node")), purpose.to_string()]
+    vec![caption!("{who} sends a heartbeat to {}", pluralize(count, "node")), purpose.into()]
 }
 
 pub(super) fn fsync(now: &Now<'_>, id: NodeId) -> Clauses {
     let effect = now.sent().find_map(|it| match it.message {
-        Message::Vote { round: Round::Real, .. } => Some(", so it asks for votes".to_string()),
-        Message::Accepted { .. } => Some(format!(", so it replies to {}", node(it.name.to))),
+        Message::Vote { round: Round::Real, .. } => Some(caption!(", so it asks for votes")),
+        Message::Accepted { .. } => Some(caption!(", so it replies to {}", actor(it.name.to))),
         Message::Rejected { .. } | Message::Voted { answer: Answer::No, .. } => {
-            Some(", so it sends its rejection".to_string())
+            Some(caption!(", so it sends its rejection"))
         }
         _ => None,
     });
-    vec![node(id) + " finishes writing to disk", effect.unwrap_or_default()]
+    vec![actor(id) + " finishes writing to disk", effect.unwrap_or_default()]
 }

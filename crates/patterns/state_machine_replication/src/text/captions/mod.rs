@@ -14,9 +14,8 @@ mod replication;
 use super::{Forgotten, crashes_and_forgets, forgets_in_step};
 use crate::Raft;
 use crate::engine::message::Note;
-use lesson::Moment;
 use lesson::kit::faults::crashed_node;
-use lesson::kit::words::capitalize;
+use lesson::{Caption, Moment};
 use sim::machines::fault_subject_phrase;
 use sim::{Event, NodeId, Outcome, Protocol};
 
@@ -29,10 +28,10 @@ const WORDS_MAX: usize = 25;
 type Now<'m> = Moment<'m, Raft>;
 
 /// A main clause and its optional continuations, which start with their own space or punctuation.
-type Clauses = Vec<String>;
+type Clauses = Vec<Caption>;
 
 /// Returns the caption of this step, or `None` to use the generic caption.
-pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
+pub(crate) fn caption(now: &Now<'_>) -> Option<Caption> {
     let caption = network::caption(now).or_else(|| Some(join(now, clauses(now)?)));
     let Some((who, forgotten)) =
         crashed_node(now).and_then(|who| Some((who, forgotten(now, who)?)))
@@ -40,13 +39,11 @@ pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
         return caption;
     };
     if let Some(step) = caption {
-        return Some(forgets_in_step(&step, &forgotten));
+        return Some(forgets_in_step(step, &forgotten));
     }
     let role = &now.protocol.cast()[who.index()];
-    Some(crashes_and_forgets(
-        &fault_subject_phrase(&role.name, role.kind, Raft::devices_by_node_kind()),
-        &forgotten,
-    ))
+    let machine = fault_subject_phrase(&role.name, role.kind, Raft::devices_by_node_kind());
+    Some(crashes_and_forgets(Caption::node(who, machine), &forgotten))
 }
 
 fn clauses(now: &Now<'_>) -> Option<Clauses> {
@@ -61,19 +58,19 @@ fn clauses(now: &Now<'_>) -> Option<Clauses> {
 }
 
 /// Joins as many clauses as fit beside the step's notes.
-fn join(now: &Now<'_>, clauses: Clauses) -> String {
-    let spaces = |text: &str| text.bytes().filter(|byte| *byte == b' ').count();
-    let notes = now.notes().map(|(_, it)| spaces(&note(now.protocol, now.world, it)) + 1);
-    let mut words = notes.sum::<usize>() + 1;
-    let mut sentence = String::new();
+fn join(now: &Now<'_>, clauses: Clauses) -> Caption {
+    let notes = now.notes().map(|(_, it)| note(now.protocol, now.world, it).spaces() + 1);
+    let mut clauses = clauses.into_iter();
+    let mut joined = clauses.next().unwrap_or_default();
+    let mut words = notes.sum::<usize>() + joined.spaces() + 1;
     for clause in clauses {
-        words += spaces(&clause);
-        if words > WORDS_MAX && !sentence.is_empty() {
+        words += clause.spaces();
+        if words > WORDS_MAX {
             break;
         }
-        sentence += &clause;
+        joined = joined + clause;
     }
-    capitalize(&sentence) + "."
+    joined.sentence()
 }
 
 fn has_note(now: &Now<'_>, is_wanted: fn(&Note) -> bool) -> bool {

@@ -2,12 +2,12 @@
 
 use super::Now;
 use super::nouns::{name, noun};
-use lesson::kit::words::capitalize;
+use lesson::{Caption, caption};
 
-pub(super) fn caption(now: &Now<'_>) -> Option<String> {
+pub(super) fn caption(now: &Now<'_>) -> Option<Caption> {
     let (envelope, fate) = pieces::disturbed_message(now)?;
-    let message = capitalize(&noun(&envelope.message));
+    let message = noun(&envelope.message).capitalized();
     let from = name(now.protocol, envelope.name.from);
     let to = name(now.protocol, envelope.name.to);
-    Some(format!("{message} from {from} to {to} {fate}."))
+    Some(caption!("{message} from {from} to {to} {fate}."))
 }

@@ -7,18 +7,19 @@ use crate::engine::machine::Action;
 use crate::engine::message::Message;
 use crate::engine::rules::{Answer, Round};
 use crate::text::{self, names};
+use lesson::{Caption, caption};
 use sim::NodeId;
 
 /// Names any participant: "Node A", "the operator".
-pub(super) fn name(raft: &Raft, id: NodeId) -> String {
+pub(super) fn name(raft: &Raft, id: NodeId) -> Caption {
     if id.0 < raft.nodes {
-        return names::node(id);
+        return names::actor(id);
     }
     match id.0.checked_sub(raft.stream().0) {
-        None => format!("Sensor {}", id.0 - raft.nodes + 1),
-        Some(0) => "the event stream".to_string(),
-        Some(1) => "the database".to_string(),
-        Some(_) => "the operator".to_string(),
+        None => Caption::node(id, format!("Sensor {}", id.0 - raft.nodes + 1)),
+        Some(0) => Caption::node(id, "the event stream"),
+        Some(1) => Caption::node(id, "the database"),
+        Some(_) => Caption::node(id, "the operator"),
     }
 }
 
@@ -40,7 +41,7 @@ pub(crate) fn range(from: u32, count: usize) -> String {
 }
 
 /// Names a message by what it carries.
-pub(super) fn noun(message: &Message) -> String {
+pub(super) fn noun(message: &Message) -> Caption {
     let noun = match message {
         Message::Vote { round: Round::Pre, .. } => "a trial vote request",
         Message::Vote { .. } => "a vote request",
@@ -53,13 +54,13 @@ pub(super) fn noun(message: &Message) -> String {
             [entry] => match entry.what {
                 Payload::Noop => "a no-op",
                 Payload::Voters(_) => "a list of voters",
-                Payload::Apply(it) => return request(it.ask),
+                Payload::Apply(it) => return request(it.ask).into(),
             },
-            all => return format!("a batch of {}", text::entries(all.len())),
+            all => return caption!("a batch of {}", text::entries(all.len())),
         },
         Message::Accepted { .. } | Message::Reply { .. } | Message::Redirect { .. } => "a reply",
         Message::Install { .. } => "a snapshot of the state",
-        Message::Request { ask, .. } => return request(*ask),
+        Message::Request { ask, .. } => return request(*ask).into(),
         Message::Publish { transitions, .. } if transitions.is_empty() => {
             "a check for missing events"
         }
@@ -74,5 +75,5 @@ pub(super) fn noun(message: &Message) -> String {
         Message::Event { .. } => "an event",
         Message::Reconfigure { .. } => "a request to change the voters",
     };
-    noun.to_string()
+    noun.into()
 }

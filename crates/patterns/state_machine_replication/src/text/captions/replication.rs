@@ -6,7 +6,8 @@ use super::{Clauses, Now, has_note, has_notes};
 use crate::engine::log::Entry;
 use crate::engine::lost_entries::is_recheck;
 use crate::engine::message::{Message, Note};
-use crate::text::{self, node};
+use crate::text::{self, actor};
+use lesson::{Caption, caption};
 use sim::DeliveryStatus;
 
 /// Number of messages before a reply among which its heartbeat is looked for.
@@ -17,13 +18,13 @@ const MANY_NOTES: usize = 6;
 /// Describes the arrival of `entries`, which follow the index `previous` and are called `noun`.
 pub(super) fn append(
     arrival: &Arrival<'_>,
-    noun: &str,
+    noun: Caption,
     previous: u32,
     entries: &[Entry],
 ) -> Clauses {
     let Arrival { now, to, server, .. } = *arrival;
     if now.notes().count() >= MANY_NOTES && commits(now) {
-        return vec![node(to) + " catches up"];
+        return vec![actor(to) + " catches up"];
     }
     let effect = match entries.last() {
         _ if commits(now) => " and learns what is committed",
@@ -35,7 +36,7 @@ pub(super) fn append(
         _ => "",
     };
     if entries.len() > 1 {
-        return arrival.receives(&text::entries(entries.len()), effect);
+        return arrival.receives(text::entries(entries.len()), effect);
     }
     arrival.receives(noun, effect)
 }
@@ -49,8 +50,8 @@ pub(super) fn accepted(arrival: &Arrival<'_>, matched: u32) -> Clauses {
         // After a change of the voters, the count would not be the one that decided.
         let has_changed = has_note(now, |it| matches!(it, Note::Counts { .. }));
         if let Some(count) = copies(arrival, server.commit).filter(|_| !has_changed) {
-            clauses.push(format!(": {count} of {}", voters.count()));
-            clauses.push(" copies, a majority".to_string());
+            clauses.push(caption!(": {count} of {}", voters.count()));
+            clauses.push(caption!(" copies, a majority"));
         }
         return clauses;
     }
@@ -61,43 +62,45 @@ pub(super) fn accepted(arrival: &Arrival<'_>, matched: u32) -> Clauses {
     } else {
         "a reply"
     };
-    arrival.receives(what, &progress(arrival, matched))
+    arrival.receives(what, progress(arrival, matched))
 }
 
 /// Describes where the leader stands after a reply that commits nothing.
-fn progress(arrival: &Arrival<'_>, matched: u32) -> String {
+fn progress(arrival: &Arrival<'_>, matched: u32) -> Caption {
     let Arrival { now, server, .. } = *arrival;
-    let Some(lead) = server.lead() else { return String::new() };
+    let Some(lead) = server.lead() else { return Caption::EMPTY };
     if has_note(now, |it| matches!(it, Note::ReadReplies { .. })) {
-        return ", so a majority has confirmed its lead".to_string();
+        return caption!(", so a majority has confirmed its lead");
     }
     if let Some(next) = sent_entries(now).filter(|_| !has_notes(now)) {
-        return format!(" and sends it {next}");
+        return caption!(" and sends it {next}");
     }
     let voters = now.protocol.voters(server);
     let index = now.protocol.awaited_entry(arrival.to, server);
     if let Some(count) = copies(arrival, index).filter(|_| matched >= index) {
         let needed = voters.majority();
         if count >= needed {
-            return format!(". A majority has entry {index}, but the leader may not commit it yet");
+            return caption!(
+                ". A majority has entry {index}, but the leader may not commit it yet"
+            );
         }
         let all = voters.count();
-        return format!(". It counts {count} of {all} copies of entry {index} and needs {needed}");
+        return caption!(". It counts {count} of {all} copies of entry {index} and needs {needed}");
     }
     if !lead.reads.is_empty() {
-        return ", but may not answer the read yet".to_string();
+        return caption!(", but may not answer the read yet");
     }
     if matched == 0 || matched > server.commit {
-        return String::new();
+        return Caption::EMPTY;
     }
-    format!(". That node has entry {matched}, which is already committed")
+    caption!(". That node has entry {matched}, which is already committed")
 }
 
-pub(super) fn after_rejection(now: &Now<'_>) -> String {
+pub(super) fn after_rejection(now: &Now<'_>) -> Caption {
     match sent_entries(now) {
-        Some(what) => format!(", whose log did not match. It goes back and sends {what}"),
-        None if has_notes(now) || now.crashed_mid_step() => String::new(),
-        None => ", but sends no entries in response".to_string(),
+        Some(what) => caption!(", whose log did not match. It goes back and sends {what}"),
+        None if has_notes(now) || now.crashed_mid_step() => Caption::EMPTY,
+        None => caption!(", but sends no entries in response"),
     }
 }
 
@@ -114,12 +117,12 @@ fn copies(arrival: &Arrival<'_>, index: u32) -> Option<usize> {
 }
 
 /// Names the part of its log that the leader has sent in this step.
-fn sent_entries(now: &Now<'_>) -> Option<String> {
+fn sent_entries(now: &Now<'_>) -> Option<Caption> {
     now.sent().find_map(|it| match &it.message {
         Message::Append { prev, entries, .. } if !entries.is_empty() => {
-            Some(range(prev.index + 1, entries.len()))
+            Some(range(prev.index + 1, entries.len()).into())
         }
-        Message::Install { .. } => Some("its snapshot".to_string()),
+        Message::Install { .. } => Some(caption!("its snapshot")),
         _ => None,
     })
 }

@@ -186,7 +186,7 @@ pub(crate) fn alert(
     let level = gaps.map_or(threshold, |gaps| detector.level(gaps, silence));
     format!(
         "{}, and {}. The monitor alerts the on-call team{}",
-        silent(service, silence, since),
+        silent(service, silence, since).text(),
         reaches(threshold, level),
         failover_clause(detector)
     )
@@ -296,7 +296,7 @@ pub(crate) fn suspected(
         _ => format!(", and {}. The", reaches(detector.threshold(), detector.level(gaps, silence))),
     };
     let wrong = if is_wrong { " This is a false alarm." } else { "" };
-    format!("{}{why} monitor suspects a crash.{wrong}", silent(service, silence, since))
+    format!("{}{why} monitor suspects a crash.{wrong}", silent(service, silence, since).text())
 }
 
 /// Describes a failover. `waited` is the downtime so far, and `is_served` is whether clients now

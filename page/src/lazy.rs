@@ -7,14 +7,13 @@
 use crate::chunks::{LoadState, Place, Urgency, notice, use_chunks};
 use crate::context::AppContext;
 use crate::drawer::Tab;
-use crate::free_play;
 use crate::logs::save::SaveLogProps;
 use crate::panel::{Panel, anchored};
-use crate::present;
 use crate::stage::menu::split::CutMenu;
 use crate::stage::{self, blame, effects, menu};
 use crate::trade_offs::Part;
 use crate::worksheet::View;
+use crate::{free_play, present};
 use lesson::link::Link;
 use lesson::split::Chunk;
 use session::Session;

@@ -1,14 +1,11 @@
 //! A pattern's page. It chooses the layout: the frame of `frame.rs`, an embed, a presentation, a
 //! challenge or the summary. It also owns what the modes share, such as the drawer's state.
 
-use super::code;
 use super::embedded::embedded;
 use super::frame::{Regions, frame};
-use super::free_play;
 use super::header::{Browse, ListKind, Modes, header};
 use super::panel::Panel;
 use super::playback_controls::playback_bar;
-use super::present;
 use super::presenter::Presenter;
 use super::stage::broken_guarantee::VerdictBanner;
 use super::stage::subtitle::SubtitleAfterScene;
@@ -17,6 +14,7 @@ use super::story::Column;
 use super::story::question::use_answer_keys;
 use super::widgets::experiment::use_experiment;
 use super::widgets::scroll::scroll_to_top;
+use super::{code, free_play, present};
 use crate::chunks::{LATER, Wait};
 use crate::drawer::{Change, Drawer, Tab, use_linked_place, use_needed_tab, use_new_drawer};
 use crate::lazy::{Lazy, LazyView, lazy};

@@ -99,7 +99,8 @@ fn Lecture(Props { run, presenter }: &Props) -> Html {
             </div>
         };
     }
-    let title = session.story().experiment().filter(|_| !session.story().hides_story()).map(|it| it.title);
+    let title =
+        session.story().experiment().filter(|_| !session.story().hides_story()).map(|it| it.title);
     let class = classes!(
         "lecture",
         shows_settings.then_some("with-settings"),

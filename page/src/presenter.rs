@@ -126,7 +126,8 @@ impl Props {
         let is_over = session.cursor() == session.trace.last() && !session.is_playing();
         let has_next = session.live().is_some() || session.follows_story() || !is_over;
         let has_parts = session.live().is_none() && session.exercise().is_none();
-        let has_settings = has_parts && !session.story().shows_closing_page() && has_key_settings(session);
+        let has_settings =
+            has_parts && !session.story().shows_closing_page() && has_key_settings(session);
         match key {
             // A demonstration has its own keys.
             _ if session.settings().demonstration_spec().is_some() => return false,

@@ -31,7 +31,11 @@ thread_local! {
 /// part at a time, so a single missed part would stop it for the rest of the chapter.
 pub fn keep_early_position(session: &Session) {
     if !is_loaded(LATER) && !session.embedded() {
-        session.story().positions().iter().for_each(|position| tab().save_position_as_text(position));
+        session
+            .story()
+            .positions()
+            .iter()
+            .for_each(|position| tab().save_position_as_text(position));
     }
 }
 

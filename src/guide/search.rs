@@ -38,7 +38,6 @@ use lesson::link::Link;
 use lesson::storyboard::{Chapter, Part};
 use maud::{Markup, html};
 use serde_json::{Value, json};
-use session::Session;
 use session::page_names::TEACHERS;
 
 const NOT_COVERED: &str = include_str!("texts/not_covered.txt");
@@ -419,6 +418,7 @@ fn questions(topic: &'static str, place: &str) -> Vec<Entry> {
 mod tests {
     use super::*;
     use crate::patterns::catalog;
+    use session::Session;
     use std::sync::LazyLock;
 
     static ALL: LazyLock<Vec<Entry>> = LazyLock::new(|| all(&catalog()));

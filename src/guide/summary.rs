@@ -14,7 +14,6 @@ use super::{CLOSINGS, closing};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use maud::{Markup, html};
-use session::Session;
 
 /// The index of the chapter that shows the pattern at work.
 const MAIN_CHAPTER: usize = 1;

@@ -23,7 +23,6 @@ use lesson::AnyLesson;
 use link_argument::{check_has_no_errors, find_lesson, only_link, warn_of_unused_settings};
 use output::Output;
 use print::{output_format, print};
-use session::Session;
 use std::io::{self, Write};
 use std::path::Path;
 use std::process::ExitCode;

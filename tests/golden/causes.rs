@@ -150,7 +150,8 @@ fn each_rule_and_each_main_setting_has_a_transcript() {
         if !has_quotas(lesson.about().name) {
             return Vec::new();
         }
-        let searches: Vec<Block> = blocks(lesson).into_iter().filter(|it| it.verb == "break").collect();
+        let searches: Vec<Block> =
+            blocks(lesson).into_iter().filter(|it| it.verb == "break").collect();
         let mut missing = Vec::new();
         for (_, link) in without_each_rule(lesson) {
             if searches.iter().all(|it| it.link.param("off") != link.param("off")) {
@@ -169,7 +170,8 @@ fn each_rule_and_each_main_setting_has_a_transcript() {
 #[test]
 fn each_cause_template_parses_with_its_patterns_names_and_is_told() {
     check_patterns(|lesson| {
-        let sessions: Vec<Session> = blocks(lesson).iter().filter_map(|it| it.session(lesson)).collect();
+        let sessions: Vec<Session> =
+            blocks(lesson).iter().filter_map(|it| it.session(lesson)).collect();
         let links = sessions.iter().map(|session| session.link.clone());
         let vocabulary = Vocabulary::of(lesson, stories(lesson).into_iter().chain(links));
         let told: Vec<&str> = sessions.iter().flat_map(|it| told_templates(lesson, it)).collect();
@@ -196,7 +198,8 @@ fn each_section_is_about_a_rule_or_an_exercise() {
                     || rules.iter().any(|(rule, _)| rule.line == heading)
             }
         };
-        let is_wrong = |it: &&str| !is_known(it) || headings(text).filter(|own| own == it).count() > 1;
+        let is_wrong =
+            |it: &&str| !is_known(it) || headings(text).filter(|own| own == it).count() > 1;
         headings(text).filter(is_wrong).map(String::from).collect()
     });
 }

@@ -105,7 +105,8 @@ fn only_an_answer_to_the_question_at_which_play_has_stopped_plays_on() {
     let catalog = catalog();
     let start = opened(&catalog, "two-phase-commit?chapter=2");
     let stopped = played(&catalog, &start, Action::TogglePlay);
-    let skip = Action::Guess(stopped.question().expect("a question").0.name, Guess::Skipped);
+    let skip =
+        Action::Guess(stopped.story().question().expect("a question").0.name, Guess::Skipped);
     let skipped = played(&catalog, &played(&catalog, &stopped, skip), Action::NextPart);
     let left = played(&catalog, &stopped, Action::Part(-1));
     let returned = answered(&catalog, played(&catalog, &left, Action::NextPart));
@@ -115,7 +116,7 @@ fn only_an_answer_to_the_question_at_which_play_has_stopped_plays_on() {
 }
 
 fn opened(catalog: &Catalog, link: &str) -> Session {
-    let link = Session::full_link(catalog, Link::parse(link));
+    let link = session::full_link(catalog, Link::parse(link));
     Session::open(catalog, link).expect("a known pattern")
 }
 
@@ -140,12 +141,14 @@ fn every_answer_outlasts_two_reloads() {
     let mut graded = 0;
     for link in chapters.chain(adaptive) {
         for asked in at_questions(&catalog, link) {
-            let guess =
-                Action::Guess(asked.question().expect("a question").0.name, Guess::Chose(1));
+            let guess = Action::Guess(
+                asked.story().question().expect("a question").0.name,
+                Guess::Chose(1),
+            );
             let session = asked.update(&catalog, guess).update(&catalog, Action::Part(1));
             let again = reloaded(&catalog, &reloaded(&catalog, &session));
             assert_eq!(shown_answers(&again), shown_answers(&session), "{}", session.link);
-            assert_eq!(again.answer_correctness(), session.story().answer_correctness());
+            assert_eq!(again.story().answer_correctness(), session.story().answer_correctness());
             graded += shown_answers(&again).iter().filter(|it| it.1.is_some()).count();
         }
     }
@@ -159,7 +162,7 @@ fn a_reload_in_a_later_chapter_keeps_the_answers_of_an_earlier_one() {
     let first = answered(&catalog, asked);
     let open = |session: &Session, link: Link| send(&catalog, session, Action::Open(link.into()));
     let second = reloaded(&catalog, &open(&first, Link::of("quorum")));
-    assert_eq!((second.guesses.len(), second.answer_correctness().len()), (0, 1));
+    assert_eq!((second.reading.guesses().len(), second.story().answer_correctness().len()), (0, 1));
     assert_eq!(shown_answers(&open(&second, first.link.clone())), shown_answers(&first));
 }
 
@@ -168,9 +171,12 @@ fn kept_answers_stay_with_their_pattern_and_damaged_lines_have_no_effect() {
     let catalog = catalog();
     let session = answered(&catalog, at_questions(&catalog, Link::of("quorum")).remove(0));
     let mut kept = KeptAnswers::read("\nquorum\nquorum read x 1 1\n");
-    assert!(kept.restored(opened(&catalog, "quorum")).guesses.is_empty());
+    assert!(kept.restored(opened(&catalog, "quorum")).reading.guesses().is_empty());
     assert!(kept.record(&session) && !kept.record(&session));
     assert!(!kept.record(&opened(&catalog, "lease")));
-    assert!(kept.restored(opened(&catalog, "lease")).answer_correctness().is_empty());
-    assert_eq!(kept.restored(opened(&catalog, "quorum")).guesses, session.guesses);
+    assert!(kept.restored(opened(&catalog, "lease")).story().answer_correctness().is_empty());
+    assert_eq!(
+        kept.restored(opened(&catalog, "quorum")).reading.guesses(),
+        session.reading.guesses()
+    );
 }

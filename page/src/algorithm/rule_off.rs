@@ -163,8 +163,10 @@ impl RuleOff {
         let statements = session.trace.plain_statements();
         // Hide the violation while a question is open, because it would give the answer away.
         let broken = broken_so_far(session);
-        let blamed =
-            self.blame.verdict_to_show(line, &broken).filter(|_| !session.story().has_open_question());
+        let blamed = self
+            .blame
+            .verdict_to_show(line, &broken)
+            .filter(|_| !session.story().has_open_question());
         let shown = blamed.map(|(verdict, _)| verdict).filter(|it| !self.is_on_card(session, it));
         let cause_text = blamed.map(|(_, cause)| cause.report_suffix(line)).unwrap_or_default();
         let is_blamed = blamed.is_some_and(|(_, cause)| cause == Cause::ThisRule);

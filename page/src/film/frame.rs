@@ -15,8 +15,7 @@
 
 use super::plan::{Frame, Plan, diagram_window, explained_events};
 use super::wrap::lines;
-use crate::browser::pause;
-use crate::browser::window;
+use crate::browser::{pause, window};
 use crate::diagram::{Viewport, is_studied};
 use crate::present::SCENE_TEXT_PX;
 use crate::save::{blob, drawing_css};

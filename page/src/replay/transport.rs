@@ -5,8 +5,8 @@ use super::sides::words;
 use crate::playback_controls::speed_list;
 use crate::text;
 use crate::widgets::icon::icon;
-use session::trade_offs::playhead::Msg;
 use crate::widgets::live_region::timeline_speech;
+use session::trade_offs::playhead::Msg;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

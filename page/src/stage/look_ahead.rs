@@ -19,8 +19,11 @@ const SLICES: Slices = Slices { length_ms: 4.0, pause_ms: 4 };
 #[hook]
 pub fn use_look_ahead(session: &Rc<Session>, player: &Player) {
     let job = Rc::new((session.clone(), player.clone()));
-    if session.live().is_none() && (session.clip().is_none() || session.transport.is_in_reading_pause()) {
-        let quiet_ms = if session.settings().has_changed_setting() { CHANGED_QUIET_MS } else { QUIET_MS };
+    if session.live().is_none()
+        && (session.clip().is_none() || session.transport.is_in_reading_pause())
+    {
+        let quiet_ms =
+            if session.settings().has_changed_setting() { CHANGED_QUIET_MS } else { QUIET_MS };
         let job = Rc::downgrade(&job);
         let prepare = move |has_time: &dyn Fn() -> bool| {
             let Some(current) = job.upgrade() else { return true };

@@ -5,7 +5,6 @@ use super::{TextLesson, named};
 use course::catalog::Catalog;
 use course::worksheet::{Item, Kind, Worksheet};
 use lesson::link::Link;
-use session::Session;
 
 /// Like [`Item::from_link`], but also takes a link to a text lesson, or one with `chapter=N`.
 pub fn item_from_link(catalog: &Catalog, link: Link) -> Result<Item, String> {

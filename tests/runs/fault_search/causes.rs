@@ -118,7 +118,8 @@ fn the_example_of_every_rule_is_told_with_a_cause_of_its_own() {
             let causes = session::found::causes(lesson, &session.link, &session.trace, verdict);
             let own: Vec<&str> = section(session.trace.causes_text(), rule.line).collect();
             let is_quoted = causes.iter().any(|it| it.template.is_none());
-            if is_quoted || !causes.iter().filter_map(|it| it.template).any(|it| own.contains(&it)) {
+            if is_quoted || !causes.iter().filter_map(|it| it.template).any(|it| own.contains(&it))
+            {
                 problems.push(session.story().printed_story());
             }
         }

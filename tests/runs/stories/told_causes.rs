@@ -137,7 +137,11 @@ fn a_read_does_not_return_a_write_that_no_part_told() {
     let session = at("quorum?n=3&r=2&w=2&latency=constant&skip=all&do=0.drop.A-B.1\
                       ~5ms.write.A.latex~30ms.crash.C~40ms.write.A.iodine~80ms.read.B");
     let write = session.trace.interventions.iter().find(|it| it.text.contains("iodine")).unwrap();
-    assert!(tells_request(&session.trace, write.event.unwrap()), "{}", session.story().printed_story());
+    assert!(
+        tells_request(&session.trace, write.event.unwrap()),
+        "{}",
+        session.story().printed_story()
+    );
 }
 
 #[test]

@@ -323,7 +323,7 @@ fn a_second_like_of_one_user_is_explained_by_what_a_counter_cannot_know() {
     {
         for server in ["S1", "S2"] {
             let link = format!("vector-clock?merge={merge}&do=90ms.like.{server}.B&note=chapter.2");
-            let row = at(&link).what_if().unwrap().rows.remove(0);
+            let row = at(&link).story().what_if().unwrap().rows.remove(0);
             let remark =
                 row.cause.contains("cannot tell who") && row.cause.contains("set of users");
             assert_eq!((row.now.as_str(), remark), (cell, has_remark), "{link}: {}", row.cause);

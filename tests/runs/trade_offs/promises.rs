@@ -17,7 +17,10 @@ fn changed(link: &str, changes: &[(&'static str, &str)]) -> Session {
 }
 
 fn sentence(session: &Session, role: Role) -> String {
-    let change = session.trade_offs().latest_settings_change(subject(&session.link.pattern).declared).unwrap();
+    let change = session
+        .trade_offs()
+        .latest_settings_change(subject(&session.link.pattern).declared)
+        .unwrap();
     let claim = change.claims().into_iter().find(|claim| claim.role == role).expect("a row");
     change.sentence(&claim, session)
 }

@@ -3,14 +3,12 @@
 //! where the learner left the other.
 
 use super::free_play::time_text;
-use crate::ActingView;
-use crate::{SPEEDS, Session};
+use crate::{ActingView, SPEEDS, Session};
 use lesson::link::Link;
 use lesson::link::intervention::split_time;
 use lesson::live::{self, ActionStyle, FeedItem, LIVE_MODE_PARAM, Outcome};
 use lesson::run::trace::InterventionSource;
 use sim::time::Time;
-use std::rc::Rc;
 use what_if::parse_timed_skip;
 
 /// A branch plays so slowly that its whole story would take this long on the screen, in ms.

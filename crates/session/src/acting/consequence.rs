@@ -6,16 +6,13 @@
 //! kind comes before later news, so that the scene still shows the action.
 
 use super::free_play::time_text;
-use crate::ActingView;
-use crate::reducer::on_demand;
-use crate::{Action, SPEEDS, Session};
+use crate::{ActingView, SPEEDS};
 use lesson::link::Link;
 use lesson::live::{FeedItem, LOOKAHEAD_S, Outcome};
 use lesson::run::trace::{RecordKind, Trace};
 use sim::sorted::{SortedMap, SortedSet};
 use sim::time::Time;
 use std::rc::Rc;
-use view::Target;
 
 /// The clock speeds up if it would take longer than this to reach a stop, in ms on the screen.
 const WAIT_MS: u64 = 5_000;

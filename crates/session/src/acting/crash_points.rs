@@ -2,7 +2,6 @@
 //! the messages that it sends, or after the event.
 
 use crate::ActingView;
-use crate::Session;
 use lesson::link::intervention::AnyIntervention;
 use sim::time::Time;
 
@@ -68,9 +67,9 @@ impl ActingView<'_> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
+
     use crate::patterns::catalog;
-    use crate::{Action, Route};
+    use crate::{Action, Route, Session};
     use lesson::link::Link;
     use lesson::run::trace::{FaultIntervalKind, RecordKind};
 

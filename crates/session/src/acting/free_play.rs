@@ -2,15 +2,10 @@
 //! it.
 
 use crate::ActingView;
-use crate::reducer::on_demand;
-use crate::{Action, Session};
-use course::catalog::Catalog;
+use lesson::link::Link;
 use lesson::link::intervention::split_time;
-use lesson::link::{Complaint, Link};
-use lesson::live::{self, LOOKAHEAD_S, LiveRun};
-use lesson::run::Trace;
+use lesson::live::{self, LiveRun};
 use sim::time::Time;
-use std::rc::Rc;
 
 /// With no event ahead, a step lets this many milliseconds pass on the screen.
 pub(crate) const IDLE_STEP_MS: u64 = 1_000;

@@ -2,7 +2,6 @@
 //! hint depends on the hovered or selected item, and on what an exercise allows.
 
 use crate::ActingView;
-use crate::Session;
 use lesson::run::trace::MessageOutcome;
 use view::Target;
 
@@ -90,8 +89,8 @@ impl ActingView<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Action;
     use crate::patterns::catalog;
+    use crate::{Action, Session};
     use lesson::link::Link;
 
     #[test]

@@ -6,12 +6,10 @@
 //! Dragging the same arrowhead again replaces the earlier intervention. So does setting the same
 //! clock again at the same moment.
 
-use crate::ActingView;
-use crate::{Action, Session};
-use course::catalog::Catalog;
+use crate::{ActingView, Action};
 use lesson::link::Link;
 use lesson::link::intervention::AnyIntervention;
-use lesson::run::trace::{InterventionSource, Message, PlannedIntervention, RecordKind};
+use lesson::run::trace::{InterventionSource, Message, PlannedIntervention};
 use lesson::text::describe_titled_message_fault;
 use sim::fault::MessageFault;
 use sim::time::{NodeId, Span, Time};

@@ -1,8 +1,7 @@
 //! Decides who completed a task of free play. A task is ticked unless the story or **Break it**
 //! completed it. It is saved only if the learner did, and not the author of a link.
 
-use crate::ActingView;
-use crate::{Action, Session};
+use crate::{ActingView, Action, Session};
 use lesson::link::Link;
 use lesson::live::TryThisTask;
 use lesson::run::trace::InterventionSource;

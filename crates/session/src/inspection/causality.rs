@@ -7,7 +7,6 @@
 
 use super::columns::{Column, describe_order, order};
 use crate::InspectorView;
-use crate::Session;
 use lesson::run::Trace;
 use lesson::run::trace::{Record, RecordKind, Relation};
 use lesson::text::capitalize;

@@ -2,7 +2,6 @@
 //! clicks the value's cell in the inspector.
 
 use crate::InspectorView;
-use crate::Session;
 use lesson::Cell;
 use sim::time::NodeId;
 
@@ -40,7 +39,7 @@ impl InspectorView<'_> {
 mod tests {
     use super::*;
     use crate::patterns::catalog;
-    use crate::{Action, Route};
+    use crate::{Action, Route, Session};
     use lesson::link::Link;
 
     fn open(link: &str) -> Session {

@@ -6,7 +6,6 @@
 //! and `[0, 1]` are concurrent, because each is ahead in one entry.
 
 use crate::InspectorView;
-use crate::Session;
 use lesson::Cell;
 use lesson::text::capitalize;
 use sim::time::NodeId;

@@ -3,10 +3,8 @@
 //! when the user switches a line on or off.
 
 use crate::InspectorView;
-use crate::Session;
 use lesson::algorithm::{Highlights, Line, LineSegment, Row};
 use lesson::link::Link;
-use sim::lines::Lines;
 use what_if::RULE_SEPARATOR;
 
 impl<'s> InspectorView<'s> {
@@ -149,7 +147,8 @@ impl<'s> InspectorView<'s> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Link, Session};
+    use super::Link;
+    use crate::Session;
     use crate::patterns::catalog;
 
     /// Returns the heading, the handler's first line and the current line at each event.

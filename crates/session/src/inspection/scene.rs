@@ -1,11 +1,10 @@
 //! The pattern's scene at the current event, as shapes or as an SVG file for export. Without a
 //! scene, the file shows the ring of cards. The drawing itself is in each pattern's folder.
 
-use crate::InspectorView;
 use crate::playback::on_demand::motion;
 use crate::reducer::on_demand;
 use crate::story::coming_part::event_under_way;
-use crate::{NarrationSource, Session, ViewOptions};
+use crate::{InspectorView, NarrationSource, ViewOptions};
 use lesson::SceneOptions;
 use lesson::draw::{DraggableSettingLine, Room, Scene};
 use view::{DrawingKind, TopologyOptions, stage, svg, topology};

@@ -1,9 +1,7 @@
 //! Decides what a selection or a hover highlights, so that all views agree.
 
 use crate::InspectorView;
-use crate::opening::target_text;
 use crate::reducer::stale_ids::exists;
-use crate::{SelectionKind, Session};
 use lesson::run::trace::MessageOutcome;
 use sim::time::NodeId;
 use view::Target;

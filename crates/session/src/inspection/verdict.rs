@@ -3,8 +3,7 @@
 //! banner above the scene.
 
 use super::blame::BlameTrials;
-use crate::InspectorView;
-use crate::Session;
+use crate::{InspectorView, Session};
 use lesson::run::trace::{Verdict, VerdictStatus};
 use lesson::text::capitalize;
 
@@ -50,7 +49,8 @@ pub struct Violation {
 /// Returns the guarantees that [`InspectorView::guarantee_status`] shows as broken. The run may break
 /// others later, even in free play, which is simulated ahead of its clock.
 pub fn broken_so_far(session: &Session) -> Vec<Verdict> {
-    let is_broken = |it: &&Verdict| session.inspector().guarantee_status(it).icon == StatusIcon::Broken;
+    let is_broken =
+        |it: &&Verdict| session.inspector().guarantee_status(it).icon == StatusIcon::Broken;
     session.trace.verdicts.iter().filter(is_broken).cloned().collect()
 }
 

@@ -2,7 +2,6 @@
 //! Such a link names the broken guarantee in a note, as in `note=breaks.fresh`. Outside free play,
 //! the run is told as a short story, by `crates/session/src/story/found/mod.rs`.
 
-use crate::Session;
 use crate::StoryView;
 use crate::story::place::StoryPlace;
 use crate::teaching::notes::is_reserved;

@@ -5,7 +5,6 @@
 use super::numbered_part::has_part;
 use super::short_link::{named_chapter, with_interventions};
 use crate::Session;
-use crate::reducer::left::Left;
 use crate::story::narration::narration;
 use course::catalog::Catalog;
 use lesson::link::{Complaint, Link, TOO_LONG_PARAM};

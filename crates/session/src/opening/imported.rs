@@ -1,14 +1,12 @@
 //! The session for a run that was imported from a log ("Your own log"). It opens at the first
 //! event, and allows only actions that change the view.
 
-use crate::Reading;
 use crate::story::place::StoryPlace;
-use crate::{Action, Declarations, Session};
+use crate::{Action, Declarations, Reading, Session};
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::imported::IMPORTED_PATTERN_NAME;
 use lesson::{About, Params, StudyDefaults, Values};
-use sim::sorted::SortedMap;
 use std::rc::Rc;
 
 /// Placeholder metadata, since an imported log has no pattern.

@@ -4,9 +4,8 @@
 
 use crate::Session;
 use course::catalog::Catalog;
+use lesson::link::Link;
 use lesson::link::spelling::find_equivalent;
-use lesson::link::{Complaint, Link};
-use lesson::text::pluralize;
 
 const PART: &str = "part";
 

@@ -11,16 +11,13 @@ use crate::story::further_run::FurtherRun;
 use crate::story::narration::{can_narrate, narration};
 use crate::story::origin::Origin;
 use crate::story::place::{StoryPlace, ToldChapter};
-use crate::teaching::exercise::progress::Authorship;
 use crate::teaching::notes;
-use crate::{Declarations, LiveClock, Session};
-use crate::{Reading, Solving};
+use crate::{Declarations, LiveClock, Reading, Session, Solving};
 use course::catalog::Catalog;
 use lesson::AnyLesson;
 use lesson::link::{Complaint, Link};
 use lesson::run::{Trace, digest};
 use lesson::telling::Telling;
-use sim::sorted::SortedMap;
 use std::rc::Rc;
 use what_if::{Baselines, Edits};
 

@@ -4,8 +4,6 @@
 //! story, so the run opens at event 0, and playback stops at that event. A teacher's note starts
 //! with an event number, so the two cannot clash.
 
-use crate::Session;
-
 const PREFIX: &str = "why.";
 
 /// A reference to an entry of the guide that a run demonstrates.

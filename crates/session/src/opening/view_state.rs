@@ -11,7 +11,6 @@ use crate::teaching::notes;
 use crate::{END, Session};
 use course::exercise::assignment;
 use lesson::AT_SETUP;
-use lesson::link::{Complaint, Link};
 use lesson::run::cut::Cut;
 use view::Target;
 

@@ -1,8 +1,7 @@
 //! A `Clip` is one timed piece of playback, such as a move or a wait. This file draws its frames.
 
 use super::on_demand::{motion, plain_frame};
-use crate::PlaybackView;
-use crate::Session;
+use crate::{PlaybackView, Session};
 use lesson::SceneOptions;
 use lesson::draw::{Color, Scene};
 use lesson::run::Trace;

@@ -4,11 +4,9 @@
 mod text_stops;
 
 use super::clip::{Clip, Kind, Pictures};
-use super::displayed_run::ViewOptions;
 use super::plan::EventRange;
 use super::transport::resting_ms;
-use crate::PlaybackView;
-use crate::{SPEEDS, Session};
+use crate::{PlaybackView, SPEEDS, Session};
 use course::catalog::Catalog;
 use lesson::draw::Room;
 use std::rc::Rc;

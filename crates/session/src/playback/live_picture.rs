@@ -7,8 +7,7 @@
 
 use super::clip::Clip;
 use super::displayed_run::ViewOptions;
-use crate::PlaybackView;
-use crate::Session;
+use crate::{PlaybackView, Session};
 use lesson::draw::{Capsule, CapsuleContent, CapsuleDetail, DeliveryProgress, Room, Scene};
 use lesson::run::Trace;
 use lesson::run::trace::{MessageOutcome, RecordKind};

@@ -1,15 +1,7 @@
 //! The picture of a step in free play. `reducer/steps.rs` takes the step.
 
-use super::clip::Clip;
-use super::displayed_run::ViewOptions;
-use super::on_demand::motion;
-use super::transport::Drive;
 use crate::PlaybackView;
-use crate::{Action, Session};
-use course::catalog::Catalog;
 use lesson::{SceneOptions, live};
-use std::rc::Rc;
-use view::narration::{first_caption_sentence, reading_ms};
 
 impl PlaybackView<'_> {
     /// Whether this is a live run that a step has led to.

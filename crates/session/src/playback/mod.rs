@@ -23,7 +23,5 @@ pub(crate) mod side_by_side;
 pub(crate) mod steps;
 pub(crate) mod transport;
 
-use super::{END, Guess, Session};
-
 /// The playback speeds, in percent.
 pub const SPEEDS: [u16; 7] = [25, 50, 100, 200, 400, 800, 1600];

@@ -9,8 +9,7 @@ use lesson::draw::{Capsule, CapsuleContent, CapsuleDetail, Item, Scene, Subject}
 use lesson::run::trace::RecordKind;
 use sim::NodeId;
 use std::rc::Rc;
-use view::narration::is_intervention;
-use view::narration::reading_ms;
+use view::narration::{is_intervention, reading_ms};
 use view::stage::{
     GroupAnimation, Transition, TransitionContext, acting_item_keys, add_arrived_messages,
     highlight_actors, with_arrivals, with_earlier_messages,

@@ -5,9 +5,8 @@
 use super::clip::Kind;
 use super::displayed_run::ViewOptions;
 use super::transport::Drive;
-use crate::PlaybackView;
 use crate::tour::{PanelContent, Stop};
-use crate::{Action, Session};
+use crate::{Action, PlaybackView};
 use lesson::run::trace::StoryPart;
 use view::narration::describe_event;
 

@@ -8,13 +8,11 @@ use super::displayed_run::{DisplayedRun, ViewOptions};
 use super::moves::{Novelty, PLAIN_MOVE_MS, told_layout};
 use super::on_demand::motion;
 use super::plan::{Destination, EventRange};
-use crate::PlaybackView;
-use crate::Session;
 use crate::story::found;
+use crate::{PlaybackView, Session};
 use lesson::SceneOptions;
 use lesson::draw::Scene;
-use lesson::run::trace::InterventionSource;
-use lesson::run::trace::StoryPart;
+use lesson::run::trace::{InterventionSource, StoryPart};
 use lesson::telling::{KeyMoment, RepeatedEvents};
 use std::rc::Rc;
 use view::narration::{PictureRows, first_caption_sentence, reading_ms};
@@ -203,7 +201,9 @@ impl<'s> PlaybackView<'s> {
         if self.story().follows_found_run_story() {
             return Vec::from_iter(found::preamble(&self.trace, event));
         }
-        let Some(story) = self.lesson().and_then(|lesson| lesson.story()) else { return Vec::new() };
+        let Some(story) = self.lesson().and_then(|lesson| lesson.story()) else {
+            return Vec::new();
+        };
         if self.story().is_changed() || !self.place().is_in_chapter() {
             return Vec::new();
         }

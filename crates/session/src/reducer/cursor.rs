@@ -1,9 +1,7 @@
 //! Moves the cursor, and starts or stops playback. Pressing Play skips an unanswered question.
 //! Pressing it at the end of a run starts over.
 
-use crate::END;
-use crate::Guess;
-use crate::Session;
+use crate::{END, Guess, Session};
 
 impl Session {
     pub(super) fn seek(self, cursor: u32) -> Session {

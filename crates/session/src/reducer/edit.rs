@@ -2,14 +2,12 @@
 //! An exercise turns down an intervention without effect, so that the budget stays as it is, and
 //! holds the run while the task needs a further one. Grading does not depend on any of this.
 
-use crate::Action;
-use crate::Session;
 use crate::reducer::on_demand;
 use crate::teaching::exercise::solving::repair_of;
+use crate::{Action, Session};
 use course::catalog::Catalog;
 use lesson::link::intervention::AnyIntervention;
-use lesson::run::trace::InterventionSource;
-use lesson::run::trace::RecordKind;
+use lesson::run::trace::{InterventionSource, RecordKind};
 use std::rc::Rc;
 
 impl Session {

@@ -4,12 +4,9 @@
 //! continued when the clock gets near its end. An action happens at the time on the screen, and
 //! discards the actions after that time.
 
-use crate::Action;
-use crate::Session;
-use crate::acting::free_play::IDLE_STEP_MS;
-use crate::acting::free_play::LiveClock;
-use crate::acting::free_play::time_text;
+use crate::acting::free_play::{IDLE_STEP_MS, LiveClock, time_text};
 use crate::reducer::on_demand;
+use crate::{Action, Session};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::live;

@@ -1,10 +1,8 @@
 //! Changes between a chapter's own run and the further runs of its parts.
 
-use crate::Action;
-use crate::Session;
 use crate::story::further_run::FurtherRun;
-use crate::story::place::StoryPlace;
-use crate::story::place::ToldChapter;
+use crate::story::place::{StoryPlace, ToldChapter};
+use crate::{Action, Session};
 use course::catalog::Catalog;
 use std::rc::Rc;
 

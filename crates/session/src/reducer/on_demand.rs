@@ -5,17 +5,12 @@
 //! The session's methods cannot report a missing chunk, so [`later`] panics then. Call it only with
 //! an exercise, a live run or such an action at hand. `tests/any_action/` checks that.
 
-use crate::opening::numbered_part::has_part;
-use crate::story::narration::can_narrate;
-use crate::story::origin::Origin;
-use crate::teaching::notes::is_reserved;
 use crate::{Action, Session};
 use course::catalog::Catalog;
 use course::exercise::{Attempt, Exercise};
 use lesson::chunk;
 use lesson::draw::Scene;
 use lesson::link::Link;
-use lesson::live::is_live;
 use lesson::run::Trace;
 use lesson::split::Chunk;
 use sim::Time;

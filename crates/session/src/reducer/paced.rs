@@ -3,14 +3,11 @@
 //! question, and on from its answer. A menu holds the playback while it is open. In an exercise, an
 //! intervention plays its result, and the verdict waits for that result.
 
-use crate::{Action, Guess};
-use crate::Session;
-use crate::playback::clip::Clip;
-use crate::playback::clip::Kind;
+use crate::playback::clip::{Clip, Kind};
 use crate::playback::displayed_run::ViewOptions;
 use crate::playback::on_demand::motion;
-use crate::playback::transport::Drive;
-use crate::playback::transport::resting_ms;
+use crate::playback::transport::{Drive, resting_ms};
+use crate::{Action, Guess, Session};
 use course::catalog::Catalog;
 use lesson::draw::Room;
 use std::rc::Rc;

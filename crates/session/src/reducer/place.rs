@@ -2,8 +2,7 @@
 //! if that part now happens at another time. A question that was pending stays undecided, and no
 //! new one opens. Playback that was on its way to a part goes on to that part.
 
-use crate::Guess;
-use crate::Session;
+use crate::{Guess, Session};
 
 impl Session {
     /// Returns this session, which has the time of `earlier`, at the place that `earlier` had in

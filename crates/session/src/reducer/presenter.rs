@@ -1,10 +1,9 @@
 //! Runs the clock of a presented live run from stop to stop. `acting/consequence.rs` finds them.
 
-use crate::Action;
-use crate::Session;
 use crate::acting::consequence::Stop;
 use crate::acting::free_play::time_text;
 use crate::reducer::on_demand;
+use crate::{Action, Session};
 use lesson::link::Link;
 use sim::time::Time;
 

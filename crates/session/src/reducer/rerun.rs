@@ -2,7 +2,6 @@
 //! or Forward. Decides what a reset clears, and whether the current moment, the selection and the
 //! reader's answers carry over. Finds where the new run first differs from the previous one.
 
-use super::left::Left;
 use super::on_demand;
 use crate::measure::found_run::told_finding;
 use crate::opening::target_text;
@@ -11,7 +10,6 @@ use crate::{Action, Session};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::live;
-use std::rc::Rc;
 use what_if::first_difference;
 
 impl Session {

@@ -1,14 +1,9 @@
 //! Changes the view state, and writes it into the link: the selection, the comparison, the cut of
 //! **Check a snapshot**, the logical clocks and a teacher's notes.
 
-use crate::Action;
-use crate::SelectionKind;
-use crate::Session;
 use crate::opening::target_text;
-use crate::teaching::notes::NO_STORY;
-use crate::teaching::notes::NOTES_MAX;
-use crate::teaching::notes::Note;
-use crate::teaching::notes::parse;
+use crate::teaching::notes::{NO_STORY, NOTES_MAX, Note, parse};
+use crate::{Action, SelectionKind, Session};
 use lesson::link::Link;
 use lesson::run::cut::Cut;
 use sim::time::NodeId;

@@ -1,8 +1,7 @@
 //! Changes settings, and takes the learner's choices along between the story and free play.
 
 use crate::Session;
-use crate::settings::NewValues;
-use crate::settings::borrowed;
+use crate::settings::{NewValues, borrowed};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::live::is_live;

@@ -2,8 +2,7 @@
 
 use crate::Session;
 use crate::reducer::on_demand;
-use crate::settings::showing::DemonstrationSpec;
-use crate::settings::showing::Subject;
+use crate::settings::showing::{DemonstrationSpec, Subject};
 use lesson::link::Link;
 use std::rc::Rc;
 

@@ -5,7 +5,6 @@ use crate::{Action, Guess, Session};
 use lesson::run::Trace;
 use lesson::run::cut::Cut;
 use lesson::run::trace::{InterventionSource, Question};
-use sim::NodeId;
 use view::Target;
 
 /// Whether `trace` has this node, message or event.

@@ -1,16 +1,14 @@
 //! **Step** and **Step back**. In free play, they have the picture and the subtitle of a story's
 //! steps, until any other action moves the run. An embedded live run plays as a row of such steps.
 
-use crate::Action;
-use crate::Session;
 use crate::playback::clip::Clip;
 use crate::playback::displayed_run::ViewOptions;
 use crate::playback::on_demand::motion;
 use crate::playback::transport::Drive;
+use crate::{Action, Session};
 use course::catalog::Catalog;
 use std::rc::Rc;
-use view::narration::first_caption_sentence;
-use view::narration::reading_ms;
+use view::narration::{first_caption_sentence, reading_ms};
 
 impl Session {
     /// Plays the next step. If the step before it is still reaching a part, only ends that one.

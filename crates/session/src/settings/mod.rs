@@ -12,7 +12,6 @@ use self::state::Choices;
 use super::{Action, Declarations, Session};
 use crate::SettingsView;
 use crate::story::origin::Origin;
-use course::catalog::Catalog;
 use lesson::Param;
 use lesson::link::Link;
 use lesson::live::is_live;
@@ -34,7 +33,6 @@ impl<'s> SettingsView<'s> {
             all.iter().filter(|(name, _)| self.exercise().is_none() && !hidden.contains(name));
         shown.copied().collect()
     }
-
 
     /// Returns the names of the settings that have another value because the learner chose it.
     pub fn learner_settings(self) -> Vec<&'static str> {

@@ -29,7 +29,8 @@ impl SettingsShortcut {
         let link = next.link(&session.link.pattern);
         let Declarations { params, values, .. } = &*session.declared;
         let applies = |name, values| params.get(name).is_some_and(|param| param.applies(values));
-        let (next_values, own) = (params.resolve(&link.params).0, session.settings().key_settings());
+        let (next_values, own) =
+            (params.resolve(&link.params).0, session.settings().key_settings());
         let mut lacking = storyboard.shown_settings.to_vec();
         lacking.retain(|setting @ (name, _)| {
             let is_here = own.contains(setting) && applies(name, values);

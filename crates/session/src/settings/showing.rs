@@ -6,15 +6,12 @@
 //! plays the run with seed 17 that the column `stale` counts for R = W = 1, and its further group
 //! has the changed assumptions. In free play, `with=own.1.5s~w:3` has the time of the change.
 
-use crate::Session;
 use crate::SettingsView;
 use crate::acting::free_play::time_text;
-use crate::reducer::on_demand;
 use lesson::Param;
-use lesson::link::{Complaint, Link};
+use lesson::link::Link;
 use sim::Time;
 use sim::time::parse_us;
-use std::rc::Rc;
 
 type Settings = Vec<(String, String)>;
 

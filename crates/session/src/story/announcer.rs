@@ -82,7 +82,8 @@ impl Heard {
         if let Some(choice) = choice.filter(|choice| !self.passages.contains(choice)) {
             self.passages.push(choice.clone());
             self.text = choice;
-        } else if session.transport.can_pause() && !self.is_running && session.exercise().is_none() {
+        } else if session.transport.can_pause() && !self.is_running && session.exercise().is_none()
+        {
             self.text = PLAYING.to_string();
         }
     }
@@ -147,7 +148,9 @@ pub fn way_to_answers(session: &Session, focus: Focus) -> &'static str {
 fn place(session: &Session) -> Option<String> {
     match session.chapter() {
         Some((index, chapter)) => Some(format!("Chapter {}: {}.", index + 1, chapter.title)),
-        None => Some(format!("Experiment: {}", text::with_period(session.story().experiment()?.title))),
+        None => {
+            Some(format!("Experiment: {}", text::with_period(session.story().experiment()?.title)))
+        }
     }
 }
 

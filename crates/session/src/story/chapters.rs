@@ -6,13 +6,12 @@
 //! a link, `at=4.1` is the first part at event 4, and `at=4` is the last.
 
 use super::place::StoryPlace;
-use crate::Session;
 use crate::StoryView;
 use crate::opening::arrival::MAIN;
 use lesson::SceneOptions;
 use lesson::link::Link;
-use lesson::storyboard::{Chapter, Storyboard};
-use lesson::telling::{Telling, ToldPart};
+use lesson::storyboard::Chapter;
+use lesson::telling::ToldPart;
 use std::rc::Rc;
 
 impl<'s> StoryView<'s> {

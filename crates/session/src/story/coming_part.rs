@@ -1,8 +1,7 @@
 //! Names a story part while playback is still on its way there, so that the reader knows what to
 //! watch. The part's question, and the cues that assert something, wait until playback arrives.
 
-use crate::StoryView;
-use crate::{Guess, Session};
+use crate::{Guess, StoryView};
 use lesson::SceneOptions;
 use lesson::run::trace::StoryPart;
 

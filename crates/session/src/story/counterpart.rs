@@ -1,7 +1,6 @@
 //! Finds the part of a changed run that stands for the one at which the reader was.
 
-use crate::StoryView;
-use crate::{Guess, Session};
+use crate::{Session, StoryView};
 
 impl StoryView<'_> {
     /// Returns the index of the part that stands for the one that `earlier` is playing toward. If

@@ -2,11 +2,9 @@
 //! of a setting leads back in the same way, to any run.
 
 use super::experiments;
-use crate::Session;
 use crate::StoryView;
 use lesson::link::Link;
 use lesson::live::is_live;
-use std::rc::Rc;
 
 impl<'s> StoryView<'s> {
     /// Returns the link behind a part's button. `query` is that link without the pattern's name.

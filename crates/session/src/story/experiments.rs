@@ -3,7 +3,6 @@
 //! default run, and end with a result such as "No guarantee was broken in this run."
 
 use super::place::StoryPlace;
-use crate::Session;
 use crate::StoryView;
 use export::narrator::is_about_faults;
 use lesson::link::Link;
@@ -166,8 +165,8 @@ impl<'s> StoryView<'s> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Action;
     use crate::patterns::catalog;
+    use crate::{Action, Session};
 
     fn open(link: Link) -> Session {
         Session::open(&catalog(), link).expect("a known pattern")

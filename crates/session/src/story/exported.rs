@@ -1,6 +1,5 @@
 //! Collects the parts that the page tells, for `--story` and for the JSON document's field `story`.
 
-use crate::Session;
 use crate::StoryView;
 use export::json::Document;
 use lesson::run::trace::StoryPart;

@@ -6,16 +6,13 @@
 //! part that has a place in the chapter's own run offers its further run there as a button.
 
 use super::place::{StoryPlace, ToldChapter};
-use crate::StoryView;
-use crate::{Action, Session};
-use course::catalog::Catalog;
+use crate::{Action, StoryView};
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::StoryPart;
 use lesson::storyboard::{Chapter, Part, Storyboard};
 use lesson::telling::{OTHER_RUN_EVENT, Telling, ToldPart};
 use lesson::{AnyLesson, SceneOptions};
-use std::rc::Rc;
 use what_if::first_difference;
 
 /// The largest number of events that are played before the first part's picture.

@@ -7,7 +7,6 @@
 
 use super::experiments;
 use super::further_run::FurtherRun;
-use crate::Session;
 use crate::StoryView;
 use crate::measure::found_run::told_finding;
 use crate::teaching::notes;

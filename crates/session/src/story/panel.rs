@@ -2,8 +2,7 @@
 //! graded answers with their explanations. Newly graded answers are listed apart from earlier ones.
 
 use super::predictions::Question;
-use crate::StoryView;
-use crate::{Guess, Session};
+use crate::{Guess, StoryView};
 use lesson::run::trace::StoryPart;
 
 /// A graded answer.
@@ -172,11 +171,6 @@ mod tests {
     use super::*;
     use crate::Action;
     use crate::patterns::catalog;
-    use lesson::link::Link;
-
-    fn open(link: &str) -> Session {
-        Session::open(&catalog(), Link::parse(link)).expect("a known pattern")
-    }
 
     #[test]
     fn an_answer_is_judged_with_its_reason() {

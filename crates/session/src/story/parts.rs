@@ -1,10 +1,8 @@
 //! Finds the current part of the story, and the parts at an event.
 
-use crate::Session;
 use crate::StoryView;
 use export::narrator::is_about_faults;
 use lesson::run::trace::StoryPart;
-use sim::sorted::sort_by_key;
 
 impl<'s> StoryView<'s> {
     /// Returns the current story part.

@@ -1,6 +1,5 @@
 //! Colors the names in the story's texts.
 
-use crate::Session;
 use crate::StoryView;
 use lesson::SceneOptions;
 use lesson::draw::Color;

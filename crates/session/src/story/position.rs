@@ -1,7 +1,6 @@
 //! The reader's position in the story, as saved progress records it.
 
 use super::origin::Origin;
-use crate::Session;
 use crate::StoryView;
 use lesson::link::Link;
 use saved_work::progress::{Position, PositionKind, Progress};
@@ -11,7 +10,8 @@ impl StoryView<'_> {
     /// parts at its event. The event slider cannot stop at those.
     pub fn positions(self) -> Vec<Position<'static>> {
         let earlier = (self.playhead.pending_parts() + 1..self.parts_at(self.cursor())).rev();
-        let earlier = earlier.map(|pending| self.session.clone().with_pending_parts(pending).story().position());
+        let earlier = earlier
+            .map(|pending| self.session.clone().with_pending_parts(pending).story().position());
         earlier.chain([self.position()]).flatten().collect()
     }
 

@@ -9,9 +9,8 @@
 //! event. The verdict is therefore shown even if the story has since asked another question. It is
 //! also shown if the reader jumped over the deciding event.
 
-use crate::StoryView;
 use crate::reducer::stale_ids::is_answer_to;
-use crate::{Action, Guess, Session};
+use crate::{Action, Guess, StoryView};
 use lesson::run::trace::{self, StoryPart};
 use sim::sorted::sort_by_key;
 
@@ -157,9 +156,9 @@ impl<'s> StoryView<'s> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::Session;
     use crate::patterns::catalog;
     use course::catalog::Catalog;
-    use lesson::link::Link;
 
     /// Calls `each` with the default story and the experiments of every pattern.
     fn stories(each: impl Fn(&Catalog, &str)) {
@@ -172,10 +171,6 @@ mod tests {
                 each(&catalog, &format!("{name}?{}", experiment.query));
             }
         }
-    }
-
-    fn open(catalog: &Catalog, link: &str) -> Session {
-        Session::open(catalog, Link::parse(link)).expect("a known pattern")
     }
 
     /// Answers every open question, varying the option so that some answers are wrong.

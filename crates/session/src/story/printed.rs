@@ -1,7 +1,6 @@
 //! Prints a story as text, for `--story` and the golden files of the chapters' branches.
 
 use super::exported::{ExportedPart, ExportedQuestion};
-use crate::Session;
 use crate::StoryView;
 
 impl StoryView<'_> {

@@ -2,7 +2,6 @@
 //! the link, so a stored link always keeps its run.
 
 use super::origin::Origin;
-use crate::Session;
 use crate::StoryView;
 use lesson::AnyLesson;
 use lesson::link::Link;

@@ -1,9 +1,7 @@
 //! The way into the tab Summary, which is the story's closing page, and the way back to the story.
 
-use crate::StoryView;
-use crate::{END, Session};
+use crate::{END, StoryView};
 use lesson::link::Link;
-use std::rc::Rc;
 
 /// Returns the link to the summary of `pattern`.
 pub fn summary_link(pattern: &str) -> Link {
@@ -21,8 +19,8 @@ impl StoryView<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Action;
     use crate::patterns::catalog;
+    use crate::{Action, Session};
 
     fn open(link: &str) -> Session {
         Session::open(&catalog(), Link::parse(link)).expect("a known pattern")

@@ -7,9 +7,7 @@
 //! reader has answered, playback also stops at the event that decides the question. The page then
 //! shows whether the answer was right and why.
 
-use crate::END;
-use crate::StoryView;
-use crate::{Guess, Session};
+use crate::{END, Guess, StoryView};
 use lesson::link::Link;
 use lesson::run::trace::StoryPart;
 use lesson::telling::OTHER_RUN_EVENT;
@@ -167,9 +165,9 @@ impl<'s> StoryView<'s> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Action;
     use crate::patterns::catalog;
     use crate::tests::by_button;
+    use crate::{Action, Session};
     use lesson::link::Link;
 
     fn open(link: &str) -> Session {

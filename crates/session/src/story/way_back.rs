@@ -1,7 +1,6 @@
 //! Leads back from the first part of a chapter to the previous chapter, as the reader left it.
 
 use super::place::StoryPlace;
-use crate::Session;
 use crate::StoryView;
 use lesson::link::Link;
 use sim::sorted::SortedMap;

@@ -9,8 +9,7 @@
 //! the notes are the only narration. `opening/reason.rs` and `measure/found_run.rs` read the
 //! other reserved values, and `Link::origin` holds the one that names a chapter or an experiment.
 
-use crate::StoryView;
-use crate::{GuideReference, Session};
+use crate::{GuideReference, StoryView};
 use lesson::link::Complaint;
 
 /// Maximum number of notes in a link.

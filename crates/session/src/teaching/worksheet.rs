@@ -5,13 +5,10 @@
 //!
 //! A worksheet is a list of items that a teacher hands out.
 
-use crate::Session;
-use crate::TeachingView;
-use crate::canonical_link;
 use crate::opening::short_link;
 use crate::story::origin::Origin;
+use crate::{TeachingView, canonical_link};
 use course::catalog::Catalog;
-use course::exercise::Vocabulary;
 use course::worksheet::{Answer, Item, Kind, Worksheet};
 use lesson::link::Link;
 use lesson::live::is_live;

@@ -30,7 +30,8 @@ impl Listener {
     fn press(&mut self, action: Action) -> Vec<String> {
         let mut spoken = Vec::from_iter(self.show(send(&self.session, action)));
         while self.session.clip().is_some() {
-            spoken.extend(self.show(send(&self.session, self.session.transport.action_after_clip())));
+            spoken
+                .extend(self.show(send(&self.session, self.session.transport.action_after_clip())));
         }
         spoken
     }
@@ -48,7 +49,7 @@ impl Listener {
 
     fn heading(&self) -> String {
         let page = self.session.story().panel_content();
-        self.session.story().heading_and_text(&page.parts[0]).0.to_string()
+        self.session.story().heading_and_text(page.parts[0]).0.to_string()
     }
 }
 

@@ -2,7 +2,6 @@
 //! settings have also moved a request to another node, or changed what a fault hits.
 
 use super::own_run::END;
-use crate::Session;
 use crate::TradeOffsView;
 use crate::settings::change::Before;
 use crate::story::origin::Origin;

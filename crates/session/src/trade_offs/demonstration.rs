@@ -4,7 +4,6 @@ use super::claim::judge;
 use super::{
     ChangedAssumptions, Claim, Outcome, Played, Role, SettingsChange, TradeOffs, named_value,
 };
-use crate::Session;
 use crate::TradeOffsView;
 use crate::settings::showing::{DemonstrationSpec, Subject};
 use lesson::AnyLesson;

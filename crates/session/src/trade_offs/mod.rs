@@ -31,7 +31,6 @@ pub use sheet::{AssumptionControl, ChangedAssumptions, ChartCell, SettingChart, 
 pub use staging::{CustomPicture, DrawingOptions};
 pub use timeline::{MarkKind, SIDE_LABELS, TimelineMark};
 
-use crate::Session;
 use crate::TradeOffsView;
 use crate::settings::change::{setting_label, value_name};
 use lesson::kit::words::english_list;

@@ -3,9 +3,8 @@
 use super::demonstration::has_same_script;
 use super::same_results::have_same_results;
 use super::{Demonstration, DemonstrationRun, Outcome, TradeOffs};
-use crate::Session;
-use crate::TradeOffsView;
 use crate::settings::change::REACH_MS;
+use crate::{Session, TradeOffsView};
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::{InterventionSource, RecordKind, VerdictStatus};

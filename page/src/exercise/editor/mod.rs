@@ -15,8 +15,7 @@ mod notes;
 mod settings;
 mod share_link;
 
-use crate::browser::adopt_base_styles;
-use crate::browser::{focus, href, window};
+use crate::browser::{adopt_base_styles, focus, href, window};
 use crate::owner;
 use crate::panel::Panel;
 use crate::widgets::icon::icon;

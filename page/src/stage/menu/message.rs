@@ -4,8 +4,9 @@ use super::duration_form::DurationForm;
 use super::parts::{list, note, nothing_allowed};
 use super::{Contents, Form, Menu};
 use crate::panel::Panel;
-use crate::stage::choices::{Choice, is_in_flight, message_choices};
-use crate::stage::choices::{message_name, status, suggested_delay};
+use crate::stage::choices::{
+    Choice, is_in_flight, message_choices, message_name, status, suggested_delay,
+};
 use crate::text::time;
 use lesson::live::AnyIntervention;
 use lesson::run::trace::Message;

@@ -74,7 +74,12 @@ impl Clock {
             }
             let advance = Some(session.transport.action_after_clip());
             let from_us = clip.time(trace, 0.0).0 as f64;
-            self.start(from_us, clip.time(trace, 1.0).0 as f64, session.transport.clip_ms(), advance);
+            self.start(
+                from_us,
+                clip.time(trace, 1.0).0 as f64,
+                session.transport.clip_ms(),
+                advance,
+            );
         } else if session.is_playing() && session.live().is_none() {
             // A link has opened playing, and its way is not planned yet.
             self.start(here_us, here_us, 0.0, Some(Action::Tick));

@@ -4,11 +4,9 @@
 //! These tests use no browser-specific protocol, so they run in every browser.
 
 use std::collections::BTreeSet;
-use std::env;
-use std::fs;
 use std::path::{Path, PathBuf};
-use std::process;
 use std::sync::atomic::{AtomicU32, Ordering};
+use std::{env, fs, process};
 
 use e2e::{Browser, Page, StaticServer};
 use serde_json::{Value, json};

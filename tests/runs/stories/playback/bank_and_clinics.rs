@@ -65,9 +65,9 @@ fn a_transfer_stays_only_in_a_log_that_has_it() {
         [("off=commit-point&do=40ms.crash.C~200ms.restart.C", true), ("do=48ms.crash.C", false)]
     {
         let (_, end) = subtitles(&format!("2pc?chapter=2&{rest}"));
-        let scene = end.scene(Room::Wide).unwrap();
+        let scene = end.inspector().scene(Room::Wide).unwrap();
         assert_eq!(shows(&scene, "coordinator", "nothing on disk"), is_empty, "{rest}");
-        assert_eq!(end.printed_story().contains("stays in its log"), !is_empty, "{rest}");
+        assert_eq!(end.story().printed_story().contains("stays in its log"), !is_empty, "{rest}");
     }
 }
 
@@ -123,7 +123,7 @@ fn the_timeout_drains_to_zero_before_the_write_fails() {
 fn the_overlap_has_a_sentence_of_its_own() {
     let start = at("quorum?chapter=2&part=6");
     let (clips, end) = watch(&start, Action::NextPart);
-    assert_eq!(end.part().unwrap().id, "quorums-overlap");
+    assert_eq!(end.story().part().unwrap().id, "quorums-overlap");
     assert!(clips.iter().all(|it| words(it).is_some_and(|it| it.contains("share a clinic"))));
 }
 
@@ -157,7 +157,7 @@ fn a_closing_run_starts_with_its_words_and_then_plays_its_difference() {
         ("quorum?chapter=2&part=8", RecordKind::Lost),
     ] {
         let (clips, end) = watch(&at(link), Action::NextPart);
-        assert!(end.is_further_run() && words(&clips[0]).is_some(), "{link}");
+        assert!(end.story().is_further_run() && words(&clips[0]).is_some(), "{link}");
         let mut all = clips.iter().filter_map(Session::clip).skip(1);
         let first = all.find(|clip| clip.kind != Kind::Wait).unwrap();
         assert!(first.kind != Kind::FastForward && first.from > 0, "{link}");

@@ -90,7 +90,10 @@ fn the_election_before_the_first_request_is_one_fast_forward() {
                     &do=1.618s.remove.B.B~1.67s.remove.B.C");
     let (clips, _) = watch(&start, Action::NextPart);
     let request = start.trace.records.iter().position(|it| it.kind == RecordKind::Command).unwrap();
-    let mut early = clips.iter().filter(|it| it.clip().is_some_and(|it| (it.to as usize) < request));
-    assert_eq!(start.cursor, 0);
-    assert!(early.clone().count() > 0 && early.all(|it| it.is_fast_forwarding()));
+    let mut early =
+        clips.iter().filter(|it| it.clip().is_some_and(|it| (it.to as usize) < request));
+    assert_eq!(start.cursor(), 0);
+    assert!(
+        early.clone().count() > 0 && early.all(|it| it.transport.fast_forward_label().is_some())
+    );
 }

@@ -12,7 +12,7 @@ fn is_read_by(link: &Link, control: Control) -> bool {
     session.story().record_position(&mut progress);
     while !session.story().ends_chapter() {
         let (clips, end) = watch(&session, control(&session));
-        clips.iter().chain([&end]).for_each(|it| it.record_position(&mut progress));
+        clips.iter().chain([&end]).for_each(|it| it.story().record_position(&mut progress));
         session = end;
     }
     let (index, _) = session.chapter().expect("a chapter");

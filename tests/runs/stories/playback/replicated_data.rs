@@ -98,7 +98,10 @@ fn the_loss_and_the_repair_of_the_replica_are_spoken() {
     let (clips, _) = watch(&at("sql?chapter=2&part=8"), Action::NextPart);
     for phrase in ["less than the manager expected", "had missed"] {
         let speaks = |it: &Session| words(it).is_some_and(|words| words.contains(phrase));
-        assert!(clips.iter().any(|it| speaks(it) && !it.is_fast_forwarding()), "{phrase}");
+        assert!(
+            clips.iter().any(|it| speaks(it) && it.transport.fast_forward_label().is_none()),
+            "{phrase}"
+        );
     }
 }
 

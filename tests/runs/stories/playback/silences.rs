@@ -83,7 +83,7 @@ fn swim_shows_the_unanswered_ping_and_ends_without_a_suspect() {
     };
     assert!(frames.iter().any(|frame| is_pinged(&frame)));
     assert!(frames.iter().any(|frame| shows(&frame.scene, "left to refute")));
-    assert!(!shows(&end.scene(Room::Wide).unwrap(), "left to refute"));
+    assert!(!shows(&end.inspector().scene(Room::Wide).unwrap(), "left to refute"));
 }
 
 /// Returns the time that the coordinator's countdown shows, in seconds.

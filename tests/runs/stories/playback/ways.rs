@@ -244,7 +244,7 @@ fn routine_heartbeats_and_repeats_give_way_to_what_happens() {
     assert!(
         clips
             .iter()
-            .any(|it| it.cursor() == restart && !it.transport.fast_forward_label().is_some())
+            .any(|it| it.cursor() == restart && it.transport.fast_forward_label().is_none())
     );
 }
 

@@ -1,7 +1,6 @@
 //! Tests the text of captions, and their comparison.
 
 use super::{Caption, Comparison, NodeSwap};
-use crate::caption;
 use sim::NodeId;
 
 fn node(id: u16) -> Caption {

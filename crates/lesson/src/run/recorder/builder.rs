@@ -5,10 +5,9 @@
 //! This is the half of the recorder that does not depend on the pattern's types.
 
 use super::intervals::StateIntervals;
-use super::interventions;
 use super::step_summary::{StepKind, StepSummary};
 use super::story::Story;
-use super::topology;
+use super::{interventions, topology};
 use crate::caption;
 use crate::lesson::Caption;
 use crate::lesson::algorithm::Algorithm;

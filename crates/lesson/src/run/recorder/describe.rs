@@ -6,10 +6,8 @@
 use super::builder::StepDetails;
 use super::step_summary::StepSummary;
 use super::{Recorder, Replay};
-use crate::lesson::Lesson;
 use crate::lesson::story::Moment;
-use crate::lesson::text;
-use crate::lesson::{MessageKind, NoteKind};
+use crate::lesson::{Lesson, MessageKind, NoteKind, text};
 use crate::run::titles::Titles;
 use crate::run::trace::{EventNote, Message, MessageOutcome};
 use sim::fingerprint::fingerprint;

@@ -1,8 +1,9 @@
 //! The names of messages, timers and commands, and the sentences of notes.
 
 use super::captions::actor;
-use crate::engine::message::{Change, Command, Items, Message, Note, Origin, Request, Timer};
-use crate::engine::message::{contents, describe_carts, keys};
+use crate::engine::message::{
+    Change, Command, Items, Message, Note, Origin, Request, Timer, contents, describe_carts, keys,
+};
 use crate::engine::placement::{APP, name};
 use lesson::kit::words::{english_list, pluralize};
 use pieces::{MessageKind, NoteKind, answer, describe, fact, question, request};

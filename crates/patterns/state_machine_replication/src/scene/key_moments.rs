@@ -4,7 +4,7 @@ use lesson::telling::{AnimationOrder, KeyMoment};
 
 /// A node changes together with the table of logs, which counts its votes and repeats its state.
 pub(crate) const CHANGE_ORDER: AnimationOrder =
-    AnimationOrder { cause_keys: "", effect_keys: "node-*" };
+    AnimationOrder { effect_keys: "node-*", ..AnimationOrder::DEFAULT };
 
 pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
     // Node A gets the alert; the machine shuts down; Node B still says running.

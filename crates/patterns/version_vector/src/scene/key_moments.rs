@@ -4,7 +4,7 @@ use lesson::telling::{AnimationOrder, KeyMoment};
 
 /// A warehouse changes together with the inset, which repeats its stock.
 pub(crate) const CHANGE_ORDER: AnimationOrder =
-    AnimationOrder { cause_keys: "", effect_keys: "warehouse-*" };
+    AnimationOrder { effect_keys: "warehouse-*", ..AnimationOrder::DEFAULT };
 
 pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
     // B shipped 40; every record says 130; only 90 items exist.

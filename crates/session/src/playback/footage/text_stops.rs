@@ -1,8 +1,7 @@
 //! Finds the places at which a film rests, each with its text. A part's text is shown only in the
 //! run that it is about. The story's questions are left out, because a viewer cannot answer them.
 
-use crate::PlaybackView;
-use crate::{Action, NarrationSource, Session};
+use crate::{Action, NarrationSource, PlaybackView, Session};
 use course::catalog::Catalog;
 use lesson::run::trace::{RecordKind, StoryPart};
 use std::iter::successors;

@@ -3,8 +3,7 @@
 
 mod older;
 
-use crate::Session;
-use crate::SettingsView;
+use crate::{Session, SettingsView};
 use course::catalog::Catalog;
 use lesson::kit::words::english_list;
 use lesson::link::Link;

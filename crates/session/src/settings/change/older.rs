@@ -2,10 +2,8 @@
 //! folds below the **What if** card, and its **Undo** keeps the faults.
 
 use super::Before;
-use crate::Session;
-use crate::SettingsView;
+use crate::{Session, SettingsView};
 use lesson::link::Link;
-use std::rc::Rc;
 
 impl SettingsView<'_> {
     /// Whether the reader has edited the faults since the change of settings.

@@ -73,7 +73,8 @@ impl StoryView<'_> {
     /// Returns the verdicts of earlier runs, and those that this run gives up to `event`.
     fn verdicts_until(self, event: u32) -> SortedMap<String, bool> {
         let mut verdicts = self.reading.answered.verdicts.clone();
-        for (part, guess) in self.reading.guesses().iter().filter(|_| self.place().is_in_chapter()) {
+        for (part, guess) in self.reading.guesses().iter().filter(|_| self.place().is_in_chapter())
+        {
             let answer =
                 asked(&self.trace, part).and_then(|(question, _)| question.revealed_answer);
             if let (Guess::Chose(chosen), Some((right, decided))) = (*guess, answer)

@@ -20,10 +20,10 @@ use crate::evidence::{CauseTemplate, Evidence, Kind, RunEvidence, Told, section}
 use blame::Culprit;
 use export::narrator::{Cause, counterexample_story};
 use lesson::draw::{Color, Room};
-use lesson::{AnyLesson, SceneOptions};
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::{StoryPart, Verdict, VerdictStatus};
+use lesson::{AnyLesson, SceneOptions};
 
 const GENERAL_TITLE: &str = "The cause";
 

@@ -1,7 +1,6 @@
 //! Keeps the result of the **What if** card while the chapter's closing parts play their own runs.
 
-use crate::StoryView;
-use crate::{Action, Session};
+use crate::{Action, Session, StoryView};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use std::rc::Rc;

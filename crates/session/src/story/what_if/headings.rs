@@ -1,6 +1,5 @@
 //! The heading lines of the **What if** card: one for each fault, request or switched-off rule.
 
-use crate::Session;
 use crate::StoryView;
 use lesson::link::intervention::AnyIntervention;
 use lesson::run::Trace;

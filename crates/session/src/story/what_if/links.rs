@@ -2,9 +2,8 @@
 //! chapter's requests, and opens at the part about its change.
 
 use super::WhatIfCard;
-use crate::StoryView;
 use crate::story::origin::Origin;
-use crate::{Action, Session};
+use crate::{Action, Session, StoryView};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::link::intervention::{AnyIntervention, split_time};

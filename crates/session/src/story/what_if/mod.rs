@@ -17,8 +17,7 @@ pub use remarks::Remark;
 pub use rows::{Row, Trend};
 pub use what_if::is_outcome_only;
 
-use crate::Session;
-use crate::StoryView;
+use crate::{Session, StoryView};
 use lesson::algorithm::Rule;
 use lesson::link::Link;
 use lesson::run::Trace;

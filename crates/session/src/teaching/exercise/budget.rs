@@ -2,9 +2,7 @@
 //! interventions the menus offer, which changes are refused, and when the budget is spent.
 //! Adjusting an earlier message delay or clock change costs nothing extra.
 
-use crate::Session;
-use crate::TeachingView;
-use course::exercise::Vocabulary;
+use crate::{Session, TeachingView};
 use lesson::link::Link;
 use lesson::link::intervention::AnyIntervention;
 use sim::fault::MessageFault::Delay;

@@ -10,10 +10,8 @@ pub(crate) mod setup;
 pub(crate) mod solving;
 pub(crate) mod state;
 
-use crate::Session;
 use crate::TeachingView;
 use crate::reducer::on_demand;
-use course::catalog::Catalog;
 use course::exercise::altered::goal_without_change_record;
 use course::exercise::{Attempt, Exercise, Goal, Vocabulary};
 use lesson::link::Link;

@@ -1,6 +1,5 @@
 //! Selects what to tell about an attempt's run: what the people in the scene got.
 
-use crate::Session;
 use crate::TeachingView;
 use lesson::run::Trace;
 use lesson::telling::Outcome;

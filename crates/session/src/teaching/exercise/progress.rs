@@ -1,8 +1,7 @@
 //! Decides whether a solved exercise counts in the learner's progress. The solution must be the
 //! learner's own work, so opening a link to a solution does not count.
 
-use crate::Session;
-use crate::TeachingView;
+use crate::{Session, TeachingView};
 use course::exercise::{Attempt, assignment};
 use saved_work::progress::Progress;
 

@@ -1,7 +1,6 @@
 //! Finds the event at which a run opens. An exercise opens after its setup: the commands and faults
 //! that come with the exercise, and their effects. A student's variant opens near its action.
 
-use crate::Session;
 use crate::TeachingView;
 use crate::reducer::on_demand;
 use course::exercise::assignment::{reference_solution, student_of};

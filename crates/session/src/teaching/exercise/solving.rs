@@ -2,9 +2,7 @@
 //! further one. Grading does not depend on any of this.
 
 use super::controls::can_affect;
-use crate::TeachingView;
-use crate::{Action, Session};
-use course::catalog::Catalog;
+use crate::{Action, Session, TeachingView};
 use lesson::link::intervention::AnyIntervention;
 use lesson::run::trace::{FaultIntervalKind, InterventionSource, Message};
 use sim::Time;

@@ -6,9 +6,8 @@ mod edits;
 mod input;
 mod render;
 
-use crate::ViewOptions;
 use crate::patterns::catalog;
-use crate::{Action, Session, UndoHistory};
+use crate::{Action, Session, UndoHistory, ViewOptions};
 use challenges::Challenge;
 use course::catalog::Catalog;
 use input::Input;

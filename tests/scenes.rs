@@ -101,7 +101,7 @@ fn stops(pattern: &str, chapter: &Chapter) -> Vec<Session> {
     while stops.len() < chapter.parts.len() {
         let mut session = stops[stops.len() - 1].update(&catalog, Action::NextPart);
         // A second press skips the playback.
-        if session.is_playing() {
+        if session.transport.can_pause() {
             session = session.update(&catalog, Action::NextPart);
         }
         stops.push(session);
@@ -174,11 +174,15 @@ fn the_highlights_and_lasting_cues_of_a_part_stay_as_long_as_its_text() {
     for session in chapter_moments() {
         let (part, direction) =
             (session.story().part().expect("a part"), session.story().scene_options());
-        assert_eq!(session.story().panel_content().parts[0].name, part.id, "{}", session.link);
+        // Between two parts, `part` is the coming one. Only an open question holds its text back.
+        let is_coming = part.event > session.cursor();
+        if !is_coming || session.story().question().is_none() {
+            assert_eq!(session.story().panel_content().parts[0].name, part.id, "{}", session.link);
+        }
         assert_eq!(direction.focus, part.focus, "{}", session.link);
         let parts = &session.chapter().expect("a chapter").1.parts;
         let next = parts.iter().find(|next| next.event > session.cursor());
-        for cue in part.cues {
+        for cue in part.cues.iter().filter(|_| !is_coming) {
             let is_shared = next.is_some_and(|next| next.cues.contains(cue));
             let stays = part.event == session.cursor() || part.has_lasting_cues || is_shared;
             assert!(!stays || direction.cues.contains(cue), "{cue} at {}", session.link);
@@ -188,7 +192,7 @@ fn the_highlights_and_lasting_cues_of_a_part_stay_as_long_as_its_text() {
 
 #[test]
 fn a_panel_about_a_named_node_never_switches_to_an_unnamed_one() {
-    let (mut panels, mut checked) = (Vec::new(), 0);
+    let (mut panels, mut named_by_part, mut checked) = (Vec::new(), Vec::new(), 0);
     for session in chapter_moments() {
         let (scene, named) = (
             session.inspector().scene(Room::Wide).expect("a scene"),
@@ -202,10 +206,14 @@ fn a_panel_about_a_named_node_never_switches_to_an_unnamed_one() {
         });
         if session.story().part().is_some_and(|part| part.event == session.cursor()) {
             panels = owners.filter(|(_, node)| is_named(*node)).map(|(key, _)| key).collect();
+            named_by_part = (0..).map(NodeId).take(session.trace.cast.len()).collect();
+            named_by_part.retain(|node| is_named(*node));
             continue;
         }
+        // Between two parts, the text is already that of the coming one.
         for (key, node) in owners.filter(|(key, _)| panels.contains(key)) {
-            assert!(is_named(node), "{key} shows {} at {}", session.trace.name(node), session.link);
+            let is_named = is_named(node) || named_by_part.contains(&node);
+            assert!(is_named, "{key} shows {} at {}", session.trace.name(node), session.link);
             checked += 1;
         }
     }

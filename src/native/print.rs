@@ -93,8 +93,8 @@ pub(super) fn output_format(cli: &Cli) -> Result<OutputFormat, String> {
     Ok(formats.into_iter().flatten().next().unwrap_or(OutputFormat::Text))
 }
 
-/// Prints the run of `link`, which is the full form of `typed`. A story and its scene also depend on
-/// how the link was typed.
+/// Prints the run of `link`, which is the full form of `typed`. A story and its scene also depend
+/// on how the link was typed.
 pub(super) fn print(
     lesson: &dyn AnyLesson,
     (typed, link): (&Link, &Link),
@@ -148,7 +148,7 @@ pub(super) fn print(
             warn(session.live().map(|_| "this link opens free play, which has no story"));
             write!(out, "{}", session.story().printed_story())?;
             match session.trace.end_reason {
-                end if end.is_final() => Ok(()),
+                end if end.is_final() || session.live().is_some() => Ok(()),
                 limit => writeln!(out, "The run ends at a limit: {}.", end_word(limit)),
             }
         }

@@ -64,7 +64,9 @@ impl Vocabulary {
             Name::Node(code) => self.nodes.contains(code),
             Name::Label(part) => self.labels.iter().any(|label| label.contains(part)),
             Name::Id(Kind::Fact, id) => self.facts.contains(id),
-            Name::Id(Kind::Sent | Kind::Got | Kind::Lost, id) => self.messages.contains(id),
+            Name::Id(Kind::Sent | Kind::Got | Kind::Lost | Kind::Ended, id) => {
+                self.messages.contains(id)
+            }
             Name::Id(Kind::Line | Kind::Off, id) => self.lines.contains(id),
             Name::Id(Kind::Failure | Kind::Breaks, id) => self.guarantees.contains(id),
             Name::Id(Kind::Over | Kind::Under, id) => self.metrics.contains(id),

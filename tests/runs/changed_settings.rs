@@ -167,7 +167,7 @@ fn a_fault_has_its_kind_whatever_its_caption_says() {
 #[test]
 fn a_change_keeps_the_part_although_its_time_moves() {
     let part = |session: &Session| session.story().part_now().map(|part| part.name);
-    let start = open(Link::parse("quorum?seed=2"));
+    let start = testing::page::by_button(&catalog(), Link::parse("quorum?seed=2"));
     for name in ["confirmed", "read", "answer"] {
         let event =
             start.trace.parts.iter().find(|part| part.name == name).unwrap().trigger_event.unwrap();

@@ -78,16 +78,16 @@ fn a_part_is_shown_while_it_plays_unless_it_answers_a_question() {
 }
 
 #[test]
-fn a_pause_keeps_the_coming_part_and_a_step_does_not() {
+fn a_pause_and_a_step_show_the_coming_part() {
     let catalog = catalog();
     for link in ["quorum?r=1&w=1&read_repair=off&seed=2", "quorum?seed=1&at=12"] {
-        let start = open(Link::parse(link));
+        let start = testing::page::by_button(&catalog, Link::parse(link));
         let (frames, arrived) = play(&start);
         let midway = frames[0].update(&catalog, Action::Step).update(&catalog, Action::NextPart);
         let paused = midway.update(&catalog, Action::TogglePlay);
         assert!(!paused.is_playing(), "{link}");
         assert_eq!(texts(&paused), texts(&arrived), "{link}");
         assert_ne!(texts(&start), texts(&arrived), "{link}");
-        assert_eq!(texts(&start.update(&catalog, Action::Step)), texts(&start), "{link}");
+        assert_eq!(texts(&start.update(&catalog, Action::Step)), texts(&arrived), "{link}");
     }
 }

@@ -91,7 +91,7 @@ fn story_prints_the_chapter_after_each_change_as_the_page_makes_it() {
     assert!(link.origin() == Some("chapter.2") && !link.interventions.is_empty(), "{text}");
     assert_eq!(text, stdout(&command(&["--story", &link.to_url_safe()])));
     assert!(text.contains("\n[three-of-five] event 0: ") && text.contains("\n  Question: "));
-    assert!(stdout(&command(&["--story", "quorum?seed=1"])).contains("\n[ending] event "));
+    assert!(stdout(&command(&["--story", "quorum?workload=busy"])).contains("\n[ending] event "));
 }
 
 #[test]

@@ -70,7 +70,7 @@ fn a_further_run_is_told_at_its_own_link() {
 fn a_part_names_its_event_in_a_changed_chapter_and_in_any_other_run() {
     for (link, id, node) in [
         ("2pc?do=29.544ms.crash.C&note=chapter.2", "fault-added", "C"),
-        ("quorum?seed=77", "crash", "E"),
+        ("quorum?workload=busy&do=1ms.crash.E", "crash", "E"),
     ] {
         let document = document(link);
         let index = part(&document, id)["event"].as_u64().expect(link);

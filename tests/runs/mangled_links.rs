@@ -182,8 +182,8 @@ fn common_aliases_are_understood() {
         assert_eq!(complaints(&session), Vec::<String>::new(), "{text}");
         assert_eq!(session.trace.digest(), exact.trace.digest(), "{text}");
         let written =
-            session.update(&catalog(), Action::GoToEvent(session.cursor())).link.to_url_safe();
-        assert_eq!(written, format!("/{canonical}"), "{text}");
+            session.update(&catalog(), Action::GoToEvent(session.cursor())).link.with_origin(None);
+        assert_eq!(written.to_url_safe(), format!("/{canonical}"), "{text}");
     }
 }
 

@@ -15,8 +15,9 @@ const FAILOVER: &str = "latency=constant&skip=all&do=100ms.save.Ana.elm~240ms.cu
                         250ms.crash.A~350ms.failover.M~600ms.reload.Ana.C~700ms.heal~\
                         700ms.restart.A";
 
+/// Opens a run with its adaptive story.
 fn open(link: &str) -> Session {
-    Session::open(&catalog(), Link::parse(link)).unwrap()
+    testing::page::by_button(&catalog(), Link::parse(link))
 }
 
 /// Returns the text that the page shows at `event`, from every stop there.

@@ -18,8 +18,9 @@ const LINKS: &[&str] = &[
     "vector-clock?merge=add",
 ];
 
+/// Opens a run with its adaptive story.
 fn open(link: &str) -> Session {
-    Session::open(&catalog(), Link::parse(link)).expect("a pattern of the catalog")
+    testing::page::by_button(&catalog(), Link::parse(link))
 }
 
 fn stops_between(trace: &Trace, from: u32, to: u32) -> usize {

@@ -19,8 +19,9 @@ fn run(link: &str) -> Trace {
     catalog().run(&catalog().normalize(Link::parse(link))).unwrap()
 }
 
+/// Opens a run with its adaptive story.
 fn open(link: &str) -> Session {
-    Session::open(&catalog(), Link::parse(link)).unwrap()
+    testing::page::by_button(&catalog(), Link::parse(link))
 }
 
 fn story(link: &str) -> String {

@@ -61,7 +61,8 @@ pub fn Found(panel: &Panel) -> Html {
                 }
                 if session.acting().can_branch() {
                     <a class="button small" data-test="found-play"
-                        href={href(&session.acting().live_link_until(session.cursor()))}>{ "Free play" }</a>
+                        href={href(&session.acting().live_link_until(session.cursor()))}>
+                            { "Free play" }</a>
                 }
             </p>
         </section>

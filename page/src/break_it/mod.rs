@@ -89,7 +89,8 @@ pub fn warning(session: &Session) -> Option<Warning> {
 
 /// The explanation of a run that the search found.
 pub fn found_banner(panel: &Panel) -> Html {
-    html! { if panel.session.story().found_verdict().is_some() { { lazy(LazyView::Found, panel) } } }
+    let is_found = panel.session.story().found_verdict().is_some();
+    html! { if is_found { { lazy(LazyView::Found, panel) } } }
 }
 
 fn add_styles() {

@@ -46,7 +46,8 @@ impl Render {
                     onclick={move |_: MouseEvent| fold.set(false)}>
                     <Memo panel={self.props.panel()} view={legend as fn(&Panel) -> Html} />
                     if !is_studied(session) {
-                        <p class="could" data-test="hint">{ session.acting().next_action_hint() }</p>
+                        <p class="could" data-test="hint">
+                            { session.acting().next_action_hint() }</p>
                     }
                     { self.options(show_all) }
                 </div>
@@ -80,7 +81,8 @@ impl Render {
                     <button class="button small" data-test="ghost"
                         aria-pressed={session.changes.shows_previous_run().to_string()}
                         title="Show what the run before did, behind this one"
-                        onclick={panel.on(Action::ShowPreviousRun(!session.changes.shows_previous_run()))}>
+                        onclick={panel.on(Action::ShowPreviousRun(
+                            !session.changes.shows_previous_run()))}>
                         { "Previous run" }</button>
                 }
                 { for all_lanes }

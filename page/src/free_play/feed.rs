@@ -64,7 +64,8 @@ fn all_notices(panel: &Panel) -> Html {
                         <a href={href(&session.acting().restart_link())}>{ "Start over" }</a></span>
                 </p>
             }
-            if session.live().is_some_and(|it| it.is_rewound()) && session.story().found_verdict().is_none() {
+            if session.live().is_some_and(|it| it.is_rewound())
+                && session.story().found_verdict().is_none() {
                 <p class="notice info" data-test="advice"><span>{ REWOUND }</span></p>
             }
         </>

@@ -122,7 +122,8 @@ fn FreePlay(Props { run, top, list, presenter }: &Props) -> Html {
             { list.clone().unwrap_or_else(|| feed::column(&panel, &ticks)) }
             <div class="steps">
                 <UndoButton />
-                <a class="button" data-test="start-over" href={href(&session.acting().restart_link())}>
+                <a class="button" data-test="start-over"
+                    href={href(&session.acting().restart_link())}>
                     { "Start over" }</a>
             </div>
         </>

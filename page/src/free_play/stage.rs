@@ -154,7 +154,9 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
     html! {
         <>
             if let Some(scene) = &scene {
-                if framing.is_none() { { key_settings(&panel, session.playback().status_line(scene)) } }
+                if framing.is_none() {
+                    { key_settings(&panel, session.playback().status_line(scene)) }
+                }
             } else {
                 <Stage ..run.clone() />
             }

@@ -65,7 +65,8 @@ fn usual_sentence(session: &Session) -> Html {
     let event = stepped_event(session);
     html! {
         <>
-            <span class={session.playback().is_live_after_step().then_some("hidden")} aria-live="polite"
+            <span class={session.playback().is_live_after_step().then_some("hidden")}
+                aria-live="polite"
                 data-test="stepped-event">{ event.map(prose) }</span>
             if event.is_none() && !session.playback().is_live_after_step() {
                 { play_hint(session, "play-hint") }
@@ -130,7 +131,8 @@ fn state(panel: &Panel, clock: LiveClock, special: Option<State>) -> Html {
 pub fn speed(panel: &Panel, test: &'static str) -> Html {
     let Some(run) = panel.session.trace.live() else { return html! {} };
     html! {
-        <Speed slowdown_tenths={run.setup.slowdown_tenths} percent={panel.session.acting().clock_speed()}
+        <Speed slowdown_tenths={run.setup.slowdown_tenths}
+            percent={panel.session.acting().clock_speed()}
             send={panel.send.clone()} {test} />
     }
 }

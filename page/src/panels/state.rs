@@ -14,7 +14,8 @@ pub fn state(panel: &Panel) -> Html {
             { inspector(panel) }
             // Hide the costs of the whole run while the story asks a question or still hides later
             // events, because they could give an answer away.
-            if !panel.session.story().has_open_question() && panel.session.story().last_revealed_event().is_none() {
+            if !panel.session.story().has_open_question()
+                && panel.session.story().last_revealed_event().is_none() {
                 <Memo panel={panel.clone()} view={costs as fn(&Panel) -> Html} />
             }
         </>

@@ -123,7 +123,8 @@ pub fn SceneView(Props { session, fitted, gestures, acting, on_draw }: &Props) -
             onpointerup={handlers.up(Phase::Dropped)} onpointercancel={handlers.up(Phase::Canceled)}
             onpointerover={handlers.over()} onpointerleave={handlers.leave()}>
             <Animation scene={scene.clone()} handles={acting.handles.clone()} {duration_ms}
-                position={(session.cursor(), session.story().panel_content().stop_number)} {playback} {start}
+                position={(session.cursor(), session.story().panel_content().stop_number)}
+                {playback} {start}
                 on_draw={on_draw.clone()} />
         </svg>
     }

@@ -19,6 +19,12 @@ fn open(link: &str) -> Session {
     Session::open(&catalog(), Link::parse(link)).expect("a known pattern")
 }
 
+/// Opens `link` as a button in its pattern does, so that it keeps its adaptive story.
+fn by_button(link: &str) -> Session {
+    let link = Link::parse(link);
+    open(&link.pattern).update(&catalog(), Action::Open(link.into()))
+}
+
 fn film(session: &Session, extent: FilmExtent) -> Plan {
     Plan::new(
         session.playback().film_segments(&catalog(), extent, ROOM),
@@ -248,7 +254,7 @@ fn the_film_of_a_long_run_is_over_the_limit() {
 /// Each message is slow enough to follow, without making the film mostly static.
 #[test]
 fn a_message_is_slow_enough_to_follow() {
-    let session = open("quorum?seed=1");
+    let session = by_button("quorum?seed=1");
     // The events from a doctor's request to its response.
     let (from, to) = (12, 20);
     let film = film(&session, FilmExtent::Events(from, to));
@@ -320,11 +326,11 @@ fn a_part_leads_to_its_stop() {
         // In a chapter, two parts may share an event.
         ("quorum?at=20", (19, 20)),
     ] {
-        let session = open(link);
+        let session = by_button(link);
         let (from, to) = film(&session, FilmExtent::Loop).events_of(&session);
         assert!(from <= latest_start && to == end, "{link}: {from} to {to}");
     }
-    let raft = open("state-machine-replication?seed=1");
+    let raft = by_button("state-machine-replication?seed=1");
     let elected = raft.trace.parts.iter().find(|part| part.name == "leads");
     let elected = elected.and_then(|part| part.trigger_event).expect("an election");
     let film = film(&raft.update(&catalog(), Action::GoToEvent(elected)), FilmExtent::Loop);

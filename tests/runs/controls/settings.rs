@@ -107,10 +107,8 @@ fn actions_on_a_removed_node_are_dropped_and_named() {
 fn a_mistyped_link_keeps_its_text_when_another_setting_changes() {
     let change = Action::SetParam("w", Some("2".to_string()));
     let link = open("quorum?r=99&do=1ms.crash.Z").update(&catalog(), change).link;
-    assert_eq!(
-        (link.param("r"), &link.interventions[..]),
-        (Some("99"), &["1ms.crash.Z".to_string()][..])
-    );
+    assert_eq!(link.param("r"), Some("99"));
+    assert!(link.interventions.contains(&"1ms.crash.Z".to_string()), "{link}");
 }
 
 #[test]

@@ -23,7 +23,8 @@ fn opened(pattern: &str, id: &str) -> Session {
 /// Presses **Next part**, and skips the wait.
 fn next(session: &Session) -> Session {
     let pressed = session.update(&catalog(), Action::NextPart);
-    if pressed.is_playing() { pressed.update(&catalog(), Action::NextPart) } else { pressed }
+    let is_moving = pressed.transport.can_pause();
+    if is_moving { pressed.update(&catalog(), Action::NextPart) } else { pressed }
 }
 
 fn faults(lesson: &dyn AnyLesson, experiment: &Experiment) -> Vec<String> {
@@ -124,7 +125,7 @@ fn a_moment_is_named_by_a_fact_and_its_occurrence() {
         "[w]\nend | A | B\n[x]\nevent crash at E | A | B\nevent request #2 | A | B\n[y]\nstart";
     assert_eq!(events(text), Ok(vec![1, 12]));
     assert_eq!(
-        events("[x]\r\nevent request | A | B\r\nevent request #last | A | B"),
+        events("[x]\r\nevent request | A | B\r\nlast event request | A | B"),
         Ok(vec![2, 12])
     );
     for (text, why) in [

@@ -134,7 +134,7 @@ fn another_workload_is_the_readers_own_run() {
 #[test]
 fn no_chapter_of_a_written_story_has_an_adaptive_part() {
     let session = at("quorum?do=7ms.crash.A&note=chapter.2");
-    let adaptive = at("quorum?do=7ms.crash.A");
+    let adaptive = super::adaptive(Link::parse("quorum?do=7ms.crash.A"));
     for part in &session.trace.parts {
         assert!(adaptive.trace.parts.iter().all(|other| other.text != part.text), "{}", part.text);
     }

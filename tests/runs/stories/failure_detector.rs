@@ -194,8 +194,9 @@ fn turns(trace: &Trace) -> Vec<u32> {
     all
 }
 
+/// Opens a run with its adaptive story.
 fn open(query: &str) -> Session {
-    Session::open(&catalog(), Link::parse(&format!("failure-detector?{query}"))).unwrap()
+    testing::page::by_button(&catalog(), Link::parse(&format!("failure-detector?{query}")))
 }
 
 fn told<'t>(trace: &'t Trace, id: &str) -> Vec<&'t StoryPart> {

@@ -66,7 +66,7 @@ fn each_setting_is_told_for_what_it_does_differently() {
         ("keys=off&attempts=2", "ending", "Ana paid $80"),
     ] {
         let link = Link::parse(&format!("idempotency?{query}"));
-        let session = Session::open(&catalog(), link).unwrap();
+        let session = testing::page::by_button(&catalog(), link);
         let part = session.trace.parts.iter().find(|part| part.name == id);
         assert!(part.is_some_and(|part| part.text.contains(words)), "{query}: {part:?}");
     }

@@ -96,7 +96,11 @@ fn every_event_of_a_chapter_keeps_its_part() {
                 };
                 let (_, id) = parts.iter().rfind(is_shown).unwrap();
                 let session = start.update(&catalog(), Action::Open(at(&start.link, event).into()));
-                assert_eq!(place(&session), (event, *id));
+                // Between two parts, the page shows the one that it is heading for.
+                let next = chapter.parts.iter().find(|part| part.event >= event);
+                let next = next.filter(|part| part.further_run(pattern).is_none());
+                let coming = next.filter(|part| part.event > event).map(|part| part.id);
+                assert_eq!(place(&session), (event, coming.unwrap_or(id)));
             }
         }
     }

@@ -164,7 +164,7 @@ fn a_shared_link_opens_the_same_chapter_and_part() {
         !set(&changed, "r", "3").link.has_notes_or_origin(),
         "the chapter's own run needs no note"
     );
-    assert!(open(Link::parse("quorum?r=4")).chapter().is_none(), "a stored link keeps its story");
+    assert!(super::adaptive(Link::parse("quorum?r=4")).chapter().is_none());
     assert_eq!(open(Link::parse("quorum?r=4&note=chapter.9")).complaints().count(), 1);
 }
 

@@ -140,8 +140,9 @@ fn turns(trace: &Trace) -> Vec<u32> {
     rejected.map(|(at, _)| at).into_iter().collect()
 }
 
+/// Opens a run with its adaptive story.
 fn open(link: &str) -> Session {
-    Session::open(&catalog(), Link::parse(link)).unwrap()
+    testing::page::by_button(&catalog(), Link::parse(link))
 }
 
 fn told<'s>(session: &'s Session, id: &str) -> &'s str {

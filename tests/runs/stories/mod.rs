@@ -106,9 +106,14 @@ fn open(link: Link) -> Session {
     Session::open(&catalog(), link).unwrap()
 }
 
-/// Returns the run of `session` with its adaptive story, as the command line tells it.
+/// Opens `link` with its adaptive story.
+fn adaptive(link: Link) -> Session {
+    testing::page::by_button(&catalog(), link)
+}
+
+/// Returns the run of `session` with its adaptive story.
 fn without_chapter(session: Session) -> Session {
-    open(session.link.with_origin(None))
+    adaptive(session.link.with_origin(None))
 }
 
 #[test]

@@ -233,7 +233,7 @@ fn a_server_that_adds_totals_is_not_said_to_take_the_newer_copy() {
 #[test]
 fn a_result_without_rows_is_not_said_to_include_new_prices() {
     let tells_prices = |link: &str| {
-        let trace = open(Link::parse(link)).trace;
+        let trace = super::adaptive(Link::parse(link)).trace;
         trace.parts.iter().any(|part| part.name == "new-prices" && part.trigger_event.is_some())
     };
     assert!(tells_prices("federated-query?replicas=1&seed=66"));

@@ -135,8 +135,9 @@ fn turns(trace: &Trace) -> Vec<u32> {
     reads.first().into_iter().chain(older.map(|it| &it[1])).copied().collect()
 }
 
+/// Opens a run with its adaptive story.
 fn open(link: &str) -> Session {
-    Session::open(&catalog(), Link::parse(link)).expect("a pattern of the catalog")
+    testing::page::by_button(&catalog(), Link::parse(link))
 }
 
 /// Opens the last chapter and changes one setting.

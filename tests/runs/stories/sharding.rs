@@ -49,8 +49,9 @@ fn turns(trace: &Trace) -> Vec<u32> {
         .collect()
 }
 
+/// Opens a run with its adaptive story.
 fn open(link: &str) -> Session {
-    Session::open(&catalog(), Link::parse(link)).expect("a pattern of the catalog")
+    testing::page::by_button(&catalog(), Link::parse(link))
 }
 
 fn text<'s>(session: &'s Session, name: &str) -> &'s str {

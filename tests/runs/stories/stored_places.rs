@@ -39,10 +39,11 @@ fn a_link_to_a_released_part_opens_that_part() {
 }
 
 #[test]
-fn only_the_last_event_shows_the_added_parts() {
+fn only_the_last_event_reaches_the_added_parts() {
     let last = chapter_3("0").trace.last();
+    let reached = |at: u32| chapter_3(&at.to_string()).story().place_in_story();
     for event in 107..last {
-        assert_eq!(id(&chapter_3(&event.to_string())), "idempotent");
+        assert_eq!(reached(event), reached(106));
     }
     assert_eq!(id(&chapter_3(&format!("{last}.1"))), "at-least-once");
     assert_eq!(id(&chapter_3(&last.to_string())), "at-most-once");

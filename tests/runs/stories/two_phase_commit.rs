@@ -145,8 +145,9 @@ fn turns(trace: &Trace) -> Vec<u32> {
     turns.filter_map(first).chain(total).collect()
 }
 
+/// Opens a run with its adaptive story.
 fn open(query: &str) -> Session {
-    Session::open(&catalog(), Link::parse(&format!("two-phase-commit?{query}"))).unwrap()
+    testing::page::by_button(&catalog(), Link::parse(&format!("two-phase-commit?{query}")))
 }
 
 /// Returns the adaptive story of the chapter with this query, after a change of the protocol.

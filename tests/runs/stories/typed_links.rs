@@ -325,7 +325,7 @@ fn a_link_with_the_default_script_is_told_as_chapter_2() {
     assert_eq!(parts(&lucky), parts(&open("quorum?n=7&r=2&w=2&note=chapter.2")));
     assert!(lucky.story().printed_story().contains("See them miss each other"));
     assert_eq!(lucky.settings().settings_change().unwrap().settings.len(), 3);
-    assert!(open("quorum?n=7&r=2&w=2").chapter().is_none());
+    assert!(super::adaptive(Link::parse("quorum?n=7&r=2&w=2")).chapter().is_none());
 
     let crashed = retold("quorum?do=12ms.crash.B").unwrap();
     assert!(crashed.story().has_what_if() && !crashed.settings().has_changed_setting());

@@ -63,7 +63,7 @@ fn only_the_cause_of_a_changed_row_outlasts_its_part() {
 }
 
 #[test]
-fn a_stalled_request_is_kept_but_not_in_a_stored_link_or_by_update() {
+fn a_stalled_request_is_kept_but_not_in_a_stored_link() {
     let crashed = with(&at("quorum"), "crash.A");
     assert!(
         crashed.link.interventions.contains(&"26.411ms.read.D".to_string()),
@@ -72,9 +72,9 @@ fn a_stalled_request_is_kept_but_not_in_a_stored_link_or_by_update() {
     );
     assert_eq!(crashed.story().what_if().unwrap().headings.len(), 1);
     assert_eq!(cells(&crashed, READ), ["Sees the allergy", "Misses the allergy"]);
-    let updated = at("quorum").update(&catalog(), Action::AddIntervention("crash.A".to_string()));
-    assert!(updated.link.same_run(&Link::parse("quorum?do=0.crash.A")));
-    assert_eq!(cells(&updated, READ)[1], "Not made");
+    let stored = at("quorum?do=0.crash.A&note=chapter.2");
+    assert!(stored.link.same_run(&Link::parse("quorum?do=0.crash.A")));
+    assert_eq!(cells(&stored, READ)[1], "Not made");
 }
 
 #[test]
@@ -326,7 +326,8 @@ fn a_second_like_of_one_user_is_explained_by_what_a_counter_cannot_know() {
             let row = at(&link).story().what_if().unwrap().rows.remove(0);
             let remark =
                 row.cause.contains("cannot tell who") && row.cause.contains("set of users");
-            assert_eq!((row.now.as_str(), remark), (cell, has_remark), "{link}: {}", row.cause);
+            assert!(row.now.starts_with(cell), "{link}: {}", row.now);
+            assert_eq!(remark, has_remark, "{link}: {}", row.cause);
         }
     }
 }

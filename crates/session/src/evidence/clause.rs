@@ -92,7 +92,8 @@ impl Clause {
         };
         let is_known = |name: &'static str| match kind {
             Kind::Event => EVENT_KINDS.contains(&name),
-            Kind::Sent | Kind::Got | Kind::Lost | Kind::Failure if names.is_empty() => true,
+            Kind::Sent | Kind::Got | Kind::Lost | Kind::Ended if names.is_empty() => true,
+            Kind::Failure if names.is_empty() => true,
             Kind::Start | Kind::End | Kind::Differs => names.is_empty(),
             Kind::Unpromised | Kind::Unsent | Kind::Unintended => names.is_empty(),
             _ => !name.is_empty() && knows(Name::Id(kind, name)),

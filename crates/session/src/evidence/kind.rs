@@ -16,6 +16,8 @@ pub enum Kind {
     Got,
     /// A message of this type is lost.
     Lost,
+    /// A message of this type arrives or is lost.
+    Ended,
     /// An event of one of the [`EVENT_KINDS`].
     Event,
     /// A step reaches this line of the pseudocode, even if it is off.
@@ -52,10 +54,11 @@ pub enum Kind {
     Unintended,
 }
 
-const KEYWORDS: [(&str, Kind); 20] = [
+const KEYWORDS: [(&str, Kind); 21] = [
     ("sent", Kind::Sent),
     ("got", Kind::Got),
     ("lost", Kind::Lost),
+    ("ended", Kind::Ended),
     ("event", Kind::Event),
     ("line", Kind::Line),
     ("off", Kind::Off),
@@ -98,7 +101,7 @@ impl Kind {
                     all.push(Evidence { node: Some(note.node), ..at(note.fact_id, event) });
                 }
             }),
-            Kind::Sent | Kind::Got | Kind::Lost => all.extend(self.messages(trace)),
+            Kind::Sent | Kind::Got | Kind::Lost | Kind::Ended => all.extend(self.messages(trace)),
             Kind::Event => all.extend(events(trace)),
             Kind::Line => {
                 for line in trace.algorithm.lines() {
@@ -131,8 +134,8 @@ impl Kind {
         (0..).zip(&trace.messages).filter_map(move |(id, message)| {
             let event = match (self, message.outcome) {
                 (Kind::Sent, _) => message.send_event,
-                (Kind::Got, MessageOutcome::Arrived(event)) => event,
-                (Kind::Lost, MessageOutcome::Lost(event, _)) => event,
+                (Kind::Got | Kind::Ended, MessageOutcome::Arrived(event)) => event,
+                (Kind::Lost | Kind::Ended, MessageOutcome::Lost(event, _)) => event,
                 _ => return None,
             };
             Some(Evidence::about_message(trace, self, event, id))

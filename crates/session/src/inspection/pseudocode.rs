@@ -35,7 +35,8 @@ impl<'s> InspectorView<'s> {
         self.trace.algorithm.all_lines().find(has_name).filter(|_| !name.is_empty())
     }
 
-    /// Returns the lines of the handler that holds the [shown line](crate::InspectorView::shown_line).
+    /// Returns the lines of the handler that holds the [shown
+    /// line](crate::InspectorView::shown_line).
     pub fn shown_handler(self) -> Vec<&'s Line> {
         let lines: Vec<&Line> = self.trace.algorithm.all_lines().collect();
         let shown = self.shown_line();
@@ -44,8 +45,8 @@ impl<'s> InspectorView<'s> {
         handlers.find(|handler| handler.iter().any(is_shown)).unwrap_or_default().to_vec()
     }
 
-    /// Returns the heading of the [shown handler](crate::InspectorView::shown_handler), such as "The
-    /// coordinator runs this".
+    /// Returns the heading of the [shown handler](crate::InspectorView::shown_handler), such as
+    /// "The coordinator runs this".
     ///
     /// The role comes from the `Row::Role` above the line. If every line has an id, those rows may
     /// be mere section titles, such as "Sync". The heading then names the node: "Clinic A runs

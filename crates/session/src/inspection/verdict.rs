@@ -46,8 +46,8 @@ pub struct Violation {
     pub blamed_line_id: Option<&'static str>,
 }
 
-/// Returns the guarantees that [`InspectorView::guarantee_status`] shows as broken. The run may break
-/// others later, even in free play, which is simulated ahead of its clock.
+/// Returns the guarantees that [`InspectorView::guarantee_status`] shows as broken. The run may
+/// break others later, even in free play, which is simulated ahead of its clock.
 pub fn broken_so_far(session: &Session) -> Vec<Verdict> {
     let is_broken =
         |it: &&Verdict| session.inspector().guarantee_status(it).icon == StatusIcon::Broken;

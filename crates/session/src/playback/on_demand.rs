@@ -15,7 +15,8 @@ use view::stage::frame;
 pub(crate) struct Motion {
     /// Plans the range from the cursor.
     pub plan_range: fn(&Session) -> Vec<Clip>,
-    /// Prepares that range and the next step, as [`prepare_playback`](crate::PlaybackView::prepare_playback) does.
+    /// Prepares that range and the next step, as
+    /// [`prepare_playback`](crate::PlaybackView::prepare_playback) does.
     pub prepare: fn(&Session, ViewOptions, &dyn Fn() -> bool) -> bool,
     /// Plans the step over these events, from one resting session to the other.
     pub plan_step: fn(&Session, &Session, &[u32]) -> Vec<Clip>,

@@ -27,8 +27,8 @@ impl Session {
         next
     }
 
-    /// Opens the [link with a fault](crate::StoryView::link_with_fault) in place of an edit. In free play, a
-    /// move can also let time pass.
+    /// Opens the [link with a fault](crate::StoryView::link_with_fault) in place of an edit. In
+    /// free play, a move can also let time pass.
     pub(crate) fn edit_run(&self, catalog: &Catalog, action: Action) -> Session {
         if let Action::MoveBy(by) = action
             && let Some(next) = self.stepped_live(catalog, by)

@@ -116,8 +116,9 @@ impl<'s> StoryView<'s> {
         })
     }
 
-    /// Like [`experiment_result`](crate::StoryView::experiment_result), but with the story's ending, which tells each broken
-    /// guarantee and each failed request. Declared stops end with their own result.
+    /// Like [`experiment_result`](crate::StoryView::experiment_result), but with the story's
+    /// ending, which tells each broken guarantee and each failed request. Declared stops end with
+    /// their own result.
     pub fn experiment_ending(self) -> Option<String> {
         let result = self.experiment_result().filter(|_| self.declared_stops().is_empty())?;
         let Some(ending) = self.trace.parts.iter().find(|part| part.name == ENDING_PART_ID) else {

@@ -203,20 +203,21 @@ mod tests {
     /// A navigation method: its name, and a function that picks the next action.
     type Navigation = (&'static str, fn(&Session) -> Action);
 
-    /// At every event, each answer that the run has decided so far has a verdict, however the
-    /// reader navigated there.
     fn graded_count(session: &Session) -> usize {
         session.story().reached().filter(|question| question.is_correct().is_some()).count()
     }
 
+    /// At every event, each answer that the run has decided so far has a verdict, however the
+    /// reader navigated there.
     #[test]
     fn every_answer_gets_its_verdict() {
         let ways: [Navigation; 4] = [
             ("by events", |_| Action::MoveBy(1)),
-            (
-                "playing",
-                |session| if session.is_playing() { Action::Tick } else { Action::TogglePlay },
-            ),
+            ("playing", |session| match session.is_playing() {
+                true => Action::Tick,
+                false if session.story().has_next_part_elsewhere() => Action::NextPart,
+                false => Action::TogglePlay,
+            }),
             ("by parts of the story", |_| Action::Part(1)),
             ("by jumps", |session| {
                 if session.cursor().is_multiple_of(7) { Action::MoveBy(5) } else { Action::Part(1) }
@@ -228,7 +229,9 @@ mod tests {
             for (way, next) in turn.take(effort::by_level(1, ways.len(), ways.len())) {
                 let mut session = answered(catalog, crate::tests::by_button(link));
                 let guess_count = |session: &Session| session.reading.guesses().iter().count();
+                let mut presses = 0..10_000;
                 while session.cursor() < session.trace.last() {
+                    assert!(presses.next().is_some(), "{way}: {link} is stuck at {}", session.link);
                     session = answered(catalog, navigated(catalog, &session, next(&session)));
                     let shown = session.story().predictions();
                     let graded = shown.graded.iter().chain(&shown.current_question);

@@ -8,8 +8,8 @@
 //! end | The price | Choosing the color has taken {ballots} ballots.
 //! ```
 //!
-//! A line is a clause (see `evidence/`), a title and a text. An adaptive part keeps its own title and text
-//! if the line has none. A name in braces stands for that metric of the run.
+//! A line is a clause (see `evidence/`), a title and a text. An adaptive part keeps its own title
+//! and text if the line has none. A name in braces stands for that metric of the run.
 
 use crate::evidence::{Clause, Kind, RunEvidence, Search, section};
 use lesson::metric::format_rounded;

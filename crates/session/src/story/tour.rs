@@ -53,7 +53,8 @@ impl<'s> StoryView<'s> {
     }
 
     /// Returns the stops that the story's progress bar shows. These include the chapter's parts
-    /// that are shown in other runs, which [`link_to_part`](crate::StoryView::link_to_part) leads to.
+    /// that are shown in other runs, which [`link_to_part`](crate::StoryView::link_to_part) leads
+    /// to.
     pub fn listed_stops(self) -> Vec<Stop<'s>> {
         if !self.place().is_in_chapter() {
             return self.stops();

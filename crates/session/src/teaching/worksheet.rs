@@ -78,9 +78,10 @@ impl TeachingView<'_> {
         matches!(Origin::of(lesson, link), Some(Origin::Chapter(index, _)) if index == own)
     }
 
-    /// Returns the student's answer to this session's [item](crate::TeachingView::worksheet_item_index). For an
-    /// exercise, it is the solution. For a chapter or a run, it is `Answer::Seen`. Returns `None`
-    /// until the student has solved the exercise or reached the end.
+    /// Returns the student's answer to this session's
+    /// [item](crate::TeachingView::worksheet_item_index). For an exercise, it is the solution. For
+    /// a chapter or a run, it is `Answer::Seen`. Returns `None` until the student has solved the
+    /// exercise or reached the end.
     pub fn worksheet_answer(self, catalog: &Catalog, item: &Item, student: &str) -> Option<Answer> {
         if let Kind::Exercise(_) = item.kind {
             let is_solved = self.solves(catalog, &item.link_for(student)?);

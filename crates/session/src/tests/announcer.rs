@@ -87,7 +87,7 @@ fn a_question_has_its_options_and_the_way_to_them_from_the_focus() {
         let (_, question) = listener.session.story().question().expect("a question");
         assert!(question.options.iter().all(|option| spoken.contains(option)), "{spoken}");
         assert_eq!(spoken.contains("skips the question"), skips, "{spoken}");
-        assert_eq!(spoken.contains("Shift+Tab"), has_way, "{spoken}");
+        assert_eq!(spoken.contains("The answers follow"), has_way, "{spoken}");
     }
 }
 

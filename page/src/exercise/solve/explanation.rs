@@ -43,7 +43,8 @@ pub(super) fn explanation(panel: &Panel, exercise: &Exercise, used: u32) -> Html
             }
             if used > 1 && !exercise.par.is_some_and(|least| least.proved) {
                 <MinimalityCheck count={used - 1}
-                    link={Link { interventions: Vec::new(), ..panel.session.teaching().hand_in_link() }} />
+                    link={Link { interventions: Vec::new(),
+                        ..panel.session.teaching().hand_in_link() }} />
             }
             if !exercise.solution_explanation.is_empty() {
                 <p class="reason">{ &exercise.solution_explanation }</p>

@@ -94,7 +94,9 @@ fn playback_bar(session: &Session) -> Markup {
             p.time aria-hidden="true" { (stage::time(session)) }
             select.speed inert {
                 @for speed in SPEEDS {
-                    option selected[speed == session.transport.speed()] { (speed_label(speed)) "× speed" }
+                    option selected[speed == session.transport.speed()] {
+                        (speed_label(speed)) "× speed"
+                    }
                 }
             }
             button.button.drawer-button aria-expanded="false" data-live=(live_selector("drawer")) {

@@ -154,7 +154,8 @@ fn question(session: &Session) -> Markup {
         section.predict aria-label="Prediction" {
             h3 { (question.question) }
             div.options.four[question.options.len() > 3] {
-                @for (index, option) in session.story().option_order(question).into_iter().enumerate() {
+                @for (index, option) in
+                    session.story().option_order(question).into_iter().enumerate() {
                     button.option data-live=(live_selector("option")) {
                         kbd aria-hidden="true" { (index + 1) }
                         span { (question.options[option]) }

@@ -85,7 +85,8 @@ fn a_link_is_listed_only_with_the_page_that_it_opens() {
 fn a_run_outside_the_chapters_is_not_prerendered() {
     let catalog = catalog();
     let link = Link::parse(&format!("{}?seed=987", catalog.listed()[0].about.name));
-    assert_eq!(render(&Session::open(&catalog, link).expect("a run")), None);
+    let start = Session::open(&catalog, Link::of(&link.pattern)).expect("a run");
+    assert_eq!(render(&start.update(&catalog, session::Action::Open(link.into()))), None);
 }
 
 #[test]

@@ -21,7 +21,10 @@ pub(crate) fn derived_facts(_: &Idempotency, shot: &Shot<'_, Idempotency>) -> Ve
         let mut add = |id| facts.push(DerivedFact::new(id, event, node));
         match *note {
             Note::Starts(key) => {
-                let is_charge = |it: &&&Note| matches!(it, Note::Charges(own, _) if own.purchase == key.purchase);
+                let is_charge = |it: &&&Note| match it {
+                    Note::Charges(own, _) => own.purchase == key.purchase,
+                    _ => false,
+                };
                 let is_start =
                     |it: &&Note| matches!(it, Note::Starts(own) if own.purchase == key.purchase);
                 if earlier.iter().any(is_start) && notes.iter().filter(is_charge).count() > 1 {

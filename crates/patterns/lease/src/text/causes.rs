@@ -6,7 +6,8 @@ use lesson::{DerivedFact, Shot};
 
 /// Returns these facts:
 ///
-/// - `late-write`: The store accepts a write of the second node, after a higher token has been held.
+/// - `late-write`: The store accepts a write of the second node, after a higher token has been
+///   held.
 pub(crate) fn derived_facts(_: &Lease, shot: &Shot<'_, Lease>) -> Vec<DerivedFact> {
     let (mut facts, mut highest) = (Vec::new(), 0);
     for &(event, node, ref note) in shot.notes() {

@@ -27,7 +27,8 @@ use what_if::{
     Comparison, Edits, FaultTexts, broken_verdicts, first_event_using_rule, newly_broken,
 };
 
-/// The card of one run. The session says how much of it is [revealed](crate::StoryView::card_reveals).
+/// The card of one run. The session says how much of it is
+/// [revealed](crate::StoryView::card_reveals).
 pub struct WhatIfCard {
     pub headings: Vec<ChangeHeading>,
     /// The name of the run without the changes in `--story`.

@@ -200,11 +200,13 @@ fn quorums(change: &Change<'_>) -> Effects {
         effects
     } else if now.r > before.r {
         effects.or_gain(
-            "Nothing more: **the quorums already overlapped**, so reads find every confirmed write.",
+            "Nothing more: **the quorums already overlapped**, so reads find every confirmed \
+             write.",
         )
     } else {
         effects.or_price(
-            "Nothing yet: **the quorums still overlap**, so reads find every confirmed write.",
+            "Nothing yet: **the quorums still overlap**, so reads find every confirmed \
+             write.",
         )
     }
 }

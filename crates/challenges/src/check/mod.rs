@@ -45,7 +45,7 @@ const UNLUCKY_MAX: u32 = 5;
 /// The engine steps that a test may use from its start. The rest of its limit grows with each run,
 /// so that slow code is stopped early.
 const STEPS_ADVANCED: u64 = 400_000_000;
-/// The limit of a whole test. It is twice that of 0.4.0, because the runs of version 2 are longer.
+/// Maximum number of engine steps in a whole test. The factor allows for version 2's longer runs.
 const STEPS_MAX: u64 = 2 * script::limits::TEST_STEPS;
 
 /// The runs that a test plays. A worksheet keeps the version with which it was made. Both

@@ -15,8 +15,8 @@ use testing::{assert_holds, assert_no_violations};
 /// the first coordinator, Node 5 and Node 6.
 ///
 /// Node 6 has a slow disk, so it accepts ballot 2 before it sends its promise for ballot 1. That
-/// promise used to omit the accepted COMMIT. Node 3 therefore proposed ABORT, and a later ballot
-/// adopted that ABORT.
+/// promise must report the accepted COMMIT. Otherwise Node 3 proposes ABORT, and a later ballot
+/// adopts that ABORT.
 const HIDDEN_PROPOSAL: &str = "coordinators=5&latency=constant&do=0.drop.C-N3.1~0.drop.C-N4.1~\
     40ms.cut.C-N2~40ms.cut.N2-C,N5,N6~0.delay.N2-N3.1.175ms~0.drop.N2-N3.2~0.drop.N3-C.1~\
     0.drop.N3-N5.1~0.drop.N4-N3.2~0.drop.N4-N3.3~0.drop.N4-C.2~0.drop.N4-N5.2~500ms.disk.N6.90ms~\

@@ -196,5 +196,5 @@ fn every_rule_that_is_listed_as_missed_is_still_missed() {
         (!is_missed).then_some(*name)
     });
     let stale: Vec<&str> = stale.into_iter().flatten().collect();
-    assert!(stale.is_empty(), "remove from MISSED and docs/using-the-lab.md: {stale:?}");
+    assert!(stale.is_empty(), "remove from MISSED and docs/lab-reference.md: {stale:?}");
 }

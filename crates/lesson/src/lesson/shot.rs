@@ -11,6 +11,10 @@ use sim::simulation::LossReason;
 use sim::time::{NodeId, Time};
 use sim::world::{Status, World};
 
+/// The most messages in a scene. A very fast clock can put thousands in flight. Nobody could tell
+/// them apart, and **Step** draws many scenes to find the next change.
+const MESSAGES_MAX: usize = 256;
+
 /// One moment of a run, for [`Lesson::scene`](super::Lesson::scene).
 pub struct Shot<'s, P: Protocol> {
     /// The number of the current event.
@@ -163,7 +167,9 @@ fn visible_flights(
         };
         Some(SceneMessage { id, is_reply: message.role == MessageRole::Answer, progress })
     });
-    envelopes.collect()
+    let mut newest: Vec<SceneMessage> = envelopes.collect();
+    newest.drain(..newest.len().saturating_sub(MESSAGES_MAX));
+    newest
 }
 
 fn flight_progress(trace: &Trace, message: &Message, now: Time) -> DeliveryProgress {

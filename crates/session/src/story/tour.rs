@@ -253,7 +253,8 @@ mod tests {
             None,
             "the outcome of the reader's own change is shown"
         );
-        for link in ["quorum?do=12ms.crash.B", "quorum?embed=1", "quorum?at=26"] {
+        assert_eq!(by_button("quorum?do=12ms.crash.B").story().last_revealed_event(), None);
+        for link in ["quorum?embed=1", "quorum?at=26"] {
             assert_eq!(open(link).story().last_revealed_event(), None, "{link}");
         }
         assert_eq!(open("quorum?embed=story&at=2").story().last_revealed_event(), Some(2));

@@ -75,7 +75,7 @@ fn a_session_opens_steps_intervenes_and_is_drawn() {
         let last = session.trace.last();
         let node = session.trace.cast[0].code.clone();
         let moved = session.update(&catalog, Action::MoveBy(3));
-        assert_eq!(moved.cursor, (session.cursor() + 3).min(last));
+        assert_eq!(moved.cursor(), (session.cursor() + 3).min(last));
         let crashed = moved.update(&catalog, Action::AddIntervention(format!("crash.{node}")));
         assert_eq!(crashed.link.interventions.len(), 1);
         for cursor in 0..=crashed.trace.last() {
@@ -85,7 +85,7 @@ fn a_session_opens_steps_intervenes_and_is_drawn() {
         }
         let shared = Route::open(&catalog, Link::parse(&crashed.share().to_string()));
         let Route::Lesson(shared) = shared else { panic!("a shared link opens") };
-        assert_eq!(shared.digest_match, Some(DigestMatch::Same));
+        assert_eq!(shared.report.digest_match(), Some(DigestMatch::Same));
     }
 }
 

@@ -19,7 +19,7 @@ thread_local! {
 /// Returns `next` with the way back to `before`, if it was opened as an example.
 pub fn with_way_back(next: Session, before: Option<&Session>) -> Session {
     let followed = FOLLOWED.take();
-    let is_example = next.experiment().is_some_and(|it| Some(it.title) == followed);
+    let is_example = next.story().experiment().is_some_and(|it| Some(it.title) == followed);
     match before.filter(|_| is_example) {
         Some(before) => next.opened_as_example(before),
         None => next,

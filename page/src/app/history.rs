@@ -134,12 +134,12 @@ impl App {
         if self.play.is_waiting && is_acting && !reduced_motion() {
             next = self.with_clock_running(next);
         }
-        self.play.is_waiting &= !next.playing && next.live.is_some();
+        self.play.is_waiting &= !next.is_playing() && next.live().is_some();
         let (has_changed, next) = (next != *before, Rc::new(next));
         self.route = Route::Lesson(next.clone());
         if matches!(action, Action::Tick | Action::AdvanceLiveClock(_) | Action::Hover(_)) {
             address::follow(&next);
-            if before.playing && !next.playing {
+            if before.is_playing() && !next.is_playing() {
                 address::write_soon();
             }
         } else {
@@ -177,7 +177,7 @@ impl App {
         }
         address::follow(next);
         let is_setting = super::changes_setting(action);
-        let is_pause = next.live.is_some() && *action == Action::TogglePlay && !next.playing;
+        let is_pause = next.live().is_some() && *action == Action::TogglePlay && !next.is_playing();
         if is_other_run && is_setting && !memory.undo.is_dragging() {
             after_paint(Box::new(address::write));
         } else if is_other_run && !is_setting || is_pause {
@@ -265,12 +265,12 @@ impl App {
         }
         // A found run rests at its failure.
         let has_clock =
-            next.live.is_some() && !next.embedded() && !next.story().is_at_found_violation();
+            next.live().is_some() && !next.embedded() && !next.story().is_at_found_violation();
         let is_moment = origin == Origin::Outside && next.link.cursor_event.is_some();
         self.play.is_waiting = has_clock && (is_moment || origin == Origin::LeftPaused);
         // In a presentation, the session decides how far the clock runs.
         if has_clock && !next.transport.is_presented() {
-            let plays = next.playing || origin == Origin::LeftPlaying || !reduced_motion();
+            let plays = next.is_playing() || origin == Origin::LeftPlaying || !reduced_motion();
             next = if plays && !self.play.is_waiting {
                 self.with_clock_running(next)
             } else {

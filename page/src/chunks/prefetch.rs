@@ -3,7 +3,6 @@
 
 use super::{Place, Urgency, use_chunks};
 use crate::panel::anchored;
-use session::Session;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -14,6 +13,6 @@ pub struct Props {
 /// An invisible component. A failed download is not reported, because nobody has asked for it.
 #[component]
 pub fn AdaptiveStory(Props { pattern }: &Props) -> Html {
-    use_chunks(vec![Session::adaptive_chunk(pattern)], Place::InView, Urgency::InTurn);
+    use_chunks(vec![session::chunks::adaptive(pattern)], Place::InView, Urgency::InTurn);
     anchored(Html::default())
 }

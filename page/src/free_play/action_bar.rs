@@ -27,8 +27,8 @@ impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         let (ours, theirs) = (&self.panel.session, &other.panel.session);
         Rc::ptr_eq(&ours.trace, &theirs.trace)
-            && (ours.cursor, ours.acting().has_reached_limit())
-                == (theirs.cursor, theirs.acting().has_reached_limit())
+            && (ours.cursor(), ours.acting().has_reached_limit())
+                == (theirs.cursor(), theirs.acting().has_reached_limit())
             && (self.switches, &self.panel.send) == (other.switches, &other.panel.send)
     }
 }

@@ -165,8 +165,8 @@ fn use_held(session: &Rc<Session>, turn: Turn, waits: Waits) -> Rc<Session> {
 
 /// Whether `now` is the story of `before` with another setting.
 fn is_setting_change(before: &Session, now: &Session) -> bool {
-    let is_story = |it: &Session| it.live.is_none() && it.link.with.is_none();
-    now.has_changed_setting()
+    let is_story = |it: &Session| it.live().is_none() && it.link.with.is_none();
+    now.settings().has_changed_setting()
         && now.link.params != before.link.params
         && now.link.pattern == before.link.pattern
         && is_story(before)
@@ -175,13 +175,13 @@ fn is_setting_change(before: &Session, now: &Session) -> bool {
 
 /// Whether `now` sets the resting story of `before` in motion.
 fn starts_moving(before: &Session, now: &Session) -> bool {
-    let is_same_story = now.live.is_none() && Rc::ptr_eq(&now.trace, &before.trace);
+    let is_same_story = now.live().is_none() && Rc::ptr_eq(&now.trace, &before.trace);
     is_same_story && before.clip().is_none() && now.clip().is_some()
 }
 
 /// Whether `now` continues the playback of `before`.
 fn plays_on(before: &Session, now: &Session) -> bool {
-    before.playing && now.playing && Rc::ptr_eq(&now.trace, &before.trace)
+    before.is_playing() && now.is_playing() && Rc::ptr_eq(&now.trace, &before.trace)
 }
 
 #[derive(Properties, Clone, PartialEq)]

@@ -110,9 +110,9 @@ pub fn SceneView(Props { session, fitted, gestures, acting, on_draw }: &Props) -
     // A step that interrupts another sets out from that one's result, so that no two states mix.
     let is_step = !session.transport.can_pause()
         && !before.transport.can_pause()
-        && session.cursor() != before.cursor;
+        && session.cursor() != before.cursor();
     let start = match rewound {
-        Some(rewound) => rewound.scene(scene.room).map(Rc::new),
+        Some(rewound) => rewound.inspector().scene(scene.room).map(Rc::new),
         None => is_step.then_some(previous_scene),
     };
     html! {
@@ -134,13 +134,13 @@ pub fn SceneView(Props { session, fitted, gestures, acting, on_draw }: &Props) -
 /// events, so there is none after the learner has edited the run, or has skipped the wait.
 fn duration_ms(before: &Session, session: &Session) -> f64 {
     let is_edited = if session.live().is_some() {
-        before.live.is_some() && session.link.params != before.link.params
+        before.live().is_some() && session.link.params != before.link.params
     } else {
         session.changes.previous_run().is_some() && !Rc::ptr_eq(&session.trace, &before.trace)
     };
     let has_skipped = before.playback().narration_source() == NarrationSource::Title
         && session.playback().narration_source() == NarrationSource::Part
-        && session.cursor() >= before.cursor;
+        && session.cursor() >= before.cursor();
     if is_edited || has_skipped {
         0.0
     } else if session.clip().is_some() {

@@ -115,8 +115,8 @@ impl FaultTexts<'_> {
                 "It runs again, but has missed any message that arrived meanwhile."
             }
             AnyIntervention::Pause(_) => {
-                "It keeps its memory but does nothing, so its messages wait until it resumes. To \
-                 the others, that looks like a crash."
+                "It keeps its memory but does nothing, so messages to it wait until it resumes. \
+                 To the others, that looks like a crash."
             }
             AnyIntervention::Resume(_) => {
                 "It goes on where it stopped, with any messages that have waited."

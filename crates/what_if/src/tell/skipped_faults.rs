@@ -27,13 +27,16 @@ impl Teller<'_> {
         for part in telling.parts.iter_mut().filter(|part| !self.is_about_rule(part)) {
             let is_recalled =
                 |event: u32| (from + 1..=part.event).contains(&event) && is_skipped(event);
-            let intervals = self.trace.fault_intervals.iter();
+            let mut intervals: Vec<&FaultInterval> = self.trace.fault_intervals.iter().collect();
+            sim::sorted::sort_by_key(&mut intervals, |it| {
+                it.end_event.filter(|_| !is_recalled(it.start_event)).unwrap_or(it.start_event)
+            });
             let mut clauses: Vec<String> =
-                intervals.filter_map(|it| self.clause(it, &is_recalled)).collect();
+                intervals.iter().filter_map(|it| self.clause(it, &is_recalled)).collect();
             clauses.dedup();
             from = from.max(part.event);
             if !clauses.is_empty() {
-                shorten(part.say(format!("Before that, {}.", english_list(&clauses))));
+                shorten(part.say(format!("Meanwhile, {}.", english_list(&clauses))));
             }
         }
     }

@@ -74,6 +74,10 @@ pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<St
             "No sub-query, update or sale crosses the cut. To the engine, a machine on the other \
              side looks as if it had crashed."
         }
+        FaultOrRepair::Command(_, "slow" | "speed") if is_central(run) => {
+            "This machine now serves copies at another speed. Queries read the central copy, so \
+             they do not wait for it."
+        }
         FaultOrRepair::Command(_, "slow" | "speed") => {
             "This machine now serves sub-queries at another speed. A join has to wait for its \
              slowest source."

@@ -22,7 +22,7 @@ pub(crate) const GUARANTEES: Guarantees<Isolation> = guarantees![
         "No transaction reads another's uncommitted write",
         "Such a dirty read counts tickets that a rollback may still undo.",
     )
-    .reported("a clerk read an uncommitted write", "no clerk has read an uncommitted write")
+    .reported("a query read an uncommitted write", "no query has read an uncommitted write")
     .checked(|id| guarantee(id, Always, check_reads).of_history().promised_if(hides_uncommitted)),
     Guarantee::new(
         NO_LOST_UPDATE,
@@ -65,7 +65,9 @@ fn tracks_reads(Isolation(settings): &Isolation) -> GuaranteeResult {
 
 fn check_reads(_: &Isolation, world: &World<Isolation>) -> GuaranteeResult {
     let Some(read) = world.history().anomalies.dirty_read else { return Ok(()) };
-    Err(format!("{read}, which was not committed"))
+    // The reply may never reach the clerk, so this does not say that anybody saw the write.
+    let (writer, reader, row) = (read.first, read.then, read.row);
+    Err(format!("a query of {reader} read {writer}'s write to {row}, which was not committed"))
 }
 
 fn check_updates(_: &Isolation, world: &World<Isolation>) -> GuaranteeResult {

@@ -54,7 +54,7 @@ fn likes_arrive(facts: &Facts, story: &mut Telling, last: &Like) {
     let place = marked(last.server);
     part.say(match likes {
         [_] => format!(
-            "With Users set to 2, only [[User {user}]] likes the post, because User A wrote it."
+            "[[User {user}]] likes User A's post on {place}."
         ),
         [first, _] => {
             let is_on_time = facts.run.time_between(first.event, last.event) == Span::ms(2);

@@ -265,7 +265,7 @@ pub(crate) fn nothing_new(
 }
 
 pub(crate) const SPLIT: &str = "\
-Some servers cannot reach each other. A running server can still count likes, because a like \
+Some connections are cut. A running server can still count likes, because a like \
 needs no other server.";
 
 /// Describes a restart. `has_new_slot` says whether the server now counts in a new vector entry.

@@ -563,7 +563,7 @@ pub(crate) fn two_clerks(read: &[Dot]) -> String {
 }
 
 pub(crate) const SPLIT: &str = "\
-Some nodes cannot reach each other. A running warehouse can still record movements, because a \
+Some connections are cut. A running warehouse can still record movements, because a \
 write needs no other warehouse.";
 
 /// Describes a restart. `period` is the interval between periodic syncs, if they are enabled.

@@ -142,7 +142,9 @@ fn every_moment_of_every_chapter_is_laid_out_and_draws_what_its_part_names() {
             let between = events.map(|event| stops[0].update(&catalog, Action::GoToEvent(event)));
             for session in stops.iter().cloned().chain(between) {
                 for room in Room::ALL {
-                    let scene = session.inspector().scene(room).expect("a scene");
+                    let mut scene = session.inspector().scene(room).expect("a scene");
+                    // A step underlines the changed values, which lie inside their nodes.
+                    scene.items.retain(|item| !item.key.starts_with("changed-"));
                     problems.check(&scene, &session.trace, &session.link.to_string());
                     // After a part's own event, the items that it highlights may disappear.
                     let part = session.story().part().filter(|part| shows_picture(&session, part));

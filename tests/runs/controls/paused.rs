@@ -109,9 +109,10 @@ fn a_pause_labels_messages_and_covers_nothing() {
             let mut session = pressed(&open(lesson.free_play())).next().expect("a button");
             let (mut labeled, mut named) = (0, 0);
             for _ in 0..12 {
-                let paused = session.inspector().scene(room).expect("a scene");
-                let running =
-                    after(&session, Action::TogglePlay).inspector().scene(room).expect("a scene");
+                // Right after a step, the picture is that step's, with the message that arrived.
+                let playing = after(&session, Action::TogglePlay);
+                let [paused, running] = [&after(&playing, Action::TogglePlay), &playing]
+                    .map(|it| it.inspector().scene(room).expect("a scene"));
                 assert_eq!(paused.capsules.len(), running.capsules.len());
                 let problems = paused.layout_problems();
                 assert!(problems.len() <= running.layout_problems().len(), "{problems:?}");

@@ -2,6 +2,7 @@
 
 use super::subject;
 use lesson::link::Link;
+use lesson::run::fault_kinds::FaultKind;
 use lesson::run::trace::InterventionSource;
 use session::trade_offs::{Demonstration, DemonstrationRun, Playback, Role};
 use session::{Action, Session};
@@ -42,7 +43,8 @@ fn a_gain_has_a_reservation_only_while_a_rule_is_off() {
     }
 }
 
-/// Returns the requests and faults of the first side that neither side plays.
+/// Returns the requests and faults of the first side that neither side plays. A script may end
+/// with a repair that only keeps its run going.
 fn unplayed(shown: Demonstration) -> Vec<String> {
     let playback = Playback::new(shown);
     let missed = |(side, run): (usize, &DemonstrationRun)| -> Vec<String> {
@@ -52,7 +54,11 @@ fn unplayed(shown: Demonstration) -> Vec<String> {
             .interventions
             .iter()
             .filter(|it| matches!(it.source, InterventionSource::Link(_)));
-        own.filter(|it| it.event > Some(end)).map(|it| it.text.clone()).collect()
+        let mut later: Vec<_> = own.filter(|it| it.event > Some(end)).collect();
+        later.pop_if(|it| {
+            it.event.and_then(|at| run.trace.fault_kind(at)) == Some(FaultKind::Repair)
+        });
+        later.iter().map(|it| it.text.clone()).collect()
     };
     let sides: Vec<_> = playback.demonstration.runs.iter().enumerate().map(missed).collect();
     sides[0].iter().filter(|text| sides[1].contains(text)).cloned().collect()

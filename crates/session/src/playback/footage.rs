@@ -239,8 +239,13 @@ fn add_subtitle(range: &mut [Segment], words: &str) {
     }
 }
 
-/// Leaves out the rests and changes of layout with which `segments` begin.
+/// Leaves out the rests and changes of layout with which `segments` begin. A change of layout stays
+/// if the first wait still has its words.
 fn from_first_event(segments: &[Segment]) -> &[Segment] {
-    let first = segments.iter().position(Segment::plays_events);
-    &segments[first.unwrap_or(segments.len())..]
+    let Some(first) = segments.iter().position(Segment::plays_events) else { return &[] };
+    let words = &segments[first].clip.subtitle;
+    let begins_words = |it: &Segment| {
+        it.clip.kind == Kind::LayoutChange && words.is_some() && it.clip.subtitle == *words
+    };
+    &segments[first - usize::from(segments[..first].last().is_some_and(begins_words))..]
 }

@@ -77,8 +77,10 @@ impl Session {
                 .story()
                 .link_after_chapter()
                 .map_or_else(|| self.clone(), |link| self.opened(catalog, link)),
-            Action::GoToEvent(at) => self.clone().seek(at),
-            Action::MoveBy(by) => self.clone().seek(self.cursor().saturating_add_signed(by)),
+            Action::GoToEvent(at) => self.clone().seek(at).before_sequel(),
+            Action::MoveBy(by) => {
+                self.clone().seek(self.cursor().saturating_add_signed(by)).before_sequel()
+            }
             // At either end of the run, seeking would start over with the parts of that event.
             Action::Part(1..) if self.cursor() == self.trace.last() => {
                 self.clone().seek(self.cursor())

@@ -248,7 +248,7 @@ fn the_causes_that_the_chapters_are_about_are_told() {
         ("2pc?chapter=1&part=2", "crashes before sending CREDIT"),
         ("lease?chapter=2&part=8", "the lease expires"),
         ("lease?chapter=2&part=4", "from its own copy"),
-        ("failure-detector?chapter=3&part=4", "no ack comes, so Member 3 is suspected"),
+        ("failure-detector?chapter=3&part=4", "suspects the silent member"),
         ("vector-clock?chapter=3&part=3", "counts twice"),
     ] {
         let all = subtitles(link);

@@ -71,7 +71,7 @@ fn the_first_timeout_expires_in_a_steady_picture() {
 }
 
 #[test]
-fn swim_shows_the_unanswered_ping_and_ends_without_a_suspect() {
+fn swim_shows_the_unanswered_ping_and_then_the_suspicion() {
     let start = at("phi?chapter=3&part=4");
     let (clips, end) = watch(&start, Action::NextPart);
     let paused = end.trace.node_by_code("M3").unwrap();
@@ -81,9 +81,9 @@ fn swim_shows_the_unanswered_ping_and_ends_without_a_suspect() {
         says(frame, "cannot answer")
             && flying.any(|it| end.trace.messages[it.message.id as usize].name.to == paused)
     };
-    assert!(frames.iter().any(|frame| is_pinged(&frame)));
-    assert!(frames.iter().any(|frame| shows(&frame.scene, "left to refute")));
-    assert!(!shows(&end.inspector().scene(Room::Wide).unwrap(), "left to refute"));
+    let ping = frames.iter().position(|frame| is_pinged(&frame)).unwrap();
+    let suspicion = frames.iter().position(|it| shows(&it.scene, "left to refute")).unwrap();
+    assert!(ping < suspicion && says(&frames[suspicion], "suspects"));
 }
 
 /// Returns the time that the coordinator's countdown shows, in seconds.

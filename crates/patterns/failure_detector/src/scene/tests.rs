@@ -58,7 +58,7 @@ fn every_part_shows_the_words_and_figures_of_its_text() {
     let parts: &[(&str, &[&str])] = &[
         ("four-services", &["Clients", "Gateway", "Service 4 is alive", "standby can take over"]),
         ("still-alive", &["timeout 1.50 s", "gap 1.00 s", "dead and replaced"]),
-        ("slow-network", &["slow network", "Heartbeat"]),
+        ("slow-network", &["slow network", "heartbeats of Service 2", "♥"]),
         ("declared-dead", &["still get answers", "Fail over Service 2", "Replace Service 2"]),
         ("needless-restart", &["Service 2 starting", "0.10 s too late", "5 s timeout"]),
         ("no-fixed-timeout", &["No fixed timeout", "guess", "failover after 2.40 s"]),

@@ -59,8 +59,8 @@ pub(crate) static STORY: Story<FailureDetector> =
             ("real-crash", 43..73, "the heartbeats keep coming"),
             ("crash-and-pause", 0..30, "the heartbeats keep coming"),
             ("no-right-threshold", 37..43, "Service 2 counts as dead, as before"),
-            ("plan-for-false-alarms", 20..53, "no ack comes, so Member 3 is suspected"),
-            ("plan-for-false-alarms", 54..85, "the objection spreads"),
+            ("plan-for-false-alarms", 20..33, "indirect pings fail too"),
+            ("plan-for-false-alarms", 34..53, "the suspicion spreads, and Member 3 resumes"),
         ])
         .key_moments(KEY_MOMENTS)
         .suggested_experiments(&["calm-crash", "low-threshold", "slow-refutes"])

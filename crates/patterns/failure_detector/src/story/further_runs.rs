@@ -74,7 +74,7 @@ pub(super) fn time_to_object(run: &Run, story: &mut Telling) -> Option<()> {
     let part = story.part(TIME_TO_OBJECT, 0, PLAN_TITLE);
     part.focus(THIRD_MEMBER).cues(&[OBJECTION]).keep_cues();
     if let Fate::Objects(at) = fate {
-        part.event = facts.acquittal(M3, at).unwrap_or(at);
+        part.event = at;
         part.say(expect_false_alarms);
         part.say("The SWIM protocol first only suspects a silent node, which may object.");
         part.say(FENCING);

@@ -15,7 +15,7 @@ const MONITOR: &[Oracle] = &[
     // A connection whose delay has not grown does not count as slower.
     ("slows", |trace| first_bar(trace, |bar| is_link_condition(trace, bar))),
     ("alert", |trace| announced(trace, "alerts").next()),
-    ("late", |trace| announced(trace, "heard-late").next()),
+    ("late", late_heartbeat),
     ("crash", |trace| end_if_positive(trace, "failures")),
     ("suspected", |trace| announced(trace, "suspects").next()),
     ("failover", |trace| first_bar(trace, |bar| Some(bar.node) == trace.node_by_code("G"))),
@@ -79,14 +79,20 @@ fn is_link_condition(trace: &Trace, bar: &StateInterval) -> bool {
         && !announces(trace, bar.start_event, &["pauses"])
 }
 
+fn starts(trace: &Trace, event: u32, service: NodeId) -> bool {
+    trace.record(event).node == Some(service) && announces(trace, event, &["runs"])
+}
+
+/// Returns the event at which a heartbeat ended an alert, unless a starting process had sent it.
+fn late_heartbeat(trace: &Trace) -> Option<u32> {
+    let mut all = heartbeats(trace).filter(|(_, service, sent)| !starts(trace, *sent, *service));
+    all.find(|(at, ..)| announces(trace, *at, &["heard-late"])).map(|(at, ..)| at)
+}
+
 /// Returns the event at which a heartbeat from a restarted process arrived.
 fn new_instance(trace: &Trace) -> Option<u32> {
-    let has_started = |at: u32, service| {
-        let record = trace.record(at);
-        record.node == Some(service) && record.notes.iter().any(|note| note.fact_id == "runs")
-    };
     let mut all = heartbeats(trace);
-    let found = all.find(|(_, service, sent)| (0..=*sent).any(|at| has_started(at, *service)));
+    let found = all.find(|(_, service, sent)| (0..=*sent).any(|at| starts(trace, at, *service)));
     found.map(|(at, ..)| at)
 }
 

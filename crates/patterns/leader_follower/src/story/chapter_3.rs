@@ -154,15 +154,15 @@ fn follower_takes_over(
         "the first follower that replies"
     };
     part.focus(intern_all(["manager", &key(failover.leader)])).say(format!(
-        "The [[failover manager]] promotes {choice}, here {new}. Leaders are numbered by epoch: A \
-         had 1, {new} gets 2."
+        "The [[failover manager]] promotes {new}, {choice}. Leaders are numbered by epoch: A had 1, \
+         {new} gets 2."
     ));
     if !is_on(run, Line::Fence) {
         part.say("Here, nodes do not reject changes from epoch 1.");
         return;
     }
     let reject = if followers.len() == 1 { "rejects" } else { "reject" };
-    part.say(format!("{} now {reject} changes from epoch 1 (fencing).", letters(&followers)));
+    part.say(format!("{} {reject} changes from epoch 1 (fencing).", letters(&followers)));
     if is_newest && failover.is_tie_of_two() {
         part.cues(&[FENCING]).detail(format!(
             "The manager asks the nodes for their positions. B and C are both at position {}, so \

@@ -29,6 +29,9 @@ pub(crate) const GRANT_SENT: &str = "grant-sent";
 pub(crate) const STALE_CHECK: &str = "stale-check";
 /// Hides the messages between nodes and coordinators while a late write is in flight.
 pub(crate) const ONLY_WRITE: &str = "only-write";
+/// Hides trades and remarks about denials, so that nothing interrupts the wait for a lease to
+/// expire.
+pub(crate) const WAITING: &str = "waiting";
 /// Says that the token check stopped the late write.
 pub(crate) const TOKEN_CHECK: &str = "token-check";
 /// Gives the timeline the scene's full width, except in the narrow layout. Hides the callout and

@@ -10,12 +10,21 @@ use crate::text::{message_name, message_title, message_token, price};
 use lesson::draw::{CapsuleContent, Color, DeliveryProgress, Room, Scene};
 use sim::NodeId;
 
+fn is_for_trade(message: &Message) -> bool {
+    use Message::{Ask, Fetch, Fetched, Price};
+    matches!(message, Ask { .. } | Fetch { .. } | Fetched { .. } | Price { .. })
+}
+
 pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
-    let deliveries = ctx.shot.visible_messages();
+    let mut deliveries = ctx.shot.visible_messages();
+    let hides_trades = ctx.shot.has_cue(cue::WAITING);
+    deliveries.retain(|(_, sent)| !(hides_trades && is_for_trade(sent.message)));
     let ends: Vec<_> =
         deliveries.iter().map(|(_, it)| (it.from.min(it.to), it.from.max(it.to))).collect();
     add_tracks(ctx, scene, &ends);
-    add_sources(ctx, scene);
+    if !hides_trades {
+        add_sources(ctx, scene);
+    }
 
     let is_rejected = ctx.current_notes().any(|(.., note)| matches!(note, Note::Rejected { .. }));
     let is_late = |message: &Message| match message {

@@ -70,7 +70,8 @@ fn activity(ctx: &SceneContext<'_>, id: NodeId) -> Option<Remark> {
         return Some(Remark { wordings, color: Color::Warn, sign: None });
     }
     // A grant makes the node's earlier setbacks obsolete.
-    let own_notes = ctx.current_notes().filter(|(_, by, _)| *by == id);
+    let is_hidden = |it: &Note| matches!(it, Note::Denied { .. }) && ctx.shot.has_cue(cue::WAITING);
+    let own_notes = ctx.current_notes().filter(|(_, by, note)| *by == id && !is_hidden(note));
     let mut own_notes = own_notes.take_while(|(.., note)| !matches!(note, Note::Holds { .. }));
     if let Some(remark) = own_notes.find_map(|(.., note)| of_note(note)) {
         return Some(remark);

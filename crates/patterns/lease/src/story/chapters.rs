@@ -8,7 +8,7 @@ use super::meaning::meaning;
 use super::outcomes::outcomes;
 use super::script::conditional_lines;
 use crate::Lease;
-use crate::scene::cue::{BOTH_TRADES, GRADUAL, NO_HISTORY, TIMELINE};
+use crate::scene::cue::{BOTH_TRADES, GRADUAL, NO_HISTORY, TIMELINE, WAITING};
 use crate::scene::key_moments::KEY_MOMENTS;
 use crate::text::rules_off::RULES_OFF;
 use lesson::draw::Color;
@@ -39,9 +39,11 @@ pub(crate) static STORY: Story<Lease> =
         ])
         .colored_words(WORDS)
         .fast_forwarding(&[
+            ("same-price", 10..12, "Trader 1 asks Node A"),
+            ("same-price", 14..18, "Node B reads from the store"),
             ("holder-crashes", 23..26, "Node A renews again"),
-            ("next-holder", 30..34, "Trader 2 reads from the store"),
-            ("updates-continue", 39..43, "Node B prepares a write"),
+            ("next-holder", 27..29, "Node B asks again"),
+            ("updates-continue", 38..43, "Node B prepares a write"),
             ("worst-pause", 0..7, "Node A gets the lease"),
             ("others-move-on", 12..17, "Node B prepares a write"),
             ("others-move-on", 18..21, "Trader 2 asks Node B"),
@@ -50,7 +52,7 @@ pub(crate) static STORY: Story<Lease> =
         // The timeline repeats what the nodes show, so it changes together with them.
         .changing_in(AnimationOrder { simultaneous_keys: "inset", ..AnimationOrder::DEFAULT })
         .suggested_experiments(&["two-writers", "paused", "slow-clock"])
-        .layout_cues(&[BOTH_TRADES, GRADUAL, NO_HISTORY, TIMELINE]);
+        .layout_cues(&[BOTH_TRADES, GRADUAL, NO_HISTORY, TIMELINE, WAITING]);
 
 const WORDS: &[ColoredWord] = &[
     ColoredWord::for_node("Node A", Color::Id(0), "A"),

@@ -105,7 +105,7 @@ fn next_holder(run: &Run, story: &mut Telling, crash: u32, grant: Grant) -> Opti
     let part = lease_passes(story, at, grant).focus(grantor_focus(lease));
     // The cue applies to every node without a lease.
     if lease.nodes == 2 && crash_lasts(run, at) {
-        part.cues(&[cue::GRANT_SENT, cue::TIMELINE]);
+        part.cues(&[cue::GRANT_SENT, cue::TIMELINE, cue::WAITING]);
     }
     let token = marked_token(part, grant.token);
     let is_safe = Margin::of(lease) == Margin::Safe && !has_clock_fault(run, at);

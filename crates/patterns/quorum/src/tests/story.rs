@@ -318,7 +318,14 @@ impl Oracle {
             } else if missed.is_empty() && copy.items().len() > 1 {
                 texts.push(adds::sibling_answer(copy));
             }
-            texts.into_iter().for_each(|text| self.allow("answer", text));
+            let write = history.entries().find(|(_, it)| it.version == Some(copy.newest()));
+            let preface = write.map(|(op, it)| wording::another_write(op.node, &it.value));
+            for text in texts {
+                if let Some(preface) = &preface {
+                    self.allow("answer", format!("{preface} {text}"));
+                }
+                self.allow("answer", text);
+            }
             self.results.push((copy.clone(), now.step.index));
             // With all rules enabled and accurate clocks, overlapping quorums miss no write.
             let sound =

@@ -23,7 +23,7 @@ pub(crate) static STORY: Story<TwoPhaseCommit> =
         .fast_forwarding(&[
             ("crash-after-votes", 0..5, "both nodes vote YES, as before"),
             ("abort", 12..20, "more questions are lost"),
-            ("remedies", 16..29, "a majority reports none"),
+            ("remedies", 16..29, "a majority reports no decision"),
         ])
         .key_moments(KEY_MOMENTS)
         .changing_in(CHANGE_ORDER)

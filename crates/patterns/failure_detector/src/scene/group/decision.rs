@@ -61,17 +61,6 @@ impl Group<'_> {
         decided.last()
     }
 
-    /// Returns the latest decision if it is an objection, which a chapter shows while it spreads.
-    pub(super) fn standing_objection(&self) -> Option<(NodeId, Decision)> {
-        let mut decided = self.shot.notes().iter().rev().filter_map(|(_, id, note)| {
-            let note = swim_note(note)?;
-            Some((*id, note, decision(self, note)?))
-        });
-        let (id, note, chip) = self.shot.has_cue(cue::OBJECTION).then(|| decided.next())??;
-        let stands = matches!(note, Note::Refutes { .. }) && self.shot.world.is_up(id);
-        (stands && id == self.subject()).then_some((id, chip))
-    }
-
     /// Adds a chip with the decision of member `id` at a free place near that member.
     pub(super) fn add_decision(
         &self,

@@ -65,7 +65,7 @@ pub(super) fn draw(
     let heading = is_introduction.then(|| group.heading()).filter(is_free);
     scene.add(heading.unwrap_or_else(|| connections::recent_traffic(&group)));
     connections::add_cuts(&group, &mut scene);
-    if let Some((id, decision)) = decided.or_else(|| group.standing_objection()) {
+    if let Some((id, decision)) = decided {
         group.add_decision(id, decision, &mut scene);
     }
     let mut busy = Vec::new();

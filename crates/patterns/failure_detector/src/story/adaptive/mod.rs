@@ -181,7 +181,8 @@ fn gaps_of_suspicion(now: &Now, suspect: NodeId) -> Option<Gaps> {
 fn late(now: &Now) -> Option<String> {
     now.notes().find_map(|(_, note)| match note {
         // The first heartbeat of a new instance is not a late one.
-        Note::Heard { service, gap, was, learning: GapHandling::Learns, newest: (_, 2..) }
+        Note::Heard { newest: (2.., 1), .. } => None,
+        Note::Heard { service, gap, was, learning: GapHandling::Learns, .. }
             if *was != Level::Trusted =>
         {
             let gaps = &watch(now, *service)?.gaps;

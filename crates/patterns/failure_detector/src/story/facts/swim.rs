@@ -2,7 +2,6 @@
 
 use super::{Facts, NEVER, Outage, Trouble};
 use crate::engine::message;
-use crate::engine::protocol::Node;
 use crate::engine::swim::member_status::State;
 use crate::engine::swim::{Note, Source};
 use sim::{NodeId, Span};
@@ -81,22 +80,6 @@ impl<'r> Facts<'r> {
     /// Returns the first declaration from event `from` on that `member` is dead.
     pub(crate) fn death(&self, member: NodeId, from: u32) -> Option<Report<'r>> {
         self.report(from, &|_, note| declared_dead(note) == Some(member))
-    }
-
-    /// Returns the first event from `from` on at which the last suspicion of `member` is cleared.
-    pub(crate) fn acquittal(&self, member: NodeId, from: u32) -> Option<u32> {
-        let clears = |it: &Report| {
-            matches!(it.note, Note::Learns { about, is, .. }
-                if *about == member && is.state == State::Alive)
-        };
-        let is_unsuspected = |at: &u32| {
-            self.run.at(*at, |shot| {
-                shot.world.nodes().all(|(_, node)| {
-                    !matches!(node, Node::Member(it) if it.suspicions.contains_key(&member))
-                })
-            })
-        };
-        self.reports(from).filter(clears).map(|it| it.at).find(is_unsuspected)
     }
 
     /// Returns the event at which `member` next joins the group after a restart.

@@ -29,7 +29,7 @@ pub(crate) const PARTS: &[Phrase] = &[
         "The silence grows long",
         "It takes a silence that reaches the alert threshold.",
     ),
-    phrase("late", "The late heartbeat arrives", "It takes a heartbeat that ends an alert."),
+    phrase("late", "The late heartbeat arrives", "It takes a late heartbeat that ends an alert."),
     phrase("crash", "A service crashes", "Crash a service."),
     phrase(
         "suspected",

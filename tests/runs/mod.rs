@@ -36,6 +36,7 @@ mod patterns;
 mod presenting;
 mod questions;
 mod released;
+mod reruns;
 mod run_end;
 mod screen_reader;
 mod sentences;

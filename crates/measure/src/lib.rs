@@ -8,7 +8,8 @@
 //! | [`alternatives`] | The same seed, and each query plan |
 //!
 //! A measurement starts from a link. It lists its pending runs and takes their results in any
-//! order, so the caller decides where they run. [`time_left`] estimates how long that will take.
+//! order, so the caller decides where they run. [`time_left`] estimates how long that will take,
+//! and [`wording`] has the numbers and sentences that the page's tables share.
 
 #[cfg(test)]
 use test_catalog as patterns;
@@ -17,3 +18,4 @@ pub mod alternatives;
 pub mod survey;
 pub mod time_left;
 pub mod variants;
+pub mod wording;

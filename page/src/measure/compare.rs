@@ -7,22 +7,26 @@
 
 use super::kept::with_kept;
 use super::place::EACH;
-use super::select_value;
+use super::{own_rule_heading, select_value};
 use crate::browser::href;
 use crate::panel::Panel;
 use crate::text::prose;
 use crate::workers::{self, Job};
 use lesson::Tone;
 use lesson::link::Link;
+use lesson::live::is_live;
 use measure::variants::{
     Cell, ComparisonCategory, ComparisonLine, Outcome, Variant, VariantComparison,
 };
+use measure::wording::MISSING;
 use patternscope::patterns::catalog;
 use session::Action;
 use yew::prelude::*;
 
 /// Maximum number of broken guarantees in the summary above the table. The table shows all of them.
 const FINDINGS_SHOWN: usize = 2;
+
+const IN_FREE_PLAY: &str = " It goes on for at least two minutes of play after your last action.";
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -115,6 +119,7 @@ impl Component for Compare {
                         { "Every run has the same seed. Click a value to set it." }</p>
                 </div>
                 <div class="measure-chart" data-test="variants">
+                    { own_rule_heading(&ctx.props().panel.session, Some(ctx.props().name)) }
                     if is_hidden {
                         // The results would give away the answer to the story's question.
                         <p class="hint">{ "Shown when the open question is answered." }</p>
@@ -149,7 +154,9 @@ impl Compare {
                     <p>{ format!("The table has {more} more.") }</p>
                 }
                 <p class="one-run">
-                    { "This is one run. A value that holds here can still fail in another." }</p>
+                    { "This is one run. A value that works here can still fail in another." }
+                    if is_live(&self.link) { { IN_FREE_PLAY } }
+                </p>
             </div>
         }
     }
@@ -159,10 +166,10 @@ impl Compare {
         let Some(lesson) = catalog().get(&self.link.pattern) else { return };
         let name = ctx.props().name;
         let old = self.state.shown.as_ref().filter(|old| old.param_name == name);
-        self.pending = match old {
-            Some(old) => old.for_new_run(lesson, &self.link),
-            None => VariantComparison::new(lesson, &self.link, name),
-        };
+        let settings = ctx.props().panel.session.settings();
+        let rerun = |text: Option<&str>| settings.rerun_with(name, text);
+        self.pending =
+            VariantComparison::following(old, lesson, &settings.measured_link(), name, &rerun);
         let is_complete =
             self.pending.as_ref().is_some_and(|it| it.finished_count() == it.all.len());
         self.state.was_seen &= is_complete;
@@ -289,17 +296,29 @@ fn row(variants: &VariantComparison, line: &ComparisonLine) -> Html {
     };
     html! {
         <tr>
-            <th scope="row">{ &line.label }</th>
+            { row_head(line) }
             { for variants.all.iter().zip(&line.cells).map(cell) }
         </tr>
+    }
+}
+
+/// A row's label, and the reason for the cells that it lacks.
+fn row_head(line: &ComparisonLine) -> Html {
+    html! {
+        <th scope="row">
+            { &line.label }
+            if let Some(reason) = &line.missing_reason {
+                <small class="hint" data-test="figure-notes">{ format!(" {MISSING} means that {reason}") }</small>
+            }
+        </th>
     }
 }
 
 /// A cell's content. A violation links to its event.
 fn content(variant: &Variant, cell: Option<&Cell>) -> Html {
     match cell {
-        Some(Cell { text, tone: Tone::Bad, event: Some(event) }) => {
-            let link = Link { cursor_event: Some(event.to_string()), ..variant.link.clone() };
+        Some(Cell { text, tone: Tone::Bad, event: Some(event), moment }) => {
+            let link = Link { cursor_event: moment.clone(), ..variant.link.clone() };
             let label = format!("{text} at event {event}, with {}", variant.value);
             html! { <a href={href(&link)} aria-label={label}>{ text }</a> }
         }
@@ -313,7 +332,7 @@ fn same_in_all_row(line: &ComparisonLine, all: usize) -> Html {
     let cell = line.cells.first().and_then(Option::as_ref);
     html! {
         <tr>
-            <th scope="row">{ &line.label }</th>
+            { row_head(line) }
             <td class={cell.and_then(tone)} colspan={all.to_string()}>
                 { prose(cell.map_or("–", |cell| cell.text.as_str())) }
             </td>

@@ -25,7 +25,8 @@ use chart::Chart;
 use compare::Compare;
 use gloo_timers::callback::Timeout;
 use kept::with_kept;
-use session::Action;
+use measure::wording::broken_rules;
+use session::{Action, Session};
 use survey::SurveyChart;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -134,6 +135,19 @@ fn contents(panel: &Panel, charts: &[Chart], shown: &Chart, choose: &Callback<St
             <>{ chart }</>
         </>
     }
+}
+
+/// The heading of a chart whose runs break a rule on purpose.
+fn rule_heading(text: Option<String>) -> Html {
+    html! { if let Some(text) = text { <p class="measure-rule" data-test="rule-off">{ text }</p> } }
+}
+
+/// Like [`rule_heading`], for repeats of the learner's run. `varied` is the setting that differs
+/// between them, whose values name themselves.
+fn own_rule_heading(session: &Session, varied: Option<&str>) -> Html {
+    let (params, mut link) = (&session.declared.params, session.link.run_inputs());
+    link.params.retain(|(name, _)| Some(name.as_str()) != varied);
+    rule_heading(broken_rules(params, &params.resolve(&link.params).0))
 }
 
 /// Calls `close`, if there is one, in place of the shortcut Escape.

@@ -1,8 +1,9 @@
 //! Runs every declared gain and price. Each complete pattern also has a file that says which
 //! effects to expect, and checks its pictures and needs. `meanings.rs` checks what counts as a
 //! gain, `on_screen.rs` that the card fits the learner's own run, and `promises.rs` that it keeps
-//! its word.
+//! its word. `risks.rs` and `charts.rs` check the figures of **All values** in every pattern.
 
+mod charts;
 mod failure_detector;
 mod federated_query;
 mod idempotency;
@@ -12,6 +13,7 @@ mod meanings;
 mod on_screen;
 mod promises;
 mod quorum;
+mod risks;
 mod sharding;
 mod state_machine_replication;
 mod two_phase_commit;

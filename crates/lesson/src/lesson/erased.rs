@@ -17,12 +17,12 @@ use super::telling::{AnyStory, Story};
 use crate::check::{AnyRunningCheck, Check};
 use crate::lesson::telling::link_params;
 use crate::link::Link;
-use crate::link::intervention::{AnyIntervention, CommandSpec, SearchSubstitute, split_time};
+use crate::link::intervention::{AnyIntervention, CommandSpec, SearchSubstitute};
 use crate::link::params::{Params, Values};
 use crate::live::{self, Button, DefaultPlay, FaultName, LiveEntryPoints, Setup};
 use crate::run::IncrementalRun;
 use crate::run::limits::EVENTS_MAX;
-use crate::run::recorder::{MEASURED_S, derive_with, initial_verdicts, start_recording};
+use crate::run::recorder::{derive_with, initial_verdicts, start_recording};
 use crate::run::trace::{Trace, Verdict};
 use crate::run::trial::TrialRunner;
 use sim::time::NodeId;
@@ -185,11 +185,11 @@ impl<L: Lesson> LessonAdapter<L> {
 
     /// Measures a live run. Without a time in `link`, the run goes on well beyond its last action.
     fn measure_live(&self, link: &Link) -> RunMeasurements {
-        let last = link.interventions.iter().filter_map(|text| Some(split_time(text)?.0)).max();
-        let end = last.unwrap_or_default().after(self.setup.span_of_screen_ms(MEASURED_S * 1_000));
-        let cursor_event = Some(live::shown_time(link).unwrap_or(end).exact().to_string());
-        let Trace { metrics, verdicts, end_reason: end, .. } =
-            self.run(&Link { cursor_event, ..link.clone() });
+        let link = match live::shown_time(link) {
+            Some(_) => link.clone(),
+            None => live::whole_run(&self.setup, link),
+        };
+        let Trace { metrics, verdicts, end_reason: end, .. } = self.run(&link);
         RunMeasurements { metrics, verdicts, end }
     }
 }

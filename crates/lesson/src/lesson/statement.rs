@@ -20,12 +20,16 @@ use crate::run::verdict::Verdict;
 #[derive(Copy, Clone, Debug, Default)]
 pub struct Statements {
     pub guarantees: &'static [GuaranteeStatement],
-    metrics: &'static [MetricStatement],
+    pub(super) metrics: &'static [MetricStatement],
+    pub(super) missing_reasons: &'static [MissingReason],
     /// The shared narrator's title for each fact, and a sentence that it adds, which may be empty.
     pub fact_phrases: &'static [Phrase],
     /// The ids of the adaptive story's parts that tell a crash.
     pub crash_part_ids: &'static [&'static str],
 }
+
+/// The reason why a finished run can lack some metrics, and their names.
+pub type MissingReason = (&'static str, &'static [&'static str]);
 
 /// The statements for the two outcomes of a guarantee: it was broken, or it was not.
 #[derive(Copy, Clone, Debug)]
@@ -149,7 +153,13 @@ impl Statements {
         guarantees: &'static [GuaranteeStatement],
         metrics: &'static [MetricStatement],
     ) -> Statements {
-        Statements { guarantees, metrics, fact_phrases: &[], crash_part_ids: &[] }
+        Statements {
+            guarantees,
+            metrics,
+            missing_reasons: &[],
+            fact_phrases: &[],
+            crash_part_ids: &[],
+        }
     }
 
     /// Returns the index of a guarantee in `guarantees`. A lower index means more important.
@@ -187,6 +197,11 @@ impl Statements {
     /// capitalized.
     pub fn violation_headline(&self, verdict: &Verdict) -> String {
         capitalize(&self.violation_text(verdict.name, verdict.title))
+    }
+
+    /// Returns the reason why a finished run has no value for `metric`, if the pattern names one.
+    pub fn missing_reason(&self, metric: &str) -> Option<&'static str> {
+        Some(self.missing_reasons.iter().find(|(_, metrics)| metrics.contains(&metric))?.0)
     }
 
     pub fn metric_statement(&self, metric: &str) -> Option<&'static MetricStatement> {

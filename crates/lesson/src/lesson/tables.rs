@@ -1,6 +1,6 @@
 //! [`Tables`]: a pattern's constant lists and texts, which load with its code.
 
-use super::statement::{MetricStatement, Statements};
+use super::statement::{MetricStatement, MissingReason, Statements};
 use super::{
     AlternateAnswer, Check, Experiment, Guarantees, Phrase, Phrases, StudyDefaults, Sweep,
 };
@@ -94,10 +94,14 @@ impl Tables {
 
     /// Adds the sentences that state the values of metrics.
     pub const fn quantities(mut self, quantities: &'static [MetricStatement]) -> Tables {
-        let Statements { fact_phrases, crash_part_ids, .. } = self.statements;
-        self.statements = Statements::new(self.statements.guarantees, quantities);
-        self.statements.crash_part_ids = crash_part_ids;
-        self.facts(fact_phrases)
+        self.statements.metrics = quantities;
+        self
+    }
+
+    /// Adds the reasons that **Measure** gives for a metric without a value.
+    pub const fn missing_reasons(mut self, reasons: &'static [MissingReason]) -> Tables {
+        self.statements.missing_reasons = reasons;
+        self
     }
 
     /// Adds the shared narrator's wording for flagged notes. Each phrase has a fact, a title, and

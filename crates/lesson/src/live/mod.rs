@@ -35,6 +35,7 @@ pub use wording::duration;
 pub(crate) use wording::{repair_title, title};
 
 use crate::link::Link;
+use crate::link::intervention::split_time;
 use sim::time::{Time, parse_us};
 
 /// The name and the value of the link's part that selects a live run.
@@ -52,6 +53,21 @@ pub fn is_live(link: &Link) -> bool {
 pub fn opening_link(pattern: &str, query: &str) -> Link {
     Link::parse(&format!("{pattern}?{query}"))
         .with_param(LIVE_MODE_PARAM.0, Some(LIVE_MODE_PARAM.1))
+}
+
+/// Returns the inputs of the run of `link`, as **Measure** repeats it. A live run has no end, so it
+/// gets one: two minutes on the screen after its last action, or a multiple of that if the link
+/// shows a later time.
+pub fn whole_run(setup: &Setup, link: &Link) -> Link {
+    const STRETCH_MS: u64 = 120_000;
+    if !is_live(link) {
+        return link.run_inputs();
+    }
+    let times = link.interventions.iter().filter_map(|text| Some(split_time(text)?.0));
+    let (last, stretch) = (times.max().unwrap_or_default(), setup.span_of_screen_ms(STRETCH_MS).0);
+    let shown = shown_time(link).map_or(0, |time| time.0.saturating_sub(last.0));
+    let end = Time(last.0 + stretch * shown.div_ceil(stretch).max(1));
+    Link { cursor_event: Some(end.exact().to_string()), ..link.run_inputs() }
 }
 
 /// Returns the time that a live link shows, if its `at` is a time.

@@ -17,7 +17,10 @@
 mod table;
 mod tally;
 
+use crate::wording::missing_reason;
+use lesson::kit::words::english_list;
 use lesson::link::Link;
+use lesson::live::whole_run;
 use lesson::run::SampleSummary;
 use lesson::statement::violation_text_by_title;
 use lesson::{
@@ -133,10 +136,24 @@ impl Survey {
             }
             None => (None, vec![String::new()]),
         };
-        let link = link.run_inputs();
+        let link = whole_run(&lesson.play_setup(), link);
         let rows = texts.into_iter().map(|text| SurveyRow::new(&params, &link, varied_param, text));
         let curves = vec![SurveyCurve { name: "", link: link.clone(), rows: rows.collect() }];
         Survey { link, varied_param, runs_per_row: runs.clamp(1, RUNS_MAX), curves }
+    }
+
+    /// Gives each row the run that `link_for` returns for the varied parameter and the row's value.
+    pub fn with_row_links(
+        mut self,
+        link_for: impl Fn(&'static str, &str) -> Option<Link>,
+    ) -> Survey {
+        let Some(varied) = self.varied_param else { return self };
+        for row in self.curves.iter_mut().flat_map(|line| &mut line.rows) {
+            if let Some(link) = link_for(varied.name, &row.value) {
+                row.link = Link { cursor_event: row.link.cursor_event.take(), ..link.run_inputs() };
+            }
+        }
+        self
     }
 
     /// Creates the survey for a sweep that `lesson` declares.
@@ -233,6 +250,25 @@ impl Survey {
         }
         sort_by_key(&mut all, |finding| u32::MAX - finding.count);
         all
+    }
+
+    /// Returns a sentence about the runs that have no value for `metric`, which its means leave
+    /// out. Returns `None` if every run has one.
+    pub fn missing_note(&self, lesson: &dyn AnyLesson, metric: &str) -> Option<String> {
+        let mut all: Vec<String> = Vec::new();
+        for (line, row) in
+            self.curves.iter().flat_map(|it| it.rows.iter().map(move |row| (it, row)))
+        {
+            let measured = row.samples.get(metric).map_or(0, |it| it.figures.len() as u32);
+            let (missing, runs) = (row.completed_runs - measured, row.completed_runs);
+            let value = self.varied_param.map(|it| format!(" with {} = {}", it.label, row.value));
+            let series = (!line.name.is_empty()).then(|| format!(" ({})", line.name));
+            let place: String = value.into_iter().chain(series).collect();
+            all.extend((missing > 0).then(|| format!("{missing} of {runs}{place}")));
+        }
+        let reason = missing_reason(&lesson.tables().statements, metric);
+        (!all.is_empty())
+            .then(|| format!("Runs in which {reason} have no figure: {}.", english_list(&all)))
     }
 
     /// Returns the fraction of runs completed, from 0 to 1.

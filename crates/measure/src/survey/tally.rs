@@ -3,7 +3,7 @@
 //! batch may arrive twice.
 
 use super::{MetricSamples, SurveyRow};
-use lesson::kit::trade_offs::FigureSource;
+use lesson::kit::trade_offs::{FigureSource, Spread};
 use lesson::link::Link;
 use lesson::run::trace::VerdictStatus;
 use lesson::{AnyLesson, RunMeasurements, TheoreticalMean};
@@ -67,7 +67,7 @@ impl SeedBatchResults {
     /// [`SeedBatchResults::metric_key`].
     pub fn of_figures(
         lesson: &dyn AnyLesson,
-        link: &Link,
+        (link, spread): (&Link, Spread),
         sources: &[FigureSource],
         (first, last): (u32, u32),
         mut has_time: impl FnMut() -> bool,
@@ -82,14 +82,23 @@ impl SeedBatchResults {
             }
             has_time()
         };
+        let measured = |source: &FigureSource, run: &RunMeasurements| {
+            let value = source.measured(&run.metrics, &run.verdicts);
+            value.filter(|_| !source.is_unjudged(&run.verdicts))
+        };
         if sources.iter().any(FigureSource::needs_trace) {
             let _ = (first..=last).all(|seed| {
-                let trace = lesson.run(&seeded(link, seed));
-                add(seed, &|source| source.read(&trace))
+                let trace = lesson.run(&spread.run(link, seed));
+                add(seed, &|it| it.read(&trace).filter(|_| !it.is_unjudged(&trace.verdicts)))
+            });
+        } else if spread.moves_anything() {
+            let _ = (first..=last).all(|seed| {
+                let run = lesson.measure(&spread.run(link, seed));
+                add(seed, &|source| measured(source, &run))
             });
         } else {
             lesson.measure_each(link, (first, last), &mut |seed, run| {
-                add(seed, &|source| source.measured(&run.metrics, &run.verdicts))
+                add(seed, &|source| measured(source, &run))
             });
         }
         tally

@@ -21,12 +21,14 @@ mod table;
 mod values;
 
 use lesson::link::Link;
+use lesson::live::whole_run;
 use lesson::run::trace::InterventionSource;
 use lesson::statement::violation_text_by_title;
 use lesson::{AnyLesson, Group, Kind, Param, Params, Tone, Value, Values};
 use serde::{Deserialize, Serialize};
 use sim::sorted::sort_by_key;
 
+use outcome::Fact;
 pub use outcome::Outcome;
 
 /// The runs of one link under several values of a parameter.
@@ -34,6 +36,8 @@ pub use outcome::Outcome;
 pub struct VariantComparison {
     /// The link of the current run, without its view state.
     pub link: Link,
+    /// The time at which the runs of free play end, as in a link.
+    end: Option<String>,
     /// The parameter's name in links.
     pub param_name: &'static str,
     /// The parameter's label in the settings form.
@@ -54,10 +58,22 @@ pub struct Variant {
     /// The link of the run with this value.
     pub link: Link,
     amount: Value,
-    /// Descriptions of the other parameters whose effective values change because of this value.
+    /// Descriptions of the other parameters and the interventions that change with this value.
     dependent_changes: Vec<String>,
     outcome: Option<Outcome>,
 }
+
+/// The run that the learner gets by choosing a value.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Rerun {
+    pub link: Link,
+    /// Descriptions of the interventions that come or go with the value.
+    pub remarks: Vec<String>,
+}
+
+/// Returns the run with a value of the compared parameter, or with its default for `None`. Without
+/// a result, only that parameter changes.
+pub type RerunFn<'r> = &'r dyn Fn(Option<&str>) -> Option<Rerun>;
 
 /// The category of a line (a row of the comparison table), in display order.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize)]
@@ -83,6 +99,8 @@ pub struct Cell {
     pub tone: Tone,
     /// The event at which a guarantee was broken or reached, if the cell reports that.
     pub event: Option<u32>,
+    /// That event as a link's `at`, which in free play is a time.
+    pub moment: Option<String>,
 }
 
 /// One line of the comparison.
@@ -96,35 +114,43 @@ pub struct ComparisonLine {
     pub cells: Vec<Option<Cell>>,
     /// Whether the finished runs differ in this line.
     pub differs: bool,
+    /// The reason why a run has no figure or no verdict in this line.
+    pub missing_reason: Option<String>,
 }
 
 impl VariantComparison {
     /// Plans a run for each value of `name`, with the seed of `link`. Returns `None` if there is no
     /// such parameter, or it has only one value.
     pub fn new(lesson: &dyn AnyLesson, link: &Link, name: &str) -> Option<VariantComparison> {
-        let params = lesson.params();
-        let param = params.get(name)?;
-        let values = values::values_to_compare(param, &params.resolve(&link.params).0);
-        (values.len() > 1).then(|| VariantComparison::with_values(&params, link, param, values))
+        VariantComparison::following(None, lesson, link, name, &|_| None)
     }
 
-    /// Returns the comparison of the same parameter for a new current run, `link`. Keeps the
-    /// columns if the value in `link` is one of them, and reuses finished runs.
-    pub fn for_new_run(&self, lesson: &dyn AnyLesson, link: &Link) -> Option<VariantComparison> {
+    /// Like [`new`](Self::new), with the runs that `rerun` returns. Keeps the columns of an
+    /// `earlier` comparison if the value in `link` is one of them, and reuses its finished runs.
+    pub fn following(
+        earlier: Option<&VariantComparison>,
+        lesson: &dyn AnyLesson,
+        link: &Link,
+        name: &str,
+        rerun: RerunFn<'_>,
+    ) -> Option<VariantComparison> {
         let params = lesson.params();
-        let param = params.get(self.param_name)?;
-        let values: Vec<Value> = self.all.iter().map(|variant| variant.amount).collect();
-        let present = params.resolve(&link.params).0.get(self.param_name);
-        let mut next = if values.contains(&present) {
-            VariantComparison::with_values(&params, link, param, values)
-        } else {
-            VariantComparison::new(lesson, link, self.param_name)?
-        };
-        for variant in &mut next.all {
-            let known = self.all.iter().find(|old| old.link.same_run(&variant.link));
-            variant.outcome = known.and_then(|old| old.outcome.clone());
+        let (param, present) = (params.get(name)?, params.resolve(&link.params).0);
+        let earlier = earlier.filter(|it| it.param_name == name);
+        let known = earlier.map_or(&[][..], |it| &it.all);
+        let mut values: Vec<Value> = known.iter().map(|variant| variant.amount).collect();
+        if !values.contains(&present.get(name)) {
+            values = values::values_to_compare(param, &present);
         }
-        Some(next)
+        let link = whole_run(&lesson.play_setup(), link);
+        let mut next = VariantComparison::with_values(&params, &link, param, values, rerun);
+        if earlier.is_some_and(|it| it.end == next.end) {
+            for variant in &mut next.all {
+                let old = known.iter().find(|old| old.link.same_run_in_any_order(&variant.link));
+                variant.outcome = old.and_then(|old| old.outcome.clone());
+            }
+        }
+        (next.all.len() > 1).then_some(next)
     }
 
     fn with_values(
@@ -132,8 +158,9 @@ impl VariantComparison {
         link: &Link,
         param: &Param,
         values: Vec<Value>,
+        rerun: RerunFn<'_>,
     ) -> VariantComparison {
-        let (link, param_name) = (link.run_inputs(), param.name);
+        let (end, link, param_name) = (link.cursor_event.clone(), link.run_inputs(), param.name);
         let (present, complaints) = params.resolve(&link.params);
         let default =
             params.resolve(&link.clone().with_param(param_name, None).params).0.get(param_name);
@@ -141,8 +168,11 @@ impl VariantComparison {
             let is_current = amount == present.get(param_name);
             let value = param.text(amount);
             let typed = (amount != default).then_some(value.as_str());
-            let link =
-                if is_current { link.clone() } else { link.clone().with_param(param_name, typed) };
+            let Rerun { link: other, remarks } = rerun(typed).unwrap_or_else(|| Rerun {
+                link: link.clone().with_param(param_name, typed),
+                remarks: Vec::new(),
+            });
+            let link = if is_current { link.clone() } else { other.run_inputs() };
             let (values, new) = params.resolve(&link.params);
             let others = params.iter().filter(|other| other.name != param_name);
             let changed = others.filter(|other| values.get(other.name) != present.get(other.name));
@@ -153,19 +183,18 @@ impl VariantComparison {
                 let why = why.filter(|why| !complaints.contains(why));
                 why.map_or_else(now, ToString::to_string)
             });
-            let dependent_changes = dependent_changes.collect();
+            let dependent_changes = dependent_changes.chain(remarks).collect();
             let about = choice_description(param, &value);
             Variant { value, about, is_current, link, amount, dependent_changes, outcome: None }
         };
         let all = values.into_iter().map(variant).collect();
-        VariantComparison { link, param_name, param_label: param.label, all }
+        VariantComparison { link, end, param_name, param_label: param.label, all }
     }
 
     /// Simulates one more variant, starting with the current value. Returns false if none is left.
     pub fn advance(&mut self, lesson: &dyn AnyLesson) -> bool {
-        let pending = self.all.iter_mut().filter(|variant| variant.outcome.is_none());
-        let Some(next) = pending.min_by_key(|variant| !variant.is_current) else { return false };
-        next.outcome = Some(Outcome::of(&next.link, &lesson.run(&next.link)));
+        let Some((at, link)) = self.pending_runs().into_iter().next() else { return false };
+        self.set_outcome(at, Outcome::of(&link, &lesson.run(&link)));
         true
     }
 
@@ -173,7 +202,8 @@ impl VariantComparison {
     /// current value.
     pub fn pending_runs(&self) -> Vec<(usize, Link)> {
         let open = self.all.iter().enumerate().filter(|(_, variant)| !variant.is_finished());
-        let mut open: Vec<_> = open.map(|(at, it)| (at, it.link.clone())).collect();
+        let whole = |it: &Variant| Link { cursor_event: self.end.clone(), ..it.link.clone() };
+        let mut open: Vec<_> = open.map(|(at, it)| (at, whole(it))).collect();
         sort_by_key(&mut open, |(at, _)| !self.all[*at].is_current);
         open
     }
@@ -214,8 +244,18 @@ impl VariantComparison {
         declared.or(choice.or(own().next()).map(|param| param.name))
     }
 
-    /// Returns the comparison of the finished runs, with the lines that differ first.
+    /// Returns the comparison of the finished runs, with the lines that differ first. It has a
+    /// learner's words and rounded figures.
     pub fn lines(&self) -> Vec<ComparisonLine> {
+        self.lines_with(|fact| Cell { text: fact.plain_text.clone(), ..fact.cell.clone() })
+    }
+
+    /// Like [`lines`](Self::lines), with the checker's words and exact figures.
+    fn exact_lines(&self) -> Vec<ComparisonLine> {
+        self.lines_with(|fact| fact.cell.clone())
+    }
+
+    fn lines_with(&self, cell: fn(&Fact) -> Cell) -> Vec<ComparisonLine> {
         let mut keys: Vec<&(ComparisonCategory, String)> = Vec::new();
         let facts = self.all.iter().filter_map(|variant| variant.outcome.as_ref());
         for fact in facts.flat_map(|outcome| &outcome.facts) {
@@ -224,7 +264,8 @@ impl VariantComparison {
             }
         }
         sort_by_key(&mut keys, |(topic, _)| *topic);
-        let mut lines: Vec<ComparisonLine> = keys.into_iter().map(|key| self.line(key)).collect();
+        let mut lines: Vec<ComparisonLine> =
+            keys.into_iter().map(|key| self.line(key, cell)).collect();
         sort_by_key(&mut lines, |line| !line.differs);
         lines
     }
@@ -259,14 +300,15 @@ impl VariantComparison {
         some
     }
 
-    fn line(&self, key: &(ComparisonCategory, String)) -> ComparisonLine {
-        let cells: Vec<Option<Cell>> = self.all.iter().map(|one| one.cell(key)).collect();
+    fn line(&self, key: &(ComparisonCategory, String), cell: fn(&Fact) -> Cell) -> ComparisonLine {
+        let cells: Vec<Option<Cell>> = self.all.iter().map(|one| one.fact(key).map(cell)).collect();
         let texts = self.all.iter().zip(&cells).filter(|(variant, _)| variant.is_finished());
         let mut texts = texts.map(|(_, cell)| cell.as_ref().map(|cell| &cell.text));
         let first = texts.next();
         let differs = texts.any(|text| Some(text) != first);
         let (topic, label) = (key.0, key.1.clone());
-        ComparisonLine { topic, label, cells, differs }
+        let missing_reason = self.all.iter().find_map(|it| it.fact(key)?.missing_reason.clone());
+        ComparisonLine { topic, label, cells, differs, missing_reason }
     }
 
     /// Returns the index of the variant that has the current value.
@@ -299,9 +341,8 @@ impl Variant {
         self.outcome.is_some()
     }
 
-    fn cell(&self, key: &(ComparisonCategory, String)) -> Option<Cell> {
-        let facts = &self.outcome.as_ref()?.facts;
-        facts.iter().find(|fact| fact.about == *key).map(|fact| fact.cell.clone())
+    fn fact(&self, key: &(ComparisonCategory, String)) -> Option<&Fact> {
+        self.outcome.as_ref()?.facts.iter().find(|fact| fact.about == *key)
     }
 }
 

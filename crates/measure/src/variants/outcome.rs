@@ -3,6 +3,7 @@
 //! explains why an intervention had no effect.
 
 use super::{Cell, ComparisonCategory};
+use crate::wording::{MISSING, format_significant, missing_reason};
 use export::json::end_word;
 use lesson::link::Link;
 use lesson::link::intervention::{self, AnyIntervention};
@@ -25,45 +26,53 @@ pub struct Outcome {
 pub(super) struct Fact {
     pub(super) about: (ComparisonCategory, String),
     pub(super) cell: Cell,
+    /// The cell's text for a learner.
+    pub(super) plain_text: String,
+    pub(super) missing_reason: Option<String>,
+}
+
+impl Fact {
+    fn new(topic: ComparisonCategory, label: &str, text: String, tone: Tone) -> Fact {
+        let cell = Cell { text: text.clone(), tone, event: None, moment: None };
+        Fact { about: (topic, label.to_string()), cell, plain_text: text, missing_reason: None }
+    }
+
+    /// `reason` says why a run can lack the figure.
+    fn figure(topic: ComparisonCategory, label: &str, value: Option<f64>, reason: &str) -> Fact {
+        Fact {
+            plain_text: value.map_or(MISSING.to_string(), format_significant),
+            missing_reason: value.is_none().then(|| reason.to_string()),
+            ..Fact::new(topic, label, format_number(value), Tone::Plain)
+        }
+    }
 }
 
 impl Outcome {
     /// Extracts the outcome from `trace`, the run of `link`.
     pub fn of(link: &Link, trace: &Trace) -> Outcome {
-        let plain = |text: String| Cell { text, tone: Tone::Plain, event: None };
-        let fact = |topic, label: &str, cell| Fact { about: (topic, label.to_string()), cell };
-        let verdicts = trace.verdicts.iter();
-        let mut facts: Vec<Fact> = verdicts
-            .map(|it| fact(ComparisonCategory::Guarantee, it.title, verdict_cell(it)))
-            .collect();
-        let metrics = trace.metrics.iter();
-        facts.extend(
-            metrics.map(|it| {
-                fact(ComparisonCategory::Figure, it.label, plain(format_number(it.value)))
-            }),
-        );
-        let costs = trace.costs.figures().into_iter();
-        facts
-            .extend(costs.map(|(label, it)| {
-                fact(ComparisonCategory::Cost, label, plain(format_number(it)))
-            }));
+        let mut facts: Vec<Fact> = trace.verdicts.iter().map(|it| verdict(trace, it)).collect();
+        facts.extend(trace.metrics.iter().map(|it| {
+            let reason = missing_reason(&trace.plain_statements(), it.name);
+            Fact::figure(ComparisonCategory::Figure, it.label, it.value, reason)
+        }));
+        facts.extend(trace.costs.figures().map(|(label, value)| {
+            Fact::figure(ComparisonCategory::Cost, label, value, "no operation was completed")
+        }));
         let nodes = (0..).map(NodeId).zip(&trace.cast);
         facts.extend(nodes.filter_map(|(node, info)| {
-            let label = format!("{} at the end", info.name);
-            Some(fact(ComparisonCategory::Node, &label, final_state(trace, node)?))
+            let (label, (text, tone)) =
+                (format!("{} at the end", info.name), final_state(trace, node)?);
+            Some(Fact::new(ComparisonCategory::Node, &label, text, tone))
         }));
         let lasts_ms = trace.record(trace.last()).time.0 as f64 / 1_000.0;
-        facts.push(fact(ComparisonCategory::End, "events", plain(trace.last().to_string())));
-        facts.push(fact(
-            ComparisonCategory::End,
-            "lasts, ms",
-            plain(format_number(Some(lasts_ms))),
-        ));
-        facts.push(fact(
-            ComparisonCategory::End,
-            "ends",
-            plain(end_word(trace.end_reason).to_string()),
-        ));
+        let end = [
+            ("events", trace.last().to_string()),
+            ("lasts, ms", format_number(Some(lasts_ms))),
+            ("ends", end_word(trace.end_reason).to_string()),
+        ];
+        facts.extend(
+            end.map(|(label, it)| Fact::new(ComparisonCategory::End, label, it, Tone::Plain)),
+        );
         let unused = trace.interventions.iter().filter_map(|intervention| {
             Some((intervention.source, unused(link, trace, intervention)?))
         });
@@ -79,24 +88,36 @@ impl Outcome {
     }
 }
 
-/// Returns the cell for a guarantee's final verdict. Adds "not guaranteed" if the pattern does not
-/// promise that guarantee for this run.
-fn verdict_cell(verdict: &Verdict) -> Cell {
-    let (word, tone, event) = match &verdict.status {
-        VerdictStatus::Held => ("holds", Tone::Good, None),
-        VerdictStatus::Broken(event, _) => ("broken", Tone::Bad, Some(*event)),
-        VerdictStatus::Reached(event) => ("reached", Tone::Good, Some(*event)),
-        VerdictStatus::NeverReached => ("not reached", Tone::Plain, None),
-        VerdictStatus::Unjudged(_) => ("not judged", Tone::Plain, None),
+/// Returns a guarantee's final verdict. The checker's words add "not guaranteed" if the pattern does
+/// not promise it for this run. A learner's words say whether its title is true.
+fn verdict(trace: &Trace, verdict: &Verdict) -> Fact {
+    let is_promised = verdict.promised.is_ok();
+    let (word, plain, tone, event) = match &verdict.status {
+        VerdictStatus::Held if is_promised => ("holds", "yes", Tone::Good, None),
+        VerdictStatus::Held => ("holds", "yes, this time", Tone::Good, None),
+        VerdictStatus::Broken(event, _) => ("broken", "no", Tone::Bad, Some(*event)),
+        VerdictStatus::Reached(event) => ("reached", "yes", Tone::Good, Some(*event)),
+        VerdictStatus::NeverReached => ("not reached", "not this time", Tone::Plain, None),
+        VerdictStatus::Unjudged(_) => ("not judged", MISSING, Tone::Plain, None),
     };
-    let promised = if verdict.promised.is_ok() { "" } else { ", not guaranteed" };
-    Cell { text: format!("{word}{promised}"), tone, event }
+    let text = if is_promised { word.to_string() } else { format!("{word}, not guaranteed") };
+    let moment = event.map(|event| match trace.live() {
+        Some(_) => trace.record(event).time.exact().to_string(),
+        None => event.to_string(),
+    });
+    let is_unjudged = matches!(verdict.status, VerdictStatus::Unjudged(_));
+    Fact {
+        about: (ComparisonCategory::Guarantee, verdict.title.to_string()),
+        cell: Cell { text, tone, event, moment },
+        plain_text: plain.to_string(),
+        missing_reason: is_unjudged.then(|| "the run does not tell".to_string()),
+    }
 }
 
-/// Returns the cell for a node's final state, or `None` if there is nothing to show. The cell shows
+/// Returns the text for a node's final state, or `None` if there is nothing to show. The text has
 /// the badge of the node's card, or the card's summary line if there is no badge. If the state is
 /// bad, it shows both. It also says if the node is down or paused.
-fn final_state(trace: &Trace, node: NodeId) -> Option<Cell> {
+fn final_state(trace: &Trace, node: NodeId) -> Option<(String, Tone)> {
     let stage = trace.state_queries();
     let card = &stage.card(trace.last(), node);
     let word = if card.badge.is_empty() { &card.line } else { &card.badge };
@@ -109,7 +130,7 @@ fn final_state(trace: &Trace, node: NodeId) -> Option<Cell> {
     let words: Vec<&str> =
         [word.as_str(), more, status].into_iter().filter(|it| !it.is_empty()).collect();
     let tone = if status.is_empty() { card.badge_tone } else { Tone::Warn };
-    (!words.is_empty()).then(|| Cell { text: words.join(", "), tone, event: None })
+    (!words.is_empty()).then(|| (words.join(", "), tone))
 }
 
 /// Explains why an intervention had no effect. Returns `None` if it had one, or was skipped on

@@ -10,7 +10,7 @@ const LABEL_WIDTH: usize = 32;
 /// A table with one column for each value of the compared setting. A star marks the current value.
 impl fmt::Display for VariantComparison {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (lines, all) = (self.lines(), &self.all);
+        let (lines, all) = (self.exact_lines(), &self.all);
         let heads: Vec<String> = all
             .iter()
             .map(|one| if one.is_current { format!("{}*", one.value) } else { one.value.clone() })

@@ -17,6 +17,14 @@ fn compared(query: &str, name: &str) -> VariantComparison {
     variants
 }
 
+fn following(
+    lesson: &dyn AnyLesson,
+    earlier: &VariantComparison,
+    link: &Link,
+) -> Option<VariantComparison> {
+    VariantComparison::following(Some(earlier), lesson, link, earlier.param_name, &|_| None)
+}
+
 /// Lists the values of the setting `name` that get a column, with the current value in brackets.
 fn values(query: &str, name: &str) -> String {
     let (catalog, link) = (catalog(), Link::parse(query));
@@ -87,7 +95,9 @@ fn every_column_is_the_run_of_its_link() {
 
 #[test]
 fn the_text_table_names_the_event_only_for_a_broken_guarantee() {
-    let text = |tone| table::text(Some(&Cell { text: "verdict".into(), tone, event: Some(7) }));
+    let text = |tone| {
+        table::text(Some(&Cell { text: "verdict".into(), tone, event: Some(7), moment: None }))
+    };
     assert_eq!([Tone::Bad, Tone::Good].map(text), ["verdict at 7", "verdict"]);
 }
 
@@ -148,7 +158,7 @@ fn switching_columns_reuses_the_runs() {
     let (catalog, first) = (catalog(), compared("quorum", "delay"));
     let lesson = catalog.get("quorum").expect("it");
     let there = first.all[3].link.clone();
-    let mut second = first.for_new_run(lesson, &there).expect("the same parameter");
+    let mut second = following(lesson, &first, &there).expect("the same parameter");
     assert!(!second.advance(lesson), "everything is known already");
     assert_eq!(second.current_index(), Some(3));
     let values =
@@ -157,7 +167,7 @@ fn switching_columns_reuses_the_runs() {
     assert_eq!(first.lines(), second.lines());
     assert!(second.remarks(&second.all[2]) != first.remarks(&first.all[2]), "the timeout follows");
     let other =
-        first.for_new_run(lesson, &Link::parse("quorum?seed=2")).expect("the same parameter");
+        following(lesson, &first, &Link::parse("quorum?seed=2")).expect("the same parameter");
     assert_eq!(other.finished_count(), 0, "another seed is another experiment");
 }
 

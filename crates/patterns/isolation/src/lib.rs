@@ -37,6 +37,7 @@ const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)
     .facts(engine::note::FACTS)
     .quantities(checks::measures::QUANTITIES)
+    .missing_reasons(checks::measures::MISSING_REASONS)
     .study(activities::experiments::STUDY)
     .exercises(include_str!("activities/exercises.txt"))
     .part_lines(text::pseudocode::PART_LINES);

@@ -36,6 +36,7 @@ const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .checks(checks::model_checks::CHECKS)
     .facts(engine::note::FACTS)
     .quantities(checks::measures::QUANTITIES)
+    .missing_reasons(checks::measures::MISSING_REASONS)
     .study(activities::experiments::STUDY)
     .exercises(include_str!("activities/exercises.txt"));
 

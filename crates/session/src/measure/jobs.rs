@@ -14,7 +14,7 @@ use course::catalog::Catalog;
 use course::exercise::proof;
 use course::exercise::solver::Solver;
 use fault_search::{Search, SearchProgress};
-use lesson::kit::trade_offs::FigureSource;
+use lesson::kit::trade_offs::{FigureSource, Spread};
 use lesson::link::Link;
 use lesson::run::{IncrementalRun, Trace};
 use lesson::{AnyLesson, AnyRunningCheck, CheckProgress};
@@ -50,7 +50,7 @@ pub enum Request {
     /// the guarantees and the number of runs, as in `Search::new`.
     Break(Link, Vec<String>, u32),
     /// Like `Measure`, but for these figures only.
-    Figures(Link, Vec<FigureSource>, (u32, u32)),
+    Figures(Link, Spread, Vec<FigureSource>, (u32, u32)),
     /// Do a part of the test of a challenge's solution.
     Test(Task),
 }
@@ -150,8 +150,8 @@ impl Request {
             Request::Break(link, guarantees, runs) => {
                 Box::new(Search::new(lesson, &link, &guarantees, runs))
             }
-            Request::Figures(link, figures, seeds) => {
-                Box::new(MeasureJob { lesson, link, figures: Some(figures), seeds })
+            Request::Figures(link, spread, figures, seeds) => {
+                Box::new(MeasureJob { lesson, link, figures: Some((spread, figures)), seeds })
             }
             Request::Test(task) => Box::new(check::begin(&task)),
         })
@@ -225,16 +225,20 @@ struct MeasureJob {
     lesson: &'static dyn AnyLesson,
     link: Link,
     /// The figures to read, or `None` for all metrics and guarantees.
-    figures: Option<Vec<FigureSource>>,
+    figures: Option<(Spread, Vec<FigureSource>)>,
     seeds: (u32, u32),
 }
 
 impl Job for MeasureJob {
     fn go(&mut self, has_time: &dyn Fn() -> bool) -> (Report, bool) {
         let tally = match &self.figures {
-            Some(all) => {
-                SeedBatchResults::of_figures(self.lesson, &self.link, all, self.seeds, has_time)
-            }
+            Some((spread, all)) => SeedBatchResults::of_figures(
+                self.lesson,
+                (&self.link, *spread),
+                all,
+                self.seeds,
+                has_time,
+            ),
             None => SeedBatchResults::of(self.lesson, &self.link, self.seeds, has_time),
         };
         self.seeds.0 = tally.seeds.1 + 1;

@@ -65,7 +65,7 @@ impl StoryView<'_> {
     }
 
     /// Returns the chapter whose script `old` has, and that script.
-    fn replaceable_script(
+    pub(crate) fn replaceable_script(
         self,
         lesson: &dyn AnyLesson,
         old: &Link,

@@ -129,11 +129,10 @@ impl TradeOffsView<'_> {
         let column = sheet.column(cell, column)?;
         let (failure, figure) = (column.failure_demo.as_ref()?, &column.figure);
         let failing = |link: Link| {
-            let link = link.with_param("seed", Some(&seed.to_string()));
             let trace = Rc::new(lesson.run(&link));
             figure.read(&trace).is_some_and(failure.is_failure).then_some((link, trace))
         };
-        let (link, trace) = sheet.cells[cell].links(column).into_iter().find_map(failing)?;
+        let (link, trace) = sheet.cells[cell].links(column, seed).into_iter().find_map(failing)?;
         let values = &params.resolve(&link.params).0;
         let outcome = (failure.outcome_fn)(&Played { trace: &trace, values, figure });
         let label = |(name, _): &(String, String)| named_value(lesson, params, name, values);

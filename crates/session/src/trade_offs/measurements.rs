@@ -1,11 +1,12 @@
 //! The results of the runs behind **All values**. Each link is a survey with one row, which holds
 //! only the figures that are drawn.
 
-use super::{Column, FigureSource, FigureUnit, Statistic};
+use super::{Column, FigureSource, FigureUnit, Spread, Statistic};
 use crate::measure::jobs::Request;
 use lesson::AnyLesson;
 use lesson::link::Link;
 use measure::survey::{SeedBatchResults, SurveyRow};
+use measure::wording::MISSING;
 use sim::sorted::sort_by_key;
 
 /// Number of links beyond which results that nothing shows are dropped.
@@ -13,17 +14,21 @@ const LINKS_MAX: usize = 1_000;
 /// The percentage of a probe's runs that is done after each round.
 const ROUND_PERCENTS: [u32; 4] = [2, 15, 55, 100];
 
+/// The text of a failure that is possible, but that no run had.
+pub(super) const RARE: &str = "rare";
+
 /// The runs of one link, with seeds from 1, and the figures to read from them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MeasurementPlan {
     pub runs: u32,
     pub link: Link,
+    spread: Spread,
     sources: Vec<FigureSource>,
 }
 
 impl MeasurementPlan {
     pub(super) fn new<'s>(
-        link: Link,
+        (link, spread): (Link, Spread),
         all: impl Iterator<Item = &'s FigureSource>,
         runs: u32,
     ) -> MeasurementPlan {
@@ -33,12 +38,12 @@ impl MeasurementPlan {
                 sources.push(source.clone());
             }
         }
-        MeasurementPlan { runs, link, sources }
+        MeasurementPlan { runs, link, spread, sources }
     }
 
     /// Returns the job that runs an inclusive range of seeds.
     pub fn survey_request(&self, seeds: (u32, u32)) -> Request {
-        Request::Figures(self.link.clone(), self.sources.clone(), seeds)
+        Request::Figures(self.link.clone(), self.spread, self.sources.clone(), seeds)
     }
 }
 
@@ -54,6 +59,18 @@ pub struct MeasuredFigure {
     pub is_final: bool,
     /// The lowest seed of a run that **Show one** can play.
     pub failing_seed: Option<u32>,
+    /// The share of the runs that lack the figure, and so are left out of it.
+    pub missing_share: f64,
+    /// Whether no run had the failure, although the settings [allow it](Column::is_possible).
+    pub is_rare: bool,
+}
+
+impl MeasuredFigure {
+    /// Returns the text for a cell of a grid.
+    pub fn short_text(&self) -> String {
+        let value = self.value.filter(|_| !self.is_rare);
+        value.map_or_else(|| self.text.clone(), |value| self.unit.short_text(Some(value)))
+    }
 }
 
 /// The results so far.
@@ -111,7 +128,13 @@ impl Measurements {
         for seeds in self.pending_seeds(probe, runs) {
             self.merge(
                 probe,
-                SeedBatchResults::of_figures(lesson, &probe.link, &probe.sources, seeds, || true),
+                SeedBatchResults::of_figures(
+                    lesson,
+                    (&probe.link, probe.spread),
+                    &probe.sources,
+                    seeds,
+                    || true,
+                ),
             );
         }
     }
@@ -142,9 +165,8 @@ impl Measurements {
             }
             Statistic::Share(is_met) => {
                 unit = FigureUnit::Share;
-                Some(
-                    values.iter().filter(|it| is_met(**it)).count() as f64 / f64::from(done.max(1)),
-                )
+                let met = values.iter().filter(|it| is_met(**it)).count();
+                (count > 0).then(|| met as f64 / count as f64)
             }
             Statistic::PassingStreak(is_met) => {
                 let met = |row: &SurveyRow| runs(row).iter().filter(|it| is_met(it.1)).count();
@@ -157,6 +179,17 @@ impl Measurements {
             all.find(|(_, value)| (failing_seed.is_failure)(*value)).map(|(seed, _)| seed)
         });
         let is_final = rows.iter().zip(probes).all(|(row, probe)| row.completed_runs >= probe.runs);
-        Some(MeasuredFigure { value, text: unit.text(value), unit, is_final, failing_seed })
+        let missing_share = match column.statistic {
+            // A run without the figure ends the streak, so it counts.
+            Statistic::PassingStreak(_) => 0.0,
+            _ => 1.0 - count as f64 / f64::from(done.max(1)),
+        };
+        let is_rare = column.is_possible && is_final && value == Some(0.0);
+        let text = match value {
+            None => MISSING.to_string(),
+            Some(_) if is_rare => RARE.to_string(),
+            Some(_) => unit.text(value),
+        };
+        Some(MeasuredFigure { value, text, unit, is_final, failing_seed, missing_share, is_rare })
     }
 }

@@ -1,7 +1,7 @@
 //! Runs what a pattern [declares](lesson::kit::trade_offs) about its settings. `claim.rs` finds the
 //! gain and the price of a change, `own_run.rs` its effect on the learner's run, and
 //! `demonstration.rs` the runs of **Show me**. `sheet.rs` lists the runs of **All values**, and
-//! `measurements.rs` holds their results.
+//! `measurements.rs` holds their results, whose gaps `notes.rs` explains.
 //! `staging.rs` says what a demonstration plays, `playback.rs` shows it, and `timeline.rs` marks
 //! it. `playhead.rs` moves through it, and `excerpt.rs` makes one from ordinary links.
 //!
@@ -12,6 +12,7 @@ mod claim;
 mod demonstration;
 mod excerpt;
 mod measurements;
+mod notes;
 mod own_run;
 mod playback;
 pub mod playhead;

@@ -7,8 +7,10 @@ use super::{
 use crate::settings::change::value_name;
 use lesson::kit::words::english_list;
 use lesson::link::Link;
+use lesson::statement::Statements;
 use lesson::{AnyLesson, Kind, Param, Params, Value, Values, setting_change};
 use measure::survey::values_to_try;
+use measure::wording::broken_rules;
 use sim::sorted::sort_by_key;
 use std::rc::Rc;
 
@@ -32,8 +34,10 @@ pub struct ChartCell {
 }
 
 impl ChartCell {
-    pub(super) fn links(&self, column: &Column) -> Vec<Link> {
-        column.queries.iter().map(|query| with_query(&self.link, query)).collect()
+    /// Returns the run with this seed for each query of `column`.
+    pub fn links(&self, column: &Column, seed: u32) -> Vec<Link> {
+        let run = |query: &String| column.spread.run(&with_query(&self.link, query), seed);
+        column.queries.iter().map(run).collect()
     }
 
     /// Returns the value of the setting `name` as a number. `None` for `off` and for an option.
@@ -84,6 +88,9 @@ pub struct SettingChart {
     pub assumption_controls: Vec<AssumptionControl>,
     /// The changed assumptions that this picture uses.
     pub changed_assumptions: ChangedAssumptions,
+    /// The heading that names the rules that all runs break on purpose.
+    pub broken_rules: Option<String>,
+    pub(super) statements: Statements,
 }
 
 impl SettingChart {
@@ -178,8 +185,13 @@ impl SettingChart {
             let cell = find(&values).filter(|_| is_shown);
             UseCaseOption { use_case: need.clone(), settings, label, cell, is_met }
         };
+        let broken_rules = broken_rules(&params, &around);
+        // A need's card makes a promise that only the whole algorithm keeps.
+        let needs = picture.use_cases.iter().filter(|_| broken_rules.is_none());
         Some(SettingChart {
-            use_case_options: picture.use_cases.iter().map(offer).collect(),
+            use_case_options: needs.map(offer).collect(),
+            broken_rules,
+            statements: lesson.tables().statements,
             assumption_controls: controls(
                 lesson,
                 &picture,
@@ -258,9 +270,11 @@ fn designs(params: &Params, own: &Values, link: &Link, wanted: &Link) -> [Link; 
 /// Returns a probe for each query of `column`, with the figures of all `columns` that share it.
 fn probes(link: &Link, columns: &[Column], column: &Column) -> Vec<MeasurementPlan> {
     let probe = |query: &String| {
-        let sharing = columns.iter().filter(|it| it.queries.contains(query));
+        let sharing =
+            columns.iter().filter(|it| it.queries.contains(query) && it.spread == column.spread);
         let runs = sharing.clone().map(|it| it.runs).max().unwrap_or(1);
-        MeasurementPlan::new(with_query(link, query), sharing.map(|it| &it.figure.source), runs)
+        let link = (with_query(link, query), column.spread);
+        MeasurementPlan::new(link, sharing.map(|it| &it.figure.source), runs)
     };
     column.queries.iter().map(probe).collect()
 }

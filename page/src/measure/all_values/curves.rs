@@ -5,6 +5,7 @@ use super::axes::{Area, Point, label_area, positions, text_width, ticks};
 use super::figures::{Figures, Shared, on_keys};
 use crate::browser::focus;
 use crate::widgets::size::use_size;
+use measure::wording::MISSING;
 use session::trade_offs::FigureUnit;
 use view::format_length;
 use web_sys::Element;
@@ -155,7 +156,7 @@ impl Layout<'_> {
     }
 
     /// Draws the ticks of a curve between `top` and `bottom`. Also returns the height of a figure.
-    /// A figure that is "never" has a row of its own above the scale.
+    /// A missing figure has a row of its own above the scale.
     fn scale(&self, column: usize, (top, bottom): Point) -> (Html, impl Fn(Option<f64>) -> f64) {
         let readings = || self.figures.column(column);
         let values: Vec<f64> = readings().filter_map(|reading| reading.value).collect();
@@ -173,15 +174,19 @@ impl Layout<'_> {
         ticks.retain(|_| !values.is_empty());
         let range = |(a, b): Point, it: &f64| (it.min(a), it.max(b));
         let (least, most) = ticks.iter().chain(&values).fold((0.0, step), range);
-        let has_never = readings().any(|reading| reading.is_final && reading.value.is_none());
-        let room = bottom - top - if has_never { 22.0 } else { 0.0 };
+        let has_missing = readings().any(|reading| reading.is_final && reading.value.is_none());
+        let room = bottom - top - if has_missing { 22.0 } else { 0.0 };
         let y = move |value: Option<f64>| {
             value.map_or(top, |value| bottom - room * (value - least) / (most - least))
         };
         let tick = |value: Option<f64>| {
             let (left, right) = (MARGINS_PX.0 - 10.0, self.width - 8.0);
             let class = if value == Some(0.0) { "zero" } else { "rule" };
-            let label = if value == Some(0.0) { "0".to_string() } else { unit.text(value) };
+            let label = match value {
+                None => MISSING.to_string(),
+                Some(0.0) => "0".to_string(),
+                Some(_) => unit.text(value),
+            };
             html! {
                 <>
                     { path(class, &[(left, y(value)), (right, y(value))]) }
@@ -189,7 +194,7 @@ impl Layout<'_> {
                 </>
             }
         };
-        (ticks.into_iter().map(Some).chain(has_never.then_some(None)).map(tick).collect(), y)
+        (ticks.into_iter().map(Some).chain(has_missing.then_some(None)).map(tick).collect(), y)
     }
 
     fn curve(&self, column: usize) -> Html {
@@ -203,10 +208,10 @@ impl Layout<'_> {
             Some((self.xs[cell], y(reading.value)))
         };
         let known: Vec<_> = (0..self.xs.len()).filter_map(|it| Some((it, point(it)?))).collect();
-        let is_never = |cell: usize| figures.value(cell, column).is_none();
-        // The line leaves out "never" and `off`, which are not on the scales.
+        let is_missing = |cell: usize| figures.value(cell, column).is_none();
+        // The line leaves out missing figures and `off`, which are not on the scales.
         let is_apart = |it: usize| {
-            is_never(it) || sheet.cells[it].numeric_value(sheet.setting_names[0]).is_none()
+            is_missing(it) || sheet.cells[it].numeric_value(sheet.setting_names[0]).is_none()
         };
         let lines = known.split(|it| is_apart(it.0)).filter(|line| line.len() > 1);
         let lines: Vec<Vec<Point>> = lines.map(|it| it.iter().map(|it| it.1).collect()).collect();
@@ -215,7 +220,7 @@ impl Layout<'_> {
             html! { <>{ path("area", &[&line[..], &ends].concat()) }{ path("trend", line) }</> }
         };
         let mark = |&(cell, at): &(usize, Point)| {
-            if is_never(cell) { text("never", at, "×") } else { dot("point", at, 3.0) }
+            if is_missing(cell) { text("missing", at, "×") } else { dot("point", at, 3.0) }
         };
         let marked = [sheet.current_cell, sheet.previous_cell].into_iter().flatten();
         let mut obstacles: Vec<(Area, u32)> = Vec::new();

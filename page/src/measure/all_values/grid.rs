@@ -156,7 +156,7 @@ impl Layout<'_> {
                     tabindex={if cell == figures.asked() { "0" } else { "-1" }} data-test="value"
                     data-cell={cell.to_string()} {onpointerenter}
                     onclick={move |_: MouseEvent| click.set(cell)}>
-                    <span>{ figures.written(cell, 0, |it| it.unit.short_text(it.value)) }</span>
+                    <span>{ figures.written(cell, 0, MeasuredFigure::short_text) }</span>
                     <small>{ for mark.map(|it| it.1) }</small>
                     <span class="marks-of-needs">{ figures.badges(cell) }</span>
                 </button>
@@ -234,7 +234,7 @@ impl Layout<'_> {
             let is_count = matches!(sheet.columns[column].statistic, Statistic::PassingStreak(_));
             let write = |it: &MeasuredFigure| match unit.zip(it.value) {
                 Some(((_, divisor), value)) => FigureUnit::Number.short_text(Some(value / divisor)),
-                None => it.unit.short_text(it.value),
+                None => it.short_text(),
             };
             let figure = |at: usize| {
                 let class = classes!(

@@ -11,7 +11,7 @@ mod rows;
 
 use super::chart::Entry;
 use super::kept::with_kept;
-use super::select_value;
+use super::{rule_heading, select_value};
 use crate::browser::{adopt_styles, focus, is_present};
 use crate::panel::Panel;
 use crate::widgets::field::Select;
@@ -94,6 +94,7 @@ fn Frame(FrameProps { entry, sheet, assume, send }: &FrameProps) -> Html {
         ("dot", "Click or drag to set it.", html! { <curves::Curves {figures} {label} /> })
     };
     let is_final = state == "final";
+    let notes = if is_final { with_results(|all| sheet.notes(all)) } else { Vec::new() };
     let progress = with_results(|all| all.progress(&probes));
     let assumes =
         format!("Assumes {} {}", sheet.picture.assumptions_text, runs(&probes, sheet, noun));
@@ -105,7 +106,11 @@ fn Frame(FrameProps { entry, sheet, assume, send }: &FrameProps) -> Html {
             </div>
             <section class="measure-chart values" data-test="all-values" data-state={state}
                 aria-label={entry.title()}>
+                { rule_heading(sheet.broken_rules.clone()) }
                 <div class="values-body" aria-busy={(!is_final).to_string()}>{ picture }</div>
+                if !notes.is_empty() {
+                    <p class="values-foot" data-test="figure-notes">{ notes.join(" ") }</p>
+                }
                 if sheet.assumption_controls.is_empty() {
                     <p class="values-foot" data-test="assumes">{ assumes }</p>
                 } else {

@@ -10,8 +10,10 @@ use crate::browser::href;
 use crate::widgets::size::use_size;
 use crate::widgets::svg::{number, overlaid, picture};
 use lesson::run::SampleSummary;
-use lesson::{AxisScale, MetricKind, Plot, format_rounded};
+use lesson::{AxisScale, MetricKind, Plot};
 use measure::survey::{Survey, SurveyCurve, SurveyRow};
+use measure::wording::{MISSING, format_significant};
+use patternscope::patterns::catalog;
 use std::rc::Rc;
 use view::chart::sweep::{Graph, GraphLine, graph, legend};
 use yew::prelude::*;
@@ -77,6 +79,10 @@ pub fn SurveyResults(Props { survey, plots, kind: survey_kind }: &Props) -> Html
     let mut cited: Vec<&str> = plots.iter().flat_map(sources).collect();
     cited.dedup();
     let source = |source: &&str| html! { <p class="hint">{ format!("Theory: {source}.") }</p> };
+    let missing_note = |plot: &Plot| {
+        let note = survey.missing_note(catalog().get(&survey.link.pattern)?, plot.metric)?;
+        Some(html! { <p class="hint" data-test="figure-notes">{ note }</p> })
+    };
     let tables = || all.iter().map(|(plot, stats)| table(survey, plot, stats));
     let framed = |(index, (plot, stats)): (usize, &(&Plot, Vec<Vec<RowStats>>))| {
         let node = if index == 0 { first.clone() } else { NodeRef::default() };
@@ -94,6 +100,7 @@ pub fn SurveyResults(Props { survey, plots, kind: survey_kind }: &Props) -> Html
             if varied {
                 <div class="plots">{ for all.iter().enumerate().map(framed) }</div>
             }
+            { for plots.iter().filter_map(missing_note) }
             { verdict(survey) }
             if *survey_kind == SurveyKind::Declared {
                 <details data-test="sweep-figures" {ontoggle}>
@@ -161,7 +168,7 @@ fn format_summary(summary: &SampleSummary, plot: &Plot) -> String {
         summary.confidence_interval.1,
         summary.margin(),
     ]
-    .map(format_rounded);
+    .map(format_significant);
     match plot.metric_kind {
         MetricKind::Amounts => format!("{mean} ± {margin}"),
         MetricKind::Indicators => format!("{mean} ({low}–{high})"),
@@ -176,13 +183,22 @@ fn table(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>]) -> Html {
     let theory = rows().any(|(row, _)| row.prediction_for(plot.metric).is_some());
     // With fewer than 1,000 samples, the 99.9th percentile is just the maximum.
     let enough = rows().all(|(_, summary)| summary.count >= 1_000);
-    let tail = if enough { "99.9 %" } else { "largest" };
+    let tail = if enough { "99.9th percentile" } else { "largest" };
     let named = survey.curves.iter().any(|line| !line.name.is_empty());
     let row = |(row, stats): (&SurveyRow, &RowStats)| {
-        let Some((stats, href)) = stats.clone() else { return html! {} };
         let value = if row.value.is_empty() { "mean" } else { &row.value };
+        let Some((stats, href)) = stats.clone() else {
+            return html! {
+                <tr>
+                    <th scope="row">{ value }</th>
+                    <td>{ if row.completed_runs > 0 { MISSING } else { "…" } }</td>
+                    if theory { <td></td> }
+                    <td></td>
+                </tr>
+            };
+        };
         let expected = row.prediction_for(plot.metric);
-        let expected = expected.map_or("–".to_string(), |theory| format_rounded(theory.mean));
+        let expected = expected.map_or("–".to_string(), |theory| format_significant(theory.mean));
         html! {
             <tr>
                 <th scope="row">
@@ -192,7 +208,7 @@ fn table(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>]) -> Html {
                 if theory {
                     <td>{ expected }</td>
                 }
-                <td>{ format_rounded(stats.p999) }</td>
+                <td>{ format_significant(stats.p999) }</td>
             </tr>
         }
     };

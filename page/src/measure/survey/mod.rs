@@ -7,6 +7,7 @@ mod form;
 mod violations;
 
 use super::kept::with_kept;
+use super::own_rule_heading;
 use crate::browser::href;
 use crate::widgets::progress_bar::ProgressBar;
 use crate::workers::{self, Job, Screen};
@@ -26,8 +27,8 @@ const RUNS: u32 = 400;
 /// Minimum interval between redraws while results arrive.
 const REDRAW_MS: f64 = 200.0;
 
-const IN_FREE_PLAY: &str = "Each run repeats your actions, including Traffic, and goes on for two \
-    more minutes. Its counts cover all requests, but the scoreboard’s rates cover the last 20.";
+const IN_FREE_PLAY: &str = "Each run repeats your actions, including Traffic, and goes on for at \
+    least two more minutes. Its counts cover all requests, but the scoreboard’s rates cover the last 20.";
 
 /// Give the component a key, so that another pattern or sweep starts afresh.
 #[derive(Properties, Clone, PartialEq)]
@@ -177,8 +178,14 @@ impl SurveyChart {
             return Survey::from_sweep(lesson, sweep);
         }
         let bare = self.link_without_story(session).filter(|_| self.state.without_story);
-        let link = bare.as_ref().unwrap_or(&self.state.link);
-        Survey::new(lesson, link, self.state.vary.as_deref(), RUNS)
+        let (settings, workload) = (session.settings(), session.declared.study.many_runs_query);
+        let link = bare.clone().unwrap_or_else(|| settings.measured_link());
+        Survey::new(lesson, &link, self.state.vary.as_deref(), RUNS).with_row_links(|name, text| {
+            let row = settings.survey_row(name, text)?;
+            let Some(bare) = &bare else { return Some(row) };
+            let row = Survey::workload_link(&row, workload).unwrap_or_else(|| bare.clone());
+            Some(row.with_param(name, Some(text)))
+        })
     }
 
     /// Adds results. Returns whether to redraw now.
@@ -264,6 +271,7 @@ impl SurveyChart {
                     { self.controls(ctx, "many-run") }
                 </div>
                 <div class="measure-chart survey" data-test="many">
+                    { own_rule_heading(session, self.state.vary.as_deref()) }
                     <p id="chart-hint">
                         { format!("Repeats this run with {RUNS} seeds, so that the random delays \
                                    and losses differ. ") }
@@ -289,15 +297,26 @@ impl SurveyChart {
     /// Says whether the survey measured the current run as it is, or without the story and the
     /// user's interventions.
     fn measured(&self, survey: &Survey, session: &Session) -> Html {
-        if survey.contains_run(&self.state.link) {
-            return html! { "Measured: this experiment as it is, with all that is done in it." };
+        if self.state.without_story && self.link_without_story(session).is_some() {
+            return html! {
+                <>
+                    { "Measured without the story and your interventions. " }
+                    <a href={href(&survey.link)}>{ "Open such a run" }</a>
+                </>
+            };
         }
-        let href = href(&survey.link);
-        html! {
-            <>
-                { "Measured without the story and without what is done by hand: " }
-                <a {href}>{ session.declared.study.many_runs_query }</a>{ "." }
-            </>
-        }
+        let is_slowed = !session.settings().story_delays(&session.link).is_empty();
+        let text = match (is_slowed, survey.varied_param) {
+            (false, _) => "Measured with the events of this run, including your interventions.",
+            (true, None) => {
+                "Measured with the events of this run, in which the story slows some messages on \
+                 purpose."
+            }
+            (true, Some(_)) => {
+                "Measured with the events of this run, but without the delays that the story adds \
+                 for some values."
+            }
+        };
+        html! { { text } }
     }
 }

@@ -58,6 +58,18 @@ fn measure_starts_with_rows_or_curves_that_the_keyboard_sets() {
 }
 
 #[test]
+fn a_chart_names_the_rule_that_is_off_and_explains_a_missing_figure() {
+    let page = Page::open("#/lease?off=step-down&tab=measure.values-deadline");
+    page.wait_for(FINAL);
+    page.wait_text("[data-test=all-values] [data-test=rule-off]", "step-down");
+    page.wait_text("[data-test=figure-notes]", "Safety margin");
+    assert_eq!(page.axe(), Vec::<String>::new());
+    panels::chart(&page, "seeds");
+    page.wait_text("[data-test=many] [data-test=rule-off]", "step-down");
+    page.assert_no_console_errors();
+}
+
+#[test]
 fn a_presentation_is_covered_until_escape_or_the_next_slide() {
     let page = Page::open("#/quorum?at=0");
     page.click("[data-test=present]");

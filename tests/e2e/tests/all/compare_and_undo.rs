@@ -54,7 +54,13 @@ fn the_values_of_a_setting_are_compared_and_one_is_opened() {
     panels::open(&page, "state");
     page.press(Key::End);
     page.click("[data-test=costs] > summary");
-    page.wait_text("[data-test=costs]", &first[3]);
+    let rounded: f64 = first[3].parse().expect("a figure");
+    let exact = page.exec(
+        "const rows = [...document.querySelectorAll('[data-test=costs] tr')];
+         const row = rows.find((row) => row.cells[0].textContent == 'Write latency, ms');
+         return Number(row.cells[1].textContent)",
+    );
+    assert!((exact.as_f64().expect("a figure") / rounded - 1.0).abs() < 0.005, "{exact} {rounded}");
     panels::open(&page, "measure");
     crate::undo(&page);
     page.wait_until("the way back", "!location.hash.includes('w=')");
@@ -121,7 +127,7 @@ fn many_runs_are_measured_without_the_story_and_say_so() {
     let page = open("#/quorum?do=12ms.crash.B");
     panels::chart(&page, "seeds");
     page.click("[data-test=many-run]");
-    page.wait_text("[data-test=many-what]", "this experiment as it is");
+    page.wait_text("[data-test=many-what]", "with the events of this run");
     page.exec(
         "const select = document.querySelector('[data-test=many-under]');
          select.value = 'bare'; select.dispatchEvent(new Event('change', { bubbles: true }))",

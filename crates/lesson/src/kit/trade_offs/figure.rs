@@ -48,6 +48,14 @@ impl FigureSource {
         }
     }
 
+    /// Whether it is a guarantee on which `verdicts` say nothing. Such a run does not show that the
+    /// guarantee holds.
+    pub fn is_unjudged(&self, verdicts: &[Verdict]) -> bool {
+        let FigureSource::Broken(name) = self else { return false };
+        let mut own = verdicts.iter().filter(|it| it.name == name);
+        own.all(|it| matches!(it.status, VerdictStatus::Unjudged(_)))
+    }
+
     /// Reads it from `trace`.
     pub fn read(&self, trace: &Trace) -> Option<f64> {
         match self {

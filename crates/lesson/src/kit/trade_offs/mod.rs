@@ -9,10 +9,12 @@
 mod effect;
 mod figure;
 mod picture;
+mod spread;
 
 pub use effect::{Change, Effect, Effects, Outcome, OutcomeFn, Played, SceneAfterChange};
 pub use figure::{Figure, FigureSource, FigureUnit};
 pub use picture::{Assumption, Column, FailureDemo, Picture, Statistic, UseCase};
+pub use spread::Spread;
 
 use crate::lesson::Values;
 use crate::run::Trace;

@@ -1,8 +1,9 @@
 //! A [`Picture`] declares what **All values** measures for a setting. A number gets a curve for
 //! each column, a choice gets a row for each option, and two numbers get a grid.
 
-use super::{Figure, OutcomeFn};
+use super::{Figure, OutcomeFn, Spread};
 use crate::lesson::Values;
+use sim::time::Span;
 
 /// The measurements of one setting over its range.
 ///
@@ -138,6 +139,10 @@ pub struct Column {
     /// In a grid, the only one of its two settings that the figure depends on.
     pub only_relevant_setting: Option<&'static str>,
     pub failure_demo: Option<FailureDemo>,
+    pub spread: Spread,
+    /// Whether the settings allow the failure that the column counts. If no run has one, the figure
+    /// then reads "rare" instead of 0.
+    pub is_possible: bool,
 }
 
 /// The runs of a column that **Show one** can play.
@@ -169,11 +174,23 @@ impl Column {
             statistic,
             only_relevant_setting: None,
             failure_demo: None,
+            spread: Spread::default(),
+            is_possible: false,
         }
     }
 
     pub fn statistic(self, statistic: Statistic) -> Column {
         Column { statistic, ..self }
+    }
+
+    /// Delays the last `count` interventions of each run, so that the runs cover `window` evenly.
+    pub fn spread_over(self, window: Span, count: usize) -> Column {
+        Column { spread: Spread { count, window_us: window.0 }, ..self }
+    }
+
+    /// Sets [`Column::is_possible`] to the value of `condition`.
+    pub fn possible_if(self, condition: bool) -> Column {
+        Column { is_possible: condition, ..self }
     }
 
     /// Replaces the query by a series, and counts how many [pass](Statistic::PassingStreak).

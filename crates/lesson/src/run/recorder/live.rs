@@ -22,9 +22,6 @@ use std::pin::Pin;
 use std::rc::Rc;
 use std::task::{Context, Waker};
 
-/// A live link without a time is measured over this many screen seconds after its last action.
-pub(crate) const MEASURED_S: u64 = 120;
-
 #[derive(Default)]
 struct Mailbox {
     request: Cell<Option<(Link, Past)>>,

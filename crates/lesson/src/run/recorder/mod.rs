@@ -53,7 +53,6 @@ use step_summary::StepSummary;
 use story::{AdaptiveStory, Narrate};
 
 pub(crate) use guarantees::initial_verdicts;
-pub(crate) use live::MEASURED_S;
 pub(crate) use live::start_live_recording;
 pub use measure::watch;
 pub use measure::{measure, measure_each};

@@ -2,7 +2,7 @@
 
 use crate::Caching;
 use lesson::statement::Unit::{Count, Millis};
-use lesson::statement::{MetricStatement, metric_statement};
+use lesson::statement::{MetricStatement, MissingReason, metric_statement};
 use lesson::{Metric, Run};
 use sim::Span;
 
@@ -11,6 +11,9 @@ pub(crate) const QUANTITIES: &[MetricStatement] = &[
     metric_statement("stale_reads", Count("stale read", "stale reads"), "the shoppers had {}"),
     metric_statement("slowest_ms", Millis, "the slowest read took {}"),
 ];
+
+pub(crate) const MISSING_REASONS: &[MissingReason] =
+    &[("no read was answered", &["slowest_ms", "last_price"])];
 
 pub(crate) fn metrics(run: &Run<'_, Caching>) -> Vec<Metric> {
     let history = run.world.history();

@@ -10,7 +10,7 @@ use crate::engine::gaps::Gaps;
 use crate::engine::message::Message;
 use crate::{FailureDetector, Latency, Mistake, Workload, text};
 use lesson::statement::Unit::{Count, Millis};
-use lesson::statement::{MetricStatement, metric_statement};
+use lesson::statement::{MetricStatement, MissingReason, metric_statement};
 use lesson::{Metric, Run, TheoreticalMean};
 use sim::{Span, Time};
 
@@ -112,4 +112,17 @@ pub(crate) const QUANTITIES: &[MetricStatement] = &[
         .if_zero("no crash has been detected yet"),
     metric_statement("detection_ms", Millis, "the monitor took {} on average to detect a crash")
         .if_unmeasured("no crash has been detected yet"),
+];
+
+pub(crate) const MISSING_REASONS: &[MissingReason] = &[
+    ("no crash was detected", &["detection_ms", "suspected"]),
+    ("there was no false alarm", &["mistake_ms"]),
+    (
+        "the run ended before anything was watched",
+        &["false_alarms_per_hour", "availability", "messages"],
+    ),
+    ("no crashed member was pinged", &["first_probe"]),
+    ("no crashed member was declared dead", &["declared"]),
+    ("no crash became known to all members", &["known"]),
+    ("no member finished a probe", &["unanswered", "longest_wait"]),
 ];

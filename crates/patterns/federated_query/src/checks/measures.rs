@@ -8,7 +8,7 @@ use crate::engine::formats::Formats;
 use crate::engine::message::Message;
 use crate::{Execution, Federation, Hedge, Join, Mistake, Service, Workload, text};
 use lesson::statement::Unit::{Count, Dollars, Millis};
-use lesson::statement::{MetricStatement, metric_statement};
+use lesson::statement::{MetricStatement, MissingReason, metric_statement};
 use lesson::{Latency, Metric, Run, Switch, TheoreticalMean, sort_by_key};
 use sim::Span;
 
@@ -127,3 +127,8 @@ pub(crate) const QUANTITIES: &[MetricStatement] = &[
     metric_statement("latency_p99_ms", Millis, "99 of 100 results came within {}")
         .if_unmeasured("no query has got a result yet"),
 ];
+
+pub(crate) const MISSING_REASONS: &[MissingReason] = &[(
+    "no query got a result",
+    &["latency_ms", "latency_p99_ms", "bytes", "age_ms", "per_second"],
+)];

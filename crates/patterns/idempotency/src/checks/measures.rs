@@ -4,7 +4,7 @@ use crate::Idempotency;
 use crate::engine::message::{Answer, Message};
 use crate::engine::protocol::{phones, service, warehouse};
 use lesson::statement::Unit::{Count, Millis};
-use lesson::statement::{MetricStatement, metric_statement};
+use lesson::statement::{MetricStatement, MissingReason, metric_statement};
 use lesson::{Metric, Run};
 use sim::{DeliveryStatus, SortedSet, Span};
 
@@ -19,6 +19,9 @@ pub(crate) const QUANTITIES: &[MetricStatement] = &[
         .if_zero("no parcel has been shipped yet"),
     metric_statement("retry_window_ms", Millis, "a phone may keep retrying for {}"),
 ];
+
+pub(crate) const MISSING_REASONS: &[MissingReason] =
+    &[("there was no purchase, or one was never confirmed", &["finish_ms"])];
 
 pub(crate) fn metrics(settings: &Idempotency, run: &Run<'_, Idempotency>) -> Vec<Metric> {
     let purchases = || phones(run.world).flat_map(|(_, phone)| &phone.purchases);

@@ -4,7 +4,7 @@ use crate::Isolation;
 use crate::engine::protocol::database;
 use crate::engine::rows::Row;
 use lesson::statement::Unit::{Count, Millis};
-use lesson::statement::{MetricStatement, metric_statement};
+use lesson::statement::{MetricStatement, MissingReason, metric_statement};
 use lesson::{Metric, Run};
 use sim::Time;
 
@@ -21,6 +21,11 @@ pub(crate) const QUANTITIES: &[MetricStatement] = &[
         Count("customer", "customers"),
         "committed transactions turned {} away",
     ),
+];
+
+pub(crate) const MISSING_REASONS: &[MissingReason] = &[
+    ("no transaction was aborted", &["first_abort_ms"]),
+    ("the row did not exist", &["adults", "kids", "dogs", "cats"]),
 ];
 
 pub(crate) fn metrics(run: &Run<'_, Isolation>) -> Vec<Metric> {

@@ -9,6 +9,7 @@ use lesson::kit::trade_offs::{
 };
 use lesson::run::trace::{RecordKind, Trace};
 use lesson::{Value, Values};
+use sim::Span;
 
 pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[
@@ -407,68 +408,86 @@ fn wait_column(design: &Design) -> Column {
     Column::new("wait", "A save waits", design.patient(&save("", "")), RUNS, save_latency())
 }
 
-/// The leader is lost `lag` after it has sent the change.
-fn loss_column(design: &Design, lag: u64) -> Column {
-    let runs = (design.patient(&design.lost_leader(lag)), RUNS);
-    failures(
-        ("lost", "Saved, then lost in a failover"),
-        runs,
-        "lost_writes",
-        LEADER_LOST,
-        tell_loss,
-    )
+/// Returns the time after the click on Save in which a change is usually still on its way.
+fn window(design: &Design) -> Span {
+    Span(2 * design.lag)
+}
+
+/// The leader is lost within `window` after it has sent the change.
+fn loss_column(design: &Design, window: Span) -> Column {
+    let runs = (design.patient(&design.lost_leader(0)), RUNS);
+    let label = ("lost", "Saved, then lost in a failover");
+    // The cut, the crash, the failover and the reload move together.
+    let column = failures(label, runs, "lost_writes", LEADER_LOST, tell_loss);
+    column.spread_over(window, 4).possible_if(design.acks == 0)
+}
+
+/// Declares the share of outdated pages if `user` reloads within `window` after Ana clicks Save.
+fn outdated_column(
+    label: (&'static str, &'static str),
+    values: &Values,
+    user: &str,
+    window: Span,
+) -> Column {
+    let it = Design::of(values);
+    let runs = (it.patient(&save("", &it.reload(SAVE, user))), RUNS);
+    let title = if user == "Ana" { ANA_RELOADS } else { BEN_RELOADS };
+    let is_protected = match values.get("reads") {
+        Value::Choice("any") => false,
+        Value::Choice("session") => user == "Ana",
+        _ => true,
+    };
+    let column = failures(label, runs, "stale", title, tell_page).spread_over(window, 1);
+    column.possible_if(it.acks < it.followers && !is_protected)
 }
 
 fn replication_rows(_: &Values) -> Picture {
     let columns = |values: &Values| {
         let it = Design::of(values);
-        let behind = (it.patient("workload=reload&reads=any"), RUNS);
         let blocked = (it.patient(&format!("latency=constant&{}", it.crashed_follower())), 1);
         let label = ("blocked", "Saves failing with a follower down");
         vec![
-            loss_column(&it, it.lag * 3 / 4),
-            failures(("behind", "Outdated reloads"), behind, "stale", ANA_RELOADS, tell_page),
+            loss_column(&it, window(&it)),
+            outdated_column(("behind", "Outdated reloads"), values, "Ben", window(&it)),
             wait_column(&it),
             failures(label, blocked, "timeouts", FOLLOWER_CRASHES, tell_save),
         ]
     };
-    let assumes = "a failover three quarters of a lag after a save, or a reload at any follower \
-                   100 ms after “Saved”.";
-    picture(columns, assumes).with_assumption("lag", "Average lag", LAGS)
+    let assumes = "a failover, or a reload at a follower, at any moment within 2 average lags of \
+                   a save.";
+    picture(columns, assumes).base_query("reads=any").with_assumption("lag", "Average lag", LAGS)
 }
 
 fn read_rows(_: &Values) -> Picture {
     let columns = |values: &Values| {
         let it = Design::of(values);
-        let reload = |user| (it.patient(&save("", &it.reload(SAVE + it.lag, user))), RUNS);
+        let ana = outdated_column(("ana", "Outdated for Ana"), values, "Ana", window(&it));
         let figure = Figure::metric("reload_latency_ms", FigureUnit::Millis);
+        let wait = Column::new("reload", "Ana’s reload waits", &ana.queries[0], RUNS, figure);
         let (label, down) = (("down", "No page with the leader down"), it.crashed_leader());
         vec![
-            failures(("ana", "Outdated for Ana"), reload("Ana"), "stale", ANA_RELOADS, tell_page),
-            failures(("ben", "Outdated for Ben"), reload("Ben"), "stale", BEN_RELOADS, tell_page),
-            Column::new("reload", "Ana’s reload waits", reload("Ana").0, RUNS, figure),
+            ana,
+            outdated_column(("ben", "Outdated for Ben"), values, "Ben", window(&it)),
+            wait.spread_over(window(&it), 1),
             failures(label, (it.patient(&down), 1), "timeouts", LEADER_CRASHES, tell_reload),
         ]
     };
-    picture(columns, "a reload one average lag after Ana clicks Save.").with_assumption(
-        "lag",
-        "Average lag",
-        LAGS,
-    )
+    let assumes = "a reload at any moment within 2 average lags after Ana clicks Save.";
+    picture(columns, assumes).with_assumption("lag", "Average lag", LAGS)
 }
 
 /// The second curve is the lost saves if no save waits for a follower, and otherwise that wait.
 fn lag_curves(values: &Values) -> Picture {
-    const LATER: u64 = 30 * HOP;
+    const WINDOW: Span = Span::seconds(1);
     let columns = |values: &Values| {
         let it = Design::of(values);
-        let reload = (it.patient(&save("", &it.reload(SAVE + LATER, "Ben"))), RUNS);
         vec![
-            failures(("ben", "Outdated for Ben"), reload, "stale", BEN_RELOADS, tell_page),
-            if it.acks == 0 { loss_column(&it, LATER) } else { wait_column(&it) },
+            outdated_column(("ben", "Outdated for Ben"), values, "Ben", WINDOW),
+            if it.acks == 0 { loss_column(&it, WINDOW) } else { wait_column(&it) },
         ]
     };
     let failure = if Design::of(values).acks == 0 { ", or the leader fails," } else { "" };
-    picture(columns, &format!("that Ben reloads{failure} 300 ms after Ana clicks Save."))
-        .setting_values("10ms 100ms 200ms 300ms 400ms 500ms 1s 2s 5s")
+    let assumes =
+        format!("that Ben reloads{failure} at any moment within 1 s after Ana clicks Save.");
+    picture(columns, &assumes).setting_values("10ms 100ms 200ms 300ms 400ms 500ms 1s 2s 5s")
 }

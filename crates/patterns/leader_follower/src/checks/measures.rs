@@ -7,7 +7,7 @@ use crate::settings::{Reads, Replication, Workload};
 use crate::story::script::{THINK_TIME, WRITE_INTERVAL, WRITE_PERIOD};
 use crate::{HOP, LeaderFollower};
 use lesson::statement::Unit::{Count, Millis};
-use lesson::statement::{MetricStatement, metric_statement};
+use lesson::statement::{MetricStatement, MissingReason, metric_statement};
 use lesson::{Latency, Metric, TheoreticalMean};
 
 /// The sentences with which exercises report a metric.
@@ -18,6 +18,11 @@ pub(crate) const QUANTITIES: &[MetricStatement] = &[
         .if_zero("no saved change has been lost yet"),
     metric_statement("save_latency_ms", Millis, "the first confirmed save took {}")
         .if_unmeasured("no change has been confirmed yet"),
+];
+
+pub(crate) const MISSING_REASONS: &[MissingReason] = &[
+    ("no save was confirmed", &["save_latency_ms"]),
+    ("no reload got a page", &["reload_latency_ms", "stale"]),
 ];
 
 pub(crate) fn metrics(world: &Cluster) -> Vec<Metric> {

@@ -283,6 +283,9 @@ fn drift_picture(_: &Values) -> Picture {
     let columns = |values: &Values| {
         let (query, broken) = (cut_query(values), Figure::guarantee_broken("one"));
         let holders = Column::new("holders", "Runs with two holders at once", query, 1, broken);
+        // The next node's request may come too late to hit a short overlap.
+        let holders =
+            holders.possible_if(1.0 + values.number("skew") as f64 / 1e6 < used_share(values));
         vec![outage_column(values), holders.with_failure_demo(|it| it > 0.0, CUT_OFF, tell_holders)]
     };
     Picture::new(columns, "constant delays. Node A is cut off right after it gets the lease.")

@@ -7,7 +7,7 @@ use crate::engine::roles::Node;
 use crate::engine::safety_margin::margin_us;
 use crate::{Keeping, Lease, Mistake, Workload, text};
 use lesson::statement::Unit::{Count, Dollars, Millis};
-use lesson::statement::{MetricStatement, metric_statement};
+use lesson::statement::{MetricStatement, MissingReason, metric_statement};
 use lesson::{Metric, Run, TheoreticalMean};
 use sim::{Span, World};
 
@@ -18,6 +18,12 @@ pub(crate) const QUANTITIES: &[MetricStatement] = &[
     metric_statement("price", Dollars, "the store ends with a price of {}"),
     metric_statement("accepted", Count("write", "writes"), "the store accepted {}")
         .if_zero("the store has not accepted a write yet"),
+];
+
+pub(crate) const MISSING_REASONS: &[MissingReason] = &[
+    ("no node took over after a crash", &["unavailable_ms"]),
+    ("no lease was renewed", &["renewals_per_min"]),
+    ("there was no lease, or a rule about its deadline was off", &["margin_ms"]),
 ];
 
 /// Returns the metrics of a run.

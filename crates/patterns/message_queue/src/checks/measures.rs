@@ -6,7 +6,7 @@ use crate::engine::broker::Broker;
 use crate::engine::message::Order;
 use crate::engine::protocol::Cluster;
 use lesson::statement::Unit::{self, Count, Millis};
-use lesson::statement::{MetricStatement, metric_statement};
+use lesson::statement::{MetricStatement, MissingReason, metric_statement};
 use lesson::{Metric, Run};
 use sim::Time;
 
@@ -29,6 +29,8 @@ pub(crate) const QUANTITIES: &[MetricStatement] = &[
     metric_statement("overtakes", ORDERS, "{} shipped before an earlier one")
         .if_zero("no order overtook an earlier one"),
 ];
+
+pub(crate) const MISSING_REASONS: &[MissingReason] = &[("no parcel was shipped", &["finish_ms"])];
 
 pub(crate) fn metrics(settings: &MessageQueue, run: &Run<'_, MessageQueue>) -> Vec<Metric> {
     let world = run.world;

@@ -5,7 +5,7 @@ use crate::engine::ballot::Paint;
 use crate::engine::message::Message;
 use crate::settings::Settings;
 use lesson::statement::Unit::{Count, Millis};
-use lesson::statement::{MetricStatement, metric_statement};
+use lesson::statement::{MetricStatement, MissingReason, metric_statement};
 use lesson::{Metric, Run};
 use sim::Time;
 
@@ -18,6 +18,9 @@ pub(crate) const QUANTITIES: &[MetricStatement] = &[
     metric_statement("painted_ms", Millis, "a robot last painted at {}")
         .if_unmeasured("no robot has painted"),
 ];
+
+pub(crate) const MISSING_REASONS: &[MissingReason] =
+    &[("no color was chosen", &["chosen_ms"]), ("no robot painted", &["painted_ms"])];
 
 pub(crate) fn metrics(settings: &Settings, run: &Run<'_, Paxos>) -> Vec<Metric> {
     let history = run.world.history();

@@ -5,7 +5,7 @@ use super::history::{Outcome, Read};
 use crate::engine::message::OpKind;
 use crate::{Quorum, text};
 use lesson::statement::Unit::Count;
-use lesson::statement::{MetricStatement, metric_statement};
+use lesson::statement::{MetricStatement, MissingReason, metric_statement};
 use lesson::{Metric, Run};
 use sim::sorted::sort_by_key;
 
@@ -19,6 +19,11 @@ pub(crate) const QUANTITIES: &[MetricStatement] = &[
         .if_zero("no doctor has seen an outdated chart yet"),
     metric_statement("refused", Count("request", "requests"), "{} failed")
         .if_zero("no request has failed yet"),
+];
+
+pub(crate) const MISSING_REASONS: &[MissingReason] = &[
+    ("no write was confirmed", &["write_latency_ms"]),
+    ("no read was answered", &["read_latency_ms", "fresh", "versions_behind"]),
 ];
 
 /// Returns the metrics of a run. Latencies are those of the first successful write and read. The

@@ -12,7 +12,7 @@ use crate::engine::placement::{APP, Key, Map};
 use crate::engine::protocol::{is_open, shards};
 use crate::settings::{Hashes, Placement};
 use lesson::statement::Unit::{Count, Millis};
-use lesson::statement::{MetricStatement, metric_statement};
+use lesson::statement::{MetricStatement, MissingReason, metric_statement};
 use lesson::{Metric, Run, TheoreticalMean};
 use sim::{DeliveryStatus, SortedSet, World};
 
@@ -25,6 +25,12 @@ pub(crate) const QUANTITIES: &[MetricStatement] = &[
         .if_zero("no request has timed out yet"),
     metric_statement("slowest_ms", Millis, "the slowest answer took {}")
         .if_unmeasured("no request has been answered yet"),
+];
+
+pub(crate) const MISSING_REASONS: &[MissingReason] = &[
+    ("no node joined", &["moved_percent"]),
+    ("there was no traffic", &["hot_node_percent"]),
+    ("no request was answered", &["slowest_ms"]),
 ];
 
 pub(crate) fn metrics(store: &Sharding, run: &Run<'_, Sharding>) -> Vec<Metric> {

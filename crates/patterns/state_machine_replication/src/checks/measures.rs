@@ -7,7 +7,7 @@
 use super::timings::ElectionOutcome;
 use crate::{Mistake, Raft, Replication, Workload, text};
 use lesson::statement::Unit::Count;
-use lesson::statement::{MetricStatement, metric_statement};
+use lesson::statement::{MetricStatement, MissingReason, metric_statement};
 use lesson::{Latency, Metric, Run, Switch, TheoreticalMean};
 use sim::Span;
 
@@ -17,6 +17,12 @@ pub(crate) const QUANTITIES: &[MetricStatement] = &[
         .if_zero("no leader has been elected yet"),
     metric_statement("answered", Count("request", "requests"), "the cluster answered {}")
         .if_zero("no request has been answered yet"),
+];
+
+pub(crate) const MISSING_REASONS: &[MissingReason] = &[
+    ("no entry was committed", &["commit_ms"]),
+    ("no request was answered", &["answer_ms"]),
+    ("no election was completed", &["election_ms", "split_share"]),
 ];
 
 /// Returns the mean in milliseconds, or `None` without samples.

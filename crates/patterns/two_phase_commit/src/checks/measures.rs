@@ -17,7 +17,7 @@ use crate::engine::participant::{Bank, Stage};
 use crate::engine::record::{Decision, Task, Tx};
 use crate::{Mistake, TwoPhaseCommit, Variant, text};
 use lesson::statement::Unit::{Count, Dollars, Millis};
-use lesson::statement::{MetricStatement, metric_statement};
+use lesson::statement::{MetricStatement, MissingReason, metric_statement};
 use lesson::{Latency, Metric, Run, TheoreticalMean};
 use sim::{Span, Time};
 
@@ -41,6 +41,13 @@ pub(crate) const QUANTITIES: &[MetricStatement] = &[
     .if_zero("no participant has been in doubt yet"),
     metric_statement("in_no_account", Dollars, "{} is missing from the accounts at the end")
         .if_zero("no money is missing from the accounts at the end"),
+];
+
+pub(crate) const MISSING_REASONS: &[MissingReason] = &[
+    ("no transaction began", &["messages", "forced_writes"]),
+    ("the coordinator announced no COMMIT", &["commit_ms"]),
+    ("no transfer was committed on every node", &["everywhere_ms"]),
+    ("no audit finished", &["audit"]),
 ];
 
 /// Returns the metrics of a run.

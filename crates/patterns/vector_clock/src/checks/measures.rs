@@ -5,7 +5,7 @@ use super::history::expected_likes;
 use crate::engine::message::Body;
 use crate::{VectorClocks, text};
 use lesson::statement::Unit::Count;
-use lesson::statement::{MetricStatement, metric_statement};
+use lesson::statement::{MetricStatement, MissingReason, metric_statement};
 use lesson::{Metric, Run};
 use sim::simulation::DeliveryStatus;
 use sim::sorted::sort_by_key;
@@ -31,6 +31,12 @@ pub(crate) const QUANTITIES: &[MetricStatement] = &[
         "the highest count on a server at the end is {}",
     )
     .if_unmeasured("no server is up at the end"),
+];
+
+pub(crate) const MISSING_REASONS: &[MissingReason] = &[
+    ("there was no like, or the servers never agreed", &["converge_ms"]),
+    ("no server was up at the end", &["likes_least", "likes_most", "likes_lost", "likes_twice"]),
+    ("no message was sent", &["clock_bytes"]),
 ];
 
 /// Returns the metrics of a run. Like counts come from the servers that are up at the end.

@@ -5,7 +5,7 @@ use super::guarantees::all_warehouses;
 use crate::engine::message::{Message, ShownStock};
 use crate::{CausalContext, Mistake, Resolve, Scheme, VersionVectors, Workload, text};
 use lesson::statement::Unit::Count;
-use lesson::statement::{MetricStatement, metric_statement};
+use lesson::statement::{MetricStatement, MissingReason, metric_statement};
 use lesson::{Metric, Run, TheoreticalMean, message_bytes};
 use sim::{NodeId, Status, World};
 
@@ -19,6 +19,12 @@ pub(crate) const QUANTITIES: &[MetricStatement] = &[
     .if_unmeasured("no warehouse shows a stock at the end"),
     metric_statement("conflicts", Count("conflict", "conflicts"), "the syncs found {}")
         .if_zero("no sync has found a conflict yet"),
+];
+
+pub(crate) const MISSING_REASONS: &[MissingReason] = &[
+    ("there was no write, or the records never agreed", &["converge_ms"]),
+    ("no warehouse was up at the end", &["stock_least", "stock_most", "stock_off", "vector_bytes"]),
+    ("no record was sent", &["sync_vector_bytes"]),
 ];
 
 /// Returns the metrics of a run. The stock metrics consider only the warehouses that are up at the

@@ -94,7 +94,8 @@ fn outdated(values: &Values) -> Column {
     };
     let figure = Figure::metric("stale_reads", FigureUnit::Share);
     let title = "A doctor reads the chart as soon as an allergy is confirmed.";
-    Column::new("outdated", "Outdated reads", timeout(&design), runs, figure).with_failure_demo(
+    let column = Column::new("outdated", "Outdated reads", timeout(&design), runs, figure);
+    column.possible_if(design.r + design.w <= design.n).with_failure_demo(
         |stale| stale > 0.0,
         title,
         tell_chart,

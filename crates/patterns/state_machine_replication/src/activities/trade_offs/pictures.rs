@@ -61,6 +61,7 @@ fn timeout_columns(values: &Values) -> Vec<Column> {
         ),
         Column::new("needless", label, pauses, 50 / voters(values), elections)
             .statistic(Statistic::Share(|leaders| leaders > 1.0))
+            .possible_if(values.span("election").0 < TRIED_PAUSE_MS * 1_000)
             .with_failure_demo(
                 |it| it > 1.0,
                 "Each node in turn pauses for 500\u{a0}ms.",

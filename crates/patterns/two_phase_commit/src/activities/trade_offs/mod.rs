@@ -113,8 +113,12 @@ impl<'v> Transfer<'v> {
         if self.amount != self.values.number("amount") {
             name = format!("{name} of {}", dollars(self.amount));
         }
-        let (retry, remark) =
-            if interventions.is_empty() { Default::default() } else { slowed(self.values) };
+        let timeout = self.values.span("vote_timeout");
+        let (retry, remark) = if interventions.is_empty() {
+            Default::default()
+        } else {
+            slowed(self.values, timeout)
+        };
         let query = format!("latency=constant&{}{retry}", self.with(interventions));
         Effect::new(id, title.replace("{}", &name) + &remark, query, figure, tell)
     }
@@ -122,8 +126,8 @@ impl<'v> Transfer<'v> {
 
 /// Returns the end of a query that allows at most 10 retries in a vote timeout, and a sentence that
 /// says so. Both are empty if the learner's settings do. More would be slow to simulate.
-fn slowed(values: &Values) -> (String, String) {
-    let least = Span(values.span("vote_timeout").0 / 10);
+fn slowed(values: &Values, vote_timeout: Span) -> (String, String) {
+    let least = Span(vote_timeout.0 / 10);
     if values.span("retry") >= least {
         return Default::default();
     }

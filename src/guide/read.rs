@@ -7,6 +7,7 @@
 //! # ask choose | How do you choose R and W?
 //! R = 3 and W = 3 is the usual choice.
 //! > quorum?at=20 | answered at D; E is down
+//! @ Quorums during an outage | quorum?tab=measure.values-r~down:1
 //! ```
 //!
 //! - A line that starts with `#` is a heading. It has a kind (`ask`), an id (`choose`) and, after
@@ -14,6 +15,8 @@
 //! - A plain line is an item. If it has several fields, ` | ` separates them.
 //! - A line that starts with `>` is a run that demonstrates the item above it. It has a link and,
 //!   after the `|`, the facts that are expected of the run.
+//! - A line that starts with `@` is a chart that measures the item above it, with its title and its
+//!   address.
 //!
 //! `tests/guide` opens every run and checks its expected facts.
 
@@ -38,6 +41,17 @@ pub struct Item<'t> {
     pub parts: Vec<&'t str>,
     /// The runs that demonstrate the line.
     pub shown: Vec<ExampleRun<'t>>,
+    /// The chart that measures the line.
+    pub chart: Option<ChartLink<'t>>,
+}
+
+/// A chart of the tab Measure.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub struct ChartLink<'t> {
+    /// The text of the link, and the title of its search result.
+    pub title: &'t str,
+    /// The address without `#/`, in URL-safe form. It has `tab=`, so it is no `Link`.
+    pub address: &'t str,
 }
 
 /// A run that demonstrates an item.
@@ -67,6 +81,11 @@ pub fn sections(text: &str) -> Vec<Section<'_>> {
             continue;
         }
         let Some(section) = all.last_mut() else { continue };
+        let chart = line.strip_prefix("@ ").and_then(|chart| chart.split_once(" | "));
+        if let (Some((title, address)), Some(item)) = (chart, section.items.last_mut()) {
+            item.chart = Some(ChartLink { title, address });
+            continue;
+        }
         match (line.strip_prefix("> "), section.items.last_mut()) {
             (Some(run), Some(item)) => {
                 let (link, facts) = run.split_once(" | ").unwrap_or((run, ""));
@@ -74,7 +93,7 @@ pub fn sections(text: &str) -> Vec<Section<'_>> {
             }
             _ => section.items.push(Item {
                 parts: line.split(" | ").map(str::trim).collect(),
-                shown: Vec::new(),
+                ..Item::default()
             }),
         }
     }

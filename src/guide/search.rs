@@ -24,7 +24,7 @@ mod pseudocode;
 use super::header::FOR_TEACHERS;
 use super::home::entries;
 use super::interview::{Place, Question, questions_of};
-use super::read::{Item, sections};
+use super::read::{ChartLink, Item, sections};
 use super::reasons::{self, Explanation};
 use super::recap::part_link;
 use super::text_lessons::{self, TextLesson};
@@ -132,6 +132,7 @@ fn all(catalog: &Catalog) -> Vec<Entry> {
         all.extend(exercises(listed));
         all.extend(questions(card.pattern, listed.about.title));
         all.extend(run_table(listed));
+        all.extend(charts(listed));
         all.extend(code(lesson));
     }
     for lesson in text_lessons::all() {
@@ -302,6 +303,22 @@ fn run_table(listed: &CatalogEntry) -> Option<Entry> {
         passages: vec![headings.join(" · ")],
         ..Entry::new("guide", table.title, &session::summary_link(about.name).to_string())
     })
+}
+
+/// Returns the charts that a pattern's summary links to, each with its first sentence there.
+fn charts(listed: &CatalogEntry) -> Vec<Entry> {
+    let mut all: Vec<Entry> = Vec::new();
+    for item in closing(listed.about.name).iter().flat_map(|section| &section.items) {
+        let is_new = |chart: &ChartLink<'_>| all.iter().all(|it| it.title != chart.title);
+        let Some(chart) = item.chart.filter(is_new) else { continue };
+        all.push(Entry {
+            place: format!("{}, Measure", listed.about.title),
+            passages: vec![sentence(item)],
+            link: format!("/{}", chart.address),
+            ..Entry::new("guide", chart.title, chart.address)
+        });
+    }
+    all
 }
 
 /// Returns a pattern's pseudocode, and each name in it.

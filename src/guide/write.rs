@@ -4,14 +4,28 @@
 //! This file also re-exports the helpers from `urls.rs` and `citations.rs`.
 
 use super::read::{Item, Section};
+use super::urls::LAB;
 use maud::{Markup, html};
 
 pub use super::citations::{cited_sources, sources, strip_citations};
 pub use super::urls::UrlContext;
 
-/// Renders a ▷ link for each run that demonstrates `item`.
+/// Renders a ▷ link for each run that demonstrates `item`, and the link to its chart.
 pub fn run_links(context: UrlContext, item: &Item<'_>) -> Markup {
-    see_links(context, item.shown.iter().map(|run| run.link))
+    html! { (see_links(context, item.shown.iter().map(|run| run.link))) (chart_link(context, item)) }
+}
+
+/// Renders the link to the chart of `item`, if it has one.
+pub fn chart_link(context: UrlContext, item: &Item<'_>) -> Markup {
+    let lab = if context == UrlContext::Document { LAB } else { "" };
+    html! {
+        @if let Some(chart) = item.chart {
+            " "
+            a.chart-link href={ (lab) "#/" (chart.address) } data-test="chart-link" {
+                "Chart: " (chart.title)
+            }
+        }
+    }
 }
 
 /// Renders a ▷ link for each of `runs`.

@@ -16,6 +16,8 @@ use lesson::run::trace::Trace;
 use patternscope::guide;
 use patternscope::guide::read::{self, ExampleRun};
 use patternscope::patterns::catalog;
+use session::trade_offs::split_assumptions;
+use session::{Session, SharedView};
 use std::collections::BTreeMap;
 
 /// Returns the event at which `link` opens its run.
@@ -66,4 +68,21 @@ fn every_example_run_has_the_facts_that_the_guide_claims() {
         }
     }
     assert!(problems.is_empty(), "\n{}", problems.join("\n\n"));
+}
+
+#[test]
+fn every_chart_link_opens_its_chart_with_its_assumptions() {
+    let sections = texts().into_iter().flat_map(|(_, text)| read::sections(text));
+    let charts: Vec<_> = sections.flat_map(|it| it.items).filter_map(|item| item.chart).collect();
+    assert!(!charts.is_empty());
+    for chart in charts {
+        let (link, view) = SharedView::split(chart.address);
+        let session = Session::open(&catalog(), Link::parse(&link)).expect("a pattern");
+        let tab = view.tab.expect("a tab");
+        let (name, assumed) = split_assumptions(tab.strip_prefix("measure.values-").expect(&tab));
+        let declared = patternscope::patterns::trade_offs(session.trace.pattern);
+        let sheet = session.trade_offs().setting_chart(None, declared, name, &assumed);
+        assert_eq!(sheet.map(|it| it.changed_assumptions), Some(assumed), "{}", chart.address);
+        assert_eq!(session.complaints().count(), 0, "{}", chart.address);
+    }
 }

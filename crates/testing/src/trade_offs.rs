@@ -6,7 +6,7 @@ use lesson::link::Link;
 use lesson::{AnyLesson, Kind, Param, Value, Values, setting_change};
 use session::trade_offs::{
     Claim, ClaimBasis, Demonstration, FigureSource, Measurements, Role, Setting, SettingChart,
-    SettingsChange, TradeOffs,
+    SettingsChange, TradeOffs, split_assumptions,
 };
 
 /// Maximum number of words of a gain or a price. With its labels, the card has at most 45.
@@ -45,10 +45,11 @@ impl Subject {
     }
 
     /// Returns the picture of `name` for the link `query`, with at most `runs` runs of each link.
+    /// Assumptions follow the name as in a link: `w~down:1`.
     pub fn measured(&self, query: &str, name: &str, runs: u32) -> (SettingChart, Measurements) {
-        let (link, setting) = (self.link(query), self.declared.setting(name).expect("declared"));
-        let sheet =
-            SettingChart::new(self.lesson, setting, (&link, [None, Some(&link)]), &Vec::new());
+        let (link, (name, assumed)) = (self.link(query), split_assumptions(name));
+        let setting = self.declared.setting(name).expect("declared");
+        let sheet = SettingChart::new(self.lesson, setting, (&link, [None, Some(&link)]), &assumed);
         let (sheet, mut all) = (sheet.expect("a setting that applies"), Measurements::default());
         sheet.measurement_plans().iter().for_each(|probe| all.measure(self.lesson, probe, runs));
         (sheet, all)

@@ -66,8 +66,8 @@ impl Chart {
     /// Returns the heading under which the chart is listed.
     pub fn group(&self) -> &'static str {
         match self {
-            Chart::Values(_) => "All values",
-            Chart::Sweep(_) => "Many runs",
+            Chart::Values(_) => "Your settings",
+            Chart::Sweep(_) => "Fixed studies",
             Chart::Seeds | Chart::Each(_) => "This run",
         }
     }
@@ -78,9 +78,9 @@ pub fn all(session: &Session, wanted: &str) -> Vec<Chart> {
     let sweeps =
         catalog().get(session.trace.pattern).map_or(&[][..], |lesson| lesson.tables().sweeps);
     let mut all = of_settings(session);
-    all.extend(sweeps.iter().map(Chart::Sweep));
     all.push(Chart::Seeds);
     all.extend(compared_setting(session, wanted).map(Chart::Each));
+    all.extend(sweeps.iter().map(Chart::Sweep));
     all
 }
 

@@ -27,15 +27,17 @@ use gloo_timers::callback::Timeout;
 use kept::with_kept;
 use measure::wording::broken_rules;
 use session::{Action, Session};
+use session::trade_offs::split_assumptions;
 use survey::SurveyChart;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// The drawer's tab. Its section is the id of the chart.
+/// The drawer's tab. Its section is the id of the chart, which its assumptions may follow.
 #[component]
 pub fn Measure(panel: &Panel) -> Html {
     let (session, drawer) = (&panel.session, use_drawer());
-    let section = drawer.as_ref().and_then(|it| it.section()).map(String::from);
+    let section = drawer.as_ref().and_then(|it| it.section());
+    let section = section.map(|it| split_assumptions(it).0.to_string());
     let drawer = drawer.map(|it| it.dispatcher());
     let choose = use_callback(drawer.clone(), |id: String, drawer| {
         drawer.iter().for_each(|it| it.dispatch(Change::Show(place::of(id.clone()))));

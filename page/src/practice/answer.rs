@@ -13,7 +13,7 @@ use lesson::link::Link;
 use patternscope::guide::interview::{Place, Question, Shown, title};
 use patternscope::guide::read::Item;
 use patternscope::guide::whiteboard::Whiteboard;
-use patternscope::guide::write::strip_citations;
+use patternscope::guide::write::{UrlContext, chart_link, strip_citations};
 use yew::prelude::*;
 
 /// A question whose answer is shown.
@@ -66,6 +66,9 @@ impl Answer<'_> {
                         <button id={label} aria-current={is_playing.then_some("true")}
                             data-test={format!("point-{}", at + 1)} onclick={self.play(at, 0)}>
                             <span>{ sentence }</span>{ icon("forward") }</button>
+                    }
+                    if item.chart.is_some() {
+                        { raw(chart_link(UrlContext::Lab, item).into_string()) }
                     }
                     if is_playing { { picture.clone().unwrap_or_default() } }
                 </li>

@@ -170,7 +170,8 @@ impl TextLesson {
         let with_run = |item: &Item<'static>| {
             let part = self.referred(item.part(1));
             let side = part.and_then(|part| part.sides.get(side_index(item.part(1))));
-            Item { parts: vec![item.part(0)], shown: side.iter().map(|side| side.1).collect() }
+            let shown = side.iter().map(|side| side.1).collect();
+            Item { parts: vec![item.part(0)], shown, chart: None }
         };
         let question = |section: &Section<'static>| Section {
             items: section.items.iter().map(with_run).collect(),

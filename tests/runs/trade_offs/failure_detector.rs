@@ -50,12 +50,13 @@ fn an_effect_that_other_settings_cancel_is_not_claimed() {
 /// Returns the figures in two columns for the settings of each need.
 fn needs(query: &str, name: &str, columns: [&str; 2]) -> Vec<[f64; 2]> {
     let (sheet, all) = detectors().measured(query, name, 2);
-    let figures = |settings: &str| {
-        let is_it = |(name, value): &(String, String)| format!("{name}={value}") == settings;
-        let cell = sheet.cells.iter().position(|it| is_it(&it.settings[0])).expect(settings);
+    let figures = |cell: usize| {
         columns.map(|id| sheet.measured_figure(cell, id, &all).and_then(|it| it.value).expect(id))
     };
-    sheet.picture.use_cases.iter().map(|need| figures(&need.settings_query)).collect()
+    // A need with a second setting has no cell. Of two needs for one cell, the first counts.
+    let mut marked: Vec<_> = sheet.use_case_options.iter().filter_map(|need| need.cell).collect();
+    marked.dedup();
+    marked.into_iter().map(figures).collect()
 }
 
 #[test]

@@ -11,6 +11,7 @@ mod leader_follower;
 mod lease;
 mod meanings;
 mod on_screen;
+mod planned_faults;
 mod promises;
 mod quorum;
 mod risks;

@@ -186,7 +186,7 @@ impl Measurements {
         };
         let is_rare = column.is_possible && is_final && value == Some(0.0);
         let text = match value {
-            None => MISSING.to_string(),
+            None => column.text_if_missing.unwrap_or(MISSING).to_string(),
             Some(_) if is_rare => RARE.to_string(),
             Some(_) => unit.text(value),
         };

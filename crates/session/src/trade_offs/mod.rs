@@ -1,12 +1,14 @@
 //! Runs what a pattern [declares](lesson::kit::trade_offs) about its settings. `claim.rs` finds the
 //! gain and the price of a change, `own_run.rs` its effect on the learner's run, and
 //! `demonstration.rs` the runs of **Show me**. `sheet.rs` lists the runs of **All values**, and
-//! `measurements.rs` holds their results, whose gaps `notes.rs` explains.
+//! `measurements.rs` holds their results, whose gaps `notes.rs` explains. `assumptions.rs` writes
+//! their assumptions into a link.
 //! `staging.rs` says what a demonstration plays, `playback.rs` shows it, and `timeline.rs` marks
 //! it. `playhead.rs` moves through it, and `excerpt.rs` makes one from ordinary links.
 //!
 //! The page loads all this on demand, so nothing else in the crate may call it.
 
+mod assumptions;
 mod attribution;
 mod claim;
 mod demonstration;
@@ -21,6 +23,7 @@ mod sheet;
 mod staging;
 mod timeline;
 
+pub use assumptions::{split_assumptions, with_assumptions};
 pub use claim::{Claim, ClaimBasis, Role};
 pub use demonstration::{Demonstration, DemonstrationRun};
 pub use excerpt::{Excerpt, FirstPlayPhase};
@@ -106,7 +109,16 @@ impl TradeOffsView<'_> {
     ) -> Option<SettingChart> {
         let before = self.settings().before().map(|before| &before.link);
         let links = (self.settings().wanted_link(), [before, Some(&self.link)]);
-        SettingChart::of(earlier, self.lesson()?, declared.setting(name)?, links, assumed)
+        let fault = (self.fault_in_run(declared, name), assumed);
+        SettingChart::of(earlier, self.lesson()?, declared.setting(name)?, links, fault)
+    }
+
+    /// Returns the [size](PlannedFault::size_in_run) that the learner's run has of the planned
+    /// fault of the setting `name`. Its picture changes with that size.
+    pub fn fault_in_run(self, declared: TradeOffs, name: &str) -> Option<u64> {
+        let picture = declared.setting(name).map(|it| (it.picture)(&self.declared.values));
+        let fault = picture.and_then(|picture| picture.planned_fault);
+        fault.map_or(Some(0), |fault| (fault.size_in_run)(&self.trace))
     }
 }
 

@@ -1,8 +1,8 @@
 //! The values that **All values** shows for a setting, and the runs behind each of their figures.
 
 use super::{
-    CIRCUMSTANCES, Column, MeasuredFigure, MeasurementPlan, Measurements, Picture, Setting,
-    UseCase, design, is_valid, named_value, with_query,
+    CIRCUMSTANCES, Column, FaultPlan, MeasuredFigure, MeasurementPlan, Measurements, Picture,
+    PlannedFault, Setting, UseCase, design, is_valid, named_value, with_query,
 };
 use crate::settings::change::value_name;
 use lesson::kit::words::english_list;
@@ -91,6 +91,8 @@ pub struct SettingChart {
     /// The heading that names the rules that all runs break on purpose.
     pub broken_rules: Option<String>,
     pub(super) statements: Statements,
+    /// The size of the picture's planned fault, or 0.
+    fault_size: u64,
 }
 
 impl SettingChart {
@@ -102,30 +104,32 @@ impl SettingChart {
         links: (&Link, [Option<&Link>; 2]),
         assumed: &ChangedAssumptions,
     ) -> Option<SettingChart> {
-        SettingChart::of(None, lesson, setting, links, assumed)
+        SettingChart::of(None, lesson, setting, links, (Some(0), assumed))
     }
 
     /// Like [`new`](Self::new), but takes unchanged cells from an `earlier` sheet. Listing and
-    /// checking the runs of all of them takes longer than a frame.
+    /// checking the runs of all of them takes longer than a frame. `size_in_run` is that of the
+    /// planned fault.
     pub(super) fn of(
         earlier: Option<&SettingChart>,
         lesson: &dyn AnyLesson,
         setting: &Setting,
         (wanted, marked): (&Link, [Option<&Link>; 2]),
-        changed_assumptions: &ChangedAssumptions,
+        (size_in_run, assumed): (Option<u64>, &ChangedAssumptions),
     ) -> Option<SettingChart> {
         let (params, link) = (lesson.params(), marked[1]?);
         let marked = marked.map(|link| link.map(|link| params.resolve(&link.params).0));
         let own = marked[1].as_ref()?;
         let first = params.get(setting.name).filter(|param| param.applies(own))?;
-        let picture = (setting.picture)(own);
+        let mut picture = (setting.picture)(own);
         let setting_names = picture.grid_axis_settings.map_or(vec![setting.name], Vec::from);
         let first = params.get(setting_names[0]).unwrap_or(first);
         let start =
             designs(&params, own, link, wanted).map(|it| with_query(&it, &picture.base_query));
-        let mut changed_assumptions = changed_assumptions.clone();
+        let mut changed_assumptions = assumed.clone();
         changed_assumptions.retain(|(name, value)| {
-            let mut all = picture.assumptions.iter().filter(|it| it.name == name);
+            let is_setting = params.get(name).is_some();
+            let mut all = picture.assumptions.iter().filter(|it| is_setting && it.name == name);
             all.any(|it| it.options.iter().any(|(option, _)| option == value))
         });
         // Each value is set as the learner would set it, so that dependent settings move.
@@ -138,6 +142,13 @@ impl SettingChart {
             Some((Link { params: params.non_default_pairs(&values), ..link }, values))
         };
         let around = changed(&[])?.1;
+        let chosen_fault = chosen_fault(&picture, assumed, &around);
+        let start_size = size_in_run.unwrap_or(0);
+        let fault_size = chosen_fault.as_ref().map_or(start_size, |(size, _)| *size);
+        if let Some(advise) = picture.planned_fault.as_ref().map(|fault| fault.advise) {
+            let plan = FaultPlan { size: fault_size, size_in_run, own, assumed: &around };
+            picture = advise(picture, &plan);
+        }
         let mut all: Vec<Vec<(String, String)>> = vec![Vec::new()];
         for name in &setting_names {
             let param = params.get(name)?;
@@ -150,6 +161,7 @@ impl SettingChart {
         }
         let earlier =
             earlier.filter(|it| std::ptr::fn_addr_eq(it.picture.columns, picture.columns));
+        let earlier = earlier.filter(|it| it.fault_size == fault_size);
         let known = earlier.map_or(&[][..], |it| &it.cells);
         let cell = |settings: Vec<(String, String)>| {
             let (link, values) = changed(&settings)?;
@@ -159,7 +171,7 @@ impl SettingChart {
                 return Some(known.clone());
             }
             let is_diagonal = settings.iter().all(|it| it.1 == settings[0].1);
-            let mut all = (picture.columns)(&values);
+            let mut all = picture.columns_under(&values, fault_size);
             all.retain(|column| column.only_relevant_setting.is_none() || is_diagonal);
             let measured = all.iter().map(|column| (column.clone(), probes(&link, &all, column)));
             let fits = |probe: &MeasurementPlan| is_valid(lesson, &params, &probe.link);
@@ -180,14 +192,19 @@ impl SettingChart {
             let values = params.resolve(&with_query(link, &need.settings_query).params).0;
             let label = |(name, _): &(&str, _)| named_value(lesson, &params, name, &values);
             let label = english_list(&settings.iter().filter_map(label).collect::<Vec<_>>());
-            let is_shown = settings.first().is_some_and(|(name, _)| setting_names.contains(name));
+            // A cell that is measured without one of the settings does not meet the need.
+            let is_shown = |cell: &usize| {
+                settings.iter().all(|(name, _)| cells[*cell].values.get(name) == values.get(name))
+                    && settings.first().is_some_and(|(name, _)| setting_names.contains(name))
+            };
             let is_met = settings.iter().all(|(name, _)| own.get(name) == values.get(name));
-            let cell = find(&values).filter(|_| is_shown);
+            let cell = find(&values).filter(is_shown);
             UseCaseOption { use_case: need.clone(), settings, label, cell, is_met }
         };
         let broken_rules = broken_rules(&params, &around);
         // A need's card makes a promise that only the whole algorithm keeps.
         let needs = picture.use_cases.iter().filter(|_| broken_rules.is_none());
+        changed_assumptions.extend(chosen_fault.map(|(_, pair)| pair));
         Some(SettingChart {
             use_case_options: needs.map(offer).collect(),
             broken_rules,
@@ -196,14 +213,16 @@ impl SettingChart {
                 lesson,
                 &picture,
                 [&params.resolve(&start[0].params).0, &around],
+                [start_size, fault_size],
             ),
-            columns: (picture.columns)(&around),
+            columns: picture.columns_under(&around, fault_size),
             previous_cell: before.filter(|_| before != current_cell),
             picture,
             setting_names,
             cells,
             current_cell,
             changed_assumptions,
+            fault_size,
         })
     }
 
@@ -279,28 +298,46 @@ fn probes(link: &Link, columns: &[Column], column: &Column) -> Vec<MeasurementPl
     column.queries.iter().map(probe).collect()
 }
 
-/// Returns the controls of the assumptions that apply, given the settings without and with the
-/// learner's changes to them.
+/// Returns the size that `assumed` gives the planned fault, and that assumption, if it is valid.
+fn chosen_fault(
+    picture: &Picture,
+    assumed: &ChangedAssumptions,
+    values: &Values,
+) -> Option<(u64, (String, String))> {
+    let param = &picture.planned_fault.as_ref()?.size;
+    let (name, text) = assumed.iter().rfind(|(name, _)| name == param.name)?;
+    let size = param.parse(text, values).ok()?;
+    Some((amount(size)?.cast_unsigned(), (name.clone(), param.text(size))))
+}
+
+/// Returns the controls of the assumptions that apply, given the settings and the sizes of the
+/// planned fault without and with the learner's changes to them.
 fn controls(
     lesson: &dyn AnyLesson,
     picture: &Picture,
     [start, now]: [&Values; 2],
+    fault_sizes: [u64; 2],
 ) -> Vec<AssumptionControl> {
     let params = lesson.params();
     let control = |&super::Assumption { name, label, options }| {
-        let param = params.get(name).filter(|param| param.applies(now))?;
+        let (param, [first, chosen]) = match &picture.planned_fault {
+            Some(PlannedFault { size, .. }) if size.name == name => {
+                (size, fault_sizes.map(|it| size.value_from_amount(it.cast_signed())))
+            }
+            _ => (params.get(name).filter(|it| it.applies(now))?, [start.get(name), now.get(name)]),
+        };
         let option = |(text, shown): &(&str, &str)| {
             Some((param.parse(text, now).ok()?, text.to_string(), shown.to_string()))
         };
         let mut all: Vec<_> = options.iter().filter_map(option).collect();
-        for value in [start.get(name), now.get(name)] {
+        for value in [first, chosen] {
             if all.iter().all(|(known, ..)| *known != value) {
                 let at = all.partition_point(|(known, ..)| amount(*known) <= amount(value));
                 let shown = value_name(lesson.storyboard(), param, value);
                 all.insert(at, (value, param.text(value), shown));
             }
         }
-        let chosen = all.iter().find(|(value, ..)| *value == now.get(name))?.1.clone();
+        let chosen = all.iter().find(|(value, ..)| *value == chosen)?.1.clone();
         let options = all.into_iter().map(|(_, text, shown)| (text, shown)).collect();
         Some(AssumptionControl { name, label, options, chosen })
     };

@@ -104,6 +104,7 @@ impl Figures {
         write: impl Fn(&MeasuredFigure) -> String,
     ) -> String {
         match self.reading(cell, column) {
+            Some(reading) if reading.is_final && reading.value.is_none() => reading.text.clone(),
             Some(reading) if reading.is_final => write(reading),
             Some(reading) if reading.value.is_some() => format!("{}?", write(reading)),
             None if self.owners[cell].get(column).is_none_or(Option::is_none) => "–".to_string(),

@@ -141,7 +141,11 @@ impl Layout<'_> {
         let square = |cell: usize| {
             let (mark, share) = (figures.mark(cell), figures.share(cell, 0));
             let is_frail = self.along.iter().flatten().any(|it| self.survives_none(cell, *it));
-            let shade = if share > 0.0 { Some("shaded") } else { is_frail.then_some("frail") };
+            let shade = match figures.reading(cell, 0) {
+                Some(it) if it.is_final && it.value.is_none() => Some("missing"),
+                _ if share > 0.0 => Some("shaded"),
+                _ => is_frail.then_some("frail"),
+            };
             let (click, drag) = (figures.clone(), figures.clone());
             let onpointerenter = move |event: PointerEvent| {
                 if event.buttons() == 1 && event.pointer_type() == "mouse" {

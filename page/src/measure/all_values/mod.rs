@@ -6,6 +6,7 @@ mod axes;
 mod curves;
 mod figures;
 mod grid;
+mod linked;
 mod measurements;
 mod rows;
 
@@ -16,6 +17,7 @@ use crate::browser::{adopt_styles, focus, is_present};
 use crate::panel::Panel;
 use crate::widgets::field::Select;
 use figures::{Figures, Shared, badge};
+use linked::{use_assumptions_in_section, use_linked_assumptions};
 use measurements::{use_measuring, with_results};
 use patternscope::patterns::trade_offs;
 use session::Action;
@@ -47,8 +49,13 @@ pub fn AllValues(Props { panel, entry }: &Props) -> Html {
         });
         update.force_update();
     });
+    use_linked_assumptions(pattern);
     let assumed = with_kept(pattern, |kept| kept.assumed.clone());
-    let key = (session.declared.values.clone(), session.settings().has_changed_setting(), assumed);
+    let fault = use_memo(Shared(session.trace.clone()), |_| {
+        session.trade_offs().fault_in_run(trade_offs(&session.link.pattern), entry.names[0])
+    });
+    let has_changed = session.settings().has_changed_setting();
+    let key = (session.declared.values.clone(), has_changed, *fault, assumed);
     let latest = use_mut_ref(|| None::<Rc<SettingChart>>);
     let built = use_memo(key, |(.., assumed)| {
         let (earlier, declared) = (latest.take(), trade_offs(&session.link.pattern));
@@ -60,6 +67,8 @@ pub fn AllValues(Props { panel, entry }: &Props) -> Html {
         )?;
         Some(Shared(latest.borrow_mut().insert(Rc::new(sheet)).clone()))
     });
+    let used = built.as_ref().as_ref().map(|sheet| sheet.changed_assumptions.clone());
+    use_assumptions_in_section(pattern, entry, used.unwrap_or_default());
     // The card's button takes the focus along, to the learner's value.
     use_effect_with((), |()| {
         if is_present(".effect-all:focus") {
@@ -98,9 +107,14 @@ fn Frame(FrameProps { entry, sheet, assume, send }: &FrameProps) -> Html {
     let progress = with_results(|all| all.progress(&probes));
     let assumes =
         format!("Assumes {} {}", sheet.picture.assumptions_text, runs(&probes, sheet, noun));
+    // The planned fault is the first thing to choose, so its control is not folded away.
+    let fault = sheet.picture.planned_fault.as_ref().map(|fault| fault.size.name);
+    let (fault, others): (Vec<_>, Vec<_>) =
+        sheet.assumption_controls.iter().partition(|it| Some(it.name) == fault);
     html! {
         <>
             <div class="measure-tools values-hint">
+                { for fault.iter().map(|it| control(it, assume)) }
                 <p id="chart-hint">{ if is_final { hint } else { "Measuring…" } }</p>
                 <i hidden={is_final} style={format!("scale:{progress:.2} 1")}></i>
             </div>
@@ -111,12 +125,12 @@ fn Frame(FrameProps { entry, sheet, assume, send }: &FrameProps) -> Html {
                 if !notes.is_empty() {
                     <p class="values-foot" data-test="figure-notes">{ notes.join(" ") }</p>
                 }
-                if sheet.assumption_controls.is_empty() {
+                if others.is_empty() {
                     <p class="values-foot" data-test="assumes">{ assumes }</p>
                 } else {
                     <details class="values-foot" data-test="assumes">
                         <summary>{ assumes }</summary>
-                        { for sheet.assumption_controls.iter().map(|it| control(it, assume)) }
+                        { for others.iter().map(|it| control(it, assume)) }
                     </details>
                 }
             </section>
@@ -137,7 +151,8 @@ fn runs(probes: &[MeasurementPlan], sheet: &SettingChart, noun: &str) -> String 
     let text = |runs: Option<u32>| FigureUnit::Count("run", "runs").text(runs.map(f64::from));
     let (least, most) = (all().min().unwrap_or(1), all().max());
     if sheet.picture.grid_axis_settings.is_some() {
-        let squares = sheet.cells.iter().filter_map(|cell| Some(cell.columns.first()?.runs));
+        let squares = sheet.cells.iter().filter_map(|cell| cell.columns.first());
+        let squares = squares.filter(|it| it.text_if_missing.is_none()).map(|it| it.runs);
         format!("{} per {noun}.", text(squares.min()))
     } else if Some(least) == most {
         format!("{} per {noun}.", text(most))

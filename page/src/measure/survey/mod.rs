@@ -239,6 +239,7 @@ impl SurveyChart {
             <>
                 <div class="measure-tools">
                     if self.is_unfinished() { { self.controls(ctx, "sweep-run") } }
+                    <p data-test="fixed-study">{ "A fixed study: it ignores your settings." }</p>
                 </div>
                 <div class="measure-chart survey" data-test="sweep"
                     aria-busy={self.is_unfinished().to_string()}>

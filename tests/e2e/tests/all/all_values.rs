@@ -134,3 +134,33 @@ fn a_phone_shows_the_price_with_the_gain() {
         assert!(crate::frame::is_in_view(&page, row), "{row}");
     }
 }
+
+#[test]
+fn an_outage_comes_from_the_link_and_goes_into_the_shared_one() {
+    let page = Page::open("#/quorum?n=4&tab=measure.values-w~down:1,delay:1ms");
+    page.wait_for(FINAL);
+    page.wait_count(".squares > .missing", 7);
+    panels::choose(&page, "#assume-down", "2");
+    page.wait_count(".squares > .missing", 12);
+    page.wait_count("[data-test=need]", 1);
+    assert_eq!(page.axe(), Vec::<String>::new());
+    page.click("[data-test=share]");
+    page.wait_for("[data-test=shared-link]");
+    let shared = page.prop("[data-test=shared-link]", "value").unwrap_or_default();
+    assert!(shared.ends_with("tab=measure.values-r~delay:1ms,down:2"), "{shared}");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn the_pause_of_the_run_leads_to_acceptable_pause() {
+    let page =
+        Page::open("#/failure-detector?workload=empty&do=5s.gc.S1.3000&tab=measure.values-phi");
+    page.wait_for(FINAL);
+    page.wait_for("[data-test=show-one-pauses]");
+    page.wait_count("[data-test=need]", 1);
+    page.click("[data-test=need]");
+    page.wait_until("the allowance", "location.hash.includes('pause=3s')");
+    page.wait_for(FINAL);
+    page.wait_gone("[data-test=show-one-pauses]");
+    page.assert_no_console_errors();
+}

@@ -1,7 +1,7 @@
 //! A [`Picture`] declares what **All values** measures for a setting. A number gets a curve for
 //! each column, a choice gets a row for each option, and two numbers get a grid.
 
-use super::{Figure, OutcomeFn, Spread};
+use super::{Figure, OutcomeFn, PlannedFault, Spread};
 use crate::lesson::Values;
 use sim::time::Span;
 
@@ -22,6 +22,8 @@ pub struct Picture {
     /// The text after the word "Assumes": "your 5 clinics and a read right after each write."
     pub assumptions_text: String,
     pub assumptions: Vec<Assumption>,
+    /// The one of the `assumptions` that is a fault and no setting.
+    pub planned_fault: Option<PlannedFault>,
     pub use_cases: Vec<UseCase>,
     /// For a grid, the settings of its columns and of its rows. The first of `columns` fills the
     /// squares, and the others are [beside them](Column::depending_only_on).
@@ -40,6 +42,7 @@ impl Picture {
             base_query: String::new(),
             assumptions_text: assumes.into(),
             assumptions: Vec::new(),
+            planned_fault: None,
             use_cases: Vec::new(),
             grid_axis_settings: None,
             grid_boundary: None,
@@ -64,6 +67,24 @@ impl Picture {
     ) -> Picture {
         self.assumptions.push(Assumption { name, label, options });
         self
+    }
+
+    /// Adds a control for the size of `fault`, with options as for any other assumption.
+    pub fn with_planned_fault(
+        self,
+        fault: PlannedFault,
+        options: &'static [(&'static str, &'static str)],
+    ) -> Picture {
+        let picture = self.with_assumption(fault.size.name, fault.size.label, options);
+        Picture { planned_fault: Some(fault), ..picture }
+    }
+
+    /// Returns the columns for the settings of one value, under a planned fault of this size.
+    pub fn columns_under(&self, values: &Values, fault_size: u64) -> Vec<Column> {
+        match &self.planned_fault {
+            Some(fault) if fault_size > 0 => (fault.columns)(values, fault_size),
+            _ => (self.columns)(values),
+        }
     }
 
     /// Adds a [`UseCase`].
@@ -102,7 +123,7 @@ pub struct Assumption {
 /// A requirement, and the settings that meet it.
 #[derive(Clone, Debug)]
 pub struct UseCase {
-    /// "Mostly reads, never outdated".
+    /// "Survive one crash".
     pub title: &'static str,
     /// A link query: `r=2&w=4`.
     pub settings_query: String,
@@ -143,6 +164,8 @@ pub struct Column {
     /// Whether the settings allow the failure that the column counts. If no run has one, the figure
     /// then reads "rare" instead of 0.
     pub is_possible: bool,
+    /// The word in place of a figure that no run has, if "never" would mislead.
+    pub text_if_missing: Option<&'static str>,
 }
 
 /// The runs of a column that **Show one** can play.
@@ -176,6 +199,7 @@ impl Column {
             failure_demo: None,
             spread: Spread::default(),
             is_possible: false,
+            text_if_missing: None,
         }
     }
 

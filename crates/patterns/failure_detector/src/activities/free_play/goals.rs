@@ -20,14 +20,14 @@ pub(super) const DETECT: TryThisTask = TryThisTask {
 pub(super) const RESTART: TryThisTask = TryThisTask {
     id: "needless",
     title: "Cause a needless restart",
-    hint: "Press “Pause a service”. If the monitor waits out the pause, lower its threshold, \
-        timeout or margin.",
+    hint: "Press “Pause a service for 2\u{a0}s”. If the monitor waits out the pause, lower its \
+        threshold, timeout or margin.",
 };
 pub(super) const RIDE_OUT: TryThisTask = TryThisTask {
     id: "ride-out",
     title: "Ride out a pause without a false alarm",
-    hint: "Press “Pause a service”. Then raise both thresholds, the timeout or the margin, until \
-        the monitor neither alerts the on-call team nor suspects the service.",
+    hint: "Press “Pause a service for 2\u{a0}s”. Then raise Acceptable pause, the thresholds, the \
+        timeout or the margin, until there is neither an alert nor a suspicion.",
 };
 
 pub(super) const MONITOR_SCORES: &[ScoreSpec] =

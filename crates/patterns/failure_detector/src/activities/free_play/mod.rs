@@ -84,7 +84,9 @@ impl Play<FailureDetector> for FreePlay {
         match detector.detector {
             Detector::Phi => vec![
                 button("crash", "Crash a service", ActionStyle::Crash, |it| command(it, "stop")),
-                button("pause", "Pause a service", ActionStyle::Pause, |it| collect(it, 2_000)),
+                button("pause", "Pause a service for 2\u{a0}s", ActionStyle::Pause, |it| {
+                    collect(it, 2_000)
+                }),
                 button("jitter", "Add network jitter", ActionStyle::NetworkFault, |it| {
                     command(it, "jitter")
                 }),

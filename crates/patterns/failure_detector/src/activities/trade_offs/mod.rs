@@ -4,6 +4,7 @@
 //! Every setting of the monitor moves a *limit*: the silence after which it acts. So they share two
 //! demonstrations. One is a crash, and the other a silence that ends between the two limits.
 
+mod pause;
 mod pictures;
 mod swim;
 

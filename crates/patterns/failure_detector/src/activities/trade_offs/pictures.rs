@@ -1,5 +1,6 @@
 //! The pictures of **All values** for both detectors, and the needs that they mark.
 
+use super::pause::{self, with_pause};
 use super::swim::{
     GROUP_MAX, NOTICED, TWO_CRASHES, accusation, asks_others, group, one_crash, quiet, tell_found,
     two_crashes,
@@ -7,7 +8,9 @@ use super::swim::{
 use super::{STEADY, Silence, WARM_UP, is, is_off, limit, subject_of, time};
 use crate::engine::algorithm::Line;
 use lesson::Values;
-use lesson::kit::trade_offs::{Column, Figure, FigureUnit, Outcome, Picture, Played, Statistic};
+use lesson::kit::trade_offs::{
+    Column, Figure, FigureUnit, Outcome, OutcomeFn, Picture, Played, Statistic,
+};
 use sim::Span;
 
 /// Number of runs for each value, and of heartbeats in a run with jitter.
@@ -16,7 +19,7 @@ const BEATS: u64 = 60;
 /// Tenths of a second are as much as these runs can tell.
 const SECONDS: FigureUnit = FigureUnit::Count("s", "s");
 /// Services are watched independently, so one is enough.
-const ALONE: &str = "services=1&action=alert";
+pub(super) const ALONE: &str = "services=1&action=alert";
 const JITTERY: &str = "The service is healthy, but its connection has jitter.";
 const THRESHOLDS: &str = "0.5 1 2 3 4 6 8 12 16";
 const DELAYS: &[(&str, &str)] = &[("20ms", "20 ms"), ("100ms", "100 ms"), ("400ms", "400 ms")];
@@ -29,13 +32,40 @@ fn runs(values: &Values) -> u32 {
     (20_000 / parts).clamp(1, RUNS.into()) as u32
 }
 
-/// Counts `metric` for each minute in which Service 1 has jitter.
-fn under_jitter(metric: &'static str, label: &'static str, values: &Values) -> Column {
+/// A reaction of the monitor that a healthy service does not deserve.
+pub(super) struct Mishap {
+    pub(super) metric: &'static str,
+    /// The headings of its columns under jitter and under a pause.
+    jitter_label: &'static str,
+    pub(super) pause_label: &'static str,
+    pub(super) tell: OutcomeFn,
+}
+
+const FALSE_ALARM: Mishap = Mishap {
+    metric: "false_alarms",
+    jitter_label: "False alarms a minute",
+    pause_label: "Pauses that cause a false alarm",
+    tell: |it| tell_first(it, "suspects", "suspected", "the monitor suspects it"),
+};
+
+const ALERT: Mishap = Mishap {
+    metric: "alerts",
+    jitter_label: "Needless alerts a minute",
+    pause_label: "Pauses that cause an alert",
+    tell: |it| tell_first(it, "alerts", "alert", "the on-call team is alerted"),
+};
+
+/// Counts `mishap` for each minute in which Service 1 has jitter.
+fn under_jitter(mishap: &Mishap, values: &Values) -> Column {
     let length = values.span("heartbeat").0 * BEATS;
     // The crash of the monitor ends the count.
     let query = format!("{ALONE}&workload=empty&do=0.jitter.S1~{}.crash.M", time(length));
-    let figure = Figure::metric(metric, FigureUnit::Number).scaled_by(60e6 / length as f64);
-    Column::new(metric, label, query, runs(values), figure)
+    let figure = Figure::metric(mishap.metric, FigureUnit::Number).scaled_by(60e6 / length as f64);
+    Column::new(mishap.metric, mishap.jitter_label, query, runs(values), figure).with_failure_demo(
+        |count| count > 0.0,
+        JITTERY,
+        mishap.tell,
+    )
 }
 
 /// Tells of the first note `fact`, which is about a live node.
@@ -43,14 +73,6 @@ fn tell_first(played: &Played<'_>, fact: &str, mark: &str, fate: &str) -> Outcom
     let at = played.first_with_fact(fact).unwrap_or(played.end());
     let name = subject_of(played.trace, at, fact).map_or("A node", |it| played.trace.name(it));
     Outcome::new(at, mark, format!("{name} is alive, yet {fate}."))
-}
-
-fn false_alarms(values: &Values) -> Column {
-    under_jitter("false_alarms", "False alarms a minute", values).with_failure_demo(
-        |count| count > 0.0,
-        JITTERY,
-        |it| tell_first(it, "suspects", "suspected", "the monitor suspects it"),
-    )
 }
 
 fn detection(values: &Values) -> Column {
@@ -73,10 +95,16 @@ fn with_jitter(columns: fn(&Values) -> Vec<Column>, values: &Values) -> Picture 
 }
 
 pub(super) fn model(values: &Values) -> Picture {
-    with_jitter(|it| vec![detection(it), false_alarms(it)], values)
+    fn columns(values: &Values) -> Vec<Column> {
+        vec![detection(values), under_jitter(&FALSE_ALARM, values)]
+    }
+    with_pause(with_jitter(columns, values), |values, pause| {
+        pause::add_column(columns(values), &FALSE_ALARM, values, pause)
+    })
 }
 
-/// Adds (title, settings, reason) needs, unless the learner's settings may make a reason untrue.
+/// Adds (title, settings, reason) needs, unless the learner's settings may make a reason untrue. The
+/// need for pauses follows them.
 fn with_needs(picture: Picture, values: &Values, all: &[[&'static str; 3]]) -> Picture {
     let is_usual = values.span("heartbeat") == Span::seconds(1)
         && values.span("pause") == Span(0)
@@ -86,11 +114,12 @@ fn with_needs(picture: Picture, values: &Values, all: &[[&'static str; 3]]) -> P
         && (is(values, "latency", "uniform") || is(values, "latency", "constant"))
         && !is_off(values, Line::SigmaFloor);
     let all = all.iter().filter(|_| is_usual);
+    let picture = pause::with_need(picture);
     all.fold(picture, |picture, [title, settings, reason]| picture.need(title, *settings, *reason))
 }
 
 const FAST: &str = "Fast failover, cheap restarts";
-const CALM: &str = "Hardly any false alarms";
+const CALM: &str = "Hardly any false alarms from jitter";
 const AT_A_PRICE: &str = "Crashes are found early, but 300\u{a0}ms of jitter causes false alarms.";
 const RARE: &str = "With 300\u{a0}ms of jitter, a service causes less than one in 5 minutes.";
 
@@ -109,8 +138,7 @@ pub(super) fn phi(values: &Values) -> Picture {
 }
 
 pub(super) fn timeout(values: &Values) -> Picture {
-    let reason = "A pause adds to the 1\u{a0}s gap, and the silence still ends in time.";
-    let needs = [[FAST, "timeout=1.5s", AT_A_PRICE], ["Survive a 3 s pause", "timeout=5s", reason]];
+    let needs = [[FAST, "timeout=1.5s", AT_A_PRICE]];
     with_needs(model(values).setting_values("500ms 1s 1.5s 2s 3s 5s 10s 30s"), values, &needs)
 }
 
@@ -120,17 +148,14 @@ pub(super) fn margin(values: &Values) -> Picture {
 }
 
 pub(super) fn alert(values: &Values) -> Picture {
-    let columns = |values: &Values| {
+    fn columns(values: &Values) -> Vec<Column> {
         // Without jitter, a crash halfway between two heartbeats takes the average time.
         let (query, wait) = (Silence::of(values).crash, Figure::wait_for("alerts"));
-        let alerts = under_jitter("alerts", "Needless alerts a minute", values).with_failure_demo(
-            |count| count > 0.0,
-            JITTERY,
-            |it| tell_first(it, "alerts", "alert", "the on-call team is alerted"),
-        );
-        vec![Column::new("warning", "Time from a crash to its alert", query, 1, wait), alerts]
-    };
-    with_jitter(columns, values).setting_values(THRESHOLDS)
+        let warning = Column::new("warning", "Time from a crash to its alert", query, 1, wait);
+        vec![warning, under_jitter(&ALERT, values)]
+    }
+    let picture = with_jitter(columns, values).setting_values(THRESHOLDS);
+    with_pause(picture, |values, pause| pause::add_column(columns(values), &ALERT, values, pause))
 }
 
 pub(super) fn detector(values: &Values) -> Picture {

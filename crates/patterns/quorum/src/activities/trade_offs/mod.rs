@@ -1,6 +1,7 @@
 //! The trade-offs of N, R and W: outdated reads, copies, crashes survived, waits and messages. The
 //! measurements of **All values** are in `trade_offs/pictures.rs`.
 
+mod outage;
 mod pictures;
 
 use crate::Quorum;
@@ -57,6 +58,13 @@ struct Request {
     quorum: fn(&Design) -> u16,
     /// Number of running clinics that it needs.
     needs: fn(&Design) -> u16,
+}
+
+impl Request {
+    /// Returns the figure of its wait, which a run lacks if the request fails.
+    fn wait(&self) -> Figure {
+        Figure::metric(self.metrics[1], FigureUnit::Millis)
+    }
 }
 
 const WRITE: Request = Request {
@@ -371,8 +379,7 @@ fn wait(sides @ [before, now]: [Design; 2], request: &Request) -> Option<Effect>
     let slow =
         if noun == WRITE.noun { now.slow_write(0, slow, 3) } else { now.slow(0, slow, 1, 3) };
     let query = format!("{CALM}{slow}{START}us.{}", request.command);
-    let figure = Figure::metric(request.metrics[1], FigureUnit::Millis);
-    let effect = Effect::new(request.ids[1], title, query, figure, tell_request);
+    let effect = Effect::new(request.ids[1], title, query, request.wait(), tell_request);
     let clinics = count(CLINICS, has);
     Some(if has < had {
         effect.better(format!("A {noun} **ends sooner**: it waits for {clinics}, not {had}."))

@@ -1,5 +1,6 @@
 //! The pictures of **All values**: one grid for R and W, and two curves for N.
 
+use super::outage::with_outage;
 use super::{CALM, CRASHES, Design, READ, Request, START, WRITE, count, tell_chart, tell_request};
 use lesson::Values;
 use lesson::kit::trade_offs::{Column, Figure, FigureUnit, Picture, Statistic};
@@ -27,7 +28,7 @@ pub(super) fn grid(values: &Values) -> Picture {
             |it| it.number("r") + it.number("w") > it.number("n"),
             format!("{start} R\u{a0}+\u{a0}W\u{a0}>\u{a0}{n}"),
         );
-    with_needs(picture, design)
+    with_outage(with_needs(picture, design, 0), design)
 }
 
 fn with_network(picture: Picture) -> Picture {
@@ -36,22 +37,27 @@ fn with_network(picture: Picture) -> Picture {
         .with_assumption("latency", "Jitter", JITTERS)
 }
 
-fn with_needs(mut picture: Picture, design @ Design { n, .. }: Design) -> Picture {
+/// Adds the needs whose requests succeed while `down` clinics are down.
+pub(super) fn with_needs(mut picture: Picture, design: Design, down: u16) -> Picture {
+    let (n, majority) = (design.n, design.n / 2 + 1);
     let may_be_down = |spare: u16| match spare {
         _ if !design.asks_all => "Every read asks a clinic with the confirmed write.".to_string(),
         0 => "A write needs every clinic.".to_string(),
         1 => "One clinic may be down.".to_string(),
         _ => format!("{spare} clinics may be down."),
     };
-    if n > 1 && design.is_strict() {
-        let r = if n > 3 { 2 } else { 1 };
-        let settings = format!("r={r}&w={}", n + 1 - r);
-        picture = picture.need("Mostly reads, never outdated", settings, may_be_down(r - 1));
+    let r = (down + 1).max(if n > 3 { 2 } else { 1 });
+    if 2 * r <= n && design.is_strict() {
+        let title = "Mostly reads, never misses a confirmed write";
+        picture = picture.need(title, format!("r={r}&w={}", n + 1 - r), may_be_down(r - 1));
     }
-    if n > 2 && design.is_strict() && design.asks_all {
-        let (title, majority) = ("Survive the most crashes, never outdated", n / 2 + 1);
-        picture =
-            picture.need(title, format!("r={majority}&w={majority}"), may_be_down(n - majority));
+    if n > 2 && majority + down <= n && design.is_strict() && design.asks_all {
+        let title = "Survives the most crashes, never misses a confirmed write";
+        let mut reason = may_be_down(n - majority);
+        if design.written_back == 0 {
+            reason += " Without Write-back, an unconfirmed write can appear and vanish again.";
+        }
+        picture = picture.need(title, format!("r={majority}&w={majority}"), reason);
     }
     if n > 1 {
         picture =
@@ -60,11 +66,10 @@ fn with_needs(mut picture: Picture, design @ Design { n, .. }: Design) -> Pictur
     picture
 }
 
-fn grid_columns(values: &Values) -> Vec<Column> {
+pub(super) fn grid_columns(values: &Values) -> Vec<Column> {
     let (design, outdated) = (Design::of(values), outdated(values));
     let wait = |id, label, request: &Request, percent| {
-        let figure = Figure::metric(request.metrics[1], FigureUnit::Millis);
-        Column::new(id, label, timeout(&design), outdated.runs, figure)
+        Column::new(id, label, timeout(&design), outdated.runs, request.wait())
             .statistic(Statistic::Percentile(percent))
     };
     let along = [

@@ -5,6 +5,7 @@ mod fold;
 pub mod guarantees;
 mod inspector;
 mod interventions;
+mod kept_proofs;
 mod message_card;
 mod model_checks;
 pub mod settings;

@@ -2,18 +2,17 @@
 //! checks. It describes each check's bounds ("What is tried") and result, and lists the moves of a
 //! counterexample. The search through every order of events is in `crates/lesson/src/check/`.
 
+use super::kept_proofs::{self, with_proofs};
 use crate::browser::href;
 use crate::drawer::{Change, use_drawer};
 use crate::text::{capitalize, prose};
 use crate::widgets::progress_bar::ProgressBar;
-use crate::workers::{self, Job};
 use lesson::link::Link;
 use lesson::{
     AnyLesson, Bounds, Check, CheckProgress, CheckResult, Counterexample, DeliveryMode,
-    ExpectedResult, SortedMap, TimedBounds, TimerModel, format_number,
+    ExpectedResult, TimedBounds, TimerModel, format_number,
 };
 use session::Session;
-use session::jobs::{Report, Request};
 use sim::time::Percent;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -34,8 +33,8 @@ impl PartialEq for Props {
 pub enum Msg {
     /// Start or stop the check with this index.
     Toggle(usize),
-    /// A progress report: the check's index, the report, and whether the check has finished.
-    Progress(usize, Report, bool),
+    /// A check has reported its progress.
+    Progress,
 }
 
 /// The texts for a check's two possible results: the guarantee was broken, or it held.
@@ -75,8 +74,6 @@ fn settings(lesson: &dyn AnyLesson, check: &Check) -> String {
 pub struct Checks {
     /// Every check, with its result texts and the description of its bounds.
     all: Vec<(&'static Check, Headlines, AttrValue)>,
-    running: SortedMap<usize, Job>,
-    checked: SortedMap<usize, CheckProgress>,
 }
 
 impl Component for Checks {
@@ -84,13 +81,15 @@ impl Component for Checks {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Checks {
-        let lesson = patternscope::patterns::catalog().get(ctx.props().session.trace.pattern);
+        let pattern = ctx.props().session.trace.pattern;
+        kept_proofs::show(pattern, ctx.link().callback(|()| Msg::Progress));
+        let lesson = patternscope::patterns::catalog().get(pattern);
         let all = lesson.into_iter().flat_map(|lesson| {
             lesson.tables().checks.iter().map(|check| {
                 (check, Headlines::new(lesson, check), bounds(check, &lesson.asked(check)).into())
             })
         });
-        Checks { all: all.collect(), running: SortedMap::new(), checked: SortedMap::new() }
+        Checks { all: all.collect() }
     }
 
     fn changed(&mut self, ctx: &Context<Self>, before: &Props) -> bool {
@@ -100,26 +99,9 @@ impl Component for Checks {
         true
     }
 
-    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        match msg {
-            Msg::Toggle(at) => {
-                self.checked.remove(&at);
-                if self.running.remove(&at).is_none() {
-                    let pattern = ctx.props().session.trace.pattern.to_string();
-                    let notify = ctx
-                        .link()
-                        .callback(move |(report, is_done)| Msg::Progress(at, report, is_done));
-                    self.running.insert(at, workers::start(Request::Check(pattern, at), notify));
-                }
-            }
-            Msg::Progress(at, report, is_over) => {
-                if let Report::Checked(checked) = report {
-                    self.checked.insert(at, checked);
-                }
-                if is_over {
-                    self.running.remove(&at);
-                }
-            }
+    fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
+        if let Msg::Toggle(at) = msg {
+            kept_proofs::toggle(at);
         }
         true
     }
@@ -142,8 +124,9 @@ impl Checks {
     fn item(&self, ctx: &Context<Self>, at: usize) -> Html {
         let (check, headlines, bounds) = &self.all[at];
         let onclick = ctx.link().callback(move |_: MouseEvent| Msg::Toggle(at));
-        let running = self.running.get(&at).is_some();
-        let states = self.checked.get(&at).map_or(0, |checked| checked.states);
+        let (running, checked) =
+            with_proofs(|it| (it.running.get(&at).is_some(), it.checked.get(&at).cloned()));
+        let states = checked.as_ref().map_or(0, |checked| checked.states);
         let word = if running { "Stop" } else { "Try all" };
         html! {
             <li data-test="check">
@@ -159,7 +142,7 @@ impl Checks {
                         fraction={f64::from(states) / f64::from(all)} />
                 }
                 <div role="status">
-                    if let Some(checked) = self.checked.get(&at) {
+                    if let Some(checked) = &checked {
                         { result(headlines, check, checked, &ctx.props().session) }
                     }
                 </div>

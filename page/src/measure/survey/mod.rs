@@ -62,6 +62,8 @@ pub struct Surveyed {
     metric: Option<String>,
     vary: Option<String>,
     without_story: bool,
+    /// Whether no job was running when the chart was left. It then waits for **Go on**.
+    is_stopped: bool,
 }
 
 pub struct SurveyChart {
@@ -88,7 +90,8 @@ impl Component for SurveyChart {
         let state = state.unwrap_or_default();
         let mut chart = SurveyChart { lesson, sweep, state, snapshot: None, jobs: Vec::new() };
         chart.follow(session);
-        if chart.is_unfinished() || (sweep.is_some() && chart.state.survey.is_none()) {
+        let was_interrupted = chart.is_unfinished() && !chart.state.is_stopped;
+        if was_interrupted || (sweep.is_some() && chart.state.survey.is_none()) {
             chart.start(ctx);
         }
         chart.take_snapshot();
@@ -96,6 +99,7 @@ impl Component for SurveyChart {
     }
 
     fn destroy(&mut self, ctx: &Context<Self>) {
+        self.state.is_stopped = self.jobs.is_empty();
         let (Props { session, sweep }, state) = (ctx.props(), std::mem::take(&mut self.state));
         with_kept(session.trace.pattern, |kept| kept.surveys.insert(*sweep, state));
     }

@@ -43,6 +43,26 @@ fn a_safe_setting_is_tested_under_guarantees_and_can_be_undone() {
 }
 
 #[test]
+fn a_proof_goes_on_and_is_kept_while_another_tab_is_shown() {
+    let page = Page::open("#/quorum");
+    panels::proofs(&page);
+    // Leave in the same script, before the proof can end.
+    page.exec(
+        "for (const it of ['check-run', 'tab-settings'])
+             document.querySelector(`[data-test=${it}]`).click()",
+    );
+    for _ in 0..2 {
+        page.wait_gone("[data-test=checks]");
+        page.click("[data-test=tab-guarantees]");
+        if page.count("[data-test=proofs]") > 0 {
+            page.click("[data-test=proofs]");
+        }
+        page.wait_for("[data-test=proved]");
+        panels::open(&page, "settings");
+    }
+}
+
+#[test]
 fn a_proof_for_other_settings_says_so_in_its_headline() {
     let page = Page::open("#/quorum?w=2&r=2");
     panels::proofs(&page);

@@ -111,6 +111,10 @@ fn a_sweep_is_stopped_and_resumed() {
     page.wait_text("[data-test=sweep-run]", "Go on");
     page.wait_gone(".measure progress");
     let dots = page.count("[data-test=sweep-dot]");
+    // It stays stopped while another tab is shown.
+    panels::open(&page, "settings");
+    panels::chart(&page, "sweep");
+    page.wait_text("[data-test=sweep-run]", "Go on");
     page.click("[data-test=sweep-run]");
     page.wait_text("[data-test=sweep-run]", "Stop");
     page.wait_for(".measure progress");

@@ -333,6 +333,10 @@ impl<'s> SettingsView<'s> {
             |it: &&Param| it.group != Group::Network && !["seed", "workload"].contains(&it.name);
         let differing = params.applicable(&theirs).filter(matters);
         let differing = differing.filter(|it| theirs.get(it.name) != own.get(it.name));
+        let is_rule = |it: &&Param| it.group == Group::Mistake;
+        let is_default = |it: &Param| theirs.get(it.name) == it.default_for(&theirs);
+        let (restored, others): (Vec<_>, Vec<_>) =
+            differing.partition(|it| is_rule(it) && is_default(it));
         let text = |it: &Param| {
             format!(
                 "{} = {}",
@@ -340,7 +344,11 @@ impl<'s> SettingsView<'s> {
                 self.declared.value_name(it, theirs.get(it.name))
             )
         };
-        let all: Vec<String> = differing.map(text).collect();
+        let mut all: Vec<String> = others.into_iter().map(text).collect();
+        if !restored.is_empty() {
+            let has_all = params.applicable(&theirs).filter(is_rule).all(is_default);
+            all.push(if has_all { "every rule on" } else { "every other rule on" }.to_string());
+        }
         (!all.is_empty()).then(|| english_list(&all))
     }
 

@@ -104,7 +104,7 @@ impl Film {
     /// Says what the film covers, and how long it plays.
     fn description(&self) -> String {
         let seconds = (self.plan.ms() + 500) / 1_000;
-        let title = self.plan.footage.last().map_or("", |segment| segment.title);
+        let title = self.plan.footage.last().map_or("", |segment| &segment.title);
         let content = match self.settings.extent {
             FilmExtent::Loop if title.is_empty() => String::new(),
             FilmExtent::Loop => format!("The loop leads to “{title}”. "),

@@ -156,7 +156,7 @@ fn a_chapters_film_shows_each_text_at_its_own_event_of_its_own_run() {
                 let (link, event) = part.further_run(pattern).unwrap_or(own);
                 let text: String = part.text_segments().map(|(piece, _)| piece).collect();
                 assert!(rest.session.link.same_run_in_any_order(&link), "{pattern}: {}", part.id);
-                assert_eq!((rest.title, words(rest), rest.clip.to), (part.title, &*text, event));
+                assert_eq!((&*rest.title, words(rest), rest.clip.to), (part.title, &*text, event));
             }
         }
     }
@@ -167,7 +167,7 @@ fn a_changed_chapters_film_keeps_the_change_and_plays_the_further_runs() {
     let session = open("quorum?chapter=2&r=4");
     let film = film(&session, FilmExtent::Whole);
     let parts = &session.chapter().expect("a chapter").1.parts;
-    assert!(rests(&film).map(|rest| rest.title).eq(parts.iter().map(|part| part.title)));
+    assert!(rests(&film).map(|rest| &*rest.title).eq(parts.iter().map(|part| part.title)));
     for (rest, part) in rests(&film).zip(parts) {
         let link = part.further_run("quorum").map_or(session.link.clone(), |(link, _)| link);
         assert!(rest.session.link.same_run_in_any_order(&link), "{}", part.id);
@@ -184,7 +184,7 @@ fn no_range_and_no_still_shows_a_text_about_another_run() {
             let (link, event) = part.further_run(pattern).expect("a further run");
             let still = session.playback().still_segment(&catalog(), ROOM);
             assert!(still.session.link.same_run_in_any_order(&link), "{pattern}: {}", part.id);
-            assert_eq!((still.title, still.clip.to), (part.title, event));
+            assert_eq!((&*still.title, still.clip.to), (part.title, event));
             if part.is_in_chapter_run() {
                 let range = film(&session, FilmExtent::Events(part.event, part.event));
                 assert!(rests(&range).all(|rest| rest.title != part.title), "{}", part.id);

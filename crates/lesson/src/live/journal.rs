@@ -5,6 +5,7 @@
 use super::buttons::ActionStyle;
 use super::scoreboard::{Score, ScoredRequest};
 use crate::link::intervention::AnyIntervention;
+use sim::sorted::sort_by_key;
 use sim::time::{Span, Time};
 use std::rc::Rc;
 
@@ -88,6 +89,18 @@ impl FeedItem {
             self.title = action_title(author, &action).into();
         }
     }
+}
+
+/// A fault, and the feed's sentences since then. Each has its event and its entry's title.
+pub struct FaultNews {
+    /// The fault's event, or the last one before it.
+    pub event: u32,
+    /// The fault's time.
+    pub time: Time,
+    /// The sentences in the fault's own entry, in order.
+    pub outcomes: Vec<(u32, String)>,
+    /// The incidents and the sentences of later entries, in order.
+    pub other_news: Vec<(u32, String)>,
 }
 
 fn action_title(author: &str, action: &str) -> String {
@@ -287,9 +300,36 @@ impl Journal {
         }
         items
     }
+
+    /// Returns the latest fault in the feed after `event` and at `now`.
+    pub fn last_fault(&self, event: u32, now: Time) -> Option<FaultNews> {
+        let is_past = |entry: &Entry| entry.time <= now && entry.event <= event;
+        let index = self.entries.iter().rposition(|entry| {
+            use ActionStyle::{Crash, NetworkFault, Pause};
+            is_past(entry) && matches!(entry.style, Crash | Pause | NetworkFault)
+        })?;
+        let later = self.entries[index + 1..].iter().filter(|entry| is_past(entry));
+        let mut other_news: Vec<_> = later.flat_map(|entry| entry.news_until(event)).collect();
+        sort_by_key(&mut other_news, |(event, _)| *event);
+        let fault = &self.entries[index];
+        let outcomes = fault.news_until(event);
+        Some(FaultNews { event: fault.event, time: fault.time, outcomes, other_news })
+    }
 }
 
 impl Entry {
+    fn news_until(&self, event: u32) -> Vec<(u32, String)> {
+        let is_incident = self.style == ActionStyle::Incident;
+        let mut all = Vec::from_iter(is_incident.then(|| (self.event, self.title.to_string())));
+        for (at, change) in self.changes.iter().take_while(|(at, _)| *at <= event) {
+            if let Some(Outcome::Sentence(text)) = change {
+                all.retain(|(earlier, _)| earlier != at);
+                all.push((*at, format!("{} {text}", self.title)));
+            }
+        }
+        all
+    }
+
     fn outcomes_at(&self, event: u32) -> Vec<Outcome> {
         let mut outcomes = Vec::new();
         for (_, change) in self.changes.iter().take_while(|(at, _)| *at <= event) {

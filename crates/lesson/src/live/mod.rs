@@ -25,7 +25,7 @@ pub(crate) use action::{
 };
 pub use buttons::{ActionStyle, Button, ClickEffect, nodes_of_kind, with_partition};
 pub use engine::{LiveEntryPoints, live_entry_points};
-pub use journal::{ActionSource, EntryId, FeedItem, Journal, Outcome, TryThisTask};
+pub use journal::{ActionSource, EntryId, FaultNews, FeedItem, Journal, Outcome, TryThisTask};
 pub(crate) use picture::Typed;
 pub use play::{DefaultPlay, Dice, FaultName, Play, Setup, fault_and_repair};
 pub(crate) use run::Continue;

@@ -1,6 +1,7 @@
 //! Chooses the clips of an exported film. A film leads from rest to rest, which `text_stops.rs`
 //! finds. Each range between two rests has the plan that the page would play.
 
+mod last_fault;
 mod text_stops;
 
 use super::clip::{Clip, Kind, Pictures};
@@ -33,7 +34,7 @@ const _: () = {
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum FilmExtent {
     /// A short film that moves at once. It leads to the current part, or else through the key
-    /// moment, and ends on that part's text.
+    /// moment, and ends on that part's text. In free play, it shows the latest fault.
     Loop,
     /// The chapter with its further runs, or else the whole run, with time to read each text.
     Whole,
@@ -48,7 +49,7 @@ pub struct Segment {
     /// The resting session that the clip leads to. It has the clip's run.
     pub session: Rc<Session>,
     /// The title of the part that the clip leads to, or `""`.
-    pub title: &'static str,
+    pub title: String,
     pub clip: Clip,
 }
 
@@ -66,7 +67,7 @@ impl Segment {
     }
 }
 
-impl PlaybackView<'_> {
+impl<'s> PlaybackView<'s> {
     /// Returns the clips of a film. `room` is that of the scene, if there is one.
     pub fn film_segments(
         self,
@@ -77,6 +78,10 @@ impl PlaybackView<'_> {
         let filmed = self.filmed(room);
         match extent {
             FilmExtent::Loop => {
+                let now = self.intervention_time();
+                if let Some(segments) = filmed.playback().loop_from_last_fault(now) {
+                    return segments;
+                }
                 let (rests, current) = filmed.playback().all_rests(catalog);
                 let moment = rests.iter().find_map(|it| it.session.playback().key_moment());
                 let has_id =
@@ -96,10 +101,28 @@ impl PlaybackView<'_> {
         }
     }
 
-    /// Returns this moment with its text, for a still picture.
+    /// Returns this moment with its text and the page's heading, for a still picture.
     pub fn still_segment(self, catalog: &Catalog, room: Option<Room>) -> Segment {
         let rest = self.filmed(room).playback().rest_here(catalog);
-        rest.reading(&rest.text, 0.0)
+        let Some(result) = &rest.result else {
+            let title =
+                if rest.title.is_empty() { self.heading_without_part() } else { rest.title };
+            return Segment { title: title.to_string(), ..rest.reading(&rest.text, 0.0) };
+        };
+        let cause = rest.text.strip_prefix(result).unwrap_or(&rest.text);
+        Segment { title: result.clone(), ..rest.reading(cause.trim_start_matches(['.', ' ']), 0.0) }
+    }
+
+    /// Returns the heading that the page has in an exercise or between two parts, or `""`.
+    fn heading_without_part(self) -> &'s str {
+        if let Some(exercise) = self.exercise() {
+            return if exercise.is_custom() { "" } else { &exercise.title };
+        }
+        if let Some(part) = self.last_told_parts().pop() {
+            return self.story().heading_and_text(part).0;
+        }
+        let coming = self.story().panel_content().parts.first().map(|part| part.title);
+        coming.filter(|_| self.is_between_parts()).unwrap_or_default()
     }
 
     /// Returns the speed that a film starts with, which is normal unless the reader has chosen one.
@@ -113,18 +136,21 @@ impl PlaybackView<'_> {
         if !Rc::ptr_eq(&self.trace, &next.trace) {
             let Some(run) = next.place().further_run() else { return Vec::new() };
             let entrance = next.clone().with_cursor(run.start);
-            return [vec![entrance.playback().first_picture()], entrance.playback().plan_to(next)]
-                .concat();
+            return [
+                vec![entrance.playback().first_picture()],
+                entrance.playback().range_to(next).plan(),
+            ]
+            .concat();
         }
         if self.cursor() == next.cursor()
             && self.playhead.pending_parts() > next.playhead.pending_parts()
         {
             return vec![self.move_in_place(next)];
         }
-        self.plan_to(next)
+        self.range_to(next).plan()
     }
 
-    fn plan_to(self, next: &Session) -> Vec<Clip> {
+    fn range_to(self, next: &Session) -> EventRange<'s> {
         let destination = Some(next.playback().destination());
         EventRange {
             end: next.cursor(),
@@ -132,13 +158,12 @@ impl PlaybackView<'_> {
             closing_subtitle: None,
             ..self.coming_range()
         }
-        .plan()
     }
 }
 
 impl TextStop {
     fn segment(&self, clip: Clip) -> Segment {
-        Segment { session: self.session.clone(), title: self.title, clip }
+        Segment { session: self.session.clone(), title: self.title.to_string(), clip }
     }
 
     /// Returns the range from `previous` to this rest.

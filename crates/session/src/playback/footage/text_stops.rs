@@ -1,7 +1,7 @@
 //! Finds the places at which a film rests, each with its text. A part's text is shown only in the
 //! run that it is about. The story's questions are left out, because a viewer cannot answer them.
 
-use crate::{Action, NarrationSource, PlaybackView, Session};
+use crate::{Action, NarrationSource, PlaybackView, Session, StoryView};
 use course::catalog::Catalog;
 use lesson::run::trace::{RecordKind, StoryPart};
 use std::iter::successors;
@@ -12,12 +12,21 @@ pub(super) struct TextStop {
     pub session: Rc<Session>,
     /// The title of the story's part, or `""`.
     pub title: &'static str,
+    /// The first sentence of the text, if the page has it as the heading in place of the title.
+    pub result: Option<String>,
     pub text: String,
 }
 
 impl TextStop {
     fn new(session: Session, title: &'static str, text: String) -> TextStop {
-        TextStop { session: Rc::new(session.noting_midway()), title, text }
+        TextStop { session: Rc::new(session.noting_midway()), title, result: None, text }
+    }
+
+    /// Returns the rest at `part`, with the text that the reader of `told` gets.
+    fn at_part(session: Session, told: StoryView, part: &StoryPart) -> TextStop {
+        let (heading, _) = told.heading_and_text(part);
+        let result = (heading != part.title).then(|| heading.to_string());
+        TextStop { result, ..TextStop::new(session, part.title, told.text_without_card(part)) }
     }
 }
 
@@ -131,11 +140,7 @@ impl<'s> PlaybackView<'s> {
         let mut all = Vec::new();
         if self.story().stops_at(event) {
             for part in self.own_parts().filter(|part| part.trigger_event == Some(event)) {
-                all.push(TextStop::new(
-                    self.at_own_part(part),
-                    part.title,
-                    self.story().text_without_card(part),
-                ));
+                all.push(TextStop::at_part(self.at_own_part(part), self.story(), part));
             }
         }
         for note in self.reading.notes().iter().filter(|note| note.event == event) {
@@ -146,7 +151,7 @@ impl<'s> PlaybackView<'s> {
     }
 
     /// Returns the rest that describes `event`, and the guarantee that it breaks.
-    fn event_rest(self, event: u32) -> TextStop {
+    pub(super) fn event_rest(self, event: u32) -> TextStop {
         let session = self.session.clone().with_cursor(event);
         let text = match session.playback().violation_headline() {
             Some(headline) => format!("{} {headline}", session.playback().event_sentence()),
@@ -167,6 +172,5 @@ impl<'s> PlaybackView<'s> {
 
 fn part_rest(session: Session) -> TextStop {
     let part = &session.trace.parts[session.story().parts_shown().saturating_sub(1)];
-    let (title, text) = (part.title, session.story().text_without_card(part));
-    TextStop::new(session, title, text)
+    TextStop::at_part(session.clone(), session.story(), part)
 }

@@ -92,8 +92,8 @@ pub enum LazyView {
     Progress(Rc<Session>),
     /// The share dialog, with the callback that opens the editor.
     Share(Panel, Callback<()>),
-    /// The form “Save as a file” of the share dialog.
-    Files(Rc<Session>),
+    /// The form “Save as a file” of the share dialog, with the URL of what is on the screen.
+    Files(Rc<Session>, String),
     /// The editor of notes and exercises, with the callback that closes it.
     Editor(Panel, Callback<()>),
     /// The goals of a custom exercise.

@@ -1,5 +1,5 @@
 //! Runs the unit tests of the film export (GIF and video) natively. It includes the modules that
-//! need no browser: the timeline, word wrapping and GIF encoding.
+//! need no browser: the timeline and GIF encoding.
 #![cfg(not(target_arch = "wasm32"))]
 
 #[path = "../src/film/encoder.rs"]
@@ -10,5 +10,3 @@ mod gif_writer;
 mod plan;
 #[path = "film/timeline.rs"]
 mod timeline;
-#[path = "../src/film/wrap.rs"]
-mod wrap;

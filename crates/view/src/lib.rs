@@ -19,6 +19,8 @@ pub mod diagram;
 #[doc(hidden)]
 pub mod diff;
 #[doc(hidden)]
+pub mod handout;
+#[doc(hidden)]
 pub mod icons;
 mod label_placement;
 #[doc(hidden)]
@@ -33,6 +35,8 @@ mod symbols;
 mod text_width;
 #[doc(hidden)]
 pub mod tree;
+#[doc(hidden)]
+pub mod wrap;
 
 pub use chart::ChartOptions;
 pub use diagram::export::diagram_with_charts;

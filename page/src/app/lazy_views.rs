@@ -67,7 +67,7 @@ pub fn chunk_of(view: &LazyView) -> Chunk<Renderer> {
         | LazyView::Assignment(_)
         | LazyView::Editor(..)
         | LazyView::Goals(_) => chunk!("solving", Renderer, solving),
-        LazyView::Files(_) | LazyView::SaveLog(_) => chunk!("files", Renderer, files),
+        LazyView::Files(..) | LazyView::SaveLog(_) => chunk!("files", Renderer, files),
         _ => chunk!("later", Renderer, later),
     }
 }
@@ -141,7 +141,9 @@ fn solving(view: &LazyView) -> Html {
 
 fn files(view: &LazyView) -> Html {
     match view {
-        LazyView::Files(session) => html! { <Files session={session.clone()} /> },
+        LazyView::Files(session, url) => {
+            html! { <Files session={session.clone()} url={url.clone()} /> }
+        }
         LazyView::SaveLog(log) => html! { <SaveLog ..log.clone() /> },
         _ => Html::default(),
     }

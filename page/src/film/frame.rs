@@ -14,7 +14,6 @@
 //! ```
 
 use super::plan::{Frame, Plan, diagram_window, explained_events};
-use super::wrap::lines;
 use crate::browser::{pause, window};
 use crate::diagram::{Viewport, is_studied};
 use crate::present::SCENE_TEXT_PX;
@@ -29,6 +28,7 @@ use sim::Time;
 use std::rc::Rc;
 use view::diagram::fit::EventBounds;
 use view::diagram::fold;
+use view::wrap::lines;
 use view::{
     Anchor, Drawing, DrawingKind, Point, Shape, SpacetimeOptions, TopologyOptions, lane_height,
     max_zoom, spacetime, stage, svg, topology,

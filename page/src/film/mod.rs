@@ -11,7 +11,6 @@ mod plan;
 mod recording;
 mod settings;
 mod video;
-mod wrap;
 
 use export::{Export, Progress, estimate_size, export_film};
 use frame::Layout;

@@ -5,6 +5,8 @@
 //! Results that the user has not seen yet stay hidden while the story asks a question.
 //! `crates/measure/src/variants/values.rs` chooses the values to compare.
 
+mod handout;
+
 use super::kept::with_kept;
 use super::place::EACH;
 use super::{own_rule_heading, select_value};
@@ -25,6 +27,7 @@ use yew::prelude::*;
 
 /// Maximum number of broken guarantees in the summary above the table. The table shows all of them.
 const FINDINGS_SHOWN: usize = 2;
+const ONE_RUN: &str = "This is one run. A value that works here can still fail in another.";
 
 const IN_FREE_PLAY: &str = " It goes on for at least two minutes of play after your last action.";
 
@@ -127,6 +130,7 @@ impl Component for Compare {
                         { self.verdict(variants) }
                         { self.table(ctx, variants) }
                         { remarks(variants) }
+                        { self.savable(variants) }
                     }
                 </div>
             </>
@@ -154,7 +158,7 @@ impl Compare {
                     <p>{ format!("The table has {more} more.") }</p>
                 }
                 <p class="one-run">
-                    { "This is one run. A value that works here can still fail in another." }
+                    { ONE_RUN }
                     if is_live(&self.link) { { IN_FREE_PLAY } }
                 </p>
             </div>
@@ -209,9 +213,7 @@ impl Compare {
             <div class="comparison" data-test="variants-table" aria-busy={busy}
                 style={format!("--choices:{all}")}>
                 <table class="card">
-                    <caption class="hidden">
-                        { format!("{}: every value with the same seed", variants.param_label) }
-                    </caption>
+                    <caption class="hidden">{ caption(variants) }</caption>
                     <thead><tr>
                         <th scope="col">{ variants.param_label }</th>
                         { for variants.all.iter().map(|variant| head(panel, variants, variant)) }
@@ -241,6 +243,10 @@ impl Compare {
             </div>
         }
     }
+}
+
+fn caption(variants: &VariantComparison) -> String {
+    format!("{}: every value with the same seed", variants.param_label)
 }
 
 /// The list of the settings that can be compared.

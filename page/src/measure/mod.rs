@@ -9,6 +9,7 @@
 mod all_values;
 mod chart;
 mod compare;
+mod handout;
 mod kept;
 pub mod place;
 mod survey;

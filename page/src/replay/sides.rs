@@ -94,7 +94,7 @@ fn outcomes(playback: &Playback) -> String {
 }
 
 /// Returns the words before the label of a side.
-fn name(playback: &Playback, index: usize) -> Option<&'static str> {
+pub fn name(playback: &Playback, index: usize) -> Option<&'static str> {
     match playback.kind {
         PlaybackKind::SettingChange if playback.demonstration.runs.len() > 1 => {
             Some(SIDE_LABELS[index])
@@ -156,7 +156,7 @@ pub fn words(clock: &Clock) -> String {
 }
 
 /// Returns the name of the side that the subtitle is about, unless it is about both.
-fn speaker(clock: &Clock) -> Option<&str> {
+pub fn speaker(clock: &Clock) -> Option<&str> {
     let playback = &*clock.playback.0;
     let actor = playback.subtitled_side(clock.position).filter(|_| !words(clock).is_empty())?;
     Some(name(playback, actor).unwrap_or(&playback.demonstration.runs[actor].label))

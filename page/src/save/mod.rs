@@ -1,7 +1,10 @@
 //! Saves a run from the share dialog as SVG, PNG, JSON, Mermaid or ShiViz. Each format's file
-//! name is here. `crates/export/src/` writes the text formats.
+//! name is here. `crates/export/src/` writes the text formats. `handout.rs` saves the chart or the
+//! comparison that `offer.rs` finds on the screen.
 
 mod download;
+mod handout;
+pub mod offer;
 mod pictures;
 
 use crate::chunks::Wait;
@@ -16,6 +19,7 @@ use view::{DrawingKind, stage};
 use yew::Callback;
 
 pub use download::{blob, blob_of, download, save_text, status_message};
+pub use handout::{HandoutFormat, save_handout};
 pub use pictures::{drawing_css, save_drawing, whole_run_options};
 
 /// An export format.

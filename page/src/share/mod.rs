@@ -110,7 +110,8 @@ fn Menu(props @ MenuProps { shared, copied, share, close, .. }: &MenuProps) -> H
     let toggled = Shared { is_at_moment: !shared.is_at_moment, ..shared.clone() };
     let again = shared.clone();
     let embed = html! { <EmbedCode shared={shared.clone()} on_copied={&props.on_copied} /> };
-    let files = html! { <Lazy view={LazyView::Files(shared.session.clone())} /> };
+    let url = Shared { is_at_moment: true, ..shared.clone() }.address();
+    let files = html! { <Lazy view={LazyView::Files(shared.session.clone(), url)} /> };
     html! {
         <div class="inside">
             <div class="title">

@@ -87,7 +87,8 @@ fn still(scene: &Drawing, role: &'static str, overlay: Html) -> Html {
     }
 }
 
-fn draw(shape: &Shape) -> Html {
+/// A shape without interaction, for an `<svg>` of the caller.
+pub fn draw(shape: &Shape) -> Html {
     let Markup { element, title, children } = shape.markup(InputMode::Pointer);
     let svg::Element { tag, attributes, text } = element;
     let mut element = VTag::new(tag);

@@ -271,9 +271,14 @@ impl Survey {
             .then(|| format!("Runs in which {reason} have no figure: {}.", english_list(&all)))
     }
 
+    /// Returns the number of completed runs of all rows.
+    pub fn completed_runs(&self) -> u32 {
+        self.rows().map(|row| row.completed_runs).sum()
+    }
+
     /// Returns the fraction of runs completed, from 0 to 1.
     pub fn progress(&self) -> f64 {
-        let done: u32 = self.rows().map(|row| row.completed_runs).sum();
+        let done = self.completed_runs();
         f64::from(done) / (f64::from(self.runs_per_row) * self.rows().count().max(1) as f64)
     }
 

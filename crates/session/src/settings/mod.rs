@@ -4,6 +4,7 @@
 //! `change/` remembers the run before a change, and `showing.rs` has the link of **Show me**.
 
 pub mod change;
+mod shared;
 pub mod shortcut;
 pub mod showing;
 pub(crate) mod state;

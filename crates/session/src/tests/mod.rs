@@ -12,6 +12,7 @@ mod part_keys;
 mod playhead;
 mod saved_work;
 mod set_param;
+mod setting_texts;
 mod showing;
 mod simulations;
 mod stale_ids;

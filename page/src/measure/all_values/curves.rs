@@ -1,16 +1,21 @@
 //! The picture of a number: one curve for each column, above a shared slider. The slider stops only
 //! at measured values, so a drag starts no runs.
 
+pub mod handout;
+
 use super::axes::{Area, Point, label_area, positions, text_width, ticks};
 use super::figures::{Figures, Shared, on_keys};
-use crate::browser::focus;
+use crate::browser::{adopt_styles, focus};
 use crate::widgets::size::use_size;
+use crate::widgets::svg::draw;
 use measure::wording::MISSING;
 use session::trade_offs::FigureUnit;
-use view::format_length;
+use view::shapes::Class;
+use view::{Anchor, Group, Shape, format_length};
 use web_sys::Element;
 use yew::prelude::*;
 
+pub const CSS: &str = include_str!("curves/style.css");
 /// Heights in CSS pixels: of a curve's heading, and of the slider with its labels.
 const HEADING_PX: f64 = 26.0;
 const AXIS_PX: f64 = 58.0;
@@ -41,17 +46,13 @@ struct Layout<'l> {
 
 #[component]
 pub fn Curves(Props { figures, label }: &Props) -> Html {
+    adopt_styles(CSS);
     let (root, sheet) = (use_node_ref(), &figures.sheet);
     let (width, height) = use_size(&root);
-    let amounts: Vec<_> =
-        sheet.cells.iter().map(|cell| cell.numeric_value(sheet.setting_names[0])).collect();
-    let span = width - MARGINS_PX.0 - MARGINS_PX.1;
-    let xs: Vec<f64> = positions(&amounts).iter().map(|it| MARGINS_PX.0 + it * span).collect();
-    let has_needs = sheet.use_case_options.iter().any(|offer| offer.cell.is_some());
-    let curves = height - AXIS_PX - if has_needs { 16.0 } else { 0.0 };
-    let (band, track) = (curves / sheet.columns.len() as f64, height - AXIS_PX + 12.0);
+    let layout = Layout::new(figures, (width, height));
+    let track = layout.track;
     let pick = {
-        let (figures, root, xs) = (figures.clone(), root.clone(), xs.clone());
+        let (figures, root, xs) = (figures.clone(), root.clone(), layout.xs.clone());
         Callback::from(move |event: MouseEvent| {
             let Some(element) = root.cast::<Element>() else { return };
             let bounds = element.get_bounding_client_rect();
@@ -81,15 +82,13 @@ pub fn Curves(Props { figures, label }: &Props) -> Html {
             pick.emit(event.into());
         }
     };
-    let layout = Layout { figures, xs, width, band, track };
     let (columns, now) = (0..sheet.columns.len(), sheet.current_cell.unwrap_or(0));
     let describe = |cell: usize| figures.describe(cell, &sheet.cells[cell].label);
     html! {
         <div class="values-curves" ref={root}>
             if width > 0.0 {
                 <svg viewBox={format!("0 0 {width} {height}")} aria-hidden="true">
-                    { for columns.clone().map(|column| layout.curve(column)) }
-                    { layout.axis(label) }
+                    { for layout.shapes(label).iter().map(draw) }
                 </svg>
             }
             <div class="surface" data-test="curves" {onpointerdown} {onpointermove} {onclick} />
@@ -113,25 +112,56 @@ fn at((x, y): Point) -> String {
     format!("left:{}px;top:{}px", format_length(x), format_length(y))
 }
 
-fn path(class: &'static str, points: &[Point]) -> Html {
+fn path(class: &'static str, points: &[Point]) -> Shape {
     let all: Vec<_> = points
         .iter()
         .map(|(x, y)| format!("{},{}", format_length(*x), format_length(*y)))
         .collect();
-    html! { <polyline {class} points={all.join(" ")} /> }
+    Shape::path(format!("M{}", all.join("L")), class)
 }
 
-fn dot(class: &'static str, (x, y): Point, radius: f64) -> Html {
-    html! {
-        <circle {class} cx={format_length(x)} cy={format_length(y)} r={format_length(radius)} />
+fn dot(class: &'static str, (x, y): Point, r: f64) -> Shape {
+    Shape::Circle { at: view::Point::new(x, y), r, class: class.into() }
+}
+
+fn text(class: &'static str, anchor: Anchor, (x, y): Point, content: &str) -> Shape {
+    Shape::text(view::Point::new(x, y + 4.5), anchor, content, class)
+}
+
+fn group(class: impl Into<Class>, shapes: Vec<Shape>) -> Shape {
+    Shape::Group(Group { class: class.into(), shapes, ..Group::default() })
+}
+
+impl<'l> Layout<'l> {
+    fn new(figures: &'l Figures, (width, height): (f64, f64)) -> Layout<'l> {
+        let sheet = &figures.sheet;
+        let amounts: Vec<_> =
+            sheet.cells.iter().map(|cell| cell.numeric_value(sheet.setting_names[0])).collect();
+        let span = width - MARGINS_PX.0 - MARGINS_PX.1;
+        let xs: Vec<f64> = positions(&amounts).iter().map(|it| MARGINS_PX.0 + it * span).collect();
+        let has_needs = sheet.use_case_options.iter().any(|offer| offer.cell.is_some());
+        let curves = height - AXIS_PX - if has_needs { 16.0 } else { 0.0 };
+        let (band, track) = (curves / sheet.columns.len() as f64, height - AXIS_PX + 12.0);
+        Layout { figures, xs, width, band, track }
     }
-}
 
-fn text(class: &'static str, (x, y): Point, content: &str) -> Html {
-    html! { <text {class} x={format_length(x)} y={format_length(y + 4.5)}>{ content }</text> }
-}
+    /// Draws the curves and the axis of the setting called `label`.
+    fn shapes(&self, label: &str) -> Vec<Shape> {
+        let curves = (0..self.figures.sheet.columns.len()).map(|column| self.curve(column));
+        curves.chain([self.axis(label)]).collect()
+    }
 
-impl Layout<'_> {
+    /// Returns the unit that follows a curve's heading in parentheses, or `""`.
+    fn noun(&self, column: usize) -> String {
+        let label = self.figures.sheet.columns[column].label;
+        let noun = self.figures.column(column).next().and_then(|reading| match reading.unit {
+            FigureUnit::Count(_, noun) if noun.len() > SYMBOL_LENGTH => Some(noun),
+            _ => None,
+        });
+        let noun = noun.filter(|noun| !label.to_lowercase().contains(noun));
+        noun.map(|noun| format!(" ({noun})")).unwrap_or_default()
+    }
+
     fn heading(&self, column: usize) -> Html {
         let (figures, sheet) = (self.figures, &self.figures.sheet);
         let now = sheet.current_cell.unwrap_or(0);
@@ -141,15 +171,10 @@ impl Layout<'_> {
                 figures.show_one(cell, column, if cell == now { "" } else { &place })
             });
         let label = sheet.columns[column].label;
-        let noun = figures.column(column).next().and_then(|reading| match reading.unit {
-            FigureUnit::Count(_, noun) if noun.len() > SYMBOL_LENGTH => Some(noun),
-            _ => None,
-        });
-        let noun = noun.filter(|noun| !label.to_lowercase().contains(noun));
         html! {
             <div class={format!("curve-title hue-{column}")}
                 style={at((0.0, self.band * column as f64))}>
-                <h2>{ label }<small>{ for noun.map(|noun| format!(" ({noun})")) }</small></h2>
+                <h2>{ label }<small>{ self.noun(column) }</small></h2>
                 { for show_one }
             </div>
         }
@@ -157,7 +182,7 @@ impl Layout<'_> {
 
     /// Draws the ticks of a curve between `top` and `bottom`. Also returns the height of a figure.
     /// A missing figure has a row of its own above the scale.
-    fn scale(&self, column: usize, (top, bottom): Point) -> (Html, impl Fn(Option<f64>) -> f64) {
+    fn scale(&self, column: usize, (top, bottom): Point) -> (Shape, impl Fn(Option<f64>) -> f64) {
         let readings = || self.figures.column(column);
         let values: Vec<f64> = readings().filter_map(|reading| reading.value).collect();
         let step = if values.iter().all(|value| value.round() == *value) { 1.0 } else { 0.1 };
@@ -187,17 +212,14 @@ impl Layout<'_> {
                 Some(0.0) => "0".to_string(),
                 Some(_) => unit.text(value),
             };
-            html! {
-                <>
-                    { path(class, &[(left, y(value)), (right, y(value))]) }
-                    { text("tick flush", (left - 5.0, y(value)), &label) }
-                </>
-            }
+            let rule = path(class, &[(left, y(value)), (right, y(value))]);
+            [rule, text("tick", Anchor::End, (left - 5.0, y(value)), &label)]
         };
-        (ticks.into_iter().map(Some).chain(has_missing.then_some(None)).map(tick).collect(), y)
+        let all = ticks.into_iter().map(Some).chain(has_missing.then_some(None));
+        (group("", all.flat_map(tick).collect()), y)
     }
 
-    fn curve(&self, column: usize) -> Html {
+    fn curve(&self, column: usize) -> Shape {
         let (figures, sheet) = (self.figures, &self.figures.sheet);
         let start = self.band * column as f64 + HEADING_PX;
         let (top, bottom) = (start + 14.0, start + self.band - HEADING_PX - 10.0);
@@ -217,10 +239,14 @@ impl Layout<'_> {
         let lines: Vec<Vec<Point>> = lines.map(|it| it.iter().map(|it| it.1).collect()).collect();
         let line = |line: &Vec<Point>| {
             let ends = [line[line.len() - 1], line[0]].map(|(x, _)| (x, y(Some(0.0))));
-            html! { <>{ path("area", &[&line[..], &ends].concat()) }{ path("trend", line) }</> }
+            [path("area", &[&line[..], &ends].concat()), path("trend", line)]
         };
         let mark = |&(cell, at): &(usize, Point)| {
-            if is_missing(cell) { text("missing", at, "×") } else { dot("point", at, 3.0) }
+            if is_missing(cell) {
+                text("missing", Anchor::Middle, at, "×")
+            } else {
+                dot("point", at, 3.0)
+            }
         };
         let marked = [sheet.current_cell, sheet.previous_cell].into_iter().flatten();
         let mut obstacles: Vec<(Area, u32)> = Vec::new();
@@ -240,26 +266,21 @@ impl Layout<'_> {
             let (x, label) = (self.xs[cell], format!("{word} {}", figures.text(cell, column)));
             let area = label_area(&label, point(cell).unwrap_or((x, bottom)), room, &obstacles);
             obstacles.push((area, 1_000));
-            let (side, edge) = if area.1.0 < x { ("flush", area.1.0) } else { ("", area.0.0) };
-            Some(html! {
-                <g {class}>
-                    { path("upright", &[(x, start + 2.0), (x, bottom)]) }
-                    { for point(cell).map(|at| dot("ring", at, 5.5)) }
-                    { text(side, (edge, area.0.1 + 8.0), &label) }
-                </g>
-            })
+            let (side, edge) =
+                if area.1.0 < x { (Anchor::End, area.1.0) } else { (Anchor::Start, area.0.0) };
+            let mut shapes = vec![path("upright", &[(x, start + 2.0), (x, bottom)])];
+            shapes.extend(point(cell).map(|at| dot("ring", at, 5.5)));
+            shapes.push(text("", side, (edge, area.0.1 + 8.0), &label));
+            Some(group(class, shapes))
         };
         let is_rough = figures.column(column).any(|reading| !reading.is_final);
-        html! {
-            <g class={classes!(format!("hue-{column}"), is_rough.then_some("rough"))}>
-                { scale }{ for lines.iter().map(line) }{ for known.iter().map(mark) }
-                { for marked.filter_map(marker) }
-            </g>
-        }
+        let shapes = [scale].into_iter().chain(lines.iter().flat_map(line));
+        let shapes = shapes.chain(known.iter().map(mark)).chain(marked.filter_map(marker));
+        group(format!("hue-{column}{}", if is_rough { " rough" } else { "" }), shapes.collect())
     }
 
     /// Draws the slider's track, and the values that have room, starting with the learner's.
-    fn axis(&self, label: &str) -> Html {
+    fn axis(&self, label: &str) -> Shape {
         let (sheet, last, y) = (&self.figures.sheet, self.xs.len() - 1, self.track);
         let mut taken: Vec<Area> = Vec::new();
         let value = |cell: usize| {
@@ -269,23 +290,18 @@ impl Layout<'_> {
             let area = Area((x - half - 3.0, 0.0), (x + half + 3.0, 1.0));
             taken.iter().all(|other| !other.overlaps(&area)).then(|| {
                 taken.push(area);
-                let class = if sheet.current_cell == Some(cell) {
-                    "centered is-own"
-                } else {
-                    "centered tick"
-                };
-                text(class, (x, y + 20.0), label)
+                let class = if sheet.current_cell == Some(cell) { "is-own" } else { "tick" };
+                text(class, Anchor::Middle, (x, y + 20.0), label)
             })
         };
         let order = sheet.current_cell.into_iter().chain([0, last]).chain(1..last);
-        html! {
-            <g>
-                { path("track", &[(self.xs[0], y), (self.xs[last], y)]) }
-                <g class="was">
-                    { for sheet.previous_cell.map(|it| dot("ring", (self.xs[it], y), 3.0)) }</g>
-                { for order.filter_map(value) }
-                { text("centered name", ((self.xs[0] + self.xs[last]) / 2.0, y + 38.0), label) }
-            </g>
-        }
+        let before = sheet.previous_cell.map(|it| dot("ring", (self.xs[it], y), 3.0));
+        let mut shapes = vec![
+            path("track", &[(self.xs[0], y), (self.xs[last], y)]),
+            group("was", Vec::from_iter(before)),
+            text("name", Anchor::Middle, ((self.xs[0] + self.xs[last]) / 2.0, y + 38.0), label),
+        ];
+        shapes.extend(order.filter_map(value));
+        group("", shapes)
     }
 }

@@ -128,8 +128,13 @@ impl Figures {
 
     /// Returns the badges of the needs that a cell meets.
     pub fn badges(&self, cell: usize) -> Html {
+        self.needs(cell).map(badge).collect()
+    }
+
+    /// Returns the indexes of the needs that a cell meets.
+    pub fn needs(&self, cell: usize) -> impl Iterator<Item = usize> {
         let all = self.sheet.use_case_options.iter().enumerate();
-        all.filter(|(_, offer)| offer.cell == Some(cell)).map(|(index, _)| badge(index)).collect()
+        all.filter(move |(_, offer)| offer.cell == Some(cell)).map(|(index, _)| index)
     }
 
     /// Describes a cell, whose settings are called `name`, with its figures in `columns`.

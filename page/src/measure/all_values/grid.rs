@@ -4,6 +4,8 @@
 //! Everything is placed in one CSS grid. Its first row has the headings, and its first column has
 //! the names of the rows.
 
+pub mod handout;
+
 use super::figures::{Figures, Shared, bar, on_keys};
 use crate::widgets::size::use_size;
 use session::trade_offs::{FigureUnit, MeasuredFigure, Statistic};
@@ -45,19 +47,9 @@ pub fn Grid(Props { figures, labels }: &Props) -> Html {
     let pixels = use_size(&root).0;
     let squares = use_node_ref();
     let room = use_size(&squares);
-    let cells = &sheet.cells;
-    let width = cells.iter().take_while(|it| it.settings[1] == cells[0].settings[1]).count().max(1);
-    let along = [0, 1].map(|axis| {
-        let is_along = |at: &usize| {
-            sheet.columns[*at].only_relevant_setting == Some(sheet.setting_names[axis])
-        };
-        (0..sheet.columns.len()).filter(is_along).collect::<Vec<_>>()
-    });
-    let (height, beside, below) = (cells.len() / width, along[1].len(), along[0].len());
-    let is_narrow = pixels < NARROW_PX;
-    let others = if is_narrow { 24 + 42 * beside } else { 76 + 64 * beside };
-    let is_tight = (pixels - others as f64) / (width as f64) < TIGHT_PX;
-    let layout = Layout { figures, labels, size: [width, height], along, is_narrow, is_tight };
+    let layout = Layout::new(figures, labels, pixels);
+    let Layout { size: [width, height], is_narrow, is_tight, .. } = layout;
+    let (beside, below) = (layout.along[1].len(), layout.along[0].len());
     let mut class = classes!("values-grid", is_narrow.then_some("narrow"));
     class.push(is_tight.then_some("tight"));
     class.push((pixels < TITLE_PX || width < 4).then_some("small"));
@@ -81,7 +73,25 @@ fn area(row: usize, column: usize) -> String {
     format!("grid-area:{row}/{column}")
 }
 
-impl Layout<'_> {
+impl<'l> Layout<'l> {
+    /// Lays out the grid for a width in CSS pixels.
+    fn new(figures: &'l Shared<Figures>, labels: &'l [&'static str], pixels: f64) -> Layout<'l> {
+        let (sheet, cells) = (&figures.sheet, &figures.sheet.cells);
+        let width =
+            cells.iter().take_while(|it| it.settings[1] == cells[0].settings[1]).count().max(1);
+        let along = [0, 1].map(|axis| {
+            let is_along = |at: &usize| {
+                sheet.columns[*at].only_relevant_setting == Some(sheet.setting_names[axis])
+            };
+            (0..sheet.columns.len()).filter(is_along).collect::<Vec<_>>()
+        });
+        let (height, beside) = (cells.len() / width, along[1].len());
+        let is_narrow = pixels < NARROW_PX;
+        let others = if is_narrow { 24 + 42 * beside } else { 76 + 64 * beside };
+        let is_tight = (pixels - others as f64) / (width as f64) < TIGHT_PX;
+        Layout { figures, labels, size: [width, height], along, is_narrow, is_tight }
+    }
+
     /// Returns the position of a cell along both settings.
     fn position(&self, cell: usize) -> [usize; 2] {
         [cell % self.size[0], cell / self.size[0]]
@@ -136,11 +146,16 @@ impl Layout<'_> {
             && self.figures.value(cell, column) == Some(0.0)
     }
 
+    /// Whether the cell survives nothing by some count.
+    fn is_frail(&self, cell: usize) -> bool {
+        self.along.iter().flatten().any(|column| self.survives_none(cell, *column))
+    }
+
     fn squares(&self, node: NodeRef) -> Html {
         let (figures, [width, height]) = (self.figures, self.size);
         let square = |cell: usize| {
             let (mark, share) = (figures.mark(cell), figures.share(cell, 0));
-            let is_frail = self.along.iter().flatten().any(|it| self.survives_none(cell, *it));
+            let is_frail = self.is_frail(cell);
             let shade = match figures.reading(cell, 0) {
                 Some(it) if it.is_final && it.value.is_none() => Some("missing"),
                 _ if share > 0.0 => Some("shaded"),

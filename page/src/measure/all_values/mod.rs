@@ -7,6 +7,7 @@ mod curves;
 mod figures;
 mod grid;
 mod linked;
+mod handout;
 mod measurements;
 mod rows;
 
@@ -94,6 +95,7 @@ fn Frame(FrameProps { entry, sheet, assume, send }: &FrameProps) -> Html {
     let figures = Shared(use_memo((sheet.clone(), send.clone(), version), |(sheet, send, _)| {
         Figures::new(sheet.clone(), send.clone())
     }));
+    let saved = figures.clone();
     let (state, label, labels) = (figures.state(), entry.labels[0], entry.labels.clone());
     let (noun, hint, picture) = if labels.len() > 1 {
         ("square", "Click a square to set both.", html! { <grid::Grid {figures} {labels} /> })
@@ -113,6 +115,7 @@ fn Frame(FrameProps { entry, sheet, assume, send }: &FrameProps) -> Html {
         sheet.assumption_controls.iter().partition(|it| Some(it.name) == fault);
     html! {
         <>
+            { handout::savable(entry, saved, &assumes) }
             <div class="measure-tools values-hint">
                 { for fault.iter().map(|it| control(it, assume)) }
                 <p id="chart-hint">{ if is_final { hint } else { "Measuring…" } }</p>

@@ -1,16 +1,21 @@
 //! The picture of a choice: a row for each option, with a figure and a bar in each column.
 
 use super::figures::{Figures, Shared, bar, on_keys};
+use session::trade_offs::ChartCell;
 use yew::prelude::*;
+
+/// Returns the display name of an option, or else its keyword.
+pub fn option_name(own: &ChartCell) -> String {
+    let is_keyword = own.label == own.settings[0].1;
+    if is_keyword { own.label.replace('-', " ") } else { own.label.clone() }
+}
 
 /// `label` is the name of the setting.
 pub fn rows(figures: &Shared<Figures>, label: &str) -> Html {
     let (sheet, onkeydown) = (&figures.sheet, on_keys(figures, 1, -1));
     let row = |cell: usize| {
         let (own, mark) = (&sheet.cells[cell], figures.mark(cell));
-        // An option without a display name is called by its keyword.
-        let is_keyword = own.label == own.settings[0].1;
-        let name = if is_keyword { own.label.replace('-', " ") } else { own.label.clone() };
+        let name = option_name(own);
         let figure = |column: usize| {
             html! {
                 <td class={classes!(format!("hue-{column}"), figures.rough(cell, column))}>

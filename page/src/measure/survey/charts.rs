@@ -15,6 +15,7 @@ use measure::survey::{Survey, SurveyCurve, SurveyRow};
 use measure::wording::{MISSING, format_significant};
 use patternscope::patterns::catalog;
 use std::rc::Rc;
+use view::Drawing;
 use view::chart::sweep::{Graph, GraphLine, graph, legend};
 use yew::prelude::*;
 
@@ -46,11 +47,11 @@ impl PartialEq for Props {
 
 /// The statistics of one plotted point, and the URL of a run close to its mean. `None` if no run
 /// for that point has reported the metric.
-type RowStats = Option<(SampleSummary, String)>;
+pub type RowStats = Option<(SampleSummary, String)>;
 
 /// Summarizes every row of every series, indexed by series and then by row. This sorts all samples,
 /// so it is done once and shared by the chart and the table.
-fn summarize(survey: &Survey, plot: &Plot) -> Vec<Vec<RowStats>> {
+pub fn summarize(survey: &Survey, plot: &Plot) -> Vec<Vec<RowStats>> {
     let row_stats = |row: &SurveyRow| {
         let summary = row.summary(plot)?;
         Some((summary, href(&row.run_nearest_to(plot, summary.mean)?)))
@@ -72,9 +73,7 @@ pub fn SurveyResults(Props { survey, plots, kind: survey_kind }: &Props) -> Html
     let ontoggle = move |_: Event| open.set(true);
     let all: Vec<(&Plot, Vec<Vec<RowStats>>)> =
         plots.iter().map(|plot| (plot, summarize(survey, plot))).collect();
-    let names: Vec<&str> = survey.curves.iter().map(|line| line.name).collect();
     let sources = |plot: &Plot| survey.theory_sources(plot.metric);
-    let theory = plots.iter().any(|plot| !sources(plot).is_empty());
     let varied = survey.curves.iter().any(|line| line.rows.len() > 1);
     let mut cited: Vec<&str> = plots.iter().flat_map(sources).collect();
     cited.dedup();
@@ -92,9 +91,9 @@ pub fn SurveyResults(Props { survey, plots, kind: survey_kind }: &Props) -> Html
     };
     html! {
         <>
-            if varied && (theory || names.len() > 1) {
+            if let Some(legend) = legend_of(survey, plots, size.0).filter(|_| varied) {
                 <div class="inks" style={format!("width:{width}px")}>
-                    { picture(&legend(&names, theory.then_some("theory"), size.0)) }
+                    { picture(&legend) }
                 </div>
             }
             if varied {
@@ -118,7 +117,14 @@ pub fn SurveyResults(Props { survey, plots, kind: survey_kind }: &Props) -> Html
     }
 }
 
-fn chart(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>], size: (f64, f64)) -> Html {
+/// Returns the legend of `plots`, unless each has a single line.
+pub fn legend_of(survey: &Survey, plots: &[Plot], width: f64) -> Option<Drawing> {
+    let names: Vec<&str> = survey.curves.iter().map(|line| line.name).collect();
+    let theory = plots.iter().any(|plot| !survey.theory_sources(plot.metric).is_empty());
+    (theory || names.len() > 1).then(|| legend(&names, theory.then_some("theory"), width))
+}
+
+pub fn graph_of(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>]) -> Graph {
     let dot = |(row, stats): (&SurveyRow, &RowStats)| {
         let expected = row.prediction_for(plot.metric).map(|theory| theory.mean);
         (stats.as_ref().map(|(summary, _)| *summary), expected)
@@ -128,15 +134,18 @@ fn chart(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>], size: (f64, f64)
         data_points: line.rows.iter().zip(stats).map(dot).collect(),
     };
     let value = |row: &SurveyRow| (row.value.clone(), row.numeric_value.map(|it| it as f64));
-    let drawn = Graph {
+    Graph {
         title: survey.label(plot.metric).to_string(),
         varied_param_name: survey.varied_param.map_or(String::new(), |over| over.label.to_string()),
         x_values: survey.curves[0].rows.iter().map(value).collect(),
         x_spacing: survey.varied_param.map_or(AxisScale::Linear, |over| over.spacing),
         y_spacing: plot.y_scale,
         lines: survey.curves.iter().zip(stats).map(line).collect(),
-    };
-    let plotted = graph(&drawn, size.0, size.1);
+    }
+}
+
+fn chart(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>], size: (f64, f64)) -> Html {
+    let plotted = graph(&graph_of(survey, plot, stats), size.0, size.1);
     // These links are not tab stops, because the table offers the same links to keyboard users.
     let link = |(line, value, at): &(usize, usize, view::Point)| {
         let (name, row) = (survey.curves[*line].name, &survey.curves[*line].rows[*value]);
@@ -161,7 +170,7 @@ fn chart(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>], size: (f64, f64)
 }
 
 /// Formats a summary as "12.5 ± 0.4", or a proportion as "0.03 (0.01–0.08)".
-fn format_summary(summary: &SampleSummary, plot: &Plot) -> String {
+pub fn format_summary(summary: &SampleSummary, plot: &Plot) -> String {
     let [mean, low, high, margin] = [
         summary.mean,
         summary.confidence_interval.0,
@@ -175,15 +184,20 @@ fn format_summary(summary: &SampleSummary, plot: &Plot) -> String {
     }
 }
 
+/// Returns the heading of the tail. With fewer than 1,000 samples, the 99.9th percentile is just
+/// the maximum.
+pub fn tail_label(stats: &[Vec<RowStats>]) -> &'static str {
+    let enough = stats.iter().flatten().flatten().all(|(summary, _)| summary.count >= 1_000);
+    if enough { "99.9th percentile" } else { "largest" }
+}
+
 fn table(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>]) -> Html {
     let rows = || {
         let all = survey.rows().zip(stats.iter().flatten());
         all.filter_map(|(row, stats)| Some((row, stats.as_ref()?.0)))
     };
     let theory = rows().any(|(row, _)| row.prediction_for(plot.metric).is_some());
-    // With fewer than 1,000 samples, the 99.9th percentile is just the maximum.
-    let enough = rows().all(|(_, summary)| summary.count >= 1_000);
-    let tail = if enough { "99.9th percentile" } else { "largest" };
+    let tail = tail_label(stats);
     let named = survey.curves.iter().any(|line| !line.name.is_empty());
     let row = |(row, stats): (&SurveyRow, &RowStats)| {
         let value = if row.value.is_empty() { "mean" } else { &row.value };

@@ -4,6 +4,7 @@
 
 mod charts;
 mod form;
+mod handout;
 mod violations;
 
 use super::kept::with_kept;
@@ -27,6 +28,7 @@ const RUNS: u32 = 400;
 /// Minimum interval between redraws while results arrive.
 const REDRAW_MS: f64 = 200.0;
 
+const INTERVALS: &str = "Bands and ± are 95% intervals of the mean";
 const IN_FREE_PLAY: &str = "Each run repeats your actions, including Traffic, and goes on for at \
     least two more minutes. Its counts cover all requests, but the scoreboard’s rates cover the last 20.";
 
@@ -133,10 +135,11 @@ impl Component for SurveyChart {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        match self.sweep {
+        let chart = match self.sweep {
             Some(sweep) => self.sweep_view(ctx, sweep),
             None => self.seeds_view(ctx),
-        }
+        };
+        html! { <>{ chart }{ self.savable(&ctx.props().session) }</> }
     }
 }
 
@@ -255,8 +258,7 @@ impl SurveyChart {
                         <p class="hint">
                             { "These runs have " }
                             <a href={href(&survey.link)}>{ "settings of their own" }</a>
-                            { ". Bands and ± are 95% intervals of the mean, and a point opens a \
-                               run." }
+                            { format!(". {INTERVALS}, and a point opens a run.") }
                         </p>
                         { broken(lesson, survey) }
                     </details>

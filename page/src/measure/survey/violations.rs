@@ -13,16 +13,16 @@ const FINDINGS_SHOWN: usize = 2;
 
 /// The most frequent violations in plain words, each with a run that shows it.
 pub fn verdict(survey: &Survey) -> Html {
-    let done: u32 = survey.rows().map(|row| row.completed_runs).sum();
+    let done = survey.completed_runs();
     let Some(lesson) = catalog().get(&survey.link.pattern).filter(|_| done > 0) else {
         return html! {};
     };
-    let (findings, runs) = (survey.findings(lesson), pluralize(done, "run"));
-    let line = |Finding { statement, count, example, .. }: &Finding| {
+    let findings = survey.findings(lesson);
+    let line = |finding: &Finding| {
         html! {
             <p data-test="many-broken">
-                <b>{ format!("In {count} of {runs}, {statement}. ") }</b>
-                <a href={href(example)}>{ "Open one" }</a>
+                <b>{ finding_text(survey, finding) + " " }</b>
+                <a href={href(&finding.example)}>{ "Open one" }</a>
             </p>
         }
     };
@@ -30,11 +30,19 @@ pub fn verdict(survey: &Survey) -> Html {
         <div class={classes!("notice", if findings.is_empty() { "good" } else { "bad" })}
             data-test="many-verdict">
             if findings.is_empty() {
-                <p><b>{ format!("No guarantee was broken in {runs}.") }</b></p>
+                <p><b>{ unbroken_text(survey) }</b></p>
             }
             { for findings.iter().take(FINDINGS_SHOWN).map(line) }
         </div>
     }
+}
+
+pub fn finding_text(survey: &Survey, Finding { statement, count, .. }: &Finding) -> String {
+    format!("In {count} of {}, {statement}.", pluralize(survey.completed_runs(), "run"))
+}
+
+pub fn unbroken_text(survey: &Survey) -> String {
+    format!("No guarantee was broken in {}.", pluralize(survey.completed_runs(), "run"))
 }
 
 /// Lists the violations for each value of the varied setting. If no setting is varied, lists them

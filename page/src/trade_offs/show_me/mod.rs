@@ -4,6 +4,7 @@
 //! `player.rs` adds its keys to the player of `page/src/replay`, and `timeline.rs` its controls.
 //! `surroundings.rs` moves the focus and turns the rest of the left column off.
 
+mod handout;
 mod player;
 mod surroundings;
 mod timeline;

@@ -1,10 +1,12 @@
 //! Plays the sides of a demonstration, and takes the keys that would move the run behind it.
 
+use super::handout::handout;
 use super::timeline::Timeline;
 use crate::replay::Shared;
 use crate::replay::clock::use_clock;
 use crate::replay::sides::Sides;
 use crate::replay::staging::use_staged;
+use crate::save::offer::{Savable, Subject};
 use crate::shortcuts::{Listener, capture, is_inside, unclaimed_key};
 use crate::speed::use_speed;
 use session::Session;
@@ -38,15 +40,19 @@ pub(super) fn Player(Props { playback, session, close }: &Props) -> Html {
         move || drop(keys)
     });
     let shown = &playback.0.demonstration;
+    let remark = if shown.card_quotes_own_run {
+        Some("This is a test run, whose figures can differ from yours.")
+    } else {
+        shown.is_same_script.then_some("Both sides get the same requests and faults.")
+    };
+    let saved = clock.clone();
+    let content = Callback::from(move |session: Rc<Session>| handout(&session, &saved, remark));
     html! {
         <>
-            if shown.card_quotes_own_run {
-                <p class="show-same" data-test="show-same">
-                    { "This is a test run, whose figures can differ from yours." }</p>
-            } else if shown.is_same_script {
-                <p class="show-same" data-test="show-same">
-                    { "Both sides get the same requests and faults." }</p>
+            if let Some(remark) = remark {
+                <p class="show-same" data-test="show-same">{ remark }</p>
             }
+            <Savable subject={Subject::Demonstration} name="show-me" {content} />
             <Sides clock={clock.clone()} {staged} />
             <Timeline {clock} session={session.clone()} {set_speed} />
         </>

@@ -55,6 +55,7 @@ mod mangled_links;
 mod prepare;
 mod print;
 mod slide_settings;
+mod save_screen;
 mod scenes;
 mod screen_reader;
 mod screens;

@@ -5,7 +5,7 @@ use e2e::{Key, Page};
 use crate::panels;
 
 /// A script that captures clipboard writes in `copied` and downloads in `saved`.
-const CAPTURE_OUTPUT: &str = r#"
+pub const CAPTURE_OUTPUT: &str = r#"
     window.copied = [];
     window.saved = [];
     window.refusing = false;
@@ -52,7 +52,7 @@ pub fn choose_format(page: &Page, format: &str) {
 }
 
 /// Saves `format` and checks the file. `condition` is a JavaScript expression about `file`.
-fn assert_saves(page: &Page, format: &str, name: &str, condition: &str) {
+pub fn assert_saves(page: &Page, format: &str, name: &str, condition: &str) {
     page.exec("window.saved = []");
     choose_format(page, format);
     page.click("[data-test=save]");

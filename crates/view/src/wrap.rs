@@ -1,7 +1,5 @@
-//! Line wrapping for the captions of an exported GIF or video. Terms such as "Clinic A" stay on one
-//! line, and a caption that is too long is cut off with "…".
-//!
-//! Captions are drawn as SVG, which does not wrap text itself.
+//! Line wrapping for saved pictures and films, because SVG does not wrap text itself. Terms such as
+//! "Clinic A" stay on one line, and a text that is too long is cut off with "…".
 
 /// Wraps `text` to `width` in at most `max_lines` lines. `width_of` returns the width of a string.
 /// Truncated text ends with "…".

@@ -218,7 +218,7 @@ fn the_links_of_the_home_page_the_guide_and_the_closing_pages_open() {
     markup.extend(Page::all().into_iter().map(|page| pages::page(page, &catalog, Lab)));
     for pattern in catalog.listed().iter().map(|listed| listed.about.name) {
         markup.extend([
-            recap::cards(&catalog, pattern, Lab),
+            recap::cards(&catalog, pattern),
             summary::essentials(&catalog, pattern, Lab),
             summary::details(pattern, Lab),
             closing::next_pattern_link(&catalog, pattern, Lab),

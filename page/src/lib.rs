@@ -63,6 +63,7 @@ mod schedule;
 mod search_index;
 mod share;
 mod shortcuts;
+mod small_print;
 mod speed;
 mod stage;
 mod storage_warning;

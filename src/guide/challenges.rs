@@ -83,48 +83,14 @@ pub fn groups() -> impl Iterator<Item = (&'static str, &'static [Card])> {
     GROUP_HEADINGS.into_iter().zip(CARDS.chunks(CARDS.len() / GROUP_HEADINGS.len()))
 }
 
-/// A message's type, and two statements that handle it.
-type Handler = (&'static str, [&'static str; 2]);
-
-const PAYMENT: Handler = ("pay", ["disk.total += msg.amount", "reply(msg, { receipt: 1 })"]);
-
-/// A naive handler for each challenge, so that a picture gives no solution away.
-const HANDLERS: [(&str, Handler); 12] = [
-    ("order-numbers", ("take", ["memory.taken += 1", "reply(msg, { number: 1 })"])),
-    ("charge-once", PAYMENT),
-    ("ship-once", ("ship", ["disk.parcels.push(msg.item)", "reply(msg)"])),
-    ("like-counter", ("like", ["disk.likes += 1", r#"send(peers, "liked")"#])),
-    ("gossip", ("post", ["disk.texts.push(msg.text)", r#"send(peers, "news")"#])),
-    ("failure-detector", ("beat", ["memory.heard.push(msg.from)", "reply(msg)"])),
-    ("own-writes", ("save", ["disk.address = msg.address", r#"send(peers, "copy")"#])),
-    ("fenced-lease", ("record", ["memory.requests.push(msg)", r#"send("C", "acquire")"#])),
-    ("register", ("write", ["disk.value = msg.value", "reply(msg)"])),
-    ("transfer", ("prepare", ["memory.held = msg.change", "reply(msg, { yes: true })"])),
-    ("election", ("beat", ["memory.leader = msg.from", "reply(msg)"])),
-    ("replicated-log", ("append", ["disk.log.push(msg.entry)", "reply(msg)"])),
-];
-
 /// Renders a few lines of code, as a picture.
-pub fn snippet() -> Markup {
-    handler_picture(PAYMENT)
-}
-
-/// Renders a few lines of code for the challenge of `card`, as a picture.
-pub fn snippet_of(card: &Card) -> Option<Markup> {
-    let (_, handler) = HANDLERS.iter().find(|(name, _)| *name == card.name)?;
-    Some(handler_picture(*handler))
-}
-
-fn handler_picture((message, statements): Handler) -> Markup {
+fn snippet() -> Markup {
     html! {
         span.snippet aria-hidden="true" {
             code translate="no" {
-                b { "on" } "(" i { "\"" (message) "\"" } ", (msg) => {\n"
-                @for statement in statements {
-                    @let length = statement.bytes().take_while(u8::is_ascii_lowercase).count();
-                    @let (name, rest) = statement.split_at(length);
-                    "  " b { (name) } (rest) ";\n"
-                }
+                b { "on" } "(" i { "\"pay\"" } ", (msg) => {\n"
+                "  " b { "disk" } ".total += msg.amount;\n"
+                "  " b { "reply" } "(msg, { receipt: 1 });\n"
                 "});"
             }
         }
@@ -187,15 +153,6 @@ mod tests {
         let names = |pattern| of_lesson(pattern).map(|card| card.name).collect::<Vec<_>>();
         assert_eq!(names("lease"), ["fenced-lease"]);
         assert_eq!(names("idempotency"), ["charge-once", "ship-once", "order-numbers"]);
-    }
-
-    #[test]
-    fn every_challenge_shows_code_about_its_own_task() {
-        for card in &CARDS {
-            let code = snippet_of(card).expect(card.name).into_string();
-            assert_eq!(code.contains("pay"), card.name == "charge-once", "{code}");
-            assert_eq!(code.contains("likes"), card.name == "like-counter", "{code}");
-        }
     }
 
     #[test]

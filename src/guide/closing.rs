@@ -54,17 +54,24 @@ pub fn next(pattern: &str) -> Option<&'static str> {
 
 /// Renders the link to the next pattern.
 pub fn next_pattern_link(catalog: &Catalog, pattern: &str, context: UrlContext) -> Markup {
-    let next = next(pattern).and_then(|name| Some((name, title(catalog, name)?)));
+    let Some((name, title)) = next(pattern).and_then(|name| Some((name, title(catalog, name)?)))
+    else {
+        return html! {};
+    };
+    let url = match context {
+        UrlContext::Lab => story_url(name, context),
+        UrlContext::Document => context.pattern(name),
+    };
+    way_onward("next-pattern", &url, ["Next pattern", title, super::home::hook(name)])
+}
+
+/// Renders one of the links at the end of a summary. `id` is its test id.
+pub fn way_onward(id: &str, url: &str, [kind, title, text]: [&str; 3]) -> Markup {
     html! {
-        @if let Some((name, title)) = next {
-            a.card.next-pattern href=(match context {
-                UrlContext::Lab => story_url(name, context),
-                UrlContext::Document => context.pattern(name),
-            }) data-test="next-pattern" {
-                span.eyebrow { "Next pattern" }
-                strong { (title) }
-                span { (super::home::hook(name)) }
-            }
+        a.card href=(url) data-test=(id) {
+            span.eyebrow { (kind) }
+            strong { (title) }
+            span { (text) }
         }
     }
 }

@@ -2,8 +2,8 @@
 //! and the comparisons of two patterns. Each page has a name in links, a title, and a description
 //! for search engines. Some pages also show the description as their introduction.
 
-use super::read::sections;
-use super::{COMPARISONS, text_lessons};
+use super::comparisons::Comparison;
+use super::text_lessons;
 use session::page_names::{self, COMPARISON_IDS};
 
 /// A page of the guide, as opposed to a run.
@@ -74,8 +74,7 @@ impl Page {
                 if let Some(lesson) = text_lessons::named(id) {
                     return lesson.title;
                 }
-                let all = sections(COMPARISONS);
-                all.iter().find(|section| section.id == id).map_or("", |section| section.title)
+                Comparison::named(id).map_or("", |it| it.title())
             }
         }
     }
@@ -119,9 +118,7 @@ impl Page {
                 if let Some(lesson) = text_lessons::named(id) {
                     return lesson.card("hook");
                 }
-                let all = sections(COMPARISONS);
-                let found = all.iter().find(|section| section.id == id);
-                found.and_then(|section| section.items.first()).map_or("", |item| item.parts[0])
+                Comparison::named(id).map_or("", |it| it.verdict())
             }
         }
     }

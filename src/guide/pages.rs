@@ -1,18 +1,16 @@
-//! Renders the guide's reference pages: "Which pattern when?", the glossary, the comparisons with
-//! runs side by side, and the static lists of interview questions and exercises. Their titles and
-//! descriptions are in `page_list.rs`.
+//! Renders the guide's reference pages: "Which pattern when?", the glossary, and the static lists
+//! of interview questions and exercises. Their titles and descriptions are in `page_list.rs`.
 //!
-//! The glossary's terms are in `texts/glossary.txt`, in display order. To add a comparison, edit
-//! both `texts/comparisons.txt` and `page_list.rs`.
+//! The glossary's terms are in `texts/glossary.txt`, in display order.
 
+use super::comparisons::Comparison;
 use super::home::entries;
-use super::read::{Item, sections};
-use super::write::{UrlContext, question, run_links, see_links, sources, strip_citations};
-use super::{COMPARISONS, Page, WHICH, challenges, closing, designs, reasons, text_lessons};
+use super::read::sections;
+use super::write::{UrlContext, question, see_links, sources, strip_citations};
+use super::{Page, WHICH, challenges, closing, designs, needs, reasons, text_lessons};
 use course::catalog::Catalog;
 use course::exercise::parse_all;
 use maud::{Markup, html};
-use session::page_names::COMPARISON_IDS;
 
 /// Renders the content of `page`.
 pub fn page(page: Page, catalog: &Catalog, context: UrlContext) -> Markup {
@@ -33,7 +31,9 @@ pub fn page(page: Page, catalog: &Catalog, context: UrlContext) -> Markup {
                     p.lead { (page.description()) }
                     p { a.button.primary href=(context.run(id)) { "Play the lesson" } }
                 }
-                Page::Comparison(id) => { (comparison(id, context)) }
+                Page::Comparison(id) => {
+                    @if let Some(it) = Comparison::named(id) { (it.markup(context)) }
+                }
             }
         }
     }
@@ -53,6 +53,7 @@ fn pattern_chooser(context: UrlContext) -> Markup {
                     p { (strip_citations(item.part(3))) "." }
                     p.soft { "The price: " (strip_citations(item.part(4))) "." }
                     p { small { (strip_citations(item.part(5))) } }
+                    (needs::links(context, |chart| chart.problems.contains(&problem.id.as_str())))
                 }
             }
         }
@@ -131,49 +132,6 @@ fn glossary(context: UrlContext) -> Markup {
                         }
                     }
                 }
-            }
-        }
-    }
-}
-
-fn comparison(id: &str, context: UrlContext) -> Markup {
-    let all = sections(COMPARISONS);
-    let at = all.iter().position(|section| section.id == id).unwrap_or(0);
-    let side = all.get(at + 1).filter(|section| section.kind == "side");
-    html! {
-        @if let Some(section) = all.get(at) {
-            @if let Some(answer) = section.items.first() {
-                p.lead { (strip_citations(answer.part(0))) (run_links(context, answer)) }
-            }
-            @if let Some(side) = side {
-                div.beside { @for item in &side.items { (embedded_run(context, item)) } }
-            }
-            section.card {
-                ul.said {
-                    @for item in section.items.iter().skip(1) {
-                        li { (strip_citations(item.part(0))) (run_links(context, item)) }
-                    }
-                }
-            }
-            (sources(&all[at..=at]))
-        }
-        nav.more-pages aria-label="Other comparisons" {
-            @for other in COMPARISON_IDS.iter().filter(|other| **other != id) {
-                a href=(context.page(other)) { (Page::Comparison(other).title()) }
-            }
-        }
-    }
-}
-
-/// Renders one side of a comparison, as a playable run in an `iframe`.
-fn embedded_run(context: UrlContext, item: &Item<'_>) -> Markup {
-    html! {
-        @if let Some(run) = item.shown.first() {
-            @let address = context.run(&format!("{}&embed=1", run.link));
-            figure {
-                figcaption { (strip_citations(item.part(1))) }
-                iframe src=(address) title=(strip_citations(item.part(1))) loading="lazy" {}
-                a href=(context.run(run.link)) { "Open this run" }
             }
         }
     }

@@ -1,5 +1,5 @@
-//! Renders the recap cards on the page that closes a story. Each card sums up one chapter, with one
-//! picture and one takeaway. The layout of that page is in `page/src/story/summary/`.
+//! Renders the recap cards on the slide that closes a presented story. Each card sums up one
+//! chapter, with one picture and one takeaway. The slide's layout is in `page/src/story/summary/`.
 //!
 //! A pattern's `guide/recap.txt` has a line for each chapter. The line gives the id of the story
 //! part to show in the picture, a title and a text. A chapter without a line uses the title and
@@ -73,10 +73,10 @@ pub(super) fn part_link(pattern: &str, chapter: &Chapter, index: usize) -> Link 
 
 /// Renders a card for each chapter of `pattern`. A card shows the scene of one story part, and
 /// links to that part.
-pub fn cards(catalog: &Catalog, pattern: &str, context: UrlContext) -> Markup {
+pub fn cards(catalog: &Catalog, pattern: &str) -> Markup {
     html! {
         @for (number, recap) in (1..).zip(recaps(catalog, pattern)) {
-            a.card.seen href=(context.run(&recap.link.to_string())) data-test="seen" {
+            a.card.seen href=(UrlContext::Lab.run(&recap.link.to_string())) data-test="seen" {
                 (recap.picture(catalog))
                 span.lesson {
                     span.eyebrow { "Chapter " (number) ": " (recap.chapter) }

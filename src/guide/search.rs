@@ -21,6 +21,7 @@
 mod labels;
 mod pseudocode;
 
+use super::comparisons::Comparison;
 use super::header::FOR_TEACHERS;
 use super::home::entries;
 use super::interview::{Place, Question, questions_of};
@@ -29,7 +30,7 @@ use super::reasons::{self, Explanation};
 use super::recap::part_link;
 use super::text_lessons::{self, TextLesson};
 use super::write::strip_citations;
-use super::{COMPARISONS, Page, closing, designs};
+use super::{Page, closing, designs};
 use challenges::texts::{CARDS, Card, task_texts};
 use course::catalog::{Catalog, CatalogEntry};
 use course::exercise::parse_all;
@@ -202,10 +203,10 @@ fn problem(problem: &Explanation) -> Entry {
 }
 
 fn page(page: Page) -> Entry {
-    let compared = sections(COMPARISONS).into_iter().find(|section| section.id == page.name());
+    let compared = Comparison::named(page.name());
     let kind = if compared.is_some() { "comparison" } else { "guide" };
     let mut passages = vec![strip_citations(page.description())];
-    passages.extend(compared.iter().flat_map(|section| &section.items).skip(1).map(sentence));
+    passages.extend(compared.iter().flat_map(Comparison::passages));
     let keywords = text_lessons::named(page.name()).map(|lesson| lesson.name.to_string());
     let entry = Entry::new(kind, page.title(), page.name());
     let topics = phrases("topics", page.name());

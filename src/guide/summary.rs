@@ -9,9 +9,10 @@ use super::closing::title;
 use super::read::{Item, Section};
 use super::recap::recaps;
 use super::run_table::run_table;
-use super::write::{UrlContext, question, run_links, sentences, strip_citations};
-use super::{CLOSINGS, closing};
+use super::write::{UrlContext, cited_sources, question, run_links, sentences, strip_citations};
+use super::{CLOSINGS, closing, needs};
 use course::catalog::Catalog;
+use lesson::About;
 use lesson::link::Link;
 use maud::{Markup, html};
 
@@ -89,12 +90,8 @@ pub fn linked_answer(catalog: &Catalog, pattern: &str) -> Markup {
 /// Renders the three cards around the answer: when to use the pattern, its advantages and limits,
 /// and the misconceptions.
 pub fn essentials(catalog: &Catalog, pattern: &str, context: UrlContext) -> Markup {
-    let summary_url = |name: &str| match context {
-        UrlContext::Lab => context.run(&session::summary_link(name).to_string()),
-        UrlContext::Document => context.pattern(name),
-    };
     html! {
-        (advice(catalog, pattern, &summary_url))
+        (advice(catalog, pattern, context))
         (pros_and_cons(pattern, context))
         (misconceptions(pattern, context))
     }
@@ -114,6 +111,21 @@ pub fn details(pattern: &str, context: UrlContext) -> Markup {
     }
 }
 
+/// Renders the fold with the pattern's papers, and the documents that its summary cites.
+pub fn sources(about: &About) -> Markup {
+    html! {
+        details.sources data-test="sources" {
+            summary { "Sources" }
+            ul {
+                @for it in about.sources {
+                    li { (it.authors) ": " cite { (it.title) } ", " (it.year) }
+                }
+                @for name in cited_sources(&closing(about.name)) { li { (name) } }
+            }
+        }
+    }
+}
+
 /// Renders every interview question but the first, with its answer collapsed.
 pub(crate) fn other_questions(pattern: &str, context: UrlContext) -> Markup {
     html! {
@@ -125,9 +137,12 @@ pub(crate) fn other_questions(pattern: &str, context: UrlContext) -> Markup {
     }
 }
 
-/// Renders the advice on when to use the pattern, and when to use another. `url` returns the
-/// address of that other pattern.
-pub(crate) fn advice(catalog: &Catalog, pattern: &str, url: &dyn Fn(&str) -> String) -> Markup {
+/// Renders the advice on when to use the pattern, how to set it, and when to use another.
+fn advice(catalog: &Catalog, pattern: &str, context: UrlContext) -> Markup {
+    let url = |name: &str| match context {
+        UrlContext::Lab => context.run(&session::summary_link(name).to_string()),
+        UrlContext::Document => context.pattern(name),
+    };
     let (uses, others) = (of_kind(pattern, "use"), of_kind(pattern, "instead"));
     let alternative = |name: &str| {
         html! {
@@ -144,6 +159,7 @@ pub(crate) fn advice(catalog: &Catalog, pattern: &str, url: &dyn Fn(&str) -> Str
                     h2 { "Use it when" }
                     ul.yes { @for item in &section.items { (reason(item, None)) } }
                 }
+                (needs::links(context, |chart| chart.run.pattern == pattern))
                 @for section in &others {
                     h2 { "Use something else when" }
                     ul.other {

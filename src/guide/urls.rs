@@ -1,6 +1,9 @@
 //! Builds the URLs of runs and pages. A URL has one form inside the lab, and another in a static
 //! HTML page.
 
+use lesson::link::Link;
+use session::SharedView;
+
 /// The URL of the lab, relative to a static page. It names `index.html` explicitly, because some
 /// web hosts do not serve that file for the URL of its folder.
 pub(crate) const LAB: &str = "./index.html";
@@ -17,10 +20,18 @@ pub enum UrlContext {
 impl UrlContext {
     /// Returns the URL of a run.
     pub fn run(self, link: &str) -> String {
-        let link = lesson::link::Link::parse(link).to_url_safe();
+        self.in_lab(&Link::parse(link).to_url_safe())
+    }
+
+    /// Returns the URL of a run with this tab of the drawer open.
+    pub(super) fn run_in_tab(self, link: &Link, tab: String) -> String {
+        self.in_lab(&SharedView { tab: Some(tab), ..SharedView::default() }.address(link))
+    }
+
+    fn in_lab(self, address: &str) -> String {
         match self {
-            UrlContext::Lab => format!("#{link}"),
-            UrlContext::Document => format!("{LAB}#{link}"),
+            UrlContext::Lab => format!("#{address}"),
+            UrlContext::Document => format!("{LAB}#{address}"),
         }
     }
 

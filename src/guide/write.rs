@@ -28,14 +28,28 @@ pub fn chart_link(context: UrlContext, item: &Item<'_>) -> Markup {
     }
 }
 
+/// Like [`run_links`], for a page that does not explain ▷.
+pub(super) fn labeled_run_links(context: UrlContext, item: &Item<'_>) -> Markup {
+    links(context, "▷\u{a0}See\u{a0}it", item.shown.iter().map(|run| run.link))
+}
+
 /// Renders a ▷ link for each of `runs`.
 pub(super) fn see_links(context: UrlContext, runs: impl Iterator<Item: AsRef<str>>) -> Markup {
+    links(context, "▷", runs)
+}
+
+/// Several links in a row are numbered, so that a reader can tell them apart.
+fn links(context: UrlContext, text: &str, runs: impl Iterator<Item: AsRef<str>>) -> Markup {
+    let urls: Vec<String> = runs.map(|run| context.run(run.as_ref())).collect();
     html! {
-        @for run in runs {
+        @for (number, url) in (1..).zip(&urls) {
+            @let (text, label) = match urls.len() {
+                1 => (text.to_string(), "See it happen".to_string()),
+                all => (format!("▷\u{a0}Run\u{a0}{number}"), format!("See run {number} of {all}")),
+            };
             // A link must not wrap onto a line of its own.
             "\u{a0}"
-            a.see href=(context.run(run.as_ref())) title="See it happen"
-                aria-label="See it happen" { "▷" }
+            a.see href=(url) title=(label) aria-label=(label) { (text) }
         }
     }
 }

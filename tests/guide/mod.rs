@@ -4,6 +4,7 @@ mod chapter_lengths;
 pub(crate) mod facts;
 mod interview;
 mod isolation_table;
+mod needs;
 mod previews;
 mod search;
 mod settings;

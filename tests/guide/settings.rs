@@ -2,7 +2,7 @@
 
 use lesson::link::Link;
 use lesson::{Param, Value};
-use patternscope::guide::settings::{entries, example, places, tuned_guarantee};
+use patternscope::guide::settings::{Places, entries, example, places, tuned_guarantee};
 use patternscope::patterns::catalog;
 use session::change::value_name;
 use session::{Action, Session, experiment_link};
@@ -61,12 +61,25 @@ fn main_settings_and_broken_rules_are_listed_only_where_they_are_needed() {
     assert_eq!(names(&usual.above), ["n", "r", "w"]);
     assert_eq!(names(&usual.listed), choices);
     assert_eq!(names(&usual.folded), knobs);
-    for (link, name) in [
-        ("quorum?exercise=stale-read", "r"),
-        ("quorum?mistake=forgetful", "mistake"),
-        ("failure-detector?detector=swim&phi=4", "phi"),
-    ] {
+    for (link, name) in
+        [("quorum?exercise=stale-read", "r"), ("quorum?mistake=forgetful", "mistake")]
+    {
         assert!(names(&places(&open(link)).listed).contains(&name), "{link}");
+    }
+}
+
+#[test]
+fn a_setting_without_effect_has_no_control_although_the_link_sets_it() {
+    let free_play = open("failure-detector").settings().free_play_link().expect("free play");
+    for (link, name) in [
+        (free_play.to_string().as_str(), "period"),
+        ("failure-detector?detector=swim&phi=4", "phi"),
+        ("failure-detector?timeout=2s", "timeout"),
+    ] {
+        let session = open(link);
+        let Places { above, listed, folded } = places(&session);
+        assert!(session.link.param(name).is_some(), "{link}");
+        assert!(!names(&[above, listed, folded].concat()).contains(&name), "{link}");
     }
 }
 

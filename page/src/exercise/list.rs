@@ -1,6 +1,6 @@
 //! The lists of exercises: one for each pattern, and the "Exercises" page for all patterns. An
 //! exercise can be tagged "solved" or "practice only". The links under "For a course" lead to
-//! worksheets and grading. Also renders the card that suggests an exercise when a story ends.
+//! worksheets and grading.
 
 use super::progress_file::ProgressFile;
 use crate::browser::href;
@@ -66,25 +66,6 @@ fn to_challenges() -> Html {
 
 fn page_link(page: Page) -> Html {
     html! { <a href={format!("#/{}", page.name())}>{ page.title() }</a> }
-}
-
-/// A card for the pattern's first unsolved exercise, or for its first exercise if all are solved.
-pub fn next_exercise(pattern: &str) -> Html {
-    let (catalog, saved) = (catalog_with_exercises(), tab().progress());
-    let listed = catalog.listed().iter().find(|it| it.about.name == pattern);
-    let all = listed.map(|it| parse_all(pattern, it.exercises_txt)).unwrap_or_default();
-    let is_unsolved =
-        |exercise: &&Exercise| saved.exercise(&format!("{pattern}.{}", exercise.id)).is_none();
-    let Some(exercise) = all.iter().find(is_unsolved).or(all.first()) else { return html! {} };
-    let link = offered_links::exercise(pattern, &exercise.id);
-    html! {
-        <section class="card next-exercise">
-            <p class="eyebrow">{ "Exercise" }</p>
-            <h2>{ &exercise.title }</h2>
-            <p>{ &exercise.task }</p>
-            <a class="button primary" data-test="to-exercise" href={href(&link)}>{ "Solve it" }</a>
-        </section>
-    }
 }
 
 fn items(listed: &CatalogEntry, current_id: Option<&str>) -> Html {

@@ -1,7 +1,4 @@
 //! The ladder: the list of all challenges, with the learner's progress. None of them is locked.
-//! `invitation.rs` links to a challenge from the end of its lesson.
-
-pub mod invitation;
 
 use crate::browser::{adopt_styles, is_present, window};
 use crate::code::engine::NOT_BUILT;
@@ -17,10 +14,6 @@ use yew::prelude::*;
 
 const NO_EDITOR: &str = "This copy of the lab was built without its code editor, so you write in a \
     plain text field. Install Node.js with npm, and start or build the lab again.";
-
-fn load_styles() {
-    adopt_styles(include_str!("style.css"));
-}
 
 fn href(card: &Card) -> String {
     UrlContext::Lab.run(&link(card))
@@ -43,7 +36,7 @@ fn open_button(card: &Card, label: String) -> Html {
 pub fn Ladder() -> Html {
     // The home page links here from its last card.
     use_effect_with((), |()| window().scroll_to_with_x_and_y(0.0, 0.0));
-    load_styles();
+    adopt_styles(include_str!("style.css"));
     let standings = Standings::of(&tab().progress_with_unsaved_code());
     let next = standings.next();
     let button = next.map(|card| {

@@ -65,7 +65,7 @@ fn node_picker(panel: &Panel) -> Html {
     };
     let select = panel.send.reform(|node: Option<NodeId>| Action::Select(node.map(Target::Node)));
     if has_many_nodes(trace) {
-        return node_field(trace, "", chosen, ("Node", "Follow the run"), select);
+        return node_field(trace, &[""], chosen, ("Node", "Follow the run"), select);
     }
     let onchange = select.reform(|event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
@@ -157,7 +157,7 @@ fn comparison(panel: &Panel, node: NodeId) -> Html {
     };
     if has_many_nodes(trace) && pair.is_none() {
         let compare = panel.send.reform(move |other| Action::CompareNodes(node, other));
-        let field = node_field(trace, "", None, ("Compare with", "compare with"), compare);
+        let field = node_field(trace, &[""], None, ("Compare with", "compare with"), compare);
         return html! { <div class="pair">{ field }</div> };
     }
     html! {

@@ -142,7 +142,7 @@ impl Argument {
             ArgKind::Node(kind) => {
                 let run = trace.clone();
                 let pick = self.set.reform(move |node: NodeId| run.cast[node.index()].code.clone());
-                node_select(trace, kind, trace.node_by_code(&value), label, pick)
+                node_select(trace, &[kind], trace.node_by_code(&value), label, pick)
             }
         }
     }

@@ -26,7 +26,19 @@ pub fn description(panel: &Panel) -> Html {
         <>
             <p>{ about.idea }</p>
             <ProsAndConsFold pattern={about.name} />
-            { omissions_and_sources(panel) }
+            <details>
+                <summary>{ "What is left out" }</summary>
+                <p>{ about.omitted }</p>
+            </details>
+            <details>
+                <summary>{ "Sources" }</summary>
+                <ul class="sources">
+                    { for about.sources.iter().map(|source| html! {
+                        <li>{ source.authors }{ ": " }<cite>{ source.title }</cite>
+                            { format!(", {}", source.year) }</li>
+                    }) }
+                </ul>
+            </details>
         </>
     }
 }
@@ -71,28 +83,6 @@ pub fn pros_and_cons(pattern: &str) -> Html {
             { list("advantages", "for") }
             <h3>{ "Limits" }</h3>
             { list("limits", "against") }
-        </>
-    }
-}
-
-/// The folds with what the model leaves out, and with the sources.
-pub fn omissions_and_sources(panel: &Panel) -> Html {
-    let about = panel.session.declared.about;
-    html! {
-        <>
-            <details>
-                <summary>{ "What is left out" }</summary>
-                <p>{ about.omitted }</p>
-            </details>
-            <details>
-                <summary>{ "Sources" }</summary>
-                <ul class="sources">
-                    { for about.sources.iter().map(|source| html! {
-                        <li>{ source.authors }{ ": " }<cite>{ source.title }</cite>
-                            { format!(", {}", source.year) }</li>
-                    }) }
-                </ul>
-            </details>
         </>
     }
 }

@@ -27,7 +27,7 @@ pub fn ways_on(session: &Session) -> Html {
 
 /// The button that opens the list of experiments.
 #[component]
-pub fn AllExperiments() -> Html {
+fn AllExperiments() -> Html {
     let Some(Browse(browse)) = use_context::<Browse>() else { return html! {} };
     html! {
         <button class="quiet to-experiments" data-test="to-experiments"

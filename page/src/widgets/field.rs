@@ -1,6 +1,6 @@
 //! The form field that edits one setting, with its sentence and **Reset**. A choice gets a
 //! list or a switch. A number gets a text field and a slider. Durations and wide ranges use plus
-//! and minus buttons to step instead. A setting without effect gets the hint "Does nothing here".
+//! and minus buttons to step instead.
 
 use crate::browser::{adopt_base_styles, focus};
 use crate::panel::Panel;
@@ -94,8 +94,6 @@ fn render(editor: &Editor, id_prefix: &str, example: Html) -> Html {
     adopt_base_styles(include_str!("field.css"));
     let Editor { panel, param } = editor;
     let value = editor.value();
-    let has_no_effect =
-        !param.applies(editor.values()) || !param.is_option_available(editor.values(), value);
     let id = format!("{id_prefix}-{}", param.name);
     // A main setting has the same label as above the scene.
     let short = setting_label(panel.session.storyboard(), param);
@@ -120,12 +118,7 @@ fn render(editor: &Editor, id_prefix: &str, example: Html) -> Html {
             }
             { input }
             <p class="hint">
-                <span id={format!("{id}-hint")}>
-                    if has_no_effect {
-                        <b>{ "Does nothing here. " }</b>
-                    }
-                    { sentence(panel, param, value) }
-                </span>
+                <span id={format!("{id}-hint")}>{ sentence(panel, param, value) }</span>
                 { " " }{ example }
             </p>
         </div>
@@ -133,10 +126,11 @@ fn render(editor: &Editor, id_prefix: &str, example: Html) -> Html {
 }
 
 /// Returns the help of a setting. The description of a menu's option completes it, or follows it
-/// under the option's name if that is a sentence of its own.
+/// under the option's name if that is a sentence of its own. An option without effect has none.
 fn sentence(panel: &Panel, param: &Param, value: Value) -> String {
+    let has_effect = param.is_option_available(&panel.session.declared.values, value);
     let options = match param.kind {
-        Kind::Choice(words) if words != Switch::WORDS => words,
+        Kind::Choice(words) if words != Switch::WORDS && has_effect => words,
         _ => &[],
     };
     match options.iter().find(|(word, _)| value == Value::Choice(word)) {

@@ -22,10 +22,15 @@ pub fn has_many_nodes(trace: &Trace) -> bool {
     trace.cast.len() > LISTED_MAX
 }
 
-/// A picker for a node of `kind`, or of any kind if `kind` is empty.
+/// Whether `kind` is one of `kinds`, in which the empty kind stands for all.
+fn is_among(kind: &str, kinds: &[&str]) -> bool {
+    kinds.contains(&kind) || kinds.contains(&"")
+}
+
+/// A picker for a node of one of `kinds`.
 pub fn node_select(
     trace: &Rc<Trace>,
-    kind: &str,
+    kinds: &[&'static str],
     chosen: Option<NodeId>,
     label: &str,
     pick: Callback<NodeId>,
@@ -36,13 +41,13 @@ pub fn node_select(
                 pick.emit(node);
             }
         });
-        return node_field(trace, kind, chosen, (label, ""), pick);
+        return node_field(trace, kinds, chosen, (label, ""), pick);
     }
     let onchange = pick.reform(|event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
         NodeId(select.value().parse().unwrap_or(0))
     });
-    let fits = |node: &NodeId| kind.is_empty() || trace.cast[node.index()].kind == kind;
+    let fits = |node: &NodeId| is_among(trace.cast[node.index()].kind, kinds);
     let option = |node: NodeId| {
         html! { <option value={node.0.to_string()} selected={chosen == Some(node)}>
         { trace.name(node) }</option> }
@@ -54,18 +59,18 @@ pub fn node_select(
     }
 }
 
-/// A text field for the name or code of a node of `kind`, with `hint` as its placeholder. An empty
-/// field picks no node, and an unknown name is reverted.
+/// A text field for the name or code of a node of one of `kinds`, with `hint` as its placeholder.
+/// An empty field picks no node, and an unknown name is reverted.
 pub fn node_field(
     trace: &Rc<Trace>,
-    kind: &str,
+    kinds: &[&'static str],
     chosen: Option<NodeId>,
     (label, hint): (&str, &str),
     pick: Callback<Option<NodeId>>,
 ) -> Html {
     let name = chosen.map_or_else(String::new, |node| trace.name(node).to_string());
     let onchange = {
-        let (trace, kind, name) = (trace.clone(), kind.to_string(), name.clone());
+        let (trace, kinds, name) = (trace.clone(), kinds.to_vec(), name.clone());
         Callback::from(move |event: Event| {
             let input: HtmlInputElement = event.target_unchecked_into();
             let typed = input.value();
@@ -73,8 +78,7 @@ pub fn node_field(
             let fits = |node: &NodeId| {
                 let info = &trace.cast[node.index()];
                 let own = [&info.code, &info.name];
-                own.iter().any(|it| it.eq_ignore_ascii_case(typed))
-                    && (kind.is_empty() || info.kind == kind)
+                own.iter().any(|it| it.eq_ignore_ascii_case(typed)) && is_among(info.kind, &kinds)
             };
             let found = nodes(&trace).find(fits);
             if found.is_none() && !typed.is_empty() {
@@ -84,8 +88,9 @@ pub fn node_field(
             }
         })
     };
+    let list = list_id(if let [kind] = kinds { kind } else { "" });
     html! {
-        <input class="text which" type="text" autocomplete="off" list={list_id(kind)}
+        <input class="text which" type="text" autocomplete="off" {list}
             aria-label={label.to_string()} placeholder={hint.to_string()} value={name}
             {onchange} />
     }
@@ -104,7 +109,7 @@ pub fn node_lists(panel: &Panel) -> Html {
     let mut kinds: SortedSet<&str> = trace.cast.iter().map(|info| info.kind).collect();
     kinds.insert("");
     let list = |kind: &&str| {
-        let fits = |info: &&lesson::run::trace::NodeInfo| kind.is_empty() || info.kind == *kind;
+        let fits = |info: &&lesson::run::trace::NodeInfo| is_among(info.kind, &[kind]);
         let actors = trace.cast.iter().filter(fits);
         html! {
             <datalist id={list_id(kind)}>

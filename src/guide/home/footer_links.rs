@@ -4,12 +4,13 @@
 use super::entries;
 use crate::guide::header::FOR_TEACHERS;
 use crate::guide::read::sections;
-use crate::guide::{Page, WHICH, interview, summary};
+use crate::guide::write::UrlContext;
+use crate::guide::{Page, WHICH, comparisons, interview, summary};
 use course::catalog::Catalog;
 use course::exercise::parse_all;
 use lesson::link::Link;
 use maud::{Markup, html};
-use session::page_names::{COMPARISON_IDS, TEACHERS};
+use session::page_names::TEACHERS;
 
 /// A link with an icon and a description.
 struct Feature {
@@ -106,8 +107,12 @@ pub(super) fn links(catalog: &Catalog) -> Markup {
             (exercises)
             (glossary)
         }
-        nav.more-pages aria-label="Comparisons" {
-            @for id in COMPARISON_IDS { a href={ "#/" (id) } { (Page::Comparison(id).title()) } }
+        section.compare data-test="comparisons" {
+            h2 id="comparisons" { "Compare two designs" }
+            p { "Read when to choose which, and watch both run side by side." }
+            nav.comparisons aria-labelledby="comparisons" {
+                (comparisons::links(UrlContext::Lab, None))
+            }
         }
         section.teachers id=(TEACHERS) data-test="for-teachers" {
             h2 { (FOR_TEACHERS) }

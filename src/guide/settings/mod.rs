@@ -50,7 +50,7 @@ pub fn entries(pattern: &str) -> Vec<Entry> {
     section.skip(1).map_while(entry).collect()
 }
 
-/// The settings that apply to a run or that its link sets, by their place.
+/// The settings that apply to a run, by their place.
 #[derive(Default)]
 pub struct Places<'s> {
     /// The main settings, which are above the scene.
@@ -75,7 +75,7 @@ pub fn places(session: &Session) -> Places<'_> {
         if order[..at].contains(name) {
             continue;
         }
-        if param.applies(&session.declared.values) && above.iter().any(|it| it.0 == *name) {
+        if above.iter().any(|it| it.0 == *name) {
             places.above.push(param);
         } else if at < listed || param.group == Group::Mistake {
             places.listed.push(param);
@@ -99,13 +99,15 @@ fn listed_names(session: &Session) -> Vec<&'static str> {
     names
 }
 
-/// Whether `param` gets a control. Rules are switched off in the algorithm's listing instead.
+/// Whether `param` gets a control, which a setting without effect does not. Rules are switched off
+/// in the algorithm's listing instead, unless the link has chosen one here.
 fn is_shown(session: &Session, param: &Param) -> bool {
     let has_switches = session.trace.algorithm.lines().any(|line| line.rule.is_some());
     let is_replaced = param.group == Group::Mistake && has_switches;
-    let is_offered = param.applies(&session.declared.values) && !is_replaced;
     let is_set = session.link.param(param.name).is_some();
-    !matches!(param.kind, Kind::Subset(_)) && (is_offered || is_set)
+    param.applies(&session.declared.values)
+        && !matches!(param.kind, Kind::Subset(_))
+        && (is_set || !is_replaced)
 }
 
 /// Returns the example of the setting `name`: the one with its current value, or else the first.

@@ -6,8 +6,7 @@ use crate::guide::closing::{next_pattern_link, story_url};
 use crate::guide::home::entries;
 use crate::guide::text_lessons::{self, Part, TextLesson, markup};
 use crate::guide::urls::{LAB, UrlContext};
-use crate::guide::write::sources;
-use crate::guide::{self, Page, header, pictures, recap, search, summary};
+use crate::guide::{self, Page, header, pictures, search, summary};
 use course::catalog::Catalog;
 use lesson::{About, SceneOptions};
 use maud::{DOCTYPE, Markup, html};
@@ -85,9 +84,8 @@ fn pattern(catalog: &Catalog, about: &About) -> Markup {
                 (summary::essentials(catalog, name, context))
             }
             div.summary-details { (summary::details(name, context)) }
-            div.seen-parts { (recap::cards(catalog, name, context)) }
-            (next_pattern_link(catalog, name, context))
-            (sources(&guide::closing(name)))
+            div.ways-onward { (next_pattern_link(catalog, name, context)) }
+            (summary::sources(about))
         }
     }
 }

@@ -59,8 +59,7 @@ impl Grading {
                         <p class="row">
                             { file_button(link, Choice::Files) }
                             { file_button(link, Choice::Folder) }
-                            <span class="hint">{ "or drop them on this page. On iOS, choosing a \
-                                folder needs version 18.4." }</span>
+                            <span class="hint">{ "or drop them on this page." }</span>
                         </p>
                         <ul class="row attached">{ attached(link, &inputs.files) }</ul>
                         if let Some(files) = self.removed.last() {

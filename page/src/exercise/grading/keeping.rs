@@ -4,7 +4,6 @@
 use super::files::Place;
 use super::form::{Choice, file_button};
 use super::{Age, Export, Grading, Msg, Question, Storage};
-use crate::storage_warning::STORAGE_WARNING;
 use course::exercise::gradebook::marking::SaveStatus;
 use saved_work::ownership::Computer;
 use yew::html::Scope;
@@ -37,7 +36,7 @@ impl Grading {
                         <p class="hint" data-test="mark-kept">
                             if self.computer == Some(Computer::Own) {
                                 { "The hand-ins, points and comments are kept only in this \
-                                    browser, until you choose Clear. " }{ STORAGE_WARNING }
+                                    browser, until you choose Clear." }
                             } else {
                                 { "To go on later, save the marking as a file before you close \
                                     this tab." }

@@ -29,6 +29,7 @@ mod uploads;
 use crate::browser::{Watcher, adopt_styles, focus};
 use crate::computer::{AskComputer, focus_question};
 use crate::context::AppContext;
+use crate::small_print::small_print;
 use crate::text::capitalize;
 use course::catalog::Catalog;
 use course::exercise::gradebook::marking::{Attachment, MarkingSession};
@@ -47,6 +48,8 @@ use std::rc::Rc;
 use storage::{Age, Storage};
 use web_sys::HtmlElement;
 use yew::prelude::*;
+
+const FOLDERS_ON_IOS: &str = "On iOS, choosing a folder needs version 18.4.";
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
@@ -242,6 +245,9 @@ impl Component for Grading {
                     if let State::Done(grader, marked) = &self.state {
                         { self.results(ctx.link(), grader, marked) }
                         { self.answers(ctx.link(), marked) }
+                    }
+                    if is_answered {
+                        { small_print(self.computer, &[FOLDERS_ON_IOS]) }
                     }
                 </article>
             </main>

@@ -17,10 +17,6 @@ use yew::prelude::*;
 /// Number of students that are shown at once.
 const PAGE_SIZE: usize = 50;
 
-const UNNOTICED_COPIES: &str = "The grader cannot notice copies of short solutions or short \
-    programs, even identical ones, and it does not compare comments in code. It also misses \
-    written answers that have under 12 words, or in which one word was changed.";
-
 /// A filter on the students in the table.
 #[derive(Copy, Clone, Default, PartialEq, Eq)]
 pub enum Filter {
@@ -229,7 +225,6 @@ impl Grading {
                             but a similarity never does: either hand-in may be the original." }
                     }
                 </p>
-                <p class="hint" data-test="mark-limits">{ UNNOTICED_COPIES }</p>
             </section>
         }
     }

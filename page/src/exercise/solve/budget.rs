@@ -67,11 +67,12 @@ pub(super) fn budget(panel: &Panel, exercise: &Exercise, attempt: &Attempt) -> H
     }
 }
 
-/// Inline editors for the settings that the exercise lets the learner change.
+/// Inline editors for the settings that the exercise lets the learner change, while they apply.
 pub(super) fn settings(panel: &Panel, exercise: &Exercise) -> Html {
     let names: Vec<&str> =
         exercise.budget.iter().flat_map(BudgetEntry::settings).map(|(name, _)| name).collect();
-    let all = panel.session.declared.params.iter().filter(|it| names.contains(&it.name));
+    let declared = &panel.session.declared;
+    let all = declared.params.applicable(&declared.values).filter(|it| names.contains(&it.name));
     let editor = |param: &Param| {
         html! { <div key={param.name}>{ field(panel, param) }{ fine_slider(panel, param) }</div> }
     };

@@ -20,7 +20,8 @@ use yew::prelude::*;
 
 #[derive(Copy, Clone)]
 enum Kind {
-    Request(CommandSpec),
+    /// The commands with this label.
+    Request(&'static str),
     Node(NodeKind),
     Network(NetworkKind),
     Message(MessageKind),
@@ -57,15 +58,25 @@ const FAULTS: [Offer; 14] = [
     ("deliver", "Deliver a message now", Kind::Message(MessageKind::Deliver)),
 ];
 
+/// Returns the commands that are allowed and that a node accepts.
+fn commands(session: &Session) -> impl Iterator<Item = CommandSpec> {
+    let has_receiver = |spec: &CommandSpec| session.trace.cast.iter().any(|it| it.kind == spec.to);
+    let all = session.declared.commands.iter().copied().filter(has_receiver);
+    all.filter(|spec| session.teaching().offers_verb(spec.verb))
+}
+
+/// Commands that share a label are one option, and the chosen node decides between them.
 fn offers(session: &Session) -> Vec<Offer> {
-    let has_receiver = |spec: &&CommandSpec| session.trace.cast.iter().any(|it| it.kind == spec.to);
-    let commands = session.declared.commands.iter().filter(has_receiver);
-    let requests = commands.map(|spec| (spec.verb, spec.label, Kind::Request(*spec)));
+    let mut all: Vec<Offer> = Vec::new();
+    for spec in commands(session) {
+        if all.iter().all(|(_, label, _)| *label != spec.label) {
+            all.push((spec.verb, spec.label, Kind::Request(spec.label)));
+        }
+    }
     let has_effect = |verb| verb != "disk" || session.trace.costs.forced_writes > 0;
-    requests
-        .chain(FAULTS)
-        .filter(|(verb, ..)| session.teaching().offers_verb(verb) && has_effect(*verb))
-        .collect()
+    let is_offered = |(verb, ..): &Offer| session.teaching().offers_verb(verb) && has_effect(*verb);
+    all.extend(FAULTS.into_iter().filter(is_offered));
+    all
 }
 
 #[component]
@@ -85,7 +96,10 @@ pub fn AddForm(panel: &Panel) -> Html {
     let groups = offers.chunk_by(|one, next| one.2.heading() == next.2.heading()).map(group);
     let panel = panel.clone();
     let fields = match kind {
-        Kind::Request(spec) => html! { <><RequestFields key={verb} {panel} {spec} /></> },
+        Kind::Request(label) => {
+            let specs: Vec<_> = commands(&panel.session).filter(|it| it.label == label).collect();
+            html! { <><RequestFields key={verb} {panel} {specs} /></> }
+        }
         Kind::Node(kind) => html! { <NodeFields {panel} {kind} /> },
         Kind::Network(kind) => html! { <NetworkFields {panel} {kind} /> },
         Kind::Message(kind) => html! { <MessageFields {panel} {kind} /> },

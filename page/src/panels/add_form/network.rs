@@ -88,7 +88,7 @@ fn side_picker(trace: &Rc<Trace>, side: &UseStateHandle<SortedSet<NodeId>>) -> H
             <div class="row">
                 { for nodes(trace).filter(|node| !is_large || side.contains(node)).map(chip) }
                 if is_large {
-                    { node_field(trace, "", None, ("To this side", "name"), toggle.clone()) }
+                    { node_field(trace, &[""], None, ("To this side", "name"), toggle.clone()) }
                 }
             </div>
         </div>

@@ -56,7 +56,7 @@ pub fn NodeFields(Props { panel, kind }: &Props) -> Html {
     let pick = Callback::from(move |node| chosen.set(node));
     let fields = html! {
         <>
-            { labeled("Node", node_select(&session.trace, "", Some(node), "Node", pick)) }
+            { labeled("Node", node_select(&session.trace, &[""], Some(node), "Node", pick)) }
             if *kind == NodeKind::Clock {
                 { text_field("Ahead by", &offset) }
                 { text_field("Speed", &rate) }

@@ -13,15 +13,22 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub panel: Panel,
-    pub spec: CommandSpec,
+    /// The commands that share one label, each for another kind of node.
+    pub specs: Vec<CommandSpec>,
 }
 
 #[component]
-pub fn RequestFields(Props { panel, spec }: &Props) -> Html {
+pub fn RequestFields(Props { panel, specs }: &Props) -> Html {
     let trace = &panel.session.trace;
     let chosen = use_state(|| None::<NodeId>);
-    let fits = |node: &NodeId| trace.cast.get(node.index()).is_some_and(|it| it.kind == spec.to);
-    let to = chosen.filter(fits).or_else(|| nodes(trace).find(fits)).unwrap_or(NodeId(0));
+    let accepts = |node: NodeId, spec: &CommandSpec| {
+        trace.cast.get(node.index()).is_some_and(|it| it.kind == spec.to)
+    };
+    let first = nodes(trace).find(|node| accepts(*node, &specs[0])).unwrap_or(NodeId(0));
+    let (to, spec) = chosen
+        .and_then(|node| Some((node, specs.iter().find(|spec| accepts(node, spec))?)))
+        .unwrap_or((first, &specs[0]));
+    let kinds: Vec<&str> = specs.iter().map(|spec| spec.to).collect();
     let arguments = use_arguments(&panel.session, spec, to, None);
     let pick = Callback::from(move |node| chosen.set(Some(node)));
     let field = |it: &Argument| labeled(&capitalize(it.spec.label), it.field(trace, "add"));
@@ -33,7 +40,7 @@ pub fn RequestFields(Props { panel, spec }: &Props) -> Html {
     let label = if spec.args.iter().any(|it| it.label == "at") { "By" } else { "At" };
     let fields = html! {
         <>
-            { labeled(label, node_select(trace, spec.to, Some(to), label, pick)) }
+            { labeled(label, node_select(trace, &kinds, Some(to), label, pick)) }
             { for arguments.all.iter().map(field) }
         </>
     };

@@ -1,25 +1,21 @@
 //! The tab Summary, which is also the page that closes a story. It decides the order of the
 //! sections, most of which `src/guide/summary.rs` renders. The answer and the trade-offs come
-//! first, except after an experiment or a changed run, whose recap then stays on top. A
-//! presentation shows only the recap.
+//! first, except after an experiment or a changed run, which has a recap on top. A presentation
+//! shows only the recap.
 
 mod answer;
+mod onward;
 mod pager;
 mod recap;
 
 use crate::browser::{adopt_styles, window};
 use crate::context::AppContext;
-use crate::exercise::list::next_exercise;
-use crate::ladder::invitation::invitation;
-use crate::panel::{Memo, Panel};
+use crate::panel::Panel;
 use crate::story::open_answers::use_open_answers;
-use crate::story::try_it_yourself::AllExperiments;
-use crate::story::{about, experiments};
 use crate::text::raw;
 use answer::Answer;
-use patternscope::guide::closing::next_pattern_link;
-use patternscope::guide::write::{UrlContext, sources};
-use patternscope::guide::{closing, summary};
+use patternscope::guide::summary;
+use patternscope::guide::write::UrlContext;
 use recap::Recap;
 use web_sys::Element;
 use yew::prelude::*;
@@ -46,7 +42,7 @@ pub fn Summary(panel: &Panel) -> Html {
     html! {
         <main class="closing pattern-summary" aria-label="Summary" data-test="closing" ref={root}
             {onclick}>
-            if is_own_run { { recap.clone() } }
+            if is_own_run { { recap } }
             <div class="summary-top">
                 { raw(summary::heading(catalog, pattern).into_string()) }
                 { print_button() }
@@ -59,24 +55,8 @@ pub fn Summary(panel: &Panel) -> Html {
             </div>
             <div class="summary-details">
                 { raw(summary::details(pattern, UrlContext::Lab).into_string()) }</div>
-            if !is_own_run { { recap } }
-            <div class="ways-onward">
-                { next_exercise(pattern) }
-                <section class="card try">
-                    <h2>{ "Experiments" }</h2>
-                    <Memo panel={panel.clone()}
-                        view={experiments::suggestions as fn(&Panel) -> Html} />
-                    <AllExperiments />
-                </section>
-            </div>
-            { invitation(pattern) }
-            { raw(next_pattern_link(catalog, pattern, UrlContext::Lab).into_string()) }
-            <section class="block" data-test="about">
-                <h2>{ "About" }</h2>
-                <p>{ session.declared.about.idea }</p>
-                { about::omissions_and_sources(panel) }
-                { raw(sources(&closing(pattern)).into_string()) }
-            </section>
+            { onward::ways_onward(catalog, pattern) }
+            { raw(summary::sources(&session.declared.about).into_string()) }
         </main>
     }
 }

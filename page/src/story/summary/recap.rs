@@ -1,5 +1,5 @@
-//! The summary's section "What you have seen": three key parts, the number of right predictions,
-//! and "See it again".
+//! "What you have seen", which closes a presentation or a run outside the chapters: three key
+//! parts, the number of right predictions, and "See it again".
 
 use crate::browser::href;
 use crate::context::AppContext;
@@ -8,7 +8,6 @@ use crate::text::raw;
 use lesson::link::Link;
 use lesson::pluralize;
 use patternscope::guide::closing::{KeyMoment, key_moments};
-use patternscope::guide::write::UrlContext;
 use patternscope::guide::{pictures, recap};
 use session::{Action, Session};
 use yew::prelude::*;
@@ -85,7 +84,7 @@ pub(super) fn Recap(panel: &Panel) -> Html {
         }
     };
     let chapters = use_memo((pattern, session.chapter().is_some()), |(pattern, is_chapter)| {
-        is_chapter.then(|| raw(recap::cards(&catalog, pattern, UrlContext::Lab).into_string()))
+        is_chapter.then(|| raw(recap::cards(&catalog, pattern).into_string()))
     });
     let cards =
         (*chapters).clone().unwrap_or_else(|| recap_parts(session).into_iter().map(card).collect());

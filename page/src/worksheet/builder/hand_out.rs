@@ -1,16 +1,14 @@
 //! The worksheet builder's "Hand it out" panel: "Copy students’ link", "Preview" and "Save your
 //! file". It lists the first few problems that block the link, and warns about a long link, a
-//! question with no right option, and changes made since the link was copied. It also says how long
-//! the draft stays.
+//! question with no right option, and changes made since the link was copied.
 
 use crate::owner::tab;
 use crate::save::{blob, download, status_message};
-use crate::storage_warning::STORAGE_WARNING;
 use crate::worksheet::controls::{file_name, sentence, url};
 use crate::worksheet::copy_link::CopyLink;
 use course::worksheet::{Problem, Worksheet};
 use patternscope::guide::Page;
-use saved_work::ownership::{Computer, StorageKey, Work};
+use saved_work::ownership::{StorageKey, Work};
 use yew::prelude::*;
 
 /// Maximum number of problems that are listed. Each item also shows its own.
@@ -32,13 +30,12 @@ pub struct Props {
     pub notify: Callback<()>,
     /// Called when the lecturer asks to delete the draft.
     pub delete: Callback<()>,
-    pub computer: Option<Computer>,
 }
 
 /// The panel that hands the worksheet out.
 #[component]
 pub fn HandOut(props: &Props) -> Html {
-    let Props { sheet, problems, is_checked, handed_out, notify, delete, computer } = props;
+    let Props { sheet, problems, is_checked, handed_out, notify, delete } = props;
     let saved = use_state(String::new);
     let link = problems.is_empty().then(|| sheet.to_link());
     let save = {
@@ -90,10 +87,7 @@ pub fn HandOut(props: &Props) -> Html {
                 <a href={format!("#/{}", Page::Mark.name())}>{ Page::Mark.title() }</a>
             </p>
             <p class="status" role="status" data-test="saved">{ &*saved }</p>
-            <p class="hint" data-test="storage-warning">
-                { "The file holds the answers, and grading needs it. " }
-                if *computer == Some(Computer::Own) { { STORAGE_WARNING } }
-            </p>
+            <p class="hint">{ "The file holds the answers, and grading needs it." }</p>
             <p class="actions">
                 <button class="button small" data-test="delete-draft"
                     onclick={delete.reform(|_: MouseEvent| ())}>{ "Delete the draft" }</button>

@@ -13,6 +13,7 @@ use crate::browser::{Watcher, focus, set_title, window};
 use crate::computer::AskComputer;
 use crate::context::AppContext;
 use crate::owner::tab;
+use crate::small_print::small_print;
 use course::catalog::Catalog;
 use course::worksheet::limits::ITEMS_MAX;
 use course::worksheet::{Item, Kind, Problem, Worksheet};
@@ -22,10 +23,6 @@ use patternscope::guide::text_lessons::worksheet::unknown_target;
 use patternscope::patterns::catalog_with_exercises;
 use saved_work::ownership::{Removal, StorageKey, Work};
 use yew::prelude::*;
-
-const UNNOTICED_COPIES: &str = "Grading cannot notice a copied option, a written answer that is \
-    short or differs by one word, the same code for a short challenge, or code with many edits. It \
-    ignores comments in code, and flags only some copied solutions to exercises without variants.";
 
 pub enum Msg {
     Title(String),
@@ -145,6 +142,7 @@ impl Component for Builder {
                         { drafts::unreadable_warning(&send) }
                         { storage_warning("Save the file before you close this tab.") }
                         { self.editor(ctx) }
+                        { small_print(tab().computer(), &[]) }
                     }
                 }
             </article>
@@ -187,17 +185,13 @@ impl Builder {
                         } else {
                             <ol class="items">{ for (0..sheet.items.len()).map(row) }</ol>
                         }
-                        if sheet.points() > 0 {
-                            <p class="hint" data-test="unnoticed-copies">
-                                { UNNOTICED_COPIES }</p>
-                        }
                     </section>
                     <add::AddPanel context={ctx.props().clone()} add={link.callback(Msg::Add)}
                         is_full={sheet.items.len() >= ITEMS_MAX} />
                 </div>
                 <div class="stack beside-list">
                     <hand_out::HandOut sheet={sheet.clone()} problems={problems.clone()}
-                        is_checked={self.is_checked} computer={tab().computer()}
+                        is_checked={self.is_checked}
                         handed_out={tab().get(StorageKey::HandedOutFingerprint)}
                         notify={link.callback(|()| Msg::HandOut)}
                         delete={draft.reform(|()| DraftMsg::Ask(Some(Question::Delete)))} />

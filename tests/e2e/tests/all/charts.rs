@@ -106,8 +106,7 @@ fn a_setting_is_offered_only_where_it_applies() {
     panels::open(&page, "settings");
     page.wait_for("#key-members");
     assert_eq!(page.count("[data-test=param-heartbeat]"), 0, "nor the monitor's");
-    // A parameter in the link is kept even if it does not apply, and is marked as having no effect.
-    page.wait_text("[data-test=param-phi]", "Does nothing here.");
+    assert_eq!(page.count("[data-test=param-phi]"), 0, "even if the link sets one");
     let options = "[...document.querySelectorAll('#param-mistake option')].map(it => it.value)";
     let offered = page.exec(&format!("return {options}.join()"));
     assert_eq!(offered, "none,raise-others,no-refutation,alive-again,same-life");

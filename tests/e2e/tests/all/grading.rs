@@ -125,7 +125,10 @@ fn marks_outlast_a_new_class_list_and_reach_its_columns() {
     paste(&page, "mark-exercise", SHEET);
     drop_files(&page, &[("Zoe Li_7_assignsubmission_file_a.txt", link)]);
     page.wait_text("[data-test=mark-attached]", "Zoe");
-    page.wait_text("[data-test=mark-kept]", "Safari");
+    page.wait_text("[data-test=mark-kept]", "only in this browser");
+    assert!(!page.text("[data-test=marks]").contains("Safari"), "the small print is folded");
+    page.click("[data-test=small-print] summary");
+    page.wait_text("[data-test=small-print]", "Safari");
     page.click("[data-test=mark]");
     page.type_keys("[data-test=mark-points]", "1.5");
     drop_files(&page, &[("class.csv", list)]);

@@ -117,7 +117,6 @@ fn a_story_ends_with_a_summary_and_next_steps() {
     page.click("[data-test=beat-next]");
     page.wait_for("[data-test=closing]");
     assert_eq!(page.link(), "#/quorum?at=end");
-    page.wait_count("[data-test=seen] svg", 3);
     page.wait_text("[data-test=answer]", "R + W");
     page.click("[data-question=stale] summary");
     page.click("[data-question=stale] .see");
@@ -125,9 +124,9 @@ fn a_story_ends_with_a_summary_and_next_steps() {
     page.back();
     page.wait_for("[data-test=closing]");
     page.wait_for("[data-question=stale][open]");
-    page.click("[data-test=seen]");
-    page.wait_text(".chapters [aria-current]", "1 The problem");
-    page.wait_text(".telling h2", "A dangerous answer");
+    assert_eq!(page.count("[data-test=seen]"), 0, "only a presentation recaps the chapters");
+    page.click("[data-test=to-exercise]");
+    page.wait_for("[data-test=budget]");
     page.back();
     page.wait_for("[data-test=closing]");
     page.back();

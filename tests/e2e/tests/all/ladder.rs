@@ -33,8 +33,8 @@ fn the_ladder_continues_the_latest_draft() {
 #[test]
 fn the_end_of_a_story_offers_its_first_open_challenge() {
     let page = Page::open("#/idempotency?at=end");
-    page.wait_text("[data-test=invitation] .button", "Start “Charge once”");
+    page.wait_text("[data-test=to-challenge] strong", "Charge once");
     save_progress(&page);
-    page.wait_text("[data-test=invitation] .button", "Start “Ship once”");
+    page.wait_text("[data-test=to-challenge] strong", "Ship once");
     page.assert_no_console_errors();
 }

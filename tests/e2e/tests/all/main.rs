@@ -25,6 +25,7 @@ mod front_door;
 mod gain_and_price;
 mod free_play;
 mod rendering;
+mod finding;
 mod first_paint;
 mod grading;
 mod grading_import;

@@ -72,7 +72,9 @@ fn one_button_leads_from_the_home_page_through_all_chapters() {
     }
     assert_eq!(titles.len(), 17, "{titles:?}");
     assert!(key_presses > 0, "the button never had the label that selects the keyboard");
+    page.press('f');
     page.wait_text("[data-test=closing]", "3 chapters, 1 of 3 predictions right");
+    page.press(Key::Escape);
     page.click("[data-test=brand]");
     page.wait_text("[data-test=entry-two-phase-commit]", "Done");
     page.assert_no_console_errors();

@@ -214,3 +214,18 @@ fn the_form_says_what_is_missing_and_adds_any_kind_of_fault() {
     }
     assert_eq!(page.count("[data-test=complaints]"), 0);
 }
+
+#[test]
+fn commands_with_one_label_are_one_option_and_the_node_decides() {
+    let page = Page::open("#/failure-detector?at=3&note=no-story&tab=settings.faults");
+    panels::add(&page, "gc");
+    page.wait_until("the service's pause", "location.hash.includes('gc.S1.')");
+    assert_eq!(page.count("#add-kind option[value=freeze]"), 0);
+    let monitor = "[...document.querySelectorAll('.add-form option')]
+        .find((it) => it.text == 'Monitor').value";
+    let monitor = page.exec(&format!("return {monitor}"));
+    panels::choose(&page, ".add-form [aria-label=At]", monitor.as_str().expect("a node"));
+    page.click("[data-test=add-it]");
+    page.wait_until("the monitor's pause", "location.hash.includes('freeze.M.')");
+    page.assert_no_console_errors();
+}

@@ -210,9 +210,13 @@ fn a_lecture_ends_with_the_summary() {
 }
 
 #[test]
-fn the_closing_page_starts_the_story_over_at_its_first_chapter() {
+fn the_closing_slide_starts_the_story_over_at_its_first_chapter() {
     let page = Page::open("#/quorum?at=end");
-    page.click("[data-test=closing] [data-test=again]");
+    page.wait_for("[data-test=closing]");
+    page.press('f');
+    page.click("[data-test=lecture] [data-test=again]");
+    page.wait_gone("[data-test=closing]");
+    page.press(Key::Escape);
     page.wait_for("[data-test=chapter-1][aria-current]");
 }
 

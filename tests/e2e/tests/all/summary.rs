@@ -142,7 +142,8 @@ fn the_print_button_works_on_a_static_page() {
 #[test]
 fn the_fold_about_a_pattern_has_the_advantages_of_its_summary() {
     let page = Page::open("#/caching?at=end");
-    page.click("[data-test=to-experiments]");
+    page.click("[data-test=free-play]");
+    page.click("[data-test=experiments]");
     page.click("details[data-test=about] > summary");
     page.click("[data-test=about-pros-and-cons] > summary");
     page.wait_text(".trades .for", "A cache hit is answered from memory");

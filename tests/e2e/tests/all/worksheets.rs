@@ -248,7 +248,8 @@ fn the_builder_loses_nothing_to_bad_input_or_a_replaced_draft() {
     page.wait_gone("[data-item]");
     page.click(&by_test_id("restore-item"));
     page.wait_text("[data-item]", "Why?");
-    page.wait_text(&by_test_id("storage-warning"), "7 days");
+    page.click("[data-test=small-print] summary");
+    page.wait_text(&by_test_id("small-print"), "7 days");
     page.click(&by_test_id("delete-draft"));
     page.click(&by_test_id("draft-confirm"));
     page.wait_gone("[data-item]");

@@ -64,7 +64,9 @@ impl Comparison {
             (self.table(context))
             (needs::links(context, |chart| patterns.contains(&chart.run.pattern)))
             h2.on-screen { "Watch both" }
-            div.beside.on-screen { @for side in self.lines("side") { (embedded_run(context, side)) } }
+            div.beside.on-screen {
+                @for side in self.lines("side") { (embedded_run(context, side)) }
+            }
             h2 { "Also worth knowing" }
             ul.said { @for note in self.lines("notes") { li { (sentence(context, note)) } } }
             (sources(&self.0))

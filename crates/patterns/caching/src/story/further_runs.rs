@@ -28,7 +28,7 @@ pub(super) const FURTHER_RUNS: &[Further<Caching>] = &[
         "leases=on&skip=all&do=100ms.rush.A.8",
         crowd_with_leases,
     )
-    .opening_with("This is a new run, with leases. The same 8 shoppers have opened the page.")
+    .opening_with("This is a new run, with the same crowd and with leases.")
     .starting_after(8),
 ];
 

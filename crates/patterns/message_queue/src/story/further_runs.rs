@@ -36,7 +36,7 @@ pub(super) const FURTHER_RUNS: &[Further<MessageQueue>] = &[
         "off=dedup&skip=all&do=100ms.order.S.Ana~980ms.crash.P1~7s.restart.P1",
         |run, story| one_crash(run, story, AT_LEAST_ONCE),
     )
-    .opening_with("This is a new run, in which packers commit after their work. Ana 1 has shipped.")
+    .opening_with("This is a new run, in which Packer 1 ships a parcel before it commits.")
     .starting_after(12),
     Further::new(
         AT_MOST_ONCE,

@@ -12,7 +12,8 @@ fn open(text: &str) -> Session {
 }
 
 fn compared(session: &Session, name: &'static str) -> VariantComparison {
-    let (lesson, settings) = (catalog().get(session.trace.pattern).expect("a pattern"), session.settings());
+    let (lesson, settings) =
+        (catalog().get(session.trace.pattern).expect("a pattern"), session.settings());
     let rerun = |text: Option<&str>| settings.rerun_with(name, text);
     let all = VariantComparison::following(None, lesson, &settings.measured_link(), name, &rerun);
     let mut all = all.expect("several values");
@@ -33,7 +34,8 @@ fn chapter_2(w: &str) -> Session {
 }
 
 fn surveyed(session: &Session) -> Survey {
-    let (lesson, settings) = (catalog().get(session.trace.pattern).expect("a pattern"), session.settings());
+    let (lesson, settings) =
+        (catalog().get(session.trace.pattern).expect("a pattern"), session.settings());
     let mut survey = Survey::new(lesson, &settings.measured_link(), Some("w"), 20)
         .with_row_links(|name, text| settings.survey_row(name, text));
     while survey.advance(lesson) {}

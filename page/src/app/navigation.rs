@@ -12,7 +12,7 @@ use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::run::Trace;
 use patternscope::guide::text_lessons;
-use session::{Action, Route, Session};
+use session::{Action, Route};
 use yew::prelude::*;
 
 /// A link to show once its pattern is loaded and its run is computed.

@@ -18,7 +18,7 @@ use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::live::is_live;
 use lesson::split::set_is_loaded_hook;
-use session::{Action, Session, SharedView};
+use session::{Action, SharedView};
 use wasm_bindgen::prelude::*;
 
 pub use notice::{advice, buttons, floating_notice, notice};

@@ -9,7 +9,7 @@ mod handout;
 
 use super::kept::with_kept;
 use super::place::EACH;
-use super::{own_rule_heading, select_value};
+use super::{own_broken_rules, rule_heading, select_value};
 use crate::browser::href;
 use crate::panel::Panel;
 use crate::text::prose;
@@ -112,8 +112,8 @@ impl Component for Compare {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let is_hidden =
-            ctx.props().panel.session.story().has_open_question() && !self.state.was_seen;
+        let Props { panel, name, .. } = ctx.props();
+        let is_hidden = panel.session.story().has_open_question() && !self.state.was_seen;
         html! {
             <>
                 <div class="measure-tools">
@@ -122,7 +122,7 @@ impl Component for Compare {
                         { "Every run has the same seed. Click a value to set it." }</p>
                 </div>
                 <div class="measure-chart" data-test="variants">
-                    { own_rule_heading(&ctx.props().panel.session, Some(ctx.props().name)) }
+                    { rule_heading(own_broken_rules(&panel.session, Some(name))) }
                     if is_hidden {
                         // The results would give away the answer to the story's question.
                         <p class="hint">{ "Shown when the open question is answered." }</p>
@@ -314,7 +314,8 @@ fn row_head(line: &ComparisonLine) -> Html {
         <th scope="row">
             { &line.label }
             if let Some(reason) = &line.missing_reason {
-                <small class="hint" data-test="figure-notes">{ format!(" {MISSING} means that {reason}") }</small>
+                <small class="hint" data-test="figure-notes">
+                    { format!(" {MISSING} means that {reason}") }</small>
             }
         </th>
     }

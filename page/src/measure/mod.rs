@@ -27,8 +27,8 @@ use compare::Compare;
 use gloo_timers::callback::Timeout;
 use kept::with_kept;
 use measure::wording::broken_rules;
-use session::{Action, Session};
 use session::trade_offs::split_assumptions;
+use session::{Action, Session};
 use survey::SurveyChart;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -145,12 +145,12 @@ fn rule_heading(text: Option<String>) -> Html {
     html! { if let Some(text) = text { <p class="measure-rule" data-test="rule-off">{ text }</p> } }
 }
 
-/// Like [`rule_heading`], for repeats of the learner's run. `varied` is the setting that differs
-/// between them, whose values name themselves.
-fn own_rule_heading(session: &Session, varied: Option<&str>) -> Html {
+/// Returns the text of that heading for repeats of the learner's run. `varied` is the setting that
+/// differs between them, whose values name themselves.
+fn own_broken_rules(session: &Session, varied: Option<&str>) -> Option<String> {
     let (params, mut link) = (&session.declared.params, session.link.run_inputs());
     link.params.retain(|(name, _)| Some(name.as_str()) != varied);
-    rule_heading(broken_rules(params, &params.resolve(&link.params).0))
+    broken_rules(params, &params.resolve(&link.params).0)
 }
 
 /// Calls `close`, if there is one, in place of the shortcut Escape.

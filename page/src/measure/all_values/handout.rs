@@ -3,7 +3,7 @@
 
 use super::figures::{Figures, Shared};
 use super::rows::option_name;
-use super::{curves, grid};
+use super::{curves, grid, with_results};
 use crate::measure::chart::Entry;
 use crate::measure::place::values_id;
 use crate::save::offer::{Savable, Subject};
@@ -25,7 +25,7 @@ pub fn savable(entry: &Entry, figures: Shared<Figures>, assumes: &str) -> Html {
 
 fn handout(session: &Session, entry: &Entry, figures: &Shared<Figures>, assumes: &str) -> Handout {
     let sheet = &figures.sheet;
-    let mut blocks = Vec::new();
+    let mut blocks = Vec::from_iter(sheet.broken_rules.clone().map(Block::Warning));
     if figures.state() != "final" {
         let text = "This was saved while it was being measured, so the figures are not final.";
         blocks.push(Block::Warning(text.to_string()));
@@ -53,6 +53,9 @@ fn handout(session: &Session, entry: &Entry, figures: &Shared<Figures>, assumes:
         blocks.push(Block::Numbered(index, text));
     }
     let (mut notes, mut named) = (vec![assumes.to_string()], entry.names.clone());
+    if figures.state() == "final" {
+        notes.extend(with_results(|all| sheet.notes(all)));
+    }
     let mut chosen = Vec::new();
     for control in &sheet.assumption_controls {
         let option = control.options.iter().find(|(value, _)| *value == control.chosen);

@@ -3,10 +3,12 @@
 
 use super::{Compare, ONE_RUN, caption, tone};
 use crate::measure::handout::interventions_note;
+use crate::measure::own_broken_rules;
 use crate::measure::place::EACH;
 use crate::save::offer::{Savable, Subject};
 use lesson::link::Link;
 use measure::variants::{ComparisonCategory, ComparisonLine, VariantComparison};
+use measure::wording::MISSING;
 use patternscope::patterns::catalog;
 use session::Session;
 use std::rc::Rc;
@@ -56,13 +58,19 @@ fn handout(
     let rows = lines.iter().filter(|line| is_empty || is_shown(line)).map(row);
 
     let findings = catalog().get(session.trace.pattern).map(|lesson| variants.findings(lesson));
-    let mut blocks: Vec<Block> = findings.into_iter().flatten().map(Block::Warning).collect();
+    let warnings = own_broken_rules(session, Some(variants.param_name)).into_iter();
+    let mut blocks: Vec<Block> =
+        warnings.chain(findings.into_iter().flatten()).map(Block::Warning).collect();
     blocks.push(Block::Paragraph(ONE_RUN.to_string()));
     blocks.push(Block::Table(Table([head].into_iter().chain(rows).collect())));
     let mut notes = Vec::new();
     for variant in &variants.all {
         let all = variants.remarks(variant);
         notes.extend((!all.is_empty()).then(|| format!("{}: {}.", variant.value, all.join("; "))));
+    }
+    for line in lines.iter().filter(|line| is_empty || is_shown(line)) {
+        let note = |reason| format!("{}: {MISSING} means that {reason}.", line.label);
+        notes.extend(line.missing_reason.as_ref().map(note));
     }
     let links: Vec<Link> = variants.all.iter().map(|variant| variant.link.clone()).collect();
     notes.push(interventions_note(&session.trace));

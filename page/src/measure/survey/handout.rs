@@ -5,6 +5,7 @@ use super::charts::{format_summary, graph_of, legend_of, summarize, tail_label};
 use super::violations::{finding_text, unbroken_text};
 use super::{INTERVALS, SurveyChart};
 use crate::measure::handout::interventions_note;
+use crate::measure::own_broken_rules;
 use crate::measure::place::sweep_id;
 use crate::save::offer::{Savable, Subject};
 use lesson::link::Link;
@@ -27,9 +28,18 @@ impl SurveyChart {
         let (sweep, metric) = (self.sweep, self.metric(session));
         let subject = if survey.varied_param.is_some() { Subject::Chart } else { Subject::Table };
         let name = sweep.map_or("seeds".to_string(), |sweep| sweep_id(sweep.name));
+        let is_bare = self.leaves_story_out(session);
         let content = move |session: Rc<Session>| match sweep {
             Some(sweep) => of_sweep(&session, &survey, sweep),
-            None => of_seeds(&session, &survey, Plot::of(metric)),
+            None => {
+                let mut handout = of_seeds(&session, &survey, Plot::of(metric));
+                handout.notes.push(if is_bare {
+                    "Measured without the story and any interventions.".to_string()
+                } else {
+                    interventions_note(&session.trace)
+                });
+                handout
+            }
         };
         html! { <Savable {subject} {name} content={Callback::from(content)} /> }
     }
@@ -44,11 +54,8 @@ fn of_sweep(session: &Session, survey: &Survey, sweep: &Sweep) -> Handout {
 fn of_seeds(session: &Session, survey: &Survey, plot: Plot) -> Handout {
     let mut handout = results(session, survey, &[plot]);
     handout.blocks.push(Block::Table(table(survey, &plot)));
-    handout.notes.push(if survey.contains_run(&session.link.run_inputs()) {
-        interventions_note(&session.trace)
-    } else {
-        format!("Measured without the story’s events: {}.", session.declared.study.many_runs_query)
-    });
+    let rules = own_broken_rules(session, survey.varied_param.map(|over| over.name));
+    handout.blocks.splice(..0, rules.map(Block::Warning));
     let metric = session.trace.metrics.iter().find(|metric| metric.name == plot.metric);
     let each = survey.varied_param.map(|over| format!(", for each {}", over.label));
     let (label, each) = (metric.map_or("", |metric| metric.label), each.unwrap_or_default());
@@ -77,11 +84,12 @@ fn results(session: &Session, survey: &Survey, plots: &[Plot]) -> Handout {
             blocks.push(Block::Drawings(pair.iter().map(draw).collect()));
         }
     }
-    let findings = catalog().get(&survey.link.pattern).map(|lesson| survey.findings(lesson));
-    let findings = findings.unwrap_or_default();
+    let lesson = catalog().get(&survey.link.pattern);
+    let findings = lesson.map(|lesson| survey.findings(lesson)).unwrap_or_default();
     blocks.extend(findings.iter().map(|it| Block::Warning(finding_text(survey, it))));
     blocks.extend(findings.is_empty().then(|| Block::Paragraph(unbroken_text(survey))));
     let mut notes = vec![format!("{method} {INTERVALS}.")];
+    notes.extend(plots.iter().filter_map(|plot| survey.missing_note(lesson?, plot.metric)));
     for source in plots.iter().flat_map(|plot| survey.theory_sources(plot.metric)) {
         notes.push(format!("Theory: {source}."));
     }

@@ -8,7 +8,7 @@ mod handout;
 mod violations;
 
 use super::kept::with_kept;
-use super::own_rule_heading;
+use super::{own_broken_rules, rule_heading};
 use crate::browser::href;
 use crate::widgets::progress_bar::ProgressBar;
 use crate::workers::{self, Job, Screen};
@@ -30,7 +30,8 @@ const REDRAW_MS: f64 = 200.0;
 
 const INTERVALS: &str = "Bands and ± are 95% intervals of the mean";
 const IN_FREE_PLAY: &str = "Each run repeats your actions, including Traffic, and goes on for at \
-    least two more minutes. Its counts cover all requests, but the scoreboard’s rates cover the last 20.";
+    least two more minutes. Its counts cover all requests, but the scoreboard’s rates cover the \
+    last 20.";
 
 /// Give the component a key, so that another pattern or sweep starts afresh.
 #[derive(Properties, Clone, PartialEq)]
@@ -278,7 +279,7 @@ impl SurveyChart {
                     { self.controls(ctx, "many-run") }
                 </div>
                 <div class="measure-chart survey" data-test="many">
-                    { own_rule_heading(session, self.state.vary.as_deref()) }
+                    { rule_heading(own_broken_rules(session, self.state.vary.as_deref())) }
                     <p id="chart-hint">
                         { format!("Repeats this run with {RUNS} seeds, so that the random delays \
                                    and losses differ. ") }
@@ -301,10 +302,14 @@ impl SurveyChart {
         Survey::workload_link(&self.state.link, session.declared.study.many_runs_query)
     }
 
+    fn leaves_story_out(&self, session: &Session) -> bool {
+        self.state.without_story && self.link_without_story(session).is_some()
+    }
+
     /// Says whether the survey measured the current run as it is, or without the story and the
     /// user's interventions.
     fn measured(&self, survey: &Survey, session: &Session) -> Html {
-        if self.state.without_story && self.link_without_story(session).is_some() {
+        if self.leaves_story_out(session) {
             return html! {
                 <>
                     { "Measured without the story and your interventions. " }

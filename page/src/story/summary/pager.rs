@@ -7,7 +7,6 @@ use course::catalog::Catalog;
 use lesson::link::Link;
 use patternscope::guide::interview::title;
 use patternscope::guide::{CLOSINGS, Page, next};
-use session::Session;
 use yew::prelude::*;
 
 pub(super) fn pager(catalog: &Catalog, pattern: &str) -> Html {

@@ -15,8 +15,8 @@ mod planned_fault;
 pub use effect::{Change, Effect, Effects, Outcome, OutcomeFn, Played, SceneAfterChange};
 pub use figure::{Figure, FigureSource, FigureUnit};
 pub use picture::{Assumption, Column, FailureDemo, Picture, Statistic, UseCase};
-pub use spread::Spread;
 pub use planned_fault::{FaultPlan, PlannedFault};
+pub use spread::Spread;
 
 use crate::lesson::Values;
 use crate::run::Trace;

@@ -53,9 +53,7 @@ fn likes_arrive(facts: &Facts, story: &mut Telling, last: &Like) {
     let user = last.user;
     let place = marked(last.server);
     part.say(match likes {
-        [_] => format!(
-            "[[User {user}]] likes User A's post on {place}."
-        ),
+        [_] => format!("[[User {user}]] likes User A's post on {place}."),
         [first, _] => {
             let is_on_time = facts.run.time_between(first.event, last.event) == Span::ms(2);
             let gap = if is_on_time { "Two milliseconds" } else { "A moment" };

@@ -117,7 +117,7 @@ impl Card {
                 span.poster data-picture=(entry.pattern) { (PreEscaped(poster)) }
                 strong { (title) }
                 span.hook { (entry.hook) }
-                span.status {
+                span.standing {
                     span.thirds aria-hidden="true" {
                         @for chapter in 0..*chapters {
                             i.read[chapter < finished].open[is_begun && chapter == finished] {}

@@ -46,6 +46,15 @@ fn the_three_scenarios_are_on_the_first_screen_and_one_click_opens_each() {
 }
 
 #[test]
+fn a_card_has_its_progress_and_its_duration_in_one_row() {
+    let page = Page::open("#/");
+    let row = "[data-test=entry-quorum] > :last-child";
+    let [(left, top, wide, high), (right, middle, ..)] =
+        [":nth-child(2)", ":last-child"].map(|part| page.rect(&format!("{row} > {part}")));
+    assert!(left + wide + 8.0 < right && (top - middle).abs() < high / 2.0);
+}
+
+#[test]
 fn continue_comes_before_the_three_scenarios_which_stay_in_view() {
     let page = Page::open("#/state-machine-replication?chapter=1");
     page.wait_loaded();

@@ -10,7 +10,6 @@
 use super::read::{Item, Section, sections};
 use super::write::{UrlContext, labeled_run_links, sources, strip_citations};
 use super::{COMPARISONS, needs};
-use lesson::link::Link;
 use maud::{Markup, html};
 use session::page_names::COMPARISON_IDS;
 
@@ -50,19 +49,13 @@ impl Comparison {
         self.of_kind(kind).flat_map(|section| &section.items)
     }
 
-    /// Returns the patterns of the two embedded runs.
-    fn patterns(&self) -> Vec<String> {
-        let runs = self.lines("side").filter_map(|side| side.shown.first());
-        runs.map(|run| Link::parse(run.link).pattern).collect()
-    }
-
     /// Renders the page below its title.
     pub(super) fn markup(&self, context: UrlContext) -> Markup {
-        let (id, patterns) = (self.0[0].id, self.patterns());
+        let id = self.0[0].id;
         html! {
             p.choose data-test="verdict" { (self.verdict()) }
             (self.table(context))
-            (needs::links(context, |chart| patterns.contains(&chart.run.pattern)))
+            (needs::links(context, |chart| chart.linked_from.contains(&id)))
             h2.on-screen { "Watch both" }
             div.beside.on-screen {
                 @for side in self.lines("side") { (embedded_run(context, side)) }
@@ -130,7 +123,8 @@ mod tests {
     fn every_comparison_has_a_verdict_and_a_full_table_of_its_two_designs() {
         for id in COMPARISON_IDS {
             let page = Comparison::named(id).expect(id);
-            assert_eq!((page.0[0].items.len(), page.patterns().len()), (1, 2), "{id}");
+            assert_eq!(page.0[0].items.len(), 1, "{id}");
+            assert_eq!(page.lines("side").filter(|it| it.shown.len() == 1).count(), 2, "{id}");
             assert_eq!(page.verdict().matches("Choose ").count(), 2, "{id}");
             assert!(page.of_kind("row").count() >= 3 && page.lines("notes").count() >= 1, "{id}");
             for section in &page.0[1..] {

@@ -1,8 +1,9 @@
 //! The guide's links to the charts of Measure that have the cards **What do you need?**.
 //!
 //! `texts/needs.txt` lists these charts, so that the guide's chunk needs no pattern's trade-offs.
-//! The fields of a line are a label, a run, the chart's setting, and the ids of the problems in
-//! "Which pattern when?" that link to it. `tests/guide/needs.rs` compares the list with the charts.
+//! The fields of a line are a label, a run, the chart's setting, and the ids of the comparisons
+//! and of the problems in "Which pattern when?" that link to it. A summary links to all charts of
+//! its pattern. `tests/guide/needs.rs` compares the list with the charts.
 
 use super::read::{Item, sections};
 use super::write::UrlContext;
@@ -19,8 +20,8 @@ pub struct Chart {
     pub run: Link,
     /// The setting's name in links.
     pub setting: &'static str,
-    /// The ids of the problems that link to the chart.
-    pub problems: Vec<&'static str>,
+    /// The ids of the problems and comparisons that link to the chart.
+    pub linked_from: Vec<&'static str>,
 }
 
 /// Returns the charts of all patterns.
@@ -29,7 +30,7 @@ pub fn charts() -> Vec<Chart> {
         label: item.part(0),
         run: Link::parse(item.part(1)),
         setting: item.part(2),
-        problems: item.part(3).split_whitespace().collect(),
+        linked_from: item.part(3).split_whitespace().collect(),
     };
     sections(NEEDS).into_iter().flat_map(|section| section.items).map(chart).collect()
 }

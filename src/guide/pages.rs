@@ -53,7 +53,7 @@ fn pattern_chooser(context: UrlContext) -> Markup {
                     p { (strip_citations(item.part(3))) "." }
                     p.soft { "The price: " (strip_citations(item.part(4))) "." }
                     p { small { (strip_citations(item.part(5))) } }
-                    (needs::links(context, |chart| chart.problems.contains(&problem.id.as_str())))
+                    (needs::links(context, |chart| chart.linked_from.contains(&&*problem.id)))
                 }
             }
         }

@@ -5,6 +5,7 @@ use lesson::link::Link;
 use patternscope::guide::write::UrlContext;
 use patternscope::guide::{Page, needs, pages, reasons, summary};
 use patternscope::patterns::{catalog, trade_offs};
+use session::page_names::COMPARISON_IDS;
 use session::{Session, SharedView};
 
 /// Returns the settings of the chart of `setting` in `run`, if that chart has cards.
@@ -40,13 +41,14 @@ fn linked_charts(markup: &str) -> Vec<(String, String)> {
 }
 
 #[test]
-fn every_listed_chart_has_cards_and_belongs_to_problems_of_its_pattern() {
+fn every_listed_chart_has_cards_and_is_linked_from_comparisons_or_its_patterns_problems() {
     for chart in needs::charts() {
         let session = Session::open(&catalog(), chart.run.clone()).expect(chart.label);
         assert_eq!(session.complaints().count(), 0, "{}", chart.label);
         assert!(settings_with_cards(&chart.run, chart.setting).is_some(), "{}", chart.label);
-        for id in chart.problems {
-            assert!(reasons::explanation(id).is_some() && id.contains(&chart.run.pattern), "{id}");
+        for id in chart.linked_from {
+            let is_problem = reasons::explanation(id).is_some() && id.contains(&chart.run.pattern);
+            assert!(is_problem || COMPARISON_IDS.contains(&id), "{id}");
         }
     }
 }

@@ -117,9 +117,16 @@ fn a_guarantee_that_is_not_promised_counts_only_on_request() {
 pub fn without_each_rule(lesson: &dyn AnyLesson) -> Vec<(&'static Rule, Link)> {
     let (name, params) = (lesson.about().name, lesson.params());
     let mut rules: Vec<&'static Rule> = Vec::new();
-    for story in testing::support::stories(lesson) {
-        let algorithm = lesson.algorithm(&params.resolve(&story.params).0);
-        for rule in algorithm.lines().filter_map(|line| line.rule) {
+    let Some(lesson::Kind::Subset(declared)) = params.get("off").map(|it| it.kind) else {
+        return Vec::new();
+    };
+    // A line may be listed only under a combination of settings that no story has.
+    let stories = testing::support::stories(lesson).into_iter();
+    let drawn = (0..2_000).map(|number| params.draw(&mut testing::support::seeded_rng(1, number)));
+    let mut settings = stories.map(|story| params.resolve(&story.params).0).chain(drawn);
+    while rules.len() < declared.len() {
+        let values = settings.next().unwrap_or_else(|| panic!("{name} never lists some rule"));
+        for rule in lesson.algorithm(&values).lines().filter_map(|line| line.rule) {
             if !rules.contains(&rule) {
                 rules.push(rule);
             }

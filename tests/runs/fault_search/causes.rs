@@ -2,7 +2,7 @@
 
 use super::without_each_rule;
 use lesson::link::Link;
-use lesson::run::trace::{RecordKind, StoryPart};
+use lesson::run::trace::{RecordKind, StoryPart, VerdictStatus};
 use session::Session;
 use session::evidence::section;
 use test_catalog::catalog;
@@ -181,4 +181,29 @@ fn a_disagreement_that_the_scene_does_not_show_plays_on_to_the_lost_money() {
     let last = session.trace.record(session.trace.parts.last().unwrap().trigger_event.unwrap());
     let name = |index: &u32| session.trace.verdicts[*index as usize].name;
     assert!(last.violated_guarantees.iter().any(|it| name(it) == "money"), "{}", session.link);
+}
+
+#[test]
+fn a_rule_that_changes_only_the_timing_is_not_blamed_for_a_known_limit() {
+    let session = open(
+        "two-phase-commit?protocol=saga&off=log-then-step&skip=all&note=breaks.isolated\
+         &do=801ms.pause.C~832ms.share.C.N2.1045~935ms.share.C.N2.1000~1.041s.audit.C\
+         ~3.445s.resume.C",
+    );
+    let lesson = catalog().get(&session.link.pattern).unwrap();
+    let with_rule = lesson.run(&session.link.clone().with_param("off", None));
+    let isolated = with_rule.verdicts.iter().find(|it| it.name == "isolated").unwrap();
+    assert!(!matches!(isolated.status, VerdictStatus::Broken(..)), "the rule must seem to help");
+    let text = cause_texts(&session);
+    assert!(text.contains("locks no account") && !text.contains("plan"), "{text}");
+}
+
+#[test]
+fn a_grant_that_waited_through_a_pause_is_blamed_where_it_is_read() {
+    let session = open(
+        "lease?off=count-from-request&skip=all&note=breaks.one\
+         &do=6.035044s.pause.A~12.953s.resume.A",
+    );
+    assert!(named(&session, "found-cause").is_empty());
+    assert!(cause_texts(&session).starts_with("Node A reads this grant only after it has expired"));
 }

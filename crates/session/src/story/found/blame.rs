@@ -29,6 +29,13 @@ impl Culprit {
         violation_time(&self.corrected, guarantee).is_none()
     }
 
+    /// Whether the rule may prevent the failure by its timing alone: it is about another guarantee,
+    /// and the settings do not promise this one with the rule on either.
+    pub fn may_help_by_chance(&self, guarantee: &str) -> bool {
+        let verdict = self.corrected.verdicts.iter().find(|it| it.name == guarantee);
+        self.rule.protected_guarantee != guarantee && verdict.is_some_and(|it| it.promised.is_err())
+    }
+
     /// Whether the rule protects the failure's guarantee, which breaks only later with it on. For
     /// example, time to object delays the verdict about a member that never wakes up.
     fn delays(&self, failure: &Failure<'_>) -> bool {

@@ -9,7 +9,8 @@
 //! | `always` | In both cases. It tells the events around a cause |
 //!
 //! Every template that fits the events up to the failure is told. If none does, the story quotes
-//! the rule's general text, or the reason why the settings do not promise the guarantee.
+//! the rule's general text, or the reason why the settings do not promise the guarantee. A rule
+//! that may help only by chance is blamed only if one of its templates fits.
 
 mod blame;
 mod preamble;
@@ -104,7 +105,7 @@ impl<'r> Failure<'r> {
         let general = self.lesson.story().and_then(|story| story.rule_off_text(culprit.rule.line));
         let title = general.map_or("A rule is switched off", |general| general.title);
         let told = self.tell(culprit.rule.line, title, &self.evidence(Some(culprit)));
-        if !told.is_empty() {
+        if !told.is_empty() || culprit.may_help_by_chance(self.verdict.name) {
             return told;
         }
         let text = match general {

@@ -207,3 +207,13 @@ fn a_grant_that_waited_through_a_pause_is_blamed_where_it_is_read() {
     assert!(named(&session, "found-cause").is_empty());
     assert!(cause_texts(&session).starts_with("Node A reads this grant only after it has expired"));
 }
+
+#[test]
+fn a_lost_item_is_not_blamed_on_the_repeated_handoff_of_another_cart() {
+    // Node C has handed over the cart, but the last repeated handoff is that of Node B.
+    let text = cause_texts(&open(
+        "sharding?off=import-once&seed=9189&latency=exponential&skip=all&note=breaks.kept\
+         &do=3ms.join.K.D~5ms.add.R.63.lamp~7ms.pause.D~793ms.resume.D",
+    ));
+    assert!(text.contains("a second time") && !text.contains("Node B"), "{text}");
+}

@@ -6,6 +6,7 @@ use super::length::shorten;
 use super::script_parts::SCRIPTED_FAULT;
 use crate::explain::fault_texts::FaultTexts;
 use lesson::kit::words::english_list;
+use lesson::run::fault_kinds::FaultKind;
 use lesson::run::trace::{FaultInterval, FaultIntervalKind};
 use lesson::telling::{FAULT_PART_PREFIX, Telling, ToldPart};
 
@@ -14,6 +15,12 @@ pub(super) type Written = (&'static str, u32);
 
 pub(super) fn written_parts(telling: &Telling) -> Vec<Written> {
     telling.parts.iter().map(|part| (part.id, part.event)).collect()
+}
+
+/// Joins clauses, each a subject and a predicate, whose predicates are the same.
+fn joined_clause(alike: &[(String, String)]) -> String {
+    let subjects: Vec<&String> = alike.iter().map(|(subject, _)| subject).collect();
+    format!("{} {}", english_list(&subjects), alike[0].1)
 }
 
 impl Teller<'_> {
@@ -25,15 +32,20 @@ impl Teller<'_> {
         let is_skipped = |event: u32| !with_part.contains(&event) && !self.is_told(event, written);
         let mut from = self.trace.opening_event;
         for part in telling.parts.iter_mut().filter(|part| !self.is_about_rule(part)) {
-            let is_recalled =
-                |event: u32| (from + 1..=part.event).contains(&event) && is_skipped(event);
+            let is_recalled = |event: u32| {
+                (from + 1..=part.event).contains(&event)
+                    && is_skipped(event)
+                    && !self.is_evident(event, part, written)
+            };
             let mut intervals: Vec<&FaultInterval> = self.trace.fault_intervals.iter().collect();
             sim::sorted::sort_by_key(&mut intervals, |it| {
                 it.end_event.filter(|_| !is_recalled(it.start_event)).unwrap_or(it.start_event)
             });
-            let mut clauses: Vec<String> =
+            let mut told: Vec<(String, String)> =
                 intervals.iter().filter_map(|it| self.clause(it, &is_recalled)).collect();
-            clauses.dedup();
+            told.dedup();
+            let clauses: Vec<String> =
+                told.chunk_by(|one, next| one.1 == next.1).map(joined_clause).collect();
             from = from.max(part.event);
             if !clauses.is_empty() {
                 shorten(part.say(format!("Meanwhile, {}.", english_list(&clauses))));
@@ -49,6 +61,18 @@ impl Teller<'_> {
         written.iter().any(|&(id, at)| at >= event && teller.is_none_or(|part| part.id == id))
     }
 
+    /// Whether `part` is about the fault at `event` itself, or is written about a node that acts
+    /// again after its restart there. A part at the run's last event may be about anything.
+    fn is_evident(&self, event: u32, part: &ToldPart, written: &[Written]) -> bool {
+        let is_restart = self.trace.fault_kind(event) == Some(FaultKind::Restart);
+        let is_same_node = || {
+            part.event <= self.trace.last()
+                && self.trace.record(event).node == self.trace.record(part.event).node
+        };
+        event == part.event && event < self.trace.last()
+            || is_restart && written.contains(&(part.id, part.event)) && is_same_node()
+    }
+
     fn usual_event_of_fault(&self, event: u32) -> Option<u32> {
         let own = &self.trace.interventions[self.trace.record(event).intervention? as usize];
         let mut same = self.edits.baseline.as_ref()?.interventions.iter();
@@ -59,12 +83,13 @@ impl Teller<'_> {
         !self.edits.rules_off.is_empty() && part.id.starts_with(FAULT_PART_PREFIX)
     }
 
-    /// Words the start and the end of `interval`, as far as they are recalled.
+    /// Returns the subject and the predicate for the start and the end of `interval`, as far as
+    /// they are recalled.
     fn clause(
         &self,
         interval: &FaultInterval,
         is_recalled: &dyn Fn(u32) -> bool,
-    ) -> Option<String> {
+    ) -> Option<(String, String)> {
         let noun = |node| FaultTexts { story: self.story, trace: self.trace }.noun_for_node(node);
         let (subject, start, end) = match interval.kind {
             FaultIntervalKind::Down(node) => (noun(node), "crashed", "restarted"),
@@ -77,9 +102,9 @@ impl Teller<'_> {
             |event: u32| self.trace.fault_intervals.iter().any(|other| other.start_event == event);
         let repair = interval.end_event.filter(|event| !is_replaced(*event));
         match (is_recalled(interval.start_event), repair.is_some_and(is_recalled)) {
-            (true, true) => Some(format!("{subject} {start} and then {end}")),
-            (true, false) => Some(format!("{subject} {start}")),
-            (false, true) => Some(format!("{subject} {end}")),
+            (true, true) => Some((subject, format!("{start} and then {end}"))),
+            (true, false) => Some((subject, start.to_string())),
+            (false, true) => Some((subject, end.to_string())),
             (false, false) => None,
         }
     }

@@ -58,7 +58,7 @@ fn every_part_shows_the_words_and_figures_of_its_text() {
     let parts: &[(&str, &[&str])] = &[
         ("four-services", &["Clients", "Gateway", "Service 4 is alive", "standby can take over"]),
         ("still-alive", &["timeout 1.50 s", "gap 1.00 s", "dead and replaced"]),
-        ("slow-network", &["slow network", "heartbeats of Service 2", "♥"]),
+        ("slow-network", &["slow network", "heartbeats of Service 2"]),
         ("declared-dead", &["still get answers", "Fail over Service 2", "Replace Service 2"]),
         ("needless-restart", &["Service 2 starting", "0.10 s too late", "5 s timeout"]),
         ("no-fixed-timeout", &["No fixed timeout", "guess", "failover after 2.40 s"]),
@@ -84,6 +84,7 @@ fn every_part_shows_the_words_and_figures_of_its_text() {
             assert_shows(&scene_of_part(id, room), expected);
         }
     }
+    assert_shows(&scene_of_part("slow-network", Room::Wide), &["Heartbeat"]);
     assert_shows(&scene_of_part("adapts", Room::Narrow), &["failover after 2.59 s"]);
     assert_shows(&scene_of_part("sure-enough", Room::Narrow), &["gaps of Service 3", "φ = 8.0"]);
     assert_shows(&scene_of_part("suspicious", Room::Narrow), &["1 gap in 1,000", "Alerted"]);

@@ -28,6 +28,8 @@ const OTHER_RUNS: &[&str] = &[
     changed!(2, "freshness=1.63s"),
     changed!(2, "freshness=5.23s"),
     "freshness=6s&do=7.5s.crash.FB1&note=chapter.3",
+    // A slow source that no query waits for
+    changed!(1, "do=1s.slow.FB1.1"),
     // Settings from the drawer
     changed!(1, "sources=2"),
     changed!(1, "tick=10s"),

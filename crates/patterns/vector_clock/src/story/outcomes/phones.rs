@@ -37,9 +37,19 @@ fn count(run: &Run, id: NodeId) -> i128 {
 /// Whether server `id` has counted every click, and so more or fewer than there are users who like
 /// the post.
 fn differs_from_users(run: &Run, id: NodeId) -> bool {
+    // The history knows the users only if the likes are a set.
+    let mut users = Vec::new();
+    for (.., note) in run.notes(0) {
+        match note {
+            Note::Liked(click) if !users.contains(&&click.user) => users.push(&click.user),
+            Note::Unliked(click) => users.retain(|user| **user != click.user),
+            _ => {}
+        }
+    }
+    let clicks = run.end.world.history().clicks();
     run.settings.merge != Merge::SetOfUsers
-        && run.end.world.history().users() != run.end.world.history().clicks()
-        && count(run, id) == run.end.world.history().clicks()
+        && users.len() as i128 != clicks
+        && count(run, id) == clicks
 }
 
 fn halted(run: &Run, id: NodeId) -> Outcome {

@@ -73,6 +73,8 @@ fn a_square_fails_exactly_if_a_quorum_is_larger_than_the_clinics_that_are_left()
             );
             // Both quorums are drawn from the clinics that are left.
             assert!(r + w <= left || figure(&grid, index, "outdated").is_none_or(|it| it == 0.0));
+            let is_possible = grid.0.column(index, "outdated").expect("a column").is_possible;
+            assert_eq!(is_possible, r + w <= left);
             assert_eq!(figure(&grid, index, "write_crashes"), Some((n - w) as f64));
         }
     }

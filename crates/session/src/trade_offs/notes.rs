@@ -29,7 +29,8 @@ impl SettingChart {
                     notes.push(format!("{}: {text}.", column.label));
                 }
             };
-            let is_missing = figures.iter().any(|it| it.value.is_none());
+            // A column's own word for a missing figure needs no note.
+            let is_missing = figures.iter().any(|it| it.text == MISSING);
             add(is_missing, (0, reason), format!("{MISSING} means that {reason}"));
             add(
                 left_out > 0.0,

@@ -41,6 +41,8 @@ fn columns(values: &Values, down: u64) -> Vec<Column> {
             return column;
         }
         column.queries.iter_mut().for_each(|query| *query += &format!("&do={crashes}"));
+        // Both quorums come from the clinics that are left, so they overlap sooner.
+        column.is_possible &= design.r + design.w <= design.n - down;
         if values.choice::<Handoff>("handoff") != Handoff::Off {
             // Hints for the crashed clinics make a run up to twice as long.
             column.runs = column.runs.div_ceil(2);

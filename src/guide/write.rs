@@ -12,7 +12,8 @@ pub use super::urls::UrlContext;
 
 /// Renders a ▷ link for each run that demonstrates `item`, and the link to its chart.
 pub fn run_links(context: UrlContext, item: &Item<'_>) -> Markup {
-    html! { (see_links(context, item.shown.iter().map(|run| run.link))) (chart_link(context, item)) }
+    let runs = item.shown.iter().map(|run| run.link);
+    html! { (see_links(context, runs)) (chart_link(context, item)) }
 }
 
 /// Renders the link to the chart of `item`, if it has one.

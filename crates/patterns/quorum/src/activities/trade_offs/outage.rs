@@ -65,8 +65,8 @@ fn advise(mut picture: Picture, plan: &FaultPlan<'_>) -> Picture {
         return picture;
     }
     picture.assumptions_text += &format!(
-        " With {} down, a request fails if too few are left, and “survives” includes these crashes. \
-         Replicas in one zone share power and network, so they fail together.",
+        " With {} down, a request fails if too few are left, and “survives” includes these \
+         crashes. Replicas in one zone share power and network, so they fail together.",
         count(CLINICS, down)
     );
     picture.use_cases.clear();

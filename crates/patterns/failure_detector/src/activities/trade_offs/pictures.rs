@@ -103,8 +103,8 @@ pub(super) fn model(values: &Values) -> Picture {
     })
 }
 
-/// Adds (title, settings, reason) needs, unless the learner's settings may make a reason untrue. The
-/// need for pauses follows them.
+/// Adds (title, settings, reason) needs, unless the learner's settings may make a reason untrue.
+/// The need for pauses follows them.
 fn with_needs(picture: Picture, values: &Values, all: &[[&'static str; 3]]) -> Picture {
     let is_usual = values.span("heartbeat") == Span::seconds(1)
         && values.span("pause") == Span(0)

@@ -1,5 +1,5 @@
-//! Lets the chart or the comparison on the screen offer itself to **Save as a file**. The two are in
-//! different chunks, and the content is put together only when it is saved.
+//! Lets the chart or the comparison on the screen offer itself to **Save as a file**. The two are
+//! in different chunks, and the content is put together only when it is saved.
 
 use session::Session;
 use std::cell::RefCell;

@@ -88,8 +88,8 @@ impl Outcome {
     }
 }
 
-/// Returns a guarantee's final verdict. The checker's words add "not guaranteed" if the pattern does
-/// not promise it for this run. A learner's words say whether its title is true.
+/// Returns a guarantee's final verdict. The checker's words add "not guaranteed" if the pattern
+/// does not promise it for this run. A learner's words say whether its title is true.
 fn verdict(trace: &Trace, verdict: &Verdict) -> Fact {
     let is_promised = verdict.promised.is_ok();
     let (word, plain, tone, event) = match &verdict.status {

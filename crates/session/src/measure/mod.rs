@@ -1,6 +1,6 @@
 //! Results that take more than one run. `jobs.rs` computes those of the crate `measure` and of the
-//! searches in the background, and `found_run.rs` presents a run that a search has found. `reruns.rs`
-//! has the links with which the learner's own run is repeated.
+//! searches in the background, and `found_run.rs` presents a run that a search has found.
+//! `reruns.rs` has the links with which the learner's own run is repeated.
 
 pub mod found_run;
 pub mod jobs;

@@ -33,8 +33,8 @@ impl SettingsView<'_> {
         Some(Rerun { remarks: remarks.collect(), link })
     }
 
-    /// Returns the run of one row of **With other seeds**. It leaves out the story's delays, because
-    /// the other rows do not have them.
+    /// Returns the run of one row of **With other seeds**. It leaves out the story's delays,
+    /// because the other rows do not have them.
     pub fn survey_row(self, name: &'static str, text: &str) -> Option<Link> {
         let link = self.rerun_with(name, Some(text))?.link;
         Some(Link {

@@ -41,7 +41,8 @@ fn a_row_has_the_same_runs_whichever_value_is_set() {
             let second = chart(lesson, setting, &set.requested_settings, &set.link);
             let both =
                 first.cells.iter().map(|it| [&first, &second].map(|of| runs(of, &it.settings)));
-            let differing = both.into_iter().find(|[before, now]| before != now);
+            // A value that is not listed has a row only while it is set.
+            let differing = both.into_iter().find(|[before, now]| now.is_some() && before != now);
             faults.extend(differing.map(|it| format!("{} {}: {it:?}", set.link, setting.name)));
         }
     });

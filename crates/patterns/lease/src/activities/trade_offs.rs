@@ -334,7 +334,7 @@ fn fencing_effects(change: &Change<'_>) -> Effects {
     }
 }
 
-fn fencing_picture(_: &Values) -> Picture {
+fn fencing_picture(values: &Values) -> Picture {
     let columns = |values: &Values| {
         let column = |id, label, figure| Column::new(id, label, pause_query(values), 1, figure);
         let rejected = Figure::metric("rejected", FigureUnit::Number).more_is_better();
@@ -344,5 +344,11 @@ fn fencing_picture(_: &Values) -> Picture {
             column("rejected", "Late writes rejected", rejected),
         ]
     };
-    Picture::new(columns, "a holder that pauses just before it writes, until another has written.")
+    // If retries overtake the grants, no node holds the lease in time, and nothing is at risk.
+    let delay = values.span("delay").min(Span(values.span("retry").0 / 10));
+    let assumes = format!(
+        "a holder that pauses just before it writes, until another has written. Messages take {}.",
+        FigureUnit::Millis.text(Some(delay.as_ms()))
+    );
+    Picture::new(columns, assumes).base_query(format!("delay={}us", delay.0))
 }

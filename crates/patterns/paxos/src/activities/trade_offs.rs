@@ -276,15 +276,12 @@ fn backoff_picture(_: &Values) -> Picture {
 fn protocol_picture(_: &Values) -> Picture {
     let columns = |values: &Values| {
         let settings = Settings::set(values);
+        // Of five acceptors, a second one has to miss Mia's message, or she still has a majority.
+        let more = if settings.n == 5 { "~0.drop.M-E.1" } else { "" };
+        let tie = format!("{}{more}", split_vote(&settings));
         vec![
             ruined_column(&settings),
-            Column::new(
-                "stuck",
-                "Blocked votes",
-                split_vote(&settings),
-                1,
-                Figure::guarantee_broken(PROGRESS),
-            ),
+            Column::new("stuck", "Blocked votes", tie, 1, Figure::guarantee_broken(PROGRESS)),
             scenario(MIA_ALONE_TITLE, MIA_ALONE).column("painted_ms", "Mia paints at"),
         ]
     };

@@ -119,10 +119,17 @@ fn records(figures: &Figures, entry: &Entry) -> Vec<Vec<String>> {
             Some(FigureUnit::Dollars) => (Some("$"), 1.0),
             Some(FigureUnit::Share) => (Some("%"), 100.0),
         };
-        let label = column.label;
-        all[0].push(unit.map_or(label.to_string(), |unit| format!("{label} ({unit})")));
+        // On the page, a label such as "99th percentile" continues the one before it.
+        let is_shared = sheet.columns.iter().filter(|it| it.label == column.label).count() > 1;
+        let label = match index.checked_sub(1).filter(|_| is_shared) {
+            Some(before) => format!("{}, {}", sheet.columns[before].label, column.label),
+            None => column.label.to_string(),
+        };
+        all[0].push(unit.map_or(label.clone(), |unit| format!("{label} ({unit})")));
         for (cell, record) in all[1..].iter_mut().enumerate() {
-            let number = figures.value(cell, index).map(|value| csv_number(value * factor));
+            // A rare failure has the value 0, which would pass for an impossible one.
+            let reading = figures.reading(cell, index).filter(|it| !it.is_rare);
+            let number = reading.and_then(|it| it.value).map(|value| csv_number(value * factor));
             record.push(number.unwrap_or_else(|| figures.text(cell, index)));
         }
     }

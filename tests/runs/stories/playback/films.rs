@@ -77,7 +77,7 @@ fn the_film_of_free_play_starts_with_the_last_fault_however_long_ago() {
             it.action.is_some() && matches!(it.style, Crash | Pause | NetworkFault)
         };
         let busy = || {
-            let mut game = Game::open(lesson, "");
+            let mut game = Game::open(catalog().get(lesson.about().name).unwrap(), "");
             game.start_traffic().wait(6.0);
             game
         };

@@ -97,7 +97,8 @@ fn length(us: u64) -> String {
 fn describe(mut picture: Picture, plan: &FaultPlan<'_>) -> Picture {
     if plan.size > 0 {
         picture.assumptions_text += &format!(
-            " In further runs it pauses for {}, just before a heartbeat is due.",
+            " In further runs without jitter, it pauses for {} just before a heartbeat is due. \
+             A pause and jitter together need more margin.",
             length(plan.size)
         );
     }

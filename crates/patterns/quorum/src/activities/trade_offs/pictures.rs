@@ -14,7 +14,8 @@ const JITTERS: &[(&str, &str)] =
 pub(super) fn grid(values: &Values) -> Picture {
     let design @ Design { n, .. } = Design::of(values);
     let mut assumes = format!(
-        "your {} and a read right after each confirmed write. The timeout is 20 × the delay.",
+        "your {} and a read right after each confirmed write. A wait is the median, and the \
+         timeout is 20 × the delay.",
         count(super::CLINICS, n)
     );
     if values.is_on("write_back") {

@@ -40,7 +40,8 @@ pub(super) fn protocol(values: &Values) -> Picture {
     let (retry, remark) = slowed(values, timeout);
     let mut assumes = format!(
         "one transfer of {amount}. At any moment during it, an audit starts, the coordinator \
-         crashes for {outage}, or Node\u{a0}2 is cut off for {outage}.{remark}"
+         crashes for {outage}, or Node\u{a0}2 is cut off for {outage}. Lost messages are sent \
+         again.{remark}"
     );
     assumes.extend((balance == 0).then_some(" Each account starts with $1."));
     assumes.extend((timeout > own).then(|| format!(" Votes may take {}.", text(timeout))));

@@ -6,7 +6,7 @@
 
 use course::catalog::Catalog;
 use lesson::draw::{Room, text};
-use maud::{PreEscaped, html};
+use maud::{Html, html};
 use patternscope::guide::home::{HEADLINE, LIVE_PATTERN, TAGLINE, hook};
 use patternscope::guide::recap::recaps;
 use patternscope::patterns::catalog;
@@ -62,7 +62,7 @@ fn preview(catalog: &Catalog, pattern: &str, title: &str, sentence: &str) -> Opt
                 }
                 text x="600" y="118" font-size="24" fill=(color("--soft")) { (sentence) }
             }
-            g transform="translate(49 146) scale(1.06)" { (PreEscaped(scene)) }
+            g transform="translate(49 146) scale(1.06)" { (Html::from_already_escaped(scene)) }
         }
     };
     Some(svg.into_string())

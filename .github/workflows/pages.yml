@@ -24,7 +24,7 @@ concurrency:
 
 env:
   # The version on which lints are errors: `rust-version` in Cargo.toml.
-  RUSTUP_TOOLCHAIN: '1.95'
+  RUSTUP_TOOLCHAIN: '1.100'
   # No edit follows, and a panic names its line without debug information.
   CARGO_INCREMENTAL: '0'
   CARGO_PROFILE_DEV_DEBUG: 'false'

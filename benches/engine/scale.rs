@@ -1,6 +1,8 @@
 //! Measures time growth and memory use at ten times the usual size, and sets those workloads. The
 //! memory limits are in `tests/e2e/src/bin/bench/engine.rs`.
 
+use std::assert_matches;
+
 use super::{Reporter, samples, timed};
 use course::catalog::{Catalog, CatalogEntry};
 use course::exercise::assignment::{reference_solution, variant_id};
@@ -67,7 +69,7 @@ fn explore(states: u32) -> u32 {
     let mut checking = QUORUM.check(&large_check());
     checking.set_states_max(states);
     let checked = checking.advance(u32::MAX);
-    assert!(matches!(checked.found, Some(CheckResult::TooMany)), "the bound is said: {checked:?}");
+    assert_matches!(checked.found, Some(CheckResult::TooMany), "the bound is said: {checked:?}");
     checked.states
 }
 

@@ -4,7 +4,7 @@
 use super::Page;
 use super::write::UrlContext;
 use challenges::texts::{CARDS, Card, GROUP_HEADINGS};
-use maud::{Markup, html};
+use maud::{Html, html};
 use saved_work::progress::Progress;
 
 /// The learner's progress in one challenge.
@@ -56,7 +56,7 @@ impl Standings {
     }
 
     /// Renders a mark for each challenge.
-    pub fn pips(&self) -> Markup {
+    pub fn pips(&self) -> Html {
         html! {
             span.thirds.twelfths aria-hidden="true" {
                 @for standing in CARDS.iter().map(|card| self.get(card)) {
@@ -84,7 +84,7 @@ pub fn groups() -> impl Iterator<Item = (&'static str, &'static [Card])> {
 }
 
 /// Renders a few lines of code, as a picture.
-fn snippet() -> Markup {
+fn snippet() -> Html {
     html! {
         span.snippet aria-hidden="true" {
             code translate="no" {
@@ -98,7 +98,7 @@ fn snippet() -> Markup {
 }
 
 /// Renders the last card of the home page.
-pub(super) fn home_card(standings: &Standings) -> Markup {
+pub(super) fn home_card(standings: &Standings) -> Html {
     html! {
         section.answers data-width="1" {
             h2 { "Can you build one?" }
@@ -113,7 +113,7 @@ pub(super) fn home_card(standings: &Standings) -> Markup {
 }
 
 /// Renders every challenge with its summary, for the static page.
-pub(super) fn list(context: UrlContext) -> Markup {
+pub(super) fn list(context: UrlContext) -> Html {
     html! {
         p.lead { (Page::Challenges.description()) }
         @for (heading, cards) in groups() {

@@ -33,7 +33,8 @@ fn a_card_shows_the_chapter_of_its_bookmark() {
             let progress =
                 |it: &str| if it == name { StoryProgress::Begun(1, 9) } else { StoryProgress::New };
             let bookmark = |_: &str| Some(link.clone());
-            let page = home_with_bookmarks(&catalog, progress, bookmark, |_| String::new()).0;
+            let page =
+                home_with_bookmarks(&catalog, progress, bookmark, |_| String::new()).into_string();
             assert!(page.contains(&format!("Continue chapter {}", index + 1)), "{link}");
             assert_eq!(page.matches("<i class=\"read").count(), index, "{link}");
         }

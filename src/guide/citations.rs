@@ -2,7 +2,7 @@
 //! and their sources (`texts/documents.txt`) are listed under "Where this is documented".
 
 use super::read::Section;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The sources for statements about real systems, one per line: `key | name | statement`.
 const SOURCES: &str = include_str!("texts/documents.txt");
@@ -63,7 +63,7 @@ pub fn cited_sources(all: &[Section<'_>]) -> Vec<&'static str> {
 }
 
 /// Renders the list of sources for a page's statements about real systems.
-pub fn sources(all: &[Section<'_>]) -> Markup {
+pub fn sources(all: &[Section<'_>]) -> Html {
     let names = cited_sources(all);
     html! {
         @if !names.is_empty() {

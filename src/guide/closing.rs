@@ -7,7 +7,7 @@ use super::read::Item;
 use super::write::UrlContext;
 use super::{CLOSINGS, closing};
 use course::catalog::Catalog;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// A key moment of the story, which the closing page recaps.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,7 +53,7 @@ pub fn next(pattern: &str) -> Option<&'static str> {
 }
 
 /// Renders the link to the next pattern.
-pub fn next_pattern_link(catalog: &Catalog, pattern: &str, context: UrlContext) -> Markup {
+pub fn next_pattern_link(catalog: &Catalog, pattern: &str, context: UrlContext) -> Html {
     let Some((name, title)) = next(pattern).and_then(|name| Some((name, title(catalog, name)?)))
     else {
         return html! {};
@@ -66,7 +66,7 @@ pub fn next_pattern_link(catalog: &Catalog, pattern: &str, context: UrlContext) 
 }
 
 /// Renders one of the links at the end of a summary. `id` is its test id.
-pub fn way_onward(id: &str, url: &str, [kind, title, text]: [&str; 3]) -> Markup {
+pub fn way_onward(id: &str, url: &str, [kind, title, text]: [&str; 3]) -> Html {
     html! {
         a.card href=(url) data-test=(id) {
             span.eyebrow { (kind) }

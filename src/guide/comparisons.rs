@@ -10,7 +10,7 @@
 use super::read::{Item, Section, sections};
 use super::write::{UrlContext, labeled_run_links, sources, strip_citations};
 use super::{COMPARISONS, needs};
-use maud::{Markup, html};
+use maud::{Html, html};
 use session::page_names::COMPARISON_IDS;
 
 /// The sections of one page. The first is `compare`.
@@ -50,7 +50,7 @@ impl Comparison {
     }
 
     /// Renders the page below its title.
-    pub(super) fn markup(&self, context: UrlContext) -> Markup {
+    pub(super) fn markup(&self, context: UrlContext) -> Html {
         let id = self.0[0].id;
         html! {
             p.choose data-test="verdict" { (self.verdict()) }
@@ -68,7 +68,7 @@ impl Comparison {
         }
     }
 
-    fn table(&self, context: UrlContext) -> Markup {
+    fn table(&self, context: UrlContext) -> Html {
         html! {
             table.versus aria-label=(self.title()) {
                 thead { tr {
@@ -89,7 +89,7 @@ impl Comparison {
 }
 
 /// Renders a link to each comparison but the `current` one.
-pub(super) fn links(context: UrlContext, current: Option<&str>) -> Markup {
+pub(super) fn links(context: UrlContext, current: Option<&str>) -> Html {
     html! {
         @for id in COMPARISON_IDS.iter().filter(|id| Some(**id) != current) {
             a href=(context.page(id)) { (Comparison::named(id).map_or("", |it| it.title())) }
@@ -97,12 +97,12 @@ pub(super) fn links(context: UrlContext, current: Option<&str>) -> Markup {
     }
 }
 
-fn sentence(context: UrlContext, item: &Item<'_>) -> Markup {
+fn sentence(context: UrlContext, item: &Item<'_>) -> Html {
     html! { (strip_citations(item.part(0))) (labeled_run_links(context, item)) }
 }
 
 /// Renders one side as a playable run in an `iframe`, which has its own link to the lab.
-fn embedded_run(context: UrlContext, side: &Item<'_>) -> Markup {
+fn embedded_run(context: UrlContext, side: &Item<'_>) -> Html {
     let (name, caption) = (side.part(0), strip_citations(side.part(1)));
     html! {
         @if let Some(run) = side.shown.first() {

@@ -21,7 +21,7 @@ use course::catalog::Catalog;
 use lesson::SceneOptions;
 use lesson::link::Link;
 use lesson::run::Trace;
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use numbering::part_number;
 use rows::Section;
 
@@ -47,7 +47,7 @@ pub enum StoryProgress {
 ///
 /// The home page does not call this function. Its cards show each pattern's
 /// [poster](pictures::poster) instead.
-pub fn picture(_entry: &Entry, trace: &Trace) -> Markup {
+pub fn picture(_entry: &Entry, trace: &Trace) -> Html {
     pictures::still(trace, trace.last(), &SceneOptions::default())
 }
 
@@ -60,7 +60,7 @@ pub fn home(
     catalog: &Catalog,
     progress: impl Fn(&str) -> StoryProgress,
     picture: impl Fn(&str) -> String,
-) -> Markup {
+) -> Html {
     home_with_bookmarks(catalog, progress, |_| None, picture)
 }
 
@@ -70,7 +70,7 @@ pub fn home_with_bookmarks(
     progress: impl Fn(&str) -> StoryProgress,
     bookmark: impl Fn(&str) -> Option<Link>,
     picture: impl Fn(&str) -> String,
-) -> Markup {
+) -> Html {
     home_with_challenges(catalog, progress, bookmark, picture, &Standings::default(), &[])
 }
 
@@ -83,7 +83,7 @@ pub fn home_with_challenges(
     picture: impl Fn(&str) -> String,
     standings: &Standings,
     recent: &[&str],
-) -> Markup {
+) -> Html {
     let card = |entry: Entry| {
         let listed = catalog.listed().iter().find(|listed| listed.about.name == entry.pattern);
         let progress = progress(entry.pattern);
@@ -110,7 +110,9 @@ pub fn home_with_challenges(
                 p { (TAGLINE) } (search::button(SEARCH_LABEL)) (continue_button(&cards, recent))
             }
             (scenarios::scenarios(&cards))
-            div.live data-picture=(LIVE) data-test="live" { (PreEscaped(picture(LIVE))) }
+            div.live data-picture=(LIVE) data-test="live" {
+                (Html::from_already_escaped(picture(LIVE)))
+            }
         }
         div.catalog data-test="catalog" {
             @for section in rows::arranged(path, fillers) { (section) }
@@ -120,23 +122,25 @@ pub fn home_with_challenges(
 }
 
 /// Renders the cards of the patterns that answer one question.
-fn question_section(cards: &[Card], picture: &impl Fn(&str) -> String) -> Section<Markup> {
+fn question_section(cards: &[Card], picture: &impl Fn(&str) -> String) -> Section<Html> {
     let width = cards.len();
     let content = html! {
         section.answers data-width=(width) {
             h2 { (cards[0].entry.question) }
-            @for card in cards { (card.markup(&picture(card.entry.pattern))) }
+            @for card in cards {
+                (card.markup(Html::from_already_escaped(picture(card.entry.pattern))))
+            }
         }
     };
     Section { width, content }
 }
 
-fn lesson_section(card: &Card, lesson: &TextLesson) -> Section<Markup> {
+fn lesson_section(card: &Card, lesson: &TextLesson) -> Section<Html> {
     let width = 2;
     let content = html! {
         section.answers.alone data-width=(width) {
             h2 { (card.entry.question) }
-            (card.markup(&poster(lesson).into_string()))
+            (card.markup(poster(lesson)))
         }
     };
     Section { width, content }
@@ -144,7 +148,7 @@ fn lesson_section(card: &Card, lesson: &TextLesson) -> Section<Markup> {
 
 /// Renders the button that continues the most `recent` story in progress, or else starts the first
 /// one that is new. Renders nothing on a first visit, or if all stories are finished.
-fn continue_button(cards: &[Card], recent: &[&str]) -> Markup {
+fn continue_button(cards: &[Card], recent: &[&str]) -> Html {
     let is_new = |card: &&Card| card.progress == StoryProgress::New;
     let by_recency =
         recent.iter().flat_map(|name| cards.iter().find(|it| it.entry.pattern == *name));

@@ -8,7 +8,7 @@
 use super::read::{Item, sections};
 use super::write::UrlContext;
 use lesson::link::Link;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 const NEEDS: &str = include_str!("texts/needs.txt");
 
@@ -36,7 +36,7 @@ pub fn charts() -> Vec<Chart> {
 }
 
 /// Renders the links to the charts that are `wanted`, or nothing if there are none.
-pub(super) fn links(context: UrlContext, wanted: impl Fn(&Chart) -> bool) -> Markup {
+pub(super) fn links(context: UrlContext, wanted: impl Fn(&Chart) -> bool) -> Html {
     let charts: Vec<Chart> = charts().into_iter().filter(wanted).collect();
     html! {
         @if !charts.is_empty() {

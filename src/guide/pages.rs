@@ -10,10 +10,10 @@ use super::write::{UrlContext, question, see_links, sources, strip_citations};
 use super::{Page, WHICH, challenges, closing, designs, needs, reasons, text_lessons};
 use course::catalog::Catalog;
 use course::exercise::parse_all;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Renders the content of `page`.
-pub fn page(page: Page, catalog: &Catalog, context: UrlContext) -> Markup {
+pub fn page(page: Page, catalog: &Catalog, context: UrlContext) -> Html {
     html! {
         article.guide data-page=(page.name()) {
             h1 { (page.title()) }
@@ -39,7 +39,7 @@ pub fn page(page: Page, catalog: &Catalog, context: UrlContext) -> Markup {
     }
 }
 
-fn pattern_chooser(context: UrlContext) -> Markup {
+fn pattern_chooser(context: UrlContext) -> Html {
     let all = sections(WHICH);
     html! {
         p.lead { "Start from your problem. ▷ opens a run in which the pattern solves it." }
@@ -62,7 +62,7 @@ fn pattern_chooser(context: UrlContext) -> Markup {
 }
 
 /// Renders every interview question, with its answer collapsed.
-fn interview(catalog: &Catalog, context: UrlContext) -> Markup {
+fn interview(catalog: &Catalog, context: UrlContext) -> Html {
     html! {
         p.lead { "Say your answer aloud, then compare. ▷ shows a run in which a sentence happens." }
         section.card.questions {
@@ -89,7 +89,7 @@ fn interview(catalog: &Catalog, context: UrlContext) -> Markup {
 }
 
 /// Renders every exercise with its task.
-fn exercises(catalog: &Catalog, context: UrlContext) -> Markup {
+fn exercises(catalog: &Catalog, context: UrlContext) -> Html {
     html! {
         p.lead { (Page::Exercises.description()) }
         p {
@@ -119,7 +119,7 @@ pub fn anchor(term: &str) -> String {
     text.trim_matches('-').to_string()
 }
 
-fn glossary(context: UrlContext) -> Markup {
+fn glossary(context: UrlContext) -> Html {
     html! {
         dl.terms {
             @for term in reasons::terms() {

@@ -4,7 +4,7 @@
 use lesson::draw::{Item, POSTER, Rect, Room, Shape};
 use lesson::run::Trace;
 use lesson::{AnyLesson, SceneOptions};
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use view::stage::{self, element, opacity_attribute, source_code_attributes};
 use view::{DrawingKind, format_length, svg, thumbnail};
 
@@ -14,29 +14,33 @@ const CARDS: (f64, f64) = (360.0, 130.0);
 const MARGIN: f64 = 6.0;
 
 /// Returns the picture on a pattern's card on the home page.
-pub fn poster(lesson: &dyn AnyLesson) -> Markup {
+pub fn poster(lesson: &dyn AnyLesson) -> Html {
     canvas(POSTER, "", &items(&stage::poster(lesson)))
 }
 
 /// Returns the scene after `event` in the narrow layout, or a row of node cards if the run has no
 /// scene.
-pub fn still(trace: &Trace, event: u32, direction: &SceneOptions) -> Markup {
+pub fn still(trace: &Trace, event: u32, direction: &SceneOptions) -> Html {
     match stage::scene(trace, event, Room::Narrow, direction) {
         Some(scene) => {
             canvas(scene.room.area().grown(MARGIN), "", &items(&scene.items_back_to_front()))
         }
-        None => PreEscaped(svg(&thumbnail(trace, event, &[], CARDS), DrawingKind::Stage, "")),
+        None => Html::from_already_escaped(svg(
+            &thumbnail(trace, event, &[], CARDS),
+            DrawingKind::Stage,
+            "",
+        )),
     }
 }
 
 /// Wraps `content` in an `svg` element. It is hidden from screen readers, because the text beside
 /// a picture describes it.
-pub(super) fn canvas(area: Rect, class: &str, content: &Markup) -> Markup {
+pub(super) fn canvas(area: Rect, class: &str, content: &Html) -> Html {
     let view_box = [area.x, area.y, area.width, area.height].map(format_length).join(" ");
     html! { svg.picture.(class) viewBox=(view_box) aria-hidden="true" { (content) } }
 }
 
-fn items(all: &[Item]) -> Markup {
+fn items(all: &[Item]) -> Html {
     html! {
         @for item in all {
             @let [font, translate] = source_code_attributes(item);
@@ -49,6 +53,6 @@ fn items(all: &[Item]) -> Markup {
 }
 
 /// Returns the SVG element for one shape.
-pub(super) fn shape(shape: &Shape) -> Markup {
-    PreEscaped(element(shape).to_string())
+pub(super) fn shape(shape: &Shape) -> Html {
+    Html::from_already_escaped(element(shape).to_string())
 }

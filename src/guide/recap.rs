@@ -12,7 +12,7 @@ use super::write::UrlContext;
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::storyboard::Chapter;
-use maud::{Markup, html};
+use maud::{Html, html};
 use session::Session;
 
 /// Returns the lines of the `recap.txt` of `pattern`, one for each chapter. The fields of a line
@@ -35,7 +35,7 @@ pub struct Recap {
 
 impl Recap {
     /// Renders the scene of its part.
-    pub(super) fn picture(&self, catalog: &Catalog) -> Markup {
+    pub(super) fn picture(&self, catalog: &Catalog) -> Html {
         let session = Session::open(catalog, self.link.clone());
         session
             .map(|it| pictures::still(&it.trace, it.cursor(), &it.story().scene_options()))
@@ -73,7 +73,7 @@ pub(super) fn part_link(pattern: &str, chapter: &Chapter, index: usize) -> Link 
 
 /// Renders a card for each chapter of `pattern`. A card shows the scene of one story part, and
 /// links to that part.
-pub fn cards(catalog: &Catalog, pattern: &str) -> Markup {
+pub fn cards(catalog: &Catalog, pattern: &str) -> Html {
     html! {
         @for (number, recap) in (1..).zip(recaps(catalog, pattern)) {
             a.card.seen href=(UrlContext::Lab.run(&recap.link.to_string())) data-test="seen" {

@@ -4,11 +4,11 @@
 use super::closing;
 use super::read::{Item, Section};
 use super::write::{UrlContext, strip_citations};
-use maud::{Markup, html};
+use maud::{Html, html};
 use view::icons;
 
 /// Renders the table of `pattern`, if it has one.
-pub fn run_table(pattern: &str, context: UrlContext) -> Markup {
+pub fn run_table(pattern: &str, context: UrlContext) -> Html {
     let all = closing(pattern);
     let Some(section) = all.iter().find(|it| it.kind == "table") else { return html! {} };
     let lines = |kind: &'static str| section.items.iter().filter(move |it| it.part(0) == kind);
@@ -23,7 +23,7 @@ pub fn run_table(pattern: &str, context: UrlContext) -> Markup {
     }
 }
 
-fn table(section: &Section<'_>, columns: &[&Item<'_>], context: UrlContext) -> Markup {
+fn table(section: &Section<'_>, columns: &[&Item<'_>], context: UrlContext) -> Html {
     html! {
         table aria-label=(section.title) {
             thead { tr {
@@ -53,7 +53,7 @@ fn blocks<'i, 't>(items: &'i [Item<'t>], kind: &str) -> Vec<&'i [Item<'t>]> {
     all.filter(|block| block[0].part(0) == kind).collect()
 }
 
-fn cell(item: &Item<'_>, [row, column]: [&Item<'_>; 2], context: UrlContext) -> Markup {
+fn cell(item: &Item<'_>, [row, column]: [&Item<'_>; 2], context: UrlContext) -> Html {
     let (verdict, icon) =
         if item.part(0) == "possible" { ("Possible", "alert") } else { ("Prevented", "check") };
     let (class, path) = icons::class_and_path(icon);

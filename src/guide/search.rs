@@ -37,7 +37,7 @@ use course::exercise::parse_all;
 use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::storyboard::{Chapter, Part};
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde_json::{Value, json};
 use session::page_names::TEACHERS;
 
@@ -48,7 +48,7 @@ const SYNONYMS: &str = include_str!("texts/synonyms.txt");
 pub const ICON: &str = "M7 2.5a4.5 4.5 0 1 0 .01 0zM10.3 10.3L14 14";
 
 /// Renders a button that opens the search. `static/search-button.js` handles its clicks.
-pub(crate) fn button(label: &str) -> Markup {
+pub(crate) fn button(label: &str) -> Html {
     html! {
         button.button.search-button data-live=".top .search-button" aria-haspopup="dialog"
             aria-keyshortcuts="Control+K Meta+K" aria-label=(label) {

@@ -14,7 +14,7 @@ use super::{CLOSINGS, closing, needs};
 use course::catalog::Catalog;
 use lesson::About;
 use lesson::link::Link;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The index of the chapter that shows the pattern at work.
 const MAIN_CHAPTER: usize = 1;
@@ -42,7 +42,7 @@ pub fn lines(pattern: &str, kind: &'static str) -> Vec<Item<'static>> {
 }
 
 /// Renders the pattern's takeaway and its definition, or else its title.
-pub fn heading(catalog: &Catalog, pattern: &str) -> Markup {
+pub fn heading(catalog: &Catalog, pattern: &str) -> Html {
     let definition = of_kind(pattern, "definition").pop();
     let takeaway = definition.as_ref().map(|section| section.title);
     html! {
@@ -56,7 +56,7 @@ pub fn heading(catalog: &Catalog, pattern: &str) -> Markup {
 }
 
 /// Renders the Print button of a static page. `static/print-button.js` shows it.
-pub fn print_button() -> Markup {
+pub fn print_button() -> Html {
     html! {
         button.button.print-button hidden aria-label="Print" data-test="print" {
             svg.icon viewBox="0 0 16 16" aria-hidden="true" { path d=(PRINT_ICON) {} }
@@ -66,13 +66,13 @@ pub fn print_button() -> Markup {
 }
 
 /// Renders the scene that shows the takeaway.
-pub fn picture(catalog: &Catalog, pattern: &str) -> Markup {
+pub fn picture(catalog: &Catalog, pattern: &str) -> Html {
     let all = recaps(catalog, pattern);
     all.get(MAIN_CHAPTER).map(|recap| recap.picture(catalog)).unwrap_or_default()
 }
 
 /// Renders the one-minute answer of a static page, whose sentences link to their runs.
-pub fn linked_answer(catalog: &Catalog, pattern: &str) -> Markup {
+pub fn linked_answer(catalog: &Catalog, pattern: &str) -> Html {
     html! {
         @if let Some(section) = main_question(pattern) {
             section.card.one-minute data-test="answer" {
@@ -89,7 +89,7 @@ pub fn linked_answer(catalog: &Catalog, pattern: &str) -> Markup {
 
 /// Renders the three cards around the answer: when to use the pattern, its advantages and limits,
 /// and the misconceptions.
-pub fn essentials(catalog: &Catalog, pattern: &str, context: UrlContext) -> Markup {
+pub fn essentials(catalog: &Catalog, pattern: &str, context: UrlContext) -> Html {
     html! {
         (advice(catalog, pattern, context))
         (pros_and_cons(pattern, context))
@@ -98,7 +98,7 @@ pub fn essentials(catalog: &Catalog, pattern: &str, context: UrlContext) -> Mark
 }
 
 /// Renders what follows the essentials: the table of runs, the other questions and the figures.
-pub fn details(pattern: &str, context: UrlContext) -> Markup {
+pub fn details(pattern: &str, context: UrlContext) -> Html {
     html! {
         (run_table(pattern, context))
         @if main_question(pattern).is_some() {
@@ -112,7 +112,7 @@ pub fn details(pattern: &str, context: UrlContext) -> Markup {
 }
 
 /// Renders the fold with the pattern's papers, and the documents that its summary cites.
-pub fn sources(about: &About) -> Markup {
+pub fn sources(about: &About) -> Html {
     html! {
         details.sources data-test="sources" {
             summary { "Sources" }
@@ -127,7 +127,7 @@ pub fn sources(about: &About) -> Markup {
 }
 
 /// Renders every interview question but the first, with its answer collapsed.
-pub(crate) fn other_questions(pattern: &str, context: UrlContext) -> Markup {
+pub(crate) fn other_questions(pattern: &str, context: UrlContext) -> Html {
     html! {
         @for section in of_kind(pattern, "ask").iter().skip(1) { (question(context, section)) }
         @for (index, section) in of_kind(pattern, "senior").iter().enumerate() {
@@ -138,7 +138,7 @@ pub(crate) fn other_questions(pattern: &str, context: UrlContext) -> Markup {
 }
 
 /// Renders the advice on when to use the pattern, how to set it, and when to use another.
-fn advice(catalog: &Catalog, pattern: &str, context: UrlContext) -> Markup {
+fn advice(catalog: &Catalog, pattern: &str, context: UrlContext) -> Html {
     let url = |name: &str| match context {
         UrlContext::Lab => context.run(&session::summary_link(name).to_string()),
         UrlContext::Document => context.pattern(name),
@@ -175,7 +175,7 @@ fn advice(catalog: &Catalog, pattern: &str, context: UrlContext) -> Markup {
 
 /// Renders one reason to use this pattern, or to use the alternative `instead`. Real systems that
 /// make this choice follow in small print.
-fn reason(item: &Item<'_>, instead: Option<Markup>) -> Markup {
+fn reason(item: &Item<'_>, instead: Option<Html>) -> Html {
     let systems = item.part(if instead.is_some() { 2 } else { 1 });
     html! {
         li {
@@ -187,7 +187,7 @@ fn reason(item: &Item<'_>, instead: Option<Markup>) -> Markup {
 }
 
 /// Renders the advantages and the limits. A line that a run shows has a link to it.
-fn pros_and_cons(pattern: &str, context: UrlContext) -> Markup {
+fn pros_and_cons(pattern: &str, context: UrlContext) -> Html {
     let list = |items: &[Item<'_>]| {
         html! {
             ul {
@@ -209,7 +209,7 @@ fn pros_and_cons(pattern: &str, context: UrlContext) -> Markup {
     }
 }
 
-pub(crate) fn misconceptions(pattern: &str, context: UrlContext) -> Markup {
+pub(crate) fn misconceptions(pattern: &str, context: UrlContext) -> Html {
     let all = of_kind(pattern, "wrong");
     html! {
         @if !all.is_empty() {
@@ -224,7 +224,7 @@ pub(crate) fn misconceptions(pattern: &str, context: UrlContext) -> Markup {
     }
 }
 
-pub(crate) fn figures(pattern: &str, context: UrlContext) -> Markup {
+pub(crate) fn figures(pattern: &str, context: UrlContext) -> Html {
     html! {
         @for section in of_kind(pattern, "figures") {
             section.card.figures {

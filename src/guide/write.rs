@@ -5,19 +5,19 @@
 
 use super::read::{Item, Section};
 use super::urls::LAB;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 pub use super::citations::{cited_sources, sources, strip_citations};
 pub use super::urls::UrlContext;
 
 /// Renders a ▷ link for each run that demonstrates `item`, and the link to its chart.
-pub fn run_links(context: UrlContext, item: &Item<'_>) -> Markup {
+pub fn run_links(context: UrlContext, item: &Item<'_>) -> Html {
     let runs = item.shown.iter().map(|run| run.link);
     html! { (see_links(context, runs)) (chart_link(context, item)) }
 }
 
 /// Renders the link to the chart of `item`, if it has one.
-pub fn chart_link(context: UrlContext, item: &Item<'_>) -> Markup {
+pub fn chart_link(context: UrlContext, item: &Item<'_>) -> Html {
     let lab = if context == UrlContext::Document { LAB } else { "" };
     html! {
         @if let Some(chart) = item.chart {
@@ -30,17 +30,17 @@ pub fn chart_link(context: UrlContext, item: &Item<'_>) -> Markup {
 }
 
 /// Like [`run_links`], for a page that does not explain ▷.
-pub(super) fn labeled_run_links(context: UrlContext, item: &Item<'_>) -> Markup {
+pub(super) fn labeled_run_links(context: UrlContext, item: &Item<'_>) -> Html {
     links(context, "▷\u{a0}See\u{a0}it", item.shown.iter().map(|run| run.link))
 }
 
 /// Renders a ▷ link for each of `runs`.
-pub(super) fn see_links(context: UrlContext, runs: impl Iterator<Item: AsRef<str>>) -> Markup {
+pub(super) fn see_links(context: UrlContext, runs: impl Iterator<Item: AsRef<str>>) -> Html {
     links(context, "▷", runs)
 }
 
 /// Several links in a row are numbered, so that a reader can tell them apart.
-fn links(context: UrlContext, text: &str, runs: impl Iterator<Item: AsRef<str>>) -> Markup {
+fn links(context: UrlContext, text: &str, runs: impl Iterator<Item: AsRef<str>>) -> Html {
     let urls: Vec<String> = runs.map(|run| context.run(run.as_ref())).collect();
     html! {
         @for (number, url) in (1..).zip(&urls) {
@@ -56,7 +56,7 @@ fn links(context: UrlContext, text: &str, runs: impl Iterator<Item: AsRef<str>>)
 }
 
 /// Renders a section's items as a list of sentences, each with links to its runs.
-pub fn sentences(context: UrlContext, section: &Section<'_>) -> Markup {
+pub fn sentences(context: UrlContext, section: &Section<'_>) -> Html {
     html! {
         ul.said {
             @for item in &section.items {
@@ -67,7 +67,7 @@ pub fn sentences(context: UrlContext, section: &Section<'_>) -> Markup {
 }
 
 /// Renders an interview question, with its answer collapsed.
-pub fn question(context: UrlContext, section: &Section<'_>) -> Markup {
+pub fn question(context: UrlContext, section: &Section<'_>) -> Html {
     html! {
         details.question data-question=(section.id) {
             summary { "“" (section.title) "”" }

@@ -1,5 +1,7 @@
 //! Tests the proofs that an exercise cannot be solved with fewer interventions.
 
+use std::assert_matches;
+
 use course::exercise::{Exercise, Par, parse_all, proof};
 use lesson::CheckResult;
 use lesson::link::Link;
@@ -66,9 +68,9 @@ fn a_node_may_receive_the_same_command_twice() {
         "quorum?n=2&r=1&w=2&read_repair=off&off=give-up&skip=all&given=5ms.write.A.latex\
          &goal=break.linearizable&may=read.2.B",
     );
-    assert!(matches!(prove(&exercise, 1), Some(CheckResult::Holds)));
+    assert_matches!(prove(&exercise, 1), Some(CheckResult::Holds));
     let found = prove(&exercise, 2);
-    assert!(matches!(found, Some(CheckResult::Broken(_))), "{found:?}");
+    assert_matches!(found, Some(CheckResult::Broken(_)));
 }
 
 /// Only a shipment of all 7 items includes the item that Warehouse A also ships.
@@ -78,8 +80,8 @@ fn every_amount_is_tried() {
         "version-vector?warehouses=2&opening=7&skip=all&given=1s.ship.A.1\
          &goal=break.not_oversold&may=ship.1.B",
     );
-    assert!(matches!(prove(&exercise, 0), Some(CheckResult::Holds)));
-    assert!(matches!(prove(&exercise, 1), Some(CheckResult::Broken(_))));
+    assert_matches!(prove(&exercise, 0), Some(CheckResult::Holds));
+    assert_matches!(prove(&exercise, 1), Some(CheckResult::Broken(_)));
 }
 
 /// The delivery has to come before the shipments, because otherwise there is nothing to ship.
@@ -89,8 +91,8 @@ fn a_command_may_come_before_the_given_ones() {
         "version-vector?warehouses=2&opening=0&skip=all&given=6s.ship.B.1~6001ms.ship.A.1\
          &goal=break.not_oversold&may=receive.1.A",
     );
-    assert!(matches!(prove(&exercise, 0), Some(CheckResult::Holds)));
-    assert!(matches!(prove(&exercise, 1), Some(CheckResult::Broken(_))));
+    assert_matches!(prove(&exercise, 0), Some(CheckResult::Holds));
+    assert_matches!(prove(&exercise, 1), Some(CheckResult::Broken(_)));
 }
 
 #[test]
@@ -128,5 +130,5 @@ fn there_is_no_proof_where_the_search_would_miss_runs() {
 #[test]
 fn too_many_cases_are_refused_at_once() {
     let exercise = custom("version-vector?opening=1&skip=all&goal=break.not_oversold&may=ship.9");
-    assert!(matches!(prove(&exercise, 8), Some(CheckResult::TooMany)));
+    assert_matches!(prove(&exercise, 8), Some(CheckResult::TooMany));
 }

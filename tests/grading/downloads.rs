@@ -21,7 +21,7 @@ pub const BO: &str = "Bo Wren_4712_assignsubmission_file/server.js";
 fn download(tasks: &str, list: &str, files: &[(&str, &str)]) -> Gradebook {
     let paths: Vec<String> = files.iter().map(|it| format!("lab/submissions/{}", it.0)).collect();
     let files = paths.iter().zip(files).map(|(path, file)| (path.as_str(), file.1));
-    let list = Some(("lab/class.csv", list)).filter(|_| !list.is_empty());
+    let list = (!list.is_empty()).then_some(("lab/class.csv", list));
     book(tasks, &list.into_iter().chain(files).collect::<Vec<_>>())
 }
 

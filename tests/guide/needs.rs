@@ -57,9 +57,10 @@ fn every_listed_chart_has_cards_and_is_linked_from_comparisons_or_its_patterns_p
 fn the_summary_and_the_chooser_link_to_every_chart_that_has_cards() {
     let catalog = catalog();
     for context in [UrlContext::Lab, UrlContext::Document] {
-        let chooser = linked_charts(&pages::page(Page::Which, &catalog, context).0);
+        let chooser = linked_charts(&pages::page(Page::Which, &catalog, context).into_string());
         for pattern in catalog.listed().iter().map(|listed| listed.about.name) {
-            let summary = linked_charts(&summary::essentials(&catalog, pattern, context).0);
+            let summary =
+                linked_charts(&summary::essentials(&catalog, pattern, context).into_string());
             assert!(summary.iter().all(|(linked, _)| linked == pattern), "{pattern}");
             for run in designs(pattern) {
                 let settings = trade_offs(pattern).settings.iter();

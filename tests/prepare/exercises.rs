@@ -1,5 +1,7 @@
 //! Tests writing a custom exercise, reopening it, and describing its goals.
 
+use std::assert_matches;
+
 use super::{Author, STALE, open};
 use course::exercise::{Exercise, Goal, describe_goals, parse_all};
 use lesson::link::Link;
@@ -144,7 +146,7 @@ fn an_exercise_that_needs_no_work_or_fails_its_author_is_flagged() {
     let verdict = |rest: &str| Author::new(&format!("{start}{rest}")).review().solvability;
     assert_eq!(verdict(""), Some(Solvability::Untried));
     assert_eq!(verdict("~40ms.read.B"), Some(Solvability::AlreadySolved));
-    assert!(matches!(verdict("&do=40ms.read.A"), Some(Solvability::Unsolved(_))));
+    assert_matches!(verdict("&do=40ms.read.A"), Some(Solvability::Unsolved(_)));
 }
 
 #[test]

@@ -3,6 +3,8 @@
 #[path = "../support/pasted.rs"]
 mod forms;
 
+use std::assert_matches;
+
 use forms::{AROUND, Form, SHARED, WITHIN};
 use lesson::link::Link;
 use lesson::run::Trace;
@@ -281,5 +283,5 @@ fn a_digest_may_arrive_in_part() {
     assert_eq!(match_of(&format!("{run}Thanks")), Some(DigestMatch::Same));
     assert_eq!(match_of(&run.to_uppercase()), Some(DigestMatch::Same));
     let other = open(&format!("quorum?seed=8&run={}", &run[..run.len() - 9])).report.digest_match();
-    assert!(matches!(other, Some(DigestMatch::DiffersBetween(..))), "{other:?}");
+    assert_matches!(other, Some(DigestMatch::DiffersBetween(..)));
 }

@@ -7,6 +7,8 @@
 //! rewrite them. If a bug fix changes a run, add its link to [`CORRECTED`] and to the CHANGELOG.
 //! If it changes only a verdict, list that in `corrected_verdicts.txt`.
 
+use std::assert_matches;
+
 use export::json::{kind_word, status_word};
 use lesson::link::Link;
 use lesson::run::Trace;
@@ -313,7 +315,7 @@ fn a_run_that_only_goes_on_longer_is_a_change() {
     let lesson = catalog.get("quorum").expect("a pattern of the catalog");
     let pin = Pin::of(SAMPLE, &lesson.run_within(&Link::parse(SAMPLE), trace.last() / 2));
     assert_eq!(compare(&pin.digest, &trace), DigestMatch::Same);
-    assert!(matches!(check(&pin, &trace, &[]), Err(Violation::Changed(_))));
+    assert_matches!(check(&pin, &trace, &[]), Err(Violation::Changed(_)));
     assert_eq!(check(&pin, &trace, SAMPLE_LISTED), Ok(()));
 }
 
@@ -322,7 +324,7 @@ fn another_verdict_is_a_change() {
     let trace = run(SAMPLE);
     let mut pin = Pin::of(SAMPLE, &trace);
     pin.verdicts.insert("fresh".to_string(), ("broken".to_string(), Some(3), true));
-    assert!(matches!(check(&pin, &trace, &[]), Err(Violation::Changed(all)) if all.len() == 1));
+    assert_matches!(check(&pin, &trace, &[]), Err(Violation::Changed(all)) if all.len() == 1);
 }
 
 #[test]
@@ -332,7 +334,7 @@ fn a_listed_run_must_differ_and_be_reported_as_earlier() {
     assert_eq!(check(&unchanged, &trace, &[]), Ok(()));
     assert_eq!(check(&unchanged, &trace, SAMPLE_LISTED), Err(Violation::NoLongerDiffers));
     let other = Pin::of(SAMPLE, &run("/quorum?do=1ms.crash.B"));
-    assert!(matches!(check(&other, &trace, &[]), Err(Violation::Changed(_))));
+    assert_matches!(check(&other, &trace, &[]), Err(Violation::Changed(_)));
     let listed = check(&other, &trace, SAMPLE_LISTED);
-    assert!(matches!(listed, Err(Violation::NotReportedAsEarlier(_))), "{listed:?}");
+    assert_matches!(listed, Err(Violation::NotReportedAsEarlier(_)));
 }

@@ -2,6 +2,8 @@
 //! longer, and that must not repair a guarantee. A timed fault plays out, and a fault that lasts
 //! does not send a run to the event limit.
 
+use std::assert_matches;
+
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::digest::{DigestMatch, compare, digest, for_link};
@@ -172,12 +174,12 @@ fn a_shared_run_that_retried_without_end_is_reported_as_earlier() {
 fn a_marked_digest_is_not_excused_by_a_correction_that_its_release_had() {
     let trace = run("lease?do=500ms.crash.S");
     let longer = digest(&run("lease?do=500ms.crash.S~100s.restart.S"));
-    assert!(matches!(compare(&longer, &trace), DigestMatch::FromEarlierRelease(_)));
+    assert_matches!(compare(&longer, &trace), DigestMatch::FromEarlierRelease(_));
     for mark in ["e", "g"] {
-        assert!(matches!(
+        assert_matches!(
             compare(&format!("{mark}{longer}"), &trace),
             DigestMatch::DiffersBetween(..)
-        ));
+        );
         assert_eq!(compare(&format!("{mark}{}", digest(&trace)), &trace), DigestMatch::Same);
     }
 }

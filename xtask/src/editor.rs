@@ -16,7 +16,7 @@ use crate::tools::{Tool, Toolbox, report};
 pub const EDITOR: Product = Product {
     name: "code-editor.js",
     loss: "The challenges lack their editor, and have a plain text field instead.",
-    tools: "a current Node.js with npm",
+    tools: "Node.js 26 or later with npm",
     sources: &[SOURCES, "xtask/src/editor.rs"],
     missing_tool: |toolbox| toolbox.shell.which("npm").is_none().then_some("npm"),
     build,

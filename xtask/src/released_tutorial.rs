@@ -30,7 +30,7 @@ members = ["examples/sequence_number"]
 [workspace.package]
 version = "0.11.0"
 edition = "2024"
-rust-version = "1.95"
+rust-version = "1.100"
 license = "MIT"
 publish = false
 

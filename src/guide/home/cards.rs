@@ -10,7 +10,7 @@ use crate::guide::assemble::CHAPTER_COUNTS;
 use crate::guide::read::sections;
 use crate::guide::text_lessons::TextLesson;
 use lesson::link::Link;
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use sim::sorted::sort_by_key;
 
 /// The data for one pattern's card on the home page.
@@ -105,7 +105,7 @@ impl Card {
         Card { entry, title: lesson.title, progress, link: lesson.link(part.number), chapter }
     }
 
-    pub(super) fn markup(&self, poster: &str) -> Markup {
+    pub(super) fn markup(&self, poster: Html) -> Html {
         let Card { entry, title, progress, link, chapter: (current, chapters) } = self;
         let (finished, is_begun) = match progress {
             StoryProgress::New => (0, false),
@@ -114,7 +114,7 @@ impl Card {
         };
         html! {
             a.entry href={ "#" (link.to_string()) } data-test={ "entry-" (entry.pattern) } {
-                span.poster data-picture=(entry.pattern) { (PreEscaped(poster)) }
+                span.poster data-picture=(entry.pattern) { (poster) }
                 strong { (title) }
                 span.hook { (entry.hook) }
                 span.standing {

@@ -6,7 +6,7 @@
 
 use crate::guide::pictures;
 use lesson::draw::{Item, Scene};
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use view::stage::frame;
 
 /// The time between two frames of a transition, in ms.
@@ -86,7 +86,7 @@ impl Flipbook {
     }
 
     /// Returns the animation as an `svg` element with this class.
-    pub(super) fn markup(&self, class: &str) -> Markup {
+    pub(super) fn markup(&self, class: &str) -> Html {
         let key = |cel: &Cel| (cel.from, cel.until, cel.opacity);
         let groups = html! {
             @for group in self.cels.chunk_by(|one, other| key(one) == key(other)) {
@@ -99,7 +99,7 @@ impl Flipbook {
                 @let (class, style) = timing.unzip();
                 g class=[class] style=[style]
                     opacity=[(opacity < 100).then(|| format!("0.{opacity:02}"))] {
-                    @for cel in group { (PreEscaped(&cel.markup)) }
+                    @for cel in group { (Html::from_already_escaped(cel.markup.clone())) }
                 }
             }
         };

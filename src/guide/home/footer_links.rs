@@ -9,7 +9,7 @@ use crate::guide::{Page, WHICH, comparisons, interview, summary};
 use course::catalog::Catalog;
 use course::exercise::parse_all;
 use lesson::link::Link;
-use maud::{Markup, html};
+use maud::{Html, html};
 use session::page_names::TEACHERS;
 
 /// A link with an icon and a description.
@@ -94,7 +94,7 @@ fn teachers_features() -> [Feature; 4] {
 }
 
 /// Renders the links to all pages of the guide but the challenges, which have a card.
-pub(super) fn links(catalog: &Catalog) -> Markup {
+pub(super) fn links(catalog: &Catalog) -> Html {
     let [which, interview, exercises, glossary] = features(catalog).map(|it| it.markup());
     let (summaries, invitation) = summary::invitation();
     html! {
@@ -126,7 +126,7 @@ pub(super) fn links(catalog: &Catalog) -> Markup {
 }
 
 impl Feature {
-    fn markup(&self) -> Markup {
+    fn markup(&self) -> Html {
         html! {
             a href={ "#" (self.link.to_string()) } data-test=(self.test_id) {
                 svg viewBox="-20 -20 40 40" aria-hidden="true" { path d=(self.icon) {} }

@@ -12,7 +12,7 @@ use lesson::SceneOptions;
 use lesson::draw::{Rect, Room, Scene};
 use lesson::run::Trace;
 use lesson::run::trace::RecordKind;
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use sim::{NodeId, Status};
 use view::{format_length, stage};
 
@@ -71,7 +71,7 @@ impl Transfer {
 
 /// Returns the frames of the live scene and the button that crashes the coordinator. Returns `None`
 /// if the catalog lacks the scene's pattern.
-pub fn live_scene(catalog: &Catalog) -> Option<Markup> {
+pub fn live_scene(catalog: &Catalog) -> Option<Html> {
     let transfer = Transfer::new(catalog)?;
     let (mut frames, mut targets) = (String::new(), String::new());
     for (room, name) in [(Room::Wide, "wide"), (Room::Narrow, "narrow")] {
@@ -83,7 +83,7 @@ pub fn live_scene(catalog: &Catalog) -> Option<Markup> {
     }
     let summary = |event| Some(transfer.scene(event, Room::Wide)?.summary);
     Some(html! {
-        div.frames { (PreEscaped(frames)) }
+        div.frames { (Html::from_already_escaped(frames)) }
         // Only the crash is announced, because the reader has not asked for the rest.
         p.hidden.when-running { (summary(transfer.crash - 1)?) }
         p.hidden aria-live="polite" { span.when-crashed { (summary(transfer.crash)?) } }

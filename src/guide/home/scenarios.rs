@@ -3,14 +3,14 @@
 //! `static/home.css` colors them.
 
 use super::cards::Card;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// A lesson, named after the situation that it tells.
 struct Scenario {
     pattern: &'static str,
     name: &'static str,
     /// Draws the shapes of a picture of 96 × 64 units.
-    picture: fn() -> Markup,
+    picture: fn() -> Html,
 }
 
 const SCENARIOS: [Scenario; 3] = [
@@ -20,7 +20,7 @@ const SCENARIOS: [Scenario; 3] = [
 ];
 
 /// Renders a link for each scenario whose pattern is among `cards`. It leads where its card does.
-pub(super) fn scenarios(cards: &[Card]) -> Markup {
+pub(super) fn scenarios(cards: &[Card]) -> Html {
     html! {
         nav.scenarios aria-label="Scenarios to start with" {
             @for Scenario { pattern, name, picture } in SCENARIOS {
@@ -37,7 +37,7 @@ pub(super) fn scenarios(cards: &[Card]) -> Markup {
 }
 
 /// Draws two phones that show one post, each with a like of its own.
-fn likes() -> Markup {
+fn likes() -> Html {
     const HEART: &str = "M14 38l-6.5-6.5a4 4 0 0 1 6.5-5a4 4 0 0 1 6.5 5z";
     html! {
         path.wire d="M42 27h12m-3-3l3 3-3 3M54 37H42m3-3l-3 3 3 3" {}
@@ -52,7 +52,7 @@ fn likes() -> Markup {
 }
 
 /// Draws a coin on its way from one bank to another.
-fn transfer() -> Markup {
+fn transfer() -> Html {
     html! {
         path.wire d="M22 22q4-7 13-8M61 14q9 1 13 8m.5-4.5L74 22l-4.3-1" {}
         @for (place, color) in [("translate(6 27)", "violet"), ("translate(58 27)", "teal")] {
@@ -67,7 +67,7 @@ fn transfer() -> Markup {
 }
 
 /// Draws five clinics in a write quorum and a read quorum, which share the one in the middle.
-fn clinics() -> Markup {
+fn clinics() -> Html {
     const WRITE: &str = "M16 17l32 15-32 15z";
     const READ: &str = "M80 17L48 32l32 15z";
     html! {

@@ -4,10 +4,10 @@ use super::{TextLesson, lines};
 use crate::guide::interview::Place;
 use crate::guide::read::Section;
 use crate::guide::write::UrlContext;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Renders the table, the interview questions with their answers, and the sources.
-pub fn closing(lesson: &TextLesson, context: UrlContext) -> Markup {
+pub fn closing(lesson: &TextLesson, context: UrlContext) -> Html {
     html! {
         @for section in lesson.of_kind("table") { (table(lesson, section, context)) }
         @for section in lesson.of_kind("ask") {
@@ -36,7 +36,7 @@ pub fn closing(lesson: &TextLesson, context: UrlContext) -> Markup {
     }
 }
 
-fn part_link(lesson: &TextLesson, reference: &str, context: UrlContext) -> Markup {
+fn part_link(lesson: &TextLesson, reference: &str, context: UrlContext) -> Html {
     html! {
         @if let Some(part) = lesson.referred(reference) {
             a.unbroken href=(context.run(&lesson.link(part.number).to_string())) {
@@ -47,7 +47,7 @@ fn part_link(lesson: &TextLesson, reference: &str, context: UrlContext) -> Marku
 }
 
 /// The first line has the headings. Each other line ends with the number of its part.
-fn table(lesson: &TextLesson, section: &Section<'_>, context: UrlContext) -> Markup {
+fn table(lesson: &TextLesson, section: &Section<'_>, context: UrlContext) -> Html {
     let Some((head, rows)) = section.items.split_first() else { return html! {} };
     html! {
         section.card.figures {
@@ -78,7 +78,7 @@ fn table(lesson: &TextLesson, section: &Section<'_>, context: UrlContext) -> Mar
 }
 
 /// Renders two labeled sides, each with three replicas and its result. It needs no pattern's code.
-pub(in crate::guide) fn poster(lesson: &TextLesson) -> Markup {
+pub(in crate::guide) fn poster(lesson: &TextLesson) -> Html {
     let words = lines(&lesson.sections[0], "picture").flat_map(|line| line.parts[1..].chunks(2));
     html! {
         svg.picture viewBox="0 0 312 137" aria-hidden="true" text-anchor="middle" font-size="14"

@@ -2,9 +2,9 @@
 //! the current sentence come first.
 
 use super::{Arrow, Flow, Node, Whiteboard, Zone};
-use maud::{Markup, html};
+use maud::{Html, html};
 
-pub(super) fn markup(board: &Whiteboard) -> Markup {
+pub(super) fn markup(board: &Whiteboard) -> Html {
     let nodes = board.nodes.iter().map(|it| (it.is_marked, node(it)));
     let arrows = board.arrows.iter().map(|it| (it.is_marked, arrow(board, it)));
     let zones = board.zones.iter().map(|it| (false, zone(board, it)));

@@ -13,7 +13,7 @@ use super::read::{Item, sections};
 use super::{designs, pictures};
 use grid::{Cell, Grid};
 use lesson::draw::Room;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The diagram at one sentence, or the finished one.
 #[derive(Debug, Default)]
@@ -194,7 +194,7 @@ impl Whiteboard {
     }
 
     /// Renders the picture, and its description for screen readers.
-    pub fn markup(&self, room: Room) -> Markup {
+    pub fn markup(&self, room: Room) -> Html {
         let grid = Grid::of(room);
         let shapes = html! { @for it in drawing::shapes(self, &grid) { (pictures::shape(&it)) } };
         html! {
@@ -209,7 +209,7 @@ impl Whiteboard {
 
     /// Lists the labels for which an upright picture has no room. At a sentence, it lists only
     /// that sentence's arrows. Screen readers have the description instead.
-    fn arrow_labels(&self) -> Markup {
+    fn arrow_labels(&self) -> Html {
         let is_at_sentence = self.arrows.iter().any(|arrow| arrow.is_marked)
             || self.nodes.iter().any(|node| node.is_marked);
         let is_listed =

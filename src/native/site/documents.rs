@@ -9,7 +9,7 @@ use crate::guide::urls::{LAB, UrlContext};
 use crate::guide::{self, Page, header, pictures, search, summary};
 use course::catalog::Catalog;
 use lesson::{About, SceneOptions};
-use maud::{DOCTYPE, Markup, html};
+use maud::{DOCTYPE, Html, html};
 use session::trade_offs::{DemonstrationRun, Excerpt};
 use view::icons::class_and_path;
 
@@ -26,7 +26,7 @@ pub(super) struct Document {
     description: &'static str,
     /// The file name of the picture that is shown in previews of links to this page.
     preview: String,
-    body: Markup,
+    body: Html,
 }
 
 /// Returns a document for each pattern, then one for each page of the guide.
@@ -56,7 +56,7 @@ pub(super) fn documents(catalog: &Catalog) -> Vec<Document> {
 
 /// Renders the home page's links to the static pages. Crawlers need them, as they do not follow
 /// `#/` links. `guide::home` leaves them out, because development builds have no static pages.
-pub(super) fn links(documents: &[Document]) -> Markup {
+pub(super) fn links(documents: &[Document]) -> Html {
     html! {
         details.sources.documents data-test="documents" {
             summary { "Read as plain pages" }
@@ -68,7 +68,7 @@ pub(super) fn links(documents: &[Document]) -> Markup {
 }
 
 /// Renders a pattern's static page: its idea, and then its summary in the order of the lab's.
-fn pattern(catalog: &Catalog, about: &About) -> Markup {
+fn pattern(catalog: &Catalog, about: &About) -> Html {
     let (name, context) = (about.name, UrlContext::Document);
     html! {
         article.guide.pattern-summary data-page=(name) {
@@ -91,7 +91,7 @@ fn pattern(catalog: &Catalog, about: &About) -> Markup {
 }
 
 /// Renders a text lesson's static page. The last part of each chapter has pictures.
-fn text_lesson(catalog: &Catalog, lesson: &TextLesson) -> Markup {
+fn text_lesson(catalog: &Catalog, lesson: &TextLesson) -> Html {
     let context = UrlContext::Document;
     let sides = |part: &Part| -> Vec<DemonstrationRun> {
         let side = |it: &Excerpt| {
@@ -128,7 +128,7 @@ fn text_lesson(catalog: &Catalog, lesson: &TextLesson) -> Markup {
     }
 }
 
-fn top_bar() -> Markup {
+fn top_bar() -> Html {
     html! {
         header.top {
             a.brand href=(LAB) { "patternscope" }

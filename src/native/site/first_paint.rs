@@ -26,7 +26,7 @@ use course::catalog::{Catalog, CatalogEntry};
 use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Room, Scene};
 use lesson::link::Link;
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde_json::{Map, Value, json};
 use session::Session;
 use std::hash::{DefaultHasher, Hasher};
@@ -113,7 +113,7 @@ fn live_selector(name: &str) -> String {
     format!("[data-test='{name}']")
 }
 
-fn icon(name: &str) -> Markup {
+fn icon(name: &str) -> Html {
     let (class, d) = icons::class_and_path(name);
     html! {
         svg class=(class) viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" {

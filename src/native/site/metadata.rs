@@ -2,7 +2,7 @@
 //! Also validates the site URL that is given to `--pages`.
 
 use super::attribute;
-use maud::{Markup, PreEscaped, Render, html};
+use maud::{Html, ToHtml, html};
 
 /// The file name of the picture that social media and chat programs show for a link to the home
 /// page or to a page of the guide.
@@ -43,7 +43,7 @@ impl SiteUrl {
     /// Returns a sitemap of the home page and `files`.
     pub(super) fn sitemap<'f>(&self, files: impl Iterator<Item = &'f str>) -> String {
         let sitemap = html! {
-            (PreEscaped("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"))
+            (Html::from_already_escaped_const("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"))
             urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9" {
                 "\n"
                 @for file in std::iter::once("").chain(files) {
@@ -69,9 +69,9 @@ pub(super) fn open_graph(
     site: Option<&SiteUrl>,
     file: &str,
     title: &str,
-    description: impl Render,
+    description: impl ToHtml,
     preview: &str,
-) -> Markup {
+) -> Html {
     let image = site.map_or_else(|| format!("./{preview}"), |site| site.of(preview));
     let kind = if file.is_empty() { "website" } else { "article" };
     html! {
@@ -99,7 +99,8 @@ pub(super) fn with_open_graph(start: &str, site: Option<&SiteUrl>) -> String {
     let mut start = without_open_graph(start);
     let description = start.split('<').find(|tag| tag.contains("name=\"description\""));
     let description = description.and_then(|tag| attribute(tag, "content")).unwrap_or_default();
-    let tags = open_graph(site, "", "patternscope", PreEscaped(description), PREVIEW).into_string();
+    let description = Html::from_already_escaped(description.to_string());
+    let tags = open_graph(site, "", "patternscope", description, PREVIEW).into_string();
     start.insert_str(start.find("<title>").unwrap_or(start.len()), &tags);
     start
 }

@@ -1,5 +1,7 @@
 //! Tests that symmetry reduction visits fewer states and gives the same results as the full search.
 
+use std::assert_matches;
+
 use lesson::check::run_on_threads;
 use lesson::link::Link;
 use lesson::run::trace::VerdictStatus;
@@ -125,5 +127,5 @@ fn a_reduced_counterexample_replays_on_any_number_of_threads() {
     assert_eq!(ExpectedResult::BreaksInMoves(counterexample.moves.len()), check.expected);
     let trace = lesson.run(&counterexample.run.expect("a link").0);
     let fresh = trace.verdicts.iter().find(|verdict| verdict.name == FRESH).expect("a verdict");
-    assert!(matches!(fresh.status, VerdictStatus::Broken(..)), "{fresh:?}");
+    assert_matches!(fresh.status, VerdictStatus::Broken(..), "{fresh:?}");
 }

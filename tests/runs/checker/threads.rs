@@ -1,5 +1,7 @@
 //! Tests that a model check gives the same result on any number of threads.
 
+use std::assert_matches;
+
 use lesson::check::run_on_threads;
 use lesson::{AnyLesson, Check, CheckResult, ExpectedResult};
 use std::num::NonZeroUsize;
@@ -61,5 +63,5 @@ fn a_search_that_reaches_the_limit_proves_nothing() {
     let lesson = catalog().get("quorum").expect("a pattern");
     let threads = NonZeroUsize::new(2).expect("two");
     let checked = run_on_threads(lesson, &lesson.tables().checks[0], 1_000, threads);
-    assert!(matches!(checked.found, Some(CheckResult::TooMany)), "{checked:?}");
+    assert_matches!(checked.found, Some(CheckResult::TooMany), "{checked:?}");
 }

@@ -1,5 +1,7 @@
 //! Compares the scoreboard of the likes with the servers' notes and cards.
 
+use std::assert_matches;
+
 use super::board::Board;
 use lesson::Picture;
 use lesson::live::Figure;
@@ -12,7 +14,7 @@ pub(super) fn check(board: &Board<'_>) {
         ["likes", "unlikes"].map(|it| notes().filter(|n| n.fact_id == it).count());
     let figure = |id| board.figure(id).expect(id);
     assert_eq!(figure("given"), Figure::Text(format!("{likes} − {unlikes}")), "{link}");
-    assert!(matches!(figure("likers"), Figure::Count(users) if users as usize <= likes), "{link}");
+    assert_matches!(figure("likers"), Figure::Count(users) if users as usize <= likes, "{link}");
 
     let (ids, statuses) = ((0..).map(NodeId), trace.state_queries().statuses(event));
     let cards: Vec<_> =

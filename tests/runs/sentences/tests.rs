@@ -1,5 +1,7 @@
 //! Tests that the oracle can fail. Each test puts a false sentence into a true run.
 
+use std::assert_matches;
+
 use super::falsehoods;
 use lesson::link::Link;
 use test_catalog::catalog;
@@ -13,7 +15,7 @@ fn assert_caught(link: &str, marker: &str, sentence: &str, reason: &str) {
     let record = trace.records.iter_mut().find(|record| record.text.contains(marker));
     record.expect("a caption with the marker").text = sentence.to_string();
     let found = falsehoods(&trace);
-    assert!(matches!(&found[..], [one] if one.why.contains(reason)), "{found:?}");
+    assert_matches!(&found[..], [one] if one.why.contains(reason));
 }
 
 const SHARDING: &str = "sharding?latency=constant&skip=all";
@@ -62,5 +64,5 @@ fn a_request_without_its_name_is_caught() {
     assert!(falsehoods(&trace).is_empty());
     let part = trace.parts.iter_mut().find(|part| part.name == "confirmed");
     part.expect("a confirmation").text = "Ana's phone stops retrying.".to_string();
-    assert!(matches!(&falsehoods(&trace)[..], [one] if one.why.contains("which purchase")));
+    assert_matches!(&falsehoods(&trace)[..], [one] if one.why.contains("which purchase"));
 }

@@ -1,6 +1,8 @@
 //! Reads each chapter under each design choice, and checks that it has whole sentences and makes no
 //! general claim that the choice makes false.
 
+use std::assert_matches;
+
 use super::open;
 use super::walk::{set, values_to_try};
 use lesson::Kind;
@@ -63,7 +65,7 @@ fn a_sloppy_quorum_offers_a_stale_read_with_overlapping_sizes() {
     let stale = open(Link::parse(&format!("quorum?{}", part.run_buttons[0].1)));
     assert_eq!(["n", "r", "w"].map(|name| stale.declared.values.count(name)), [5, 3, 3]);
     let fresh = stale.trace.verdicts.iter().find(|verdict| verdict.name == "fresh").unwrap();
-    assert!(matches!(fresh.status, VerdictStatus::Broken(..)));
+    assert_matches!(fresh.status, VerdictStatus::Broken(..));
 }
 
 #[test]

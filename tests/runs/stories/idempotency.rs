@@ -3,7 +3,6 @@
 use super::oracle::{Asked, Oracle};
 use lesson::link::Link;
 use lesson::run::Trace;
-use session::Session;
 use test_catalog::catalog;
 
 pub const ORACLE: Oracle = Oracle {

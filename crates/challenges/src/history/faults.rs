@@ -60,7 +60,7 @@ impl Faults {
             Fault::Heal => self.is_split = false,
             Fault::Clock(node, _, rate) => {
                 self.wild_clocks.retain(|wild| wild != node);
-                self.wild_clocks.extend(Some(*node).filter(|_| !RATES.contains(rate)));
+                self.wild_clocks.extend((!RATES.contains(rate)).then_some(*node));
             }
             Fault::CrashAfter(..) | Fault::Disk(..) => {}
         }

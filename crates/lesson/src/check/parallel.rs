@@ -92,7 +92,7 @@ pub fn run_on_idle_cores(
         return run_single_threaded(lesson, check, states_max);
     };
     let shared = RwLock::new(Round::new(worker.initial_tree(), states_max));
-    let claim_core = || spare.fetch_update(Relaxed, Relaxed, |it| it.checked_sub(1)).is_ok();
+    let claim_core = || spare.try_update(Relaxed, Relaxed, |it| it.checked_sub(1)).is_ok();
     thread::scope(|scope| {
         let (mut helpers, mut batches) = (Vec::new(), vec![WorkerRoundResults::default()]);
         let ending = loop {

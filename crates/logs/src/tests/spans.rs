@@ -117,7 +117,7 @@ const MS: u32 = 1_000_000;
 
 /// Returns a trace in which `web` calls `db` from 10 to 15 ms. An empty status is left out.
 fn call(name: &str, [received, sent]: [&str; 2], server_times: [u32; 2]) -> String {
-    let status = |value| Vec::from_iter(Some((name, value)).filter(|_| !str::is_empty(value)));
+    let status = |value| Vec::from_iter((!str::is_empty(value)).then_some((name, value)));
     let client = span("1", CLIENT, [10 * MS, 15 * MS], &status(received));
     let server = with(span("2", SERVER, server_times, &status(sent)), "parentSpanId", json!("1"));
     export("web", &[], &[client]) + &export("db", &[], &[server])

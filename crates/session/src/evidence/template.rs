@@ -73,7 +73,7 @@ impl CauseTemplate {
 /// Splits a placeholder such as `1.node` into the index of its clause and its field.
 fn field_of<'p>(placeholder: &'p str, clauses: &[Clause]) -> Option<(usize, &'p str)> {
     let (number, field) = placeholder.split_once('.')?;
-    Some((index_of(number, clauses)?, field)).filter(|_| FIELDS.contains(&field))
+    FIELDS.contains(&field).then_some((index_of(number, clauses)?, field))
 }
 
 fn value(trace: &Trace, search: &Search<'_>, clause: usize, field: &str) -> Option<String> {

@@ -19,6 +19,8 @@ mod stale_ids;
 mod undo;
 mod verdicts;
 
+use std::assert_matches;
+
 use super::*;
 use crate::patterns::catalog;
 use ::what_if::first_difference;
@@ -232,10 +234,10 @@ fn a_shared_link_reports_whether_its_run_is_reproduced() {
     assert_eq!(opened.report.digest_match(), Some(DigestMatch::Same));
     assert_eq!(opened.cursor(), 5);
     let other = shared.with_param("seed", Some("8"));
-    assert!(matches!(
+    assert_matches!(
         open(&other.to_string()).report.digest_match(),
         Some(DigestMatch::DiffersBetween(..))
-    ));
+    );
     assert_eq!(open("quorum?run=x").report.digest_match(), Some(DigestMatch::Unreadable));
 }
 

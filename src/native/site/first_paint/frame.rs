@@ -3,12 +3,12 @@
 
 use super::{icon, live_selector, stage, story};
 use lesson::telling::ToldPart;
-use maud::{Markup, html};
+use maud::{Html, html};
 use session::{SPEEDS, Session};
 use view::format_length;
 
 /// Renders the counterpart of `page/src/frame.rs`, with an empty stage and a closed drawer.
-pub(super) fn page(session: &Session, part: &ToldPart) -> Markup {
+pub(super) fn page(session: &Session, part: &ToldPart) -> Html {
     let hides_mechanism = session.chapter().is_some_and(|(_, chapter)| chapter.hides_mechanism);
     html! {
         div.lab.chaptered.no-mechanism[hides_mechanism] {
@@ -27,7 +27,7 @@ pub(super) fn page(session: &Session, part: &ToldPart) -> Markup {
     }
 }
 
-fn header(session: &Session) -> Markup {
+fn header(session: &Session) -> Html {
     let about = session.declared.about;
     html! {
         header.top {
@@ -67,7 +67,7 @@ fn header(session: &Session) -> Markup {
     }
 }
 
-fn playback_bar(session: &Session) -> Markup {
+fn playback_bar(session: &Session) -> Html {
     let (cursor, last) = (session.cursor(), session.trace.last());
     let speed_label = |percent: u16| match percent {
         25 => "¼".to_string(),

@@ -5,7 +5,7 @@ use super::{icon, live_selector};
 use lesson::draw::{Color, Item, Scene, Subject};
 use lesson::text::capitalize;
 use lesson::{Choice, Kind, Param, Switch, Value, Values};
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use session::Session;
 use session::shortcut::SettingsShortcut;
 use view::stage::{element, opacity_attribute, source_code_attributes};
@@ -17,7 +17,7 @@ const SLIDER_MAX: i64 = 1_000;
 
 /// Renders a scene. `static/first-paint.js` sets its `viewBox`, which depends on the size of the
 /// stage.
-pub(super) fn scene(scene: &Scene) -> Markup {
+pub(super) fn scene(scene: &Scene) -> Html {
     html! {
         svg.scene role="img" aria-label=(scene.summary) {
             @for item in scene.items_back_to_front() { (group(&item)) }
@@ -25,7 +25,7 @@ pub(super) fn scene(scene: &Scene) -> Markup {
     }
 }
 
-fn group(item: &Item) -> Markup {
+fn group(item: &Item) -> Html {
     let counterpart = item.click_target.map(|subject| match subject {
         Subject::Node(node) | Subject::PartOf(node) => format!(".scene [data-target=n{}]", node.0),
         Subject::Message(id) => format!(".scene [data-target=l{id}]"),
@@ -34,14 +34,14 @@ fn group(item: &Item) -> Markup {
         @let [font, translate] = source_code_attributes(item);
         g opacity=[opacity_attribute(item)] font-family=[font] translate=[translate]
             data-live=[counterpart] {
-            @for shape in &item.shapes { (PreEscaped(element(shape).to_string())) }
+            @for shape in &item.shapes { (Html::from_already_escaped(element(shape).to_string())) }
             @for child in &item.children { (group(child)) }
         }
     }
 }
 
 /// Renders the scene's verdict, which stands beside the settings.
-pub(super) fn verdict(scene: &Scene) -> Markup {
+pub(super) fn verdict(scene: &Scene) -> Html {
     let Some((text, color)) = &scene.verdict_line else { return html! {} };
     let (first, rest) = text.split_at(text.find(':').unwrap_or(text.len()));
     html! {
@@ -53,7 +53,7 @@ pub(super) fn verdict(scene: &Scene) -> Markup {
     }
 }
 
-pub(super) fn key_settings(session: &Session) -> Markup {
+pub(super) fn key_settings(session: &Session) -> Html {
     let hidden = session.chapter().map_or(&[][..], |(_, chapter)| chapter.hidden_settings);
     let all = session.storyboard().map_or(&[][..], |storyboard| storyboard.shown_settings);
     let declared = &session.declared;
@@ -86,7 +86,7 @@ fn has_stepper(param: &Param, values: &Values) -> bool {
 /// Renders a setting. Its fields are `inert`, because the static scene cannot follow a change. A
 /// click on an inert field reaches the surrounding element instead. That element's `data-live`
 /// names the field that gets the click once the engine has loaded.
-fn setting(session: &Session, param: &Param, label: &str) -> Markup {
+fn setting(session: &Session, param: &Param, label: &str) -> Html {
     let values = &session.declared.values;
     let (value, (least, most)) = (values.get(param.name), param.range_for(values));
     let id = format!("key-{}", param.name);
@@ -117,7 +117,7 @@ fn setting(session: &Session, param: &Param, label: &str) -> Markup {
 }
 
 /// Puts a word before a label that is only a symbol, as in "Read **R**".
-fn spelled_out(label: &str, param: &Param) -> Markup {
+fn spelled_out(label: &str, param: &Param) -> Html {
     let mut words = param.label.split(' ');
     match (words.next(), words.next()) {
         (Some(symbol), Some(word)) if symbol == label && label.len() == 1 => {
@@ -128,7 +128,7 @@ fn spelled_out(label: &str, param: &Param) -> Markup {
 }
 
 /// Renders a drop-down list. It needs all its options, because the longest one sets its width.
-fn choice(session: &Session, param: &Param, words: &[(&'static str, &str)]) -> Markup {
+fn choice(session: &Session, param: &Param, words: &[(&'static str, &str)]) -> Html {
     let values = &session.declared.values;
     let names = session.storyboard().map_or(&[][..], |storyboard| storyboard.value_names);
     html! {
@@ -148,7 +148,7 @@ fn choice(session: &Session, param: &Param, words: &[(&'static str, &str)]) -> M
     }
 }
 
-fn amount(param: &Param, value: Value, (least, most): (i64, i64)) -> Markup {
+fn amount(param: &Param, value: Value, (least, most): (i64, i64)) -> Html {
     html! {
         span.amount inert {
             @if param.can_be_off { input.switch type="checkbox" checked[value != Value::Off]; }

@@ -9,11 +9,11 @@ use lesson::link::Link;
 use lesson::storyboard::ColoredWord;
 use lesson::telling::ToldPart;
 use lesson::text::split_bracketed_spans;
-use maud::{Markup, html};
+use maud::{Html, html};
 use session::Session;
 
 /// Renders the chapters, the text of `part`, and the Back and Next buttons.
-pub(super) fn column(session: &Session, part: &ToldPart) -> Markup {
+pub(super) fn column(session: &Session, part: &ToldPart) -> Html {
     html! {
         div.column {
             div.notices {}
@@ -36,7 +36,7 @@ pub(super) fn column(session: &Session, part: &ToldPart) -> Markup {
     }
 }
 
-fn next_button(session: &Session) -> Markup {
+fn next_button(session: &Session) -> Html {
     let has_question = session.story().question().is_some();
     html! {
         button.button.next.primary[!has_question] data-live=(live_selector("beat-next")) {
@@ -45,7 +45,7 @@ fn next_button(session: &Session) -> Markup {
     }
 }
 
-fn progress(session: &Session) -> Markup {
+fn progress(session: &Session) -> Html {
     let chapters = session.storyboard().map_or(&[][..], |storyboard| storyboard.chapters);
     let (current, shown) =
         (session.chapter().map(|(index, _)| index), session.story().panel_content().stop_number);
@@ -83,7 +83,7 @@ fn progress(session: &Session) -> Markup {
     }
 }
 
-fn paragraph(session: &Session, part: &ToldPart) -> Markup {
+fn paragraph(session: &Session, part: &ToldPart) -> Html {
     let word = |text| session.storyboard().and_then(|storyboard| storyboard.colored_word(text));
     html! {
         p {
@@ -110,7 +110,7 @@ fn paragraph(session: &Session, part: &ToldPart) -> Markup {
     }
 }
 
-fn colored(word: &ColoredWord) -> Markup {
+fn colored(word: &ColoredWord) -> Html {
     let tint = if word.color == Color::Ink { Color::METAL } else { word.color.tint() };
     let style =
         format!("color:var({});background:var({})", word.color.css_variable(), tint.css_variable());
@@ -118,7 +118,7 @@ fn colored(word: &ColoredWord) -> Markup {
 }
 
 /// Renders text so that no vector, such as `[1, 0]`, breaks across lines.
-pub(super) fn prose(text: &str) -> Markup {
+pub(super) fn prose(text: &str) -> Html {
     html! {
         @for (piece, is_vector) in split_bracketed_spans(text) {
             @if is_vector { span.unbroken { (piece) } } @else { (piece) }
@@ -126,7 +126,7 @@ pub(super) fn prose(text: &str) -> Markup {
     }
 }
 
-fn extras(session: &Session, part: &ToldPart) -> Markup {
+fn extras(session: &Session, part: &ToldPart) -> Html {
     html! {
         @if !part.detail.is_empty() {
             details.more-detail {
@@ -148,7 +148,7 @@ fn extras(session: &Session, part: &ToldPart) -> Markup {
     }
 }
 
-fn question(session: &Session) -> Markup {
+fn question(session: &Session) -> Html {
     let Some((_, question)) = session.story().question() else { return html! {} };
     html! {
         section.predict aria-label="Prediction" {

@@ -1,5 +1,7 @@
 //! A verdict does not depend on how a test's tasks are divided, ordered or sliced.
 
+use std::assert_matches;
+
 use crate::{install_engine, solution};
 use challenges::Challenge::{self, ChargeOnce, OrderNumbers};
 use challenges::check::{ChallengeTest, Task, TaskResult, Verdict, begin};
@@ -35,12 +37,12 @@ fn assert_same_verdict(challenge: Challenge, name: &str) -> Verdict {
 #[test]
 #[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_failure_does_not_depend_on_the_workers() {
-    assert!(matches!(assert_same_verdict(ChargeOnce, "wrong-1"), Verdict::Failed(_)));
+    assert_matches!(assert_same_verdict(ChargeOnce, "wrong-1"), Verdict::Failed(_));
 }
 
 #[test]
 #[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_pass_does_not_depend_on_the_workers() {
     let verdict = assert_same_verdict(OrderNumbers, "reference");
-    assert!(matches!(verdict, Verdict::Passed { runs: 50, .. }), "{verdict}");
+    assert_matches!(verdict, Verdict::Passed { runs: 50, .. }, "{verdict}");
 }

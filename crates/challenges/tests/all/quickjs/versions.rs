@@ -1,6 +1,8 @@
 //! Version 1 of the test keeps the runs of 0.4.0, on which the marks of its worksheets rest.
 //! Version 2 has random ids and requires more requests to succeed. Both forgive bad luck.
 
+use std::assert_matches;
+
 use crate::quickjs::solutions::assert_replays;
 use crate::{failure_of, install_engine, solution};
 use challenges::Challenge::{self, ChargeOnce, Election, OrderNumbers, OwnWrites, Transfer};
@@ -60,7 +62,7 @@ fn version_1_finds_its_released_failure() {
 #[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn only_version_2_has_random_ids() {
     let test = first_version(OrderNumbers, "request-id", 20);
-    assert!(matches!(test.clone().finish(), Verdict::Passed { .. }));
+    assert_matches!(test.clone().finish(), Verdict::Passed { .. });
     let verdict = test.with_version(Version::Two).finish();
     let Verdict::Failed(failed) = verdict else { panic!("{verdict}") };
     assert_eq!(failed.link.param("ids"), Some("random"));
@@ -98,7 +100,7 @@ fn both_versions_allow_ten_billion_steps() {
     for version in [Version::One, Version::Two] {
         let mut test = ChallengeTest::new(ChargeOnce, "").with_version(version);
         let last = std::iter::from_fn(|| test.next_task()).last();
-        assert!(matches!(last, Some(Task::Try { steps: 10_000_000_000, .. })), "{last:?}");
+        assert_matches!(last, Some(Task::Try { steps: 10_000_000_000, .. }));
     }
 }
 

@@ -116,7 +116,7 @@ impl List {
             let is_address = |cell: &&&str| cell.contains('@') && !cell.contains(' ');
             let cells = self.ids(at);
             if at == 0 && !column.is_name() && are_participants(&cells) {
-                return Some(IdKind::Plain).filter(|_| !is_about_others(&column.heading));
+                return (!is_about_others(&column.heading)).then_some(IdKind::Plain);
             }
             let has_addresses = 2 * cells.iter().filter(is_address).count() > cells.len();
             (has_addresses && !is_about_others(&column.heading)).then_some(IdKind::Address)

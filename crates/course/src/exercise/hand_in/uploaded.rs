@@ -130,7 +130,7 @@ impl List {
         for file in files {
             let mut cells = vec![String::new(); self.columns.len()];
             for (column, text) in [
-                (name_column, Some(&file.sender.name).filter(|_| !file.is_listed)),
+                (name_column, (!file.is_listed).then_some(&file.sender.name)),
                 (id_column, file.id.as_ref().filter(|_| !file.is_listed)),
                 (entered_column, file.entered_id.as_ref()),
                 (file_column, Some(&file.path)),

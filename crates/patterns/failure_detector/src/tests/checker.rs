@@ -3,6 +3,8 @@
 //! Heartbeat numbers are unbounded, so no search is complete. Each explores a fixed number of
 //! states, breadth first.
 
+use std::assert_matches;
+
 use crate::FailureDetector;
 use crate::checks::guarantees::{FOUNDED, LATEST, LEARNT, NEWER, RESET};
 use crate::engine::message::{Command, FIRST, Timer};
@@ -46,5 +48,5 @@ fn the_shortest_unjustified_failover() {
         violation.path.iter().map(|step| step.describe(&checker.protocol)).collect();
     assert_eq!(moves.len(), 3, "{moves:?}");
     let last = &violation.path[2];
-    assert!(matches!(last, Move::Event(Event::Timer { timer: Timer::Alert(_), .. })), "{moves:?}");
+    assert_matches!(last, Move::Event(Event::Timer { timer: Timer::Alert(_), .. }), "{moves:?}");
 }

@@ -1,6 +1,8 @@
 //! Tests that the verdicts of the monitor and of SWIM agree with what a run did, which runs leave a
 //! guarantee open, and that a harmless change to the monitor's clock excuses nothing.
 
+use std::assert_matches;
+
 use crate::FailureDetector;
 use crate::checks::guarantees::{
     ACCURATE, AWAKE, COMPLETE, GUARANTEES, LATEST, PROGRESS, RESET, RISES, SERVED,
@@ -135,7 +137,7 @@ fn a_late_order_is_judged_although_confirmations_are_lost() {
 fn a_crash_is_found_only_by_a_suspicion_that_still_stands() {
     let suspected = "action=alert&do=2s.cut.S1-M";
     let status = one_service(&format!("{suspected}~9s.crash.S1"));
-    assert!(matches!(verdict_status(&status, PROGRESS), VerdictStatus::Reached(_)));
+    assert_matches!(verdict_status(&status, PROGRESS), VerdictStatus::Reached(_));
     let forgotten = one_service(&format!("{suspected}~8s.crash.M~9s.stop.S1"));
     assert_eq!(*verdict_status(&forgotten, PROGRESS), VerdictStatus::NeverReached);
     let twice = one_service(&format!("{suspected}~9s.stop.S1~10s.restore.S1~20s.stop.S1"));

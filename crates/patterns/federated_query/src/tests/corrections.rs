@@ -1,6 +1,8 @@
 //! Regression tests for engine bugs of earlier releases, and for the rule that attributes a digest
 //! to such a release. The digests are those of release 0.3.0.
 
+use std::assert_matches;
+
 use super::{Federation, results, run};
 use crate::checks::guarantees::EQUAL;
 use crate::engine::message::Note;
@@ -15,7 +17,7 @@ fn count(trace: &Trace, fact: &str) -> usize {
 #[track_caller]
 fn assert_earlier(shared: &str, trace: &Trace) {
     let verdict = compare(shared, trace);
-    assert!(matches!(verdict, DigestMatch::FromEarlierRelease(_)), "{verdict:?}");
+    assert_matches!(verdict, DigestMatch::FromEarlierRelease(_));
 }
 
 #[test]

@@ -1,5 +1,7 @@
 //! Tests what the recordings from PostgreSQL do not cover: faults, limits and wrong commands.
 
+use std::assert_matches;
+
 use super::{lesson, run};
 use crate::Isolation;
 use crate::engine::protocol::database;
@@ -99,7 +101,7 @@ fn a_shared_run_that_repeated_the_sale_is_reported_as_earlier() {
     let claim = run(LATE_ROLLBACK);
     let marked = |mark| compare(&format!("{mark}{SHARED}"), claim.trace());
     assert_eq!(["", "e"].map(marked), [DigestMatch::FromEarlierRelease(16); 2]);
-    assert!(matches!(marked("g"), DigestMatch::DiffersBetween(..)));
+    assert_matches!(marked("g"), DigestMatch::DiffersBetween(..));
     assert!(for_link(claim.trace()).starts_with("gf"));
     assert!(for_link(run("100ms.sell.A.adults.2~1s.rollback.A").trace()).starts_with('f'));
 }

@@ -1,6 +1,8 @@
 //! Tests the manager's answer to an app that asks who leads, during a failover and after a crash
 //! has interrupted one.
 
+use std::assert_matches;
+
 use super::{replies, run};
 use crate::LeaderFollower;
 use crate::engine::message::Message;
@@ -31,10 +33,10 @@ fn the_manager_names_no_leader_after_an_interrupted_failover() {
     assert_eq!(times_of(&trace, "names-no-leader").len(), 1);
     assert_eq!(times_of(&trace, "leads"), [], "the failover is not resumed");
     // The digest of release 0.5.0.
-    assert!(matches!(
+    assert_matches!(
         compare("f16-SnSIGdQQanespRfr22GH", &trace),
         DigestMatch::FromEarlierRelease(_)
-    ));
+    );
 }
 
 #[test]

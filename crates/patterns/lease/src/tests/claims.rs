@@ -1,6 +1,8 @@
 //! Tests of normal operation and basic failures. They cover claims 1 to 5, 10 and 11, as numbered
 //! in the pattern's list of experiments (`EXPERIMENTS`).
 
+use std::assert_matches;
+
 use super::{bars, observe, observe_experiment, run};
 use crate::Lease;
 use crate::checks::guarantees::{FRESH, HIGHEST, ONE, ORDER, TAKEOVER};
@@ -40,7 +42,7 @@ fn the_default_link_runs_the_scenario() {
     ];
     assert!(order.is_sorted(), "{order:?}");
     assert_metrics(&observed, &[("stale_trades", 0.0), ("accepted", 2.0), ("price", 96.0)]);
-    assert!(matches!(verdict_status(&observed, TAKEOVER), VerdictStatus::Reached(_)));
+    assert_matches!(verdict_status(&observed, TAKEOVER), VerdictStatus::Reached(_));
     assert_eq!(observed.end_reason, RunEndReason::Settled);
     let occurred = observed.parts.iter().filter(|part| part.trigger_event.is_some());
     let questions = occurred.filter_map(|part| part.question.as_ref());

@@ -6,6 +6,8 @@ mod experiments;
 mod sentences;
 mod verdicts;
 
+use std::assert_matches;
+
 use crate::Paxos;
 use crate::checks::model_checks::{BOTH_REPORTED, CHECKS};
 use crate::engine::algorithm::{Line, RULES, both};
@@ -65,10 +67,10 @@ fn every_model_check_ends_within_the_limit_of_a_browser() {
 #[test]
 fn the_proof_with_both_colors_reported_needs_the_highest_report() {
     let proof = lesson().check(&BOTH_REPORTED).advance(u32::MAX);
-    assert!(matches!(proof.found, Some(CheckResult::Holds)));
+    assert_matches!(proof.found, Some(CheckResult::Holds));
     assert_eq!(ExpectedResult::HoldsInStates(proof.states), BOTH_REPORTED.expected);
     let check = Check { params: "backoff=on&off=highest", ..BOTH_REPORTED };
-    assert!(matches!(lesson().check(&check).advance(u32::MAX).found, Some(CheckResult::Broken(_))));
+    assert_matches!(lesson().check(&check).advance(u32::MAX).found, Some(CheckResult::Broken(_)));
 }
 
 #[test]

@@ -1,6 +1,8 @@
 //! Tests that verdicts and metrics agree with what a run did, and which outages excuse a move that
 //! does not finish.
 
+use std::assert_matches;
+
 use crate::Sharding;
 use crate::checks::guarantees::{FRESH, ONE_OWNER, SETTLED};
 use lesson::run::trace::VerdictStatus;
@@ -49,7 +51,7 @@ fn a_run_goes_on_to_the_postponed_move_that_is_blocked() {
 #[test]
 fn an_old_owner_that_checks_nothing_is_a_second_owner() {
     let trace = run::<Sharding>(experiment::<Sharding>("stale-map"));
-    assert!(matches!(verdict_status(&trace, ONE_OWNER), VerdictStatus::Broken(..=20, _)));
+    assert_matches!(verdict_status(&trace, ONE_OWNER), VerdictStatus::Broken(..=20, _));
     assert_holds(&run::<Sharding>("off=check-owner&skip=all&do=1s.view.R.63"), ONE_OWNER);
 }
 

@@ -2,6 +2,8 @@
 
 mod forecasts;
 
+use std::assert_matches;
+
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::VerdictStatus;
@@ -185,7 +187,7 @@ fn mod_n_moves_carts_between_old_nodes_with_any_number_of_nodes() {
     for nodes in 2..=7 {
         let trace = run(&format!("placement=mod&nodes={nodes}"));
         let minimal = trace.verdicts.iter().find(|it| it.name == "minimal").expect("a verdict");
-        assert!(matches!(minimal.status, VerdictStatus::Broken(..)), "{nodes} nodes");
+        assert_matches!(minimal.status, VerdictStatus::Broken(..), "{nodes} nodes");
     }
 }
 

@@ -1,6 +1,8 @@
 //! Tests that a leader keeps an acknowledgment despite late rejections, and discards it once the
 //! follower has lost its disk.
 
+use std::assert_matches;
+
 use super::harness::TestNode;
 use super::run;
 use crate::Raft;
@@ -109,7 +111,7 @@ fn the_third_copy_commits_despite_a_late_rejection() {
     let trace = run("delay=9.6ms");
     assert!(trace.record(135).notes.iter().any(|note| note.fact_id == "commits"));
     let shared = "f493-pt12CvvCZ__H81MBQruoKKShI2vMHpoIfRYiMV1t4GF-Ycl15oQ-djDIeR92U8sn91BJ";
-    assert!(matches!(compare(shared, &trace), DigestMatch::FromEarlierRelease(_)));
+    assert_matches!(compare(shared, &trace), DigestMatch::FromEarlierRelease(_));
 }
 
 #[test]
@@ -195,6 +197,6 @@ fn only_a_late_rejection_changes_a_shared_run_with_a_recheck() {
 
     let late = "gf410-BBpdgrBetEJtljKHuy_jg9B5qm2yaTT2K_PfRUwZrZ3bg0QWgNCjRHMDvYQCYmhlzPxK";
     let trace = run(&format!("{RECHECKED}~966ms.delay.E-C.15.150ms"));
-    assert!(matches!(compare(late, &trace), DigestMatch::FromEarlierRelease(_)));
+    assert_matches!(compare(late, &trace), DigestMatch::FromEarlierRelease(_));
     assert!(for_link(&trace).starts_with("hf"));
 }

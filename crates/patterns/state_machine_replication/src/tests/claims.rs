@@ -1,6 +1,8 @@
 //! Tests the pattern's numbered claims, such as claim 4: a minority commits nothing. Each test runs
 //! the experiments that demonstrate the claim.
 
+use std::assert_matches;
+
 use super::{Observed, announces, has_part, link, run};
 use crate::Raft;
 use crate::checks::guarantees::*;
@@ -93,7 +95,7 @@ fn the_default_link_plays_the_scenario() {
             if it.status == Status::ShutDown)
     });
     story.first_time("OP", replies_shut_down(1));
-    assert!(matches!(verdict_status(trace, STOPPED), VerdictStatus::Reached(_)));
+    assert_matches!(verdict_status(trace, STOPPED), VerdictStatus::Reached(_));
     assert_eq!(log(trace, "E", 1_100), "1 1 1 1");
     // The leader crashes, another node takes over with all entries, and a reading is committed.
     let leads = story.all_times(|note| *note == Note::Leads { term: 2 });

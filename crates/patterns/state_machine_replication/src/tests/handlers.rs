@@ -5,6 +5,8 @@
 //! A comment that gives a name such as `TestCandidateFallback` refers to the corresponding etcd
 //! test.
 
+use std::assert_matches;
+
 use super::harness::TestNode;
 use crate::engine::log::{Log, Position};
 use crate::engine::machine::{Action, Machine};
@@ -84,7 +86,7 @@ fn messages_with_a_stale_term_have_no_effect() {
         let before = (node.server().role.clone(), node.terms());
         node.receive(B, append(1, at(0, 0), &[1, 1], 2));
         let sent = node.sent_to(B);
-        assert!(matches!(sent[..], [Message::Rejected { term: 2, .. }]), "{sent:?}");
+        assert_matches!(sent[..], [Message::Rejected { term: 2, .. }]);
         node.receive(B, vote(1, at(9, 9)));
         assert_eq!(node.sent_to(B), [voted(2, Answer::No)]);
         node.receive(B, Message::Accepted { term: 1, matched: 1, round: 9 });
@@ -167,7 +169,7 @@ fn a_node_counts_its_own_vote_and_entry_only_once_durable() {
     node.step(Input::Timer(Timer::Election));
     assert_eq!((node.sent_to(B), node.sent_to(C)), (vec![], vec![]), "its vote is not on disk");
     node.receive(B, voted(2, Answer::Yes));
-    assert!(matches!(node.server().role, Role::Candidate(_)), "one vote of three");
+    assert_matches!(node.server().role, Role::Candidate(_), "one vote of three");
     node.finish_writes();
     assert!(node.server().lead().is_some(), "and now two");
     // A leader replicates while it writes, so B may persist an entry first.
@@ -342,7 +344,7 @@ fn a_follower_that_is_too_far_behind_gets_a_snapshot() {
     assert_eq!(node.server().log.base(), at(2, 1));
     node.receive(C, Message::Rejected { term: 2, at: 0, hint: at(0, 0), round: 0 });
     node.step(Input::Timer(Timer::Heartbeat));
-    assert!(matches!(node.sent_to(C)[..], [Message::Install { .. }]), "{:?}", node.sent_to(C));
+    assert_matches!(node.sent_to(C)[..], [Message::Install { .. }], "{:?}", node.sent_to(C));
     node.receive(C, Message::Accepted { term: 2, matched: 1, round: 1 });
     let peer = node.server().lead().map(|lead| lead.peers[&C]);
     assert_eq!(peer.map(|peer| (peer.pace, peer.next)), Some((ProgressState::Stream, 2)));

@@ -1,6 +1,8 @@
 //! Regression tests for bugs in released versions: reads were stale, runs ended too early, and
 //! requests were lost without notice.
 
+use std::assert_matches;
+
 use super::harness::TestNode;
 use super::{Observed, run};
 use crate::checks::guarantees::{LINEARIZABLE, STOPPED};
@@ -40,7 +42,7 @@ fn a_rejected_heartbeat_of_an_earlier_term_confirms_no_read() {
     let played = play(LATE_HEARTBEAT);
     assert_eq!(played.times("B", |note| matches!(note, Note::Leads { .. })).len(), 2);
     let answers = played.times("B", |note| matches!(note, Note::ReadReplies { .. }));
-    assert!(matches!(answers[..], [first] if first < 1_600_000), "{answers:?}");
+    assert_matches!(answers[..], [first] if first < 1_600_000);
     let reads_running = |note: &Note| match note {
         Note::Answered { ask: Action::Read, view, .. } => view.status == Status::Running,
         _ => false,
@@ -53,12 +55,12 @@ fn a_rejected_heartbeat_of_an_earlier_term_confirms_no_read() {
 #[test]
 fn the_digest_of_the_stale_read_is_from_an_earlier_version() {
     let shared = "f437-B3QpdSxAHyBFfgnPYt7TTE3NK7Zfq08XhrsPWi2Na2CUizh7oPjbaPEWv1IGqv8pT_dl";
-    assert!(matches!(
+    assert_matches!(
         compare(shared, &play(LATE_HEARTBEAT).trace),
         DigestMatch::FromEarlierRelease(_)
-    ));
+    );
     let other = run(&format!("{BASE_QUERY}&nodes=3&seed=2"));
-    assert!(matches!(compare(shared, &other), DigestMatch::DiffersBetween(..)));
+    assert_matches!(compare(shared, &other), DigestMatch::DiffersBetween(..));
 }
 
 /// By acknowledging a heartbeat, a follower promises not to vote for one election timeout (150 ms).
@@ -101,7 +103,7 @@ fn a_run_goes_on_until_a_restarted_node_has_caught_up() {
     let more = "workload=steady&sensors=4&nodes=3&batch=1&force=off&snapshot=off&\
                 heartbeat=140ms&do=300ms.crash.A~6s.alert.S1~7s.restart.A";
     let trace = play(more).trace;
-    assert!(matches!(verdict_status(&trace, STOPPED), VerdictStatus::Reached(_)));
+    assert_matches!(verdict_status(&trace, STOPPED), VerdictStatus::Reached(_));
 }
 
 #[test]

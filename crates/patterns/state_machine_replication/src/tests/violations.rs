@@ -1,6 +1,8 @@
 //! Tests that each guarantee breaks exactly when its sentence is false, and that the metrics count
 //! what their labels say. A violation that no run can cause is tested with constructed notes.
 
+use std::assert_matches;
+
 use super::{link, run};
 use crate::Raft;
 use crate::checks::guarantees::{
@@ -57,7 +59,7 @@ fn a_short_log_differs_only_once_an_entry_lands_in_the_wrong_place() {
 #[test]
 fn an_earlier_committed_entry_must_stay_on_a_majority() {
     let trace = run(link("two-changes"));
-    assert!(matches!(verdict_status(&trace, DURABLE), VerdictStatus::Broken(..=82, _)));
+    assert_matches!(verdict_status(&trace, DURABLE), VerdictStatus::Broken(..=82, _));
 }
 
 #[test]
@@ -75,7 +77,7 @@ fn a_published_change_needs_its_own_entry_to_be_committed() {
         "mistake=uncommitted&check_quorum=off&do=320ms.reading.S1.temperature.71~\
          400ms.split.C,S1,ES,DB,OP~900ms.alert.S1~1.3s.heal",
     );
-    assert!(matches!(verdict_status(&trace, PUBLISHED), VerdictStatus::Broken(233, _)));
+    assert_matches!(verdict_status(&trace, PUBLISHED), VerdictStatus::Broken(233, _));
     let repeated = play("mistake=no-sessions&do=320ms.alert.S1~0.drop.C-S1.1~400ms.reset.OP");
     assert_eq!(metric(&repeated, "events"), Some(3.0));
     assert_holds(&repeated, PUBLISHED);

@@ -5,6 +5,8 @@
 //! test also checks that the lab reports such a link as coming from an earlier version, not as a
 //! mismatch.
 
+use std::assert_matches;
+
 use super::{N1, N2, T1, applied, run, time_of};
 use crate::checks::guarantees::{AGREEMENT, TERMINATION};
 use crate::engine::record::Decision;
@@ -43,7 +45,7 @@ fn three_phase_commit_sends_early_when_the_setting_says_so() {
     let old = "f22-uCWJ333TBgXctZCi-UNr_9WEsp";
     assert_eq!(compare(old, &correct), DigestMatch::Same);
     assert_eq!(compare(old, &early), DigestMatch::FromEarlierRelease(22));
-    assert!(matches!(compare(old, &with("off=commit-point")), DigestMatch::DiffersBetween(..)));
+    assert_matches!(compare(old, &with("off=commit-point")), DigestMatch::DiffersBetween(..));
 }
 
 #[test]

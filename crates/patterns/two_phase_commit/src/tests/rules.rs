@@ -1,6 +1,8 @@
 //! Tests individual rules of the commit protocols. If a full run cannot isolate a rule, the test
 //! for that rule calls a node's handlers directly.
 
+use std::assert_matches;
+
 use super::{N1, N2, T1, T2, applied, has_note, run, sent, time_of, verdicts};
 use crate::TwoPhaseCommit;
 use crate::engine::message::{Command, Message, Note, Timer, Why};
@@ -61,7 +63,7 @@ impl Harness {
         let mut node = Harness::new(protocol, N2);
         let peers = vec![N1, N2];
         assert_eq!(node.receive(COORDINATOR, Message::Prepare { tx: T1, change: 1, peers }), []);
-        assert!(matches!(node.forced()[..], [Message::Yes { tx: T1, .. }]));
+        assert_matches!(node.forced()[..], [Message::Yes { tx: T1, .. }]);
         node
     }
 }

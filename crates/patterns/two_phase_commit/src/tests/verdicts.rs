@@ -1,5 +1,7 @@
 //! Tests that verdicts and metrics say what happened, also after crashes and with rules off.
 
+use std::assert_matches;
+
 use super::{link, run};
 use crate::checks::guarantees::{
     AGREEMENT, ATOMIC, GROUNDED, LOCKED, LOGGED, MONEY, PROGRESS, RESOLVED, STABILITY, TERMINATION,
@@ -89,7 +91,7 @@ fn without_a_protocol_votes_and_decisions_are_not_judged() {
 #[test]
 fn an_answer_that_contradicts_a_decision_breaks_stability() {
     let early = run(link("commit-point"));
-    assert!(matches!(verdict_status(&early, STABILITY), VerdictStatus::Broken(19, _)));
+    assert_matches!(verdict_status(&early, STABILITY), VerdictStatus::Broken(19, _));
     assert_violated(&timed("off=read-log&do=20ms.crash.C.1~200ms.restart.C"), STABILITY);
 }
 

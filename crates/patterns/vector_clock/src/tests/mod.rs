@@ -14,6 +14,8 @@ mod story_oracles;
 mod sweep_results;
 mod verdicts;
 
+use std::assert_matches;
+
 use super::VectorClocks;
 use crate::checks::guarantees::{
     CAUSAL, COMPLETE, CONVERGED, EXACT, GROWS, LAWS, MET, NO_MORE, OWNER, SAME,
@@ -45,7 +47,7 @@ fn mean(query: &str, name: &str, seeds: u64) -> f64 {
 #[track_caller]
 fn assert_reached(trace: &Trace, guarantee: &str) {
     let found = verdict_status(trace, guarantee);
-    assert!(matches!(found, VerdictStatus::Reached(_)), "{guarantee}: {found:?}");
+    assert_matches!(found, VerdictStatus::Reached(_), "{guarantee}: {found:?}");
 }
 
 /// Returns the like count that each server shows at the end.

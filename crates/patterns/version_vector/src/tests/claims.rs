@@ -2,6 +2,8 @@
 //! run the experiment that demonstrates a claim. `TRADE_OFFS` in `text/about.rs` lists the claims
 //! by number.
 
+use std::assert_matches;
+
 use super::{
     A, B, C, comparison_row, comparisons, dot, events, expected_stock, link, means, narration, run,
     shown, stocks, stored_writes, versions,
@@ -292,8 +294,8 @@ fn claim_11_no_vector_prevents_overselling() {
     assert_eq!(shown(&trace), ["−1"; 3]);
     assert!(promised(&trace, NOT_OVERSOLD).is_err());
     let second_sale = events(&trace, "records")[1];
-    assert!(matches!(verdict_status(&trace, NOT_OVERSOLD), VerdictStatus::Broken(found, _)
-            if *found == second_sale));
+    assert_matches!(verdict_status(&trace, NOT_OVERSOLD), VerdictStatus::Broken(found, _)
+            if *found == second_sale);
     let noticed = events(&trace, "finds-concurrent")[0];
     let told: Vec<_> = trace.parts.iter().filter(|part| part.name == "oversold").collect();
     assert_eq!([told[0].trigger_event, told[1].trigger_event], [Some(second_sale), Some(noticed)]);
@@ -312,7 +314,7 @@ fn claim_11_no_vector_prevents_overselling() {
     assert!(notes::<VersionVectors>(query).iter().any(rejection));
     let alone = run(query);
     assert_eq!(shown(&alone), ["0"; 3]);
-    assert!(matches!(verdict_status(&alone, MET), VerdictStatus::Reached(_)));
+    assert_matches!(verdict_status(&alone, MET), VerdictStatus::Reached(_));
 }
 
 /// A warehouse's card shows one pile of crates for the resolved stock, or one pile for each sibling

@@ -66,7 +66,7 @@ impl Node {
     }
 
     pub(super) fn entries(&self) -> impl Iterator<Item = (&str, &Node)> {
-        self.children.chunks_exact(2).map(|pair| (pair[0].text(), pair[1].as_ref()))
+        self.children.as_chunks().0.iter().map(|[key, value]| (key.text(), value.as_ref()))
     }
 
     /// Returns the value for `key`, or for Ruby's symbol `:key`.

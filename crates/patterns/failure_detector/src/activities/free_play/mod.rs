@@ -170,7 +170,7 @@ impl Play<FailureDetector> for FreePlay {
     fn node_with_role(detector: &FailureDetector, world: &Cluster, role: &str) -> Option<NodeId> {
         let index = connections::ROLES.iter().position(|it| *it == role)?;
         let pair = connections::next_ping(detector, world)?;
-        Some(pair[index]).filter(|_| detector.detector == Detector::Swim)
+        (detector.detector == Detector::Swim).then_some(pair[index])
     }
 
     fn command_style(command: &Command) -> ActionStyle {

@@ -2,6 +2,8 @@
 //! pattern's claims 9 to 12. Also tests joining, leaving, and the effect of switching off a rule.
 //! The tests run each claim's experiments, and check statistical claims over many seeds.
 
+use std::assert_matches;
+
 use crate::FailureDetector;
 use crate::checks::swim::guarantees::{FORWARD, LEARN, LIVE, LIVES, OWNER, REFUTES, SUICIDE};
 use crate::checks::swim::theory::{first_probe_random, first_probe_round_robin};
@@ -167,7 +169,7 @@ fn indirect_probes_survive_a_bad_link() {
         );
         assert_holds(&run::<L>(&query), LIVE);
         let no_relays = run::<L>(&format!("{query}&k=0"));
-        assert!(matches!(verdict_status(&no_relays, LIVE), VerdictStatus::Broken(..)), "{seed}");
+        assert_matches!(verdict_status(&no_relays, LIVE), VerdictStatus::Broken(..), "{seed}");
     }
 }
 

@@ -4,6 +4,8 @@
 //! reasons. The member's clock may have been changed. Or another member may have confirmed a
 //! suspicion, which shortens its timeout and can move the deadline into the past.
 
+use std::assert_matches;
+
 use crate::FailureDetector;
 use crate::engine::message::Note::Swim;
 use crate::engine::swim::Note;
@@ -72,6 +74,6 @@ fn a_difference_long_after_the_corrected_step_is_a_mismatch() {
     for query in [CRASH, "detector=swim&skip=all&members=4&do=2s.clock.M1.5s,100%"] {
         let other = digest(&run(&format!("{query}~35s.crash.M2")));
         let verdict = compare(&other, &run(&format!("{query}~35s.crash.M4")));
-        assert!(matches!(verdict, DigestMatch::DiffersBetween(..)), "{query}: {verdict:?}");
+        assert_matches!(verdict, DigestMatch::DiffersBetween(..), "{query}: {verdict:?}");
     }
 }

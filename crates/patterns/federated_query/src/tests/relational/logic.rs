@@ -2,6 +2,8 @@
 //!
 //! The tables are those of SQL-92 (8.12) and SQL:1999 (6.30).
 
+use std::assert_matches;
+
 use crate::engine::relation::{Comparison, Error, Expr, Schema, Type, Value, col, dec, lit, null};
 
 /// Maps `T`, `F` and `?` to TRUE, FALSE and NULL.
@@ -95,6 +97,6 @@ fn an_expression_over_a_row() {
     assert_eq!(col("m").over(&columns, &row), Err(Error::NoColumn("m".into(), "n, word".into())));
     assert_eq!(col("n").over(&columns, &row[..1]), Err(Error::Width(1, 2)));
     let wrong = col("n").eq(col("word")).over(&columns, &row);
-    assert!(matches!(wrong, Err(Error::Types(Type::Integer, Type::Text, _))), "{wrong:?}");
+    assert_matches!(wrong, Err(Error::Types(Type::Integer, Type::Text, _)));
     assert_eq!(Comparison::Less.flipped(), Comparison::Greater);
 }

@@ -3,7 +3,7 @@
 use crate::engine::plan::{Plan, evaluate};
 use crate::engine::relation::{Decimal, Relation, Schema, Snapshot, Type, Value};
 use crate::engine::sql::{column_names, quoted, sql};
-use rusqlite::types::{ToSqlOutput, Value as Cell};
+use rusqlite::types::Value as Cell;
 use rusqlite::{Connection, params_from_iter};
 
 /// Creates an in-memory SQLite database that contains `tables`.
@@ -21,7 +21,7 @@ pub(crate) fn database(tables: &Snapshot) -> Connection {
         let insert = format!("INSERT INTO {} VALUES ({marks})", quoted(name));
         let mut insert = database.prepare(&insert).expect("an insertion");
         for row in relation.rows() {
-            let cells = row.iter().map(|value| ToSqlOutput::Owned(cell(value)));
+            let cells = row.iter().map(cell);
             insert.execute(params_from_iter(cells)).expect("a row");
         }
     }

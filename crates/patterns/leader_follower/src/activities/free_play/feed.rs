@@ -262,7 +262,7 @@ impl Feed {
             let behind: Vec<NodeId> = behind.collect();
             if behind.is_empty() {
                 let later = duration(now.step.time.since(change.saved_at));
-                let entry = Some(change.entry).filter(|_| !change.state.is_empty());
+                let entry = (!change.state.is_empty()).then_some(change.entry);
                 journal.add_sentence(entry, &format!("Every node has it {later} later."));
                 return false;
             }

@@ -355,7 +355,7 @@ pub(crate) fn common_copy(quorum: &Quorum, world: &World<Quorum>) -> Option<Copy
 
 /// Returns the value and version of a plain write. Adds have parts of their own.
 fn versioned_value(write: &Entry) -> Option<wording::VersionedValue<'_>> {
-    Some((write.value.as_str(), write.version?)).filter(|_| !is_chart(&write.value))
+    (!is_chart(&write.value)).then_some((write.value.as_str(), write.version?))
 }
 
 /// Narrates a lost update: a confirmed write that no read can return anymore, because every read

@@ -187,7 +187,7 @@ impl Observer {
         let (copies, known) = (copies(now), known_clicks(now));
         let has_everything = |(_, feed): &(NodeId, &Feed)| feed.post.clock.counts().covers(&known);
         let expected = expected_likes(now.protocol, now.world);
-        let due = Some(expected).filter(|_| copies.iter().all(has_everything));
+        let due = copies.iter().all(has_everything).then_some(expected);
         let counts = shown(now).filter(|_| now.protocol.ids().all(|id| now.world.is_up(id)));
         self.open.retain(|open| {
             let holders = copies.iter().filter(|(_, feed)| open.change.is_in(feed)).count();

@@ -78,9 +78,11 @@ fn a_part_is_shown_while_it_plays_unless_it_answers_a_question() {
 }
 
 #[test]
-fn a_pause_and_a_step_show_the_coming_part() {
+fn a_pause_shows_the_coming_part_and_so_does_a_step_unless_a_question_is_open() {
     let catalog = catalog();
-    for link in ["quorum?r=1&w=1&read_repair=off&seed=2", "quorum?seed=1&at=12"] {
+    for (link, is_asking) in
+        [("quorum?r=1&w=1&read_repair=off&seed=2", false), ("quorum?seed=1&at=12", true)]
+    {
         let start = testing::page::by_button(&catalog, Link::parse(link));
         let (frames, arrived) = play(&start);
         let midway = frames[0].update(&catalog, Action::Step).update(&catalog, Action::NextPart);
@@ -88,6 +90,8 @@ fn a_pause_and_a_step_show_the_coming_part() {
         assert!(!paused.is_playing(), "{link}");
         assert_eq!(texts(&paused), texts(&arrived), "{link}");
         assert_ne!(texts(&start), texts(&arrived), "{link}");
-        assert_eq!(texts(&start.update(&catalog, Action::Step)), texts(&arrived), "{link}");
+        assert_eq!(start.story().question().is_some(), is_asking, "{link}");
+        let shown = if is_asking { &start } else { &arrived };
+        assert_eq!(texts(&start.update(&catalog, Action::Step)), texts(shown), "{link}");
     }
 }

@@ -1,5 +1,5 @@
 name: Rust
-description: Installs the toolchain that RUSTUP_TOOLCHAIN names, and caches the job's tools and builds.
+description: Installs Node.js and the toolchain that RUSTUP_TOOLCHAIN names, and caches the job's tools and builds.
 
 inputs:
   key:
@@ -11,6 +11,9 @@ runs:
   steps:
     - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --no-self-update
       shell: bash
+    - uses: actions/setup-node@v6
+      with:
+        node-version: 26
     - uses: Swatinem/rust-cache@v2
       with:
         key: ${{ inputs.key }}-${{ hashFiles('xtask/src/tools.rs') }}

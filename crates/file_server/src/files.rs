@@ -24,6 +24,7 @@ use std::io::{self, Read, Write};
 use std::path::Path;
 use tokio::sync::Mutex;
 use tower_http::services::ServeDir;
+use tower_service::Service;
 
 /// The cache is emptied once its files exceed this total uncompressed size, in bytes. A built page
 /// is far smaller.
@@ -108,7 +109,8 @@ impl Reader {
             request.headers_mut().remove(RANGE);
         }
         let (path, request_headers) = (request.uri().path().to_string(), request.headers().clone());
-        let (mut head, body) = self.folder.try_call(request).await?.into_parts();
+        let Ok(response) = self.folder.call(request).await;
+        let (mut head, body) = response.into_parts();
         let mut body = body.collect().await?.to_bytes();
         if head.status == StatusCode::OK && !self.is_plain {
             let content = self.content(&path, body, &head.headers).await?;

@@ -17,6 +17,7 @@ use hyper_util::rt::TokioIo;
 use tokio::sync::oneshot;
 use tower_http::services::ServeDir;
 use tower_http::services::fs::ServeFileSystemResponseBody as Body;
+use tower_service::Service;
 
 /// The path prefix of the site. It is not the host's root, so that absolute links in the page
 /// break.
@@ -132,7 +133,8 @@ async fn respond(
     let mut response = match route(host, &request.uri().to_string()) {
         Route::File(path) => {
             *request.uri_mut() = path.parse().map_err(io::Error::other)?;
-            Ok(files.try_call(request).await?)
+            let Ok(response) = files.call(request).await;
+            Ok(response)
         }
         Route::Redirect(url) => {
             empty(Response::builder().status(StatusCode::PERMANENT_REDIRECT).header(LOCATION, url))

@@ -266,7 +266,7 @@ fn a_row_names_the_cause_in_its_own_run() {
         ("do=0.cut.S1-S2", "network", "Cut one way", "the other direction is open"),
         ("do=0.cut.S1-S2", "phone-1", "2 likes", "has reached Server 1"),
         ("do=0.cut.S1-S2", "phone-2", "1 like", "messages from Server 1 to Server 2"),
-        ("do=20ms.double.S1.B", "phone-1", "4 likes", "clicks, not users"),
+        ("do=20ms.double.S1.B", "phone-1", "4 likes", "it counts clicks"),
         (limit_with!("30ms.crash.S1~30ms.crash.S2"), "likes", "1 of 3", "Users B and C"),
         ("do=5ms.pause.S2", "likes", "1 of 2", "still waiting"),
     ] {

@@ -34,15 +34,6 @@ impl Session {
         next
     }
 
-    /// Stays before a part that continues a further run, as a link to this event does. The reader
-    /// would otherwise skip the beginning of that run.
-    pub(super) fn before_sequel(self) -> Session {
-        match self.story().sequels_at(self.cursor()) {
-            0 => self,
-            sequels => self.with_pending_parts(sequels),
-        }
-    }
-
     /// Shows the first of the parts at the current event.
     pub(crate) fn at_first_part(self) -> Session {
         let pending_parts = self.story().parts_at(self.cursor()).saturating_sub(1);

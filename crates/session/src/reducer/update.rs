@@ -60,6 +60,15 @@ impl Session {
         if let Some(next) = self.update_further_run(catalog, &action) {
             return next;
         }
+        // Stays before a part that continues a further run, as a link to this event does. The
+        // reader would otherwise skip the beginning of that run.
+        let go_to = |event: u32| {
+            let next = self.clone().seek(event);
+            match next.story().sequels_at(next.cursor()) {
+                0 => next,
+                sequels => next.with_pending_parts(sequels),
+            }
+        };
         // Several story parts can share one event. The first two arms step through them without
         // moving the cursor. `pending_parts` counts those that have not been shown yet.
         match action {
@@ -77,10 +86,8 @@ impl Session {
                 .story()
                 .link_after_chapter()
                 .map_or_else(|| self.clone(), |link| self.opened(catalog, link)),
-            Action::GoToEvent(at) => self.clone().seek(at).before_sequel(),
-            Action::MoveBy(by) => {
-                self.clone().seek(self.cursor().saturating_add_signed(by)).before_sequel()
-            }
+            Action::GoToEvent(at) => go_to(at),
+            Action::MoveBy(by) => go_to(self.cursor().saturating_add_signed(by)),
             // At either end of the run, seeking would start over with the parts of that event.
             Action::Part(1..) if self.cursor() == self.trace.last() => {
                 self.clone().seek(self.cursor())

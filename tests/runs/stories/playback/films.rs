@@ -78,7 +78,10 @@ fn the_film_of_free_play_starts_with_the_last_fault_however_long_ago() {
         };
         let busy = || {
             let mut game = Game::open(catalog().get(lesson.about().name).unwrap(), "");
-            game.start_traffic().wait(6.0);
+            if game.live().setup.traffic_interval_and_text.is_some() {
+                game.start_traffic();
+            }
+            game.wait(6.0);
             game
         };
         for button in busy().buttons().into_iter().filter(is_fault) {

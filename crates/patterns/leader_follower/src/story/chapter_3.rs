@@ -154,8 +154,8 @@ fn follower_takes_over(
         "the first follower that replies"
     };
     part.focus(intern_all(["manager", &key(failover.leader)])).say(format!(
-        "The [[failover manager]] promotes {new}, {choice}. Leaders are numbered by epoch: A had 1, \
-         {new} gets 2."
+        "The [[failover manager]] promotes {new}, {choice}. Leaders are numbered by epoch: A had \
+         1, {new} gets 2."
     ));
     if !is_on(run, Line::Fence) {
         part.say("Here, nodes do not reject changes from epoch 1.");

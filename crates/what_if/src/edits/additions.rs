@@ -160,7 +160,7 @@ impl AddedIntervention {
             all.partition(|node| groups[0].contains(&Target::Node(*node)));
         match &groups[1..] {
             [] => {}
-            [second] if second.len() == rest.len() => {}
+            [second] if rest.iter().all(|node| second.contains(&Target::Node(*node))) => {}
             _ => return None,
         }
         Some(if first.len() <= rest.len() { first } else { rest })

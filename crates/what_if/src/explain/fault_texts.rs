@@ -106,7 +106,7 @@ impl FaultTexts<'_> {
     fn general_meaning(self, fault: &AddedIntervention) -> String {
         let sentence = match &fault.intervention {
             AnyIntervention::CrashAfter(..) if fault.fault_interval(self.trace).is_none() => {
-                "It never sends that many messages in this run, so it stays up."
+                "The crash waits for a message that it never sends in this run, so it stays up."
             }
             AnyIntervention::Crash(_) | AnyIntervention::CrashAfter(..) => {
                 "It misses every message that arrives while it is down."
@@ -240,7 +240,8 @@ impl FaultTexts<'_> {
     }
 
     fn nouns(self, targets: &[Target]) -> String {
-        let nodes = targets.iter().filter_map(Target::node);
+        let is_first = |index: &usize| !targets[..*index].contains(&targets[*index]);
+        let nodes = (0..targets.len()).filter(is_first).filter_map(|index| targets[index].node());
         english_list(&nodes.map(|node| self.noun_for_node(node)).collect::<Vec<_>>())
     }
 }

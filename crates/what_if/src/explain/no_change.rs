@@ -192,7 +192,7 @@ impl NoChangeExplainer<'_> {
         if own.clone().next().is_none() {
             format!("No step of {name} waits for a disk in this simulated run.")
         } else if own.any(|write| is_during(self.texts.trace, interval, write.time)) {
-            format!("Your fault holds up a write of {name}, but that alters no result.")
+            format!("{} uses its disk during your fault, but no result changes.", capitalize(&name))
         } else {
             format!("{} has no disk write to wait for while your fault lasts.", capitalize(&name))
         }

@@ -48,7 +48,7 @@ impl Teller<'_> {
                 told.chunk_by(|one, next| one.1 == next.1).map(joined_clause).collect();
             from = from.max(part.event);
             if !clauses.is_empty() {
-                shorten(part.say(format!("Meanwhile, {}.", english_list(&clauses))));
+                shorten(part.say(format!("Earlier, {}.", english_list(&clauses))));
             }
         }
     }

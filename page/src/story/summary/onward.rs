@@ -27,7 +27,10 @@ fn exercise(pattern: &str) -> Option<String> {
     let is_unsolved = |it: &&Exercise| saved.exercise(&format!("{pattern}.{}", it.id)).is_none();
     let exercise = all.iter().find(is_unsolved).or(all.first())?;
     let url = href(&offered_links::exercise(pattern, &exercise.id));
-    Some(way_onward("to-exercise", &url, ["Exercise", &exercise.title, &exercise.task]).0)
+    Some(
+        way_onward("to-exercise", &url, ["Exercise", &exercise.title, &exercise.task])
+            .into_string(),
+    )
 }
 
 /// The link to the pattern's first challenge that has not passed, or to its first one if all have.
@@ -37,5 +40,5 @@ fn challenge(pattern: &str) -> Option<String> {
     let card = open.or_else(|| of_lesson(pattern).next())?;
     let url = UrlContext::Lab.run(&challenges::link(card));
     let texts = [Page::Challenges.title(), card.title, card.invitation_question];
-    Some(way_onward("to-challenge", &url, texts).0)
+    Some(way_onward("to-challenge", &url, texts).into_string())
 }

@@ -89,7 +89,10 @@ fn the_film_of_free_play_starts_with_the_last_fault_however_long_ago() {
             let time = game.press(button.id).now;
             let film = live_film(game.wait(40.0));
             let (from, to) = (film[0].clip.from, film[film.len() - 1].clip.to);
-            if game.trace.record(from + 1).time != time || to > game.event() {
+            // A fault that only marks a message has no picture, so the film starts right after it.
+            let starts_there =
+                [from, from + 1].iter().any(|it| game.trace.record(*it).time == time);
+            if !starts_there || to > game.event() {
                 faults.push(format!("{}: events {from} to {to}", game.link));
             }
         }

@@ -95,8 +95,8 @@ pub(crate) mod broken {
 
     pub(crate) fn awake(service: NodeId, silence: Span, needed: Span) -> String {
         format!(
-            "{} is suspected after {silence} of silence. A monitor that had not been paused would \
-             have suspected it after {needed}",
+            "{} is suspected after {silence} of silence, as soon as the monitor resumes. The \
+             threshold is reached after {needed}",
             name(service)
         )
     }

@@ -176,10 +176,11 @@ fn second_result(run: &Run, story: &mut Telling, feed: &Feed, query: &Query) -> 
     }
     let part = story.part("from-primary", query.received, "The primary answers");
     let shown = marked(part, price.shown, feed.color);
+    let each = if run.settings.replicas > 2 { " per stale replica," } else { "" };
     part.focus(intern_all(["screen", feed.keys[0]])).cues(&[LATENCY, RESULT]).keep_cues().say(
         format!(
             "The primary of [[{}]] returns the real price, {shown}. Freshness costs an extra round \
-         trip and puts more load on the primary.",
+             trip{each} and puts more load on the primary.",
             feed.name
         ),
     );

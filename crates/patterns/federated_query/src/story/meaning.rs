@@ -79,8 +79,8 @@ pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<St
              they do not wait for it."
         }
         FaultOrRepair::Command(_, "slow" | "speed") => {
-            "This machine now serves sub-queries at another speed. A join has to wait for its \
-             slowest source."
+            "This machine now serves sub-queries at another speed. That matters only if the \
+             engine asks it, because a join waits for its slowest source."
         }
         FaultOrRepair::Message(_, MessageFault::Deliver) => return None,
         FaultOrRepair::Message(index, MessageFault::Duplicate) => second_copy(run, index)?,

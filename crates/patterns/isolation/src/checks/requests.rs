@@ -33,6 +33,8 @@ pub(crate) struct Request {
     pub(crate) seen: Counts,
     /// The sales whose writes are saved.
     pub(crate) sold: Vec<Party>,
+    /// Whether a later write that is no sale has replaced the count of one of those sales.
+    pub(crate) has_overwritten_sale: bool,
     pub(crate) turned_away: Vec<Party>,
     /// The sale whose write has had no reply.
     selling: Option<Party>,
@@ -52,6 +54,7 @@ impl Request {
             progress: Progress::Open,
             seen: Counts::default(),
             sold: Vec::new(),
+            has_overwritten_sale: false,
             turned_away: Vec::new(),
             selling: None,
             saved: None,
@@ -75,6 +78,8 @@ impl Request {
             Step::Saved(row, size) => {
                 self.seen.set(row, size);
                 self.saved = Some(Party { row, size });
+                self.has_overwritten_sale |=
+                    self.selling.is_none() && self.sold.iter().any(|sale| sale.row == row);
                 self.sold.extend(self.selling.take());
             }
             Step::Retries => self.progress = Progress::Retrying,

@@ -227,7 +227,7 @@ fn count(run: &Run, request: &Request) -> String {
     let tx = request.tx;
     let anomalies = &run.end.world.history().anomalies;
     if let Some(read) = anomalies.dirty_read.filter(|read| read.then == tx) {
-        return format!("{tx} counts {}'s uncommitted tickets, a dirty read.", read.first);
+        return format!("{tx} reads {}'s uncommitted write, a dirty read.", read.first);
     }
     if anomalies.lost_update.is_some_and(|loss| loss.then == tx) {
         return format!("Nothing checks whether the row has changed since {tx} read it.");

@@ -112,7 +112,8 @@ fn work(request: &Request) -> (String, String) {
     let sold = customers(&request.sold);
     let refused = customers(&request.turned_away);
     let seen = request.seen.total();
-    let sells = format!("sells {}", pluralize(sold, "ticket"));
+    let rewrite = if request.has_overwritten_sale { " and then rewrites that count" } else { "" };
+    let sells = format!("sells {}{rewrite}", pluralize(sold, "ticket"));
     let refuses = format!("turns {} away", pluralize(refused, "customer"));
     match (sold, refused, request.saved) {
         (0, 0, None) => (format!("Counts {seen}"), format!("counts {}", pluralize(seen, "ticket"))),

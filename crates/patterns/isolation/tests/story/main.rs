@@ -29,6 +29,9 @@ const OTHER_RUNS: &[&str] = &[
     write_skew!("level=serializable&off=pivot", ""),
     "off=first-wins&skip=all&do=100ms.sell.A.adults.2~200ms.sell.B.adults.2~300ms.commit.A\
      ~400ms.commit.B&note=chapter.1.both-read",
+    // A sale that its own transaction overwrites
+    "level=read-uncommitted&skip=all&do=100ms.sell.A.kids.2~130ms.reset.A~200ms.sell.B.adults.2\
+     ~300ms.commit.B~400ms.rollback.A&note=chapter.1",
     // Faults
     "do=0.crash.B&note=chapter.2",
     "do=350ms.crash.A&note=chapter.2",

@@ -117,7 +117,7 @@ fn leader_fails(run: &Run, story: &mut Telling, save: &Request) -> Option<()> {
     let lag = usual_lag(run);
     let followers = usize::from(run.settings.followers());
     let copies = if !holders.is_empty() {
-        format!(". With a lag of {lag}, the change has already reached {}", letters(&holders))
+        format!(". The change has already reached {}", letters(&holders))
     } else if Transit::Lost.followers(run, at).len() == followers {
         let all = match followers {
             1 => "the copy is",

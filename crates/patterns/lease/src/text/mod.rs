@@ -28,6 +28,6 @@ use lesson::Wording;
 
 pub(crate) const WORDING: Wording<Lease> = Wording {
     caption: captions::caption,
-    note_text: |_, _, note| note.caption(),
+    note_text: |lease, _, note| captions::note_text(lease, note),
     message_title: |_, _, message| Some(message_title(message)),
 };

@@ -9,7 +9,7 @@ use super::{Run, one_phase};
 use crate::Paxos;
 use crate::engine::algorithm::Line;
 use crate::engine::ballot::{FIRST_CAR, Paint};
-use crate::engine::cast::{MIA, TOM};
+use crate::engine::cast::{MIA, ROBOTS, TOM};
 use crate::settings::Settings;
 use lesson::telling::{Plot, Question, Telling};
 
@@ -70,14 +70,17 @@ fn next_ballots(run: &Run, story: &mut Telling) -> Option<()> {
         return None;
     }
     let are_all_up = run.at(event, |it| it.world.nodes().all(|(id, _)| it.world.is_up(id)));
-    let workers = if are_all_up { "Every node works" } else { "The robots keep trying" };
+    let result = if are_all_up {
+        "Every node works, but nothing is chosen. This is a livelock."
+    } else if run.at(event, |it| ROBOTS.iter().all(|id| it.world.is_up(*id))) {
+        "The robots keep trying, but nothing is chosen. This is a livelock."
+    } else {
+        "So far, nothing is chosen."
+    };
     story
         .part("next-ballots", event, "The next ballots")
         .focus(&["choice"])
-        .say(format!(
-            "Each Prepare closes the other robot's ballot. {workers}, but nothing is chosen. This \
-             is a livelock."
-        ))
+        .say(format!("Each Prepare closes the other robot's ballot. {result}"))
         .detail("No quorum size ends this duel, because each Prepare goes to every acceptor.")
         .answer_question(TOMS_ACCEPT, "It is rejected too", "Mia's next Prepare arrives first.");
     Some(())

@@ -123,7 +123,8 @@ fn car(run: &Run) -> Outcome {
     };
     let painted = run.events_with_note(|note| matches!(note, Note::Painted(_))).pop();
     let event = painted.filter(|_| !car.halves.contains(&None)).unwrap_or(run.trace.last());
-    let outcome = Outcome::new(event, format!("The car ends up {state}.")).because(cause);
+    let which = if history.cars.len() > 1 { "The last car" } else { "The car" };
+    let outcome = Outcome::new(event, format!("{which} ends up {state}.")).because(cause);
     // An unfinished car can still be painted, but a ruined one cannot.
     let failures = if car.is_ruined() { 2 } else { usize::from(car.halves.contains(&None)) };
     outcome.failed_results(failures).row("car", "The car", &capitalize(&state)).lasting()

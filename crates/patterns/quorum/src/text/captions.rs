@@ -139,7 +139,7 @@ fn storing(now: &Now, node: NodeId, copy: &Copy) -> Caption {
         " and stores "
     } else if local == copy {
         ", but already has "
-    } else if local.newest().ties(copy.newest()) {
+    } else if local.newest() == copy.newest() || local.newest().ties(copy.newest()) {
         ", but in a tie keeps "
     } else {
         ", but keeps its newer "
@@ -177,7 +177,7 @@ fn reply(now: &Now, op: OpId, from: NodeId, copy: &Copy) -> Caption {
     let needs = now.protocol.replies_needed();
     let status = match now.notes().next() {
         None => tally(now, op, Phase::Query).unwrap_or_else(|| uncounted(now, op).into()),
-        Some((_, Note::Stale { .. })) if now.notes().count() > 1 => {
+        Some((_, Note::Stale { owner, .. })) if now.notes().count() > 1 || *owner != from => {
             return caption!("{}'s late reply brings {version}", clinic(from));
         }
         Some((_, Note::Stale { newest, .. })) => stale_like(now, op, from, newest),

@@ -176,7 +176,7 @@ pub(super) fn further_trades(run: &Run) -> Outcome {
         format!("{}.", capitalize(&clauses.join(", and ")))
     };
     let share = format!("{open} of {routes} routes");
-    let result = format!("In the end, trades work on {share} from a trader to a node.");
+    let result = format!("In the end, traders can get an answer on {share} to a node.");
     Outcome::new(last, result)
         .because(cause)
         .row("trading", "Further trades", &format!("On {share}"))

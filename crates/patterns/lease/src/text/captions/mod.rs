@@ -7,7 +7,7 @@ mod nouns;
 mod timers;
 
 use crate::Lease;
-use crate::engine::message::{Command, Message, SHARES};
+use crate::engine::message::{Command, Message, Note, SHARES};
 use lesson::{Caption, Moment, caption};
 use nouns::name;
 use sim::{Event, Fault, NodeId, Outcome};
@@ -55,4 +55,12 @@ fn first_sent<'m>(now: &Now<'m>) -> Option<&'m Message> {
 
 fn requests_lease(now: &Now<'_>) -> bool {
     matches!(first_sent(now), Some(Message::Acquire { .. }))
+}
+
+/// Names the buyer in a trade, because its subtitle may follow one about the other trader.
+pub(super) fn note_text(lease: &Lease, note: &Note) -> Caption {
+    let Note::Traded { op, price: paid, .. } = note else { return note.caption() };
+    let number = if op.node == lease.trader_id(1) { 1 } else { 2 };
+    let buyer = Caption::node(op.node, super::role::trader(number));
+    caption!("{buyer} buys {SHARES} shares at {}.", super::price(*paid))
 }

@@ -149,7 +149,7 @@ fn unreplicated_states(run: &Run) -> (Outcome, &'static str) {
         run.end.world.node(id).server().is_some_and(|it| it.machine.view.status == Status::ShutDown)
     });
     let cause = match aware.count() {
-        0 => why_no_alert(run, run.trace.last()),
+        0 => why_no_alert(run, run.trace.last(), "no alert is in effect"),
         _ => format!("The alert has reached {}, and no node passes it on.", names::nodes(aware)),
     };
     let outcome = |result| Outcome::new(run.trace.last(), result).because(&cause);

@@ -109,7 +109,7 @@ pub(super) fn operator(run: &Run, task: &Task) -> Outcome {
         row(at, &result, &format!("{verb} “{status}”")).failed_results(usize::from(is_misled));
     let heard = replies.map(|it| it.running.with(it.shut_down).count());
     let cause = if !is_stale && lacks_alert {
-        why_no_alert(run, at)
+        why_no_alert(run, at, "no alert has gone into this answer")
     } else if heard.is_some_and(|count| count < run.settings.nodes.into()) {
         let last = run.trace.last();
         let why = told(run, ", because ", &obstacles::of_request(run, &read, last), last);
@@ -128,7 +128,8 @@ fn due_alert<'r>(run: &Run<'r>, event: u32) -> Option<Order<'r>> {
     run.orders().into_iter().find(|it| asks_for(it, Action::Alert) && it.due_event < event)
 }
 
-pub(super) fn why_no_alert(run: &Run, event: u32) -> String {
+/// Explains why no alert has had an effect by `event`. `lack` is the clause that says so.
+pub(super) fn why_no_alert(run: &Run, event: u32, lack: &str) -> String {
     let Some(alert) = due_alert(run, event) else {
         return "No sensor has raised an alert by then.".to_string();
     };
@@ -136,7 +137,7 @@ pub(super) fn why_no_alert(run: &Run, event: u32) -> String {
     let open = open_request(run, alert.node, event);
     faults.extend(open.iter().flat_map(|it| obstacles::of_request(run, it, event)));
     let why = told(run, ", because ", &faults, event);
-    format!("The machine overheats, but no alert is in effect{why}.")
+    format!("The machine overheats, but {lack}{why}.")
 }
 
 /// Sums up the readings. If all are confirmed, the row has the wait and the cause of the slowest.

@@ -136,6 +136,9 @@ fn why_this_count(run: &Run, taps: &[Tap], id: NodeId) -> String {
     reasons.extend(copies::why_behind(run, id).or(detour));
     let users = counted_users(taps);
     let is_open = copies::is_kept_behind(run, id) || users.len() < taps.len();
+    // A link can add likes that are no tap of a known user.
+    let likes = run.events_with_note(|note| matches!(note, Note::Liked(_))).len();
+    let has_all_likes = likes == users.len() && count(run, id) == likes as i128;
     if let Some(merge) = unsafe_merge(run, id) {
         reasons.push(merge.into());
     } else if would_lose_anyway(run, id) {
@@ -144,7 +147,7 @@ fn why_this_count(run: &Run, taps: &[Tap], id: NodeId) -> String {
         reasons.push(NO_DOUBLE_COUNT.into());
     } else if differs_from_users(run, id) {
         reasons.push(COUNTS_CLICKS.into());
-    } else if is_open && !users.is_empty() && count(run, id) == users.len() as i128 {
+    } else if is_open && !users.is_empty() && has_all_likes {
         reasons.push(format!("The count comes from {}.", likes_of(&users)));
     } else if reasons.is_empty() {
         return format!("Every accepted like has reached {}, and counts only once.", server(id));

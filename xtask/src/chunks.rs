@@ -56,6 +56,9 @@ pub fn split_engine(folder: &Path) -> Result {
     let modules = modules(&split_dir)?;
     if toolbox.has_wasm_opt {
         optimize(shell, &modules)?;
+        // Reordering needs the final code, without the names that wasm-opt removes.
+        let mut reorder = shell.cargo("run --profile tool --package split --bin reorder --");
+        shell::run(reorder.args(&modules))?;
     }
     for module in &modules {
         replace_file(module, published_name(&name, module))?;

@@ -14,9 +14,8 @@ use crate::{browser, code_files, engine};
 /// The trunk versions for a release build: the minimum and the exclusive maximum. Trunk.toml has
 /// only the minimum.
 const TRUNK: [&str; 2] = ["0.21.14", "0.23"];
-/// The minimum version of Binaryen, which provides wasm-opt. It is the version that trunk 0.21.14
-/// uses by default. Trunk.toml names it too.
-const BINARYEN: u32 = 123;
+/// The minimum version of Binaryen, which provides wasm-opt. Trunk.toml names it too.
+const BINARYEN: u32 = 132;
 const GECKODRIVER: [&str; 2] = ["0.37.1", "0.38"];
 const ESBUILD: &str = "0.28.2";
 const AXE_CORE: &str = "4.14.2";

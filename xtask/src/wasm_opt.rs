@@ -8,16 +8,11 @@ use std::process::Command;
 use crate::shell::{self, Result, Shell};
 
 /// Arguments for wasm-opt. Inlining into a function's only caller is off, because it doubles the
-/// running time and saves nothing after compression. Sorting by name puts similar functions
-/// together, where they compress 10 KB better. The lowest addresses are the far end of the stack,
-/// so additions can be folded into the offsets of loads, which saves 5 KB. `-Oz` is no smaller.
-const ARGUMENTS: [&str; 5] = [
-    "-O",
-    "--one-caller-inline-max-function-size=0",
-    "--low-memory-unused",
-    "--reorder-functions-by-name",
-    "--output",
-];
+/// running time and saves nothing after compression. The lowest addresses are the far end of the
+/// stack, so additions can be folded into the offsets of loads, which saves 5 KB. `-Oz` is no
+/// smaller.
+const ARGUMENTS: [&str; 4] =
+    ["-O", "--one-caller-inline-max-function-size=0", "--low-memory-unused", "--output"];
 
 const NODE_SHEBANG: &[u8] = b"#!/usr/bin/env node";
 

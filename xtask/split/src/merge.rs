@@ -6,7 +6,7 @@ use std::convert::Infallible;
 use wasm_encoder::reencode::{Error, Reencode, utils};
 use wasm_encoder::{
     CodeSection, CustomSection, DataSection, ElementSection, FunctionSection, ImportSection,
-    Module, NameMap, NameSection, TypeSection,
+    Module, TypeSection,
 };
 use wasmparser::{DataKind, Parser, Payload};
 
@@ -22,7 +22,6 @@ struct Merged {
     elements: ElementSection,
     code: CodeSection,
     data: DataSection,
-    names: NameMap,
     /// The `target_features` section, which wasm-opt needs.
     features: Option<CustomSection<'static>>,
     /// The index in the merged module of the current input's first function.
@@ -37,8 +36,7 @@ impl Reencode for Merged {
     }
 }
 
-/// Merges `modules` into one equivalent module. Its functions are named after their lengths,
-/// because wasm-opt sorts them by name, and functions of the same length are often nearly the same.
+/// Merges `modules` into one equivalent module.
 pub fn merge(modules: &[Vec<u8>]) -> Result<Vec<u8>, Error> {
     let mut merged = Merged::default();
     for module in modules {
@@ -50,9 +48,6 @@ pub fn merge(modules: &[Vec<u8>]) -> Result<Vec<u8>, Error> {
     }
     module.section(&merged.imports).section(&merged.functions).section(&merged.elements);
     module.section(&merged.code).section(&merged.data);
-    let mut names = NameSection::new();
-    names.functions(&merged.names);
-    module.section(&names);
     if let Some(features) = &merged.features {
         module.section(features);
     }
@@ -93,8 +88,6 @@ impl Merged {
                     self.elements = elements;
                 }
                 Payload::CodeSectionEntry(body) => {
-                    let index = self.code.len();
-                    self.names.append(index, &format!("{:06}-{index}", body.as_bytes().len()));
                     let mut code = std::mem::take(&mut self.code);
                     utils::parse_function_body(self, &mut code, body)?;
                     self.code = code;

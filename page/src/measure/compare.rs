@@ -312,7 +312,7 @@ fn row(variants: &VariantComparison, line: &ComparisonLine) -> Html {
 fn row_head(line: &ComparisonLine) -> Html {
     html! {
         <th scope="row">
-            { &line.label }
+            <span>{ &line.label }</span>
             if let Some(reason) = &line.missing_reason {
                 <small class="hint" data-test="figure-notes">
                     { format!(" {MISSING} means that {reason}") }</small>

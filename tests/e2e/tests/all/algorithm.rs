@@ -50,7 +50,9 @@ fn a_rule_is_switched_off_and_on_again() {
     page.wait_for("[data-test=line-read-repair].off");
     page.wait_text("[data-test=nothing-broken]", "so far");
     page.click("[data-test=to-run-end]");
-    page.wait_text("[data-test=without-broken]", "The clinics ended up with different charts");
+    // The card reports the violation, so the panel does not repeat it.
+    page.wait_text("[data-test=now-broken]", "All live copies end up equal");
+    page.wait_gone("[data-test=nothing-broken]");
     page.click("[data-test=compare-rule] > summary");
     page.wait_text("[data-test=with-and-without]", "Rule off");
     assert!(page.link().contains("off=read-repair"), "{}", page.link());

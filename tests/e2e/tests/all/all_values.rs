@@ -126,10 +126,15 @@ fn back_closes_all_values_and_keeps_the_setting() {
 }
 
 #[test]
-fn a_phone_shows_the_price_with_the_gain() {
+fn a_phone_keeps_the_text_in_view_or_else_shows_the_price_with_the_gain() {
     let page = Page::open_sized("#/quorum?at=0", 390, 750);
     page.click("[data-test=key-r-1]");
     page.wait_for("[data-test=price]");
+    assert!(crate::frame::is_in_view(&page, ".telling > h2"));
+    page.exec("document.querySelector('[data-test=change]').scrollIntoView()");
+    page.click("[data-test=key-r-1]");
+    page.wait_until("R = 1", "location.hash.includes('r=1')");
+    page.wait_for("[data-test=change][aria-busy=false] [data-test=price]");
     for row in ["[data-test=gain]", "[data-test=price]"] {
         assert!(crate::frame::is_in_view(&page, row), "{row}");
     }

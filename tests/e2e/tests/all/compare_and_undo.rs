@@ -16,7 +16,7 @@ fn open(link: &str) -> Page {
 fn table_row(page: &Page, label: &str) -> Vec<String> {
     let script = format!(
         "const rows = [...document.querySelectorAll('[data-test=variants-table] tr')];
-         const row = rows.find((row) => row.cells[0].textContent == {label:?});
+         const row = rows.find((row) => row.cells[0].firstChild?.textContent == {label:?});
          return [...row?.cells ?? []].slice(1).map((cell) => cell.textContent)"
     );
     let cells = page.exec(&script);

@@ -402,6 +402,8 @@ fn the_monitor_shows_a_chosen_service_and_its_thresholds_can_be_dragged() {
 fn a_presented_scene_keeps_its_size_with_a_folded_card_and_in_free_play() {
     let page = Page::open_sized("#/quorum?at=12", 1366, 650);
     page.click("[data-test=present]");
+    page.click("[data-test=slide-settings]");
+    page.wait_for("[data-test=slide-settings][aria-expanded=true]");
     let (_, _, width, height) = page.rect(".lecture .stage");
     let assert_is_large = |css: &str| {
         let now = page.rect(css);

@@ -56,7 +56,7 @@ fn each_kind_of_chart_is_saved() {
     let page = Page::open("#/two-phase-commit");
     for (chart, done, texts) in [
         ("values-protocol", FINAL, ".values-rows thead th, .values-rows td > span"),
-        ("each", "[data-test=variants-table][aria-busy=false]", ".comparison tbody [scope=row]"),
+        ("each", "[data-test=variants-table][aria-busy=false]", ".comparison th > span"),
         ("seeds", "[data-test=many-table]", "[data-test=many-table] caption"),
     ] {
         panels::chart(&page, chart);

@@ -6,6 +6,7 @@ use serde_json::json;
 
 const PHI: &str = "[data-setting-line=phi] > i";
 const ALERT: &str = "[data-setting-line=alert] > i";
+const VERDICT: &str = "[data-test=broken]";
 const NEXT: &str = "[data-test=beat-next]";
 const OPTION: &str = "[data-test=option]";
 const ANSWER: &str = "[data-test=answer]";
@@ -38,19 +39,15 @@ fn wait_thresholds(page: &Page, condition: &str) {
     page.wait_until(condition, &format!("(([phi, alert]) => {condition})({values})"));
 }
 
-fn has_false_alarm(page: &Page) -> bool {
-    page.text("[data-test=stage] .scene").to_lowercase().contains("false alarm")
-}
-
 fn drag_down_and_up(page: &Page, drag: Drag) {
     page.wait_loaded();
     for _ in 0..2 {
         drag(page, PHI, -300.0);
         wait_thresholds(page, "phi == 0.5 && alert == 0.5");
-        assert!(has_false_alarm(page));
+        page.wait_text(VERDICT, "suspected a live service");
         drag(page, PHI, 300.0);
         wait_thresholds(page, "phi == 16 && alert == 3");
-        assert!(!has_false_alarm(page));
+        page.wait_gone(VERDICT);
     }
     drag(page, ALERT, 300.0);
     wait_thresholds(page, "phi == 16 && alert == 16");

@@ -9,7 +9,7 @@ use lesson::link::intervention::AnyIntervention;
 use lesson::link::intervention::Target::{self, Node};
 use lesson::live::duration;
 use lesson::run::Trace;
-use lesson::run::trace::{Message, MessageOutcome, PlannedIntervention};
+use lesson::run::trace::{FaultIntervalKind, Message, MessageOutcome, PlannedIntervention};
 use lesson::telling::{AnyStory, FaultOrRepair};
 use sim::fault::MessageFault;
 use sim::simulation::LossReason;
@@ -103,6 +103,12 @@ impl FaultTexts<'_> {
         })
     }
 
+    fn is_down(self, node: NodeId, event: u32) -> bool {
+        let mut outages =
+            self.trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(node));
+        outages.any(|it| it.start_event <= event && it.end_event.is_none_or(|end| event < end))
+    }
+
     fn general_meaning(self, fault: &AddedIntervention) -> String {
         let sentence = match &fault.intervention {
             AnyIntervention::CrashAfter(..) if fault.fault_interval(self.trace).is_none() => {
@@ -129,6 +135,11 @@ impl FaultTexts<'_> {
             }
             AnyIntervention::CutConnections(from, to) => {
                 return self.cut_meaning(from, to, fault.effect_event);
+            }
+            AnyIntervention::SetClock(Node(node), ..)
+                if self.is_down(*node, fault.effect_event) =>
+            {
+                "The node is down, so it does not read its clock for now."
             }
             AnyIntervention::SetClock(_, offset, rate) => {
                 return clock_texts::meaning(*offset, *rate);

@@ -208,8 +208,10 @@ impl NoChangeExplainer<'_> {
         let name = self.texts.noun_for_node(node);
         if now.is_empty() && usual.is_empty() {
             format!("No timer of {name} fires in this run, and the time it reads alters no result.")
-        } else if now.starts_with(&usual) {
+        } else if now == usual {
             format!("The timers of {name} fire as before, and the time it reads alters no result.")
+        } else if now.starts_with(&usual) {
+            format!("Neither the timers of {name} nor the time it reads alter a result.")
         } else {
             format!("The timers of {name} fire at other times, but that shift alters no result.")
         }

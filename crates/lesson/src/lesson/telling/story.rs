@@ -315,7 +315,8 @@ impl<L: Lesson> AnyStory for Story<L> {
             let (mut outcomes, world) = ((self.outcomes)(run), run.end.world);
             // What a final state says about later requests holds only until that crash.
             if world.nodes().any(|(id, _)| world.slot(id).sends_until_crash.is_some()) {
-                let is_final = |it: &&mut Outcome| it.row.as_ref().is_some_and(|row| row.is_final_state);
+                let is_final =
+                    |it: &&mut Outcome| it.row.as_ref().is_some_and(|row| row.is_final_state);
                 for outcome in outcomes.iter_mut().filter(is_final) {
                     outcome.result += " A scheduled crash has yet to happen.";
                 }

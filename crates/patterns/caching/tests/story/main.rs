@@ -39,6 +39,8 @@ const UNCACHED_LIMIT: &str =
     "cache=off&skip=all&do=100ms.read.A~400ms.write.B.30~1s.read.B~7s.rush.A.8&note=chapter.3";
 
 const OTHER_RUNS: &[&str] = &[
+    // A crowd whose reads fail for different reasons
+    "cache=off&seed=527335618934550&loss=27%&do=100ms.rush.A.8&skip=all&note=chapter.1",
     // The copy expires while the database is down
     "do=250ms.crash.D&note=chapter.2",
     // Settings from the drawer

@@ -109,7 +109,9 @@ fn lasting_pause(run: &Run, robot: NodeId) -> Option<String> {
 
 fn car(run: &Run) -> Outcome {
     let history = run.end.world.history();
-    let car = history.car(history.current_car());
+    let ruined = history.cars.iter().find(|(_, car)| car.is_ruined());
+    let number = ruined.map_or(history.current_car(), |(number, _)| *number);
+    let car = history.car(number);
     let (state, cause) = match car.halves {
         _ if car.is_ruined() => ("ruined".into(), why_ruined(run)),
         [Some(color), Some(_)] => {
@@ -123,7 +125,7 @@ fn car(run: &Run) -> Outcome {
     };
     let painted = run.events_with_note(|note| matches!(note, Note::Painted(_))).pop();
     let event = painted.filter(|_| !car.halves.contains(&None)).unwrap_or(run.trace.last());
-    let which = if history.cars.len() > 1 { "The last car" } else { "The car" };
+    let which = if history.cars.len() > 1 { format!("Car {number}") } else { "The car".into() };
     let outcome = Outcome::new(event, format!("{which} ends up {state}.")).because(cause);
     // An unfinished car can still be painted, but a ruined one cannot.
     let failures = if car.is_ruined() { 2 } else { usize::from(car.halves.contains(&None)) };

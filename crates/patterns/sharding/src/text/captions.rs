@@ -34,7 +34,10 @@ pub(crate) fn caption(now: &Now<'_>) -> Option<Caption> {
         (Event::Command { node, command: Command::Change(change) }, Outcome::TookEffect) => {
             (node, caption!("is asked to {change}"))
         }
-        (Event::Command { node, command }, Outcome::Lost(why) | Outcome::NoEffect(why)) => {
+        (Event::Command { node, command }, Outcome::Lost(_)) => {
+            (node, caption!("is not running, so it misses the request to {command}"))
+        }
+        (Event::Command { node, command }, Outcome::NoEffect(why)) => {
             (node, caption!("is asked to {command}. It has no effect: {why}"))
         }
         _ => return None,

@@ -37,6 +37,8 @@ macro_rules! changed {
 }
 
 const OTHER_RUNS: &[&str] = &[
+    // A sensor to which no node listens
+    "replication=none&nodes=1&do=900ms.reading.S2.vibration.5&skip=all&note=chapter.3",
     // Settings from the drawer
     changed!(1, "&sensors=1", ""),
     "standby=1&note=chapter.2",

@@ -111,8 +111,13 @@ fn served(run: &Run, orders: &[Order], order: &Order, pages: &[(&Read, Page)]) -
 /// Returns the event and the cause of the last failure among the reads of `order`.
 fn failure(run: &Run, order: &Order, reads: &[Read]) -> (u32, String) {
     let failed = reads.iter().filter(|read| read.result.is_err()).max_by_key(|read| read.ended);
-    if let Some(read) = failed.filter(|read| read.result.err() == Some(ReadFailure::TimedOut)) {
-        return (read.ended, why_timed_out(run, read));
+    let is_timeout = |read: &&Read| read.result.err() == Some(ReadFailure::TimedOut);
+    if let Some(read) = failed.filter(is_timeout) {
+        let mut cause = why_timed_out(run, read);
+        if reads.iter().filter(is_timeout).any(|other| why_timed_out(run, other) != cause) {
+            cause += " For others, the cause differs.";
+        }
+        return (read.ended, cause);
     }
     let begun = failed.or(reads.last());
     if let Some(crash) = begun.and_then(|read| first_crash(run.end, order.server, read.began)) {

@@ -68,6 +68,10 @@ fn why_unanswered(run: &Run, request: &Request) -> String {
     let last = run.trace.last();
     let own = told(run, ", because ", &obstacles::of_request(run, request, last), last);
     if !is_replicated(run) {
+        if run.settings.listeners(request.op.node).next().is_none() {
+            let client = noun_for_node(run, request.op.node);
+            return format!("No node listens to {client}, so that request is never sent.");
+        }
         return format!("That request is sent once and gets no reply{own}.");
     }
     let Some((leader, _)) = run.settings.working_leader(run.end.world) else {

@@ -106,7 +106,7 @@ fn comments(run: &Run) -> Option<Outcome> {
     }
     let shown =
         run.events_with_note(|note| matches!(note, Note::Shown { .. })).pop().unwrap_or(written);
-    let outcome = Outcome::new(shown.max(written), "The comments appear in order.")
-        .because("No server shows a reply before the comment that it answers.");
+    let outcome =
+        Outcome::new(shown.max(written), "No reply appears before the comment that it answers.");
     Some(outcome.row("comments", "The comments", "In order"))
 }

@@ -201,7 +201,7 @@ pub(super) fn with_slowest_write(run: &Run, mut outcome: Outcome) -> Outcome {
                  reaches {receiver} in the end."
             );
         }
-        format!("{fault}, but a sync from {sender} finally brings {writer}'s change to {receiver}.")
+        format!("{fault}, but a sync with {sender} finally brings {writer}'s change to {receiver}.")
     };
     if let Some(obstacle) = own.or(call) {
         outcome.cause = format!("{} {}", describe(obstacle), outcome.cause);

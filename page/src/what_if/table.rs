@@ -74,7 +74,7 @@ pub fn Table(Props { panel, card, explained }: &Props) -> Html {
         // Rows with one cause share it, below the last of them.
         let is_shared =
             rows.get(index + 1).is_some_and(|next| is_open(next) && next.cause == row.cause);
-        let cause = Some(row.cause.as_str()).filter(|_| is_open(row) && !is_shared);
+        let cause = (is_open(row) && !is_shared).then_some(row.cause.as_str());
         revealed(session, row, (explained, cause), toggle(index, row))
     };
     let has_more = rows.len() < card.0.rows.len();

@@ -12,6 +12,7 @@ use crate::engine::ballot::{FIRST_CAR, Paint};
 use crate::engine::cast::{MIA, ROBOTS, TOM};
 use crate::settings::Settings;
 use lesson::telling::{Plot, Question, Telling};
+use sim::NodeId;
 
 pub(super) const LIMIT: Plot<Paxos> =
     Plot::new("Where it breaks", DUEL, tell).further(&[BACKOFF, TWO_REPORTS]);
@@ -70,12 +71,19 @@ fn next_ballots(run: &Run, story: &mut Telling) -> Option<()> {
         return None;
     }
     let are_all_up = run.at(event, |it| it.world.nodes().all(|(id, _)| it.world.is_up(id)));
-    let result = if are_all_up {
-        "Every node works, but nothing is chosen. This is a livelock."
-    } else if run.at(event, |it| ROBOTS.iter().all(|id| it.world.is_up(*id))) {
-        "The robots keep trying, but nothing is chosen. This is a livelock."
-    } else {
+    // A duel goes on by itself only while both robots run, and reach every acceptor.
+    let is_free = |robot: &NodeId| {
+        run.at(event, |it| {
+            let mut others = it.world.nodes().map(|(id, _)| id).filter(|id| !ROBOTS.contains(id));
+            it.world.is_up(*robot) && others.all(|id| !run.is_cut_off(*robot, id, event))
+        })
+    };
+    let result = if !ROBOTS.iter().all(is_free) {
         "So far, nothing is chosen."
+    } else if are_all_up {
+        "Every node works, but nothing is chosen. This is a livelock."
+    } else {
+        "The robots keep trying, but nothing is chosen. This is a livelock."
     };
     story
         .part("next-ballots", event, "The next ballots")

@@ -14,8 +14,8 @@ pub fn drawing(figures: &Figures, label: &str) -> Drawing {
     let (width, height) = (Handout::WIDTH, columns as f64 * (HEADING_PX + CURVE_PX) + AXIS_PX);
     let layout = Layout::new(figures, (width, height));
     let mut shapes = layout.shapes(label);
-    for column in 0..columns {
-        let (title, at) = (figures.sheet.columns[column].label, layout.band * column as f64);
+    for (column, declared) in figures.sheet.columns.iter().enumerate() {
+        let (title, at) = (declared.label, layout.band * column as f64);
         let title = format!("{title}{}", layout.noun(column));
         let title = text("heading", Anchor::Start, (0.0, at + HEADING_PX / 2.0), &title);
         shapes.push(group(format!("hue-{column}"), vec![title]));

@@ -19,7 +19,7 @@ pub(super) fn outcome(run: &Run, order: &Order, change: Change) -> Outcome {
     };
     let subject = format!("{node}’s {noun}");
     let unstarted = |event, cause: String| {
-        let outcome = Outcome::new(event, format!("{node} never starts {verb}."));
+        let outcome = Outcome::new(event, format!("{node} never starts {verb} on this request."));
         outcome.because(cause).row(&order.key, &subject, "Never starts").failed()
     };
     if !order.is_taken {

@@ -18,7 +18,7 @@ pub enum Kind {
     Lost,
     /// A message of this type arrives or is lost.
     Ended,
-    /// An event of one of the [`EVENT_KINDS`].
+    /// An event of one of the `EVENT_KINDS`.
     Event,
     /// A step reaches this line of the pseudocode, even if it is off.
     Line,

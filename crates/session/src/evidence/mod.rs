@@ -84,7 +84,7 @@ impl<'r> RunEvidence<'r> {
         RunEvidence { trace, added: Vec::new(), until: trace.last() }
     }
 
-    /// Like [`RunEvidence::of`], with the run's settings and the pattern's derived facts.
+    /// Like `RunEvidence::of`, with the run's settings and the pattern's derived facts.
     pub fn complete(trace: &'r Trace, params: &Params, values: &Values) -> RunEvidence<'r> {
         let settings = params.iter().map(|param| {
             let text = match values.get(param.name) {

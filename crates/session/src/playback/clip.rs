@@ -247,7 +247,7 @@ impl Clip {
 }
 
 impl<'s> PlaybackView<'s> {
-    /// Returns the picture when the [clip](Self::clip) has played this `share` of its time. `start`
+    /// Returns the picture when the current clip has played this `share` of its time. `start`
     /// is the picture that was showing when it began, and `target` is this session's scene.
     pub fn clip_frame(self, start: &Scene, target: &Scene, share: f64) -> Scene {
         (motion().frame)(self.session, start, target, share)

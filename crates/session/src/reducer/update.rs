@@ -20,7 +20,7 @@ impl Session {
     /// Returns the session that results from `action`. An action has no effect if it refers to a
     /// node, a message, an event or an answer that this run does not have.
     ///
-    /// The action may start playback. Send [`Session::action_after_clip`] whenever a clip has
+    /// The action may start playback. Send `transport.action_after_clip()` whenever a clip has
     /// ended, until there is none.
     pub fn update(&self, catalog: &Catalog, action: Action) -> Session {
         let next = match action {

@@ -98,7 +98,7 @@ pub(super) fn has_same_script([before, now]: &[Rc<Trace>; 2]) -> bool {
 }
 
 impl TradeOffsView<'_> {
-    /// Records what the link [shows](Self::demonstration_spec). Returns `None` if there is nothing
+    /// Records what the link shows. Returns `None` if there is nothing
     /// to show with the present settings.
     pub fn demonstration(self, declared: TradeOffs) -> Option<Demonstration> {
         let showing = self.settings().demonstration_spec()?;

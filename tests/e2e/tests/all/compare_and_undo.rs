@@ -39,7 +39,9 @@ fn the_values_of_a_setting_are_compared_and_one_is_opened() {
     page.wait_text("[data-test=variant].here", "this run");
     let constant = page.text("[data-test=variants-same]");
     assert!(constant.ends_with("rows that do not differ"), "{constant}");
-    page.wait_text("[data-test=variants-verdict]:not(.notice)", "This is one run.");
+    // With R = 3 of 5, these are the values at which the quorums need not overlap.
+    page.wait_text("[data-test=variants-verdict].notice", "set to 1 or 2");
+    page.wait_text("[data-test=variants-verdict]", "This is one run.");
     page.click("[data-test=variants-same]");
     assert!(!page.text("[data-test=variants-table]").contains("lasts, ms"));
     let same = table_row(&page, "Reads answered");

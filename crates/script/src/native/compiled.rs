@@ -26,7 +26,7 @@ fn compile() -> Result<Module> {
     config.memory_init_cow(false);
     let engine = wasmtime::Engine::new(&config)?;
     // Under a limit on the address space, this fails at once, whereas the compiler could abort.
-    Memory::new(Store::new(&engine, ()), MemoryType::new(1, None))?;
+    Memory::new(Store::new(&engine, ()), MemoryType::new(1, None)?)?;
     Module::new(&engine, &LOADED.get().context("no engine is loaded")?.bytes)
 }
 

@@ -77,7 +77,11 @@ fn a_session_opens_steps_intervenes_and_is_drawn() {
         let moved = session.update(&catalog, Action::MoveBy(3));
         assert_eq!(moved.cursor(), (session.cursor() + 3).min(last));
         let crashed = moved.update(&catalog, Action::AddIntervention(format!("crash.{node}")));
-        assert_eq!(crashed.link.interventions.len(), 1);
+        // The link may also spell out the script of the chapter that it has opened.
+        let crashes = |link: &Link| {
+            link.interventions.iter().filter(|it| it.ends_with(&format!("crash.{node}"))).count()
+        };
+        assert_eq!(crashes(&crashed.link), crashes(&moved.link) + 1, "{}", crashed.link);
         for cursor in 0..=crashed.trace.last() {
             let stage = topology(&crashed.trace, cursor, &TopologyOptions::default());
             let diagram = spacetime(&crashed.trace, cursor, &SpacetimeOptions::default());

@@ -313,7 +313,7 @@ impl<L: Lesson> AnyStory for Story<L> {
     fn outcomes(&self, trace: &Trace) -> Vec<Outcome> {
         let read = |run: &Run<L>| {
             let (mut outcomes, world) = ((self.outcomes)(run), run.end.world);
-            // What a final state says about later requests holds only until that crash.
+            // A pending `CrashAfter` fault can invalidate predictions about later requests.
             if world.nodes().any(|(id, _)| world.slot(id).sends_until_crash.is_some()) {
                 let is_final =
                     |it: &&mut Outcome| it.row.as_ref().is_some_and(|row| row.is_final_state);

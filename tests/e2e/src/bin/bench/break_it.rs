@@ -38,8 +38,8 @@ fn time_to_failure(page: &Page) -> [Row; 2] {
     }
     let p95 = vec![percentile_95(&times)];
     [
-        Row::new("Break it, click to the first failing run", "ms", times).at_most(1_000.0),
-        Row::new("Break it, click to the first failing run: p95", "ms", p95).at_most(5_000.0),
+        Row::new("Break it, click to the first failing run", "ms", times),
+        Row::new("Break it, click to the first failing run: p95", "ms", p95),
     ]
 }
 

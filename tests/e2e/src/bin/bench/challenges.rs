@@ -33,14 +33,14 @@ pub fn measure(table: &Table) {
     };
     table.measure("failing tests", || {
         let times = test_all(&page, &WRONG, "failed")?;
-        Ok(vec![Row::new("challenge, wrong solution until its failure", "ms", times).at_most(2e3)])
+        Ok(vec![Row::new("challenge, wrong solution until its failure", "ms", times)])
     });
     table.measure("passing tests", || {
         let times = test_all(&page, &["reference.js"], "passed")?;
         let slowest = times.iter().copied().fold(0.0, f64::max);
         Ok(vec![
-            Row::new("challenge, passing test", "ms", times).at_most(5e3),
-            Row::new("  the slowest challenge", "ms", vec![slowest]).at_most(15e3),
+            Row::new("challenge, passing test", "ms", times),
+            Row::new("  the slowest challenge", "ms", vec![slowest]),
         ])
     });
 }
@@ -124,8 +124,7 @@ fn time(page: &Page, action: &str, condition: &str) -> f64 {
 
 fn opening() -> Result<Vec<Row>, String> {
     Ok(vec![
-        Row::new("lesson to a usable challenge, 1.6 Mbit/s", "ms", open_when(SETTLED)?)
-            .at_most(3e3),
+        Row::new("lesson to a usable challenge, 1.6 Mbit/s", "ms", open_when(SETTLED)?),
         Row::new("  if opened as soon as the lesson responds", "ms", open_when("true")?),
     ])
 }

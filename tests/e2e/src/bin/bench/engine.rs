@@ -1,5 +1,5 @@
 //! Runs `benches/engine` natively and in the browser by turns, and sets the number of rounds. Sets
-//! the targets for the engine's speed, for wasm relative to native code, and for memory use.
+//! the targets for growth with the input, for wasm relative to native code, and for memory use.
 
 use std::path::Path;
 
@@ -50,18 +50,18 @@ pub fn measure(table: &Table, native: &Path, folder: &Path) -> Results {
         natively.row("re-derived event, native", "µs", EVENT),
         in_wasm.row("re-derived event, wasm", "µs", EVENT),
         ratios.row("  wasm / native", RATIO, EVENT),
-        in_wasm.row("re-derive a 5,000-event link, wasm", "ms", "rederive_5000_ms").at_most(25.0),
+        in_wasm.row("re-derive a 5,000-event link, wasm", "ms", "rederive_5000_ms"),
         in_wasm.row("  the first time after loading", "ms", "first_5000_ms"),
         in_wasm.row("re-derive the default story, wasm", "ms", "story_ms"),
         natively.row("tell a chapter with 100 faults, native", "ms", FEW_FAULTS),
-        natively.row("  with 1,000 faults", "ms", MANY_FAULTS).at_most(1_000.0),
-        natively.row("  1,000 / 100", RATIO, "tell_growth"),
+        natively.row("  with 1,000 faults", "ms", MANY_FAULTS),
+        natively.row("  1,000 / 100", RATIO, "tell_growth").at_most(12.0),
         in_wasm.row("tell a chapter with 100 faults, wasm", "ms", FEW_FAULTS),
-        in_wasm.row("  with 1,000 faults", "ms", MANY_FAULTS).at_most(1_000.0),
-        in_wasm.row("  1,000 / 100", RATIO, "tell_growth"),
-        in_wasm.row("seek in 10,000 events, wasm: median", "ms", "seek_median_ms").at_most(8.0),
-        in_wasm.row("seek in 10,000 events, wasm: worst", "ms", "seek_worst_ms").at_most(8.0),
-        natively.row("curve over R and W, native", "runs/s", SURVEY).at_least(50_000.0),
+        in_wasm.row("  with 1,000 faults", "ms", MANY_FAULTS),
+        in_wasm.row("  1,000 / 100", RATIO, "tell_growth").at_most(12.0),
+        in_wasm.row("seek in 10,000 events, wasm: median", "ms", "seek_median_ms"),
+        in_wasm.row("seek in 10,000 events, wasm: worst", "ms", "seek_worst_ms"),
+        natively.row("curve over R and W, native", "runs/s", SURVEY),
         in_wasm.row("curve over R and W, wasm", "runs/s", SURVEY),
         ratios.row("  wasm / native", RATIO, SURVEY).at_least(0.6),
         ratios.row(FIRST, RATIO, "first_survey_runs_per_s"),

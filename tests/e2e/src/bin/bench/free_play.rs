@@ -8,7 +8,7 @@ use e2e::Page;
 use serde_json::json;
 
 use crate::memory::{MB, used_bytes};
-use crate::page::{numbers, percent_missed, percentile_95, start};
+use crate::page::{SCRIPT_SHARE, numbers, percent_missed, percentile_95, start};
 use crate::table::{Row, Table, catch_panic};
 
 const LINK: &str = "#/raft?workload=idle&delay=20ms&latency=constant&heartbeat=60ms&live=on\
@@ -50,7 +50,8 @@ fn script_time(page: &Page, (name, time): (&str, &str)) -> Row {
     page.exec("watch.keepPlaying(100); watch.frames = []");
     thread::sleep(WINDOW);
     let p95 = percentile_95(&numbers(&page.exec("return watch.frames")));
-    Row::new(&format!("free play, scripts per frame, {name}: p95"), "ms", vec![p95]).at_most(4.0)
+    let label = format!("free play, scripts per frame, {name}: p95");
+    Row::frames(&label, vec![p95]).at_most(SCRIPT_SHARE)
 }
 
 fn missed_frames(page: &Page) -> Row {
@@ -69,5 +70,5 @@ fn click(page: &Page, (name, time): (&str, &str)) -> Row {
     page.exec("watch.keepPlaying(100)");
     let durations = numbers(&page.exec(&format!("return watch.press('press-reading', {CLICKS})")));
     let what = format!("free play, click until painted, {name}: p95");
-    Row::new(&what, "ms", vec![percentile_95(&durations)]).at_most(50.0)
+    Row::frames(&what, vec![percentile_95(&durations)]).at_most(3.0)
 }

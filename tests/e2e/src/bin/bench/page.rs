@@ -7,7 +7,7 @@ use std::time::Duration;
 use e2e::{Host, Page};
 use serde_json::{Value, json};
 
-use crate::table::{Row, Table, catch_panic};
+use crate::table::{FRAME_MS, Row, Table, catch_panic};
 
 /// A script that runs before the page's own scripts.
 const WATCH: &str = include_str!("watch.js");
@@ -17,8 +17,8 @@ const WINDOWS: usize = 5;
 const WINDOW: Duration = Duration::from_secs(3);
 const JUMPS: usize = 20;
 const GESTURES: usize = 64;
-/// Duration of two frames at 60 Hz, in milliseconds.
-const TWO_FRAMES: f64 = 33.4;
+/// The target for the scripts' share of a frame during playback.
+pub const SCRIPT_SHARE: f64 = 0.24;
 /// Operations in the long run, of eleven events each.
 const OPERATIONS: usize = 910;
 
@@ -28,7 +28,7 @@ pub fn measure(table: &Table) {
         Err(reason) => return table.add(&Row::missing("the page in use", reason)),
     };
     let page = &page;
-    table.measure("page interactive", || Ok(vec![interactive(page).at_most(1_000.0)]));
+    table.measure("page interactive", || Ok(vec![interactive(page)]));
     let long = long_link();
     for (what, link, speed) in [
         ("the default story", "#/quorum", 100),
@@ -91,7 +91,7 @@ fn measure_playback(page: &Page, what: &str, link: &str, speed: u16) -> [Row; 2]
         longest.push(frames.into_iter().fold(f64::NAN, f64::max));
     }
     [
-        Row::new(&format!("scripts per frame, {what}: p95"), "ms", p95).at_most(4.0),
+        Row::frames(&format!("scripts per frame, {what}: p95"), p95).at_most(SCRIPT_SHARE),
         Row::new("  the longest frame of three seconds", "ms", longest),
     ]
 }
@@ -123,8 +123,8 @@ fn measure_zoom_and_pan(page: &Page) -> Vec<Row> {
         }
         let durations = numbers(&found["spent"]);
         let p95 = percentile_95(&durations);
-        rows.push(Row::new(what, "ms", durations).at_most(TWO_FRAMES));
-        rows.push(Row::new("  p95", "ms", vec![p95]).at_most(TWO_FRAMES));
+        rows.push(Row::frames(what, durations).at_most(2.0));
+        rows.push(Row::frames("  p95", vec![p95]).at_most(2.0));
         element_counts.extend(numbers(&found["elements"]));
     }
     let all = page.exec("return document.querySelectorAll('*').length");
@@ -190,7 +190,7 @@ fn measure_under_load(page: &Page) -> [Row; 2] {
     }
     [
         Row::new("frames missed while all is measured and proved", "%", missed),
-        Row::new("  the longest time between two frames", "ms", longest).at_most(17.0),
+        Row::frames("  the longest time between two frames", longest).at_most(1.02),
     ]
 }
 
@@ -216,7 +216,7 @@ pub fn percentile_95(samples: &[f64]) -> f64 {
 
 /// Returns the share of frames at 60 Hz that were missed, given the times between frames.
 pub fn percent_missed(gaps: &[f64]) -> f64 {
-    let due: f64 = gaps.iter().map(|gap| (2.0 * gap / TWO_FRAMES).round().max(1.0)).sum();
+    let due: f64 = gaps.iter().map(|gap| (gap / FRAME_MS).round().max(1.0)).sum();
     100.0 * (due - gaps.len() as f64) / due
 }
 

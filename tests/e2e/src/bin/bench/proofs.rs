@@ -8,7 +8,6 @@ use e2e::Page;
 use crate::table::Row;
 
 const ROUNDS: usize = 3;
-const PROOF_MAX_MS: f64 = 10_000.0;
 
 /// The exercises with a proved par: the id, and a link with the same task and a solution.
 const SOLVED: [(&str, &str); 6] = [
@@ -71,7 +70,7 @@ pub fn measure(page: &Page) -> Result<Vec<Row>, String> {
             page.exec(PROVE).as_f64().ok_or_else(|| format!("The par of {id} was not proved."))
         };
         let times = (0..ROUNDS).map(once).collect::<Result<_, _>>()?;
-        Ok(Row::new(&format!("proving the par of {id}"), "ms", times).at_most(PROOF_MAX_MS))
+        Ok(Row::new(&format!("proving the par of {id}"), "ms", times))
     };
     SOLVED.iter().map(row).collect()
 }

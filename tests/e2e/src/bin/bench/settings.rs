@@ -18,7 +18,9 @@ pub const WATCH: &str = include_str!("settings.js");
 const SLIDER: &str = ".key-settings [aria-label='Failover at φ']";
 /// Number of page loads. With fewer, the ratio of two p95s varies by more than 5%.
 const ROUNDS: usize = 10;
-const TARGET_MS: f64 = 33.0;
+const TARGET_FRAMES: f64 = 2.0;
+/// The target for the first change after a load, which also compiles code and loads fonts.
+const FIRST_TARGET_FRAMES: f64 = 3.0;
 /// The time for which a learner looks at the page before the first change.
 const READING: Duration = Duration::from_secs(2);
 /// The pause after the pointer reaches a control, and after each click.
@@ -70,24 +72,34 @@ pub fn measure_drag(table: &Table, baseline: Option<&Path>) {
 
 fn rows(label: &str, own: Vec<f64>, baseline: Option<Vec<f64>>) -> Vec<Row> {
     let p95 = percentile_95(&own);
-    let loads = own.chunks(own.len() / ROUNDS);
-    let firsts = loads.clone().map(|times| times[0]).collect();
-    let later: Vec<f64> = loads.flat_map(|times| &times[1..]).copied().collect();
+    let (firsts, later) = first_and_later(&own);
     let mut rows = vec![
         Row::new(label, "ms", own),
-        Row::new("  p95", "ms", vec![p95]).at_most(TARGET_MS),
-        Row::new("  the first change after a load", "ms", firsts),
-        Row::new("  p95 of the other changes", "ms", vec![percentile_95(&later)]),
+        Row::frames("  p95", vec![p95]).at_most(TARGET_FRAMES),
+        Row::frames("  the first change after a load", firsts).at_most(FIRST_TARGET_FRAMES),
+        Row::frames("  p95 of the other changes", vec![percentile_95(&later)]),
     ];
-    rows.extend(baseline.iter().flat_map(|times| baseline_rows(p95, times)));
+    if let Some(baseline) = baseline {
+        rows.extend(baseline_rows(p95, &baseline));
+        let (firsts, later) = first_and_later(&baseline);
+        rows.push(Row::frames("  the baseline's first change", firsts));
+        rows.push(Row::frames("  p95 of its other changes", vec![percentile_95(&later)]));
+    }
     rows
+}
+
+/// Separates the first time after each page load from the others.
+fn first_and_later(times: &[f64]) -> (Vec<f64>, Vec<f64>) {
+    let loads = times.chunks(times.len() / ROUNDS);
+    let firsts = loads.clone().map(|times| times[0]).collect();
+    (firsts, loads.flat_map(|times| &times[1..]).copied().collect())
 }
 
 /// Returns the rows that compare the measured build's `p95` with the baseline's times.
 pub fn baseline_rows(p95: f64, baseline: &[f64]) -> [Row; 2] {
     let baseline = percentile_95(baseline);
     [
-        Row::new("  p95 of the baseline", "ms", vec![baseline]),
+        Row::frames("  p95 of the baseline", vec![baseline]),
         Row::new("  p95 / that of the baseline", "ratio", vec![p95 / baseline]).at_most(1.0),
     ]
 }

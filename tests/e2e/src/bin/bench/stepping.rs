@@ -12,7 +12,7 @@ use crate::page::{percentile_95, start_with};
 use crate::settings::{WATCH, baseline_rows, mouse};
 use crate::table::{Row, Table};
 
-const TARGET_MS: f64 = 50.0;
+const TARGET_FRAMES: f64 = 3.0;
 const STEP: &str = "[data-test=forward]";
 const NEXT: &str = "[data-test=beat-next]";
 /// Number of steps in each chapter. The shortest has only a few more.
@@ -43,7 +43,7 @@ fn rows(label: &str, patterns: &[&str], baseline: Option<&Path>) -> Result<Vec<R
     }
     let p95 = percentile_95(&times);
     let mut rows =
-        vec![Row::new(label, "ms", times), Row::new("  p95", "ms", vec![p95]).at_most(TARGET_MS)];
+        vec![Row::new(label, "ms", times), Row::frames("  p95", vec![p95]).at_most(TARGET_FRAMES)];
     if old_page.is_some() {
         rows.extend(baseline_rows(p95, &old_times));
     }

@@ -1,5 +1,6 @@
 //! Prints the table of results, and decides whether a measurement meets its target. Each target is
-//! set in the file that reports the measurement, such as `first_visit.rs`.
+//! set in the file that reports the measurement, such as `first_visit.rs`. A target is a size, a
+//! ratio or a number of frames. Other times have none, because they depend on the processor.
 //!
 //! A row is printed as soon as it is measured. A failed measurement gets a row with the reason.
 //! Progress goes to stderr, so that stdout contains only the table.
@@ -9,6 +10,8 @@ use std::panic::{self, AssertUnwindSafe};
 
 /// Width of the name column. It is fixed, because the longest name is known only at the end.
 const WIDTH: usize = 60;
+/// The length of a frame at 60 Hz.
+pub const FRAME_MS: f64 = 1000.0 / 60.0;
 
 pub struct Row {
     label: String,
@@ -56,6 +59,11 @@ impl Row {
         let samples =
             if samples.is_empty() { Err("Nothing was measured.".to_owned()) } else { Ok(samples) };
         Self { label: label.to_owned(), unit, samples, target: None }
+    }
+
+    /// Returns a row that shows these times as numbers of frames.
+    pub fn frames(label: &str, ms: Vec<f64>) -> Self {
+        Self::new(label, "frames", ms.into_iter().map(|ms| ms / FRAME_MS).collect())
     }
 
     /// Returns a row for a measurement that failed for `reason`.

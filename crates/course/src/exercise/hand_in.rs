@@ -52,7 +52,7 @@ use list::List;
 
 pub(crate) use judge::{Judge, Judgment, NO_LINK};
 pub use list::HandIn;
-pub use result_row::{CSV_HEADER, Row, csv, escape_csv_field};
+pub use result_row::{CSV_HEADER, Row, csv};
 
 /// Maximum number of hand-ins that are graded.
 pub const LINES_MAX: usize = 10_000;

@@ -47,8 +47,6 @@ pub struct Text {
     pub bold: bool,
     /// Its alignment.
     pub anchor: Anchor,
-    /// Whether a change of the number in the text is animated by counting up or down.
-    pub animates_number: bool,
 }
 
 impl Text {
@@ -124,8 +122,7 @@ impl Shape {
     /// Creates regular, left-aligned ink text on the baseline through `at`.
     pub fn text(at: Point, content: impl Into<String>, size: f64) -> Shape {
         let content = content.into();
-        let text =
-            Text { at, content, size, bold: false, anchor: Anchor::Start, animates_number: false };
+        let text = Text { at, content, size, bold: false, anchor: Anchor::Start };
         Shape::new(Geometry::Text(text), Some(Color::Ink), None)
     }
 
@@ -188,11 +185,6 @@ impl Shape {
     /// Sets the alignment of a text.
     pub fn anchor(self, anchor: Anchor) -> Shape {
         self.with_text(|text| text.anchor = anchor)
-    }
-
-    /// Animates changes of the number in a text by counting up or down.
-    pub fn animate_number(self) -> Shape {
-        self.with_text(|text| text.animates_number = true)
     }
 
     /// Shrinks a text until it is at most `max_width` wide, but not below [`text::MIN_FONT_SIZE`].

@@ -9,8 +9,8 @@
 //! - A *tick* is a mark on the time axis. It marks an event that provides data for a line.
 
 use super::inspect::Tone;
-use crate::link::params::{Kind, Param, Value, Values};
-use sim::time::{NodeId, Span, Time};
+use crate::link::params::{Kind, Param, Values};
+use sim::time::{NodeId, Time};
 
 /// A time-series chart.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -139,16 +139,6 @@ impl Chart {
             (Kind::Span | Kind::Choice(_) | Kind::Subset(_), _) => 1.0,
         }
     }
-
-    /// Converts a `value` of `param` to this chart's unit. Returns `None` if it is off or not
-    /// numeric.
-    pub fn to_chart_unit(&self, param: &Param, value: Value) -> Option<f64> {
-        match value {
-            Value::Number(amount) => Some(amount as f64 / self.unit_factor(param)),
-            Value::Span(Span(us)) => Some(us as f64 / self.unit_factor(param)),
-            Value::Choice(_) | Value::Off | Value::Subset(_) => None,
-        }
-    }
 }
 
 #[cfg(test)]
@@ -173,10 +163,7 @@ mod tests {
             let typed = ms.param_text(param, &Values::default(), value);
             assert_eq!(typed, text, "{value}");
             let read = param.parse(&typed, &Values::default()).expect("it is a value");
-            let again =
-                ms.param_text(param, &Values::default(), ms.to_chart_unit(param, read).unwrap());
-            assert_eq!(again, text, "it is found again");
+            assert_eq!(param.text(read), text, "it is found again");
         }
-        assert_eq!(ms.to_chart_unit(&number, Value::Off), None);
     }
 }

@@ -3,7 +3,7 @@
 use crate::draw::Color;
 use crate::kit::words::english_list;
 use crate::link::intervention::AnyIntervention;
-use crate::run::trace::{NodeInfo, Trace};
+use crate::run::trace::Trace;
 use sim::time::NodeId;
 use std::borrow::Cow;
 
@@ -108,14 +108,6 @@ impl ClickEffect {
             ClickEffect::Menu(node) => trace.name(*node),
         }
     }
-}
-
-/// Returns the nodes of one kind, with their ids.
-pub fn nodes_of_kind<'t>(
-    trace: &'t Trace,
-    kind: &'static str,
-) -> impl Iterator<Item = (NodeId, &'t NodeInfo)> {
-    (0..).map(NodeId).zip(&trace.cast).filter(move |(_, info)| info.kind == kind)
 }
 
 /// Sets `button` to cut off `nodes` from all others.

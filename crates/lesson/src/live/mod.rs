@@ -23,7 +23,7 @@ pub(crate) use action::{
     Action, Due, Schedule, Switch, hardware_resets, lasting_faults, repair_all, repair_node,
     with_roles,
 };
-pub use buttons::{ActionStyle, Button, ClickEffect, nodes_of_kind, with_partition};
+pub use buttons::{ActionStyle, Button, ClickEffect, with_partition};
 pub use engine::{LiveEntryPoints, live_entry_points};
 pub use journal::{ActionSource, EntryId, FaultNews, FeedItem, Journal, Outcome, TryThisTask};
 pub(crate) use picture::Typed;

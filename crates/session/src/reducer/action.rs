@@ -85,8 +85,6 @@ pub enum Action {
     LeaveStory,
     /// Return to the story's run, at the point where the user left it.
     BackToStory,
-    /// Narrate the current run again.
-    NarrateRun,
     /// Answer the question of the story part with this name.
     Guess(&'static str, Guess),
     /// Set a parameter, or reset it to its default.

@@ -199,7 +199,6 @@ impl Session {
                 free.playhead.place_at(free.cursor(), 0);
                 free
             }
-            Action::NarrateRun => self.opened_with_story(catalog, self.link.clone()),
             Action::SetNotes(notes) => self.clone().with_notes(&notes),
             Action::AddIntervention(text) => {
                 self.intervened(catalog, self.acting().intervention(&text))

@@ -195,9 +195,6 @@ fn free_play_asks_nothing_and_leads_back() {
     let back = free.update(&catalog, Action::BackToStory);
     assert_eq!(back.link, tour.link);
     assert_eq!((back.cursor(), back.reading.return_link()), (tour.cursor(), None));
-    let narrated = free.update(&catalog, Action::NarrateRun);
-    assert!(narrated.link.same_run(&free.link) && narrated.reading.return_link().is_none());
-    assert!(narrated.story().panel_content().stop_number > 0, "it has a story, too");
 }
 
 #[test]

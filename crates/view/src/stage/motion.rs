@@ -1,5 +1,5 @@
-//! The animation between two scenes: messages travel, numbers count up or down, and items move or
-//! fade. The easing and the relative timing are set here, and the total duration by the caller.
+//! The animation between two scenes: messages travel, and items move or fade. The easing and the
+//! relative timing are set here, and the total duration by the caller.
 //!
 //! Each item of a scene has a key that identifies it. If a key occurs in both scenes, its item is
 //! interpolated.
@@ -222,7 +222,7 @@ fn are_comparable(from: &Shape, to: &Shape) -> bool {
     discriminant(&from.geometry) == discriminant(&to.geometry) && anchor(from) == anchor(to)
 }
 
-/// Interpolates position, size, angles and numbers. Colors switch halfway, and CSS blends them.
+/// Interpolates position, size and angles. Colors switch halfway, and CSS blends them.
 fn interpolate_shape(from: &Shape, to: &Shape, fraction: f64) -> Shape {
     let mut shape = if fraction < 0.5 { from } else { to }.clone();
     if let Some(points) = interpolate_vertices(from, to, fraction) {
@@ -248,11 +248,6 @@ fn interpolate_shape(from: &Shape, to: &Shape, fraction: f64) -> Shape {
         (Geometry::Text(a), Geometry::Text(b), Geometry::Text(text)) => {
             text.at = a.at.toward(b.at, fraction);
             text.size = lerp(a.size, b.size, fraction);
-            if let Some(content) =
-                interpolate_number(&a.content, &b.content, fraction).filter(|_| b.animates_number)
-            {
-                text.content = content;
-            }
         }
         _ => {}
     }
@@ -291,30 +286,6 @@ fn shifted(shape: &Shape, dx: f64, dy: f64) -> Shape {
     shape
 }
 
-/// Returns `from` with its first integer interpolated toward that of `to`. Returns `None` unless
-/// the two texts differ in that integer and in nothing else.
-fn interpolate_number(from: &str, to: &str, fraction: f64) -> Option<String> {
-    let ((before, start, after), (new_before, end, new_after)) = (number_in(from)?, number_in(to)?);
-    if (before, after) != (new_before, new_after) || start == end {
-        return None;
-    }
-    let mut digits = (lerp(start as f64, end as f64, fraction).round() as u64).to_string();
-    if from.contains(',') || to.contains(',') {
-        for index in (1..digits.len()).rev().skip(2).step_by(3) {
-            digits.insert(index, ',');
-        }
-    }
-    Some(format!("{before}{digits}{after}"))
-}
-
-/// Splits a text around its first number, which may have thousands separators.
-fn number_in(text: &str) -> Option<(&str, u64, &str)> {
-    let (before, rest) = text.split_at(text.find(|c: char| c.is_ascii_digit())?);
-    let length = rest.find(|c: char| !c.is_ascii_digit() && c != ',').unwrap_or(rest.len());
-    let (digits, after) = rest.split_at(rest[..length].trim_end_matches(',').len());
-    Some((before, digits.replace(',', "").parse().ok()?, after))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -323,7 +294,7 @@ mod tests {
     /// Returns a scene with a balance and the given messages.
     fn scene(balance: &str, messages: &[(u32, DeliveryProgress)]) -> Scene {
         let mut scene = Scene::new(Room::Wide);
-        let text = Shape::text(Point::new(10.0, 300.0), balance, 20.0).animate_number();
+        let text = Shape::text(Point::new(10.0, 300.0), balance, 20.0);
         scene.add(Item::of_text("balance", text));
         for &(id, progress) in messages {
             let y = 50.0 + 50.0 * f64::from(id);
@@ -439,13 +410,5 @@ mod tests {
         assert_eq!(interpolate_shape(&ring(360.0), &ring(0.0), 0.25), ring(270.0));
         let needle = |angle| Shape::path(center, "M0 0v-9").rotated(angle);
         assert_eq!(interpolate_shape(&needle(-90.0), &needle(90.0), 0.75), needle(45.0));
-    }
-
-    #[test]
-    fn numbers_count_only_within_the_same_sentence() {
-        assert_eq!(interpolate_number("$2,500", "$500", 0.5).as_deref(), Some("$1,500"));
-        assert_eq!(interpolate_number("$0", "$2,000,000", 0.5).as_deref(), Some("$1,000,000"));
-        assert_eq!(interpolate_number("2 likes", "4 likes", 0.5).as_deref(), Some("3 likes"));
-        assert_eq!(interpolate_number("1 like", "4 likes", 0.5), None);
     }
 }

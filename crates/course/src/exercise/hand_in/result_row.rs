@@ -1,7 +1,7 @@
 //! The result of grading one hand-in, as a CSV row with columns such as `solved`. The CSV file with
 //! one row per student is written by `gradebook/csv.rs`.
 
-use export::csv::{escape, format_file};
+use export::csv::format_file;
 
 /// The header row of the CSV output.
 pub const CSV_HEADER: &str = "line,name,solved,interventions,reason,same_as,link";
@@ -44,12 +44,6 @@ impl Row {
             link,
         ]
     }
-}
-
-/// Escapes a CSV field. Text that a spreadsheet would evaluate as a formula gets a leading
-/// apostrophe.
-pub fn escape_csv_field(text: &str) -> String {
-    escape(text)
 }
 
 /// Returns the rows as a CSV file, which starts with a byte order mark.

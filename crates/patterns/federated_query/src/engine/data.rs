@@ -146,17 +146,6 @@ impl Sources for Data {
     }
 }
 
-/// Returns `quotes` with a new price and timestamp for `symbol`. Other rows are unchanged.
-pub fn with_quote(quotes: &Relation, symbol: &str, price: Decimal, as_of_us: i64) -> Relation {
-    let changed = |row: &Row| match &row[0] {
-        Value::Text(text) if **text == *symbol => {
-            [row[0].clone(), Value::Decimal(price), Value::Time(as_of_us)].into()
-        }
-        _ => row.clone(),
-    };
-    Relation::new_unchecked(quotes.schema().clone(), quotes.rows().iter().map(changed).collect())
-}
-
 /// Returns the stock symbol at this index. Symbols at even indices start with A to M, and those at
 /// odd indices with N to Z. With two feeds, one gets the even indices and the other the odd ones.
 /// Each feed therefore covers its own part of the alphabet.

@@ -49,7 +49,7 @@ impl Input<'_> {
             Cut(self.maybe(Self::cut)),
             ToggleCut,
             ShowPreviousRun(!self.dice.one_in(4)),
-            LeaveStory, BackToStory, NarrateRun,
+            LeaveStory, BackToStory,
             Guess(self.part(), self.guess()),
             SetParam(setting, self.maybe(|_| value.clone())),
             SwitchLine(self.line(), self.dice.one_in(2)),

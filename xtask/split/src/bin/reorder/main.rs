@@ -1,5 +1,6 @@
 //! `reorder <module.wasm>...`: renumbers each module's functions in place, so that similar ones are
-//! neighbors and the file compresses better. The modules must have no name section.
+//! neighbors and the file compresses better. It also drops the element segments that only put nulls
+//! into the table, of which the splitter leaves thousands. The modules must have no name section.
 
 mod similarity;
 
@@ -9,9 +10,12 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use wasm_encoder::reencode::{Error, Reencode};
-use wasm_encoder::{CodeSection, FunctionSection, Module};
-use wasmparser::{CodeSectionReader, FunctionSectionReader, Parser, Payload, TypeRef};
+use wasm_encoder::reencode::{Error, Reencode, utils};
+use wasm_encoder::{CodeSection, ElementSection, FunctionSection, Module};
+use wasmparser::{
+    CodeSectionReader, Element, ElementItems, ElementKind, FunctionSectionReader, Operator, Parser,
+    Payload, TypeRef,
+};
 
 fn main() -> ExitCode {
     for file in env::args_os().skip(1).map(PathBuf::from) {
@@ -65,6 +69,14 @@ impl Reencode for Renumbering {
         Ok(self.new_indices[function as usize])
     }
 
+    fn parse_element(
+        &mut self,
+        all: &mut ElementSection,
+        element: Element<'_>,
+    ) -> Result<(), Error> {
+        if sets_nothing(&element)? { Ok(()) } else { utils::parse_element(self, all, element) }
+    }
+
     fn parse_function_section(
         &mut self,
         functions: &mut FunctionSection,
@@ -85,6 +97,25 @@ impl Reencode for Renumbering {
         let bodies: Vec<_> = section.into_iter().collect::<Result<_, _>>()?;
         let mut order = self.order.clone().into_iter();
         order.try_for_each(|old| self.parse_function_body(code, bodies[old].clone()))
+    }
+}
+
+/// Whether `element` leaves the table as it starts, full of nulls. Rust's code never refers to a
+/// segment by its index, so such a one can go.
+fn sets_nothing(element: &Element<'_>) -> Result<bool, Error> {
+    if !matches!(element.kind, ElementKind::Active { .. }) {
+        return Ok(false);
+    }
+    match &element.items {
+        ElementItems::Functions(functions) => Ok(functions.count() == 0),
+        ElementItems::Expressions(_, items) => {
+            for item in items.clone() {
+                if !matches!(item?.get_operators_reader().read()?, Operator::RefNull { .. }) {
+                    return Ok(false);
+                }
+            }
+            Ok(true)
+        }
     }
 }
 
@@ -121,5 +152,26 @@ mod tests {
     #[test]
     fn calls_exports_and_types_follow_their_functions() {
         assert_eq!(reorder(&module(1, 2), |_| vec![1, 0]).unwrap(), module(2, 1));
+    }
+
+    #[test]
+    fn only_segments_without_a_function_are_dropped() {
+        let module = |segments: &[&Elements]| {
+            let (mut imports, mut elements) = (ImportSection::new(), ElementSection::new());
+            imports.import("host", "log", EntityType::Function(0));
+            for segment in segments {
+                elements.active(None, &ConstExpr::i32_const(1), (*segment).clone());
+            }
+            let mut module = Module::new();
+            module.section(&imports).section(&elements);
+            module.finish()
+        };
+        let expressions = |items: Vec<_>| Elements::Expressions(RefType::FUNCREF, items.into());
+        let null = || ConstExpr::ref_null(HeapType::FUNC);
+        let nulls = expressions(vec![null(), null()]);
+        let mixed = expressions(vec![null(), ConstExpr::ref_func(0)]);
+        let [empty, one] = [vec![], vec![0]].map(|it| Elements::Functions(it.into()));
+        let all = module(&[&nulls, &one, &empty, &mixed]);
+        assert_eq!(reorder(&all, |_| Vec::new()).unwrap(), module(&[&one, &mixed]));
     }
 }

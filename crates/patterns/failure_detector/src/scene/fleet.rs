@@ -3,7 +3,7 @@
 //!
 //! This overview shows everything. The story's chapters ask for the scene in `close_up/` instead.
 
-use super::layout::{Framing, Layout};
+use super::layout::{CLOSE_UP_SERVICES_MAX, Framing, Layout};
 use super::row::Row;
 use super::{
     DetectorShot, close_up, cue, inset, latest_outage, machines, messages, monitor, traffic,
@@ -146,7 +146,8 @@ impl<'s> Fleet<'s> {
         let follows_clients = shot.has_cue(cue::SERVICE_2) && shot.has_cue(cue::TRAFFIC);
         let is_cued = shot.has_cue(cue::SPARED) || follows_clients;
         let follows_node = shot.mentioned_nodes().next().is_some() || is_cued;
-        let is_close = shot.has_cue(cue::CLOSE_UP) && follows_node && !suspects_all;
+        let fits = detector.services <= CLOSE_UP_SERVICES_MAX;
+        let is_close = shot.has_cue(cue::CLOSE_UP) && follows_node && fits && !suspects_all;
         let stopped = latest_outage(shot, FIRST).filter(|(at, _)| *at == shot.event);
         let mut needed = shot.mentioned_nodes().chain(stopped.map(|(_, id)| id));
         let is_hiding = is_message_fault(shot) || needed.any(|id| is_hidden_in_close_up(shot, id));

@@ -11,6 +11,8 @@ use sim::NodeId;
 
 /// The height of a brief inset, which has a title and one sentence but no plot.
 pub(super) const BRIEF_HEIGHT: f64 = 56.0;
+/// The most services that any framing but the overview has room for.
+pub(super) const CLOSE_UP_SERVICES_MAX: u16 = 4;
 /// The width of the orchestrator, which has room for its name and its state.
 const ORCHESTRATOR_WIDTH: f64 = 184.0;
 
@@ -86,9 +88,7 @@ const PRESENTING: Rows = Rows {
 impl Layout {
     pub(super) fn new(services: u16, room: Room, framing: Framing) -> Option<Layout> {
         match room {
-            _ if framing != Framing::Overview => {
-                (services <= 4).then(|| Layout::close_up(services, room, framing))
-            }
+            _ if framing != Framing::Overview => Some(Layout::close_up(services, room, framing)),
             Room::Wide => Layout::rows(services, room, &WIDE),
             Room::Presenting => Layout::rows(services, room, &PRESENTING),
             Room::Narrow => (services <= 4).then(|| Layout::columns(services)),

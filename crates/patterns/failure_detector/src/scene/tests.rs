@@ -250,6 +250,17 @@ fn the_verdict_counts_the_messages_of_a_quiet_period() {
 }
 
 #[test]
+fn too_many_services_for_a_close_up_get_the_overview() {
+    let cues = vec![super::cue::CLOSE_UP];
+    let close_up = SceneOptions { cues, mentioned_nodes: vec!["S2"], ..SceneOptions::default() };
+    for services in [5, 16] {
+        let trace = run(&format!("services={services}"));
+        let scene = stage::scene(&trace, trace.last(), Room::Wide, &close_up).expect("a scene");
+        assert_shows(&scene, &["Clients", &format!("Service {services}")]);
+    }
+}
+
+#[test]
 fn scenes_fit_up_to_the_maximum_node_count() {
     for (setting, code, room, most) in [
         ("services", "S", Room::Wide, 16),

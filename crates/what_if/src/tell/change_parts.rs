@@ -61,11 +61,12 @@ impl Teller<'_> {
         let victim = |trace: &Trace, event: u32| {
             trace.record(event).node.filter(|_| trace.fault_kind(event) == Some(FaultKind::Crash))
         };
+        if part.event != fault.effect_event {
+            return false;
+        }
         let usual = self.edits.baseline.as_deref().zip(self.usual_event_of(part));
         let usual_victim = usual.and_then(|(baseline, event)| victim(baseline, event));
-        part.event == fault.effect_event
-            && usual_victim.is_some()
-            && usual_victim == victim(self.trace, fault.effect_event)
+        usual_victim.is_some() && usual_victim == victim(self.trace, fault.effect_event)
     }
 
     fn usual_event_of(&self, part: &ToldPart) -> Option<u32> {
@@ -143,8 +144,8 @@ impl Teller<'_> {
             self.usual_event_of(other).is_some_and(|usual| self.counterpart_of(usual) < part.event)
         };
         let is_before = |other: &&ToldPart| {
-            let stays_ahead = other.id.starts_with(FAULT_PART_PREFIX) || has_moved(other);
-            other.event < part.event || (other.event == part.event && stays_ahead)
+            let stays_ahead = || other.id.starts_with(FAULT_PART_PREFIX) || has_moved(other);
+            other.event < part.event || (other.event == part.event && stays_ahead())
         };
         let index = telling.parts.iter().skip(1).take_while(is_before).count() + 1;
         self.insert(telling, index, part)

@@ -30,13 +30,19 @@ impl Teller<'_> {
         let mut with_part: Vec<u32> = own_parts.map(|part| part.event).collect();
         with_part.extend(self.edits.faults.iter().map(|fault| fault.effect_event));
         let is_skipped = |event: u32| !with_part.contains(&event) && !self.is_told(event, written);
+        let ends = self.trace.fault_intervals.iter().map(|it| [Some(it.start_event), it.end_event]);
+        let skipped: Vec<u32> = ends.flatten().flatten().filter(|it| is_skipped(*it)).collect();
         let mut from = self.trace.opening_event;
         for part in telling.parts.iter_mut().filter(|part| !self.is_about_rule(part)) {
-            let is_recalled = |event: u32| {
-                (from + 1..=part.event).contains(&event)
-                    && is_skipped(event)
-                    && !self.is_evident(event, part, written)
-            };
+            let events = from + 1..=part.event;
+            from = from.max(part.event);
+            let is_due = |it: &u32| events.contains(it) && !self.is_evident(*it, part, written);
+            let recalled: Vec<u32> = skipped.iter().copied().filter(is_due).collect();
+            // Each of the reader's faults adds a part and an interval, but nothing to recall.
+            if recalled.is_empty() {
+                continue;
+            }
+            let is_recalled = |event: u32| recalled.contains(&event);
             let mut intervals: Vec<&FaultInterval> = self.trace.fault_intervals.iter().collect();
             sim::sorted::sort_by_key(&mut intervals, |it| {
                 it.end_event.filter(|_| !is_recalled(it.start_event)).unwrap_or(it.start_event)
@@ -46,7 +52,6 @@ impl Teller<'_> {
             told.dedup();
             let clauses: Vec<String> =
                 told.chunk_by(|one, next| one.1 == next.1).map(joined_clause).collect();
-            from = from.max(part.event);
             if !clauses.is_empty() {
                 shorten(part.say(format!("Earlier, {}.", english_list(&clauses))));
             }

@@ -45,20 +45,18 @@ pub(super) struct Section<'t> {
 }
 
 impl<'t> Section<'t> {
-    fn all(text: &'t str) -> Vec<Section<'t>> {
-        let mut all: Vec<Section<'t>> = Vec::new();
-        for line in text.lines().map(str::trim).filter(|line| !line.is_empty()) {
-            if let Some((id, title)) = line.strip_prefix("# ").and_then(|it| it.split_once(" | ")) {
-                all.push(Section { id, title, lines: Vec::new() });
-            } else if let (Some(last), Some(pair)) = (all.last_mut(), line.split_once(' ')) {
-                last.lines.push(pair);
-            }
-        }
-        all
+    fn all(text: &'t str) -> impl Iterator<Item = Section<'t>> {
+        let heading = |line: &'t str| line.strip_prefix("# ")?.split_once(" | ");
+        let mut rest = text.lines().map(str::trim).peekable();
+        std::iter::from_fn(move || {
+            let (id, title) = rest.find_map(heading)?;
+            let own = std::iter::from_fn(|| rest.next_if(|line| heading(line).is_none()));
+            Some(Section { id, title, lines: own.filter_map(|it| it.split_once(' ')).collect() })
+        })
     }
 
     pub(super) fn find(text: &'t str, name: &str) -> Option<Section<'t>> {
-        Section::all(text).into_iter().find(|one| one.id == name)
+        Section::all(text).find(|one| one.id == name)
     }
 
     pub(super) fn values(&self, name: &str) -> impl Iterator<Item = &'t str> {
@@ -145,7 +143,7 @@ impl<'t> Section<'t> {
 
 /// Parses the exercises that a pattern declares in `text`.
 pub fn parse_all(pattern: &str, text: &str) -> Vec<Exercise> {
-    Section::all(text).iter().map(|one| one.exercise(pattern, None)).collect()
+    Section::all(text).map(|one| one.exercise(pattern, None)).collect()
 }
 
 /// Returns the exercise in `text` with this `id`. `stale-read.7` is variant 7 of `stale-read`.

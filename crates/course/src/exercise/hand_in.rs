@@ -44,7 +44,6 @@ pub(crate) mod uploaded;
 pub(crate) mod wrapped;
 
 use super::Exercise;
-use super::assignment::{normalize_id, student_of};
 use crate::catalog::Catalog;
 use lesson::link::Link;
 use lesson::run::trace::NodeInfo;
@@ -83,7 +82,7 @@ impl ExerciseGrader {
         let (mut list, text) = (List::default(), wrapped::rejoin(text));
         while list.hand_ins.len() <= LINES_MAX && list.read(&text, &self.cast, 1) {}
         list.drop_lecturers_links();
-        list.take_ids(None, &claimed_id);
+        list.take_ids(None);
         list.hand_ins
     }
 
@@ -96,7 +95,7 @@ impl ExerciseGrader {
 
     /// Grades one entry of a list.
     pub fn grade_hand_in(&mut self, catalog: &Catalog, hand_in: &HandIn) -> Row {
-        let student = hand_in.identity(&claimed_id).id;
+        let student = hand_in.identity().id;
         let is_valid = |link: &Link| self.judge.understands(catalog, link);
         let links = hand_in.links.iter().map(|it| it.parse(catalog, is_valid)).collect();
         let links = self.judge.candidates(links);
@@ -104,10 +103,4 @@ impl ExerciseGrader {
         let best = links.into_iter().map(grade).min_by_key(|row| !row.solved);
         best.unwrap_or_else(|| Judgment::without_run(hand_in, NO_LINK).row)
     }
-}
-
-/// Returns the normalized student ID in the link `text`. A link has one if it opens a student's
-/// personal variant of an exercise.
-pub(crate) fn claimed_id(text: &str) -> Option<String> {
-    normalize_id(student_of(&Link::parse(text).exercise?)?).ok()
 }

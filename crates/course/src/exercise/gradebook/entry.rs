@@ -14,7 +14,7 @@ use crate::exercise::assignment::{normalize_id, student_of};
 use crate::exercise::hand_in::identity::{Identity, is_same_id};
 use crate::exercise::hand_in::links::{FoundLink, LINKS_MAX};
 use crate::exercise::hand_in::uploaded::Held;
-use crate::exercise::hand_in::{HandIn, Judge, Judgment, claimed_id};
+use crate::exercise::hand_in::{HandIn, Judge, Judgment};
 use crate::worksheet::{self, Answer, Item, Submission};
 use lesson::link::Link;
 use sim::sorted::SortedMap;
@@ -86,20 +86,11 @@ impl Entry {
     }
 }
 
-/// Returns the normalized student ID that the link `text` states. The link may be a worksheet
-/// hand-in, or a link to a student's variant of an exercise.
-pub(super) fn claimed_student_id(text: &str) -> Option<String> {
-    if Submission::is_link(text) {
-        return normalize_id(&Submission::from_link(text).ok()?.student_id).ok();
-    }
-    claimed_id(text)
-}
-
 impl Grader {
     /// Grades the next entry of the list of hand-ins.
     pub(super) fn judge(&mut self, catalog: &Catalog) {
         let hand_in = self.list.hand_ins[self.entries.len()].clone();
-        let identity = hand_in.identity(&claimed_student_id);
+        let identity = hand_in.identity();
         let count = self.students.len();
         let mut entry = Entry {
             student: *self.students.entry(identity.key.clone()).or_insert(count),
@@ -127,7 +118,7 @@ impl Grader {
             if hand_in.links[..at].iter().any(|it| it.text == link.text) {
                 continue;
             }
-            if Submission::is_link(&link.text) {
+            if link.is_submission {
                 self.read_submission(catalog, &hand_in, at, &mut entry);
             } else {
                 links.extend(self.read_link(catalog, link, &mut entry));

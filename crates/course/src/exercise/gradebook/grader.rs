@@ -3,7 +3,7 @@
 //! warns about missing answer keys, practice-only exercises, and a list whose IDs match no hand-in.
 
 use super::code::check_name;
-use super::entry::{Entry, Task, claimed_student_id};
+use super::entry::{Entry, Task};
 use super::id_owners::Owners;
 use super::other_variants::VariantSearch;
 use super::places::Source;
@@ -241,7 +241,7 @@ impl Grader {
             Phase::Comparing(task) if task < self.tasks.len() => {
                 self.flag_copies(task);
                 self.remark_on_extra_seeds(task);
-                self.search = VariantSearch::new(self, catalog, task);
+                self.search = VariantSearch::default();
                 self.phase = Phase::Searching(task);
             }
             Phase::Searching(task) => {
@@ -301,7 +301,7 @@ impl Grader {
         let member = |claim: String| {
             members.split(',').find(|it| normalize_id(it).is_ok_and(|id| is_same_id(&id, &claim)))
         };
-        let author = links.rev().filter_map(|it| claimed_student_id(&it.text)).find_map(member);
+        let author = links.rev().filter_map(|it| it.claim.clone()).find_map(member);
         author.or(members.split(',').next()).unwrap_or(members)
     }
 
@@ -322,17 +322,16 @@ impl Grader {
                 only.doubt = Some(UNREAD_FILE);
             }
         } else {
-            self.id_column = self.list.take_ids(chosen, &claimed_student_id);
-            self.list.separate_people(self.id_column, &claimed_student_id);
-            let files = self.list.join(files, &self.strays, &claimed_student_id);
-            self.list.add_files(files, self.id_column, &claimed_student_id);
+            self.id_column = self.list.take_ids(chosen);
+            self.list.separate_people(self.id_column);
+            let files = self.list.join(files, &self.strays);
+            self.list.add_files(files, self.id_column);
         }
         self.list.read_standings();
         self.result_columns = self.find_result_columns();
         self.warnings.append(&mut self.list.warnings);
         let agrees = |hand_in: &HandIn| {
-            let (identity, claim) =
-                (hand_in.identity(&claimed_student_id), hand_in.claim(&claimed_student_id)?);
+            let (identity, claim) = (hand_in.identity(), hand_in.claim()?);
             let is_listed = hand_in.file.as_ref().is_some_and(|file| file.is_id_listed);
             Some(is_listed || identity.id.is_some_and(|id| is_same_id(&id, &claim)))
         };

@@ -10,7 +10,6 @@
 //! for the same ID. The ID belongs to a student only if that student has stronger evidence than
 //! everyone else (see [`Strength`]).
 
-use super::entry::claimed_student_id;
 use super::{Grade, Grader, Status};
 use crate::exercise::assignment::normalize_id;
 use crate::exercise::hand_in::HandIn;
@@ -82,14 +81,14 @@ impl Owners {
         self.steps += 1;
         let entry = step % count;
         let hand_in = &list.hand_ins[entry];
-        let claims = hand_in.links.iter().filter_map(|link| claimed_student_id(&link.text));
+        let claims = hand_in.links.iter().filter_map(|link| link.claim.clone());
         if step < count {
             for id in claims {
                 self.claimants.entry(comparable_id(&id).to_string()).or_default();
             }
             return true;
         }
-        let identity = hand_in.identity(&claimed_student_id);
+        let identity = hand_in.identity();
         self.keys.push(identity.key.clone());
         self.entries.entry(identity.key.clone()).or_default().push(entry);
         if self.claimants.is_empty() {

@@ -7,9 +7,11 @@
 use super::Grader;
 use super::entry::Entry;
 use crate::catalog::Catalog;
+use crate::exercise::Exercise;
 use crate::exercise::assignment::{student_of, variant_id, variant_index};
 use lesson::link::Link;
 use sim::sorted::SortedMap;
+use std::collections::VecDeque;
 
 const REPLAYS_MAX: usize = 20_000;
 
@@ -17,7 +19,6 @@ const REPLAYS_MAX: usize = 20_000;
 struct Variant {
     /// The index of an entry of the student.
     entry: usize,
-    id: String,
     index: u32,
 }
 
@@ -33,60 +34,62 @@ struct Failure {
 #[derive(Default)]
 pub(super) struct VariantSearch {
     /// The distinct variants in the class.
-    variants: Vec<Variant>,
+    variants: Vec<(Variant, Exercise)>,
     /// The first entry that solves its variant with these settings and interventions.
     solvers: SortedMap<String, usize>,
-    /// The hand-ins that are still to be examined, the next one last.
-    failures: Vec<Failure>,
+    /// The hand-ins that are still to be examined.
+    failures: VecDeque<Failure>,
+    entries_added: usize,
     replays: usize,
 }
 
 impl VariantSearch {
-    pub(super) fn new(grader: &Grader, catalog: &Catalog, task: usize) -> VariantSearch {
-        let mut search = VariantSearch::default();
-        let own = &grader.tasks[task];
-        let Some(judge) = own.judge.as_ref().filter(|_| own.item.is_per_student()) else {
-            return search;
-        };
+    /// Notes the variant of the entry `at`, and its hand-ins for `task`.
+    fn add_entry(&mut self, grader: &Grader, catalog: &Catalog, task: usize, at: usize) {
+        let (entry, Some(judge)) = (&grader.entries[at], &grader.tasks[task].judge) else { return };
         let text =
             catalog.get(&judge.exercise.start.pattern).map_or("", |it| it.tables().exercises);
-        let variant = |entry: usize, id: &str| {
+        let variant = |id: &str| {
             let index = variant_index(text, &variant_id(&judge.exercise.id, id))?;
-            Some(Variant { entry, id: id.to_string(), index })
+            Some(Variant { entry: at, index })
         };
-        for (at, entry) in grader.entries.iter().enumerate().skip(grader.list.preamble) {
-            // A link has the ID with its leading zeros, which the list may have lost.
-            let mut id = entry.identity.id.clone();
-            for (link, is_solved) in replayed(entry, task) {
-                id = link.exercise.as_deref().and_then(student_of).map(str::to_string).or(id);
-                let work = Link {
-                    params: link.params,
-                    interventions: link.interventions,
-                    ..Link::of(&link.pattern)
-                };
-                let is_empty = work.interventions.is_empty() && work.params.is_empty();
-                if is_solved {
-                    search.solvers.entry(work.to_string()).or_insert(at);
-                } else if !is_empty {
-                    let own = id.as_deref().and_then(|id| variant(at, id));
-                    search.failures.extend(own.map(|own| Failure { own, work, tried: 0 }));
-                }
+        // A link has the ID with its leading zeros, which the list may have lost.
+        let mut id = entry.identity.id.clone();
+        for (link, is_solved) in replayed(entry, task) {
+            id = link.exercise.as_deref().and_then(student_of).map(str::to_string).or(id);
+            let work = Link {
+                params: link.params,
+                interventions: link.interventions,
+                ..Link::of(&link.pattern)
+            };
+            let is_empty = work.interventions.is_empty() && work.params.is_empty();
+            if is_solved {
+                self.solvers.entry(work.to_string()).or_insert(at);
+            } else if !is_empty {
+                let own = id.as_deref().and_then(variant);
+                self.failures.extend(own.map(|own| Failure { own, work, tried: 0 }));
             }
-            let is_new = |new: &Variant| search.variants.iter().all(|it| it.index != new.index);
-            let new = id.and_then(|id| variant(at, &id)).filter(is_new);
-            search.variants.extend(new);
         }
-        search.failures.reverse();
-        search
+        let Some(id) = id else { return };
+        let is_new = |new: &Variant| self.variants.iter().all(|(it, _)| it.index != new.index);
+        let exercise = || judge.exercise_by_id(catalog, variant_id(&judge.exercise.id, &id));
+        let new = variant(&id).filter(is_new).and_then(|new| Some((new, exercise()?)));
+        self.variants.extend(new);
     }
 
-    /// Does at most one replay, and returns whether there is more to do.
+    /// Notes one entry or does at most one replay, and returns whether there is more to do.
     pub(super) fn advance(&mut self, grader: &mut Grader, catalog: &Catalog, task: usize) -> bool {
-        let Some(mut failure) = self.failures.pop() else { return false };
+        let at = grader.list.preamble + self.entries_added;
+        if at < grader.entries.len() && grader.tasks[task].item.is_per_student() {
+            self.add_entry(grader, catalog, task, at);
+            self.entries_added += 1;
+            return true;
+        }
+        let Some(mut failure) = self.failures.pop_front() else { return false };
         let at = failure.own.entry;
         let mut source = self.solvers.get(&failure.work.to_string()).copied();
         let next = self.variants.get(failure.tried).filter(|_| source.is_none());
-        if let (Some(variant), Some(judge)) = (next, &mut grader.tasks[task].judge) {
+        if let (Some((variant, exercise)), Some(judge)) = (next, &mut grader.tasks[task].judge) {
             self.replays += 1;
             if self.replays > REPLAYS_MAX {
                 let place = grader.hand_in_location(grader.list.hand_ins[at].line);
@@ -98,11 +101,10 @@ impl VariantSearch {
                 }));
                 return true;
             }
-            if variant.index == failure.own.index
-                || !judge.solves_variant(catalog, &failure.work, &variant.id)
+            if variant.index == failure.own.index || !judge.solves_variant(&failure.work, exercise)
             {
                 failure.tried += 1;
-                self.failures.push(failure);
+                self.failures.push_front(failure);
                 return true;
             }
             source = Some(variant.entry);

@@ -10,13 +10,11 @@ mod strays;
 mod student_files;
 mod yaml;
 
-use super::entry::claimed_student_id;
 use super::grader::check_is_plain_text;
 use super::{Grader, Ids, Plan};
 use crate::exercise::hand_in::links::find_all;
 use crate::exercise::hand_in::list::List;
 use crate::exercise::hand_in::roster::{Roster, Sender};
-use crate::worksheet::Submission;
 use content::{Content, Rest, is_html};
 pub(super) use content::{is_binary, is_web_page};
 use gradescope::{Submitter, is_metadata};
@@ -95,6 +93,7 @@ struct File<'u> {
     text: &'u str,
     content: Content,
     rest: Option<Rest>,
+    is_class_list: bool,
     owner: Option<Sender>,
     /// All its students, if it is from Gradescope. The first is `owner`.
     submitters: Vec<Submitter>,
@@ -106,7 +105,10 @@ impl<'u> File<'u> {
     fn new(path: &'u str, text: Result<&'u str, &str>) -> File<'u> {
         let (content, rest) = Content::of(path, text);
         let (text, (owner, submitters, own_part)) = (text.unwrap_or_default(), Default::default());
-        File { path, text, content, rest, owner, submitters, own_part }
+        let is_class_list = matches!(content, Content::Text(_))
+            && !is_html(path, text)
+            && (is_table(path) || Plan::is_class_list(text));
+        File { path, text, content, rest, is_class_list, owner, submitters, own_part }
     }
 
     /// Whether the file, or a part of it, may hold work that cannot be judged.
@@ -115,14 +117,8 @@ impl<'u> File<'u> {
     }
 
     fn claims(&self) -> impl Iterator<Item = String> {
-        let sheets = self.content.links().iter().filter(|link| Submission::is_link(&link.text));
-        sheets.filter_map(|link| claimed_student_id(&link.text))
-    }
-
-    fn is_class_list(&self) -> bool {
-        matches!(self.content, Content::Text(_))
-            && !self.is_html()
-            && (is_table(self.path) || Plan::is_class_list(self.text))
+        let sheets = self.content.links().iter().filter(|link| link.is_submission);
+        sheets.filter_map(|link| link.claim.clone())
     }
 
     fn is_html(&self) -> bool {
@@ -161,10 +157,10 @@ impl Grader {
             let submissions = self.read_metadata(&metadata);
             self.find_submitters(&mut files, submissions);
         }
-        let has_loose_files = files.iter().any(|it| it.owner.is_none() && !it.is_class_list());
+        let has_loose_files = files.iter().any(|it| it.owner.is_none() && !it.is_class_list);
         let list = if has_loose_files { self.class_list(files.iter()) } else { List::default() };
         let rows: Vec<usize> = (list.preamble..list.hand_ins.len()).collect();
-        let roster = Roster::new(&list, &rows, &claimed_student_id);
+        let roster = Roster::new(&list, &rows);
         if !matches!(self.ids, Ids::Student(_)) {
             self.find_listed_files(&mut files, &roster, shared);
         }
@@ -177,7 +173,7 @@ impl Grader {
             // A long text without links would count against the limit on a list's rows.
             let is_stray = match self.ids {
                 Ids::Student(_) => file.text.lines().nth(1_000).is_some(),
-                _ => (has_own_files || has_roster) && !file.is_class_list(),
+                _ => (has_own_files || has_roster) && !file.is_class_list,
             };
             let may_be_list = !file.is_html() && !file.text.trim().is_empty();
             match &file.content {
@@ -231,10 +227,10 @@ impl Grader {
             }
         }
         let has_code = files.iter().any(|file| file.content.is_code());
-        let has_sheets = files.iter().any(|it| !it.is_class_list() && it.claims().next().is_some());
+        let has_sheets = files.iter().any(|it| !it.is_class_list && it.claims().next().is_some());
         let mut by_folder: SortedMap<Vec<&str>, Vec<usize>> = SortedMap::new();
         for (at, file) in files.iter().enumerate() {
-            if file.owner.is_none() && !file.is_class_list() {
+            if file.owner.is_none() && !file.is_class_list {
                 let own = folders(file.path).into_iter().skip(shared).collect();
                 by_folder.entry(own).or_default().push(at);
             }
@@ -323,12 +319,12 @@ impl Grader {
         let name = folder.last().and_then(|it| in_folder_name(it, self.challenges));
         let name =
             name.filter(|it| is_plain_id(it) && work.iter().all(|it| folders(it.path) == folder));
-        let is_alone = work.len() == 1 && !files.iter().any(File::is_class_list);
+        let is_alone = work.len() == 1 && !files.iter().any(|it| it.is_class_list);
         if let Some(name) = name.or(is_alone.then(String::new)) {
             let is_beside =
                 |it: &File| it.has_unread_part() && folders(it.path).starts_with(&folder);
             let is_own = |it: &&mut File| {
-                it.needs_owner() || it.owner.is_none() && !it.is_class_list() && is_beside(it)
+                it.needs_owner() || it.owner.is_none() && !it.is_class_list && is_beside(it)
             };
             for file in files.iter_mut().filter(is_own) {
                 file.owner = Some(Sender::called(&name, &[]));
@@ -354,7 +350,7 @@ pub(super) fn are_of_different_students(path: &str, texts: [&str; 2]) -> bool {
     }
     let [one, other]: [SortedSet<String>; 2] = texts.map(|text| {
         let (content, _) = Content::of(path, Ok(text));
-        content.links().iter().filter_map(|link| claimed_student_id(&link.text)).collect()
+        content.links().iter().filter_map(|link| link.claim.clone()).collect()
     });
     !one.is_empty() && !other.is_empty() && !one.iter().any(|id| other.contains(id))
 }
@@ -362,7 +358,7 @@ pub(super) fn are_of_different_students(path: &str, texts: [&str; 2]) -> bool {
 /// Returns the number of folders that are around the whole class's files. Lists and other files
 /// above the students' work do not count.
 fn shared_folders(files: &[File]) -> usize {
-    let work = files.iter().filter(|it| it.content.has_work() && !it.is_class_list());
+    let work = files.iter().filter(|it| it.content.has_work() && !it.is_class_list);
     let depth = work.map(|it| folders(it.path).len()).min().unwrap_or_default();
     common_length(files.iter().map(|it| folders(it.path)).filter(|it| it.len() >= depth))
 }

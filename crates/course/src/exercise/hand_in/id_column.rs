@@ -5,7 +5,7 @@
 use super::headings::{
     IdKind, comparable_heading, has, id_kind, is_about_others, is_heading, words,
 };
-use super::identity::{ClaimFn, is_same_id, is_time};
+use super::identity::{is_same_id, is_time};
 use super::list::{HandIn, List};
 use super::roster::Platform;
 use super::table::Table;
@@ -45,14 +45,12 @@ struct Candidate {
 impl List {
     /// Gives each entry its student ID, and returns the column of IDs. That is `chosen`, or else
     /// the best candidate. A row without an ID there gets one from the next best column.
-    ///
-    /// `claim` extracts the ID from a link to a student's personal variant of an exercise.
-    pub(crate) fn take_ids(&mut self, chosen: Option<usize>, claim: ClaimFn<'_>) -> Option<usize> {
+    pub(crate) fn take_ids(&mut self, chosen: Option<usize>) -> Option<usize> {
         for at in 0..self.columns.len() {
             self.columns[at].id_kind = self.id_kind_of(at);
         }
         self.label_rows();
-        let claims: Vec<Option<String>> = self.sample().map(|it| it.claim(claim)).collect();
+        let claims: Vec<Option<String>> = self.sample().map(HandIn::claim).collect();
         let mut candidates: Vec<Candidate> =
             (0..self.columns.len()).filter_map(|at| self.candidate(at, &claims)).collect();
         sort_by_key(&mut candidates, |it| Reverse(*it));

@@ -16,9 +16,6 @@ use super::list::{Column, HandIn, List};
 use super::uploaded::Uploaded;
 use crate::exercise::assignment::normalize_id;
 
-/// A function that returns the normalized student ID that a link claims, if any.
-pub(crate) type ClaimFn<'c> = &'c dyn Fn(&str) -> Option<String>;
-
 /// The student to whom an entry belongs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Identity {
@@ -51,7 +48,7 @@ impl List {
         let has_other_url = self.hand_ins.iter().any(|it| it.has_other_url);
         let handed_in = self.hand_ins.drain(..).filter(|it| !it.links.is_empty());
         self.hand_ins = handed_in.map(|it| entry(it.line, it.links)).collect();
-        let key = entry(0, Vec::new()).identity(&|_| None).key;
+        let key = entry(0, Vec::new()).identity().key;
         for file in files {
             self.push_file(Uploaded { key: key.clone(), id: Some(id.to_string()), ..file });
         }
@@ -75,16 +72,16 @@ impl List {
 
 impl HandIn {
     /// Returns the first ID that the links claim.
-    pub(crate) fn claim(&self, claim: ClaimFn<'_>) -> Option<String> {
-        self.links.iter().find_map(|link| claim(&link.text))
+    pub(crate) fn claim(&self) -> Option<String> {
+        self.links.iter().find_map(|link| link.claim.clone())
     }
 
     /// Returns the student to whom this entry belongs.
-    pub(crate) fn identity(&self, claim: ClaimFn<'_>) -> Identity {
+    pub(crate) fn identity(&self) -> Identity {
         if let Some(file) = &self.file {
             return file.identity();
         }
-        let mut identity = self.stated_identity(claim);
+        let mut identity = self.stated_identity();
         if self.namesake > 0 {
             identity.key.push_str(&format!("\n{}", self.namesake));
         }
@@ -92,14 +89,14 @@ impl HandIn {
     }
 
     /// Returns the identity that the entry states, which different people may share.
-    fn stated_identity(&self, claim: ClaimFn<'_>) -> Identity {
+    fn stated_identity(&self) -> Identity {
         let listed = |key: &str, id| Identity { key: key.to_lowercase(), id, is_claimed: false };
         if let Some(text) = &self.id {
             let id = normalize_id(text).ok();
             return listed(comparable_id(id.as_ref().unwrap_or(text)), id.clone());
         }
         let words: Vec<&str> = self.label.split_whitespace().filter(|it| !is_time(it)).collect();
-        let claimed = self.claim(claim);
+        let claimed = self.claim();
         if words.iter().all(|word| is_placeholder(word)) {
             let key = claimed.as_deref().map(comparable_id).map(str::to_string);
             // An anonymous row counts as a student of its own. The newline keeps its key distinct

@@ -1,7 +1,7 @@
 //! Joins hand-ins to the students of a class list, and warns of each one that does not join. A
 //! student who may be behind such a hand-in is left ungraded.
 
-use super::identity::{ClaimFn, is_same_id};
+use super::identity::is_same_id;
 use super::list::{HandIn, List};
 use super::roster::{Match, Roster, Sender};
 use super::uploaded::Uploaded;
@@ -21,25 +21,20 @@ pub(crate) struct Strays {
 impl List {
     /// Joins `files` and the entries with links to the class list. Returns the files that are to be
     /// graded, and a group's file once for each member.
-    pub(crate) fn join(
-        &mut self,
-        files: Vec<Uploaded>,
-        strays: &Strays,
-        claim: ClaimFn<'_>,
-    ) -> Vec<Uploaded> {
+    pub(crate) fn join(&mut self, files: Vec<Uploaded>, strays: &Strays) -> Vec<Uploaded> {
         self.has_unknown_work = strays.have_work;
-        self.join_entries(claim);
-        let files = self.join_files(files, strays, claim);
-        self.hold_missing_work(&files, claim);
+        self.join_entries();
+        let files = self.join_files(files, strays);
+        self.hold_missing_work(&files);
         files
     }
 
     /// Leaves the students without work ungraded, if it may be among the work that did not join.
-    fn hold_missing_work(&mut self, files: &[Uploaded], claim: ClaimFn<'_>) {
+    fn hold_missing_work(&mut self, files: &[Uploaded]) {
         if !self.has_unknown_work {
             return;
         }
-        let key = |row: &HandIn| row.identity(claim).key;
+        let key = |row: &HandIn| row.identity().key;
         let with_links = self.hand_ins.iter().filter(|it| !it.links.is_empty()).map(key);
         let active: SortedSet<String> =
             with_links.chain(files.iter().map(|it| it.key.clone())).collect();
@@ -48,19 +43,14 @@ impl List {
         }
     }
 
-    fn join_files(
-        &mut self,
-        files: Vec<Uploaded>,
-        strays: &Strays,
-        claim: ClaimFn<'_>,
-    ) -> Vec<Uploaded> {
+    fn join_files(&mut self, files: Vec<Uploaded>, strays: &Strays) -> Vec<Uploaded> {
         if files.is_empty() && strays.senders.is_empty() {
             return files;
         }
         let rows: Vec<usize> = (self.preamble..self.hand_ins.len()).collect();
         let is_class_list =
             self.hand_ins.iter().any(|it| it.table.is_some() || it.links.is_empty());
-        let roster = Roster::new(self, &rows, claim);
+        let roster = Roster::new(self, &rows);
         let matches = roster.find_all(&files.iter().map(|it| &it.sender).collect::<Vec<_>>());
         for found in roster.find_all(&strays.senders.iter().collect::<Vec<_>>()) {
             self.doubt(found);
@@ -69,8 +59,8 @@ impl List {
         for (file, found) in files.into_iter().zip(matches) {
             let path = &file.path;
             match found {
-                Match::Id(student) => joined.extend(self.copies_for(&[student], &file, claim)),
-                Match::Name(students) => joined.extend(self.copies_for(&students, &file, claim)),
+                Match::Id(student) => joined.extend(self.copies_for(&[student], &file)),
+                Match::Name(students) => joined.extend(self.copies_for(&students, &file)),
                 Match::NumberOnly(student) => {
                     self.warnings.push(format!(
                         "The file {path} counts for “{}”, who has its number but another name. If \
@@ -79,7 +69,7 @@ impl List {
                         self.hand_ins[student].name
                     ));
                     self.has_unknown_work = true;
-                    joined.extend(self.copies_for(&[student], &file, claim));
+                    joined.extend(self.copies_for(&[student], &file));
                 }
                 Match::Unclear(_, why) => {
                     self.warnings.push(format!(
@@ -104,14 +94,14 @@ impl List {
         joined
     }
 
-    fn copies_for(&self, students: &[usize], file: &Uploaded, claim: ClaimFn<'_>) -> Vec<Uploaded> {
+    fn copies_for(&self, students: &[usize], file: &Uploaded) -> Vec<Uploaded> {
         let rows = || students.iter().map(|at| &self.hand_ins[*at]);
         let is_member = |id: &String| {
-            rows().filter_map(|row| row.identity(claim).id).any(|own| is_same_id(&own, id))
+            rows().filter_map(|row| row.identity().id).any(|own| is_same_id(&own, id))
         };
-        let author = file.claim(claim).filter(is_member);
+        let author = file.claim().filter(is_member);
         let copy = |row: &HandIn| Uploaded {
-            key: row.identity(claim).key,
+            key: row.identity().key,
             id: row.id.clone().or(file.id.clone()),
             is_listed: true,
             author: author.clone(),
@@ -121,7 +111,7 @@ impl List {
     }
 
     /// Joins the other entries to the tables that list the class, which are those without links.
-    fn join_entries(&mut self, claim: ClaimFn<'_>) {
+    fn join_entries(&mut self) {
         let with_links = self.hand_ins.iter().filter(|it| !it.links.is_empty());
         let answered: SortedSet<usize> = with_links.filter_map(|it| it.table).collect();
         let all = self.preamble..self.hand_ins.len();
@@ -131,16 +121,16 @@ impl List {
         if rows.is_empty() {
             return;
         }
-        let key = |at: &usize| self.hand_ins[*at].identity(claim).key;
+        let key = |at: &usize| self.hand_ins[*at].identity().key;
         let keys: SortedSet<String> = rows.iter().map(key).collect();
         let is_loose =
             |at: &usize| !self.hand_ins[*at].links.is_empty() && !keys.contains(&key(at));
         let loose: Vec<usize> = all.filter(is_loose).collect();
-        let senders: Vec<Sender> = loose.iter().map(|at| self.sender(*at, claim)).collect();
-        let roster = Roster::new(self, &rows, claim);
+        let senders: Vec<Sender> = loose.iter().map(|at| self.sender(*at)).collect();
+        let roster = Roster::new(self, &rows);
         let matches = roster.find_all(&senders.iter().collect::<Vec<_>>());
         let students: Vec<Option<usize>> = (loose.iter().zip(&matches))
-            .map(|(at, found)| self.student_of(&self.hand_ins[*at], found, &roster, claim))
+            .map(|(at, found)| self.student_of(&self.hand_ins[*at], found, &roster))
             .collect();
         for ((at, sender), student) in loose.into_iter().zip(senders).zip(students) {
             if let Some(student) = student {
@@ -160,29 +150,23 @@ impl List {
         }
     }
 
-    pub(super) fn sender(&self, at: usize, claim: ClaimFn<'_>) -> Sender {
+    pub(super) fn sender(&self, at: usize) -> Sender {
         let row = &self.hand_ins[at];
-        let identity = row.identity(claim);
+        let identity = row.identity();
         let id = row.id.clone().or(identity.id);
         Sender { key: identity.key, name: self.name_of(row), id, ..Sender::default() }
     }
 
     /// Returns the student whom `found` names, unless something in the entry `row` says otherwise.
-    fn student_of(
-        &self,
-        row: &HandIn,
-        found: &Match,
-        roster: &Roster<'_>,
-        claim: ClaimFn<'_>,
-    ) -> Option<usize> {
+    fn student_of(&self, row: &HandIn, found: &Match, roster: &Roster<'_>) -> Option<usize> {
         let student = match found {
             Match::Id(student) => *student,
             Match::Name(students) if students.len() == 1 && row.id.is_none() => students[0],
             _ => return None,
         };
-        let listed_id = self.hand_ins[student].identity(claim).id.unwrap_or_default();
+        let listed_id = self.hand_ins[student].identity().id.unwrap_or_default();
         let is_own = |id: String| is_same_id(&id, &listed_id) || roster.with_id(&id) == [student];
-        (row.double.is_none() && row.claim(claim).is_none_or(is_own)).then_some(student)
+        (row.double.is_none() && row.claim().is_none_or(is_own)).then_some(student)
     }
 
     /// Leaves the students whom `found` names ungraded, unless they have full marks.

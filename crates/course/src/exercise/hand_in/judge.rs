@@ -162,12 +162,9 @@ impl Judge {
         }
     }
 
-    /// Whether the settings and interventions of `work` solve the variant of `student`.
-    pub(crate) fn solves_variant(&mut self, catalog: &Catalog, work: &Link, student: &str) -> bool {
-        let variant = self.exercise_by_id(catalog, variant_id(&self.exercise.id, student));
-        variant.is_some_and(|exercise| {
-            self.run(&exercise, &exercise.attempt_link(work)).failure.is_none()
-        })
+    /// Whether the settings and interventions of `work` solve `variant`.
+    pub(crate) fn solves_variant(&mut self, work: &Link, variant: &Exercise) -> bool {
+        self.run(variant, &variant.attempt_link(work)).failure.is_none()
     }
 
     /// Whether the exercise `id` is this one, or a variant of it.
@@ -247,7 +244,7 @@ impl Judge {
         judgment
     }
 
-    fn exercise_by_id(&self, catalog: &Catalog, id: String) -> Option<Exercise> {
+    pub(crate) fn exercise_by_id(&self, catalog: &Catalog, id: String) -> Option<Exercise> {
         catalog.exercise(&Link { exercise: Some(id), ..Link::of(&self.exercise.start.pattern) })
     }
 

@@ -2,7 +2,6 @@
 //! another spelling of a name. A spelling without accents joins an accented one, unless the class
 //! has that name with different accents too.
 
-use super::identity::ClaimFn;
 use super::list::{HandIn, List};
 use super::names::Name;
 use super::people::COMPARED_MAX;
@@ -11,7 +10,7 @@ use sim::sorted::{SortedMap, SortedSet};
 impl List {
     /// Turns each label that is a listed ID without digits into its hand-in's ID. It would
     /// otherwise be compared with the student's name.
-    pub(super) fn recognize_user_names(&mut self, id_column: Option<usize>, claim: ClaimFn<'_>) {
+    pub(super) fn recognize_user_names(&mut self, id_column: Option<usize>) {
         let Some(id_column) = id_column else { return };
         let user_names = self.user_names();
         for at in self.preamble..self.hand_ins.len() {
@@ -20,7 +19,7 @@ impl List {
             if row.id.is_some() || has_id_cell || row.links.is_empty() {
                 continue;
             }
-            let sender = self.sender(at, claim);
+            let sender = self.sender(at);
             if user_names.contains(&sender.key) {
                 let row = &mut self.hand_ins[at];
                 row.id = Some(sender.key.clone());
@@ -42,14 +41,14 @@ impl List {
 
     /// Gives the hand-ins that have only a name the first spelling of that name. The order of the
     /// words counts here, because nothing else tells “Wei Li” from “Li Wei”.
-    pub(super) fn unify_spellings(&mut self, claim: ClaimFn<'_>) {
-        let listed = self.listed_labels(claim);
-        let contested = self.keys_with_several_accents(claim);
+    pub(super) fn unify_spellings(&mut self) {
+        let listed = self.listed_labels();
+        let contested = self.keys_with_several_accents();
         let mut spellings: SortedMap<String, Vec<(Name, String)>> = SortedMap::new();
         let mut kept_apart = Vec::new();
         for row in self.hand_ins.iter_mut().filter(|row| row.id.is_none()) {
-            let identity = row.identity(claim);
-            let is_claimed = identity.id.is_some() && identity.id == row.claim(claim);
+            let identity = row.identity();
+            let is_claimed = identity.id.is_some() && identity.id == row.claim();
             if is_claimed || !may_be_name(&identity.key) || listed.contains(&identity.key) {
                 continue;
             }
@@ -70,10 +69,10 @@ impl List {
     }
 
     /// Returns the names and IDs by which the class list knows its students, in lower case.
-    fn listed_labels(&self, claim: ClaimFn<'_>) -> SortedSet<String> {
+    fn listed_labels(&self) -> SortedSet<String> {
         let mut labels = Vec::new();
         for row in self.hand_ins.iter().filter(|row| row.links.is_empty()) {
-            labels.push(row.identity(claim).key);
+            labels.push(row.identity().key);
             let ids = row.cells.iter().zip(&self.columns).filter(|it| it.1.id_kind.is_some());
             labels.extend(ids.map(|(id, _)| id.to_lowercase()));
         }
@@ -81,11 +80,11 @@ impl List {
     }
 
     /// Returns the [`Name::keys`] of the names that the list has with different accents.
-    fn keys_with_several_accents(&self, claim: ClaimFn<'_>) -> SortedSet<String> {
+    fn keys_with_several_accents(&self) -> SortedSet<String> {
         let mut firsts: SortedMap<String, Name> = SortedMap::new();
         let mut keys = Vec::new();
         for row in self.hand_ins.iter().filter(|row| !row.label.is_ascii()) {
-            let text = if row.id.is_some() { row.label.clone() } else { row.identity(claim).key };
+            let text = if row.id.is_some() { row.label.clone() } else { row.identity().key };
             let name = Name::new(&text);
             let Some(key) = name.keys().min().filter(|_| name.has_accents()) else { continue };
             if firsts.entry(key).or_insert_with(|| name.clone()).differs_in_accents(&name) {

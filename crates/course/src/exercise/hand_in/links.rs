@@ -14,6 +14,7 @@
 
 use super::{html, redirects, wrapped};
 use crate::catalog::Catalog;
+use crate::exercise::assignment::{normalize_id, student_of};
 use crate::worksheet::Submission;
 use export::csv::Field;
 use lesson::link::intervention::split_time;
@@ -41,6 +42,11 @@ pub(crate) struct FoundLink {
     pub(crate) text: String,
     /// The index in `List::columns` of the column that has the link.
     pub(crate) column: Option<usize>,
+    /// Whether the link is a worksheet's hand-in, even a damaged one.
+    pub(crate) is_submission: bool,
+    /// The normalized student ID that a worksheet's hand-in, or a link to a student's variant of an
+    /// exercise, states. It is stored because each step of matching students needs it.
+    pub(crate) claim: Option<String>,
     /// The next line, or the text after an inline tag, if it may be the link's end.
     tail: Option<String>,
 }
@@ -60,10 +66,17 @@ impl FoundLink {
         }
         let text = without_markdown(text.split(is_break).next().unwrap_or_default());
         let tail = if rest.is_empty() { wrapped::tail(after) } else { Some(rest.to_string()) };
-        match redirects::target(text) {
-            Some(text) => FoundLink { text, column, tail: None },
-            None => FoundLink { text: text.to_string(), column, tail },
-        }
+        let (text, tail) = match redirects::target(text) {
+            Some(target) => (target, None),
+            None => (text.to_string(), tail),
+        };
+        let is_submission = Submission::is_link(&text);
+        let claim = if is_submission {
+            Submission::from_link(&text).ok().and_then(|it| normalize_id(&it.student_id).ok())
+        } else {
+            Link::parse(&text).exercise.and_then(|id| normalize_id(student_of(&id)?).ok())
+        };
+        FoundLink { text, column, is_submission, claim, tail }
     }
 
     /// Whether `label` is this link, shortened by an ellipsis or cut off at a delimiter.

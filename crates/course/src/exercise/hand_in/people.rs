@@ -6,7 +6,7 @@
 
 use super::headings::{IdKind, is_about_others, words};
 use super::id_column::{is_placeholder, is_timestamp};
-use super::identity::{ClaimFn, comparable_id, is_time};
+use super::identity::{comparable_id, is_time};
 use super::list::{HandIn, List};
 use super::names::Name;
 use crate::worksheet::Submission;
@@ -131,15 +131,11 @@ impl List {
     }
 
     /// Groups the rows by `Identity::key`, and then by person.
-    fn groups(
-        &self,
-        id_column: Option<usize>,
-        claim: ClaimFn<'_>,
-    ) -> SortedMap<String, Vec<Group>> {
+    fn groups(&self, id_column: Option<usize>) -> SortedMap<String, Vec<Group>> {
         let mut all: SortedMap<String, Vec<Group>> = SortedMap::new();
         let trusts_labels = self.trusts_labels(id_column);
         for (at, row) in self.hand_ins.iter().enumerate().skip(self.preamble) {
-            let identity = row.identity(claim);
+            let identity = row.identity();
             let mut person = if identity.is_claimed {
                 let sheet = row.links.iter().find_map(|it| Submission::from_link(&it.text).ok());
                 self.person(row, &sheet.unwrap_or_default().name)
@@ -153,7 +149,7 @@ impl List {
             // apart.
             let is_name =
                 row.id.is_none() && !identity.key.contains(|c: char| c == '@' || c.is_numeric());
-            let claimed = is_name.then(|| row.claim(claim)).flatten().unwrap_or_default();
+            let claimed = is_name.then(|| row.claim()).flatten().unwrap_or_default();
             person.marks.push(comparable_id(&claimed).to_string());
 
             let groups = all.entry(identity.key).or_default();
@@ -175,7 +171,7 @@ impl List {
 
     /// Separates different people with the same ID or name. Flags their rows, and warns of them and
     /// of the rows that were merged on little evidence. Call it after [`List::take_ids`].
-    pub(crate) fn separate_people(&mut self, id_column: Option<usize>, claim: ClaimFn<'_>) {
+    pub(crate) fn separate_people(&mut self, id_column: Option<usize>) {
         let (mut shared, mut renamed, mut by_name) = (Vec::new(), Vec::new(), Vec::new());
         let mut anonymous = 0;
         if !self.has_names() {
@@ -188,9 +184,9 @@ impl List {
                 anonymous += 1;
             }
         }
-        self.recognize_user_names(id_column, claim);
-        self.unify_spellings(claim);
-        for (key, groups) in self.groups(id_column, claim).iter() {
+        self.recognize_user_names(id_column);
+        self.unify_spellings();
+        for (key, groups) in self.groups(id_column).iter() {
             let first = &self.hand_ins[groups[0].rows[0]];
             let name = first.id.clone().unwrap_or(key.clone());
             let is_name = first.id.is_none()

@@ -3,7 +3,7 @@
 
 use super::headings::{IdKind, is_about_others, is_group_heading};
 use super::id_column::platform_number;
-use super::identity::{ClaimFn, comparable_id};
+use super::identity::comparable_id;
 use super::list::{Column, List};
 use super::names::Name;
 use crate::exercise::assignment::normalize_id;
@@ -147,7 +147,7 @@ pub(crate) struct Roster<'l> {
 
 impl<'l> Roster<'l> {
     /// Indexes the entries of `list` with the indexes `rows`.
-    pub(crate) fn new(list: &'l List, rows: &[usize], claim: ClaimFn<'_>) -> Roster<'l> {
+    pub(crate) fn new(list: &'l List, rows: &[usize]) -> Roster<'l> {
         let (names, by_id, by_other_id, by_likely_id, by_name, by_group) = Default::default();
         let mut roster = Roster {
             list,
@@ -170,7 +170,7 @@ impl<'l> Roster<'l> {
         let mut students = SortedMap::new();
         for at in rows {
             let row = &list.hand_ins[*at];
-            let identity = row.identity(claim);
+            let identity = row.identity();
             let student = *students.entry(identity.key).or_insert(*at);
             roster.rows.push((*at, student));
             roster.by_id.add(comparable_id(&identity.id.unwrap_or_default()), student);

@@ -3,7 +3,7 @@
 //! A platform's number is rarely the ID that students enter in the lab. If most hand-ins have IDs
 //! that neither their paths nor the class list has, an ID that is nobody else's is trusted.
 
-use super::identity::{ClaimFn, Identity, comparable_id, is_same_id};
+use super::identity::{Identity, comparable_id, is_same_id};
 use super::links::FoundLink;
 use super::list::{Column, HandIn, List};
 use super::names::Name;
@@ -79,8 +79,8 @@ impl Uploaded {
         normalize_id(self.author.as_ref().or(self.id.as_ref()).unwrap_or(&self.sender.name)).ok()
     }
 
-    pub(super) fn claim(&self, claim: ClaimFn<'_>) -> Option<String> {
-        self.links.iter().find_map(|link| claim(&link.text))
+    pub(super) fn claim(&self) -> Option<String> {
+        self.links.iter().find_map(|link| link.claim.clone())
     }
 
     pub(super) fn identity(&self) -> Identity {
@@ -91,18 +91,13 @@ impl Uploaded {
 
 impl List {
     /// Appends `files`. `id_column` is the list's own column of IDs.
-    pub(crate) fn add_files(
-        &mut self,
-        mut files: Vec<Uploaded>,
-        id_column: Option<usize>,
-        claim: ClaimFn<'_>,
-    ) {
+    pub(crate) fn add_files(&mut self, mut files: Vec<Uploaded>, id_column: Option<usize>) {
         if files.is_empty() {
             return;
         }
         for file in files.iter_mut().filter(|it| it.author.is_none() && !it.known_ids.is_empty()) {
             let is_known = |id: &String| file.known_ids.iter().any(|it| is_same_id(it, id));
-            file.author = file.claim(claim).filter(is_known);
+            file.author = file.claim().filter(is_known);
         }
         let known = files.iter().flat_map(|file| &file.known_ids);
         let known: SortedSet<String> = known.map(|id| comparable_id(id).to_string()).collect();
@@ -111,17 +106,17 @@ impl List {
             .map(|id| comparable_id(&id).to_string())
             .collect();
         for file in &mut files {
-            let claimed = file.claim(claim);
+            let claimed = file.claim();
             file.is_id_listed = claimed.is_some_and(|id| listed.contains(comparable_id(&id)));
         }
         let agreements = files.iter().filter_map(|file| {
-            let claim = file.claim(claim)?;
+            let claim = file.claim()?;
             Some(file.is_id_listed || file.own_id().is_some_and(|id| is_same_id(&id, &claim)))
         });
         let balance: isize = agreements.map(|agrees| if agrees { 1 } else { -1 }).sum();
         for file in files.iter_mut().filter(|_| balance < 0) {
             // The platform says whose a known ID is.
-            file.entered_id = file.claim(claim).filter(|id| !known.contains(comparable_id(id)));
+            file.entered_id = file.claim().filter(|id| !known.contains(comparable_id(id)));
         }
         let name_column = self.columns.iter().position(Column::is_name);
         let has_entered_ids = files.iter().any(|file| file.entered_id.is_some());

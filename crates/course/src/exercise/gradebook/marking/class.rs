@@ -169,8 +169,9 @@ fn answer_hash(Grade { answer, link, status, .. }: &Grade) -> String {
     if *status == Status::Missing {
         return String::new();
     }
-    let parsed = Link::parse(link);
-    let code = challenge::name(&parsed).and(challenge::code(&parsed));
+    // The page cannot yield here, and parsing a whole class's links would block it.
+    let parsed = link.contains(challenge::PATTERN_NAME).then(|| Link::parse(link));
+    let code = parsed.as_ref().and_then(|it| challenge::name(it).and(challenge::code(it)));
     hash([code.unwrap_or(link).to_string(), answer.clone()].into_iter())
 }
 

@@ -7,7 +7,7 @@ use crate::exercise::gradebook::marking::Marking;
 use crate::exercise::hand_in::html::Page;
 use crate::exercise::hand_in::links::{FoundLink, LINKS_MAX, find_all};
 use crate::exercise::hand_in::wrapped;
-use crate::worksheet::{Submission, Worksheet};
+use crate::worksheet::Worksheet;
 use lesson::link::Link;
 
 /// Maximum size of a student's own file, in bytes.
@@ -257,7 +257,7 @@ impl Links {
 
     fn add(&mut self, found: FoundLink) {
         let link = Link::parse(&found.text);
-        let is_work = Submission::is_link(&found.text)
+        let is_work = found.is_submission
             || challenge::hand_in(&link).is_some()
             || link.exercise.is_some()
             || link.goal.is_some()
@@ -282,9 +282,8 @@ impl Links {
     }
 
     fn kind(&self) -> Work {
-        let is_run = |it: &FoundLink| {
-            !Submission::is_link(&it.text) && challenge::name(&Link::parse(&it.text)).is_none()
-        };
+        let is_run =
+            |it: &FoundLink| !it.is_submission && challenge::name(&Link::parse(&it.text)).is_none();
         if self.work.iter().all(is_run) { Work::Runs } else { Work::Any }
     }
 }

@@ -14,7 +14,6 @@
 use super::yaml::Node;
 use super::{File, paths};
 use crate::exercise::gradebook::Grader;
-use crate::exercise::gradebook::entry::claimed_student_id;
 use crate::exercise::hand_in::list::List;
 use crate::exercise::hand_in::roster::{Roster, Sender};
 use sim::sorted::SortedMap;
@@ -145,7 +144,7 @@ impl Grader {
 /// Names each submitter as `list` does, and adds the submissions that only `list` has.
 fn join(submissions: &mut Submissions, list: &List) {
     let rows: Vec<usize> = (list.preamble..list.hand_ins.len()).collect();
-    let roster = Roster::new(list, &rows, &claimed_student_id);
+    let roster = Roster::new(list, &rows);
     let listed = |at: &usize| {
         let row = &list.hand_ins[*at];
         Submitter::new(&list.name_of(row), row.id.iter().cloned().collect())

@@ -12,7 +12,7 @@ impl Grader {
     pub(super) fn find_listed_files(&self, files: &mut [File], roster: &Roster, shared: usize) {
         let students = |name: &str| roster.students_of(&Sender::called(name, &[]));
         let is_open = |it: &&mut File| {
-            it.owner.is_none() && !it.is_class_list() && !it.content.links().is_empty()
+            it.owner.is_none() && !it.is_class_list && !it.content.links().is_empty()
         };
         for file in files.iter_mut().filter(is_open) {
             // Such a file is read as one row of a list, under its name.

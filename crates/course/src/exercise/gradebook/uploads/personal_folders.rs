@@ -6,7 +6,6 @@ use super::paths::{folders, in_file_name, in_folder_name, is_plain_id};
 use super::{File, count_distinct};
 use crate::exercise::assignment::base_name;
 use crate::exercise::gradebook::Grader;
-use crate::exercise::gradebook::entry::claimed_student_id;
 use crate::exercise::hand_in::links::{LINKS_MAX, find_all};
 use crate::exercise::hand_in::list::List;
 use crate::exercise::hand_in::names::Name;
@@ -75,7 +74,7 @@ impl Grader {
         }
         let list = self.class_list(files.iter());
         let rows: Vec<usize> = (list.preamble..list.hand_ins.len()).collect();
-        let roster = Roster::new(&list, &rows, &claimed_student_id);
+        let roster = Roster::new(&list, &rows);
         let mut unlisted = open.iter().filter(|it| it.listed_owner(&roster).is_none());
         let has_sections = unlisted.any(|it| it.owner.is_some() && it.holds_students(&roster));
         for folder in &open {
@@ -89,7 +88,7 @@ impl Grader {
 
     fn open_folders(&self, files: &[File], shared: usize) -> Vec<Folder> {
         let mut by_path: SortedMap<Vec<&str>, Vec<usize>> = SortedMap::new();
-        for (at, file) in files.iter().enumerate().filter(|(_, it)| !it.is_class_list()) {
+        for (at, file) in files.iter().enumerate().filter(|(_, it)| !it.is_class_list) {
             let mut path = folders(file.path);
             // An empty name is nobody's, and keeps the other folders at their depth.
             path.iter_mut().filter(|it| self.names_exercise(it)).for_each(|it| *it = "");
@@ -102,7 +101,7 @@ impl Grader {
             let name = path.iter().rev().find_map(|it| in_folder_name(it, self.challenges));
             let Some(name) = name.filter(|_| work().any(|it| it.owner.is_none())) else { continue };
             let links = work().flat_map(|it| it.content.links());
-            let claims = count_distinct(links.filter_map(|it| claimed_student_id(&it.text)));
+            let claims = count_distinct(links.filter_map(|it| it.claim.clone()));
             let owner = self.folder_owner(own, &all).flatten();
             let is_plain = |file: &File| !file.needs_owner() && file.claims().next().is_none();
             if claims <= 1 || owner.is_some() {
@@ -155,13 +154,13 @@ impl Grader {
 
     /// Reads the pasted list and the class lists among `files`, ahead of the grading.
     pub(super) fn class_list<'f>(&self, files: impl Iterator<Item = &'f File<'f>>) -> List {
-        let lists = files.filter(|it| it.owner.is_none() && it.is_class_list());
+        let lists = files.filter(|it| it.owner.is_none() && it.is_class_list);
         let mut list = List::default();
         for text in self.files.iter().map(String::as_str).chain(lists.map(|it| it.text)) {
             list.start_file();
             list.read(text, &[], LINES_MAX.saturating_sub(list.hand_ins.len()));
         }
-        list.take_ids(None, &claimed_student_id);
+        list.take_ids(None);
         list
     }
 }

@@ -35,7 +35,7 @@ impl Grader {
         }
         let (mut unread, empty): (Vec<&File>, Vec<&File>) =
             others.iter().partition(|it| it.has_unread_part() || it.content.has_work());
-        let is_personal = |it: &File| !it.is_class_list() && !has_rows(it.path, it.text);
+        let is_personal = |it: &File| !it.is_class_list && !has_rows(it.path, it.text);
         unread.extend(lists.iter().filter(|it| it.has_unread_part() && is_personal(it)));
         if matches!(self.ids, Ids::Student(_)) {
             for file in unread {

@@ -44,7 +44,10 @@ pub(super) enum Role {
 
 /// Returns the role that a single word states.
 pub(super) fn role_of_word(word: &str) -> Role {
-    if is_in(word, SENDS) {
+    // Most other words of a log are numbers and IDs, which need no search.
+    if word.bytes().any(|byte| byte.is_ascii_digit()) {
+        Role::Unknown
+    } else if is_in(word, SENDS) {
         Role::Send
     } else if is_in(word, RECEIVES) {
         Role::Receive

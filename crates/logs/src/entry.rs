@@ -55,7 +55,8 @@ impl Entry {
         // ANSI color codes were removed when the file was decoded, but a JSON string can hide more
         // of them behind escapes such as `\u001b`.
         let kept = &trimmed[..trimmed.floor_char_boundary(TEXT_MAX)];
-        let mut value: String = without_colors(kept).collect();
+        let has_codes = kept.as_bytes().contains(&0x1b);
+        let mut value = if has_codes { without_colors(kept).collect() } else { kept.to_string() };
         if kept.len() < trimmed.len() {
             notes.add_remark("long text", self.line, || {
                 let [length, limit] = [trimmed.len(), TEXT_MAX].map(with_thousands_separators);

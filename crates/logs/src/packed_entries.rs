@@ -39,33 +39,39 @@ impl PackedEntries {
 
     pub(super) fn push(&mut self, entry: Entry) {
         let Entry { line, host, text, timestamp, clock, message_id, request_id, fields } = entry;
-        let mut cells = vec![
+        let cells = [
             (HOST, host),
             (TIME, timestamp),
             (MESSAGE_ID, message_id),
             (REQUEST_ID, request_id),
             (TEXT, text),
         ];
-        cells.retain(|(_, cell)| !cell.is_empty());
-        cells.extend(clock.is_some().then(|| (CLOCK, String::new())));
-        for (name, count) in clock.into_iter().flatten() {
-            cells.extend([(NAME, name), (COUNT, count.to_string())]);
+        let filled = cells.iter().filter(|(_, cell)| !cell.is_empty());
+        self.rows.push(line, filled.map(|(column, cell)| (*column, cell)));
+        if clock.is_some() {
+            self.rows.push_cell(CLOCK, "");
         }
-        for (name, value) in fields {
-            match self.shared(&name) {
-                Some(at) => cells.push((SHARED + at, value)),
-                None => cells.extend([(NAME, name), (VALUE, value)]),
+        for (name, count) in clock.iter().flatten() {
+            self.rows.push_cell(NAME, name);
+            self.rows.push_cell(COUNT, &count.to_string());
+        }
+        for (name, value) in &fields {
+            let shared = self.shared(name);
+            if shared.is_none() {
+                self.rows.push_cell(NAME, name);
             }
+            self.rows.push_cell(shared.map_or(VALUE, |at| SHARED + at), value);
         }
-        self.rows.push(line, cells);
     }
 
     fn shared(&mut self, name: &str) -> Option<usize> {
-        if !self.index.contains_key(name) && self.names.len() < FIELDS_MAX {
-            self.index.insert(name.to_string(), self.names.len());
-            self.names.push(name.to_string());
+        let known = self.index.get(name).copied();
+        if known.is_some() || self.names.len() == FIELDS_MAX {
+            return known;
         }
-        self.index.get(name).copied()
+        self.index.insert(name.to_string(), self.names.len());
+        self.names.push(name.to_string());
+        Some(self.names.len() - 1)
     }
 
     pub(super) fn get(&self, at: usize) -> Entry {

@@ -75,24 +75,42 @@ impl Rows {
         line: u32,
         cells: impl IntoIterator<Item = (usize, S)>,
     ) {
-        let start = self.packed.len();
-        for (column, cell) in cells {
-            write_number(&mut self.packed, column);
-            write_number(&mut self.packed, cell.as_ref().len());
-            self.packed.push_str(cell.as_ref());
-        }
-        self.slots.push(Slot { line, length: (self.packed.len() - start) as u32, start });
+        self.slots.push(Slot { line, length: 0, start: self.packed.len() });
+        cells.into_iter().for_each(|(column, cell)| self.push_cell(column, cell.as_ref()));
+    }
+
+    /// Adds a cell to the row that was just pushed.
+    pub(super) fn push_cell(&mut self, column: usize, cell: &str) {
+        let Some(slot) = self.slots.last_mut() else { return };
+        write_number(&mut self.packed, column);
+        write_number(&mut self.packed, cell.len());
+        self.packed.push_str(cell);
+        slot.length = (self.packed.len() - slot.start) as u32;
     }
 
     /// Replaces the cells of each row for which `change` returns new ones.
     pub(super) async fn edit(&mut self, mut change: impl FnMut(Row<'_>) -> Option<Cells>) {
-        let old = std::mem::take(self);
-        for (at, row) in old.iter().enumerate() {
+        // Most logs need no change, so nothing is copied until a row does.
+        let mut edited = Rows::default();
+        for (at, row) in self.iter().enumerate() {
             checkpoint(at).await;
-            match change(row) {
-                Some(cells) => self.push(row.line, cells),
-                None => self.push(row.line, row.cells()),
+            if let Some(cells) = change(row) {
+                edited.catch_up(self, at).await;
+                edited.push(row.line, cells);
             }
+        }
+        if !edited.is_empty() {
+            edited.catch_up(self, self.len()).await;
+            *self = edited;
+        }
+    }
+
+    /// Copies the rows of `source` from the index `self.len()` until `end`.
+    async fn catch_up(&mut self, source: &Rows, end: usize) {
+        for at in self.len()..end {
+            checkpoint(at).await;
+            let row = source.get(at);
+            self.push(row.line, row.cells());
         }
     }
 
@@ -137,6 +155,7 @@ fn read_number(text: &mut &str) -> Option<usize> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::time_slices::block_on;
 
     #[test]
     fn cells_of_any_length_and_column_come_back_unchanged() {
@@ -147,5 +166,17 @@ mod tests {
         rows.push(9, Cells::new());
         let read: Vec<(u32, Cells)> = rows.iter().map(|row| (row.line, row.to_cells())).collect();
         assert_eq!(read, [(7, cells), (9, Cells::new())]);
+    }
+
+    #[test]
+    fn an_edit_keeps_the_other_rows_in_their_places() {
+        for changed in [&[][..], &[1], &[2, 4], &[5], &[1, 2, 3, 4, 5]] {
+            let mut rows = Rows::default();
+            (1..=5).for_each(|line| rows.push(line, [(0, "old")]));
+            block_on(rows.edit(|row| changed.contains(&row.line).then(|| vec![(0, "new".into())])));
+            let expected =
+                (1..=5).map(|it| (it, if changed.contains(&it) { "new" } else { "old" }));
+            assert!(rows.iter().map(|row| (row.line, row.cell(0))).eq(expected), "{changed:?}");
+        }
     }
 }

@@ -195,17 +195,18 @@ impl Selection {
 /// Removes the entries that are not `kept`, with their edges. Returns those of their message IDs
 /// that a kept entry has too.
 async fn remove(draft: &mut Draft, kept: &[usize]) -> SortedSet<String> {
-    let all = std::mem::take(&mut draft.entries);
+    let all = std::mem::take(&mut draft.entries.rows);
     let mut ids = Vec::with_capacity(kept.len());
     for at in kept {
         checkpoint(ids.len()).await;
-        draft.entries.push(all.get(*at));
-        ids.push(all.rows.get(*at).cell(MESSAGE_ID));
+        let row = all.get(*at);
+        draft.entries.rows.push(row.line, row.cells());
+        ids.push(row.cell(MESSAGE_ID));
     }
     sort_by(&mut ids, Ord::cmp);
     ids.dedup();
     let mut is_shared = vec![false; ids.len()];
-    for (at, row) in all.rows.iter().enumerate() {
+    for (at, row) in all.iter().enumerate() {
         checkpoint(at).await;
         if let Ok(id) = ids.binary_search(&row.cell(MESSAGE_ID)) {
             is_shared[id] = is_shared[id] || kept.binary_search(&at).is_err();

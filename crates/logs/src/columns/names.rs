@@ -80,7 +80,8 @@ fn is_foreign(path: &str) -> bool {
 /// Returns the unit in the name of a time column, such as `time_ms` or `Timestamp (ns)`.
 pub(crate) fn unit_of(name: &str) -> Option<&'static str> {
     let name = leaf(name);
-    let unit = ["timestamp", "time", "ts", "t"].iter().find_map(|it| name.strip_prefix(it))?;
+    let unit = ["timestamp", "time", "ts", "t"].iter().find_map(|it| name.strip_prefix(it));
+    let unit = unit.filter(|it| !it.is_empty())?;
     let units = [
         ("ns", "ns nanos nano"),
         ("us", "us µs micros"),

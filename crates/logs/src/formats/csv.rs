@@ -168,6 +168,8 @@ pub(super) struct Records<'t> {
     text: &'t str,
     delimiter: u8,
     strict: csv::Reader<&'t [u8]>,
+    /// The strict reader's buffer.
+    record: csv::StringRecord,
     /// The byte offset and line of the strict reader's next record.
     position: (usize, u32),
     lenient: Option<LenientReader<'t>>,
@@ -179,13 +181,13 @@ impl<'t> Records<'t> {
         let mut builder = csv::ReaderBuilder::new();
         builder.has_headers(false).flexible(true).delimiter(delimiter);
         let strict = builder.from_reader(text.as_bytes());
-        Records { text, delimiter, strict, position: (0, 1), lenient: None }
+        let record = csv::StringRecord::new();
+        Records { text, delimiter, strict, record, position: (0, 1), lenient: None }
     }
 
     /// Returns the next record, or `None` if the text ends or is not RFC 4180 from here on.
     fn next_strict(&mut self) -> Option<(u32, Vec<String>)> {
-        let mut record = csv::StringRecord::new();
-        self.strict.read_record(&mut record).ok().filter(|is_read| *is_read)?;
+        self.strict.read_record(&mut self.record).ok().filter(|is_read| *is_read)?;
         let (start, line) = self.position;
         let end = usize::try_from(self.strict.position().byte()).ok()?;
         let raw = self.text.get(start..end)?;
@@ -193,7 +195,7 @@ impl<'t> Records<'t> {
         // Match the parsed cells against the raw text, to detect quotes that the `csv` crate
         // dropped.
         let (mut rest, has_quotes) = (source, source.contains('"'));
-        for cell in record.iter().take_while(|_| has_quotes) {
+        for cell in self.record.iter().take_while(|_| has_quotes) {
             rest = match rest.strip_prefix('"') {
                 Some(inner) => inner.strip_prefix(&cell.replace('"', "\"\""))?.strip_prefix('"')?,
                 None if cell.trim_start().starts_with('"') => return None,
@@ -202,7 +204,7 @@ impl<'t> Records<'t> {
             rest = rest.get(1..).unwrap_or_default();
         }
         self.position = (end, line + raw.bytes().filter(|it| *it == b'\n').count() as u32);
-        Some((line + (raw.len() - source.len()) as u32, self.cells(record.iter())))
+        Some((line + (raw.len() - source.len()) as u32, self.cells(self.record.iter())))
     }
 
     /// Returns the cells of a record as at most `CELLS_MAX` texts.
@@ -245,7 +247,8 @@ fn join_clocks(cells: &mut Vec<String>, delimiter: u8) {
 
 fn clean(cell: &str) -> String {
     // Concatenated files have a byte order mark in the middle.
-    unescape_formula(cell.trim_start_matches(BOM))
+    let cell = cell.trim_start_matches(BOM);
+    if cell.as_bytes().contains(&b'\'') { unescape_formula(cell) } else { cell.to_string() }
 }
 
 impl Iterator for Records<'_> {

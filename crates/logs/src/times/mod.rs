@@ -61,8 +61,10 @@ enum Value {
 impl Value {
     fn parse(text: &str) -> Value {
         let text = text.trim();
+        let may_have_unit = !text.ends_with(|c: char| c.is_ascii_digit() || c == 'Z');
         let duration = UNITS
             .iter()
+            .take_while(|_| may_have_unit)
             .find_map(|(unit, ns)| scale(number(text.strip_suffix(unit)?.trim_end())?, *ns));
         if let Some(ns) = duration {
             return Value::Duration(ns);

@@ -54,6 +54,9 @@ const AMBIGUOUS: [Ambiguous; 4] = [
 /// Returns the abbreviation that `word` is, and its default offset in nanoseconds.
 pub(super) fn zone(word: &str) -> Option<(&'static str, i64)> {
     let word = if word == "z" { "Z" } else { word };
+    if !word.bytes().all(|byte| byte.is_ascii_uppercase()) {
+        return None;
+    }
     let plain = ZONES.iter().flat_map(|(names, it)| names.split(' ').map(|name| (name, *it)));
     let mut all = plain.chain(AMBIGUOUS.iter().map(|it| (it.name, it.places[0].1)));
     all.find(|(name, _)| *name == word).map(|(name, minutes)| (name, minutes * MINUTE))

@@ -37,7 +37,7 @@ pub fn bench(toolbox: &mut Toolbox, BenchOptions { baseline, only }: &BenchOptio
         let args = format!("{COMMAND} {OTHERS}");
         let programs = build(toolbox, &args, ["engine", "peers", "patternscope"])?;
         paths.extend(["--engine", "--peers", "--command"].into_iter().zip(programs));
-    } else if wants("grading") || wants("cores") {
+    } else if ["grading", "marking", "logs", "story", "cores"].into_iter().any(wants) {
         let [command] = build(toolbox, COMMAND, ["patternscope"])?;
         paths.push(("--command", command));
     }

@@ -1,58 +1,104 @@
-//! Measures the longest main-thread block while the page opens a large log.
+//! Measures the log viewer and `--log` on logs of each kind, with a tenth of the size limit and at
+//! that limit. A log past the limit must be refused without being parsed.
 
-use std::{env, fs, process};
+use std::path::Path;
 
 use e2e::Page;
 
-use crate::table::Row;
+use crate::growth::{self, Cost, Scratch, hash};
+use crate::page::start;
+use crate::table::{Row, Table};
 
-const OPENS: usize = 3;
-const EVENTS: usize = 50_000;
-const BLOCKED_MAX_MS: f64 = 200.0;
+/// The sizes of a log, in units of 2²⁰ bytes.
+const SIZES: [usize; 2] = [2, 20];
 
-/// Records the longest gap between the ticks of a timer.
-const WATCH: &str = "window.blocked = 0;
-    let last = performance.now();
-    setInterval(() => {
-        blocked = Math.max(blocked, performance.now() - last);
-        last = performance.now();
-    });";
+/// A kind of log: its name, its header, and the function that writes the record with an index.
+type Format = (&'static str, &'static str, fn(usize) -> String);
 
-pub fn measure(page: &Page) -> Result<Vec<Row>, String> {
-    let events = |format: fn(usize, usize, &str) -> String| -> String {
-        (0..EVENTS).map(|at| format(at, at % 7, ["sends", "receives"][at % 2])).collect()
-    };
-    let csv = events(|at, host, verb| format!("{at}ms,h{host},{verb} an order,m{}\n", at / 2));
-    let json = events(|at, host, verb| {
-        let time = format!("2026-03-01T08:00:{:02}.{:03}Z", at / 1_000, at % 1_000);
-        format!("{{\"ts\":{time:?},\"host\":\"h{host}\",\"msg\":{verb:?},\"msg_id\":{}}}\n", at / 2)
-    });
-    let clocks = events(|at, host, _| format!("works\nh{host} {{\"h{host}\":{}}}\n", at / 7 + 1));
-    let mut rows = Vec::new();
-    for (what, text) in [
-        ("50,000 events as CSV", format!("time,host,event,msg_id\n{csv}")),
-        ("50,000 events as JSON", json),
-        ("50,000 events with clocks", clocks),
-        ("a 5 MB cell", format!("host,event\na,{}\nb,ends\n", "word ".repeat(1 << 20))),
-    ] {
-        eprintln!("the page, opening {what}");
-        let path = env::temp_dir().join(format!("patternscope-bench-{}.log", process::id()));
-        fs::write(&path, text).map_err(|why| why.to_string())?;
-        let blocked = (0..OPENS).map(|_| open(page, &path.to_string_lossy())).collect();
-        fs::remove_file(&path).map_err(|why| why.to_string())?;
-        rows.push(
-            Row::new(&format!("longest block, {what}"), "ms", blocked).at_most(BLOCKED_MAX_MS),
-        );
-    }
-    Ok(rows)
+const FORMATS: [Format; 5] = [
+    ("a table", "time,host,event,msg_id\n", |at| {
+        format!("{},{},{},m{}\n", time(at), host(at), event(at), at / 2)
+    }),
+    ("JSON", "", |at| {
+        let (time, host, event) = (time(at), host(at), event(at));
+        format!("{{\"ts\":{time:?},\"host\":{host:?},\"msg\":{event:?},\"msg_id\":{}}}\n", at / 2)
+    }),
+    ("clocks", "", |at| {
+        let count = |host: usize| format!("\"h{host}\":{}", (at + 7 - host) / 7);
+        let clock: Vec<String> = (0..7.min(at + 1)).map(count).collect();
+        format!("{}\nh{} {{{}}}\n", event(at), at % 7, clock.join(","))
+    }),
+    ("spans", "", |at| {
+        let parent = if at % 5 > 0 { format!("\"parentId\":\"{at:016x}\",") } else { "".into() };
+        format!(
+            "{{\"traceId\":\"{:032x}\",\"id\":\"{:016x}\",{parent}\"name\":\"get\",\
+             \"timestamp\":{},\"duration\":{},\"localEndpoint\":{{\"serviceName\":{:?}}}}}\n",
+            at / 5 + 1,
+            at + 1,
+            1_772_352_000_000_000 + at * 100,
+            1_000 - at % 5 * 200,
+            host(at)
+        )
+    }),
+    ("long cells", "host,event\n", |at| format!("{},{}\n", host(at), "word ".repeat(400_000))),
+];
+
+fn time(at: usize) -> String {
+    format!("2026-03-01T08:{:02}:{:02}.{:03}Z", at / 60_000, at / 1_000 % 60, at % 1_000)
 }
 
-fn open(page: &Page, path: &str) -> f64 {
+fn host(at: usize) -> String {
+    format!("h{}", hash("host", &(at / 2).to_string()) % 20 + at % 2)
+}
+
+fn event(at: usize) -> String {
+    let order = hash("order", &(at / 2).to_string()) % 100_000;
+    format!("{} order {order}", ["sends", "receives"][at % 2])
+}
+
+pub fn measure(table: &Table, command: Result<&Path, String>) {
+    table.measure("logs", || {
+        let (page, scratch) = (start()?, Scratch::new());
+        let path = |size: usize| scratch.path(&format!("{size}.log"));
+        let print = |size: usize, expected: &str| {
+            Cost::of_command(command.clone()?, &["--log", &path(size)], expected)
+        };
+        for format @ (name, ..) in FORMATS {
+            for size in SIZES {
+                scratch.write(&format!("{size}.log"), &log(format, size << 20))?;
+            }
+            table.measure("--log", || {
+                let job = format!("--log, {name}");
+                growth::measure(&job, (&SIZES, "MB"), 3, |size| print(size, " events, "))
+            });
+            table.measure("the log viewer", || {
+                let job = format!("the log viewer, {name}");
+                growth::measure(&job, (&SIZES, "MB"), 1, |size| Ok(open(&page, &path(size))))
+            });
+        }
+        scratch.write("21.log", &log(FORMATS[0], 21 << 20))?;
+        scratch.write("20.log", &log(FORMATS[0], 20 << 20))?;
+        let ratio = print(21, "is larger than")?.ms / print(20, " events, ")?.ms;
+        Ok(vec![
+            Row::new("--log, refusing 21 MB / reading 20 MB", "ratio", vec![ratio]).at_most(0.1),
+        ])
+    });
+}
+
+/// Returns a log with as many records as fit into `bytes`.
+fn log((_, header, record): Format, bytes: usize) -> String {
+    let mut text = header.to_owned();
+    for record in (0..).map(record) {
+        if text.len() + record.len() > bytes {
+            break;
+        }
+        text += &record;
+    }
+    text
+}
+
+fn open(page: &Page, path: &str) -> Cost {
     page.visit("#/your-log");
     page.wait_for("[data-test=log-text]");
-    page.exec(WATCH);
-    page.type_keys("[data-test=log-file]", path);
-    page.wait_for("[data-test=log-row]");
-    let settled = "return new Promise((done) => setTimeout(() => done(blocked), 500))";
-    page.exec(settled).as_f64().unwrap_or(f64::NAN)
+    Cost::in_page(page, || page.type_keys("[data-test=log-file]", path), "[data-test=log-row]")
 }

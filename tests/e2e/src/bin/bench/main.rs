@@ -3,7 +3,8 @@
 //!
 //! ```text
 //! bench [--baseline <site>]       another build of the page, for `click`, `drag` and `step`
-//!       [--command <program>]     the native command, for `grading` and `cores`
+//!       [--command <program>]     the native command, for `grading`, `marking`, `logs`, `story`
+//!                                   and `cores`
 //!       [--engine <program>]      benches/engine, built natively,
 //!       [--engine-page <folder>]    and as a page, for `engine`
 //!       [--peers <program>]       benches/peers, for `peers`
@@ -19,7 +20,9 @@ mod engine;
 mod samples;
 mod first_visit;
 mod free_play;
+mod growth;
 mod logs;
+mod marking;
 mod memory;
 mod page;
 mod peers;
@@ -27,6 +30,7 @@ mod proofs;
 mod settings;
 mod slow_link;
 mod stepping;
+mod story;
 mod table;
 mod trade_offs;
 mod download_size;
@@ -54,7 +58,7 @@ const FLAGS: [&str; 5] = ["--baseline", "--command", "--engine", "--engine-page"
 /// The name of a group of rows, and the function that adds them to the table.
 type Group = (&'static str, fn(&Table, &mut Inputs));
 
-const GROUPS: [Group; 19] = [
+const GROUPS: [Group; 21] = [
     ("click", |table, inputs| settings::measure_clicks(table, inputs.path("--baseline").ok())),
     ("drag", |table, inputs| settings::measure_drag(table, inputs.path("--baseline").ok())),
     ("step", |table, inputs| stepping::measure(table, inputs.path("--baseline").ok())),
@@ -74,7 +78,11 @@ const GROUPS: [Group; 19] = [
     ("break-it", |table, _| break_it::measure(table)),
     ("challenges", |table, _| challenges::measure(table)),
     ("proofs", |table, _| table.measure("proving a par", || proofs::measure(&page::start()?))),
-    ("logs", |table, _| table.measure("opening a large log", || logs::measure(&page::start()?))),
+    ("marking", |table, inputs| marking::measure(table, inputs.path("--command"))),
+    ("logs", |table, inputs| logs::measure(table, inputs.path("--command"))),
+    ("story", |table, inputs| {
+        table.measure("--story", || story::measure(inputs.path("--command")?));
+    }),
     ("memory", |table, inputs| {
         let (start, minutes) = (page::start_playing, inputs.minutes);
         table.measure("memory while playing", || memory::measure(&start()?, minutes));

@@ -58,6 +58,11 @@ impl Row {
         Self { label: label.to_owned(), unit, samples, target: None }
     }
 
+    /// Returns a row of durations in frames at 60 Hz.
+    pub fn frames(label: &str, ms: Vec<f64>) -> Self {
+        Self::new(label, "frames", ms.into_iter().map(|ms| ms / (1_000.0 / 60.0)).collect())
+    }
+
     /// Returns a row for a measurement that failed for `reason`.
     pub fn missing(label: &str, reason: String) -> Self {
         Self { label: label.to_owned(), unit: "", samples: Err(reason), target: None }

@@ -6,6 +6,10 @@ use serde_json::Value;
 /// Parses `{"a": 1, "b": 2}`, `{'a': 1}`, `a:1 b:2`, `a=1; b=2`, `map[a:1]` or `[1, 2]`. Returns
 /// (host, count) pairs. A plain list gives empty host names.
 pub(crate) fn parse_clock(text: &str) -> Option<Vec<(String, u64)>> {
+    // A clock ends with a count. This spares a long text the searches below.
+    if text.trim_end_matches(|c: char| !c.is_alphanumeric()).ends_with(char::is_alphabetic) {
+        return None;
+    }
     // The TLA+ model checker prints a clock as a quoted string. So retry with `\"` unescaped, as
     // ShiViz does.
     let json = serde_json::from_str(text).ok().filter(Value::is_object).or_else(|| {

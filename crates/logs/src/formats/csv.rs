@@ -9,7 +9,7 @@ use crate::clocks::parse_clock;
 use crate::columns::{Meaning, are_known, meanings, rank};
 use crate::notes::Notes;
 use crate::table::{Table, report_too_many_fields};
-use crate::time_slices::checkpoint;
+use crate::time_slices::{checkpoint, yield_now};
 use crate::times::{TimeFormat, time_format};
 use ::export::csv::{BOM, Reader as LenientReader, unescape_formula};
 
@@ -20,6 +20,8 @@ pub(super) const PREAMBLE_MAX: usize = 20;
 /// Maximum number of cells of a record. In a wider one, the cells in the middle stay one text, so
 /// that the columns before and after an event's text keep their values.
 const CELLS_MAX: usize = 2 * FIELDS_MAX + 1;
+/// Length of a cell, in bytes, from which a few rows would fill a time slice.
+const LONG_CELL: usize = 10_000;
 
 /// Reads a table whose header names the host and the event.
 pub(super) async fn read_named(text: &str, notes: &mut Notes) -> Option<Table> {
@@ -118,6 +120,9 @@ async fn table(names: &[String], mut records: Records<'_>, notes: &mut Notes) ->
     let delimiter = char::from(records.delimiter).to_string();
     for (at, (line, mut cells)) in records.by_ref().enumerate() {
         checkpoint(at).await;
+        if cells.iter().any(|cell| cell.len() > LONG_CELL) {
+            yield_now().await;
+        }
         if is_empty(&cells) || table.overflows() {
             continue;
         }

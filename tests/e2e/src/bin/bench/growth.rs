@@ -7,6 +7,7 @@ use std::time::{Duration, Instant};
 use std::{env, fs, thread};
 
 use e2e::Page;
+use serde_json::json;
 
 use crate::table::Row;
 
@@ -63,9 +64,10 @@ impl Cost {
     pub fn in_page(page: &Page, action: impl FnOnce(), css: &str) -> Cost {
         page.exec(&format!("const isDone = () => document.querySelector({css:?}); {WATCH}"));
         action();
-        // The largest jobs can outlast the timeout of `wait_until`.
+        // The largest jobs can outlast the timeouts of `wait_until` and `exec`.
+        let query = json!({ "expression": "cost !== null" });
         let begin = Instant::now();
-        while page.exec("return cost").is_null() {
+        while page.cdp("Runtime.evaluate", query.clone())["result"]["value"] != true {
             assert!(begin.elapsed() < TIMEOUT, "The page never showed `{css}`.");
             thread::sleep(Duration::from_millis(200));
         }

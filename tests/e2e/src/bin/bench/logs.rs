@@ -69,7 +69,7 @@ pub fn measure(table: &Table, command: Result<&Path, String>) {
             }
             table.measure("--log", || {
                 let job = format!("--log, {name}");
-                growth::measure(&job, (&SIZES, "MB"), 3, |size| print(size, " events, "))
+                growth::measure(&job, (&SIZES, "MB"), 3, |size| print(size, " arrow"))
             });
             table.measure("the log viewer", || {
                 let job = format!("the log viewer, {name}");
@@ -78,7 +78,7 @@ pub fn measure(table: &Table, command: Result<&Path, String>) {
         }
         scratch.write("21.log", &log(FORMATS[0], 21 << 20))?;
         scratch.write("20.log", &log(FORMATS[0], 20 << 20))?;
-        let ratio = print(21, "is larger than")?.ms / print(20, " events, ")?.ms;
+        let ratio = print(21, "is larger than")?.ms / print(20, " arrow")?.ms;
         Ok(vec![
             Row::new("--log, refusing 21 MB / reading 20 MB", "ratio", vec![ratio]).at_most(0.1),
         ])

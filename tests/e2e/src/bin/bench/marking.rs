@@ -26,7 +26,7 @@ const QUESTIONS: &str = "choice How many of 5 are a majority?\noption 2\nright 3
 const FINGERPRINT: &str = "aa7ad2af";
 const SITE: &str = "https://lab.example.edu/#/";
 const WORDS: &str = "any two majorities share a clinic so every read meets the latest confirmed \
-                     write because more than half of them must answer and overlap even if some fail";
+                     write because more than half of them must answer and overlap despite faults";
 
 pub fn measure(table: &Table, command: Result<&Path, String>) {
     table.measure("marking", || {

@@ -57,7 +57,11 @@ fn assume(page: &Page, name: &str, setting: &str, value: &str) -> [Row; 2] {
 
 /// Saves the open chart in each format.
 fn save(page: &Page) -> [Row; 3] {
-    page.exec("HTMLAnchorElement.prototype.click = function () { document.body.dataset.saved = this.download }");
+    page.exec(
+        "HTMLAnchorElement.prototype.click = function () {
+            document.body.dataset.saved = this.download;
+        }",
+    );
     page.click("[data-test=share]");
     page.click("[data-test=save-fold]");
     ["png", "svg", "csv"].map(|format| {

@@ -28,7 +28,7 @@ const WATCH: &str = "window.cost = null;
     const timer = setInterval(() => {
         const now = performance.now();
         [blocked, last] = [Math.max(blocked, now - last), now];
-        if (start && isDone()) took ??= now - start;
+        took = start && isDone() ? (took ?? now - start) : undefined;
         if (now > start + took + 500) {
             clearInterval(timer);
             cost = [took, watch.memory.buffer.byteLength / 1e6, blocked];

@@ -177,6 +177,10 @@ impl Subject {
             if !self.can_set(query, &need.settings_query) {
                 faults.push(format!("the settings for “{}” are invalid", need.title));
             }
+            // It follows the settings, so "W = 3. 2 clinics" would look like 3.2.
+            if need.reason.starts_with(|it: char| it.is_ascii_digit()) {
+                faults.push(format!("the reason for “{}” starts with a digit", need.title));
+            }
         }
         if columns.is_empty() || sheet.cells.len() < 2 {
             faults.push("the picture is empty".to_string());

@@ -45,7 +45,7 @@ pub(super) fn with_needs(mut picture: Picture, design: Design, down: u16) -> Pic
         _ if !design.asks_all => "Every read asks a clinic with the confirmed write.".to_string(),
         0 => "A write needs every clinic.".to_string(),
         1 => "One clinic may be down.".to_string(),
-        _ => format!("{spare} clinics may be down."),
+        _ => format!("Up to {spare} clinics may be down."),
     };
     let r = (down + 1).max(if n > 3 { 2 } else { 1 });
     if 2 * r <= n && design.is_strict() {

@@ -3,15 +3,21 @@
 use super::*;
 use crate::runs::fault_search::without_each_rule;
 use lesson::run::Trace;
+use lesson::run::trace::RecordKind;
 use testing::support::{Rules, nemesis, stories};
-use view::narration::Table;
+use view::narration::{Importance, Table};
 
 /// The most random runs in which a row is looked for, and the most events of each.
 const RANDOM_RUNS: u64 = 200;
 const EVENTS_MAX: u32 = 600;
 
+/// Loses a Prepare for car 1 and then one for car 2, while the scene shows car 2.
+const TWO_CARS: &str =
+    "paxos?skip=all&do=100ms.propose.M.gold~105ms.order.T.purple.2~0.drop.M-C.1~0.drop.T-C.1";
+
 /// Runs with events that neither a prepared run nor the random ones have.
-const RARE: [&str; 6] = [
+const RARE: [&str; 7] = [
+    TWO_CARS,
     "two-phase-commit?protocol=three-phase&latency=constant&do=55ms.crash.C",
     "state-machine-replication?snapshot=3&latency=constant&skip=all\
      &do=320ms.reading.S1.temperature.71~400ms.crash.E~450ms.reading.S1.temperature.72\
@@ -79,6 +85,15 @@ fn every_row_applies_in_some_run_and_names_only_ids_that_occur() {
         faults.extend(unseen.iter().map(|source| format!("{name}: no run reaches {source}")));
         faults
     });
+}
+
+#[test]
+fn paxos_has_no_subtitle_for_a_car_that_is_not_shown() {
+    let trace = catalog().run(&Link::parse(TWO_CARS)).unwrap();
+    let table = Table::of(&trace);
+    let losses = (0..=trace.last()).filter(|it| trace.record(*it).kind == RecordKind::Lost);
+    let weights: Vec<_> = losses.map(|event| table.row(&trace, event).importance).collect();
+    assert_eq!(weights, [Importance::Quiet, Importance::Key]);
 }
 
 #[test]

@@ -13,6 +13,10 @@ pub(crate) fn has(paxos: &Paxos, shot: &Shot<'_, Paxos>, name: &str) -> bool {
     let id = match name {
         "retry" => return is_retry(shot),
         "overtaken-accept" => return overtakes_accept(shot),
+        "other-car" => {
+            let car = record.message.map(|id| shot.payloads[id as usize].ballot().car);
+            return car.is_some_and(|car| car != shot.world.history().current_car());
+        }
         "no-quorum" => return record.node.is_some_and(|id| lacks_quorum(paxos, shot.world, id)),
         "lost-quorum" => {
             let is_stuck = |world| ROBOTS.into_iter().all(|id| lacks_quorum(paxos, world, id));

@@ -1,6 +1,7 @@
 //! Checks that the story and the **What if** card say what became of the reader's fault.
 
 use super::changes::{at, ids, text, with_faults};
+use lesson::link::Link;
 use lesson::run::trace::RecordKind;
 use session::{Action, Session};
 use test_catalog::catalog;
@@ -233,4 +234,51 @@ fn a_fault_that_ends_the_run_early_says_so_before_its_result() {
     assert_told(&at("vector-clock?chapter=3&do=42ms.pause.S1"), "fault-added", "run ends here");
     let late = at("quorum?chapter=2&do=1s.split.A,B,C");
     assert!(!text(&late, "fault-added").contains("run ends here"));
+}
+
+#[test]
+fn only_a_disk_that_is_slower_than_usual_is_blamed() {
+    for (pattern, others) in [
+        ("two-phase-commit", &[][..]),
+        ("state-machine-replication", &["0.crash.A", "0.crash.B", "0.crash.D"]),
+    ] {
+        for (disk, is_slow) in [("0.disk.C.1ms", false), ("0.disk.C.2s", true)] {
+            let session = with_faults(pattern, 2, &[&[disk][..], others].concat());
+            let rows = session.story().what_if().unwrap().rows;
+            let is_blamed = rows.iter().any(|row| row.cause.contains("is slow"));
+            assert_eq!(is_blamed, is_slow, "{}", session.story().printed_story());
+        }
+    }
+}
+
+#[test]
+fn a_query_that_would_wait_in_line_does_not_count_as_unanswered() {
+    let session = at("caching?cache=off&loss=27%&seed=1&skip=all&note=chapter.1\
+                      &do=100ms.rush.A.8~0.hold.A-D.3");
+    assert_remarked(&session, "“Query” from Server A never arrives.");
+}
+
+#[test]
+fn a_set_is_not_called_delayed_if_its_duplicate_is_on_time() {
+    let mut link = with_faults("caching", 3, &["0.dup.A-C.2"]).link.clone();
+    assert!(ids(&super::open(link.clone())).contains(&"slow-fill"));
+    // A duplicate that is made before the delay escapes it.
+    link.interventions.rotate_right(1);
+    assert!(!ids(&super::open(link)).contains(&"slow-fill"));
+}
+
+#[test]
+fn equal_requests_keep_their_rows_if_one_is_listed_first_or_removed() {
+    let changes = |link: Link| -> Vec<[String; 2]> {
+        let rows = super::open(link).story().what_if().unwrap().rows.into_iter();
+        let trades = rows.filter(|row| row.is_changed && row.subject.starts_with("Trader 2"));
+        trades.map(|row| [row.subject, row.usual_result]).collect()
+    };
+    let mut added = with_faults("lease", 3, &["500ms.read.T2.B"]).link.clone();
+    added.interventions.rotate_right(1);
+    assert_eq!(changes(added), [["Trader 2’s first trade", "Not made"]]);
+
+    let mut removed = with_faults("lease", 3, &["0.crash.T1"]).link.clone();
+    removed.interventions.retain(|it| it != "6.5s.read.T2.B");
+    assert_eq!(changes(removed), [["Trader 2’s first trade", "Pays $96"]]);
 }

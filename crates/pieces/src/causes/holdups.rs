@@ -67,10 +67,10 @@ fn wait_before<L: Lesson>(
             message_obstacle(run, &trace.messages[record.message? as usize], step)
         }
         RecordKind::Fsynced => {
-            let mut slow = trace
-                .fault_intervals
-                .iter()
-                .filter(|it| it.kind == FaultIntervalKind::SlowDisk(node));
+            let mut slow = trace.fault_intervals.iter().filter(|it| {
+                it.kind == FaultIntervalKind::SlowDisk(node)
+                    && run.has_slow_disk(node, it.start_event)
+            });
             let overlaps =
                 slow.any(|it| it.start_event < step && it.end_event.is_none_or(|end| end > cause));
             overlaps.then_some(DeliveryObstacle::SlowDisk(node))

@@ -77,9 +77,7 @@ impl Group {
             }
             DeliveryObstacle::Cut(from, to) => run.is_cut_off(from, to, event),
             DeliveryObstacle::Lost(..) | DeliveryObstacle::Late(..) => false,
-            DeliveryObstacle::SlowDisk(id) => {
-                run.trace.state_queries().fsync_latencies(event)[id.index()].is_some()
-            }
+            DeliveryObstacle::SlowDisk(id) => run.has_slow_disk(id, event),
         };
         let (kind, node, peer) = classify(run.trace, obstacle, event);
         Group { kind, lasts, nodes: vec![node], peers: Vec::from_iter(peer) }

@@ -3,6 +3,7 @@
 
 mod figures;
 pub(crate) mod limit;
+mod pairing;
 mod run_end;
 
 use lesson::run::Trace;
@@ -24,6 +25,9 @@ impl Comparison {
         let mut edited_outcomes = story.outcomes(trace);
         let mut baseline_outcomes =
             baseline.map_or_else(|| edited_outcomes.clone(), |it| story.outcomes(it));
+        if let Some(baseline) = baseline {
+            pairing::align_keys(trace, baseline, &mut baseline_outcomes);
+        }
         let baseline = baseline.unwrap_or(trace);
         drop_open(trace, &mut edited_outcomes, &mut baseline_outcomes);
         drop_open(baseline, &mut baseline_outcomes, &mut edited_outcomes);

@@ -5,7 +5,7 @@ use super::impact::{arrival, keeps_state};
 use lesson::kit::words::{english_list, number_in_words};
 use lesson::live::duration;
 use lesson::run::Trace;
-use lesson::run::trace::{Message, Record, RecordKind};
+use lesson::run::trace::{Message, MessageRole, Record, RecordKind};
 use sim::time::NodeId;
 
 /// Returns a clause about the substitute of `missed`, if it has one.
@@ -63,9 +63,16 @@ fn quiet_arrival(baseline: &Trace, missed: &Message) -> Option<u32> {
     (!has_effect).then_some(event)
 }
 
-/// Says so if a message that never arrives would have led to no further step, like most ACKs.
+/// Says so if a message that never arrives would have led to no further step, like most ACKs. A
+/// request may only wait in line, so any later message back may be its reply.
 fn only_noted(texts: FaultTexts, baseline: &Trace, missed: &Message) -> Option<String> {
-    quiet_arrival(baseline, missed).filter(|_| arrival(missed).is_none())?;
+    let event = quiet_arrival(baseline, missed).filter(|_| arrival(missed).is_none())?;
+    let may_be_reply = |it: &Message| {
+        it.send_event > event && (it.name.to, it.name.from) == (missed.name.from, missed.name.to)
+    };
+    if missed.role != MessageRole::Answer && baseline.messages.iter().any(may_be_reply) {
+        return None;
+    }
     let receiver = texts.noun_for_node(missed.name.to);
     Some(format!("{receiver} would only have noted it, and sent nothing in response"))
 }

@@ -5,6 +5,7 @@ use crate::lesson::Lesson;
 use crate::run::trace::{FaultIntervalKind, Message, MessageOutcome};
 use sim::NodeId;
 use sim::fault::MessageFault;
+use sim::network::Delay;
 use sim::simulation::LossReason;
 
 /// A fault or a repair of the reader, whose [meaning](super::Story::meaning) a pattern may tell.
@@ -45,7 +46,7 @@ pub enum DeliveryObstacle {
     Lost(NodeId, NodeId),
     /// The message is still on its way, or held back.
     Late(NodeId, NodeId),
-    /// The node waits for a write to its disk, whose speed a fault has changed.
+    /// The node waits for a write to its disk, which a fault has slowed.
     SlowDisk(NodeId),
 }
 
@@ -81,9 +82,20 @@ impl<L: Lesson> Run<'_, L> {
         }
     }
 
+    /// Whether the disk of `node` is slower than usual right after `event`. A fault may also make
+    /// it faster.
+    pub fn has_slow_disk(&self, node: NodeId, event: u32) -> bool {
+        let usual = match self.settings.network().force {
+            Delay::Constant(span) => Some(span),
+            _ => None,
+        };
+        self.has_fault(event, &|kind| *kind == FaultIntervalKind::SlowDisk(node))
+            && self.trace.state_queries().fsync_latencies(event)[node.index()] > usual
+    }
+
     /// Returns the slow disk for which `node` is waiting right after `event`.
     pub fn slow_disk(&self, node: NodeId, event: u32) -> Option<DeliveryObstacle> {
-        let is_waiting = self.has_fault(event, &|kind| *kind == FaultIntervalKind::SlowDisk(node))
+        let is_waiting = self.has_slow_disk(node, event)
             && self.at(event, |shot| !shot.world.slot(node).pending_fsyncs.is_empty());
         is_waiting.then_some(DeliveryObstacle::SlowDisk(node))
     }

@@ -32,7 +32,7 @@ pub use faults::{FaultOrRepair, RuleOffText};
 pub use further::Further;
 pub use key_moment::{AnimationOrder, KeyMoment};
 pub use label::{intern_all, intern_label};
-pub use order::PlannedCommand;
+pub use order::{PlannedCommand, request_keys};
 pub use outcome::Outcome;
 pub use outcome::{FaultDelay, Harm, Row, RowFigure};
 pub use part::ToldQuestion;

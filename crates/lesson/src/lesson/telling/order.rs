@@ -10,6 +10,7 @@ use sim::{NodeId, Time};
 /// A command of the script or the link, whether or not its node takes it.
 pub struct PlannedCommand<'t, L: Lesson> {
     /// Its description and its number among equal ones, which no fault or later addition changes.
+    /// A request with several rows appends `/` and a word to it.
     pub key: String,
     pub intervention: &'t PlannedIntervention,
     pub node: NodeId,
@@ -34,31 +35,41 @@ impl<'t, L: Lesson> PlannedCommand<'t, L> {
     pub fn all_as_listed(trace: &'t Trace) -> Vec<Self> {
         let Some(replay) = trace.replay::<L>() else { return Vec::new() };
         let mut all: Vec<Self> = Vec::new();
-        for is_from_link in [false, true] {
-            for &(index, node, ref command) in &replay.commands {
-                let intervention = &trace.interventions[index as usize];
-                if intervention.skipped
-                    || matches!(intervention.source, InterventionSource::Link(_)) != is_from_link
-                {
-                    continue;
-                }
-                let repeats =
-                    all.iter().filter(|it| it.intervention.text == intervention.text).count();
-                let key = format!("{} {}", intervention.text, repeats + 1);
-                let due = due_event(trace, intervention);
-                all.push(PlannedCommand {
-                    key,
-                    intervention,
-                    node,
-                    command,
-                    time: intervention.time,
-                    event: intervention.event,
-                    due_event: due,
-                });
-            }
+        let find = |index: usize| replay.commands.binary_search_by_key(&index, |it| it.0 as usize);
+        for (index, key) in request_keys(trace, &|index| find(index).is_ok()) {
+            let Ok(position) = find(index) else { continue };
+            let (_, node, ref command) = replay.commands[position];
+            let intervention = &trace.interventions[index];
+            all.push(PlannedCommand {
+                key,
+                intervention,
+                node,
+                command,
+                time: intervention.time,
+                event: intervention.event,
+                due_event: due_event(trace, intervention),
+            });
         }
         all
     }
+}
+
+/// Returns the index and the [key](PlannedCommand::key) of each wanted intervention that is not
+/// skipped: those of the script, and then those of the link.
+pub fn request_keys(trace: &Trace, is_wanted: &dyn Fn(usize) -> bool) -> Vec<(usize, String)> {
+    let mut all: Vec<(usize, String)> = Vec::new();
+    for is_from_link in [false, true] {
+        for (index, own) in trace.interventions.iter().enumerate() {
+            let is_next = matches!(own.source, InterventionSource::Link(_)) == is_from_link;
+            if own.skipped || !is_next || !is_wanted(index) {
+                continue;
+            }
+            let repeats = all.iter().filter(|it| trace.interventions[it.0].text == own.text);
+            let key = format!("{} {}", own.text, repeats.count() + 1);
+            all.push((index, key));
+        }
+    }
+    all
 }
 
 fn due_event(trace: &Trace, intervention: &PlannedIntervention) -> u32 {

@@ -15,7 +15,8 @@ const DELAYED_MESSAGE: u32 = 2;
 /// Returns Ana's fill, if it has the old price and is the one that the script delays.
 pub(crate) fn delayed_fill(run: &Run) -> Option<Fill> {
     let fill = Fill::find(run, &scripted_read(run, SERVER_A, 0)?)?;
-    (fill.page.price == FIRST_PRICE && fill.ordinal == DELAYED_MESSAGE).then_some(fill)
+    let is_delayed = fill.ordinal == DELAYED_MESSAGE && !fill.is_overtaken;
+    (fill.page.price == FIRST_PRICE && is_delayed).then_some(fill)
 }
 
 /// Returns the sale, if it finds the cache empty while the Set of `fill` is under way.

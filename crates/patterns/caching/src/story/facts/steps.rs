@@ -34,6 +34,8 @@ pub(crate) struct Fill {
     pub(crate) ordinal: u32,
     pub(crate) arrived: Option<u32>,
     pub(crate) is_stored: bool,
+    /// Whether a duplicate of the Set arrives before it, or in its place.
+    pub(crate) is_overtaken: bool,
 }
 
 impl Fill {
@@ -48,7 +50,12 @@ impl Fill {
         };
         let is_store = |note| matches!(note, Note::Stored(price, _) if price == page.price);
         let is_stored = arrived.is_some_and(|at| first_event(run.end, at, &is_store) == Some(at));
-        Some(Fill { page, sent: read.ended, ordinal: set.name.ordinal, arrived, is_stored })
+        let is_overtaken = run.trace.messages.iter().any(|copy| {
+            let MessageOutcome::Arrived(event) = copy.outcome else { return false };
+            copy.copy_of == Some(index) && arrived.is_none_or(|own| event < own)
+        });
+        let ordinal = set.name.ordinal;
+        Some(Fill { page, sent: read.ended, ordinal, arrived, is_stored, is_overtaken })
     }
 }
 

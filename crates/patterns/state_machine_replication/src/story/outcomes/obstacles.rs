@@ -61,8 +61,7 @@ pub(super) fn among_nodes(run: &Run, leader: NodeId, from: u32, to: u32) -> Vec<
 }
 
 fn slow_disks(run: &Run, hub: Option<NodeId>, event: u32) -> Vec<DeliveryObstacle> {
-    let disks = run.trace.state_queries().fsync_latencies(event);
-    let slow = running(run, event).iter().filter(|id| disks[id.index()].is_some());
+    let slow = running(run, event).iter().filter(|id| run.has_slow_disk(*id, event));
     slow.filter(|id| hub.is_none_or(|from| !run.is_cut_off(from, *id, event)))
         .map(DeliveryObstacle::SlowDisk)
         .collect()

@@ -33,6 +33,7 @@ struct Transaction<'r> {
 
 /// A request to the coordinator, whether or not that takes it.
 struct Order<'r> {
+    key: String,
     intervention: &'r PlannedIntervention,
     command: &'r Command,
     taken: Option<Transaction<'r>>,
@@ -44,7 +45,8 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     for order in telling::PlannedCommand::<TwoPhaseCommit>::all_as_listed(run.trace) {
         if order.node == COORDINATOR {
             let taken = Transaction::find(run, &banks, order.intervention);
-            orders.push(Order { intervention: order.intervention, command: order.command, taken });
+            let telling::PlannedCommand { key, intervention, command, .. } = order;
+            orders.push(Order { key, intervention, command, taken });
         }
     }
     let (scripted, added): (Vec<&Order>, Vec<&Order>) = orders
@@ -138,13 +140,12 @@ fn audit(run: &Run, order: &Order, number: usize) -> Outcome {
         2 => "The second audit".to_string(),
         _ => format!("Audit {number} of the run"),
     };
-    let key = format!("audit-{number}");
     let unanswered = |(event, cause): (u32, String)| {
         let outcome = Outcome::new(
             event,
             format!("{name} tries to add up all balances, but gets no result."),
         );
-        outcome.because(cause).row(&key, &name, "No result").failed()
+        outcome.because(cause).row(&order.key, &name, "No result").failed()
     };
     let Some(audit) = &order.taken else { return unanswered(order.refusal(run)) };
     let found = audit.notes().find_map(|(event, _, note)| match note {
@@ -167,5 +168,5 @@ fn audit(run: &Run, order: &Order, number: usize) -> Outcome {
     let outcome = Outcome::new(event, format!("{name} adds up all balances and finds {finding}."));
     let outcome = outcome.failed_results(usize::from(sum != initial));
     let cause = sentences(cause, &audit.holdup(event).unwrap_or_default());
-    audit.timed(outcome.because(cause).row(&key, &name, &format!("Finds {}", money(sum))))
+    audit.timed(outcome.because(cause).row(&order.key, &name, &format!("Finds {}", money(sum))))
 }

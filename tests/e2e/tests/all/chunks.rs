@@ -305,21 +305,21 @@ fn a_failed_pattern_load_at_startup_is_reported() {
 /// The size of a first visit to each story, in KB with gzip. Lower a figure when you can. A
 /// pattern without a row may be as large as the largest.
 const FIRST_VISIT_KB: &[(&str, u64)] = &[
-    ("caching", 655),
-    ("failure-detector", 789),
-    ("federated-query", 879),
-    ("idempotency", 670),
-    ("isolation", 678),
-    ("leader-follower", 690),
-    ("lease", 716),
-    ("message-queue", 680),
-    ("paxos", 659),
-    ("quorum", 724),
-    ("sharding", 703),
-    ("state-machine-replication", 800),
-    ("two-phase-commit", 738),
-    ("vector-clock", 718),
-    ("version-vector", 735),
+    ("caching", 637),
+    ("failure-detector", 765),
+    ("federated-query", 850),
+    ("idempotency", 653),
+    ("isolation", 659),
+    ("leader-follower", 672),
+    ("lease", 700),
+    ("message-queue", 659),
+    ("paxos", 646),
+    ("quorum", 710),
+    ("sharding", 682),
+    ("state-machine-replication", 783),
+    ("two-phase-commit", 717),
+    ("vector-clock", 699),
+    ("version-vector", 713),
 ];
 
 #[test]

@@ -5,6 +5,7 @@
 
 use super::clip::{Clip, Kind, Pictures};
 use super::fast_forward::FAST_FORWARD_MS;
+use super::fast_forward::PICTURES;
 use super::groups::{GroupKind, Priority, Speech, StepGroup};
 use super::moves::{Novelty, PLAIN_MOVE_MS};
 use super::plan::{Destination, EventRange};
@@ -36,12 +37,20 @@ pub(super) struct Pace {
     waits_ms: f64,
     /// The limit for the moves between two subtitles, beyond which they are fast-forwarded.
     silent_moves_ms: f64,
+    /// The most pictures of a fast-forward.
+    pictures: u32,
 }
 
 impl Pace {
-    pub const USUAL: Pace = Pace { waits_ms: 3_000.0, silent_moves_ms: 2_800.0 };
+    pub const USUAL: Pace =
+        Pace { waits_ms: 3_000.0, silent_moves_ms: 2_800.0, pictures: PICTURES };
     pub const BRISK: Pace = Pace { waits_ms: 1_200.0, ..Pace::USUAL };
-    pub const HURRIED: Pace = Pace { waits_ms: 600.0, silent_moves_ms: 1_600.0 };
+    pub const HURRIED: Pace = Pace { waits_ms: 600.0, silent_moves_ms: 1_600.0, ..Pace::USUAL };
+
+    /// Returns this pace with one picture less in each fast-forward, as long as one is left.
+    pub fn with_fewer_pictures(self) -> Option<Pace> {
+        (self.pictures > 1).then(|| Pace { pictures: self.pictures - 1, ..self })
+    }
 }
 
 const _: () = {
@@ -156,7 +165,7 @@ impl EventRange<'_> {
                     while let Some((clip, _)) = all.pop_if(|it| it.0.is_unlabeled_fast_forward()) {
                         from = clip.from;
                     }
-                    self.run.fast_forward((from, to), Some(label), picture(&all))
+                    self.run.fast_forward((from, to), Some(label), picture(&all), pace.pictures)
                 }
             };
             all.extend(clips.into_iter().enumerate().map(|(index, clip)| (clip, index == 0)));
@@ -236,14 +245,14 @@ impl EventRange<'_> {
         pace: Pace,
     ) -> Vec<Clip> {
         let Some(moves) = self.silent_moves(from, to) else {
-            return self.run.fast_forward((from, to), None, before);
+            return self.run.fast_forward((from, to), None, before, pace.pictures);
         };
         let mut clips = self.move_clips(&moves, before.clone(), Novelty::Repeat);
         let max_ms = if clips.len() == 1 { SILENCE_MAX_MS } else { pace.silent_moves_ms };
         if self.destination.is_none() {
             self.break_silence(&mut clips);
         } else if total_ms(&clips) > max_ms {
-            return self.run.fast_forward((from, to), None, before);
+            return self.run.fast_forward((from, to), None, before, pace.pictures);
         }
         clips
     }

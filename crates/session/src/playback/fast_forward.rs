@@ -8,7 +8,7 @@ use std::rc::Rc;
 /// The least time of a fast-forward with all its pictures.
 pub(super) const FAST_FORWARD_MS: f64 = 1_600.0;
 /// Number of pictures in a fast-forward. More would flicker.
-const PICTURES: u32 = 6;
+pub(super) const PICTURES: u32 = 6;
 
 const UNLABELED: &str = "Fast forward";
 
@@ -26,8 +26,9 @@ impl DisplayedRun<'_> {
         (from, to): (u32, u32),
         summary: Option<&str>,
         mut picture: Option<Rc<Scene>>,
+        pictures_max: u32,
     ) -> Vec<Clip> {
-        let count = if self.view_options.reduces_motion { 1 } else { PICTURES.min(to - from) };
+        let count = if self.view_options.reduces_motion { 1 } else { pictures_max.min(to - from) };
         let event = |index: u32| from + (to - from) * index / count;
         let label: Rc<str> = match summary {
             Some(summary) => format!("{UNLABELED}: {summary}").into(),

@@ -30,6 +30,8 @@ use view::narration::{Importance, Row, Table};
 
 /// A range that misses its aim anyway loses subtitles only as far as that saves this much time.
 const SAVING_MIN_MS: f64 = 2_000.0;
+/// A range whose key events take longer than this shows fewer pictures in its fast-forwards.
+const CEILING_MS: f64 = 39_900.0;
 /// The most events that are classified ahead of time.
 const PREPARED_MAX: usize = 300;
 
@@ -152,6 +154,12 @@ impl<'r> EventRange<'r> {
             if is_over_max || total_ms(&shorter) <= aim_ms || saved_ms >= SAVING_MIN_MS {
                 best = shorter;
             }
+        }
+        while total_ms(&best) > CEILING_MS - self.opening_ms
+            && let Some(faster) = pace.with_fewer_pictures()
+        {
+            pace = faster;
+            best = self.clips(&groups, pace);
         }
         best
     }

@@ -109,6 +109,10 @@ impl Teller<'_> {
         match (is_recalled(interval.start_event), repair.is_some_and(is_recalled)) {
             (true, true) => Some((subject, format!("{start} and then {end}"))),
             (true, false) => Some((subject, start.to_string())),
+            // The part that follows a crash may leave it to a later one, which is now missing.
+            (false, true) if matches!(interval.kind, FaultIntervalKind::Down(_)) => {
+                Some((subject, "restarted after a crash".to_string()))
+            }
             (false, true) => Some((subject, end.to_string())),
             (false, false) => None,
         }

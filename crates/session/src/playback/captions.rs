@@ -244,15 +244,21 @@ impl EventRange<'_> {
         before: Option<Rc<Scene>>,
         pace: Pace,
     ) -> Vec<Clip> {
-        let Some(moves) = self.silent_moves(from, to) else {
-            return self.run.fast_forward((from, to), None, before, pace.pictures);
+        let skip = |before: Option<Rc<Scene>>| {
+            let mut clips = self.run.fast_forward((from, to), None, before, pace.pictures);
+            // The label would hold a single picture for as long as it takes to read.
+            if pace.pictures == 1 {
+                clips.iter_mut().for_each(|clip| clip.subtitle = None);
+            }
+            clips
         };
+        let Some(moves) = self.silent_moves(from, to) else { return skip(before) };
         let mut clips = self.move_clips(&moves, before.clone(), Novelty::Repeat);
         let max_ms = if clips.len() == 1 { SILENCE_MAX_MS } else { pace.silent_moves_ms };
         if self.destination.is_none() {
             self.break_silence(&mut clips);
         } else if total_ms(&clips) > max_ms {
-            return self.run.fast_forward((from, to), None, before, pace.pictures);
+            return skip(before);
         }
         clips
     }

@@ -47,8 +47,11 @@ impl Teller<'_> {
             sim::sorted::sort_by_key(&mut intervals, |it| {
                 it.end_event.filter(|_| !is_recalled(it.start_event)).unwrap_or(it.start_event)
             });
+            // Once the written parts have ended, the one that names the crash may be missing too.
+            let is_written = written.iter().any(|(id, _)| *id == part.id);
+            let restart = if is_written { "restarted" } else { "restarted after a crash" };
             let mut told: Vec<(String, String)> =
-                intervals.iter().filter_map(|it| self.clause(it, &is_recalled)).collect();
+                intervals.iter().filter_map(|it| self.clause(it, &is_recalled, restart)).collect();
             told.dedup();
             let clauses: Vec<String> =
                 told.chunk_by(|one, next| one.1 == next.1).map(joined_clause).collect();
@@ -89,11 +92,12 @@ impl Teller<'_> {
     }
 
     /// Returns the subject and the predicate for the start and the end of `interval`, as far as
-    /// they are recalled.
+    /// they are recalled. `restart` is the predicate for a restart whose crash is not.
     fn clause(
         &self,
         interval: &FaultInterval,
         is_recalled: &dyn Fn(u32) -> bool,
+        restart: &str,
     ) -> Option<(String, String)> {
         let noun = |node| FaultTexts { story: self.story, trace: self.trace }.noun_for_node(node);
         let (subject, start, end) = match interval.kind {
@@ -109,9 +113,8 @@ impl Teller<'_> {
         match (is_recalled(interval.start_event), repair.is_some_and(is_recalled)) {
             (true, true) => Some((subject, format!("{start} and then {end}"))),
             (true, false) => Some((subject, start.to_string())),
-            // The part that follows a crash may leave it to a later one, which is now missing.
             (false, true) if matches!(interval.kind, FaultIntervalKind::Down(_)) => {
-                Some((subject, "restarted after a crash".to_string()))
+                Some((subject, restart.to_string()))
             }
             (false, true) => Some((subject, end.to_string())),
             (false, false) => None,

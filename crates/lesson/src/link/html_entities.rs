@@ -53,9 +53,8 @@ const LEGACY_ENTITIES: &[(char, &str)] = &[
 pub(super) fn repair_entities(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
-    while let Some(at) =
-        rest.find(|c| c == '&' || LEGACY_ENTITIES.iter().any(|(decoded, _)| *decoded == c))
-    {
+    let is_legacy = |c: char| !c.is_ascii() && LEGACY_ENTITIES.iter().any(|it| it.0 == c);
+    while let Some(at) = rest.find(|c| c == '&' || is_legacy(c)) {
         out.push_str(&rest[..at]);
         let first = rest[at..].chars().next().unwrap_or('&');
         rest = &rest[at + first.len_utf8()..];

@@ -48,8 +48,9 @@ pub fn extract_link(text: &str) -> String {
     let is_wrapped = found.starts_with(|c: char| is_opening_mark(c) || is_symmetric_quote(c));
     // If the whole text is a bare link that ends with free text, keep its trailing punctuation,
     // because free text may end with any character.
-    let keeps_punctuation = !is_embedded && !is_wrapped && split::ends_with_text(trimmed);
-    restore_delimiters(if keeps_punctuation { trimmed } else { without_punctuation(trimmed) })
+    let keeps_punctuation = || !is_embedded && !is_wrapped && split::ends_with_text(trimmed);
+    let stripped = without_punctuation(trimmed);
+    restore_delimiters(if stripped == trimmed || keeps_punctuation() { trimmed } else { stripped })
 }
 
 /// Whether `text` is quoted-printable, which writes `=` as `=3D`.

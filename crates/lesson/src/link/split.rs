@@ -135,18 +135,22 @@ pub(super) fn ends_with_text(link: &str) -> bool {
 /// original list had a literal `~`, nothing inside free text counts as a separator.
 fn separators(text: &str, has_literal_tilde: bool) -> Vec<(usize, usize)> {
     let mut all = Vec::new();
-    let mut in_free_text = may_have_free_text(text);
+    // Finding this out is slow, and most texts have no character that needs it.
+    let mut in_free_text = None;
     for (at, c) in text.char_indices() {
         let rest = &text[at..];
-        let length = match c {
-            '~' | '˜' | '∼' | '～' if !(in_free_text && has_literal_tilde) => c.len_utf8(),
-            '%' if !(in_free_text && has_literal_tilde) && rest[1..].starts_with("7E") => 3,
-            '%' if !(in_free_text && has_literal_tilde) && rest[1..].starts_with("7e") => 3,
-            ',' | ';' | '|' | ' ' | '+' if !in_free_text => 1,
+        let (length, is_tilde) = match c {
+            '~' | '˜' | '∼' | '～' => (c.len_utf8(), true),
+            '%' if rest[1..].starts_with("7E") || rest[1..].starts_with("7e") => (3, true),
+            ',' | ';' | '|' | ' ' | '+' => (1, false),
             _ => continue,
         };
         let next = &rest[length..];
         if !next.starts_with(|c: char| c.is_numeric() || c.is_whitespace() || c == '+') {
+            continue;
+        }
+        let may_be_text = !is_tilde || has_literal_tilde;
+        if may_be_text && *in_free_text.get_or_insert_with(|| may_have_free_text(text)) {
             continue;
         }
         // Split only if two conditions hold: the current intervention already has a letter, and the
@@ -159,7 +163,7 @@ fn separators(text: &str, has_literal_tilde: bool) -> Vec<(usize, usize)> {
             && split_leading_time(next).is_some_and(starts_with_verb)
         {
             all.push((at, at + length));
-            in_free_text = may_have_free_text(next);
+            in_free_text = Some(may_have_free_text(next));
         }
     }
     all

@@ -10,7 +10,7 @@ use std::cell::RefCell;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{CssStyleSheet, HtmlElement};
+use web_sys::{CssStyleSheet, HtmlElement, MediaQueryList};
 use yew::Callback;
 
 /// Returns the global window. Panics in a worker.
@@ -145,8 +145,19 @@ fn adopt(css: &'static str, join: fn(&Array, &Array) -> Array) {
 }
 
 /// Whether the window matches a media query.
-pub fn matches_media(query: &str) -> bool {
-    window().match_media(query).ok().flatten().is_some_and(|query| query.matches())
+pub fn matches_media(query: &'static str) -> bool {
+    thread_local! {
+        /// Each query is parsed once, because every render asks. The browser keeps it up to date.
+        static PARSED: RefCell<Vec<(&'static str, Option<MediaQueryList>)>> =
+            const { RefCell::new(Vec::new()) };
+    }
+    PARSED.with_borrow_mut(|all| {
+        let at = all.iter().position(|(known, _)| *known == query).unwrap_or_else(|| {
+            all.push((query, window().match_media(query).ok().flatten()));
+            all.len() - 1
+        });
+        all[at].1.as_ref().is_some_and(MediaQueryList::matches)
+    })
 }
 
 /// Whether the window is too small for the text and the drawer at once (`static/frame.css`).

@@ -286,3 +286,12 @@ fn a_lease_that_lapses_and_a_pause_that_misses_the_write_are_told() {
     assert!(!ids(&at("lease?chapter=2")).contains(&"lapses"));
     assert!(text(&at("lease?chapter=3&work=0"), "worst-pause").contains("no late write"));
 }
+
+#[test]
+fn a_restart_is_recalled_with_its_crash_once_the_written_parts_have_ended() {
+    let link = "quorum?r=1&w=1&read_repair=off&seed=2&do=3001us.crash.D~3001us.crash.C\
+                &note=chapter.1";
+    let session = open(Link::parse(link));
+    let recalled = session.trace.parts.iter().filter_map(|part| part.text.split_once("Earlier, "));
+    assert!(recalled.map(|(_, clause)| clause).eq(["Clinic E restarted after a crash."]));
+}

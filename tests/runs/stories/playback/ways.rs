@@ -160,6 +160,19 @@ fn no_way_of_the_main_chapters_takes_over_15_seconds() {
 }
 
 #[test]
+fn a_changed_chapter_with_many_key_events_between_two_parts_keeps_the_limit() {
+    for link in [
+        "idempotency?off=outbox&do=100ms.pay.Ana~200ms.crash.S.0~800ms.restart.S~100000us.rush.Ana\
+         &skip=all&note=chapter.3",
+        "state-machine-replication?latency=constant&do=320ms.reading.S1.temperature.71\
+         ~400ms.split.B,C,S1.A,D,E,S2,ES,DB,OP~420ms.alert.S1~900ms.reading.S2.vibration.5\
+         ~1.3s.heal~365000us.remove.B.C&skip=all&note=chapter.3",
+    ] {
+        assert_eq!(faults(LAPTOP, &Link::parse(link)), [""; 0]);
+    }
+}
+
+#[test]
 fn a_countdown_changes_only_after_a_message_has_arrived_or_is_lost() {
     for link in [
         // The wait runs the entry's lifetime down, and the delayed update sets it back.

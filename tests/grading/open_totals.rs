@@ -103,6 +103,13 @@ fn an_address_or_a_cut_off_link_beside_a_judged_one_keeps_the_total_open() {
 }
 
 #[test]
+fn a_shortened_link_on_a_line_of_its_own_keeps_that_students_total_open() {
+    let list = format!("Ada {WRONG}\nAda https://bit.ly/3a\nBen {WRONG}");
+    let totals: Vec<_> = book(STALE, &list).students.iter().map(|it| it.total_text()).collect();
+    assert_eq!(totals, [None, Some("0".to_string())]);
+}
+
+#[test]
 fn a_text_beside_a_worksheet_may_be_its_written_answer() {
     let (tasks, link) = (sheet().to_file(), hand_in("ada@example.edu", [1, 0], ""));
     let files = [(0, "a.txt", link.as_str()), (0, "why.txt", "Each has over half of the nodes.")];

@@ -95,7 +95,8 @@ impl HandIn {
             let id = normalize_id(text).ok();
             return listed(comparable_id(id.as_ref().unwrap_or(text)), id.clone());
         }
-        let words: Vec<&str> = self.label.split_whitespace().filter(|it| !is_time(it)).collect();
+        let is_about_student = |word: &&str| !is_time(word) && !word.contains("://");
+        let words: Vec<&str> = self.label.split_whitespace().filter(is_about_student).collect();
         let claimed = self.claim();
         if words.iter().all(|word| is_placeholder(word)) {
             let key = claimed.as_deref().map(comparable_id).map(str::to_string);

@@ -277,8 +277,8 @@ fn the_page_names_the_file_or_the_list_that_a_hand_in_came_from() {
         let mut grader = Grader::new(&catalog, plan, Ids::Detect).expect("a grader");
         grader.use_page_wording();
         grader.load(pasted.to_string());
-        let upload = |(path, text)| Upload { path, text: Ok(text) };
-        let uploads: Vec<Upload> = files.iter().cloned().map(upload).collect();
+        let upload = |(path, text)| Upload { path, text: Ok(text) }.examine();
+        let uploads: Vec<_> = files.iter().cloned().map(upload).collect();
         grader.load_files(&uploads, |_| None).expect("text files");
         while grader.advance(&catalog).expect("a valid list") {}
         (grader.gradebook(Repeats::Best), grader)

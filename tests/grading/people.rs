@@ -214,7 +214,7 @@ fn a_flag_in_the_page_names_the_files_that_share_an_id() {
     let files = [("monday.csv", "Ada Lovelace"), ("friday.csv", "Ada L.")].map(|(path, name)| {
         Upload { path: path.into(), text: Ok(format!("Name,Student ID,Link\n{name},s1,{RIGHT}")) }
     });
-    grader.load_files(&files, |_| None).unwrap();
+    grader.load_files(&files.map(Upload::examine), |_| None).unwrap();
     while grader.advance(&catalog).unwrap() {}
     let flag = grader.gradebook(Repeats::Best).students[0].cheating_flags.concat();
     assert!(flag.contains("monday.csv") && flag.contains("friday.csv"), "{flag}");

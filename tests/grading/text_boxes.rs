@@ -67,7 +67,7 @@ fn tested_code(page: &str) -> String {
     let catalog = catalog();
     let mut grader = Grader::new(&catalog, Plan::parse(NUMBERS).unwrap(), Ids::Detect).unwrap();
     let upload = Upload { path: TEXT_BOX.to_string(), text: Ok(page.to_string()) };
-    grader.load_files(&[upload], pack_for_link).unwrap();
+    grader.load_files(&[upload.examine()], pack_for_link).unwrap();
     while grader.advance(&catalog).unwrap() {
         if let Some(link) = grader.take_untested().pop() {
             return source_of(&link).unwrap().unwrap().trim().to_string();

@@ -29,7 +29,8 @@ pub fn graded(tasks: &str, ids: Ids, files: &[(&str, &str)]) -> Grader {
     let mut grader = Grader::new(&catalog, Plan::parse(tasks).unwrap(), ids).unwrap();
     let upload =
         |(path, text): &(&str, &str)| Upload { path: path.to_string(), text: Ok(text.to_string()) };
-    grader.load_files(&files.iter().map(upload).collect::<Vec<_>>(), pack_for_link).unwrap();
+    let uploads: Vec<_> = files.iter().map(upload).map(Upload::examine).collect();
+    grader.load_files(&uploads, pack_for_link).unwrap();
     while grader.advance(&catalog).unwrap() {
         for link in grader.take_untested() {
             let source = source_of(&link).unwrap().unwrap();

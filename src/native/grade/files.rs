@@ -2,7 +2,7 @@
 //! is passed on with the reason, so that the grader reports it.
 
 use crate::native::print::warn;
-use course::exercise::gradebook::{BYTES_MAX, Grader, Upload, check_is_plain_text};
+use course::exercise::gradebook::{BYTES_MAX, ExaminedUpload, Grader, Upload, check_is_plain_text};
 use export::encoding::{Decoded, Guesses, decode};
 use session::code_grading::pack_for_link;
 use sim::sorted::sort_by_key;
@@ -25,7 +25,7 @@ pub(super) fn load(paths: &[&str], grader: &mut Grader) -> Result<(), String> {
             grader.load(upload.text?);
             return Ok(());
         }
-        return grader.load_files(&[upload], pack_for_link).map(drop);
+        return grader.load_files(&[upload.examine()], pack_for_link).map(drop);
     }
     let mut files = Files::default();
     for path in paths {
@@ -40,7 +40,8 @@ pub(super) fn load(paths: &[&str], grader: &mut Grader) -> Result<(), String> {
         }
     }
     warn(files.encodings.note());
-    grader.load_files(&files.all, pack_for_link).map(drop)
+    let uploads: Vec<ExaminedUpload> = files.all.into_iter().map(Upload::examine).collect();
+    grader.load_files(&uploads, pack_for_link).map(drop)
 }
 
 #[derive(Default)]

@@ -121,7 +121,7 @@ impl Grading {
             _ if self.reading > 0 => "Reading the files…".to_string(),
             State::Idle => String::new(),
             State::Loading(..) => "Loading the patterns…".to_string(),
-            State::Grading(..) => "Grading…".to_string(),
+            State::Examining { .. } | State::Grading(..) => "Grading…".to_string(),
             State::Testing { waiting, count, .. } => {
                 format!("Testing the code: {} of {count} programs are done.", count - waiting.len())
             }

@@ -6,11 +6,11 @@ use super::results::Listing;
 use super::storage::Browser;
 use super::{Age, Grading, Msg};
 use crate::chunks::{self, LoadState, Wait};
+use crate::schedule::slices::time_slice;
 use crate::{breakdown, code};
 use course::exercise::gradebook::marking::{Attachment, MarkedGradebook};
-use course::exercise::gradebook::{Grader, Ids, Plan, Upload};
+use course::exercise::gradebook::{ExaminedUpload, Grader, Ids, Plan, Upload};
 use gloo_timers::callback::Timeout;
-use js_sys::Date;
 use lesson::link::Link;
 use lesson::live::opening_link;
 use session::code_grading::Tested;
@@ -44,6 +44,14 @@ pub(super) enum State {
     Idle,
     /// The patterns of this plan are loading.
     Loading(Plan, Wait),
+    /// The chosen files are being examined.
+    Examining {
+        grader: Box<Grader>,
+        waiting: std::vec::IntoIter<Upload>,
+        examined: Vec<ExaminedUpload>,
+        /// Starts the next slice.
+        timer: Option<Timeout>,
+    },
     /// Grading is in progress. The timer starts the next slice.
     Grading(Box<Grader>, Option<Timeout>),
     /// The grader waits for the tests of the students' code.
@@ -73,6 +81,7 @@ impl Grading {
             Pass::Resume if breakdown::has_happened_here() => Err(NOT_RESUMED.into()),
             Pass::Resume => self.start(ctx),
             Pass::Loaded => self.grade(ctx),
+            Pass::Slice if matches!(self.state, State::Examining { .. }) => self.examine(ctx),
             Pass::Slice => self.slice(ctx),
             Pass::Tested(pass, result) if pass == self.pass => self.record_test(ctx, result),
             Pass::Tested(..) => Ok(()),
@@ -139,9 +148,30 @@ impl Grading {
             text: text.clone().map(|text| text.to_string()),
         };
         let uploads: Vec<Upload> = inputs.files.iter().map(upload).collect();
-        self.reports = grader.load_files(&uploads, code::pack)?;
-        self.state = State::Grading(Box::new(grader), None);
-        self.slice(ctx)
+        let (grader, waiting) = (Box::new(grader), uploads.into_iter());
+        self.state = State::Examining { grader, waiting, examined: Vec::new(), timer: None };
+        self.examine(ctx)
+    }
+
+    /// Examines files for one time slice. Then schedules the next slice, which grades once no file
+    /// is left.
+    fn examine(&mut self, ctx: &Context<Self>) -> Result<(), String> {
+        let State::Examining { grader, waiting, examined, timer } = &mut self.state else {
+            return Ok(());
+        };
+        let has_time = time_slice(SLICE_MS);
+        for upload in waiting {
+            examined.push(upload.examine());
+            if !has_time() {
+                *timer = Some(next_slice(ctx));
+                return Ok(());
+            }
+        }
+        self.reports = grader.load_files(examined, code::pack)?;
+        if let State::Examining { grader, .. } = std::mem::replace(&mut self.state, State::Idle) {
+            self.state = State::Grading(grader, Some(next_slice(ctx)));
+        }
+        Ok(())
     }
 
     fn start_tests(&mut self, ctx: &Context<Self>, waiting: Vec<Link>) {
@@ -182,7 +212,7 @@ impl Grading {
     /// Grades for one time slice. Then schedules the next slice, or shows the finished gradebook.
     fn slice(&mut self, ctx: &Context<Self>) -> Result<(), String> {
         let State::Grading(grader, timer) = &mut self.state else { return Ok(()) };
-        let start = Date::now();
+        let has_time = time_slice(SLICE_MS);
         loop {
             match grader.advance(&self.catalog) {
                 Ok(true) => {}
@@ -199,9 +229,8 @@ impl Grading {
                 self.start_tests(ctx, untested);
                 return Ok(());
             }
-            if Date::now() - start >= SLICE_MS {
-                let link = ctx.link().clone();
-                *timer = Some(Timeout::new(0, move || link.send_message(Msg::Pass(Pass::Slice))));
+            if !has_time() {
+                *timer = Some(next_slice(ctx));
                 return Ok(());
             }
         }
@@ -224,4 +253,10 @@ impl Grading {
         self.listing = Listing::default();
         Ok(())
     }
+}
+
+/// Starts the timer of the next time slice.
+fn next_slice(ctx: &Context<Grading>) -> Timeout {
+    let link = ctx.link().clone();
+    Timeout::new(0, move || link.send_message(Msg::Pass(Pass::Slice)))
 }

@@ -72,6 +72,8 @@ impl Task {
     }
 
     fn tested(&self, attempt: &Attempt) -> Option<&Tested> {
+        // Parsing the link is slow, and only a challenge has tests.
+        self.challenge()?;
         self.tests.get(challenge::code(&Link::parse(&attempt.judgment.as_ref()?.row.link))?)
     }
 

@@ -58,7 +58,7 @@ pub use points::{Grade, Status, points_text};
 pub use policy::Policy;
 pub use repeats::Repeats;
 pub use students::Student;
-pub use uploads::Upload;
+pub use uploads::{ExaminedUpload, Upload};
 
 /// Maximum size of a list of hand-ins, in bytes.
 pub const BYTES_MAX: usize = 64 * 1_024 * 1_024;

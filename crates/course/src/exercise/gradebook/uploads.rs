@@ -74,6 +74,26 @@ impl Upload {
             self.text = Ok("\0".to_string());
         }
     }
+
+    /// Finds out what the file holds. This is most of the work of loading a class, and the page
+    /// can pause between two files.
+    pub fn examine(self) -> ExaminedUpload {
+        let (path, text) = (&self.path, self.text.as_deref().map_err(String::as_str));
+        let (content, rest) = Content::of(path, text);
+        let text = text.unwrap_or_default();
+        let is_class_list = matches!(content, Content::Text(_))
+            && !is_html(path, text)
+            && (is_table(path) || Plan::is_class_list(text));
+        ExaminedUpload { upload: self, content, rest, is_class_list }
+    }
+}
+
+/// A file with hand-ins, and what can be known about it without the other files.
+pub struct ExaminedUpload {
+    upload: Upload,
+    content: Content,
+    rest: Option<Rest>,
+    is_class_list: bool,
 }
 
 fn is_table(path: &str) -> bool {
@@ -91,7 +111,7 @@ fn has_rows(path: &str, text: &str) -> bool {
 struct File<'u> {
     path: &'u str,
     text: &'u str,
-    content: Content,
+    content: &'u Content,
     rest: Option<Rest>,
     is_class_list: bool,
     owner: Option<Sender>,
@@ -102,13 +122,17 @@ struct File<'u> {
 }
 
 impl<'u> File<'u> {
-    fn new(path: &'u str, text: Result<&'u str, &str>) -> File<'u> {
-        let (content, rest) = Content::of(path, text);
-        let (text, (owner, submitters, own_part)) = (text.unwrap_or_default(), Default::default());
-        let is_class_list = matches!(content, Content::Text(_))
-            && !is_html(path, text)
-            && (is_table(path) || Plan::is_class_list(text));
-        File { path, text, content, rest, is_class_list, owner, submitters, own_part }
+    fn new(examined: &'u ExaminedUpload) -> File<'u> {
+        File {
+            path: &examined.upload.path,
+            text: examined.upload.text.as_deref().unwrap_or_default(),
+            content: &examined.content,
+            rest: examined.rest,
+            is_class_list: examined.is_class_list,
+            owner: None,
+            submitters: Vec::new(),
+            own_part: String::new(),
+        }
     }
 
     /// Whether the file, or a part of it, may hold work that cannot be judged.
@@ -134,17 +158,19 @@ impl<'u> File<'u> {
 impl Grader {
     /// Appends the hand-ins in `uploads`, and returns a sentence for each file that is not graded.
     /// The gradebook has those among its warnings. Call this once, after [`Grader::load`].
-    pub fn load_files(&mut self, uploads: &[Upload], pack: Pack) -> Result<Vec<String>, String> {
-        if let [Upload { path, text: Ok(text) }] = uploads
+    pub fn load_files(
+        &mut self,
+        uploads: &[ExaminedUpload],
+        pack: Pack,
+    ) -> Result<Vec<String>, String> {
+        if let [ExaminedUpload { upload: Upload { path, text: Ok(text) }, .. }] = uploads
             && !path.contains('/')
         {
             check_is_plain_text(path, text)?;
         }
-        let (metadata, uploads): (Vec<&Upload>, Vec<&Upload>) =
-            without_litter(uploads).partition(|it| is_metadata(&it.path));
-        let mut files: Vec<File> = (uploads.iter())
-            .map(|it| File::new(&it.path, it.text.as_deref().map_err(String::as_str)))
-            .collect();
+        let (metadata, uploads): (Vec<&ExaminedUpload>, Vec<&ExaminedUpload>) =
+            without_litter(uploads).partition(|it| is_metadata(&it.upload.path));
+        let mut files: Vec<File> = uploads.into_iter().map(File::new).collect();
         let shared = shared_folders(&files);
         if matches!(self.ids, Ids::Student(_)) {
             for file in files.iter_mut().filter(|file| file.needs_owner()) {
@@ -176,7 +202,7 @@ impl Grader {
                 _ => (has_own_files || has_roster) && !file.is_class_list,
             };
             let may_be_list = !file.is_html() && !file.text.trim().is_empty();
-            match &file.content {
+            match file.content {
                 Content::Text(links) if may_be_list && (!links.is_empty() || !is_stray) => {
                     lists.push(file);
                 }
@@ -334,9 +360,9 @@ impl Grader {
 }
 
 /// Returns the files that are not ignored. A folder that all of them share is never ignored.
-fn without_litter(uploads: &[Upload]) -> impl Iterator<Item = &Upload> {
-    let shared = common_length(uploads.iter().map(|it| folders(&it.path)));
-    uploads.iter().filter(move |upload| {
+fn without_litter(uploads: &[ExaminedUpload]) -> impl Iterator<Item = &ExaminedUpload> {
+    let shared = common_length(uploads.iter().map(|it| folders(&it.upload.path)));
+    uploads.iter().filter(move |ExaminedUpload { upload, .. }| {
         let name = upload.path.rsplit('/').next();
         !folders(&upload.path).into_iter().skip(shared).chain(name).any(Upload::is_litter)
     })

@@ -12,7 +12,7 @@
 //! The class list may also have `N` in its column "Submission ID".
 
 use super::yaml::Node;
-use super::{File, paths};
+use super::{ExaminedUpload, File, paths};
 use crate::exercise::gradebook::Grader;
 use crate::exercise::hand_in::list::List;
 use crate::exercise::hand_in::roster::{Roster, Sender};
@@ -100,9 +100,9 @@ fn numbered_rows(list: &List) -> SortedMap<String, Vec<usize>> {
 
 impl Grader {
     /// Reads the `metadata` files, and reports those that cannot be used.
-    pub(super) fn read_metadata(&mut self, metadata: &[&super::Upload]) -> Submissions {
+    pub(super) fn read_metadata(&mut self, metadata: &[&ExaminedUpload]) -> Submissions {
         let mut submissions = Submissions::new();
-        for upload in metadata {
+        for ExaminedUpload { upload, .. } in metadata {
             match upload.text.as_deref().map_err(String::clone).and_then(parse) {
                 Ok(all) => {
                     for (folder, submitters) in all {

@@ -17,7 +17,7 @@ pub(super) fn hold(tasks: impl IntoIterator<Item = usize>) -> Vec<Held> {
 
 /// Whether `file` has a handler and is no README.
 fn is_program(file: &File) -> bool {
-    matches!(&file.content, Content::Code(code) if has_handler(code))
+    matches!(file.content, Content::Code(code) if has_handler(code))
         && !paths::split_extension(file.path).0.to_lowercase().contains("readme")
 }
 
@@ -40,7 +40,7 @@ impl Grader {
             held.extend(self.tasks_left_by(file));
             if let Some(File { path: program, .. }) = self.program_in_place_of(file, files) {
                 remarks.push(format!("The file {path} was skipped in favor of {program}."));
-                if matches!(&file.content, Content::Code(code) if calls_on(code)) {
+                if matches!(file.content, Content::Code(code) if calls_on(code)) {
                     held.extend(self.challenges_for(file));
                 }
                 continue;
@@ -101,7 +101,7 @@ impl Grader {
         match file.rest.map(|it| it.work) {
             Some(Work::Code) => self.challenges_for(file),
             Some(Work::Runs) => self.tasks_where(|task| task.judge.is_some()),
-            None if matches!(&file.content, Content::Text(links) if links.is_empty()) => {
+            None if matches!(file.content, Content::Text(links) if links.is_empty()) => {
                 let has_words = file.text.split_whitespace().nth(2).is_some();
                 self.tasks_where(|it| has_words && matches!(it.item.kind, Kind::Text { .. }))
             }
@@ -128,7 +128,7 @@ impl Grader {
     /// tasks that its code may answer.
     fn work_in(&self, file: &File, pack: Pack) -> Result<Vec<FoundLink>, (String, Vec<usize>)> {
         let report = |why: &str| format!("The file {} was not graded: {why}.", file.path);
-        let code = match &file.content {
+        let code = match file.content {
             Content::Text(links) if !links.is_empty() => return Ok(links.clone()),
             Content::Text(_) | Content::Unread(_) | Content::Binary | Content::Lecturers => {
                 return Err((skipped(file), Vec::new()));

@@ -63,7 +63,8 @@ pub fn shortcut_table() -> Html {
                 { "Single-key shortcuts" }
             </label>
             <p class="hint" id="character-keys-hint">{ "Letters, digits and symbols, including \
-                “?”. To return here, choose Keyboard in a pattern's Settings." }</p>
+                “?”. To return here, choose Keyboard shortcuts in a pattern's Settings, under \
+                “Speed, colors and keys”." }</p>
             <div class="columns">
                 { for SHORTCUTS.iter().map(|(title, lines)| html! {
                     <section>

@@ -353,6 +353,26 @@ fn plain_cargo_commands_cover_every_crate_of_the_lab() {
     assert!(missing.is_empty(), "add {missing:?} to default-members in Cargo.toml");
 }
 
+/// The engines reuse their libraries' generic code, so a single unoptimized one slows every test.
+#[test]
+fn the_libraries_under_the_engines_are_optimized() {
+    let mut problems = Vec::new();
+    for name in ["sim", "lesson", "pieces", "view"] {
+        let manifest = fs::read_to_string(root().join(format!("crates/{name}/Cargo.toml")));
+        let manifest = manifest.expect("a manifest");
+        let lines = manifest.lines().skip_while(|line| *line != "[dependencies]").skip(1);
+        for line in lines.take_while(|line| !line.is_empty()) {
+            let library = line.split(['.', ' ']).next().unwrap_or_default();
+            let is_ours = root().join("crates").join(library).is_dir();
+            let entry = format!("\n{library} = {{ opt-level = 1, debug-assertions = false }}");
+            if !is_ours && !include_str!("../Cargo.toml").contains(&entry) {
+                problems.push(format!("optimize {library} under [profile.dev.package]"));
+            }
+        }
+    }
+    assert_no_problems(&problems);
+}
+
 /// A query belongs to the struct or the view of its folder, and a transition to the reducer.
 #[test]
 fn the_session_is_small_and_has_its_methods_in_three_places() {

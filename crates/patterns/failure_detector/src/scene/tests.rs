@@ -236,7 +236,7 @@ fn swim_shows_the_probe_and_the_spreading_update() {
         assert!(summary.contains(&expected), "{event}: {summary}");
     }
     let trace = run("detector=swim&skip=all&do=0.cut.M1-M2");
-    assert!(scene_at(&trace, 85).item("cut-0-1").is_some());
+    assert!(scene_at(&trace, 85).item("cut-track-0-1").is_some());
     assert_shows(&scene_at(&trace, 85), &["Ack"]);
 }
 

@@ -274,7 +274,7 @@ fn the_close_up_marks_a_fault_outside_the_feed_that_it_follows() {
     for (query, key) in [
         ("do=9s.crash.R2", "replica-3-1"),
         ("do=9s.split.P1", "primary-0"),
-        ("do=9s.split.M", "cut-track-query"),
+        ("do=9s.split.M", "cut-query-track-1-0"),
         ("do=9s.crash.M", "bubble"),
         (changed!(1, "do=6.42568s.crash.E"), "bubble"),
         (changed!(1, "do=9s.crash.FA1"), "primary-1"),

@@ -48,7 +48,8 @@ pub(super) fn add(view: &View<'_>, scene: &mut Scene) {
     add_traffic(view, scene, orders, [SERVICE, WAREHOUSE]);
 }
 
-fn add_track(view: &View<'_>, scene: &mut Scene, key: String, track: &Track, ends: [NodeId; 2]) {
+fn add_track(view: &View<'_>, scene: &mut Scene, lane: &str, track: &Track, ends: [NodeId; 2]) {
+    let key = format!("{lane}track-{}-{}", ends[0].0, ends[1].0);
     if view.shot.world.is_link_intact(ends[0], ends[1]) {
         scene.add(track.dotted_item(key));
     } else {
@@ -64,7 +65,7 @@ fn add_traffic(view: &View<'_>, scene: &mut Scene, pair: TrackPair, [a, b]: [Nod
         if from == WAREHOUSE && (view.shot.has_cue(ONLY_CHARGES) || view.shot.has_cue(EXPIRY)) {
             continue;
         }
-        add_track(view, scene, format!("track-{}-{}", from.0, to.0), &track, [from, to]);
+        add_track(view, scene, "", &track, [from, to]);
         let here = || flights.iter().filter(|(_, sent)| (sent.from, sent.to) == (from, to));
         // Beside its repeat, a lost ACK would shrink to a dot that the story does not explain.
         let is_hidden = |flight: &SceneMessage| {
@@ -119,8 +120,8 @@ fn add_exchanges(view: &View<'_>, scene: &mut Scene) {
     let last_lane = shown.len().saturating_sub(1);
     for lane in 0..=last_lane {
         let [request, reply] = view.layout.lane(lane);
-        add_track(view, scene, format!("request-{lane}"), &request, [ANA, SERVICE]);
-        add_track(view, scene, format!("reply-{lane}"), &reply, [SERVICE, ANA]);
+        add_track(view, scene, &format!("request-{lane}-"), &request, [ANA, SERVICE]);
+        add_track(view, scene, &format!("reply-{lane}-"), &reply, [SERVICE, ANA]);
     }
     // A late message of an exchange that is no longer shown travels on the last pair of tracks.
     let lane_of = |id: u32| shown.iter().position(|it| it.contains(id)).unwrap_or(last_lane);

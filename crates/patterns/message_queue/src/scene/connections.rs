@@ -50,7 +50,8 @@ pub(crate) fn add(view: &View<'_>, scene: &mut Scene) {
 }
 
 /// Adds `line`, or a cut along its `track`.
-fn add_line(view: &View<'_>, scene: &mut Scene, ends: [NodeId; 2], track: &Track, line: Item) {
+fn add_line(view: &View<'_>, scene: &mut Scene, ends: [NodeId; 2], track: &Track, mut line: Item) {
+    line.key = format!("{}-track-{}-{}", line.key, ends[0].0, ends[1].0);
     if view.shot.is_cut(ends[0], ends[1]) {
         scene.add_cut_link(&line.key, track);
     } else {

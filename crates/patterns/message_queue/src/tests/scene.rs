@@ -41,7 +41,7 @@ fn after_a_rebalance_a_record_leaves_its_own_belt() {
         scene.capsules.iter().find(|it| it.content.short_label == "Ana 1").expect("a record");
     let belt = child(scene.item("broker").expect("a broker"), "partition-0").bounds;
     assert!((belt.y..belt.bottom()).contains(&record.track.at(0.0).y));
-    assert!(scene.item("former-1").is_some());
+    assert!(scene.items.iter().any(|item| item.key.starts_with("former-1-")));
 }
 
 #[test]

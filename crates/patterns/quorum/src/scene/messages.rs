@@ -20,7 +20,10 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let side = ctx.requests.active();
     let Some(request) = ctx.requests.latest(side) else { return };
     for id in ctx.nodes() {
-        let (key, track) = (format!("track-{side:?}-{}", id.0), ctx.layout.to_clinic(side, id));
+        let (key, track) = (
+            format!("{side:?}-track-{}-{}", request.op.node.0, id.0),
+            ctx.layout.to_clinic(side, id),
+        );
         if ctx.shot.is_cut(request.op.node, id) {
             scene.add_cut_link(&key, &track);
         } else if request.has_reply_from(id) {

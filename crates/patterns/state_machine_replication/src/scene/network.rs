@@ -254,7 +254,7 @@ pub(super) fn add_tracks(
     // Once a side works again, the partition line is enough. In free play, crosses take clicks.
     let is_settled = !ctx.is_live() && ctx.raft.working_leader(ctx.shot.world).is_some();
     for (a, b) in pairs(ctx, partition) {
-        let (key, track) = (format!("{}-{}", a.0, b.0), ctx.layout.track(a, b));
+        let (key, track) = (format!("track-{}-{}", a.0, b.0), ctx.layout.track(a, b));
         let is_confirmed = counts.iter().filter(|count| count.is_current).any(|count| {
             [(a, b), (b, a)]
                 .iter()
@@ -282,7 +282,7 @@ pub(super) fn add_tracks(
             ]));
         } else if ctx.is_live() || !partition.is_some_and(|it| it.meets(ctx, &track)) {
             // A working connection that crosses the partition line would look cut.
-            scene.add(track.dotted_item(format!("track-{key}")));
+            scene.add(track.dotted_item(key));
         }
     }
     if let Some(partition) = partition {

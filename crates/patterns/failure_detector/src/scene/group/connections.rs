@@ -44,7 +44,7 @@ pub(super) fn add_cuts(group: &Group<'_>, scene: &mut Scene) {
     let cuts: Vec<_> = pairs.filter(|(a, b)| group.shot.is_cut(*a, *b)).collect();
     if cuts.len() <= CUTS_MAX {
         for (a, b) in cuts {
-            scene.add_cut_link(&format!("{}-{}", a.0, b.0), &group.ring.track(a, b));
+            scene.add_cut_link(&format!("track-{}-{}", a.0, b.0), &group.ring.track(a, b));
         }
         return;
     }

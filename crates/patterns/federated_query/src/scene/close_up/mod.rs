@@ -78,9 +78,10 @@ impl CloseUp<'_, '_> {
     }
 
     /// Adds the track between the engine and `node`, with a cross if it is cut.
-    fn add_link(&self, scene: &mut Scene, key: &str, track: &Track, node: NodeId) {
+    fn add_link(&self, scene: &mut Scene, prefix: &str, track: &Track, node: NodeId) {
+        let key = format!("{prefix}track-{}-{}", ENGINE.0, node.0);
         if self.ctx.shot.is_cut(ENGINE, node) {
-            scene.add_cut_link(key, track);
+            scene.add_cut_link(&key, track);
         } else {
             scene.add(track.dotted_item(key));
         }
@@ -89,12 +90,12 @@ impl CloseUp<'_, '_> {
     /// Adds the tracks to the sources, with the outcomes of rejected and failed attempts.
     fn add_tracks(&self, scene: &mut Scene) {
         let (lesson, seats) = (self.ctx.lesson, &self.seats);
-        self.add_link(scene, "track-query", &seats.track(lesson, MANAGER, ENGINE), MANAGER);
+        self.add_link(scene, "query-", &seats.track(lesson, MANAGER, ENGINE), MANAGER);
         for source in lesson.all_sources() {
             if !self.follows(source) {
                 if let Some(stub) = seats.stub(source) {
                     let first_asked = lesson.replica(source, lesson.replicas - 1);
-                    self.add_link(scene, &format!("stub-{source}"), &stub, first_asked);
+                    self.add_link(scene, &format!("stub-{source}-"), &stub, first_asked);
                 }
                 continue;
             }
@@ -113,7 +114,7 @@ impl CloseUp<'_, '_> {
                 if has_rescued {
                     scene.add(track.solid_item(key, Color::Answer));
                 } else {
-                    self.add_link(scene, &key, &track, node);
+                    self.add_link(scene, "", &track, node);
                 }
                 let outcome = attempt.and_then(|it| messages::outcome(self.ctx, it, center));
                 // Only an enlarged source has room for the outcomes at both of its machines.

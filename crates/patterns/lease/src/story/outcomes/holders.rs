@@ -157,7 +157,8 @@ pub(super) fn last_holder(run: &Run) -> Outcome {
         return timed_takeover(run, holder, row(&result, &name, how_obtained(run, holder, last)));
     };
     let cause =
-        format!("The holder cannot write, because {}.", obstacle_clause(run, obstacle, last));
+        format!("Its writes do not get through, because {}.", obstacle_clause(run, obstacle, last));
+    let result = format!("{name} holds the lease in the end, but cannot write.");
     row(&result, &format!("{name}, cannot write"), cause).failed()
 }
 

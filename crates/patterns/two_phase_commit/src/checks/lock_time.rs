@@ -33,9 +33,12 @@ impl LockTime {
             if *note != (Note::Preparing { tx, locks: true }) || !counts {
                 continue;
             }
-            let release = shot.notes().iter().find(|(_, by, note)| {
-                by == node && matches!(note, Note::Applied { .. }) && note.tx() == Some(tx)
+            // A crash before the node's own record is on disk brings the lock back.
+            let latest = shot.notes().iter().rfind(|(_, by, note)| {
+                let changes_lock = matches!(note, Note::Applied { .. } | Note::InDoubt { .. });
+                by == node && changes_lock && note.tx() == Some(tx)
             });
+            let release = latest.filter(|(.., note)| matches!(note, Note::Applied { .. }));
             let release = release.map(|(event, ..)| *event);
             let end = erasure(shot, tx, *node, *event).into_iter().chain(release).min();
             let end = end.map_or(shot.now(), time);

@@ -10,6 +10,7 @@ use crate::drawer::Tab;
 use crate::logs::save::SaveLogProps;
 use crate::panel::{Panel, anchored};
 use crate::stage::menu::split::CutMenu;
+use crate::stage::menu::wire::WireMenu;
 use crate::stage::{self, blame, effects, menu};
 use crate::trade_offs::Part;
 use crate::worksheet::View;
@@ -85,6 +86,8 @@ pub enum LazyView {
     Present(Rc<present::Props>),
     /// The menu of a line that was drawn to split the network.
     CutMenu(Rc<CutMenu>),
+    /// The menu of a connection in a story.
+    WireMenu(Rc<WireMenu>),
     /// The keyboard shortcuts.
     Shortcuts,
     /// Saves the reader's progress, and prefetches the pattern's adaptive story. While the reader
@@ -127,6 +130,7 @@ impl LazyView {
         match self {
             LazyView::SelectionMenu(..)
             | LazyView::CutMenu(_)
+            | LazyView::WireMenu(_)
             | LazyView::Ring(_)
             | LazyView::Progress(_)
             | LazyView::Twin(_)

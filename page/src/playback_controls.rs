@@ -174,7 +174,9 @@ fn marks(session: &Session) -> Vec<(u32, &'static str)> {
     let notes: Vec<u32> = session.reading.notes().iter().map(|note| note.event).collect();
     let kind = |at: u32| {
         let record = trace.record(at);
-        if at <= last_visible && !record.violated_guarantees.is_empty() {
+        let stays_broken =
+            |it: &u32| !session.story().will_restore(trace.verdicts[*it as usize].name);
+        if at <= last_visible && record.violated_guarantees.iter().any(stays_broken) {
             Some("break")
         } else if at <= last_visible && record.kind == RecordKind::Fault {
             Some("fault")

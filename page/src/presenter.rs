@@ -150,6 +150,9 @@ impl Props {
             _ if key.contains("Arrow") && !has_parts => return false,
             "Shift ArrowRight" => send.emit(Action::Step),
             "Shift ArrowLeft" => send.emit(Action::StepBack),
+            " " | "PageDown" | "ArrowRight" if crate::story::main_offer(session).is_some() => {
+                send.emit(Action::TakeOffer)
+            }
             " " | "PageDown" | "ArrowRight" => send.emit(Action::NextPart),
             "PageUp" | "ArrowLeft" => match session.story().previous_chapter_link() {
                 Some(link) => navigate(&link),

@@ -116,7 +116,7 @@ fn omissions_of_written_story(changed: &Session, (event, words): (u32, &[&str]))
     {
         let end = changed.update(&catalog(), Action::End);
         let card = end.story().what_if().unwrap();
-        if card.headings[0].repair.is_some() || !card.can_repair(&end) {
+        if card.headings[0].repair.is_some() || end.story().repair_label().is_none() {
             omitted.push(format!("{}: the card does not show that the fault lasts", changed.link));
         }
     }

@@ -5,7 +5,7 @@
 //! | `edits/` | Tells the reader's changes from the chapter's script | [`Edits`] |
 //! | `compare/` | Pairs the outcomes with those of the baseline | [`Comparison`] |
 //! | `explain/` | Words a fault, and what it meets | [`FaultTexts`], [`NoChangeExplainer`] |
-//! | `tell/` | Adds parts about the changes to the chapter | [`tell()`] |
+//! | `tell/` | Adds parts about the changes and their repair | [`tell()`] |
 //!
 //! The *baseline* is the run without the reader's changes. A result counts as changed only if it
 //! differs from the baseline's. Everything here follows from a link, and nothing from the reader's
@@ -26,9 +26,12 @@ pub use compare::{
 pub use edits::additions::AddedIntervention;
 pub use edits::baselines::Baselines;
 pub use edits::kept_requests::{ConditionalRequests, parse_timed_skip};
+pub use edits::repairs::{repair_label, repair_time};
 pub use edits::{Edits, RULE_SEPARATOR, is_request, scripts};
 pub use explain::fault_texts::FaultTexts;
 pub use explain::impact::in_flight_from_stopped;
 pub use explain::no_change::NoChangeExplainer;
 pub use explain::script_clashes::ScriptConflictFinder;
-pub use tell::{PartWriters, first_event_using_rule, is_outcome_only, numbered_part_id, tell};
+pub use tell::{
+    ChangedRun, PartWriters, first_event_using_rule, is_outcome_only, numbered_part_id, tell,
+};

@@ -3,7 +3,7 @@
 
 use crate::scripts::{ScriptLocation, unedited_link};
 use crate::{Baselines, ConditionalRequests, Edits, FaultTexts, NoChangeExplainer, PartWriters};
-use crate::{first_difference, parse_timed_skip, tell};
+use crate::{ChangedRun, first_difference, parse_timed_skip, tell};
 use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::run::Trace;
@@ -86,8 +86,17 @@ fn a_fault_gets_its_part_only_from_the_writers() {
     let (trace, edits) = edited("do=1ms.crash.B");
     let title = FaultTexts { story: lesson().story().expect("a story"), trace: &trace }
         .title(&edits.faults[0]);
+    let (link, baselines) = (&link("do=1ms.crash.B"), &Baselines::default());
+    let run = ChangedRun {
+        lesson: lesson(),
+        place: CHAPTER,
+        link,
+        trace: &trace,
+        edits: &edits,
+        baselines,
+    };
     for writers in [None, Some(PartWriters::ALL)] {
-        let telling = tell(lesson().story().expect("a story"), CHAPTER, &trace, &edits, writers);
+        let telling = tell(lesson().story().expect("a story"), run, writers);
         assert_eq!(telling.lacks_outcomes, writers.is_none());
         assert_eq!(telling.parts.iter().any(|part| part.title == title), writers.is_some());
     }

@@ -152,7 +152,7 @@ impl RuleOff {
     /// Whether the **What if** card shows this violation. A phone's drawer covers the card.
     fn is_on_card(&self, session: &Session, verdict: &Verdict) -> bool {
         let VerdictStatus::Broken(event, _) = verdict.status else { return false };
-        self.card_event == Some(event) && session.story().card_reveals(event) && !is_phone()
+        self.card_event == Some(event) && session.story().opens_what_if() && !is_phone()
     }
 
     /// Describes the effect of switching `line` off.

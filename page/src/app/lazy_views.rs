@@ -172,6 +172,7 @@ fn later(view: &LazyView) -> Html {
         LazyView::Definition(name) => definition(name),
         LazyView::Present(props) => html! { <Present ..(**props).clone() /> },
         LazyView::CutMenu(menu) => menu.view(),
+        LazyView::WireMenu(menu) => menu.view(),
         LazyView::WhatIf(panel) => html! { <what_if::Card ..panel.clone() /> },
         LazyView::Shortcuts => help::shortcut_table(),
         LazyView::Progress(session) => html! {

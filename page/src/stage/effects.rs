@@ -6,9 +6,11 @@
 use super::arguments::suggest_word_of;
 use super::choices::{Effect, perform};
 use super::clicks::{Acting, part_name};
+use super::menu::wire::Wire;
 use super::scene::handles;
-use super::scene_patch::{Handle, Handled};
+use super::scene_patch::{Handle, Handled, WIRE_CLASS};
 use crate::browser::find;
+use crate::by_address::ByAddress;
 use crate::chunks::Wait;
 use crate::panel::Panel;
 use crate::schedule::redraw::use_after_scene;
@@ -28,7 +30,8 @@ use yew::prelude::*;
 const EVENTS_MAX: u32 = 2_000;
 
 /// Returns the acting items of a scene of the recorded run.
-pub type Effects = Callback<(Panel, Effect, Rc<Scene>), Acting>;
+pub type Effects = Callback<(Panel, Effect, Rc<Scene>, SetWire), Acting>;
+type SetWire = UseStateSetter<Option<Wire>>;
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
@@ -68,7 +71,7 @@ pub fn Twin(Props { session, notify }: &Props) -> Html {
 }
 
 fn effects(twin: Trace) -> Effects {
-    Callback::from(move |(panel, effect, scene): (Panel, Effect, Rc<Scene>)| {
+    Callback::from(move |(panel, effect, scene, set_wire): (Panel, Effect, Rc<Scene>, SetWire)| {
         let (session, event) = (&panel.session, panel.session.cursor());
         let is_twin =
             twin.record(event).running_digest == session.trace.record(event).running_digest;
@@ -85,8 +88,53 @@ fn effects(twin: Trace) -> Effects {
             | ClickEffect::ShowOperatorRows(..)
             | ClickEffect::DragSetting(..) => false,
         });
-        acting(&panel, effect, &scene, clicks)
+        let wires = wires_in(session, &scene, &mut clicks);
+        with_wires(acting(&panel, effect, &scene, clicks), &panel, wires, set_wire)
     })
+}
+
+/// Returns the connections in a story's `scene` by key. Each takes its effect out of `clicks`.
+fn wires_in(
+    session: &Session,
+    scene: &Scene,
+    clicks: &mut Vec<(String, ClickEffect)>,
+) -> Vec<(String, Wire)> {
+    let mut all = Vec::new();
+    for Item { key, bounds, .. } in &scene.items {
+        let Some(ends) = session.acting().wire_ends(key) else { continue };
+        let command = clicks.extract_if(.., |(item, _)| item == key).next().map(|(_, click)| click);
+        let moment = (ByAddress(session.trace.clone()), session.cursor());
+        all.push((key.clone(), Wire { moment, ends, bounds: *bounds, command }));
+    }
+    all
+}
+
+/// Lets a click on one of the `wires` open its menu. Only one with a command is a tab stop, because
+/// a node's menu cuts connections too.
+fn with_wires(
+    others: Acting,
+    panel: &Panel,
+    wires: Vec<(String, Wire)>,
+    set_wire: SetWire,
+) -> Acting {
+    let handle = |(key, wire): &(String, Wire)| {
+        let [one, other] = wire.ends.map(|node| panel.session.trace.name(node));
+        let kind = if wire.command.is_some() { Handled::Key } else { Handled::Repeat };
+        let label = format!("Connection between {one} and {other}");
+        Handle { of: kind(key.clone()), class: WIRE_CLASS.to_string(), label }
+    };
+    let handles = wires.iter().map(handle).chain(others.handles.iter().cloned()).collect();
+    let send = panel.send.clone();
+    let intervene = Callback::from(move |key: String| {
+        let Some((_, wire)) = wires.iter().find(|(item, _)| *item == key) else {
+            return others.intervene.emit(key);
+        };
+        send.emit(Action::Select(None));
+        send.emit(Action::Pause);
+        set_wire.set(Some(wire.clone()));
+        true
+    });
+    Acting { handles, intervene }
 }
 
 /// Returns the effects in `scene` after `event` of the live run `trace`: those of the top-level

@@ -4,6 +4,7 @@
 use super::choices::Effect;
 use super::clicks::Acting;
 use super::effects::{self, Effects};
+use super::menu::wire::Wire;
 use super::scene::handles;
 use crate::browser::{Watcher, is_present};
 use crate::lazy::{Lazy, LazyView};
@@ -24,8 +25,14 @@ pub struct FirstTouch {
 }
 
 /// Returns the effects in `scene`. A tap that comes before they are loaded is applied afterwards.
+/// `set_wire` opens the menu of a connection.
 #[hook]
-pub fn use_first_touch(panel: &Panel, effect: Effect, scene: Option<&Rc<Scene>>) -> FirstTouch {
+pub fn use_first_touch(
+    panel: &Panel,
+    effect: Effect,
+    scene: Option<&Rc<Scene>>,
+    set_wire: &UseStateSetter<Option<Wire>>,
+) -> FirstTouch {
     let is_touched = use_state_eq(|| false);
     let effects = use_state(|| None::<(Rc<Trace>, Effects)>);
     let early_tap = use_mut_ref(|| None::<(String, u32)>);
@@ -44,7 +51,9 @@ pub fn use_first_touch(panel: &Panel, effect: Effect, scene: Option<&Rc<Scene>>)
     let (session, cursor) = (&panel.session, panel.session.cursor());
     let effects = effects.as_ref().filter(|(run, _)| Rc::ptr_eq(run, &session.trace));
     let acting = scene.map(|scene| match effects {
-        Some((_, effects)) => effects.emit((panel.clone(), effect, scene.clone())),
+        Some((_, effects)) => {
+            effects.emit((panel.clone(), effect, scene.clone(), set_wire.clone()))
+        }
         None => {
             let (early_tap, items) = (early_tap.clone(), scene.clone());
             let remember = move |key: String| {

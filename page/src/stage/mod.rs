@@ -37,6 +37,7 @@ use first_touch::{FirstTouch, use_first_touch};
 use key_settings::key_settings;
 use menu::Place;
 use menu::split::CutMenu;
+use menu::wire::{Wire, WireMenu};
 use partition_gesture::{CutLine, draw_line, on_drag};
 use ring::Ring;
 use scene::{Fitted, SceneView};
@@ -102,6 +103,8 @@ pub fn Stage(props: &Props) -> Html {
     let session = &props.session;
     let line = use_state(|| None::<CutLine>);
     let cut_line = line.as_ref().filter(|line| line.belongs_to(session));
+    let wire = use_state(|| None::<Wire>);
+    let open_wire = (*wire).clone().filter(|it| it.belongs_to(session));
     let measured = width > 0.0 && height > 0.0;
     let moment = (session.trace.digest(), use_experiment(&session.link), session.cursor());
     let rooms = scene::rooms(undivided, props.text_px);
@@ -133,8 +136,10 @@ pub fn Stage(props: &Props) -> Html {
     };
     let pick = {
         let (selected, send, line) = (session.selected(), props.send.clone(), line.setter());
+        let wire = wire.setter();
         Callback::from(move |Pick { target, extends, .. }: Pick| {
             line.set(None);
+            wire.set(None);
             if let (true, Some(Target::Node(node)), Some(Target::Node(other))) =
                 (extends, selected, target)
             {
@@ -153,7 +158,8 @@ pub fn Stage(props: &Props) -> Html {
     let panel = props.panel();
     let branches = session.acting().can_branch() && !props.is_editing;
     let effect = if branches { Effect::Branch } else { Effect::InPlace };
-    let FirstTouch { touch, loader, acting } = use_first_touch(&panel, effect, (*scene).as_ref());
+    let FirstTouch { touch, loader, acting } =
+        use_first_touch(&panel, effect, (*scene).as_ref(), &wire.setter());
     let (setting_lines, on_draw) = use_setting_lines(&panel, &fitted);
     let size = (menu::SIZE.0 / zoom, menu::SIZE.1 / zoom);
     // Place the menu near the selection, where it hides as little of the drawing as possible.
@@ -201,6 +207,9 @@ pub fn Stage(props: &Props) -> Html {
                 <Lazy view={LazyView::CutMenu(Rc::new(CutMenu { panel, effect, side, fitted,
                     line: cut_line.clone(), set: line.setter() }))} />
             }
+        } else if let Some((open, fitted)) = open_wire.zip(fitted) {
+            <Lazy view={LazyView::WireMenu(Rc::new(WireMenu { panel, effect, fitted,
+                wire: open, set: wire.setter() }))} />
         } else if let Some(target) = session.selected() {
             <Lazy view={LazyView::SelectionMenu(menu::Props { panel, target, effect,
                 place: menu_position, side, inspect: props.inspect.clone() })} />

@@ -13,6 +13,9 @@ use yew::{Html, NodeRef, html};
 /// Minimum width and height of the area in which an item can be clicked.
 const HALO_MIN: f64 = 32.0;
 
+/// The classes of a connection's handle. Its halo follows its line.
+pub const WIRE_CLASS: &str = "acts wire";
+
 /// The item that a handle belongs to.
 #[derive(Clone, PartialEq)]
 pub enum Handled {
@@ -111,6 +114,8 @@ enum Part<'s> {
     Group(&'s Item, &'s ItemFate, Option<&'s Handle>, Vec<(&'s str, &'s Handle)>),
     /// The halo around these bounds.
     Halo(Rect),
+    /// The halo along this line.
+    LineHalo(&'s Shape),
     Shape(&'s Shape),
 }
 
@@ -148,6 +153,7 @@ impl<'s> Drawn for Part<'s> {
         let kind = match self {
             Part::Group(item, ..) => return (0, None, &item.key),
             Part::Halo(_) => 1,
+            Part::LineHalo(_) => 6,
             Part::Shape(shape) => match shape.geometry {
                 Geometry::Rect(..) => 2,
                 Geometry::Path { .. } => 3,
@@ -162,7 +168,9 @@ impl<'s> Drawn for Part<'s> {
         match *self {
             Part::Group(item, fate, handle, ref of_children) => {
                 let handle = handle.filter(|_| *fate != ItemFate::FadesOut);
-                let halo = handle.map(|_| Part::Halo(item.bounds));
+                let line =
+                    item.shapes.first().filter(|_| handle.is_some_and(|it| it.class == WIRE_CLASS));
+                let halo = handle.map(|_| line.map_or(Part::Halo(item.bounds), Part::LineHalo));
                 let children = item.children.iter().enumerate().map(|(index, child)| {
                     let found = of_children.iter().find(|(key, _)| *key == child.key);
                     let handle = found.map(|(_, handle)| *handle);
@@ -184,6 +192,7 @@ impl<'s> Drawn for Part<'s> {
                 let halo = Element::new("rect").with("class", Value::Word("halo"));
                 Markup::leaf(halo.with_lengths(&lengths))
             }
+            Part::LineHalo(line) => Markup::leaf(element(line).with("class", Value::Word("halo"))),
             Part::Shape(shape) => Markup::unspoken(element(shape)),
         }
     }

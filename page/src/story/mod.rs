@@ -32,7 +32,7 @@ use yew::prelude::*;
 pub use current_part::{current_part, more_detail};
 pub use notes::{announcement, notes};
 pub use progress_bar::{part_number, progress};
-pub use step_buttons::next_button;
+pub use step_buttons::{main_offer, next_button};
 pub use try_it_yourself::end;
 
 /// The story column.

@@ -1,12 +1,13 @@
 //! Shows the story's Back and Next buttons. Chooses the label of the Next button, such as "Next
-//! part", "Next chapter" or "Skip question".
+//! part", "Next chapter", "Skip question" or "Restart Node 1".
 
 use crate::app::navigate;
 use crate::drawer::{Change, use_drawer};
 use crate::owner::tab;
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
-use session::{Action, Guess};
+use lesson::telling::Offer;
+use session::{Action, Guess, Session};
 use yew::prelude::*;
 
 /// The label after the last part. An embedded story has no summary.
@@ -49,9 +50,16 @@ pub fn StepButtons(Props { panel, show_question }: &Props) -> Html {
     }
 }
 
+/// Returns the repair or the request that takes the place of Next. A worksheet goes on to its next
+/// item instead.
+pub fn main_offer(session: &Session) -> Option<Offer> {
+    session.story().offer().filter(|_| tab().is_last_item().is_none())
+}
+
 /// The button that advances the story. It is not the primary button while a question is open.
 pub fn next_button(panel: &Panel, test: &'static str) -> Html {
     let session = &panel.session;
+    let offer = main_offer(session);
     let last = session.trace.last();
     let (question, is_at_end) = (session.story().question(), session.story().is_at_story_end());
     let is_under_way = session.is_playing() || session.playback().is_part_still_moving();
@@ -71,6 +79,7 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
     let label = match question {
         Some(_) => "Skip question",
         None if is_under_way => "Skip the wait",
+        None if let Some(offer) = offer => offer.label,
         None if session.story().detour_return_link().is_some() => session.story().way_back_label(),
         None if session.story().next_chapter().is_some() => "Next chapter",
         None if session.story().ends_chapter() => SUMMARY,
@@ -91,6 +100,7 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
     }
     let action = match question {
         Some((part, _)) if !is_under_way => Action::Guess(part.name, Guess::Skipped),
+        _ if offer.is_some() && !is_under_way => Action::TakeOffer,
         _ if plays_again => Action::TogglePlay,
         _ => Action::NextPart,
     };

@@ -1,4 +1,4 @@
-//! Tells a screen reader each row and remark of the card, when it is revealed or has changed.
+//! Tells a screen reader each row and remark of the card, when it is shown or has changed.
 
 use super::table::FAILS;
 use crate::widgets::live_region::LiveRegion;
@@ -11,8 +11,15 @@ use yew::prelude::*;
 /// text that it is created with.
 const DELAY_MS: u32 = 300;
 
-/// Returns one text for each thing that the card has revealed.
-pub fn revealed_sentences(session: &Session, card: &WhatIfCard) -> Vec<String> {
+/// Returns the cause that the folded card shows for the current part, if there is one.
+pub fn folded_sentences(session: &Session, card: &WhatIfCard) -> Vec<String> {
+    Vec::from_iter(
+        card.rows.iter().find(|row| row.is_told_now(session)).map(|row| row.cause.clone()),
+    )
+}
+
+/// Returns one text for each thing that the open card shows.
+pub fn open_sentences(session: &Session, card: &WhatIfCard) -> Vec<String> {
     let [without, with] = card.column_labels();
     let spoken = |row @ Row { subject, usual_result, now, cause, .. }: &Row| {
         let trend = row.trend.label();
@@ -22,17 +29,14 @@ pub fn revealed_sentences(session: &Session, card: &WhatIfCard) -> Vec<String> {
             "{subject}. {without}: {usual_result}{usual_mark}. {with}: {now} ({now_mark}). {cause}"
         )
     };
-    let rows =
-        card.shown_rows(session).into_iter().filter(|row| session.story().card_reveals(row.event));
-    let broken =
-        card.broken_guarantee.as_ref().filter(|broken| session.story().card_reveals(broken.event));
+    let (rows, broken) = (card.shown_rows(session).into_iter(), card.broken_guarantee.as_ref());
     let mut all =
         Vec::from_iter(card.is_fault_late.then(|| WhatIfCard::LATE_FAULT_REMARK.to_string()));
     all.extend(rows.map(spoken));
     all.extend(broken.map(|broken| format!("Now broken: {}.", broken.title)));
     all.extend(broken.and_then(|broken| broken.remark.clone()));
-    all.extend(card.revealed_rule_remark(session).map(|luck| luck.text.to_string()));
-    let remarks = card.revealed_remarks(session).into_iter();
+    all.extend(card.harmless_rule_remark.as_ref().map(|luck| luck.text.to_string()));
+    let remarks = card.untold_remarks(session).into_iter();
     all.extend(remarks.map(|remark| format!("{} {}", remark.prefix, remark.text)));
     all
 }

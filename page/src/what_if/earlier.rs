@@ -23,7 +23,7 @@ pub fn Earlier(panel: &Panel) -> Html {
             <div class="fault-head">
                 <h2>{ "Your earlier run" }</h2>
                 <ul>{ for card.headings.iter().map(|it| heading(session, it)) }</ul>
-                <p class="fault-summary">{ for card.changed_count_text(session) }</p>
+                <p class="fault-summary">{ for card.changed_count_text() }</p>
             </div>
             if !card.rows.is_empty() {
                 <Table {panel} card={ByAddress(card.clone())} />

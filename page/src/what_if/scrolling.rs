@@ -1,11 +1,10 @@
-//! Scrolls the story's column to the card, and to the rows that a part reveals.
+//! Scrolls the story's column to the card, and to the row that a part tells.
 
 use crate::browser::{find, is_narrow, is_phone, matches_media};
 use crate::by_address::ByAddress;
 use crate::widgets::scroll::scroll_into_view;
 use gloo_timers::callback::Timeout;
 use session::Session;
-use session::what_if::WhatIfCard;
 use yew::prelude::*;
 
 /// Room for the buttons, which stick to the column's lower edge, in pixels.
@@ -30,37 +29,40 @@ fn show_text() {
     scroll_into_view(".column .telling > h2", (4.0, 0.0));
 }
 
-/// Shows an open `card` and its news. Of the things that do not fit together, an open question
-/// stays in view, or else the row that the current part tells, or else the first new change. On
-/// a phone, the part's text outranks the rows that it does not tell.
+/// Shows the card and its news, unless the run has no card to open. Of the things that do not fit
+/// together, an open question stays in view, or else the row that the current part tells, or else
+/// the first change. On a phone, the part's text outranks the rows that it does not tell.
 #[hook]
-pub fn use_news_in_view(session: &Session, card: Option<&WhatIfCard>) {
-    let revealed = card.map(|card| {
-        let rows = card.rows.iter().filter(|row| session.story().card_reveals(row.event));
-        (rows.count(), card.revealed_remarks(session).len())
-    });
+pub fn use_news_in_view(session: &Session, is_open: Option<bool>) {
     let moment = (
         ByAddress(session.trace.clone()),
         session.story().panel_content().stop_number,
         session.playback().narration_source(),
     );
-    use_effect_with((revealed, moment), |(revealed, _)| {
+    use_effect_with((is_open, moment), |(is_open, _)| {
         // The column first scrolls to its new part.
-        let delay = revealed.map(|_| Timeout::new(0, show_news));
+        let delay = is_open.map(|_| Timeout::new(0, show_news));
         move || drop(delay)
     });
 }
 
 fn show_news() {
-    for selector in [".fault-head", LAST_CAUSE, ".fault-broken", ".fault-excuse", ".fault-fate"] {
+    for selector in [
+        ".fault-head",
+        LAST_CAUSE,
+        ".fault-broken",
+        ".fault-excuse",
+        ".fault-fate",
+        ".folded .fault-foot",
+    ] {
         show(selector);
     }
     show_text();
     show(".slide-cards thead");
-    show(".fault-news.fault-changed");
+    show(".fault-changed");
     if is_phone() {
         show_text();
     }
-    show(".fault-news.fault-told");
+    show(".fault-news");
     scroll_into_view(".column .predict", (0.0, 4.0));
 }

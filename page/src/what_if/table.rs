@@ -1,13 +1,12 @@
-//! The card's rows. **Show me** covers a row until the run gets there. A click on a row opens
-//! or closes its cause, and a button adds the rows that have no room at first.
+//! The card's rows. A click on a row opens or closes its cause.
 
 use super::scrolling::show_row;
 use crate::by_address::ByAddress;
 use crate::panel::Panel;
 use crate::text::prose;
 use crate::widgets::icon::icon;
+use session::Session;
 use session::what_if::{Row, Trend, WhatIfCard};
-use session::{Action, Guess, Session};
 use yew::prelude::*;
 
 /// The words that mark a result as a failure.
@@ -36,7 +35,6 @@ struct Chosen {
 #[component]
 pub fn Table(Props { panel, card, explained }: &Props) -> Html {
     let session = &panel.session;
-    let completed = use_state(|| None::<ByAddress<WhatIfCard>>);
     let state = use_state(|| None::<Chosen>);
     let chosen = state.as_ref().filter(|it| it.card == *card && it.event == session.cursor());
     let explained = chosen.map_or(explained, |chosen| &chosen.keys);
@@ -63,23 +61,15 @@ pub fn Table(Props { panel, card, explained }: &Props) -> Html {
             }));
         })
     };
-    let is_complete = completed.as_ref() == Some(card);
-    let rows = if is_complete { card.0.rows.iter().collect() } else { card.0.shown_rows(session) };
-    let is_open =
-        |row: &Row| session.story().card_reveals(row.event) && explained.contains(&row.key);
+    let rows = card.0.shown_rows(session);
+    let is_open = |row: &Row| explained.contains(&row.key);
     let row = |(index, row): (usize, &&Row)| {
-        if !session.story().card_reveals(row.event) {
-            return covered(panel, row);
-        }
         // Rows with one cause share it, below the last of them.
         let is_shared =
             rows.get(index + 1).is_some_and(|next| is_open(next) && next.cause == row.cause);
         let cause = (is_open(row) && !is_shared).then_some(row.cause.as_str());
-        revealed(session, row, (explained, cause), toggle(index, row))
+        table_row(session, row, (explained, cause), toggle(index, row))
     };
-    let has_more = rows.len() < card.0.rows.len();
-    let complete = completed.setter();
-    let all = card.clone();
     html! {
         <table>
             <thead>
@@ -89,46 +79,11 @@ pub fn Table(Props { panel, card, explained }: &Props) -> Html {
                 </tr>
             </thead>
             { for rows.iter().enumerate().map(row) }
-            if has_more {
-                <tfoot>
-                    <tr>
-                        <td colspan="3">
-                            <button class="quiet" data-test="more-results"
-                                onclick={move |_: MouseEvent| complete.set(Some(all.clone()))}>
-                                { format!("Show all {} results", card.0.rows.len()) }</button>
-                        </td>
-                    </tr>
-                </tfoot>
-            }
         </table>
     }
 }
 
-fn covered(panel: &Panel, row: &Row) -> Html {
-    let Panel { session, send } = panel.clone();
-    let event = row.event;
-    let onclick = move |_: MouseEvent| {
-        // The row may give the answer away, so an open question lapses.
-        if let Some((part, _)) = session.story().question() {
-            send.emit(Action::Guess(part.name, Guess::Skipped));
-        }
-        send.emit(Action::GoToEvent(event));
-    };
-    html! {
-        <tbody data-test="fault-row">
-            <tr>
-                <th scope="row">{ &row.subject }</th>
-                <td colspan="2">
-                    <button class="cover" data-test="reveal" {onclick}
-                        aria-label={format!("Show me: {}", row.subject)}>
-                        { icon("play") }{ "Show me" }</button>
-                </td>
-            </tr>
-        </tbody>
-    }
-}
-
-fn revealed(
+fn table_row(
     session: &Session,
     row: &Row,
     (explained, cause): (&[String], Option<&str>),
@@ -136,10 +91,9 @@ fn revealed(
 ) -> Html {
     let has_cause = !row.cause.is_empty();
     let is_explained = explained.contains(&row.key);
-    let news = row.is_newly_revealed(session).then_some("fault-news");
-    let told = row.is_told_in_part.then_some("fault-told");
+    let news = row.is_told_now(session).then_some("fault-news");
     let changed = row.is_changed.then_some("fault-changed");
-    let class = classes!(is_explained.then_some("explained"), news, told, changed);
+    let class = classes!(is_explained.then_some("explained"), news, changed);
     html! {
         <tbody {class} data-test="fault-row">
             <tr class={classes!(has_cause.then_some("has-cause"))}
@@ -183,6 +137,7 @@ fn trend_mark(trend: Trend) -> Html {
         Trend::Same => return html! {},
         Trend::Better => "▲",
         Trend::Worse => "▼",
+        Trend::Later => "◷",
         Trend::Different => "◆",
     };
     html! { <small data-test="trend"><i aria-hidden="true">{ sign }</i>{ trend.label() }</small> }

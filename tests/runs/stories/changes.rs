@@ -288,10 +288,10 @@ fn a_lease_that_lapses_and_a_pause_that_misses_the_write_are_told() {
 }
 
 #[test]
-fn a_restart_is_recalled_with_its_crash_once_the_written_parts_have_ended() {
-    let link = "quorum?r=1&w=1&read_repair=off&seed=2&do=3001us.crash.D~3001us.crash.C\
-                &note=chapter.1";
-    let session = open(Link::parse(link));
-    let recalled = session.trace.parts.iter().filter_map(|part| part.text.split_once("Earlier, "));
-    assert!(recalled.map(|(_, clause)| clause).eq(["Clinic E restarted after a crash."]));
+fn a_chapters_own_fault_gets_a_part_once_its_written_part_is_gone() {
+    let session = at("2pc?chapter=1&do=0.pause.N2");
+    let parts = &session.trace.parts;
+    let restart = parts.iter().find(|part| part.title == "The coordinator restarts").unwrap();
+    assert_eq!(restart.trigger_event, session.trace.fault_intervals[1].end_event);
+    assert!(!session.story().printed_story().contains("Earlier, "));
 }

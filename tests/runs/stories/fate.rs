@@ -3,8 +3,7 @@
 use super::changes::{at, ids, text, with_faults};
 use lesson::link::Link;
 use lesson::run::trace::RecordKind;
-use session::{Action, Session};
-use test_catalog::catalog;
+use session::Session;
 
 fn assert_told(session: &Session, id: &str, words: &str) {
     assert!(text(session, id).contains(words), "{words}: {}", session.story().printed_story());
@@ -48,8 +47,7 @@ fn a_card_without_a_change_says_why() {
         let session = with_faults(pattern, chapter, faults);
         assert_remarked(&session, reason);
         let card = session.story().what_if().unwrap();
-        assert!(card.revealed_remarks(&session).is_empty(), "{}", session.link);
-        assert_eq!(card.revealed_remarks(&session.update(&catalog(), Action::End)).len(), 1);
+        assert_eq!(card.remarks.len(), 1, "{}", session.link);
     }
 }
 
@@ -142,8 +140,8 @@ fn the_final_state_comes_after_every_request() {
 
 #[test]
 fn only_a_repair_at_the_instant_of_its_fault_says_that_no_time_has_passed() {
-    for (repair, is_instant) in [("0.restart.S1", true), ("1ms.restart.S1", false)] {
-        let session = with_faults("vector-clock", 2, &["0.crash.S1", repair]);
+    for (repair, is_instant) in [("0.restart.A", true), ("1ms.restart.A", false)] {
+        let session = with_faults("caching", 2, &["0.crash.A", repair]);
         assert_eq!(text(&session, "fault-added-2").contains("No time has passed"), is_instant);
     }
 }

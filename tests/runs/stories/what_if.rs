@@ -1,4 +1,4 @@
-//! Checks the links behind the **What if** card, and when it reveals its rows. Each pattern's
+//! Checks the links behind the **What if** card, and when it opens. Each pattern's
 //! `story` tests check the rows themselves.
 
 use super::open;
@@ -28,8 +28,7 @@ fn undone(session: &Session) -> Session {
 }
 
 fn repaired_at_the_end(session: &Session) -> Session {
-    let end = session.update(&catalog(), Action::End);
-    open(end.story().what_if().unwrap().link_with_repairs(&catalog(), &end).unwrap())
+    open(session.update(&catalog(), Action::End).update(&catalog(), Action::TakeOffer).link)
 }
 
 fn cells(session: &Session, subject: &str) -> [String; 2] {
@@ -44,22 +43,22 @@ fn a_fault_opens_at_its_part_and_gives_no_result_away() {
     let crashed = with(&at("quorum?at=10"), "crash.B");
     assert_eq!(crashed.story().part().unwrap().title, "Clinic B crashes");
     let card = crashed.story().what_if().unwrap();
-    assert!(card.rows.iter().all(|row| !crashed.story().card_reveals(row.event)));
-    assert!(card.explained_rows(&crashed).is_empty());
+    assert!(!crashed.story().opens_what_if());
     let read = crashed.update(&catalog(), Action::GoToEvent(card.rows[0].event));
-    assert!(card.explained_rows(&read)[0].cause.contains("Clinics A, C, and D"));
+    assert!(card.rows[0].cause.contains("Clinics A, C, and D"));
     assert_eq!(undone(&read).link, at("quorum?at=10").link);
 }
 
 #[test]
-fn only_the_cause_of_a_changed_row_outlasts_its_part() {
-    let explained_at_the_end = |link: &str| {
-        let end = at(link).update(&catalog(), Action::End);
-        end.story().what_if().unwrap().explained_rows(&end).first().map(|row| row.subject.clone())
-    };
-    assert_eq!(explained_at_the_end("lease?off=own-clock&note=chapter.2"), None);
-    let canceled = explained_at_the_end("2pc?do=19.544ms.split.C&note=chapter.2");
-    assert_eq!(canceled.as_deref(), Some("The transfer"));
+fn the_card_opens_by_itself_only_at_the_last_part_of_a_story_of_results() {
+    for (link, opens) in [
+        ("2pc?do=19.544ms.split.C&note=chapter.2", false),
+        ("2pc?do=19.544ms.pause.C&note=chapter.2", true),
+        ("caching?chapter=2&do=0.crash.D", true),
+    ] {
+        assert!(!at(link).story().opens_what_if(), "{link}");
+        assert_eq!(at_end(link).story().opens_what_if(), opens, "{link}");
+    }
 }
 
 #[test]
@@ -123,20 +122,20 @@ fn the_blocked_bank_recovers_after_a_repair() {
     assert!(
         blocked.story().what_if().unwrap().broken_guarantee.unwrap().title.contains("termination")
     );
-    let repaired = repaired_at_the_end(&blocked);
+    let repaired = repaired_at_the_end(&blocked).update(&catalog(), Action::End);
     assert_eq!(cells(&repaired, "The transfer")[1], "Canceled");
     let card = repaired.story().what_if().unwrap();
-    assert!(card.broken_guarantee.is_none() && !card.can_repair(&repaired));
+    assert!(card.broken_guarantee.is_none() && repaired.story().repair_label().is_none());
 }
 
 #[test]
-fn the_rows_of_one_event_are_revealed_by_one_part() {
-    let blocked = at("2pc?do=29.544ms.crash.C&note=chapter.2");
+fn the_rows_of_one_event_share_one_part() {
+    let blocked = at("2pc?do=29.544ms.pause.C&note=chapter.2");
     let rows = blocked.story().what_if().unwrap().rows;
     assert_eq!(rows[0].event, rows[1].event);
     let shown = blocked.update(&catalog(), Action::GoToEvent(rows[1].event));
     assert_eq!(shown.story().part().unwrap().title, rows[0].subject);
-    assert!(rows.iter().all(|row| row.is_newly_revealed(&shown)));
+    assert!(rows[0].is_told_now(&shown) && shown.story().opens_what_if());
 }
 
 #[test]
@@ -221,7 +220,7 @@ fn requests_that_fail_at_the_same_event_are_each_explained() {
 fn the_card_counts_and_shows_every_changed_result() {
     let end = at_end("caching?chapter=2&do=0.crash.D");
     let card = end.story().what_if().unwrap();
-    assert_eq!(card.changed_count_text(&end).unwrap(), "5 of 5 results changed.");
+    assert_eq!(card.changed_count_text().unwrap(), "5 of 5 results changed.");
     assert_eq!(card.explained_rows(&end).len(), 5);
     let crashed = at("leader-follower?chapter=2&do=0.crash.Ana");
     let card = crashed.story().what_if().unwrap();
@@ -229,10 +228,10 @@ fn the_card_counts_and_shows_every_changed_result() {
 }
 
 #[test]
-fn unchanged_results_beyond_the_room_are_counted_too() {
+fn the_open_card_shows_the_unchanged_results_too() {
     let end = at_end("caching?chapter=2&do=0.dup.A-C.1");
     let card = end.story().what_if().unwrap();
-    assert_eq!((card.shown_rows(&end).len(), card.rows.len()), (4, 5));
+    assert_eq!((card.shown_rows(&end).len(), card.rows.len()), (5, 5));
 }
 
 #[test]
@@ -349,17 +348,13 @@ fn every_pattern_has_a_crash_that_makes_a_result_worse() {
 }
 
 #[test]
-fn the_rows_keep_their_places_and_the_summary_counts_the_revealed_ones() {
+fn the_rows_keep_their_places_and_the_summary_counts_the_changed_ones() {
     let link = "quorum?do=20.411ms.split.E&note=chapter.2";
-    let start = at(link);
-    let card = start.story().what_if().unwrap();
-    assert_eq!(card.changed_count_text(&start), None);
-    assert_eq!(card.shown_rows(&start)[0].subject, READ);
-    let read = start.update(&catalog(), Action::GoToEvent(card.rows[0].event));
-    assert_eq!(card.changed_count_text(&read).unwrap(), "No result has changed so far.");
-    let end = at_end(link);
-    assert_eq!(card.changed_count_text(&end).unwrap(), "1 of 2 results changed.");
-    assert_eq!(card.shown_rows(&end)[0].subject, READ);
+    let card = at(link).story().what_if().unwrap();
+    assert_eq!(card.changed_count_text().unwrap(), "1 of 2 results changed.");
+    for session in [at(link), at_end(link)] {
+        assert_eq!(card.shown_rows(&session)[0].subject, READ);
+    }
 }
 
 #[test]
@@ -378,13 +373,5 @@ fn a_closing_part_keeps_the_result_of_the_changed_run() {
     assert!(closing.story().has_earlier_what_if() && !open(link).story().has_earlier_what_if());
     let earlier = closing.story().earlier_what_if_at_end(&catalog()).unwrap();
     assert_eq!(earlier.link.interventions, crashed.link.interventions);
-    assert!(
-        earlier
-            .story()
-            .what_if()
-            .unwrap()
-            .rows
-            .iter()
-            .all(|row| earlier.story().card_reveals(row.event))
-    );
+    assert!(earlier.story().is_at_last_own_part());
 }

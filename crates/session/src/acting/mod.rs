@@ -12,3 +12,4 @@ pub(crate) mod hint;
 pub(crate) mod interventions;
 pub(crate) mod tasks;
 pub(crate) mod state;
+mod wires;

@@ -19,7 +19,7 @@ use lesson::link::{Complaint, Link};
 use lesson::run::{Trace, digest};
 use lesson::telling::Telling;
 use std::rc::Rc;
-use what_if::{Baselines, Edits};
+use what_if::{Baselines, ChangedRun, Edits};
 
 /// The route that a link resolves to.
 #[derive(Clone)]
@@ -187,7 +187,8 @@ fn tell_chapter(
     let edits = story.and_then(|_| Edits::find(lesson, (index, part), link, trace, baselines));
     let told = story.zip(edits.as_ref()).map(|(story, edits)| {
         let writers = can_narrate(lesson).then(|| narration().part_writers);
-        what_if::tell(story, (index, part), trace, edits, writers)
+        let run = ChangedRun { lesson, place: (index, part), link, trace, edits, baselines };
+        what_if::tell(story, run, writers)
     });
     let further = part.and_then(|part| {
         let (_, own_event) = written.parts[part].further_run(&link.pattern)?;

@@ -97,7 +97,8 @@ impl<'s> PlaybackView<'s> {
             .record(self.cursor())
             .violated_guarantees
             .iter()
-            .map(|at| &trace.verdicts[*at as usize]);
+            .map(|at| &trace.verdicts[*at as usize])
+            .filter(|verdict| !self.story().will_restore(verdict.name));
         Some(format!("{}.", statements.violation_headline(statements.most_important(broken)?)))
     }
 

@@ -97,6 +97,8 @@ pub enum Action {
     /// microseconds, and the rate in parts per million. Setting it again at the same moment
     /// replaces the earlier setting.
     SetClock(NodeId, i64, u32),
+    /// Repair the reader's faults in a story, or else make the request that it offers, and play on.
+    TakeOffer,
     /// Add an intervention at the time given in the text: `12ms.crash.E`.
     AddTimedIntervention(String),
     /// Deliver a message (an index into the trace's `letters`) at this time.

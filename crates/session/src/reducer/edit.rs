@@ -38,6 +38,9 @@ impl Session {
         if self.exercise().is_some() {
             return self.update_solving(catalog, action);
         }
+        if action == Action::TakeOffer {
+            return self.story().with_offer_taken(catalog).unwrap_or_else(|| self.clone());
+        }
         match self.story().link_with_fault(catalog, &action) {
             Some(link) => self.apply(catalog, Action::Open(link.into())).with_selection_of(self),
             None => self.apply(catalog, action),

@@ -154,6 +154,7 @@ impl Session {
             && self.follows_story()
             && has_more
             && !self.story().ends_chapter()
+            && self.story().offer().is_none()
             && !self.story().has_stopping_note(self.cursor());
         if !plays_on {
             return self.without_playback();

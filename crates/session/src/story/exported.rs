@@ -60,7 +60,16 @@ impl<'s> StoryView<'s> {
                 parts.push(self.exported_part(part, narrated));
             }
         }
+        if let Some(last) = parts.iter_mut().rfind(|part| part.event.is_some()) {
+            last.runs.extend(last.event.and_then(|event| self.exported_offer(event)));
+        }
         parts
+    }
+
+    fn exported_offer(self, event: u32) -> Option<ExportedRun<'s>> {
+        let label = self.coming_offer()?.label;
+        let (link, _) = self.link_with_offer(event)?;
+        Some(ExportedRun { label, link: link.to_url_safe().trim_start_matches('/').to_string() })
     }
 
     fn exported_part(self, part: &'s ToldPart, narrated: &StoryPart) -> ExportedPart<'s> {

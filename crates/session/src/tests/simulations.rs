@@ -104,8 +104,7 @@ fn the_first_fault_simulates_the_baseline_once_and_later_edits_reuse_it() {
         assert_eq!(BASELINES.take(), expected, "{fault}");
     }
     let card = session.story().what_if().unwrap();
-    let repair = Action::Open(card.link_with_repairs(&catalog, &session).unwrap().into());
-    for action in [repair, card.undo_action(&session).unwrap()] {
+    for action in [Action::TakeOffer, card.undo_action(&session).unwrap()] {
         assert!(session.update(&catalog, action).story().what_if().is_some());
     }
     assert_eq!(BASELINES.take(), 0);

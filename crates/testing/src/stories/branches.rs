@@ -159,7 +159,8 @@ impl Subject {
         // The names of values appear in the settings, and in no part.
         let value_names = self.lesson().storyboard().expect("a storyboard").value_names;
         labels.extend(value_names.iter().map(|(_, name)| *name));
-        let reached = format!("{text}{}", labels.join("\n")).to_lowercase();
+        let reached =
+            format!("{text}{}{}", self.outage_transcripts(), labels.join("\n")).to_lowercase();
         let mut sentences = literals::sentences(&self.path("src/story"));
         assert!(!sentences.is_empty());
         sentences.retain(|sentence| !reached.contains(&sentence.to_lowercase()));

@@ -169,7 +169,8 @@ pub(super) fn broken_only_in(ours: &Session, theirs: &Session) -> Vec<&'static s
     let usual: Vec<&str> =
         theirs.trace.verdicts.iter().filter(is_broken).map(|it| it.name).collect();
     let broken = ours.trace.verdicts.iter().filter(is_broken);
-    broken.filter(|it| !usual.contains(&it.name)).map(|it| it.title).collect()
+    let lasting = broken.filter(|it| !ours.story().will_restore(it.name));
+    lasting.filter(|it| !usual.contains(&it.name)).map(|it| it.title).collect()
 }
 
 /// Returns the limits of length that `part` exceeds, its gaps, and its undeclared marked words.

@@ -11,6 +11,8 @@
 //! | Causes | Under random faults, each blamed obstacle exists, and each forecast comes true |
 //! | Drawn | The scenes of the links in `tests/branches.txt` are laid out, and have their focus |
 //!
+//! A pattern that tells outages also calls [`outage_tests!`](crate::outage_tests).
+//!
 //! `UPDATE=1` rewrites `tests/branches.txt`. No test proves prose, so read its diff.
 
 mod blame;
@@ -20,6 +22,7 @@ mod causes;
 mod checks;
 mod forecasts;
 mod literals;
+mod outages;
 mod pinned;
 mod random_faults;
 mod what_if;
@@ -28,7 +31,7 @@ use course::catalog::Catalog;
 use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::run::Trace;
-use session::Session;
+use session::{Action, Session};
 use std::path::PathBuf;
 
 pub use course::catalog::CatalogEntry;
@@ -81,6 +84,12 @@ impl Subject {
 
     fn open_query(&self, query: &str) -> Session {
         self.open(Link::parse(&format!("{}?{query}", self.name())))
+    }
+
+    /// Returns the run after the repair or the request that `session` can make at its cursor.
+    fn with_offer_taken(&self, session: &Session) -> Option<Session> {
+        let next = session.update(&self.catalog(), Action::TakeOffer);
+        (!next.link.same_run(&session.link)).then(|| self.open(next.link))
     }
 
     /// Returns the **What if** card of a query that changes a chapter.

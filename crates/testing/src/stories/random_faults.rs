@@ -61,9 +61,7 @@ impl Subject {
     }
 
     fn repaired_later(&self, session: &Session, rng: &mut Pcg32) -> Option<Session> {
-        let later = self.at_later_part(session, rng);
-        let card = later.story().what_if().filter(|card| card.can_repair(&later))?;
-        Some(self.open(card.link_with_repairs(&self.catalog(), &later)?))
+        self.with_offer_taken(&self.at_later_part(session, rng))
     }
 
     fn at_later_part(&self, session: &Session, rng: &mut Pcg32) -> Session {

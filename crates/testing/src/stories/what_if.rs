@@ -153,10 +153,7 @@ impl Subject {
     fn repair_faults(&self, before: &Session, changed: &Session) -> Vec<String> {
         let last = shown_parts(changed).last().map_or(0, |(event, _)| *event);
         let end = changed.update(&self.catalog(), Action::GoToEvent(last));
-        let Some(card) = end.story().what_if().filter(|card| card.can_repair(&end)) else {
-            return Vec::new();
-        };
-        let repaired = self.open(card.link_with_repairs(&self.catalog(), &end).expect("a repair"));
+        let Some(repaired) = self.with_offer_taken(&end) else { return Vec::new() };
         let mut faults = Vec::new();
         if self.keys(&repaired) != self.keys(before) {
             faults.push(format!("the keys are {:?}", self.keys(&repaired)));
@@ -181,7 +178,7 @@ impl Subject {
 
 /// Returns the crash, the pause and the cut-off of each node, at the event of each part. Each
 /// node also gets a slow disk and a wrong clock at the start.
-fn faults_at_parts(start: &Session) -> Vec<(u32, String)> {
+pub(super) fn faults_at_parts(start: &Session) -> Vec<(u32, String)> {
     let mut events: Vec<u32> = shown_parts(start).iter().map(|(event, _)| *event).collect();
     events.dedup();
     let mut all = Vec::new();

@@ -51,6 +51,18 @@ impl AddedIntervention {
         }
     }
 
+    /// Describes the script's `intervention` at `event`, so that it is worded like the reader's.
+    pub(crate) fn scripted(trace: &Trace, intervention: AnyIntervention, event: u32) -> Self {
+        AddedIntervention {
+            index: usize::MAX,
+            interval_index: trace.fault_intervals.iter().position(|it| it.start_event == event),
+            intervention,
+            description: String::new(),
+            injection_event: event,
+            effect_event: event,
+        }
+    }
+
     fn effect(&self, trace: &Trace) -> Option<u32> {
         let AnyIntervention::MessageFault(_, fault) = self.intervention else {
             return Some(self.fault_interval(trace)?.start_event);

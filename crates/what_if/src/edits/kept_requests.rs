@@ -78,6 +78,18 @@ impl ConditionalRequests {
         }
     }
 
+    /// Returns `edited`, an edit of `link`, with the requests that it must keep from `since` on.
+    pub fn keep_after(
+        lesson: &dyn AnyLesson,
+        place: Option<ScriptLocation>,
+        (link, edited): (&Link, Link),
+        since: Time,
+        baselines: &Baselines,
+    ) -> Link {
+        let released = Self::of(lesson, place, link, baselines).unpin_requests_after(edited, since);
+        Self::of(lesson, place, &released, baselines).pin_requests_after(lesson, released, since)
+    }
+
     pub(crate) fn kept_in(&self, link: &Link) -> Vec<Kept> {
         self.all.iter().filter_map(|request| request.kept_in(link)).collect()
     }

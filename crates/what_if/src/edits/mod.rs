@@ -4,6 +4,7 @@
 pub(crate) mod additions;
 pub(crate) mod baselines;
 pub(crate) mod kept_requests;
+pub(crate) mod repairs;
 pub mod scripts;
 
 use crate::compare::{Comparison, first_difference, outcome_in};
@@ -89,6 +90,15 @@ impl Edits {
 
     pub fn additions(&self) -> impl Iterator<Item = &AddedIntervention> {
         self.faults.iter().chain(&self.requests)
+    }
+
+    /// Whether `fault` cuts one direction of a connection, and the next fault cuts the other at
+    /// once. The two are told as one.
+    pub fn is_first_direction(&self, fault: &AddedIntervention) -> bool {
+        let AnyIntervention::CutConnections(from, to) = &fault.intervention else { return false };
+        let reverse = AnyIntervention::CutConnections(to.clone(), from.clone());
+        let is_next = |it: &&AddedIntervention| it.effect_event == fault.effect_event + 1;
+        self.faults.iter().find(is_next).is_some_and(|next| next.intervention == reverse)
     }
 
     /// Returns the event at which the first addition takes effect, or 0 without one.

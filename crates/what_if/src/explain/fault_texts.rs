@@ -61,6 +61,11 @@ impl FaultTexts<'_> {
                 format!("A fault at {}", self.noun_for_node(node))
             }
             AnyIntervention::Partition(_) => self.split_title(fault),
+            AnyIntervention::CutConnections(ref from, ref to)
+                if self.is_way_back_cut(from, to, fault.effect_event) =>
+            {
+                format!("Cut between {} and {}", self.nouns(to), self.nouns(from))
+            }
             AnyIntervention::CutConnections(ref from, ref to) => self.cut_title(from, to),
             AnyIntervention::Heal => "The network is repaired".to_string(),
             AnyIntervention::MessageFault(..) if fault.message(self.trace).is_none() => {
@@ -187,9 +192,21 @@ impl FaultTexts<'_> {
         }
     }
 
+    fn is_way_back_cut(self, from: &[Target], to: &[Target], event: u32) -> bool {
+        let cuts = self.trace.state_queries().cut_connections(event);
+        let pairs = from.iter().flat_map(|one| to.iter().map(move |other| (other, one)));
+        pairs.filter_map(|(a, b)| a.node().zip(b.node())).all(|pair| cuts.contains(&pair))
+    }
+
     fn cut_meaning(self, from: &[Target], to: &[Target], event: u32) -> String {
-        let lost =
-            format!("Every message from {} to {} is lost.", self.nouns(from), self.nouns(to));
+        let [senders, receivers] = [from, to].map(|side| self.nouns(side));
+        if self.is_way_back_cut(from, to, event) {
+            return format!(
+                "Every message between {receivers} and {senders} is lost, and its sender is not \
+                 told."
+            );
+        }
+        let lost = format!("Every message from {senders} to {receivers} is lost.");
         let is_way_back = |(sender, receiver): &(NodeId, NodeId)| {
             to.contains(&Node(*sender)) && from.contains(&Node(*receiver))
         };
@@ -233,11 +250,20 @@ impl FaultTexts<'_> {
 
     /// Names a message with its sender.
     pub fn message_with_sender(self, message: &Message) -> String {
-        format!("{} from {}", self.quoted_message(message), self.noun_for_node(message.name.from))
+        let sender = self.noun_for_node(message.name.from);
+        match self.noun_for_message(message) {
+            Some(noun) => format!("{sender}’s {noun}"),
+            None => format!("{} from {sender}", self.quoted_message(message)),
+        }
     }
 
     pub fn quoted_message(self, message: &Message) -> String {
-        quote(self.trace.message_title(message))
+        let noun = self.noun_for_message(message);
+        noun.map_or_else(|| quote(self.trace.message_title(message)), |noun| format!("a {noun}"))
+    }
+
+    fn noun_for_message(self, message: &Message) -> Option<&'static str> {
+        self.story.noun_for_node(self.trace.message_title(message).split(':').next()?)
     }
 
     /// Quotes a command for `node`, without that node's name.

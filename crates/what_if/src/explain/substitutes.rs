@@ -106,8 +106,16 @@ fn other_replies(
 ) -> Option<String> {
     let request = request_of(trace, missed)?;
     let others = arrived.iter().filter(|it| it.name.from != missed.name.from);
-    match others.filter(|it| request_of(trace, it).as_ref() == Some(&request)).count() {
+    let others = others.filter(|it| request_of(trace, it).as_ref() == Some(&request));
+    // Replies stand in for each other only if the receiver acts on them, as on a quorum.
+    let is_acted_on = |reply: &Message| {
+        let record = arrival(reply).map(|event| trace.record(event));
+        record.is_some_and(|it| !it.notes.is_empty() || !it.sent.is_empty())
+    };
+    let is_pooled = others.clone().any(|reply| is_acted_on(reply));
+    match others.count() {
         0 => None,
+        _ if !is_pooled && quiet_arrival(baseline, missed).is_some() => None,
         _ if !goes_on(trace, baseline, missed.name.to) => {
             Some("the run reaches the same results in another way".to_string())
         }

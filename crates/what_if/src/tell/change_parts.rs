@@ -28,11 +28,7 @@ impl Teller<'_> {
         self.tell_results(telling);
         self.tell_ineffective_faults(telling);
         self.tell_rules(telling);
-        telling
-            .parts
-            .iter_mut()
-            .filter(|it| it.id.starts_with(FAULT_PART_PREFIX))
-            .for_each(shorten);
+        telling.parts.iter_mut().filter(|it| it.is_about_fault()).for_each(shorten);
         self.tell_limit(telling);
     }
 
@@ -43,15 +39,17 @@ impl Teller<'_> {
         }
     }
 
-    fn tell_faults(&self, telling: &mut Telling) {
+    pub(super) fn tell_faults(&self, telling: &mut Telling) {
         let texts = FaultTexts { story: self.story, trace: self.trace };
         for (number, fault) in self.edits.faults.iter().enumerate() {
-            if telling.parts.iter().any(|part| self.tells_crash(part, fault)) {
+            let is_written = telling.parts.iter().any(|part| self.tells_crash(part, fault));
+            if is_written || self.edits.is_first_direction(fault) {
                 continue;
             }
             let id = numbered_part_id(FAULT_PART_PREFIX, number);
             let part = ToldPart::new(id, fault.effect_event, intern_label(texts.title(fault)));
-            let text = self.instant_repair(fault).unwrap_or_else(|| texts.explanation(fault));
+            let instant = self.instant_repair(fault).filter(|_| !telling.tells_outage);
+            let text = instant.unwrap_or_else(|| texts.explanation(fault));
             self.insert_cause(telling, part).say(text);
         }
     }
@@ -92,11 +90,11 @@ impl Teller<'_> {
         let noun = fault.noun();
         Some(format!(
             "No time has passed in the run since your {noun}, so it is over in the same instant. \
-             To see what a longer {noun} does, remove this repair and make it at a later part."
+             To see what a longer {noun} does, undo this repair and make it at a later part."
         ))
     }
 
-    fn tell_ineffective_faults(&self, telling: &mut Telling) {
+    pub(super) fn tell_ineffective_faults(&self, telling: &mut Telling) {
         for (number, fault) in self.edits.ineffective_faults.iter().enumerate() {
             let Some(why) =
                 fault.planned(self.trace).and_then(|intervention| intervention.no_effect)
@@ -137,14 +135,18 @@ impl Teller<'_> {
     }
 
     /// Inserts a part about a change before those that show its effect, but not as the first.
-    fn insert_cause<'p>(&self, telling: &'p mut Telling, mut part: ToldPart) -> &'p mut ToldPart {
+    pub(super) fn insert_cause<'p>(
+        &self,
+        telling: &'p mut Telling,
+        mut part: ToldPart,
+    ) -> &'p mut ToldPart {
         part.event = part.event.max(telling.parts[0].event);
         // A part about the state at some time moves to a fault that is added at that time.
         let has_moved = |other: &ToldPart| {
             self.usual_event_of(other).is_some_and(|usual| self.counterpart_of(usual) < part.event)
         };
         let is_before = |other: &&ToldPart| {
-            let stays_ahead = || other.id.starts_with(FAULT_PART_PREFIX) || has_moved(other);
+            let stays_ahead = || other.is_about_fault() || has_moved(other);
             other.event < part.event || (other.event == part.event && stays_ahead())
         };
         let index = telling.parts.iter().skip(1).take_while(is_before).count() + 1;

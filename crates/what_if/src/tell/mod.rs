@@ -1,23 +1,29 @@
 //! Tells a changed run of a chapter that is a function of its run.
 //!
-//! The pattern writes the parts, for any settings. This folder adds one for each of the reader's
-//! faults, and a few for the results that those parts leave out. A part says what happened, and the
-//! card says why. Only a result that no card shows keeps its cause in its part.
+//! The pattern writes the parts, for any settings. This folder adds one for each fault. If the
+//! pattern tells the reader's outage, its parts follow. Otherwise a few parts have the results that
+//! the written ones leave out: they say what happened, and the card says why. Only a result that no
+//! card shows keeps its cause in its part.
 
 mod change_parts;
+mod earlier;
 mod length;
+mod offer;
+mod outage;
+mod outage_parts;
 mod outcome_parts;
 mod result_parts;
 mod script_parts;
-mod skipped_faults;
 
 use crate::edits::Edits;
+use crate::edits::baselines::Baselines;
 use crate::edits::scripts::ScriptLocation;
+use lesson::AnyLesson;
 use lesson::algorithm::Rule;
+use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::storyboard::{Chapter, Part};
 use lesson::telling::{AnyStory, OTHER_RUN_EVENT, Telling, ToldPart, intern_all, intern_label};
-use skipped_faults::written_parts;
 
 pub use outcome_parts::is_outcome_only;
 
@@ -39,8 +45,20 @@ impl PartWriters {
     };
 }
 
+/// A changed run of the chapter or the further run at `place`.
+#[derive(Copy, Clone)]
+pub struct ChangedRun<'r> {
+    pub lesson: &'r dyn AnyLesson,
+    pub place: ScriptLocation,
+    pub link: &'r Link,
+    pub trace: &'r Trace,
+    pub edits: &'r Edits,
+    pub baselines: &'r Baselines,
+}
+
 struct Teller<'t> {
     story: &'t dyn AnyStory,
+    run: ChangedRun<'t>,
     trace: &'t Trace,
     edits: &'t Edits,
     /// The parts of the run without the reader's additions, if there are any.
@@ -48,16 +66,10 @@ struct Teller<'t> {
     writers: Option<PartWriters>,
 }
 
-/// Tells `trace`, a run with `edits`, as the chapter or the further run at `place`. Without
-/// `writers`, the result [lacks the parts about outcomes](Telling::lacks_outcomes).
-pub fn tell(
-    story: &dyn AnyStory,
-    place: ScriptLocation,
-    trace: &Trace,
-    edits: &Edits,
-    writers: Option<PartWriters>,
-) -> Telling {
-    let (index, further) = place;
+/// Tells `run`. Without `writers`, the result [lacks the parts about
+/// outcomes](Telling::lacks_outcomes).
+pub fn tell(story: &dyn AnyStory, run: ChangedRun<'_>, writers: Option<PartWriters>) -> Telling {
+    let ChangedRun { place: (index, further), trace, edits, .. } = run;
     let chapter = &story.chapters()[index];
     let written = chapter.parts;
     let function = (index, further.map(|part| written[part].id));
@@ -67,7 +79,7 @@ pub fn tell(
         telling.lacks_outcomes = writers.is_none();
         let baseline = edits.baseline.as_ref().filter(|_| edits.first_effect_event() > 0);
         let usual = baseline.map(|it| story.tell(function, it).parts).unwrap_or_default();
-        let teller = Teller { story, trace, edits, usual_parts: &usual, writers };
+        let teller = Teller { story, run, trace, edits, usual_parts: &usual, writers };
         // A further run's function may give up after it has begun its last part.
         if let Some(part) = further.filter(|_| !telling.fits) {
             let id = written[chapter.last_part_of_run(part)].id;
@@ -87,7 +99,11 @@ pub fn tell(
     }
     match further {
         Some(part) => list_other_parts(&mut telling, chapter, part),
-        None => list_offered_runs(&mut telling, chapter, &usual_offers(story, index, edits)),
+        None => {
+            let keeps_lesson = edits.first_unscripted_event.is_none() || telling.tells_outage;
+            let usual = if keeps_lesson { usual_offers(story, index, edits) } else { Vec::new() };
+            list_offered_runs(&mut telling, chapter, &usual);
+        }
     }
     telling
 }
@@ -101,8 +117,7 @@ fn elsewhere(written: &[Part], index: usize) -> ToldPart {
 /// Returns the further runs that the chapter with this index offers without the reader's faults and
 /// rules. They teach its remedy, so they stay even if those changes keep its problem away.
 fn usual_offers(story: &dyn AnyStory, index: usize, edits: &Edits) -> Vec<&'static str> {
-    let keeps_lesson = edits.has_what_if_card() && edits.first_unscripted_event.is_none();
-    let baseline = edits.baseline.as_ref().filter(|_| keeps_lesson);
+    let baseline = edits.baseline.as_ref().filter(|_| edits.has_what_if_card());
     baseline.map(|usual| story.tell((index, None), usual).offered_run_ids).unwrap_or_default()
 }
 
@@ -167,10 +182,19 @@ impl Teller<'_> {
 
     /// Adds the parts about the reader's changes and their outcomes.
     fn tell_edits(&self, telling: &mut Telling) {
-        let written = written_parts(telling);
-        self.tell_outcomes(telling);
-        self.tell_changes(telling);
-        self.recall_skipped_faults(telling, &written);
+        let earlier = self.earlier();
+        if let Some(told) = self.tell_outage(telling, earlier.as_ref()) {
+            *telling = told;
+        } else {
+            earlier.iter().for_each(|it| it.restore_written_parts(telling));
+            let untold = self.untold_scripted_events(telling);
+            self.tell_outcomes(telling);
+            self.tell_changes(telling);
+            self.tell_scripted_faults(telling, untold);
+            earlier.iter().for_each(|it| it.restore_outage(telling));
+            outcome_parts::offer_way_back(telling);
+        }
+        self.offer_repair(telling);
     }
 
     /// Goes on as a chapter does if the reader has added something after a part of the further
@@ -196,11 +220,10 @@ impl Teller<'_> {
                 previous.question = None;
                 part.event = part.event.max(previous.event);
             }
-            let earlier = written_parts(telling);
             telling.parts.push(part);
-            self.recall_skipped_faults(telling, &earlier);
         }
         self.tell_limit(telling);
+        self.offer_repair(telling);
     }
 
     /// Puts back the parts before the reader's first addition that the story's function has left
@@ -216,13 +239,9 @@ impl Teller<'_> {
             if event >= onset || telling.parts.iter().any(replaces) {
                 continue;
             }
-            let position = telling.parts.partition_point(|other| other.event <= event);
             let mut restored = part.clone();
             restored.event = event;
-            // A question stays directly before its answer.
-            restored.question =
-                telling.parts[..position].last_mut().and_then(|it| it.question.take());
-            telling.parts.insert(position, restored);
+            earlier::insert_read_part(telling, restored);
         }
     }
 

@@ -5,7 +5,7 @@
 use super::length::shorten;
 use super::{Teller, numbered_part_id};
 use crate::compare::{Comparison, is_about_final_state, newly_broken};
-use lesson::telling::{FAULT_PART_PREFIX, Outcome, Row, Telling, ToldPart, intern_label};
+use lesson::telling::{Outcome, Row, Telling, ToldPart, intern_label};
 use sim::sorted::sort_by_key;
 
 pub(super) const OUTCOME: &str = "other-course";
@@ -23,8 +23,16 @@ fn title_of(outcome: &Outcome) -> &'static str {
 /// Whether `part` is about nothing but an outcome, so that its text begins with the result.
 pub fn is_outcome_only(part: &ToldPart) -> bool {
     // The part that stands in for a further run's own keeps that part's id.
-    let has_row = !part.outcome_row_keys.is_empty() && !part.id.starts_with(FAULT_PART_PREFIX);
+    let has_row = !part.outcome_row_keys.is_empty() && !part.is_about_fault();
     has_row || part.id.starts_with(OUTCOME) || part.id.starts_with(OTHER_SETTINGS)
+}
+
+/// Ends a chapter that has stopped early with the way back to its own run. The card has its own.
+pub(super) fn offer_way_back(telling: &mut Telling) {
+    let needs_way_back = !telling.fits && !telling.has_user_changes;
+    if let Some(last) = telling.parts.last_mut().filter(|_| needs_way_back) {
+        last.button(ORIGINAL_RUN, telling.query);
+    }
 }
 
 impl Teller<'_> {
@@ -35,12 +43,6 @@ impl Teller<'_> {
         for (number, outcome) in self.untold(telling, told).into_iter().enumerate() {
             let part = self.part_about(numbered_part_id(id, number), outcome);
             self.insert(telling, place_for(telling, part.event), part);
-        }
-        self.tell_scripted_faults(telling, told);
-        // The card has its own way back.
-        let needs_way_back = !telling.fits && !telling.has_user_changes;
-        if let Some(last) = telling.parts.last_mut().filter(|_| needs_way_back) {
-            last.button(ORIGINAL_RUN, telling.query);
         }
     }
 

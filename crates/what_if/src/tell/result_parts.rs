@@ -4,12 +4,8 @@
 use super::outcome_parts::OUTCOME;
 use super::{Teller, numbered_part_id};
 use crate::compare::is_about_final_state;
-use lesson::telling::{FAULT_PART_PREFIX, Outcome, Telling, ToldPart};
+use lesson::telling::{Outcome, Telling};
 use sim::sorted::sort_by_key;
-
-fn is_about_fault(part: &ToldPart) -> bool {
-    part.id.starts_with(FAULT_PART_PREFIX)
-}
 
 fn count_results(telling: &Telling) -> usize {
     telling.parts.iter().filter(|part| part.id.starts_with(OUTCOME)).count()
@@ -17,7 +13,7 @@ fn count_results(telling: &Telling) -> usize {
 
 impl Teller<'_> {
     pub(super) fn tell_results(&self, telling: &mut Telling) {
-        let written = telling.parts.iter().rfind(|part| !is_about_fault(part));
+        let written = telling.parts.iter().rfind(|part| !part.is_about_fault());
         let untold_from =
             written.map_or(0, |part| part.event + 1).max(self.edits.first_effect_event());
         let changed = self.results(&|outcome| self.comparison().is_changed(outcome));
@@ -54,7 +50,7 @@ impl Teller<'_> {
     fn tell_result(&self, telling: &mut Telling, outcome: &Outcome) {
         let event = self.event_of(outcome);
         let index = telling.parts.partition_point(|part| part.event <= event).max(1);
-        let written = telling.parts[..index].iter().rfind(|part| !is_about_fault(part));
+        let written = telling.parts[..index].iter().rfind(|part| !part.is_about_fault());
         if written.is_some_and(|part| part.event >= event) {
             return;
         }

@@ -1,6 +1,6 @@
-//! The menu of a node, a message or a split, in a story, in free play and in an exercise. It is one
-//! box with a name and a state, tiles for the faults, a list and a footer. A form replaces these
-//! contents until **Back** is pressed.
+//! The menu of a node, a message, a wire or a split, in a story, in free play and in an exercise.
+//! It is one box with a name and a state, tiles for the faults, a list and a footer. A form
+//! replaces these contents until **Back** is pressed.
 
 mod argument_form;
 mod clock_dial;
@@ -12,6 +12,7 @@ mod node;
 mod operator_rows;
 mod parts;
 pub mod split;
+pub mod wire;
 
 use super::choices::{Effect, is_in_flight};
 use crate::browser::focus;

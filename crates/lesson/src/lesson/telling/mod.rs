@@ -21,6 +21,7 @@ mod further;
 mod key_moment;
 mod label;
 mod order;
+mod outage;
 mod outcome;
 mod part;
 mod run;
@@ -33,6 +34,7 @@ pub use further::Further;
 pub use key_moment::{AnimationOrder, KeyMoment};
 pub use label::{intern_all, intern_label};
 pub use order::{PlannedCommand, request_keys};
+pub use outage::{Offer, Outage, Recovery};
 pub use outcome::Outcome;
 pub use outcome::{FaultDelay, Harm, Row, RowFigure};
 pub use part::ToldQuestion;
@@ -49,8 +51,8 @@ use super::storyboard::{Chapter, Storyboard};
 use crate::link::Link;
 use crate::run::trace::{self, StoryPart};
 
-/// The start of the ids of the session's parts about the reader's faults. They may stand between a
-/// question and its answer.
+/// The start of the ids of the session's parts about faults. They may stand between a question and
+/// its answer.
 pub const FAULT_PART_PREFIX: &str = "fault-added";
 
 /// The event of a part that is shown only in another run.
@@ -74,6 +76,10 @@ pub struct Telling {
     pub has_user_changes: bool,
     /// Whether it needs the story's outcomes, and their chunk has not loaded. It must not be shown.
     pub lacks_outcomes: bool,
+    /// Whether the pattern tells the reader's [outage](Outage), so that no part is a bare result.
+    pub tells_outage: bool,
+    /// The repair or the request that follows this run's last part.
+    pub offer: Option<Offer>,
 }
 
 impl From<&Chapter> for Telling {
@@ -91,6 +97,8 @@ impl From<&Chapter> for Telling {
             fits: true,
             has_user_changes: false,
             lacks_outcomes: false,
+            tells_outage: false,
+            offer: None,
         }
     }
 }
@@ -125,8 +133,10 @@ impl Telling {
 
     /// Returns the index of the part that answers the question of the part with this index.
     pub fn answer_part_index(&self, index: usize) -> Option<usize> {
-        (index + 1..self.parts.len())
-            .find(|next| !self.parts[*next].id.starts_with(FAULT_PART_PREFIX))
+        let is_aside = |part: &ToldPart| {
+            part.is_about_fault() || part.is_about_outage && part.answered.is_none()
+        };
+        (index + 1..self.parts.len()).find(|next| !is_aside(&self.parts[*next]))
     }
 
     /// Returns the part whose text is shown at `event`. If several parts share that event, it is

@@ -26,8 +26,11 @@ pub struct ToldPart {
     pub original_index: Option<usize>,
     /// The keys of the **What if** card's rows whose results it tells.
     pub outcome_row_keys: Vec<String>,
-    /// The question that this part answers, until the part before it takes it.
-    pub(super) answered: Option<ToldQuestion>,
+    /// Whether it tells an [outage](super::Outage). Unless it answers a question of its own, it may
+    /// stand between a question and its answer.
+    pub is_about_outage: bool,
+    /// The question that this part answers. A written part hands it to the part before it.
+    pub answered: Option<ToldQuestion>,
 }
 
 /// A question without its answer, which depends on the run.

@@ -1,7 +1,8 @@
 //! Declares a pattern's chapters, and derives its [`Storyboard`] from their unchanged runs.
 
 use super::{
-    AnimationOrder, FaultOrRepair, Further, KeyMoment, Outcome, RuleOffText, Run, Telling, ToldPart,
+    AnimationOrder, FaultOrRepair, Further, KeyMoment, Outage, Outcome, Recovery, RuleOffText, Run,
+    Telling, ToldPart,
 };
 use crate::lesson::storyboard::{Chapter, ColoredWord, Part, Storyboard};
 use crate::lesson::{Lesson, Params, Values};
@@ -24,6 +25,7 @@ pub type WritePartsFn<L> = fn(&Run<'_, L>, &mut Telling) -> Option<()>;
 pub type ScriptOverride<L> = fn(&L) -> Option<String>;
 
 pub(super) type Meaning<L> = fn(&Run<'_, L>, &FaultOrRepair, u32) -> Option<String>;
+pub(super) type OutageFn<L> = fn(&Run<'_, L>, &Outage<'_>, &mut Telling) -> Option<Recovery>;
 type Requests<L> = fn(&Run<'_, L>) -> Vec<(u32, String)>;
 
 /// Events that only repeat what the reader has seen: the id of the part that they lead to, their
@@ -116,6 +118,7 @@ pub struct Story<L: Lesson> {
     plots: &'static [Plot<L>],
     outcomes: fn(&Run<'_, L>) -> Vec<Outcome>,
     meaning: Meaning<L>,
+    outage: Option<OutageFn<L>>,
     rules_off: fn() -> &'static [RuleOffText],
     requests: Requests<L>,
     nouns: Pairs,
@@ -152,6 +155,7 @@ impl<L: Lesson> Story<L> {
             plots,
             outcomes,
             meaning: |_, _, _| None,
+            outage: None,
             rules_off: || &[],
             requests: |_| Vec::new(),
             nouns: &[],
@@ -168,6 +172,13 @@ impl<L: Lesson> Story<L> {
     /// predicts nothing. For `None`, the session has a general one.
     pub const fn meaning(mut self, meaning: Meaning<L>) -> Self {
         self.meaning = meaning;
+        self
+    }
+
+    /// Sets the function that tells the reader's crash or cut in any chapter: its effect, the
+    /// catch-up and the ending. `outage.rs` has its conventions.
+    pub const fn outage(mut self, outage: OutageFn<L>) -> Self {
+        self.outage = Some(outage);
         self
     }
 
@@ -192,7 +203,7 @@ impl<L: Lesson> Story<L> {
     }
 
     /// Sets the nouns for the nodes whose names do not fit into a sentence, such as
-    /// `("Coordinator", "the coordinator")`.
+    /// `("Coordinator", "the coordinator")`. A message's title, up to any colon, can have one too.
     pub const fn nouns(mut self, nouns: Pairs) -> Self {
         self.nouns = nouns;
         self
@@ -277,6 +288,15 @@ pub trait AnyStory: Sync {
     fn outcomes(&self, trace: &Trace) -> Vec<Outcome>;
     /// Returns the [meaning](Story::meaning) of a fault at `event`.
     fn fault_meaning(&self, trace: &Trace, fault: &FaultOrRepair, event: u32) -> Option<String>;
+    /// Whether it has a function that [tells outages](Story::outage).
+    fn tells_outages(&self) -> bool;
+    /// Lets that function add its parts to `telling`.
+    fn tell_outage(
+        &self,
+        trace: &Trace,
+        outage: &Outage,
+        telling: &mut Telling,
+    ) -> Option<Recovery>;
     /// Returns the [text](Story::rules_off) about the rule of this line.
     fn rule_off_text(&self, line: &str) -> Option<&'static RuleOffText>;
     /// Returns the [conditional requests](Story::requests) of `trace`.
@@ -328,6 +348,19 @@ impl<L: Lesson> AnyStory for Story<L> {
 
     fn fault_meaning(&self, trace: &Trace, fault: &FaultOrRepair, event: u32) -> Option<String> {
         Run::read(trace, |run| (self.meaning)(run, fault, event))?
+    }
+
+    fn tells_outages(&self) -> bool {
+        self.outage.is_some()
+    }
+
+    fn tell_outage(
+        &self,
+        trace: &Trace,
+        outage: &Outage,
+        telling: &mut Telling,
+    ) -> Option<Recovery> {
+        Run::read(trace, |run| (self.outage?)(run, outage, telling))?
     }
 
     fn rule_off_text(&self, line: &str) -> Option<&'static RuleOffText> {

@@ -91,7 +91,9 @@ impl<'s> PlaybackView<'s> {
             from.apply(catalog, Action::Part(by)).seen_as(self.transport.view_options())
         };
         let back = |it: &Session| (it.story().parts_shown() > 1).then(|| go(it, -1));
-        let on = |it: &Session| (!it.story().ends_chapter()).then(|| go(it, 1));
+        let on = |it: &Session| {
+            (!it.story().ends_chapter() && it.story().offer().is_none()).then(|| go(it, 1))
+        };
         let parts_max = self
             .trace
             .parts

@@ -38,7 +38,8 @@ impl StoryView<'_> {
         let mut all = Vec::new();
         for fault in &edits.faults {
             // The repair of the reader's own fault is a mark on that fault's line.
-            if is_remedy(fault) && ends.contains(&fault.injection_event) {
+            let is_mark = is_remedy(fault) && ends.contains(&fault.injection_event);
+            if is_mark || edits.is_first_direction(fault) {
                 continue;
             }
             let repaired = fault.end_event(trace).and_then(|event| repaired(trace, edits, event));
@@ -51,9 +52,10 @@ impl StoryView<'_> {
                 None => plain(ChangeIcon::FaultCommand, fault.description.clone()),
             });
         }
-        all.extend(
-            edits.requests.iter().map(|it| plain(ChangeIcon::Request, it.description.clone())),
-        );
+        // A request that the story has offered belongs to the repair.
+        let is_offered = self.chapter().is_some_and(|(_, told)| told.tells_outage);
+        let requests = edits.requests.iter().filter(|_| !is_offered);
+        all.extend(requests.map(|it| plain(ChangeIcon::Request, it.description.clone())));
         for line in edits.rules_off.iter().filter_map(|rule| trace.algorithm.line(rule.line)) {
             if let Some(own) = texts.story.rule_off_text(line.id) {
                 all.push(plain(ChangeIcon::RuleOff, own.title.to_string()));

@@ -1,6 +1,6 @@
 //! The page's labels for the card's columns and buttons. They name the kind of the reader's change.
 
-use super::WhatIfCard;
+use super::{ChangeIcon, WhatIfCard};
 use lesson::link::intervention::AnyIntervention;
 use sim::fault::MessageFault;
 use what_if::AddedIntervention;
@@ -9,8 +9,9 @@ impl WhatIfCard {
     /// Returns the headings of the columns for the run without the changes, and the one with them.
     pub fn column_labels(&self) -> [String; 2] {
         let labels = |change: &str| [format!("Without {change}"), format!("With {change}")];
-        let fault = self.edits.faults.iter().find(|it| !it.is_repair());
-        match (self.edits.rules_off.len(), fault.filter(|_| self.edits.requests.is_empty())) {
+        let has_request = self.headings.iter().any(|it| it.icon == ChangeIcon::Request);
+        let fault = self.edits.faults.iter().find(|it| !it.is_repair() && !has_request);
+        match (self.edits.rules_off.len(), fault) {
             (1, _) => ["With the rule", "Without the rule"].map(String::from),
             (2.., _) => ["With the rules", "Without the rules"].map(String::from),
             (_, None) => labels("your change"),
@@ -22,19 +23,7 @@ impl WhatIfCard {
     /// Returns the label of the button that [takes back](WhatIfCard::undo_action) the latest
     /// change.
     pub fn undo_label(&self) -> &'static str {
-        let edits = &self.edits;
-        let Some(latest) = edits.additions().max_by_key(|addition| addition.index) else {
-            return "Restore rule";
-        };
-        if edits.requests.iter().any(|request| request.index == latest.index) {
-            "Remove request"
-        } else if latest.is_repair() {
-            "Remove repair"
-        } else if edits.faults.len() > 1 {
-            "Remove last fault"
-        } else {
-            "Remove fault"
-        }
+        if self.edits.rules_off.is_empty() { "Undo" } else { "Restore rule" }
     }
 }
 

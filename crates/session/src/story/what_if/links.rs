@@ -1,4 +1,4 @@
-//! The links that add a fault to a chapter, repair it, move it or take it back. Each keeps the
+//! The links that add a fault to a chapter, move it or take it back. Each keeps the
 //! chapter's requests, and opens at the part about its change.
 
 use super::WhatIfCard;
@@ -60,13 +60,12 @@ impl StoryView<'_> {
     }
 
     /// Returns `edited` with the requests that it must keep from `since` on, and without a moment.
-    fn keeping_requests(self, edited: Link, since: Time) -> Option<Link> {
+    pub(super) fn keeping_requests(self, edited: Link, since: Time) -> Option<Link> {
         let (lesson, place) =
             (self.lesson()?, self.place().origin().and_then(Origin::script_location));
-        let released = ConditionalRequests::of(lesson, place, &self.link, self.reading.baselines())
-            .unpin_requests_after(edited, since);
-        let kept = ConditionalRequests::of(lesson, place, &released, self.reading.baselines())
-            .pin_requests_after(lesson, released, since);
+        let baselines = self.reading.baselines();
+        let kept =
+            ConditionalRequests::keep_after(lesson, place, (&self.link, edited), since, baselines);
         let Link { embed, show_clocks, notes, origin, .. } = self.link.clone();
         Some(self.with_own_origin(Link { embed, show_clocks, notes, origin, ..kept.run_inputs() }))
     }
@@ -106,7 +105,7 @@ impl StoryView<'_> {
 }
 
 impl WhatIfCard {
-    /// Returns the action that takes back the latest change. The repairs of one click count as one.
+    /// Returns the action that takes back the latest change. One click counts as one change.
     pub fn undo_action(&self, session: &Session) -> Option<Action> {
         if let Some(rule) = self.edits.rules_off.last() {
             return Some(Action::SwitchLine(rule.line, true));
@@ -115,7 +114,8 @@ impl WhatIfCard {
         let latest = self.edits.additions().max_by_key(|addition| addition.index)?;
         let is_undone = |it: &&AddedIntervention| {
             let are_repairs = it.is_repair() && latest.is_repair();
-            it.index == latest.index || (are_repairs && time_of(it) == time_of(latest))
+            let is_half = self.edits.is_first_direction(it) && it.index + 1 == latest.index;
+            it.index == latest.index || is_half || (are_repairs && time_of(it) == time_of(latest))
         };
         let undone: Vec<&AddedIntervention> = self.edits.additions().filter(is_undone).collect();
         let interventions = session.link.interventions.iter().enumerate();
@@ -141,45 +141,6 @@ impl WhatIfCard {
     /// Returns the link that continues in free play at the cursor, but not before the first fault.
     pub fn free_play_link(&self, session: &Session) -> Link {
         session.acting().live_link_until(session.cursor().max(self.edits.first_effect_event()))
-    }
-
-    /// Whether one of the reader's faults is in effect at the cursor, and can be repaired.
-    pub fn can_repair(&self, session: &Session) -> bool {
-        !self.repairs(session).is_empty()
-    }
-
-    /// Returns the link that repairs the reader's faults at the cursor.
-    pub fn link_with_repairs(&self, catalog: &Catalog, session: &Session) -> Option<Link> {
-        let now = session.intervention_time();
-        let repairs = self.repairs(session);
-        let mut edited = session.link.clone();
-        // A repair that the reader made at a later moment moves here.
-        let superseded = self.edits.faults.iter().filter(|it| {
-            it.injection_event > session.cursor() && repairs.contains(&it.intervention)
-        });
-        for later in superseded {
-            edited
-                .interventions
-                .retain(|intervention| *intervention != session.link.interventions[later.index]);
-        }
-        edited.interventions.extend(
-            repairs.iter().map(|intervention| intervention.text_at(now, &session.trace.cast)),
-        );
-        session.story().at_addition(catalog, session.story().keeping_requests(edited, now)?)
-    }
-
-    fn repairs(&self, session: &Session) -> Vec<AnyIntervention> {
-        let mut all = Vec::new();
-        for fault in self.edits.faults.iter().filter(|fault| fault.effect_event <= session.cursor())
-        {
-            let is_over =
-                fault.end_event(&session.trace).is_some_and(|end| end <= session.cursor());
-            let Some(repair) = fault.repair(&session.trace) else { continue };
-            if !is_over && !all.contains(&repair) {
-                all.push(repair);
-            }
-        }
-        all
     }
 
     /// Whether the latest fault is late, and can move to just before the last request.

@@ -1,13 +1,14 @@
 //! The **What if** card, which compares what the people get with and without the reader's faults,
 //! requests or switched-off rules. It is derived from the link alone, with the crate `what_if`.
 //!
-//! `headings.rs` lists the changes, `rows.rs` builds the table, and `links.rs` has the links behind
-//! a new fault and the card's buttons.
+//! `headings.rs` lists the changes, `rows.rs` builds the table, `links.rs` has the links behind a
+//! new fault and **Undo**, and `offer.rs` the repair.
 
 mod earlier;
 mod headings;
 mod labels;
 mod links;
+mod offer;
 mod printed;
 mod remarks;
 mod rows;
@@ -27,8 +28,7 @@ use what_if::{
     Comparison, Edits, FaultTexts, broken_verdicts, first_event_using_rule, newly_broken,
 };
 
-/// The card of one run. The session says how much of it is
-/// [revealed](crate::StoryView::card_reveals).
+/// The card of one run.
 pub struct WhatIfCard {
     pub headings: Vec<ChangeHeading>,
     /// The name of the run without the changes in `--story`.
@@ -63,11 +63,16 @@ impl WhatIfCard {
     pub const LATE_FAULT_REMARK: &str =
         "Each request has its result before your last change, so only the final state can differ.";
 
-    /// Returns the remark about luck, once it gives no row away.
-    pub fn revealed_rule_remark(&self, session: &Session) -> Option<&HarmlessRuleRemark> {
-        self.harmless_rule_remark
-            .as_ref()
-            .filter(|_| self.rows.iter().all(|row| session.story().card_reveals(row.event)))
+    /// Whether the reader has seen every fault repaired, and the run end without lasting harm.
+    pub fn has_recovered(&self, session: &Session) -> bool {
+        let is_harmed = |row: &Row| row.fails && row.is_changed && row.is_final_state;
+        let mut faults = self.edits.faults.iter().filter(|it| it.repair(&session.trace).is_some());
+        session.story().is_at_last_own_part()
+            && session.story().coming_offer().is_none()
+            && faults.clone().next().is_some()
+            && faults.all(|fault| fault.end_event(&session.trace).is_some())
+            && self.broken_guarantee.is_none()
+            && !self.rows.iter().any(is_harmed)
     }
 }
 
@@ -79,6 +84,12 @@ impl StoryView<'_> {
             && self.chapter().is_some_and(|(_, it)| it.has_user_changes)
     }
 
+    /// Whether the card is open unless the reader folds it: at the last part of a run whose parts
+    /// leave the causes to the card.
+    pub fn opens_what_if(self) -> bool {
+        self.is_at_last_own_part() && self.chapter().is_some_and(|(_, it)| !it.tells_outage)
+    }
+
     /// Returns the card, which does not depend on the cursor.
     pub fn what_if(self) -> Option<WhatIfCard> {
         let edits = self.place().edits().filter(|_| self.has_what_if())?;
@@ -88,7 +99,7 @@ impl StoryView<'_> {
         let texts = FaultTexts { story, trace: &self.trace };
         let headings = self.headings(edits, texts);
         let rows = rows::table(comparison, edits, texts, self.chapter()?.1);
-        let broken_guarantee = now_broken([&self.trace, baseline], edits, &rows);
+        let broken_guarantee = self.now_broken(baseline, edits, &rows);
         let spared = edits.rules_off.last().filter(|_| broken_guarantee.is_none());
         let card = WhatIfCard {
             usual_column_label: usual_column(edits, headings.len()),
@@ -124,14 +135,20 @@ impl StoryView<'_> {
         part.text.split_once(". ").unwrap_or((part.text.trim_end_matches('.'), ""))
     }
 
-    /// Whether the card shows what `event` decides. The run's last part reveals everything.
-    pub fn card_reveals(self, event: u32) -> bool {
-        let has_later_part =
-            self.trace.parts.iter().any(|part| part.trigger_event > Some(self.cursor()));
-        let is_told = !(has_later_part
-            || self.playhead.has_pending_part()
-            || self.playback().is_part_still_moving());
-        self.playback().has_shown(event) || is_told
+    fn now_broken(self, baseline: &Trace, edits: &Edits, rows: &[Row]) -> Option<BrokenGuarantee> {
+        let verdict =
+            newly_broken(&self.trace, baseline).filter(|it| !self.will_restore(it.name))?;
+        let VerdictStatus::Broken(event, ref reason) = verdict.status else { return None };
+        if rows.iter().all(|row| !row.is_changed) {
+            let remark = Some(format!("Reason: {}.", reason.trim_end_matches('.')));
+            return Some(BrokenGuarantee { title: verdict.title, event, remark });
+        }
+        let usual = baseline.verdicts.iter().find(|other| other.name == verdict.name);
+        // Beside a missing rule, the remark would seem to blame a setting that both runs have.
+        let excuse =
+            usual.filter(|_| edits.rules_off.is_empty()).and_then(|it| it.promised.as_ref().err());
+        let remark = excuse.map(|why| format!("This is a known limit: {why}."));
+        Some(BrokenGuarantee { title: verdict.title, event, remark })
     }
 
     fn luck(self, rule: &Rule, baseline: &Trace) -> HarmlessRuleRemark {
@@ -179,23 +196,4 @@ fn usual_column(edits: &Edits, headings: usize) -> &'static str {
         (1, _) => "With the rule",
         _ => "With the rules",
     }
-}
-
-fn now_broken(
-    [trace, baseline]: [&Trace; 2],
-    edits: &Edits,
-    rows: &[Row],
-) -> Option<BrokenGuarantee> {
-    let verdict = newly_broken(trace, baseline)?;
-    let VerdictStatus::Broken(event, ref reason) = verdict.status else { return None };
-    if rows.iter().all(|row| !row.is_changed) {
-        let remark = Some(format!("Reason: {}.", reason.trim_end_matches('.')));
-        return Some(BrokenGuarantee { title: verdict.title, event, remark });
-    }
-    let usual = baseline.verdicts.iter().find(|other| other.name == verdict.name);
-    // Beside a missing rule, the remark would seem to blame a setting that both runs have.
-    let excuse =
-        usual.filter(|_| edits.rules_off.is_empty()).and_then(|it| it.promised.as_ref().err());
-    let remark = excuse.map(|why| format!("This is a known limit: {why}."));
-    Some(BrokenGuarantee { title: verdict.title, event, remark })
 }

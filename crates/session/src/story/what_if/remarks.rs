@@ -9,19 +9,16 @@ pub struct Remark {
     /// The words before the text.
     pub prefix: &'static str,
     pub text: String,
-    /// The event that reveals it.
+    /// The event from which it applies.
     pub event: u32,
 }
 
 impl WhatIfCard {
-    /// Returns the remarks that the story has reached, except one that the current part tells.
-    pub fn revealed_remarks(&self, session: &Session) -> Vec<&Remark> {
+    /// Returns the remarks, except one that the current part tells.
+    pub fn untold_remarks(&self, session: &Session) -> Vec<&Remark> {
         let is_told =
             |it: &Remark| session.story().part().is_some_and(|part| part.text.ends_with(&it.text));
-        self.remarks
-            .iter()
-            .filter(|it| session.story().card_reveals(it.event) && !is_told(it))
-            .collect()
+        self.remarks.iter().filter(|it| !is_told(it)).collect()
     }
 
     pub(super) fn find_remarks(&self, texts: FaultTexts) -> Vec<Remark> {
@@ -42,7 +39,6 @@ impl WhatIfCard {
         }
         let baseline = self.edits.baseline.as_deref()?;
         let text = NoChangeExplainer { texts, baseline }.explain(&self.edits, comparison)?;
-        // It speaks of the whole run, so it waits for the last part.
         Some(Remark { prefix: "Why no result changes:", text, event: texts.trace.last() })
     }
 }

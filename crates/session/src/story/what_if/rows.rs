@@ -1,7 +1,7 @@
 //! Builds the rows of the **What if** card, and selects those that are shown with their causes.
 
 use super::WhatIfCard;
-use crate::Session;
+use crate::{NarrationSource, Session};
 use lesson::run::trace::InterventionSource;
 use lesson::telling::{Harm, Outcome, Telling};
 use std::cmp::Ordering;
@@ -9,8 +9,7 @@ use what_if::{
     Comparison, Edits, FaultTexts, find_outcome_row, in_flight_from_stopped, is_about_final_state,
 };
 
-/// Number of rows up to which the card adds less important ones, in the column and on a slide.
-const USUAL_ROWS: usize = 4;
+/// Number of rows up to which a slide adds those that no part tells.
 const PRESENTED_ROWS: usize = 2;
 /// The cell of a request that only the other run has.
 const NOT_MADE: &str = "Not made";
@@ -30,7 +29,9 @@ pub struct Row {
     pub usually_fails: bool,
     /// Whether the result is wrong or missing with the change.
     pub fails: bool,
-    /// The event that reveals the row.
+    /// Whether it is about the state in which the run ends.
+    pub is_final_state: bool,
+    /// The event that decides the row.
     pub event: u32,
     /// The cause of the result in the changed run. May be empty.
     pub cause: String,
@@ -42,6 +43,8 @@ pub enum Trend {
     Same,
     Better,
     Worse,
+    /// The same result, after a longer wait.
+    Later,
     /// Neither result outranks the other.
     Different,
 }
@@ -66,6 +69,7 @@ impl Trend {
             Trend::Same => "same",
             Trend::Better => "better",
             Trend::Worse => "worse",
+            Trend::Later => "later",
             Trend::Different => "different",
         }
     }
@@ -91,19 +95,24 @@ pub(super) fn table(
         let is_told_in_part =
             telling.parts.iter().any(|part| part.outcome_row_keys.contains(&row.key));
         if is_changed || is_told_in_part || (shows_unchanged && outcome.event >= since) {
-            let trend = Trend::between(comparison.baseline_harm(&row.key), outcome.harm);
+            let usual = find_outcome_row(&comparison.baseline_outcomes, &row.key);
+            let has_same_result = outcome.harm.failed_results == 0
+                && usual.is_some_and(|it| row.changed_amounts(it).is_some());
+            let trend = match Trend::between(comparison.baseline_harm(&row.key), outcome.harm) {
+                Trend::Worse if has_same_result => Trend::Later,
+                trend => trend,
+            };
             rows.push(Row {
                 key: row.key.clone(),
                 subject: row.subject.clone(),
-                usual_result: find_outcome_row(&comparison.baseline_outcomes, &row.key)
-                    .map_or(NOT_MADE, |it| &it.cell_text)
-                    .into(),
+                usual_result: usual.map_or(NOT_MADE, |it| &it.cell_text).into(),
                 now: row.cell_text.clone(),
                 is_changed,
                 is_told_in_part,
                 trend: if is_changed { trend } else { Trend::Same },
                 usually_fails: usually_fails(&row.key),
                 fails: outcome.harm.failed_results > 0,
+                is_final_state: row.is_final_state,
                 event: outcome.event.max(onset),
                 cause: cause_of(outcome, edits, texts),
             });
@@ -123,6 +132,7 @@ pub(super) fn table(
             trend: Trend::Different,
             usually_fails: usually_fails(&row.key),
             fails: false,
+            is_final_state: false,
             event: texts.trace.last(),
             cause: why_not_made(edits, texts),
         });
@@ -183,11 +193,11 @@ fn why_not_made(edits: &Edits, texts: FaultTexts) -> String {
 }
 
 impl Row {
-    /// Whether the current part has revealed this row.
-    pub fn is_newly_revealed(&self, session: &Session) -> bool {
-        let since = self.event..session.cursor();
-        let mut parts = session.trace.parts.iter().filter_map(|part| part.trigger_event);
-        session.story().card_reveals(self.event) && !parts.any(|event| since.contains(&event))
+    /// Whether the current part tells this row's result, and leaves its cause to the card.
+    pub fn is_told_now(&self, session: &Session) -> bool {
+        let is_showing = session.playback().narration_source() == NarrationSource::Part;
+        let part = session.story().part().filter(|_| is_showing);
+        part.is_some_and(|part| part.outcome_row_keys.contains(&self.key))
     }
 
     /// Whether the reader needs its cause to understand the run.
@@ -197,45 +207,34 @@ impl Row {
 }
 
 impl WhatIfCard {
-    /// Returns the rows that are shown until the reader asks for all. The column has every
-    /// essential row, and a slide has room only for those that a part tells.
+    /// Returns the rows of the table. A slide has room only for a few, besides those that a part
+    /// tells.
     pub fn shown_rows(&self, session: &Session) -> Vec<&Row> {
         let mut rows: Vec<&Row> = self.rows.iter().collect();
-        let room = if session.transport.is_presented() { PRESENTED_ROWS } else { USUAL_ROWS };
-        while rows.len() > room {
+        while session.transport.is_presented() && rows.len() > PRESENTED_ROWS {
             let minor = rows.iter().rposition(|row| !row.is_essential());
-            let untold = rows
-                .iter()
-                .rposition(|row| session.transport.is_presented() && !row.is_told_in_part);
-            let Some(index) = minor.or(untold) else { break };
+            let Some(index) = minor.or(rows.iter().rposition(|row| !row.is_told_in_part)) else {
+                break;
+            };
             rows.remove(index);
         }
         rows
     }
 
-    /// Counts the changed results among the revealed ones, if there are any.
-    pub fn changed_count_text(&self, session: &Session) -> Option<String> {
-        let revealed = self.rows.iter().filter(|row| session.story().card_reveals(row.event));
-        let total = revealed.clone().count();
-        let end = if total < self.rows.len() { " so far" } else { "" };
-        match revealed.filter(|row| row.is_changed).count() {
-            _ if total == 0 => None,
-            0 => Some(format!("No result has changed{end}.")),
-            _ if total == 1 => Some(format!("1 result changed{end}.")),
-            changed => Some(format!("{changed} of {total} results changed{end}.")),
+    /// Counts the changed results, if there are any rows.
+    pub fn changed_count_text(&self) -> Option<String> {
+        match (self.rows.iter().filter(|row| row.is_changed).count(), self.rows.len()) {
+            (_, 0) => None,
+            (0, _) => Some("No result has changed.".to_string()),
+            (_, 1) => Some("1 result changed.".to_string()),
+            (changed, total) => Some(format!("{changed} of {total} results changed.")),
         }
     }
 
-    /// Returns the rows whose causes are open: the essential ones that are revealed, or else the
-    /// latest one of the current part.
+    /// Returns the rows whose causes are open at first.
     pub fn explained_rows(&self, session: &Session) -> Vec<&Row> {
         let mut rows = self.shown_rows(session);
-        rows.retain(|row| session.story().card_reveals(row.event) && !row.cause.is_empty());
-        if rows.iter().any(|row| row.is_essential()) {
-            rows.retain(|row| row.is_essential());
-            return rows;
-        }
-        let news = rows.into_iter().filter(|row| row.is_newly_revealed(session));
-        Vec::from_iter(news.rev().max_by_key(|row| row.event))
+        rows.retain(|row| row.is_essential() && !row.cause.is_empty());
+        rows
     }
 }

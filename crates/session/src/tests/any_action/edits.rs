@@ -56,11 +56,10 @@ impl Walk {
         let mut all = vec![self.input().setting(), Action::AddIntervention(self.input().act())];
         let Walk { session, catalog, .. } = &*self;
         let Some(card) = session.story().what_if() else { return all };
-        let links = [
-            card.link_with_repairs(catalog, session),
-            card.link_with_earlier_fault(catalog, session),
-        ];
-        all.extend(links.into_iter().flatten().map(|link| Action::Open(link.into())));
+        all.push(Action::TakeOffer);
+        all.extend(
+            card.link_with_earlier_fault(catalog, session).map(|it| Action::Open(it.into())),
+        );
         all.extend(card.undo_action(session));
         all
     }

@@ -66,7 +66,7 @@ impl Input<'_> {
             UnskipScriptLine(self.below(self.source.trace.interventions.len())),
             SkipScript,
             SetNotes(vec![Note { event: self.event(), text: "Why?".into(), stops_playback: true }]),
-            Reset, DiscardPreviousRun,
+            Reset, DiscardPreviousRun, TakeOffer,
             Open(self.link().into()),
             Visit(self.link().into()),
             AdvanceLiveClock(self.time()),

@@ -20,6 +20,11 @@ pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
     )
     .in_any_run()
     .filmed_until("commit"),
+    // The coordinator is back; its record lights up. Then COMMIT leaves again.
+    KeyMoment::new(
+        "reads-commit",
+        &["coordinator/disk, coordinator/*on disk", "coordinator/log-*, coordinator/read"],
+    ),
     // The coordinator is down; both accounts are locked and in doubt; the notice names the
     // blocking.
     KeyMoment::new("blocking", &["coordinator", "bank-*/lock, bank-*/state", "notice"]),

@@ -2,7 +2,7 @@
 //! that is only in memory has a dashed outline. A label says "on disk", "not on disk yet" or
 //! "nothing on disk". Among several transactions, a record has its number, as in "COMMIT T2".
 
-use super::SceneContext;
+use super::{READS_LOG, SceneContext};
 use crate::engine::record::Record;
 use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::things::{self, CHIP_HEIGHT, Storage};
@@ -70,6 +70,9 @@ pub(super) fn tail(ctx: &SceneContext<'_>, node: NodeId, slot: Rect) -> Vec<Item
         ));
         corner.x += things::record_width(&name) + GAP;
     }
+    let has_restarted = ctx.shot.trace.record(ctx.shot.event).node == Some(node);
+    let read = items.last().filter(|_| has_restarted && ctx.shot.has_cue(READS_LOG));
+    items.extend(read.map(|record| glow(record.bounds)));
     let has_room = |name: &&str| corner.x + text::width(name, MIN_FONT_SIZE) <= slot.right();
     items.extend(storage_labels.and_then(|all| all.iter().copied().find(has_room)).map(|name| {
         let label = Shape::text(corner.offset(0.0, CHIP_HEIGHT / 2.0 + 5.0), name, MIN_FONT_SIZE);
@@ -94,4 +97,10 @@ pub(super) fn tail_or_empty(ctx: &SceneContext<'_>, node: NodeId, slot: Rect) ->
 fn disk(slot: Rect) -> Item {
     let frame = Rect::around(slot.at(8.0, slot.height / 2.0), 16.0, 18.0);
     Item::new("disk", frame).shape(Sign::Disk.shape(frame.center(), Color::MutedText, 1.0))
+}
+
+/// Returns the ring around a record that recovery reads.
+fn glow(record: Rect) -> Item {
+    let frame = Rect::around(record.center(), record.width + 5.0, record.height + 5.0);
+    Item::new("read", frame).shape(Shape::rect(frame, 7.0).stroke(Color::GOLD, 3.0)).into_backdrop()
 }

@@ -32,6 +32,9 @@ pub(super) const GOAL: &str = "goal";
 /// Cue: highlight that the banks all depend on a single coordinator.
 pub(super) const DEPENDS: &str = "depends";
 
+/// Cue: light up the newest record of a node that has just restarted.
+pub(super) const READS_LOG: &str = "reads-log";
+
 /// The inputs for drawing one moment: the run's state and the layout.
 struct SceneContext<'s> {
     lesson: &'s TwoPhaseCommit,

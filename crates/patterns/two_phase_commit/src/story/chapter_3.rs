@@ -4,7 +4,7 @@ use super::facts::steps::{Credits, Debit, HalfDone, saves_plan, stays_missing};
 use super::facts::votes::{Votes, verdict};
 use super::facts::wait::{Blocking, Progress, Release, Source};
 use super::facts::{Outage, PAYER, Run, TX, Transfer, loss};
-use super::further_runs::{BACKUPS, REMEDIES};
+use super::further_runs::{BACKUPS, REMEDIES, RESEND, SENDS_AGAIN};
 use super::phrases::{
     accounts, by_count, by_size, focus_on, lock_time, nodes, protocol, shortage, total,
 };
@@ -18,18 +18,20 @@ use crate::scene::step_card::{BLOCKED, LOCK_TIME};
 use crate::{TwoPhaseCommit, Variant};
 use lesson::kit::words::capitalize;
 use lesson::live::duration;
-use lesson::telling::{Plot, Question, Telling, intern_label};
+use lesson::telling::{Plot, Question, Telling, ToldPart, intern_label};
 use sim::NodeId;
 
 pub(super) const LIMIT: Plot<TwoPhaseCommit> =
     Plot::new("Where it breaks", "latency=constant&do=30ms.crash.C~400ms.restart.C", limit)
         .scripts_for_settings(&[chapter_scripts::limit])
-        .further(&[BACKUPS]);
+        .further(&[RESEND, BACKUPS]);
 
 // The ids of the parts that every protocol has.
 const CRASH: &str = "crash-after-votes";
 const RETURN: &str = "abort";
 const PRICE: &str = "price";
+
+pub(super) const BLOCKING: &str = "blocking";
 
 const KEEP_ASKING: &str = "Keep the lock and keep asking";
 const ASK_AND_DECIDE: &str = "Ask the other nodes, then decide";
@@ -104,6 +106,7 @@ fn with_votes(story: &mut Telling, transfer: &Transfer) -> Option<()> {
         None => !transfer.settings.is_replicated(),
     };
     if blocking.is_some() && needs_coordinator {
+        story.offer(SENDS_AGAIN);
         story.offer(REMEDIES);
     }
     wait_ends(story, transfer, &release?);
@@ -156,12 +159,16 @@ fn what_may(voter: NodeId, options: &'static [&'static str]) -> Question {
     Question { text: intern_label(text), options }
 }
 
-fn blocked(story: &mut Telling, transfer: &Transfer, blocking: &Blocking) {
+pub(super) fn blocked<'t>(
+    story: &'t mut Telling,
+    transfer: &Transfer,
+    blocking: &Blocking,
+) -> &'t mut ToldPart {
     let lesson = transfer.settings;
     let in_doubt = &blocking.in_doubt[..];
     let accounts = capitalize(&accounts(lesson, in_doubt));
     let title = intern_label(format!("{accounts} {} locked", by_count(in_doubt, "stays", "stay")));
-    let part = story.part("blocking", blocking.at, title);
+    let part = story.part(BLOCKING, blocking.at, title);
     part.focus(focus_on(in_doubt)).cues(&[BLOCKED]).keep_cues().say(nodes(lesson, in_doubt));
     if in_doubt.len() == 1 {
         part.say(
@@ -189,7 +196,7 @@ fn blocked(story: &mut Telling, transfer: &Transfer, blocking: &Blocking) {
          so it may not choose either."
     };
     let question = what_may(blocking.asker, &[KEEP_ASKING, COMMIT_ALONE, "Abort after a timeout"]);
-    part.say("This is called blocking.").answer_question(question, KEEP_ASKING, reason);
+    part.say("This is called blocking.").answer_question(question, KEEP_ASKING, reason)
 }
 
 fn wait_ends(story: &mut Telling, transfer: &Transfer, release: &Release) {

@@ -26,3 +26,13 @@ pub(super) fn limit(lesson: &TwoPhaseCommit) -> Option<String> {
     };
     Some(script.to_string())
 }
+
+/// Lets the coordinator crash once it has told one node its decision, if it has one to tell.
+pub(super) fn resend(lesson: &TwoPhaseCommit) -> Option<String> {
+    let script = match lesson.variant {
+        Variant::None | Variant::Saga => "do=30ms.crash.C~400ms.restart.C",
+        Variant::ThreePhase if can_pay(lesson) => "do=60ms.crash.C.1~400ms.restart.C",
+        _ => return None,
+    };
+    Some(script.to_string())
+}

@@ -5,6 +5,7 @@ use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;
 use super::chapter_3::LIMIT;
 use super::meaning::meaning;
+use super::outage::outage;
 use super::outcomes::outcomes;
 use crate::TwoPhaseCommit;
 use crate::scene::key_moments::{CHANGE_ORDER, KEY_MOMENTS};
@@ -15,7 +16,7 @@ use lesson::storyboard::ColoredWord;
 use lesson::telling::Story;
 
 pub(crate) static STORY: Story<TwoPhaseCommit> =
-    split_story!(TwoPhaseCommit, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
+    split_story!(TwoPhaseCommit, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF, outage)
         .nouns(&[("Coordinator", "the coordinator")])
         .settings(&[("amount", "Amount, $"), ("participants", "Nodes"), ("protocol", "Protocol")])
         .value_names(PROTOCOLS)
@@ -23,6 +24,8 @@ pub(crate) static STORY: Story<TwoPhaseCommit> =
         .fast_forwarding(&[
             ("crash-after-votes", 0..5, "both nodes vote YES, as before"),
             ("abort", 12..20, "more questions are lost"),
+            ("told-one", 1..8, "both nodes vote YES, as before"),
+            ("reads-commit", 10..18, "Node 2 asks in vain, as before"),
             ("remedies", 16..29, "a majority reports no decision"),
         ])
         .key_moments(KEY_MOMENTS)

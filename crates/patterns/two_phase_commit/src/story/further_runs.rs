@@ -1,19 +1,33 @@
-//! The run that follows chapter 3: the coordinator crashes for good, and its backups decide. Only
-//! two protocols have backups, so the others show what happens without them.
+//! The runs that follow chapter 3. In the first, the coordinator crashes after the commit point,
+//! and recovers from its log. In the second, it crashes for good, and its backups decide. Only two
+//! protocols have backups, so the others show what happens without them.
 
 use super::facts::steps::{Debit, HalfDone, saves_plan, stays_missing};
-use super::facts::votes::Votes;
+use super::facts::votes::{Votes, applied};
 use super::facts::wait::{Blocking, Release, Source};
-use super::facts::{Outage, Run, Transfer};
-use super::phrases::{accounts, by_count, focus_on, protocol};
-use super::{stepwise, waiting};
+use super::facts::{Outage, PAYER, Run, TX, Transfer};
+use super::phrases::{accounts, by_count, by_size, focus_on, protocol, right_total};
+use super::{chapter_scripts, stepwise, waiting};
 use crate::TwoPhaseCommit;
-use crate::engine::message::Note;
-use crate::engine::record::money;
+use crate::engine::message::{Message, Note};
+use crate::engine::nodes::COORDINATOR;
+use crate::engine::record::{Decision, money};
+use crate::scene::READS_LOG;
 use crate::scene::step_card::{BLOCKED, TAKEOVER, TOO_LITTLE};
 use lesson::telling::{Further, Telling, ToldPart};
 
+pub(super) const SENDS_AGAIN: &str = "sends-again";
 pub(super) const REMEDIES: &str = "remedies";
+
+// The crash is armed 1 ms later than in the experiment `one-told`, which keeps its own story.
+pub(super) const RESEND: Further<TwoPhaseCommit> = Further::unplaced(
+    SENDS_AGAIN,
+    "Play a crash after the commit point",
+    "latency=constant&do=21ms.crash.C.1~400ms.restart.C",
+    resend,
+)
+.opening_with("This is a new run, in which the coordinator crashes a little later.")
+.with_script_overrides(&[chapter_scripts::resend]);
 
 pub(super) const BACKUPS: Further<TwoPhaseCommit> = Further::new(
     REMEDIES,
@@ -24,6 +38,53 @@ pub(super) const BACKUPS: Further<TwoPhaseCommit> = Further::new(
 )
 .opening_with("This is a new run, with two backups and a lasting crash.")
 .starting_after(15);
+
+fn resend(run: &Run, story: &mut Telling) -> Option<()> {
+    let transfer = Transfer::find(run)?;
+    let outage = Outage::find(run, transfer.begun)?;
+    let restart = outage.restart?;
+    let saved = run.at(outage.crash, |it| it.world.node(COORDINATOR).coordinator()?.decision(TX));
+    if saved != Some(Decision::Commit) {
+        let lesson = run.settings;
+        let reason = if lesson.has_voting_phase() {
+            "This transfer does not commit".to_string()
+        } else {
+            format!("With {}, there is no commit point", protocol(lesson))
+        };
+        story
+            .part(SENDS_AGAIN, restart, "The coordinator reads its log")
+            .focus(&["coordinator"])
+            .say(format!(
+                "{reason}, so the restarted [[coordinator]] has no COMMIT to send again."
+            ));
+        return Some(());
+    }
+    let commits = transfer.arrived(|it| matches!(it, Message::Commit { tx: TX }));
+    let told = commits.of(PAYER).filter(|at| (outage.crash..restart).contains(at))?;
+    let changed = transfer.noted(|note| matches!(note, Note::Applied { .. })).before(restart);
+    let resent = !run.trace.record(restart).sent.is_empty();
+    (changed.last() == Some(told) && changed.first() == Some(told) && resent).then_some(())?;
+    let others = by_size(run.settings, "[[Node 2]]", "the other nodes");
+    story.part("told-one", told, "A crash after the commit point").focus(&["coordinator"]).say(
+        format!(
+            "This time, [[COMMIT]] is on disk when the coordinator [[crashes]]. It has told only \
+             [[Node 1]], which takes the money from A. That leaves {others} [[in doubt]]."
+        ),
+    );
+    let part = story.part("reads-commit", restart, "The coordinator reads its log");
+    part.focus(&["coordinator"]).cues(&[READS_LOG]).say(
+        "The [[coordinator]] restarts with an empty memory. Its log holds [[COMMIT]] but no END, \
+         so a node may still be waiting. It sends COMMIT to every node again.",
+    );
+    let at = applied(&transfer, &transfer.banks, Decision::Commit)?;
+    let part = story.part(SENDS_AGAIN, at, "The transfer is completed").focus(&["total"]);
+    let total = right_total(part, run.settings);
+    part.say(format!(
+        "COMMIT now reaches {others}, and the bank has {total}. [[Node 1]] recognizes the repeat, \
+         so no money moves twice. A decision on disk survives a crash."
+    ));
+    Some(())
+}
 
 fn remedies(run: &Run, story: &mut Telling) -> Option<()> {
     let transfer = Transfer::find(run)?;

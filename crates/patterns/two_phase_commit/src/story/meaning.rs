@@ -1,10 +1,11 @@
 //! The meaning of the reader's faults for the bank, under each protocol.
 
 use super::facts::{Outage, Run, loss};
+use super::outage::task_of;
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
 use crate::engine::nodes::{COORDINATOR, Node};
-use crate::engine::record::account;
+use crate::engine::record::{Record, WriteMode, account};
 use crate::{TwoPhaseCommit, Variant};
 use lesson::live::duration;
 use lesson::run::trace::MessageOutcome;
@@ -29,6 +30,14 @@ pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<St
              in time. {}",
             effect(id)
         ),
+        FaultOrRepair::Crash(id) if let Some(record) = unsaved_record(run, id, event) => {
+            let is_decided = id != COORDINATOR && matches!(record, "COMMIT" | "ABORT");
+            let rest = if is_decided { " The coordinator’s decision stands." } else { "" };
+            format!(
+                "Its own {record} record was not on its disk yet, so that record is lost.{rest} {}",
+                effect(id)
+            )
+        }
         FaultOrRepair::Crash(id) => {
             let mut sent =
                 run.trace.messages.iter().filter(|it| it.name.from == id && it.send_event < event);
@@ -40,9 +49,9 @@ pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<St
         FaultOrRepair::Restart(COORDINATOR) if !has_log => {
             "It takes requests again, but remembers nothing of earlier ones.".to_string()
         }
-        FaultOrRepair::Restart(_) => {
+        FaultOrRepair::Restart(id) => found_in_log(run, id, event).unwrap_or_else(|| {
             "Its memory is gone, so it knows only what the log on its disk says.".to_string()
-        }
+        }),
         FaultOrRepair::Split(_) if run.crash_or_pause(COORDINATOR, event).is_some() => {
             "Every message across the cut is lost. Even once the coordinator runs again, it cannot \
              reach a node on the other side."
@@ -65,6 +74,57 @@ pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<St
             }
         }
         _ => return None,
+    })
+}
+
+/// Returns the kind of the record whose write the crash of the node `id` at `event` interrupts.
+fn unsaved_record(run: &Run, id: NodeId, event: u32) -> Option<&'static str> {
+    run.at(event, |shot| {
+        let (_, line, is_saved) = shot.world.node(id).wal().lines().next_back()?;
+        (!is_saved && line.writing == WriteMode::Forced).then(|| line.record.kind())
+    })
+}
+
+/// Says what the node `id` finds on its disk when it restarts at `event`, if that is one of the
+/// cases of plain two-phase commit or of a run without a protocol.
+fn found_in_log(run: &Run, id: NodeId, event: u32) -> Option<String> {
+    super::outage::is_plain(run.settings).then_some(())?;
+    let newest = run.with_world_before(event, |world| {
+        let is_read = |record: &&Record| matches!(record, Record::Moved { change: 0, .. });
+        world.node(id).wal().newest_durable().find(|record| !is_read(record)).cloned()
+    });
+    let Some(record) = newest.filter(|it| !matches!(it, Record::Begin { .. })) else {
+        return Some(match id {
+            COORDINATOR
+                if run.notes(0).iter().all(|(at, _, note)| *at >= event || note.tx().is_none()) =>
+            {
+                "Its log is empty, because no transfer has begun.".to_string()
+            }
+            COORDINATOR => {
+                "Its log holds no decision, and any votes that it had counted were only \
+                            in its memory."
+                    .to_string()
+            }
+            _ if run.settings.has_voting_phase() => "Its log holds nothing about the transfer, so \
+                                                    it has promised nothing and locks nothing."
+                .to_string(),
+            _ => {
+                "Its log holds nothing about the transfer, so its balance is unchanged.".to_string()
+            }
+        });
+    };
+    let (kind, task) = (record.kind(), task_of(run, record.tx()));
+    Some(match record {
+        Record::Commit { .. } | Record::Abort { .. } if id == COORDINATOR => format!(
+            "Its log holds [[{kind}]] but no END, so a node may still be waiting. It sends {kind} \
+             again."
+        ),
+        Record::Prepared { .. } => format!(
+            "Its log holds [[PREPARED]] but no decision, so it is [[in doubt]]. It keeps account \
+             {} locked, and asks the [[coordinator]].",
+            account(id)
+        ),
+        _ => format!("Its log holds {kind}, so its share of the {task} is over."),
     })
 }
 

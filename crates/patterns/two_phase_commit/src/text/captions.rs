@@ -118,8 +118,14 @@ fn timeout(now: &Now, who: NodeId, timer: Timer) -> Caption {
 fn fsync(now: &Now, who: NodeId, token: u64) -> Option<Caption> {
     let record = now.world.node(who).wal().made_durable_by(token)?.pop()?;
     let transaction = for_transaction(now, record.tx());
-    let is_silent = now.step.applied.effects.is_empty() && !now.crashed_mid_step();
-    let rest = if is_silent { caption!(", where a crash cannot erase it") } else { effect(now) };
+    let rest = if now.crashed_mid_step() {
+        // The sentence about the crash says what was sent.
+        Caption::default()
+    } else if now.step.applied.effects.is_empty() {
+        caption!(", where a crash cannot erase it")
+    } else {
+        effect(now)
+    };
     Some(match record {
         // The scene does not draw the record of a read.
         Record::Moved { change: 0, .. } => {

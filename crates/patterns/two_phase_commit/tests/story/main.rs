@@ -107,6 +107,7 @@ const SUBJECT: Subject = Subject {
 };
 
 testing::story_tests!(SUBJECT);
+testing::outage_tests!(SUBJECT);
 
 const COORDINATOR: NodeId = NodeId(0);
 const A: NodeId = NodeId(1);
@@ -146,6 +147,11 @@ fn is_true(asked: &Asked, option: &str) -> bool {
     if question.contains("What happens to account B") {
         return changes(trace, B) == (option == "It gets its money");
     }
+    if question.contains("What does the coordinator send") {
+        let mut sent = trace.messages.iter().filter(|it| it.name.from == COORDINATOR);
+        let next = sent.find(|it| it.send_event > asked.event).expect("a message");
+        return next.label.starts_with(option.trim_start_matches("A new "));
+    }
     if question.contains("certain to commit") {
         let decision = facts(trace).find(|(.., fact)| *fact == "decides-commit");
         let text = &trace.record(decision.expect("a commit").0).text;
@@ -172,7 +178,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
 
 /// Whether a request for the decision has found the coordinator down.
 fn has_problem(trace: &Trace, further_run: &str) -> bool {
-    assert_eq!(further_run, "remedies");
+    assert!(["sends-again", "remedies"].contains(&further_run));
     let mut outages =
         trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(COORDINATOR));
     outages.any(|outage| {

@@ -64,7 +64,7 @@ fn locks(run: &Run, banks: &Banks, all: &[&Transaction]) -> Option<Outcome> {
     let result = format!("The run ends with {} locked.", accounts(run.settings, &locked));
     let rule = "A prepared node may not decide alone, so it keeps its lock until it learns the \
                 decision.";
-    let erasure = holder.erasure().map(|it| format!("{it} Its log still holds the lock."));
+    let erasure = holder.erasure().map(|it| format!("{it} The node’s log still holds the lock."));
     let reason = erasure.unwrap_or_else(|| rule.to_string());
     Some(row(run, &cell, &result, &sentences(&reason, &holder.why_waiting())))
 }

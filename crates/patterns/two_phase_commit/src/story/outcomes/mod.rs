@@ -6,6 +6,8 @@ mod decisions;
 mod obstacles;
 mod transfers;
 
+pub(super) use transfers::Fate;
+
 use super::facts::Run;
 use crate::TwoPhaseCommit;
 use crate::checks::balances::{Banks, bank_states, initial_total};
@@ -67,6 +69,14 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let taken: Vec<&Transaction> = orders.iter().filter_map(|it| it.taken.as_ref()).collect();
     all.push(accounts::outcome(run, &banks, &taken));
     all
+}
+
+/// Returns the fate of the run's first request, which is a transfer in every chapter.
+pub(super) fn transfer_fate(run: &Run) -> Fate {
+    let banks = bank_states(run.settings, run.end.world);
+    let first = run.orders().into_iter().next();
+    let taken = first.and_then(|order| Transaction::find(run, &banks, order.intervention));
+    taken.map_or(Fate::Dropped, |transfer| transfer.fate())
 }
 
 impl<'r> Transaction<'r> {

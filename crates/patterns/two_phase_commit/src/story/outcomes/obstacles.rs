@@ -251,13 +251,18 @@ impl<'r> Transaction<'r> {
     /// Says that a crash has taken back a change which a node had made, if one has.
     pub(super) fn erasure(&self) -> Option<String> {
         self.notes().find_map(|(_, id, note)| {
-            let record = match note {
-                Note::Applied { decision, .. } => decision.to_string(),
-                Note::Moved { change, .. } if *change != 0 => "its new balance".to_string(),
+            let (record, rest) = match note {
+                Note::Applied { decision, .. } => {
+                    (format!("its own {decision} record"), " The decision stands.")
+                }
+                Note::Moved { change, .. } if *change != 0 => ("its new balance".to_string(), ""),
                 _ => return None,
             };
             self.banks.iter().find(|(own, bank)| own == id && !bank.done.contains_key(&self.tx))?;
-            Some(format!("{} crashes before {record} is on disk, and so loses it.", node(*id)))
+            Some(format!(
+                "{} crashes before {record} is on its disk, and so loses it.{rest}",
+                node(*id)
+            ))
         })
     }
 }

@@ -10,7 +10,7 @@ use lesson::telling::Outcome;
 
 /// The worst come first.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Fate {
+pub(crate) enum Fate {
     /// Only some accounts have changed, and no node is in doubt.
     HalfDone,
     /// A node is still waiting, and there is no decision.
@@ -24,6 +24,11 @@ pub(super) enum Fate {
 }
 
 impl Fate {
+    /// Completes "The transfer …".
+    pub(crate) fn predicate(self) -> &'static str {
+        self.words()[1]
+    }
+
     /// Returns the cell, and the predicate in the singular and the plural.
     fn words(self) -> [&'static str; 3] {
         match self {

@@ -37,6 +37,7 @@ const SUBJECT: Subject = Subject {
         problem_with!("0.delay.S1-S2.1.28ms"),
         problem_with!("0.drop.S2-S1.1"),
         problem_with!("45ms.crash.S1~70ms.restart.S1"),
+        problem_with!("0.dup.S1-S2.1~45ms.crash.S1~70ms.restart.S1"),
         problem_with!("1ms.clock.S1.1s,100%"),
         problem_with!("11ms.pause.S2~15ms.resume.S2"),
         "merge=add&users=4&gossip=off&skip=all&note=chapter.3&do=0.drop.S1-S2.1~10ms.like.S1.D\
@@ -88,6 +89,7 @@ const SUBJECT: Subject = Subject {
 };
 
 testing::story_tests!(SUBJECT);
+testing::outage_tests!(SUBJECT);
 
 fn announces(trace: &Trace, event: u32, prefix: &str) -> bool {
     trace.record(event).notes.iter().any(|note| note.fact_id.starts_with(prefix))
@@ -116,6 +118,11 @@ fn is_true(asked: &Asked, option: &str) -> bool {
     let receiver = NodeId(numbers(question)[0] as u16 - 1);
     let record = trace.record(decided);
     assert_eq!(record.node, Some(receiver), "{question}");
+    if question.contains("tapped while") {
+        let shown = |event| counts(trace, event)[receiver.index()];
+        assert!((asked.event..decided).all(|event| shown(event) == shown(asked.event)));
+        return numbers(option) == [shown(decided)];
+    }
     match asked.part {
         "travels" => {
             let copy = &trace.messages[record.message.expect("a copy") as usize];
@@ -145,6 +152,10 @@ fn likes_given(trace: &Trace) -> i128 {
 }
 
 fn has_problem(trace: &Trace, further_run: &str) -> bool {
+    if further_run == "after-split" {
+        // It shows what the chapter's exchange is good for.
+        return (0..=trace.last()).any(|event| announces(trace, event, "finds-"));
+    }
     assert_eq!(further_run, "safe-merge");
     let given = likes_given(trace);
     (0..=trace.last()).any(|event| counts(trace, event).iter().any(|count| *count > given))

@@ -7,6 +7,8 @@ const GROWN: &[(&str, u32, &[u32])] = &[
     ("isolation", 17, &[4, 10, 11, 11, 17, 17]),
     ("paxos", 19, &[19, 19, 19, 19]),
     ("federated-query", 18, &[12]),
+    ("two-phase-commit", 17, &[16, 16, 16]),
+    ("vector-clock", 17, &[12, 12]),
 ];
 
 /// Returns today's numbers for a saved "`part` of `of`".

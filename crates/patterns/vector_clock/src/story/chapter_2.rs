@@ -6,6 +6,7 @@ use super::phrases::{
     all_servers, inset, keeps_later, likes_from, likes_from_are, marked, named, one_server, owned,
     phones_show, plural, tally,
 };
+use super::split_run::AFTER_SPLIT;
 use crate::Merge;
 use crate::engine::algorithm::Line;
 use crate::engine::feed::VersionOrder;
@@ -46,6 +47,9 @@ pub(super) fn pattern(facts: &Facts, story: &mut Telling) -> Option<()> {
     }
     if facts.rule() != Merge::PerSlotMax {
         verdict(facts, story, end, 3);
+    }
+    if facts.run.settings.gossip_period().is_some() {
+        story.offer(AFTER_SPLIT);
     }
     Some(())
 }

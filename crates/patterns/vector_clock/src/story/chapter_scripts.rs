@@ -13,6 +13,12 @@ pub(super) fn problem(settings: &VectorClocks) -> Option<String> {
     (users.len() != 2).then(|| format!("skip=all&do={likes}30ms.sync.S1~50ms.sync.S2"))
 }
 
+pub(super) fn split(settings: &VectorClocks) -> Option<String> {
+    let users = likers(settings);
+    let likes = in_turn(users, 10);
+    (users.len() != 2).then(|| format!("skip=all&do=5ms.split.S1~{likes}1300ms.heal"))
+}
+
 pub(super) fn limit(settings: &VectorClocks) -> Option<String> {
     let users = likers(settings);
     if settings.merge == Merge::Add {

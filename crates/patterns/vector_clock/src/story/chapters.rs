@@ -3,10 +3,11 @@
 
 use super::facts::{Facts, Run};
 use super::meaning::meaning;
+use super::outage::outage;
 use super::outcomes::outcomes;
-use super::{chapter_1, chapter_2, chapter_3, chapter_scripts, script};
+use super::phrases::color_counts_and_users;
+use super::{chapter_1, chapter_2, chapter_3, chapter_scripts, script, split_run};
 use crate::VectorClocks;
-use crate::engine::slot::likes;
 use crate::scene::cue::NO_CLOCKS;
 use crate::scene::key_moments::{CHANGE_ORDER, KEY_MOMENTS};
 use crate::text::rules_off::RULES_OFF;
@@ -16,7 +17,7 @@ use lesson::storyboard::ColoredWord;
 use lesson::telling::{Further, Plot, Story, Telling};
 
 pub(crate) static STORY: Story<VectorClocks> =
-    split_story!(VectorClocks, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
+    split_story!(VectorClocks, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF, outage)
         .requests(|run| script::conditional_syncs(run.settings))
         .settings(&[("servers", "Servers"), ("users", "Users"), ("merge", "Merge")])
         .value_names(&[
@@ -45,7 +46,17 @@ const PROBLEM: Plot<VectorClocks> = Plot::new(
 .scripts_for_settings(&[chapter_scripts::problem]);
 
 const PATTERN: Plot<VectorClocks> =
-    Plot::new("The pattern", "", |run, story| tell(run, story, chapter_2::pattern));
+    Plot::new("The pattern", "", |run, story| tell(run, story, chapter_2::pattern))
+        .further(&[SPLIT]);
+
+const SPLIT: Further<VectorClocks> = Further::unplaced(
+    split_run::AFTER_SPLIT,
+    "Play it with a split network",
+    "skip=all&do=5ms.split.S1~10ms.like.S1.B~12ms.like.S2.C~1300ms.heal",
+    |run, story| tell(run, story, split_run::tell),
+)
+.opening_with("This is a new run, in which the network splits before the likes.")
+.with_script_overrides(&[chapter_scripts::split]);
 
 const LIMIT: Plot<VectorClocks> = Plot::new(
     "Where it breaks",
@@ -68,7 +79,7 @@ const SAFE_MERGE: Further<VectorClocks> = Further::new(
 .starting_after(6)
 .with_script_overrides(&[chapter_scripts::safe_merge]);
 
-const WORDS: &[ColoredWord] = &[
+pub(super) const WORDS: &[ColoredWord] = &[
     ColoredWord::for_node("Server 1", Color::Id(0), "S1"),
     ColoredWord::for_node("Server 2", Color::Id(1), "S2"),
     ColoredWord::for_node("S1", Color::Id(0), "S1"),
@@ -93,16 +104,6 @@ fn tell(
 ) -> Option<()> {
     let facts = Facts::find(run);
     let fits = chapter(&facts, story);
-    for (count, like) in (1..).zip(&facts.likes) {
-        let user = (format!("User {}", like.user), Color::Id(like.server.0));
-        for (word, color) in [user, (likes(count), Color::Answer)] {
-            let is_listed = WORDS.iter().any(|listed| listed.text == word);
-            for part in story.parts.iter_mut().filter(|_| !is_listed) {
-                if part.text_segments().any(|piece| piece == (word.as_str(), true)) {
-                    part.color_word(&word, color);
-                }
-            }
-        }
-    }
+    story.parts.iter_mut().for_each(|part| color_counts_and_users(&facts, part));
     fits
 }

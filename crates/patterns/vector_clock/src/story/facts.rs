@@ -193,6 +193,12 @@ impl<'r> Facts<'r> {
         Some(())
     }
 
+    /// Whether the facts explain every like and every copy of the run.
+    pub(super) fn is_complete(&self) -> bool {
+        let is_input = |note: &Note| !matches!(note, Note::Pushed { .. } | Note::Booted { .. });
+        self.run.events_with_note(is_input).len() == self.likes.len() + self.arrivals.len()
+    }
+
     pub(super) fn rule(&self) -> Merge {
         self.run.settings.merge
     }

@@ -1,6 +1,7 @@
 //! The meaning of a fault that the reader adds to a chapter.
 
-use super::facts::Run;
+use super::facts::{Facts, Run};
+use super::phrases::owned;
 use crate::Disk;
 use crate::engine::algorithm::Line;
 use crate::engine::message::Body;
@@ -18,6 +19,9 @@ pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<St
         FaultOrRepair::Crash(id) if is_still_heard(run, *id, event) => {
             "Its users have no connection, but its copy is safe on its disk. The copy that it has \
              already sent travels on."
+        }
+        FaultOrRepair::Crash(id) if let Some(text) = stranded(run, *id, event) => {
+            return Some(text);
         }
         FaultOrRepair::Crash(_) => {
             "Its users have no connection, but its copy is safe on its disk."
@@ -40,6 +44,22 @@ pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<St
         _ => return None,
     };
     Some(text.to_string())
+}
+
+/// Names the likes that no server but `id` has when it crashes at `event`, if there are any.
+fn stranded(run: &Run, id: NodeId, event: u32) -> Option<String> {
+    let facts = Facts::find(run);
+    let others = run.settings.ids().filter(|other| *other != id);
+    let known = |id| facts.version(id, event).known;
+    let own = others.fold(known(id), |own, other| own.without(known(other)));
+    let likes = if own.len() == 1 { "like, which is" } else { "likes, which are" };
+    (!own.is_empty() && facts.is_complete()).then(|| {
+        format!(
+            "Its users have no connection. Only its disk holds {} {likes} safe there but cannot \
+             spread.",
+            owned(own)
+        )
+    })
 }
 
 /// Whether a copy from `sender` is on its way at `event`, and arrives later.

@@ -9,9 +9,11 @@ pub(crate) mod chapters;
 mod endings;
 mod facts;
 mod meaning;
+mod outage;
 mod outcomes;
 mod phrases;
 pub(crate) mod script;
+mod split_run;
 
 use crate::VectorClocks;
 use lesson::Narrator;

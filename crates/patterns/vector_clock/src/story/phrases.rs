@@ -1,9 +1,11 @@
 //! The phrases and the highlights that the chapters share.
 
+use super::chapters::WORDS;
 use super::facts::{Arrival, Facts, Users};
-use crate::engine::slot::server;
+use crate::engine::slot::{likes, server};
+use lesson::draw::Color;
 use lesson::kit::words::{capitalize, english_list, number_in_words};
-use lesson::telling::intern_all;
+use lesson::telling::{ToldPart, intern_all};
 use sim::{NodeId, SortedSet};
 
 type Focus = &'static [&'static str];
@@ -91,6 +93,20 @@ pub(super) fn keeps_later(copy: &Arrival) -> String {
         kept_time(copy),
         likes_from_are(copy.dropped()),
     )
+}
+
+/// Colors the marked users and counts of `part` that [`WORDS`] lacks.
+pub(super) fn color_counts_and_users(facts: &Facts, part: &mut ToldPart) {
+    for (count, like) in (1..).zip(&facts.likes) {
+        let user = (format!("User {}", like.user), Color::Id(like.server.0));
+        for (word, color) in [user, (likes(count), Color::Answer)] {
+            let has_color = WORDS.iter().any(|listed| listed.text == word)
+                || part.word_colors.iter().any(|(own, _)| *own == word);
+            if !has_color && part.text_segments().any(|piece| piece == (word.as_str(), true)) {
+                part.color_word(word, color);
+            }
+        }
+    }
 }
 
 pub(super) fn one_server(id: NodeId) -> Focus {

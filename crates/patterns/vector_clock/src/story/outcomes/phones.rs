@@ -166,9 +166,12 @@ fn would_lose_anyway(run: &Run, id: NodeId) -> bool {
         && copies::lacks_copy(run, id)
 }
 
-/// Returns the last event at which server `id` counts a click, receives a copy or restarts.
+/// Returns the last event at which server `id` counts a click, receives news or restarts.
 fn settling(run: &Run, id: NodeId) -> u32 {
-    let is_input = |note: &Note| !matches!(note, Note::Pushed { .. });
+    let is_input = |note: &Note| match note {
+        Note::Compared(copy) => copy.clock != copy.mine,
+        _ => !matches!(note, Note::Pushed { .. }),
+    };
     let input = run.notes(0).iter().rfind(|(_, by, note)| *by == id && is_input(note));
     input.map_or(run.trace.last(), |(event, ..)| *event)
 }

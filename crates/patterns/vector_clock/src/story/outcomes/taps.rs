@@ -25,7 +25,7 @@ pub(super) struct Tap {
 enum Fate {
     Counted,
     /// Its server is down.
-    Lost,
+    Refused,
     /// Its server is paused, and never gets to it.
     Stuck,
 }
@@ -49,13 +49,12 @@ fn read(
     let (event, fate) =
         match (counted.filter(|_| intervention.no_effect.is_none()), intervention.event) {
             (Some((event, ..)), _) => (*event, Fate::Counted),
-            (None, Some(event)) => (event, Fate::Lost),
+            (None, Some(event)) => (event, Fate::Refused),
             _ if run.crash_or_pause(id, last) == Some(DeliveryObstacle::Paused(id)) => {
                 (last, Fate::Stuck)
             }
-            _ => {
-                outage(run.trace, id, run.trace.event_at(time), last).map(|_| (last, Fate::Lost))?
-            }
+            _ => outage(run.trace, id, run.trace.event_at(time), last)
+                .map(|_| (last, Fate::Refused))?,
         };
     Some(Tap { user, server: id, time, event, fate })
 }
@@ -76,8 +75,10 @@ pub(super) fn likes_of(users: &[&str]) -> String {
 /// Accounts for every like that no server counts.
 pub(super) fn why_uncounted(taps: &[Tap]) -> Option<String> {
     let mut sentences = Vec::new();
-    let fates =
-        [(Fate::Lost, "lost", "down at the time"), (Fate::Stuck, "still waiting", "paused")];
+    let fates = [
+        (Fate::Refused, "not accepted", "down at the time"),
+        (Fate::Stuck, "still waiting", "paused"),
+    ];
     for (fate, result, state) in fates {
         let alike = || taps.iter().filter(|tap| tap.fate == fate);
         let Some(first) = alike().next() else { continue };

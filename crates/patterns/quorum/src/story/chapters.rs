@@ -5,6 +5,7 @@ use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;
 use super::chapter_3::LIMIT;
 use super::meaning::meaning;
+use super::outage::outage;
 use super::outcomes::outcomes;
 use super::script::conditional_lines;
 use crate::Quorum;
@@ -17,8 +18,9 @@ use lesson::storyboard::ColoredWord;
 use lesson::telling::Story;
 
 pub(crate) static STORY: Story<Quorum> =
-    split_story!(Quorum, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
+    split_story!(Quorum, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF, outage)
         .requests(|run| conditional_lines(run.settings))
+        .nouns(&[("ReadReply", "reply")])
         .settings(&[("n", "N"), ("r", "R"), ("w", "W")])
         .value_names(&[
             ("handoff=sloppy", "sloppy quorum"),

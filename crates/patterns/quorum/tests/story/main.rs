@@ -18,6 +18,7 @@ const SUBJECT: Subject = Subject {
 };
 
 testing::story_tests!(SUBJECT);
+testing::outage_tests!(SUBJECT);
 
 /// Returns the query of chapter 3 with other settings, and with added faults.
 macro_rules! chapter_3 {

@@ -70,6 +70,7 @@ pub fn is_true(asked: &Asked, option: &str) -> bool {
             overlap && is_confirmed(trace) && answers(trace) == [true, true]
         }
         ("finds-allergy", "Yes, because she has seen it") => false,
+        ("opens-again", _) => answers(trace).last() == Some(&(option == "The allergy")),
         _ => panic!("no oracle for “{}”", asked.question),
     }
 }

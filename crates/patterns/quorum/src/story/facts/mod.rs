@@ -59,7 +59,7 @@ impl Repair {
     pub fn find(run: &Run, read: &Request, limit: u32) -> Option<Repair> {
         let mut event = None;
         let mut reached = Clinics::default();
-        for (at, sent) in run.end.deliveries().filter(|(at, _)| *at < limit) {
+        for (at, sent) in run.end.deliveries().filter(|(at, _)| (read.begin..limit).contains(at)) {
             if matches!(sent.message, Message::Repair { .. }) {
                 event = Some(at);
                 reached.insert(sent.to);

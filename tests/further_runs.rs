@@ -72,6 +72,11 @@ const CLAIMS: &[(&str, &str, &[&str])] = &[
         &["back in time", "dead after"],
     ),
     ("plan-for-false-alarms", "before refutes at M3; false_deaths = 0", &["Objects: I am alive"]),
+    ("during-split", "time_ms < 1300; S1 likes = 1; S2 likes = 1", &["1 like"]),
+    ("after-split", "S1 likes = 2; S2 likes = 2; holds no_more", &["2 likes"]),
+    ("told-one", "C is down; C log has COMMIT; at N1; N2 lasts in doubt", &["$1,500", "in doubt"]),
+    ("reads-commit", "C is up; C log has COMMIT; sends COMMIT to N2", &["on disk"]),
+    ("sends-again", "gets COMMIT; at N2; N1 log has COMMIT", &["$3,500", "$5,000"]),
     ("remedies", "C is down; before aborts at N1; aborts at N2", &["A backup decides"]),
     ("coordinate", "at A; A stock = 0; holds not_oversold", &["leader: sold out"]),
     (

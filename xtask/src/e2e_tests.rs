@@ -13,7 +13,7 @@ use crate::{chunks, seal};
 const E2E: &str = "--package e2e";
 
 /// Name filters for the Chromium tests that gate every change.
-const CORE_TESTS: [&str; 21] = [
+const CORE_TESTS: [&str; 22] = [
     // Each pattern's digest and first visit.
     "webkit::every_pattern_reproduces_its_native_digest",
     "chunks::no_first_visit_grows",
@@ -26,6 +26,8 @@ const CORE_TESTS: [&str; 21] = [
     "main_stories::the_likes",
     "main_stories::the_bank",
     "main_stories::the_clinics",
+    // A crash, its repair and the recovery.
+    "recovery::a_crash_is_repaired",
     // Dragging φ, and reading a chapter by each control.
     "twice_and_back::",
     // Sharing.

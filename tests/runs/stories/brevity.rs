@@ -17,7 +17,8 @@ fn from_the_fault(session: &Session, event: u32) -> Vec<&ToldPart> {
 }
 
 fn is_added(part: &ToldPart) -> bool {
-    part.id.starts_with("fault-added") || part.id.starts_with("other-")
+    let is_chapters_own = part.id.starts_with("fault-added-by-chapter");
+    part.is_about_fault() && !is_chapters_own || part.id.starts_with("other-")
 }
 
 fn words(part: &ToldPart) -> usize {
@@ -63,7 +64,8 @@ fn after_a_crash_in_each_chapter_the_story_is_short_and_the_card_has_the_causes(
             for row in card.rows.iter().filter(|row| row.is_changed) {
                 changed_rows += 1;
                 assert!(card.explained_rows(&end).contains(&row), "{}: {story}", row.subject);
-                assert!(row.event <= end.cursor(), "{}: {story}", row.subject);
+                let tells_outage = crashed.chapter().unwrap().1.tells_outage;
+                assert!(row.event <= end.cursor() || tells_outage, "{}: {story}", row.subject);
             }
         }
     }
@@ -92,8 +94,8 @@ fn only_the_first_and_the_last_change_get_a_part() {
 
 #[test]
 fn a_result_at_the_event_of_its_fault_joins_that_part() {
-    let crashed = at("quorum?chapter=2&do=26411us.crash.D");
-    assert!(text(&crashed, "fault-added").ends_with("Doctor 2 cannot open the chart."));
+    let crashed = at("quorum?chapter=2&do=26411us.crash.D~0.dup.A-B.1");
+    assert!(text(&crashed, "fault-added-2").ends_with("Doctor 2 cannot open the chart."));
     assert!(!ids(&crashed).contains(&"other-course-2"));
 }
 
@@ -118,13 +120,13 @@ fn a_chapter_that_stops_early_keeps_the_request_with_its_lesson() {
 
 #[test]
 fn a_wrong_count_is_told_rather_than_the_phone_of_the_crashed_server() {
-    let crashed = at("vector-clock?chapter=2&do=12ms.crash.S1");
+    let crashed = at("vector-clock?chapter=2&do=12ms.crash.S1~0.dup.S2-S1.9");
     assert!(crashed.trace.parts.iter().any(|part| part.text.contains("Server 2 ends with")));
 }
 
 #[test]
 fn a_result_keeps_its_cause_wherever_there_is_no_card() {
-    let crashed = at("2pc?chapter=2&do=37919us.crash.C");
+    let crashed = at("2pc?chapter=2&do=37919us.pause.C");
     let row = &crashed.story().what_if().unwrap().rows[0];
     let part = crashed.trace.parts.iter().find(|part| part.name == "other-course").unwrap();
     assert_eq!(part.text, "The transfer never finishes.");
@@ -152,7 +154,7 @@ fn a_fault_at_the_time_of_a_part_follows_that_part() {
 
 #[test]
 fn a_part_about_an_outcome_has_its_result_as_the_heading() {
-    let crashed = at("2pc?chapter=2&do=37919us.crash.C");
+    let crashed = at("2pc?chapter=2&do=37919us.pause.C");
     for part in &crashed.trace.parts {
         let expected = match part.name {
             "other-course" => ("The transfer never finishes", ""),

@@ -21,6 +21,7 @@ mod oracle;
 mod placed;
 mod playback;
 mod quorum;
+mod recovery;
 mod sharding;
 mod state_machine_replication;
 mod stored_places;

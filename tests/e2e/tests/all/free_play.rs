@@ -315,6 +315,7 @@ fn a_fault_continues_in_free_play_and_leads_back_to_the_same_part() {
     page.click("[data-test=selected] [data-test=crash]");
     page.wait_for("[data-test=what-if-card]");
     let part = page.text("[data-test=beat-text]");
+    page.click("[data-test=fold-what-if]");
     page.click("[data-test=continue-free]");
     page.wait_text(FEED, "You crashed Clinic");
     wait(&page, 0.5);

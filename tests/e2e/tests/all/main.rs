@@ -24,6 +24,7 @@ mod frame;
 mod front_door;
 mod gain_and_price;
 mod free_play;
+mod recovery;
 mod rendering;
 mod finding;
 mod first_paint;

@@ -7,12 +7,14 @@ use crate::panels;
 
 const CARD: &str = "[data-test=what-if-card]";
 const HEADING: &str = "[data-test=fault-heading]";
-const REVEAL: &str = "[data-test=reveal]";
+const FOLD: &str = "[data-test=fold-what-if]";
 const UNDO: &str = "[data-test=undo-fault]";
 const LAST_PART: &str = ".bar[data-test=beat]:last-child";
 const BLOCKED_BANK: &str = "#/two-phase-commit?do=29.544ms.crash.C&note=chapter.2";
+/// A run whose parts leave the causes to the card.
+const PAUSED_BANK: &str = "#/two-phase-commit?do=29.544ms.pause.C&note=chapter.2";
 
-fn crash(page: &Page, node: u32) {
+pub fn crash(page: &Page, node: u32) {
     page.click(&format!("[data-test=stage] .node[data-target=n{node}]"));
     page.click("[data-test=selected] [data-test=crash]");
     page.wait_for(&format!("[data-test=stage] .node.down[data-target=n{node}]"));
@@ -27,6 +29,7 @@ fn crashes_stay_in_the_chapter_and_are_undone_one_by_one() {
     assert_eq!(page.count("[data-test=now], [data-test=undo], [data-test=differs]"), 0);
     crash(&page, 2);
     page.wait_count(HEADING, 2);
+    page.click(FOLD);
     page.wait_text(CARD, "Without the faults");
     page.click(UNDO);
     page.wait_count(HEADING, 1);
@@ -59,18 +62,14 @@ fn a_long_word_stays_whole_beside_the_algorithm() {
 }
 
 #[test]
-fn show_me_reveals_a_row_with_its_cause_and_announces_it() {
+fn a_click_opens_the_rows_with_their_causes_and_announces_them() {
     let page = Page::open("#/quorum?at=12");
     crash(&page, 1);
-    page.click(REVEAL);
-    page.wait_text(".fault-card .cause", "Clinic");
+    page.click(FOLD);
+    page.wait_text(".fault-card .explained", "Up-to-date charts");
     let now = page.text("[data-test=now]");
     assert_eq!(page.text("[data-test=usual]"), now);
     page.wait_text("[data-test=what-if-news][aria-live]", &format!("With the crash: {now}"));
-    assert_eq!(page.count(".predict, .verdict"), 0, "the question has lapsed");
-    page.click(REVEAL);
-    page.wait_gone(REVEAL);
-    page.wait_text(".fault-card .explained", "Up-to-date charts");
     page.wait_count(".fault-card .cause", 1);
     page.click("[data-test=why][aria-expanded=false]");
     page.wait_count(".fault-card .cause", 2);
@@ -94,21 +93,22 @@ fn a_fault_from_the_drawer_keeps_the_request_that_it_would_stall() {
 fn repairing_the_blocked_bank_changes_its_outcome() {
     let page = Page::open(BLOCKED_BANK);
     page.click(LAST_PART);
+    page.click(FOLD);
     page.wait_text("[data-test=now-broken]", "termination");
     let blocked = page.text("[data-test=now]");
-    page.click("[data-test=repair-fault]");
+    page.click("[data-test=beat-next]");
     page.wait_for("[data-test=repaired]");
     page.click(LAST_PART);
-    page.wait_gone(REVEAL);
+    page.click(FOLD);
     assert_ne!(page.text("[data-test=now]"), blocked);
-    assert_eq!(page.count("[data-test=now-broken], [data-test=repair-fault]"), 0);
+    assert_eq!(page.count("[data-test=now-broken], [data-test=skip-offer]"), 0);
 }
 
 #[test]
 fn a_short_window_shows_repair_and_what_is_broken() {
-    const REPAIR: &str = "[data-test=repair-fault]";
+    const REPAIR: &str = "[data-test=repair-fault], [data-test=skip-offer]";
     const BROKEN: &str = "[data-test=now-broken]";
-    let page = Page::open_sized(BLOCKED_BANK, 1366, 650);
+    let page = Page::open_sized(PAUSED_BANK, 1366, 650);
     page.wait_for(CARD);
     for part in 1..=page.count(".bar[data-test=beat]") {
         page.click(&format!(".bar[data-test=beat]:nth-child({part})"));
@@ -122,9 +122,12 @@ fn a_short_window_shows_repair_and_what_is_broken() {
 #[test]
 fn a_late_fault_moves_before_the_last_request() {
     let page = Page::open("#/quorum?do=1s.crash.B&note=chapter.2");
+    page.click(FOLD);
     page.click("[data-test=move-earlier]");
-    page.wait_gone("[data-test=late]");
-    page.wait_for(REVEAL);
+    page.wait_for(".fault-card.folded");
+    page.click(FOLD);
+    page.wait_for("[data-test=now]");
+    assert_eq!(page.count("[data-test=late]"), 0);
 }
 
 #[test]
@@ -143,11 +146,11 @@ fn the_older_card_folds_and_undoing_the_setting_keeps_the_fault() {
 }
 
 #[test]
-fn a_setting_leaves_the_card_open_once_every_result_is_revealed() {
-    let page = Page::open("#/two-phase-commit?chapter=2&do=37919us.crash.C");
+fn a_setting_leaves_the_card_open_at_the_last_part() {
+    let page = Page::open(PAUSED_BANK);
     page.wait_for(CARD);
     page.click(LAST_PART);
-    page.wait_gone(REVEAL);
+    page.wait_for("[data-test=now]");
     page.click("[data-test='key-participants+1']");
     page.wait_for("[data-test=fold-change][aria-expanded=true]");
     assert_eq!(page.count("[data-test=fold-what-if][aria-expanded=true]"), 1);
@@ -175,18 +178,12 @@ fn a_request_opens_free_play_and_undo_returns_to_the_card() {
 }
 
 #[test]
-fn the_clicker_reveals_two_rows_on_a_slide() {
+fn a_slide_has_two_rows() {
     let page = Page::open("#/quorum?at=0");
     page.click("[data-test=present]");
     page.wait_for("[data-test=lecture]");
     crash(&page, 1);
-    page.wait_count(REVEAL, 2);
-    for _ in 0..30 {
-        if page.count(REVEAL) == 0 {
-            break;
-        }
-        page.press(Key::PageDown);
-    }
+    page.click(FOLD);
     page.wait_count("[data-test=lecture] [data-test=now]", 2);
 }
 
@@ -201,7 +198,7 @@ fn only_a_story_embed_has_the_card_and_it_offers_no_free_play() {
 }
 
 #[test]
-fn a_revealed_row_is_in_view_and_folds_the_answered_question() {
+fn the_opened_card_is_in_view_and_folds_the_answered_question() {
     let link = "#/raft?do=234.328ms.crash.B~1.165083s.reading.S1.temperature.64&skip=12\
                 &note=chapter.2";
     for (width, height) in [(1440, 790), (1366, 650), (390, 750)] {
@@ -210,8 +207,9 @@ fn a_revealed_row_is_in_view_and_folds_the_answered_question() {
         page.click(".bar[data-test=beat]:nth-child(7)");
         assert_eq!(page.count("[data-test=fault-summary]"), 0);
         page.click("[data-test=option]");
-        page.wait_text("[data-test=fault-summary]", "No result has changed so far");
         page.wait_for(".verdict");
+        page.click(FOLD);
+        page.wait_for("[data-test=fault-summary]");
         // A phone has no room for the cause beside the part's text and the verdict.
         let first = if width < 600 { ".telling h2" } else { ".fault-card .cause" };
         for css in [first, ".fault-news [data-test=now]"] {
@@ -227,9 +225,9 @@ fn a_revealed_row_is_in_view_and_folds_the_answered_question() {
 #[test]
 fn a_worse_result_says_so_and_a_closing_part_keeps_the_card() {
     let page = Page::open(BLOCKED_BANK);
-    page.click(LAST_PART);
+    page.click(FOLD);
     page.wait_text("[data-test=trend]", "worse");
-    assert_eq!(page.text(UNDO), "Remove fault");
+    assert_eq!(page.text(UNDO), "Undo");
     assert_eq!(page.axe(), [""; 0]);
     page.visit("#/quorum?do=20.411ms.crash.B&note=chapter.2");
     page.wait_text(HEADING, "Clinic B");
@@ -242,8 +240,7 @@ fn a_worse_result_says_so_and_a_closing_part_keeps_the_card() {
 #[test]
 fn a_result_that_goes_wrong_in_both_runs_is_marked_twice() {
     let page = Page::open("#/quorum?chapter=1&do=0.split.E");
-    page.wait_for(CARD);
-    page.click(LAST_PART);
+    page.click(FOLD);
     page.wait_count("[data-test=fails]", 2);
     assert_eq!(page.count(".fault-now [data-test=fails]"), 1);
     page.wait_text("[data-test=what-if-news]", "(goes wrong). With");
@@ -252,10 +249,10 @@ fn a_result_that_goes_wrong_in_both_runs_is_marked_twice() {
 #[test]
 fn the_buttons_of_the_card_share_one_line() {
     for (width, height) in [(1440, 790), (1366, 650), (390, 750)] {
-        let page = Page::open_sized(BLOCKED_BANK, width, height);
+        let page = Page::open_sized(PAUSED_BANK, width, height);
         page.click(LAST_PART);
-        page.wait_for("[data-test=repair-fault]");
-        let (_, repair_top, _, repair_height) = page.rect("[data-test=repair-fault]");
+        page.wait_for("[data-test=continue-free]");
+        let (_, repair_top, _, repair_height) = page.rect("[data-test=skip-offer]");
         let (_, other_top, ..) = page.rect("[data-test=continue-free]");
         assert!((other_top - repair_top).abs() < repair_height / 2.0, "{width} × {height}");
     }
@@ -263,8 +260,7 @@ fn the_buttons_of_the_card_share_one_line() {
 
 #[test]
 fn a_phone_shows_a_long_part_together_with_its_row() {
-    let page = Page::open_sized("#/message-queue?do=0.crash.B&note=chapter.2&at=4", 390, 750);
-    page.click(REVEAL);
+    let page = Page::open_sized("#/message-queue?do=0.crash.B&note=chapter.2&at=end", 390, 750);
     page.wait_for(".fault-news");
     for css in [".telling h2.result", ".fault-news [data-test=now]"] {
         assert!(is_in_view(&page, css), "{css}");
@@ -275,6 +271,7 @@ fn a_phone_shows_a_long_part_together_with_its_row() {
 #[test]
 fn the_card_says_and_announces_why_no_result_changes() {
     let page = Page::open("#/quorum?do=0.crash.E&note=chapter.2&at=27");
+    page.click(FOLD);
     for css in ["[data-test=fate]", "[data-test=what-if-news]"] {
         page.wait_text(css, "is lost without it too");
     }
@@ -286,8 +283,8 @@ fn the_part_its_changed_rows_and_what_is_broken_are_in_view_together() {
     const LAST_CAUSE: &str = ".explained:not(:has(~ .explained)) .cause";
     for (width, height) in [(1440, 790), (1366, 650)] {
         for (link, title) in [
-            ("#/2pc?chapter=2&do=37919us.crash.C&at=end", "The transfer never finishes"),
-            ("#/quorum?chapter=2&do=26411us.crash.D&at=end", "Only three of five charts"),
+            ("#/2pc?chapter=2&do=37919us.pause.C&at=end", "The transfer never finishes"),
+            ("#/caching?chapter=2&do=0.pause.D&at=end", "Ana gets no page"),
             ("#/idempotency?chapter=2&do=150ms.crash.S&at=end", "Ana pays nothing"),
         ] {
             let page = Page::open_sized(link, width, height);
@@ -301,19 +298,10 @@ fn the_part_its_changed_rows_and_what_is_broken_are_in_view_together() {
 }
 
 #[test]
-fn a_button_shows_the_results_that_have_no_room() {
-    let page = Page::open("#/caching?chapter=2&do=0.dup.A-C.1");
-    page.wait_count("[data-test=fault-row]", 4);
-    page.click("[data-test=more-results]");
-    page.wait_count("[data-test=fault-row]", 5);
-    assert_eq!(page.count("[data-test=more-results]"), 0);
-}
-
-#[test]
 fn a_folded_card_keeps_the_cause_of_the_current_part() {
-    let page = Page::open(BLOCKED_BANK);
+    let page = Page::open(PAUSED_BANK);
     page.click(LAST_PART);
     page.wait_count(".fault-card .cause", 2);
-    page.click("[data-test=fold-what-if]");
+    page.click(FOLD);
     page.wait_text(".fault-card.folded .fault-remark", "A prepared node waits");
 }

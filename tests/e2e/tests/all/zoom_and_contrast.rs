@@ -61,7 +61,7 @@ fn at_200_percent_the_skip_button_leads_to_the_grid() {
 
 #[test]
 fn at_200_percent_the_headings_of_what_if_stay_above_its_rows() {
-    let page = Page::open("#/two-phase-commit?do=29.544ms.crash.C&note=chapter.2");
+    let page = Page::open("#/two-phase-commit?do=29.544ms.pause.C&note=chapter.2");
     page.set_zoomed_viewport(720, 330, 2.0);
     page.click(".bar[data-test=beat]:last-child");
     page.wait_for("[data-test=now]");

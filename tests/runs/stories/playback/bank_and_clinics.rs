@@ -67,7 +67,7 @@ fn a_transfer_stays_only_in_a_log_that_has_it() {
         let (_, end) = subtitles(&format!("2pc?chapter=2&{rest}"));
         let scene = end.inspector().scene(Room::Wide).unwrap();
         assert_eq!(shows(&scene, "coordinator", "nothing on disk"), is_empty, "{rest}");
-        assert_eq!(end.story().printed_story().contains("stays in its log"), !is_empty, "{rest}");
+        assert_eq!(end.story().printed_story().contains("open in its log"), !is_empty, "{rest}");
     }
 }
 
@@ -153,7 +153,7 @@ fn the_labels_of_a_takeover_do_not_pile_up() {
 fn a_closing_run_starts_with_its_words_and_then_plays_its_difference() {
     for (link, kind) in [
         ("vector-clock?chapter=3&part=4", RecordKind::Deliver),
-        ("2pc?chapter=3&part=4", RecordKind::Deliver),
+        ("2pc?chapter=3&part=7", RecordKind::Deliver),
         ("quorum?chapter=2&part=8", RecordKind::Lost),
     ] {
         let (clips, end) = watch(&at(link), Action::NextPart);

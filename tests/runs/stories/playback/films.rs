@@ -41,7 +41,7 @@ fn the_film_of_the_bank_runs_from_prepare_until_the_money_has_moved() {
 
 #[test]
 fn a_slide_has_the_heading_of_the_page() {
-    let crashed = open(Link::parse("2pc?chapter=2&do=37919us.crash.C"));
+    let crashed = open(Link::parse("2pc?chapter=2&do=37919us.pause.C"));
     let next =
         |it: &Session| (!it.story().ends_chapter()).then(|| it.update(&catalog(), Action::Part(1)));
     let mut results = 0;

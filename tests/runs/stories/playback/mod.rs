@@ -12,6 +12,7 @@ mod minutes;
 mod narration;
 mod other_modes;
 mod progress;
+mod recovery;
 mod replicated_data;
 mod rules;
 mod scenarios;

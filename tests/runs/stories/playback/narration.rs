@@ -89,8 +89,13 @@ fn the_main_chapters_play_within_their_times() {
     let catalog = catalog();
     let main = ["vector-clock", "two-phase-commit", "quorum", "failure-detector"];
     let links = main.into_iter().flat_map(|name| chapters(catalog.get(name).unwrap()));
-    let main_ms: f64 = links.map(|link| chapter_ms(&link)).sum();
-    assert!(main_ms <= 420_000.0, "{main_ms}");
+    let recoveries = ["during-split", "after-split", "told-one", "reads-commit", "sends-again"];
+    let (mut main_ms, mut recovery_ms) = (0.0, 0.0);
+    for (clips, arrived) in links.flat_map(|link| parts(LAPTOP, &link)) {
+        let is_recovery = recoveries.contains(&arrived.story().part().unwrap().id);
+        *(if is_recovery { &mut recovery_ms } else { &mut main_ms }) += total_ms(&clips);
+    }
+    assert!(main_ms <= 420_000.0 && recovery_ms <= 45_000.0, "{main_ms} and {recovery_ms}");
     for (name, max_ms) in [("raft", 85_000.0), ("lease", 65_000.0)] {
         let ms = chapter_ms(&Link::parse(&format!("{name}?chapter=2")));
         assert!(ms <= max_ms, "{name}: {ms}");
@@ -244,7 +249,8 @@ fn the_causes_that_the_chapters_are_about_are_told() {
         ("raft?chapter=2&part=3", "Node C commits it"),
         ("quorum?chapter=3&part=5", "writes its result back"),
         ("quorum?chapter=3&part=6", "overwrites"),
-        ("2pc?chapter=3&part=4", "takes over"),
+        ("2pc?chapter=3&part=5", "from its log"),
+        ("2pc?chapter=3&part=7", "takes over"),
         ("2pc?chapter=1&part=2", "crashes before sending CREDIT"),
         ("lease?chapter=2&part=8", "the lease expires"),
         ("lease?chapter=2&part=4", "from its own copy"),

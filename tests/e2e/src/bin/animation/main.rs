@@ -1,6 +1,6 @@
 //! Records the README's GIF from the built page, in about 25 s: the votes, the commit point and the
-//! moving money. Then the coordinator crashes before that point, and the **What if** card shows
-//! the result. The argument is the file to write.
+//! moving money. Then the coordinator crashes before that point, and recovers after its
+//! restart. The argument is the file to write.
 
 #[allow(dead_code, reason = "only the page reports a file's size while it grows")]
 #[path = "../../../../../page/src/film/gif_writer.rs"]
@@ -22,7 +22,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     show_the_commit_point(&mut recorder);
     move_the_money(&mut recorder);
     crash_the_coordinator(&mut recorder);
-    show_the_result(&mut recorder);
+    recover(&mut recorder);
     recorder.page.assert_no_console_errors();
     Ok(fs::write(file, recorder.into_gif()?)?)
 }
@@ -59,8 +59,12 @@ fn crash_the_coordinator(recorder: &mut Recorder) {
     recorder.hold(1200);
 }
 
-fn show_the_result(recorder: &mut Recorder) {
-    recorder.click_and_hurry("[data-test=reveal]");
-    recorder.page.wait_for("[data-test=now-broken]");
-    recorder.hold(4000);
+fn recover(recorder: &mut Recorder) {
+    recorder.click_and_cut("[data-test=beat]:nth-of-type(6)");
+    recorder.page.wait_text(NEXT, "Restart");
+    recorder.hold(2000);
+    recorder.click_and_hurry(NEXT);
+    rest_at_part(recorder, 7, 1500);
+    recorder.click("[data-test=option]:nth-of-type(2)");
+    rest_at_part(recorder, 8, 3000);
 }

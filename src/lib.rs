@@ -53,9 +53,17 @@ pub mod patterns;
 #[doc(inline)]
 pub use ::lesson::{check, choice, draw, lines, link, run};
 #[doc(inline)]
-pub use course::{exercise, worksheet};
+pub use course::worksheet;
 #[doc(inline)]
 pub use {export, logs, sim, view};
+
+/// Exercises, with their goals and budgets, and the grader.
+pub mod exercise {
+    #[doc(inline)]
+    pub use course::exercise::*;
+    #[doc(inline)]
+    pub use grading::{self as gradebook, hand_in};
+}
 
 /// The pieces that a pattern would otherwise copy from another one.
 ///

@@ -3,9 +3,9 @@
 
 use challenges::texts::CARDS;
 use course::exercise::assignment::{reference_solution, variant_count};
-use course::exercise::gradebook::{Grader, Ids, Plan, Repeats};
 use course::exercise::{has_practice_variants, parse_all};
 use course::worksheet::{Item, Worksheet};
+use grading::{Grader, Ids, Plan, Repeats};
 use lesson::AnyLesson;
 use lesson::link::Link;
 use measure::survey::Survey;

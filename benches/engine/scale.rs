@@ -6,7 +6,7 @@ use std::assert_matches;
 use super::{Reporter, samples, timed};
 use course::catalog::{Catalog, CatalogEntry};
 use course::exercise::assignment::{reference_solution, variant_id};
-use course::exercise::gradebook::{Grader, Ids, Plan, Repeats};
+use grading::{Grader, Ids, Plan, Repeats};
 use lesson::check::STATES_MAX;
 use lesson::link::Link;
 use lesson::{AnyLesson, Bounds, Check, CheckResult, LessonAdapter};

@@ -5,7 +5,7 @@ use super::story::{Change, parse_change};
 use super::threads::{default_threads, parse_threads};
 use clap::{ArgGroup, Args, Parser};
 use clap_complete::Shell;
-use course::exercise::gradebook::Repeats;
+use grading::Repeats;
 use lesson::draw::Room;
 use std::num::NonZeroUsize;
 use std::ops::{Range, RangeInclusive};

@@ -1,6 +1,6 @@
 //! Implements `--grade LINK FILE`: reads the hand-ins, prints CSV with one row per hand-in or per
 //! student, and can save Gradescope's `results.json`. The grading itself is in
-//! `crates/course/src/exercise/`.
+//! `crates/grading/`.
 
 mod code;
 mod files;
@@ -9,8 +9,8 @@ use super::challenge::{Build, install_chosen, install_engine};
 use super::cli::Grading;
 use super::replace;
 use course::catalog::Catalog;
-use course::exercise::gradebook::{Gradebook, Grader, Ids, Plan, Policy, TargetColumns};
 use files::{peek_text, read_text};
+use grading::{Gradebook, Grader, Ids, Plan, Policy, TargetColumns};
 use std::fs;
 use std::io::Write;
 use std::path::Path;

@@ -3,8 +3,8 @@
 
 use crate::docs::assert_no_problems;
 use crate::docs::manual::Page;
-use course::exercise::hand_in::CSV_HEADER;
 use export::json::Document;
+use grading::hand_in::CSV_HEADER;
 use lesson::link::Link;
 use patternscope::patterns::catalog;
 use regex::Regex;

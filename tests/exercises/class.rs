@@ -5,7 +5,7 @@ use course::exercise::Exercise;
 use course::exercise::assignment::{
     assignment_id, reference_solution, variant_count, variant_id, variant_index,
 };
-use course::exercise::hand_in::{ExerciseGrader, Row};
+use grading::hand_in::{ExerciseGrader, Row};
 use lesson::link::Link;
 
 /// Returns the link of each variant of the exercise `name`, in the order of their indexes.

@@ -1,7 +1,7 @@
 //! Tests parsing lists of hand-ins in the formats that spreadsheets and learning platforms export.
 
-use course::exercise::hand_in::{ExerciseGrader, Row, csv};
 use export::encoding::decode;
+use grading::hand_in::{ExerciseGrader, Row, csv};
 use lesson::link::Link;
 use std::io::Write;
 use std::process::{Command, Stdio};

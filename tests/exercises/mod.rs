@@ -8,10 +8,10 @@ mod outcomes;
 mod progress;
 mod proofs;
 
-use course::exercise::hand_in::{ExerciseGrader, Row, csv};
 use course::exercise::solver::Solver;
 use course::exercise::{Attempt, has_practice_variants, named, parse_all};
 use export::encoding::decode;
+use grading::hand_in::{ExerciseGrader, Row, csv};
 use lesson::AnyLesson;
 use lesson::link::Link;
 use session::Session;
@@ -156,7 +156,7 @@ fn hostile_hand_ins_get_their_row() {
     for bytes in [wide(&[0xff, 0xfe]), latin.collect(), text.as_bytes().to_vec()] {
         assert_eq!(decode(&bytes).text, text);
     }
-    let refusal = course::exercise::gradebook::check_is_plain_text("a", &decode(&wide(&[])).text);
+    let refusal = grading::check_is_plain_text("a", &decode(&wide(&[])).text);
     assert!(refusal.is_err_and(|why| why.contains("UTF-16 without a byte order mark")));
 }
 

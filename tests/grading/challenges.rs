@@ -2,8 +2,8 @@
 
 use crate::grading::command::folder;
 use challenges::{Challenge, new_run_link, source_of};
-use course::exercise::gradebook::{Grader, Ids, Plan, Repeats, Status};
 use course::worksheet::{Answer, Item, Submission, Worksheet};
+use grading::{Grader, Ids, Plan, Repeats, Status};
 use lesson::link::Link;
 use patternscope::patterns::catalog;
 use session::code_grading::{Tested, challenge_name};

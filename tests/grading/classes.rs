@@ -2,7 +2,7 @@
 
 use crate::grading::records;
 use crate::grading::uploads::graded;
-use course::exercise::gradebook::{FilledClassList, Grader, Ids, Policy, Repeats};
+use grading::{FilledClassList, Grader, Ids, Policy, Repeats};
 
 pub const NAMES: [&str; 4] = ["Ada", "Ben", "Cy", "Di"];
 pub const SUBMITTED: &str = "Submitted for grading -  - ";

@@ -2,8 +2,8 @@
 
 use crate::grading::flagged;
 use challenges::{Challenge, new_run_link, source_of};
-use course::exercise::gradebook::{Gradebook, Grader, Ids, Plan, Repeats};
 use course::worksheet::{Answer, Submission, Worksheet};
+use grading::{Gradebook, Grader, Ids, Plan, Repeats};
 use lesson::link::Link;
 use patternscope::patterns::catalog;
 use session::code_grading::{Tested, fingerprint};

@@ -1,7 +1,7 @@
 //! Tests copy detection: near copies are flagged, and independent solutions are not.
 
 use crate::grading::{book, flagged};
-use course::exercise::hand_in::ExerciseGrader;
+use grading::hand_in::ExerciseGrader;
 use lesson::link::Link;
 use patternscope::patterns::catalog;
 use rand_pcg::Pcg32;

@@ -3,8 +3,8 @@
 use crate::grading::uploads::{BAD, GOOD, NUMBERS, book, rows};
 use crate::grading::worksheets::{hand_in, sheet};
 use crate::grading::{RIGHT, STALE, WRONG, flagged, totals, warns_of};
-use course::exercise::gradebook::Gradebook;
 use course::worksheet::Worksheet;
+use grading::Gradebook;
 
 pub const CANVAS: &str = "Student,ID,SIS User ID,SIS Login ID,Section,Lab 3 (77),\
     Current Score\n    Points Possible,,,,,1.00,(read only)\n\

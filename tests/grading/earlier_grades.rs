@@ -7,8 +7,8 @@ use crate::grading::command::{folder, grade};
 use crate::grading::import::{fill, fill_with, warns};
 use crate::grading::uploads::graded;
 use crate::grading::{RIGHT, STALE, WRONG, records};
-use course::exercise::gradebook::marking::Marking;
-use course::exercise::gradebook::{Ids, Policy, Repeats};
+use grading::marking::Marking;
+use grading::{Ids, Policy, Repeats};
 
 const FILES: [(usize, &str, &str); 2] = [(0, "a.txt", WRONG), (1, "a.txt", RIGHT)];
 

@@ -2,8 +2,8 @@
 
 use crate::grading::{LAB, STALE, book, flagged, graded, records, solution, totals};
 use course::exercise::AlteredParts;
-use course::exercise::gradebook::{Ids, Repeats, Status};
-use course::exercise::hand_in::ExerciseGrader;
+use grading::hand_in::ExerciseGrader;
+use grading::{Ids, Repeats, Status};
 use lesson::link::Link;
 use patternscope::patterns::catalog;
 use session::{Action, Session};

@@ -1,7 +1,7 @@
 //! Tests adding a file to a marking that already has one with the same path.
 
 use crate::grading::worksheets::hand_in;
-use course::exercise::gradebook::marking::{Attachment, Earlier, MarkingInputs};
+use grading::marking::{Attachment, Earlier, MarkingInputs};
 
 fn file(path: &str, text: &str) -> Attachment {
     Attachment { path: path.to_string(), text: Ok(text.into()) }

@@ -3,7 +3,7 @@
 use crate::grading::uploads::{BAD, GOOD, NUMBERS, book, rows};
 use crate::grading::worksheets::{hand_in, sheet};
 use crate::grading::{RIGHT, STALE, WRONG, flagged, totals, warns_of};
-use course::exercise::gradebook::Gradebook;
+use grading::Gradebook;
 
 const METADATA: &str = "export/submission_metadata.yml";
 const STUDENTS: &str = r#"---

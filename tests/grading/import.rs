@@ -6,7 +6,7 @@ use crate::grading::downloads::{ADA, BO, CANVAS, MOODLE};
 use crate::grading::uploads::{BAD, GOOD, NUMBERS, graded};
 use crate::grading::worksheets::{hand_in, sheet};
 use crate::grading::{RIGHT, STALE, WRONG, records};
-use course::exercise::gradebook::{FilledClassList, Ids, Policy, Repeats, TargetColumns};
+use grading::{FilledClassList, Ids, Policy, Repeats, TargetColumns};
 
 pub const GRADEBOOK: &str = "Student,ID,SIS User ID,SIS Login ID,Section,Essay (5),Lab (6),Score\n\
     ,,,,,Manual Posting,Manual Posting,\n    Points Possible,,,,,20.00,10.00,(read only)\n\

@@ -3,7 +3,7 @@
 
 use crate::grading::uploads::graded;
 use crate::grading::{RIGHT, STALE, warns_of};
-use course::exercise::gradebook::{Ids, Repeats};
+use grading::{Ids, Repeats};
 use rand_pcg::Pcg32;
 use sim::random::uniform_below;
 

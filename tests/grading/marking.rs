@@ -4,11 +4,11 @@
 use crate::grading::uploads::{self, BAD, GOOD, NUMBERS};
 use crate::grading::worksheets::sheet;
 use crate::grading::{RIGHT, STALE, WRONG, graded, records, totals};
-use course::exercise::gradebook::marking::{
+use course::worksheet::{Answer, Kind, Submission, Worksheet};
+use grading::marking::{
     Attachment, MarkedGradebook, Marking, MarkingSession, Marks, SaveStatus, Store,
 };
-use course::exercise::gradebook::{Grader, Ids, Plan, Repeats, TargetColumns, Upload};
-use course::worksheet::{Answer, Kind, Submission, Worksheet};
+use grading::{Grader, Ids, Plan, Repeats, TargetColumns, Upload};
 use lesson::link::Link;
 use serde_json::{Value, json};
 use session::code_grading::Tested;

@@ -7,7 +7,7 @@ use crate::grading::command::{folder, grade, run};
 use crate::grading::import::{GRADEBOOK, WORKSHEET_HEAD, column, fill, fill_with, warns};
 use crate::grading::uploads::graded;
 use crate::grading::{RIGHT, STALE, WRONG, records};
-use course::exercise::gradebook::{Ids, Policy, Repeats, TargetColumns};
+use grading::{Ids, Policy, Repeats, TargetColumns};
 
 #[test]
 fn missing_work_is_left_out_and_named_whatever_the_dates_say() {

@@ -29,7 +29,7 @@ mod uploads;
 mod worksheets;
 
 use course::exercise::assignment::{reference_solution, variant_id};
-use course::exercise::gradebook::{Gradebook, Grader, Ids, Plan, Repeats, Student};
+use grading::{Gradebook, Grader, Ids, Plan, Repeats, Student};
 use lesson::link::Link;
 use patternscope::patterns::catalog;
 

@@ -5,7 +5,7 @@ use crate::grading::classes::{default_grades, submitted};
 use crate::grading::import::{column, fill};
 use crate::grading::worksheets::{hand_in, sheet};
 use crate::grading::{LAB, RIGHT, STALE, WRONG, book, graded};
-use course::exercise::gradebook::{Ids, Repeats};
+use grading::{Ids, Repeats};
 
 fn ada(files: &[(&str, &str)]) -> Vec<String> {
     let files: Vec<_> = files.iter().map(|(name, text)| (0, *name, *text)).collect();

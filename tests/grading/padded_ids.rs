@@ -2,7 +2,7 @@
 
 use crate::grading::worksheets::{hand_in, sheet};
 use crate::grading::{LAB, book, graded, solution, totals, uploads, warns_of};
-use course::exercise::gradebook::{Gradebook, Ids, Repeats};
+use grading::{Gradebook, Ids, Repeats};
 
 const ASSIGNED: &str = "quorum?exercise=stale-read.assigned";
 

@@ -2,7 +2,7 @@
 //! made up, in the layouts of forms and learning platforms.
 
 use crate::grading::{RIGHT, STALE, book, flagged, stale_reads, totals, warns_of};
-use course::exercise::gradebook::{Grader, Ids, Plan, Repeats, Upload};
+use grading::{Grader, Ids, Plan, Repeats, Upload};
 use patternscope::patterns::catalog;
 
 #[test]

@@ -4,7 +4,7 @@ use crate::grading::uploads::{GOOD, NUMBERS, book, rows};
 use crate::grading::worksheets::{hand_in, sheet};
 use crate::grading::{RIGHT, STALE, WRONG, totals};
 use challenges::source_of;
-use course::exercise::gradebook::{Grader, Ids, Plan, Upload};
+use grading::{Grader, Ids, Plan, Upload};
 use patternscope::patterns::catalog;
 use session::code_grading::pack_for_link;
 

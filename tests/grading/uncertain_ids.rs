@@ -4,7 +4,7 @@ use crate::grading::classes::{default_grades, grader, submitted};
 use crate::grading::import::{column, fill};
 use crate::grading::worksheets::{hand_in, sheet};
 use crate::grading::{LAB, book, flagged, solution, warns_of};
-use course::exercise::gradebook::{Gradebook, Repeats};
+use grading::{Gradebook, Repeats};
 
 const ASSIGNED: &str = "quorum?exercise=stale-read.assigned";
 const CANVAS: &str = "Student,ID,SIS User ID,SIS Login ID,Section,Lab (5)\n\

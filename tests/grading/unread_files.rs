@@ -2,7 +2,7 @@
 
 use crate::grading::uploads::{BAD, GOOD, NUMBERS, book, graded};
 use crate::grading::{RIGHT, STALE, WRONG};
-use course::exercise::gradebook::{Gradebook, Ids, Repeats};
+use grading::{Gradebook, Ids, Repeats};
 
 const PDF: &str = "%PDF-1.7";
 const LIST: &str = "Name,Student ID\nAda Finch,s1001\nBo Wren,s1002";

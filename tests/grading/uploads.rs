@@ -4,7 +4,7 @@ use crate::grading::command::folder;
 use crate::grading::worksheets::{hand_in, sheet};
 use crate::grading::{RIGHT, STALE, flagged, records, totals, warns_of};
 use challenges::{challenge_of, source_of};
-use course::exercise::gradebook::{Gradebook, Grader, Ids, Plan, Repeats, Upload};
+use grading::{Gradebook, Grader, Ids, Plan, Repeats, Upload};
 use patternscope::patterns::catalog;
 use session::code_grading::{Tested, pack_for_link};
 use std::process::Command;

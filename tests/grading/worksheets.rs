@@ -1,8 +1,8 @@
 //! Tests grading the hand-ins of a worksheet.
 
 use crate::grading::{LAB, book, flagged, graded, records, solution, totals, warns_of};
-use course::exercise::gradebook::{Gradebook, Ids, Repeats, Status};
 use course::worksheet::{Answer, Item, Kind, Submission, Worksheet};
+use grading::{Gradebook, Ids, Repeats, Status};
 use lesson::link::Link;
 use serde_json::{Value, json};
 

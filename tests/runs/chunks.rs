@@ -1,9 +1,9 @@
 //! Checks that a link needs no code beyond the chunks that the page loads for it, wherever it is
 //! entered: in the address, in the worksheet builder or in the grader.
 
-use course::exercise::gradebook::{Grader, Ids, Plan, Repeats};
 use course::exercise::parse_all;
 use course::worksheet::Item;
+use grading::{Grader, Ids, Plan, Repeats};
 use lesson::AnyLesson;
 use lesson::link::Link;
 use patternscope::patterns::catalog;

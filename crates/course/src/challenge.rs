@@ -50,7 +50,7 @@ impl Tested {
     }
 
     /// Whether the verdict says why the code was not tested. Code that fails has a failing run.
-    pub(crate) fn is_ungraded(&self) -> bool {
+    pub fn is_ungraded(&self) -> bool {
         !self.has_passed && self.failure.is_none() && !self.verdict.is_empty()
     }
 }
@@ -61,12 +61,12 @@ pub fn name(link: &Link) -> Option<&str> {
 }
 
 /// Returns the packed code in `link`.
-pub(crate) fn code(link: &Link) -> Option<&str> {
+pub fn code(link: &Link) -> Option<&str> {
     link.param(CODE).filter(|code| !code.is_empty())
 }
 
 /// Returns the link of the challenge alone.
-pub(crate) fn without_code(link: &Link) -> Option<Link> {
+pub fn without_code(link: &Link) -> Option<Link> {
     Some(Link::of(PATTERN_NAME).with_param(CHALLENGE, Some(name(link)?)))
 }
 
@@ -76,7 +76,7 @@ pub fn uses_legacy_test(link: &Link) -> bool {
 }
 
 /// Whether the lecturer's `link` is a challenge that does not name its test.
-pub(crate) fn lacks_test(link: &Link) -> bool {
+pub fn lacks_test(link: &Link) -> bool {
     name(link).is_some() && link.param(TEST).is_none()
 }
 
@@ -86,12 +86,12 @@ pub(crate) fn with_latest_test(link: Link) -> Link {
 }
 
 /// Returns `link` with the first test, if it is a challenge that does not name its test.
-pub(crate) fn with_stated_test(link: Link) -> Link {
+pub fn with_stated_test(link: Link) -> Link {
     if lacks_test(&link) { link.with_param(TEST, Some(FIRST_TEST)) } else { link }
 }
 
 /// Returns `link` with the test that the lecturer's link `task` names.
-pub(crate) fn with_test_of(link: Link, task: &Link) -> Link {
+pub fn with_test_of(link: Link, task: &Link) -> Link {
     link.with_param(TEST, task.param(TEST))
 }
 
@@ -102,7 +102,7 @@ pub fn without_test_setting(link: Link) -> Link {
 }
 
 /// Returns an error if `link` is a challenge with a test that does not exist.
-pub(crate) fn check_test(link: &Link) -> Result<(), String> {
+pub fn check_test(link: &Link) -> Result<(), String> {
     match name(link).and(link.param(TEST)) {
         None | Some(FIRST_TEST | SECOND_TEST) => Ok(()),
         Some(_) => Err(format!("a challenge's {TEST} must be {FIRST_TEST} or {SECOND_TEST}")),
@@ -115,12 +115,12 @@ pub fn hand_in(link: &Link) -> Option<Link> {
 }
 
 /// Returns the hand-in for the challenge `name` with this packed code.
-pub(crate) fn address(name: &str, code: &str) -> String {
+pub fn address(name: &str, code: &str) -> String {
     format!("{PATTERN_NAME}?{CHALLENGE}={name}&{CODE}={code}")
 }
 
 /// Returns the name and the title of every challenge. Their pattern must be loaded.
-pub(crate) fn all(catalog: &Catalog) -> &'static [(&'static str, &'static str)] {
+pub fn all(catalog: &Catalog) -> &'static [(&'static str, &'static str)] {
     let params = catalog.get(PATTERN_NAME).map(|lesson| lesson.params());
     match params.as_ref().and_then(|it| it.get(CHALLENGE)).map(|it| &it.kind) {
         Some(Kind::Choice(all)) => all,
@@ -129,6 +129,6 @@ pub(crate) fn all(catalog: &Catalog) -> &'static [(&'static str, &'static str)] 
 }
 
 /// Returns the default title of an item: "Charge once" for `charge-once`.
-pub(crate) fn title(name: &str) -> String {
+pub fn title(name: &str) -> String {
     capitalize(&name.replace('-', " "))
 }

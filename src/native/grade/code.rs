@@ -5,7 +5,7 @@ use crate::native::challenge::finish_on_all_cores;
 use crate::native::threads::{cores, in_given_order};
 use challenges::check::{ChallengeTest, Verdict};
 use course::challenge::Tested;
-use course::exercise::gradebook::Grader;
+use grading::Grader;
 use lesson::link::Link;
 use session::code_grading::{graded_result, test_for_link};
 use std::io;

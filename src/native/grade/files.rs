@@ -2,8 +2,8 @@
 //! is passed on with the reason, so that the grader reports it.
 
 use crate::native::print::warn;
-use course::exercise::gradebook::{BYTES_MAX, ExaminedUpload, Grader, Upload, check_is_plain_text};
 use export::encoding::{Decoded, Guesses, decode};
+use grading::{BYTES_MAX, ExaminedUpload, Grader, Upload, check_is_plain_text};
 use session::code_grading::pack_for_link;
 use sim::sorted::sort_by_key;
 use std::fs;

@@ -3,7 +3,7 @@
 #![no_main]
 
 use course::catalog::{Catalog, CatalogEntry};
-use course::exercise::gradebook::{Grader, Ids, Plan, Repeats};
+use grading::{Grader, Ids, Plan, Repeats};
 
 const PLANS: [&str; 2] = [
     "quorum?exercise=stale-read",

@@ -46,7 +46,7 @@ impl AlteredParts {
     }
 
     /// Returns the entry of `goal` that records these changes, if there are any.
-    pub(super) fn record(self) -> Option<String> {
+    pub fn record(self) -> Option<String> {
         let names: Vec<&str> = self.changed().map(|(name, _)| name).collect();
         (!names.is_empty()).then(|| format!("{PREFIX}{}", names.join(",")))
     }
@@ -70,7 +70,7 @@ fn entries(link: &Link) -> impl Iterator<Item = &str> {
 impl Exercise {
     /// Returns the parts of this exercise that `link` defines differently, or has recorded as
     /// changed.
-    pub(crate) fn altered_by(&self, link: &Link) -> AlteredParts {
+    pub fn altered_by(&self, link: &Link) -> AlteredParts {
         fn differ<T: PartialEq>(one: &[T], other: &[T]) -> bool {
             one.len() != other.len() || other.iter().any(|it| !one.contains(it))
         }

@@ -83,7 +83,7 @@ pub(super) fn attempt(
 }
 
 /// Returns the name of the limit that ended a run, if one did.
-pub(super) fn reached_limit(end: RunEndReason) -> Option<&'static str> {
+pub fn reached_limit(end: RunEndReason) -> Option<&'static str> {
     match end {
         RunEndReason::EventLimit => Some("events"),
         RunEndReason::MessageLimit => Some("messages"),

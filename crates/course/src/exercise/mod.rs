@@ -23,8 +23,6 @@ mod condition;
 mod custom;
 mod exercises_txt;
 pub mod goal;
-pub mod gradebook;
-pub mod hand_in;
 pub mod proof;
 pub mod solver;
 
@@ -32,7 +30,7 @@ use condition::Condition;
 use lesson::link::Link;
 
 pub use altered::AlteredParts;
-pub use attempt::{Attempt, Outcome};
+pub use attempt::{Attempt, Outcome, reached_limit};
 pub use budget::is_repair;
 pub use budget::{BudgetEntry, BudgetUsed, Vocabulary, counted_noun, plural_noun};
 pub use exercises_txt::{has_practice_variants, named, parse_all};

@@ -2,9 +2,9 @@
 //! the students' written answers. The fields for points and comments are in `fields.rs`.
 
 use super::Grading;
-use course::exercise::gradebook::marking::MarkedGradebook;
-use course::exercise::gradebook::{Grade, Status};
 use course::worksheet::{Item, Kind};
+use grading::marking::MarkedGradebook;
+use grading::{Grade, Status};
 use yew::html::Scope;
 use yew::prelude::*;
 

@@ -3,8 +3,8 @@
 
 use super::storage::Browser;
 use super::{Grading, Msg, State};
-use course::exercise::gradebook::marking::{COMMENT_MAX, MarkedGradebook, Marking, parse_points};
-use course::exercise::gradebook::{Status, points_text};
+use grading::marking::{COMMENT_MAX, MarkedGradebook, Marking, parse_points};
+use grading::{Status, points_text};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::html::Scope;
 use yew::prelude::*;

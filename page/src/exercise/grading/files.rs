@@ -1,13 +1,13 @@
 //! Saves downloads such as `grades.csv`. Their contents come from
-//! `crates/course/src/exercise/gradebook/`.
+//! `crates/grading/src/`.
 
 use super::{Grading, Msg, State};
 use crate::browser::window;
 use crate::clipboard::copy;
 use crate::owner::tab;
 use crate::save::{blob, download, save_text, status_message};
-use course::exercise::gradebook::Grader;
-use course::exercise::gradebook::marking::{MarkedGradebook, Marks};
+use grading::Grader;
+use grading::marking::{MarkedGradebook, Marks};
 use saved_work::ownership::Work;
 use yew::prelude::*;
 

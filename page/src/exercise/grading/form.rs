@@ -7,7 +7,7 @@ use super::uploads::chosen;
 use super::{Grading, Input, Msg, Pass, State};
 use crate::widgets::icon::icon;
 use crate::widgets::progress_bar::ProgressBar;
-use course::exercise::gradebook::marking::Attachment;
+use grading::marking::Attachment;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::html::Scope;
 use yew::prelude::*;

@@ -1,6 +1,6 @@
 //! Runs the grader in the browser: loads the patterns that it needs, then grades in time slices.
 //! Missing exercises or hand-ins are an error. The grading rules are in
-//! `crates/course/src/exercise/gradebook/`.
+//! `crates/grading/src/`.
 
 use super::results::Listing;
 use super::storage::Browser;
@@ -8,9 +8,9 @@ use super::{Age, Grading, Msg};
 use crate::chunks::{self, LoadState, Wait};
 use crate::schedule::slices::time_slice;
 use crate::{breakdown, code};
-use course::exercise::gradebook::marking::{Attachment, MarkedGradebook};
-use course::exercise::gradebook::{ExaminedUpload, Grader, Ids, Plan, Upload};
 use gloo_timers::callback::Timeout;
+use grading::marking::{Attachment, MarkedGradebook};
+use grading::{ExaminedUpload, Grader, Ids, Plan, Upload};
 use lesson::link::Link;
 use lesson::live::opening_link;
 use session::code_grading::Tested;

@@ -4,8 +4,8 @@
 use super::files::{Place, feedback};
 use super::{Export, Grading, Msg};
 use crate::text::capitalize;
-use course::exercise::gradebook::marking::MarkedGradebook;
-use course::exercise::gradebook::{Gradebook, Grader, ImportReport, Policy, TargetColumns};
+use grading::marking::MarkedGradebook;
+use grading::{Gradebook, Grader, ImportReport, Policy, TargetColumns};
 use web_sys::HtmlSelectElement;
 use yew::html::Scope;
 use yew::prelude::*;

@@ -5,11 +5,9 @@ use super::form::Choice;
 use super::storage::Browser;
 use super::uploads::{self, Batch, Source, too_large};
 use super::{Age, Grading, Msg, Question};
-use course::exercise::gradebook::marking::{
-    Attachment, Earlier, Marking, MarkingInputs, SaveStatus,
-};
-use course::exercise::gradebook::{BYTES_MAX, Policy};
 use course::worksheet::Worksheet;
+use grading::marking::{Attachment, Earlier, Marking, MarkingInputs, SaveStatus};
+use grading::{BYTES_MAX, Policy};
 use std::ops::Range;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;

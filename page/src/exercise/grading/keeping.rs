@@ -4,7 +4,7 @@
 use super::files::Place;
 use super::form::{Choice, file_button};
 use super::{Age, Export, Grading, Msg, Question, Storage};
-use course::exercise::gradebook::marking::SaveStatus;
+use grading::marking::SaveStatus;
 use saved_work::ownership::Computer;
 use yew::html::Scope;
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 
 use super::keeping::save_button;
 use super::{Grading, Msg};
-use course::exercise::gradebook::marking::Marking;
+use grading::marking::Marking;
 use yew::html::Scope;
 use yew::prelude::*;
 

@@ -5,11 +5,9 @@
 use super::files::Place;
 use super::{Export, Grading, Msg};
 use crate::widgets::icon::icon;
-use course::exercise::gradebook::marking::MarkedGradebook;
-use course::exercise::gradebook::{
-    Grade, Gradebook, Grader, Ids, Repeats, Status, Student, points_text,
-};
 use course::worksheet::{Item, Kind};
+use grading::marking::MarkedGradebook;
+use grading::{Grade, Gradebook, Grader, Ids, Repeats, Status, Student, points_text};
 use web_sys::HtmlSelectElement;
 use yew::html::Scope;
 use yew::prelude::*;

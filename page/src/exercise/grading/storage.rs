@@ -1,5 +1,5 @@
 //! Connects the marking to the browser's storage, and reports what exists only in this tab. The
-//! rules for several tabs are in `crates/course/src/exercise/gradebook/marking/desk.rs`.
+//! rules for several tabs are in `crates/grading/src/marking/desk.rs`.
 //!
 //! A marking that the device does not keep stays in memory while the user visits other pages. Its
 //! points and comments also last through a reload, in the tab's storage.
@@ -8,7 +8,7 @@ use super::{Grading, Msg, Pass, State, draft};
 use crate::breakdown;
 use crate::browser::window;
 use crate::owner::tab;
-use course::exercise::gradebook::marking::{Marking, MarkingSession, SaveStatus, Store};
+use grading::marking::{Marking, MarkingSession, SaveStatus, Store};
 use saved_work::ownership::{Saved, Work};
 use std::cell::RefCell;
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! Reads the files and folders that the lecturer chooses or drops, with their relative paths.
 
-use course::exercise::gradebook::marking::{Attachment, Marking};
-use course::exercise::gradebook::{BYTES_MAX, Upload};
 use export::encoding::{Decoded, Guesses, decode};
+use grading::marking::{Attachment, Marking};
+use grading::{BYTES_MAX, Upload};
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;

@@ -1,6 +1,6 @@
 //! The learner's side of an exercise: the links that hand it in, restart it and leave it. The forms
 //! for commands and settings get their initial values here, chosen so as not to give the answer
-//! away. Grading is in `crates/course/src/exercise/`.
+//! away. Grading is in `crates/grading/`.
 
 pub(crate) mod budget;
 pub mod controls;

@@ -1,0 +1,51 @@
+//! Says where a hand-in came from. The command numbers the lines of all lists in one sequence, as
+//! its column `line` does. The page shows code with line numbers, so it names the file or the list.
+
+use crate::Grader;
+
+/// The pasted list, or a file that is read as a list.
+#[derive(Clone, Default)]
+pub(crate) struct Source {
+    /// `None` for the pasted list.
+    pub(crate) path: Option<String>,
+    /// Number of lines in the sources before this one.
+    pub(crate) offset: u32,
+}
+
+impl Grader {
+    /// Words flags, remarks and warnings for the page. Call it before [`Grader::advance`].
+    pub fn use_page_wording(&mut self) {
+        self.is_for_page = true;
+    }
+
+    /// Names the hand-in that starts on `line`: "ada.js", "line 3 of class.csv" or "line 3".
+    pub fn hand_in_location(&self, line: u32) -> String {
+        self.place_with(line, "", "line")
+    }
+
+    /// Like [`Grader::hand_in_location`], for the start of a sentence.
+    pub(crate) fn place_as_subject(&self, line: u32) -> String {
+        self.place_with(line, "The file ", "Line")
+    }
+
+    fn place_with(&self, line: u32, before_file: &str, before_line: &str) -> String {
+        let all = &self.list.hand_ins;
+        let after = |line: u32| &all[all.partition_point(|it| it.line <= line)..];
+        if let Some(file) = after(line.saturating_sub(1)).first().and_then(|it| it.file.as_ref()) {
+            return format!("{before_file}{}", file.path);
+        }
+        if !self.is_for_page {
+            return format!("{before_line} {line}");
+        }
+        let (started, later) =
+            self.sources.split_at(self.sources.partition_point(|it| it.offset < line));
+        let Source { path, offset } = started.last().cloned().unwrap_or_default();
+        let end = later.first().map_or(u32::MAX, |it| it.offset);
+        let has_several =
+            after(offset).get(1).is_some_and(|it| it.line <= end && it.file.is_none());
+        match path.as_deref() {
+            Some(path) if !has_several => format!("{before_file}{path}"),
+            path => format!("{before_line} {} of {}", line - offset, path.unwrap_or("the list")),
+        }
+    }
+}

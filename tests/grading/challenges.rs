@@ -3,7 +3,7 @@
 use crate::grading::command::folder;
 use challenges::{Challenge, new_run_link, source_of};
 use course::worksheet::{Answer, Item, Submission, Worksheet};
-use grading::{Grader, Ids, Plan, Repeats, Status};
+use grading::{Grader, Ids, Plan, Repeats, Status, Upload};
 use lesson::link::Link;
 use patternscope::patterns::catalog;
 use session::code_grading::{Tested, challenge_name};
@@ -211,7 +211,8 @@ fn a_passing_file_exits_with_status_0_and_gets_a_link_to_hand_in_in_quickjs() {
     let catalog = catalog();
     let plan = Plan::parse("write?challenge=order-numbers&test=2").unwrap();
     let mut grader = Grader::new(&catalog, plan, Ids::Detect).unwrap();
-    grader.load_file("ada.txt", text.lines().last().unwrap()).unwrap();
+    let upload = Upload { path: "ada.txt".into(), text: Ok(text.lines().last().unwrap().into()) };
+    grader.load_files(&[upload.examine()], |_| None).unwrap();
     let source = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(file)).unwrap();
     while grader.advance(&catalog).unwrap() {
         for link in grader.take_untested() {

@@ -8,6 +8,16 @@
 //! plan and the list of hand-ins, and produces a `Gradebook`. The gradebook can be written as CSV,
 //! with one row per student, or as `results.json`.
 //!
+//! [`Grader`] drives five stages. Each is a folder, and takes the values of those before it:
+//!
+//! | Stage | Result |
+//! |---|---|
+//! | `read` | `Submissions`: the rows of the lists, and each file with its owner |
+//! | `identify` | `Class`: the student of each row and file |
+//! | `judge` | `Judged`: the points for each answer |
+//! | `compare` | `Findings`: the flags |
+//! | `write` | [`Gradebook`], and the files that are made from it |
+//!
 //! This example grades a list with one hand-in:
 //!
 //! ```
@@ -32,16 +42,17 @@ mod list;
 pub mod marking;
 mod plan;
 mod read;
+mod task;
 mod write;
 
-use course::worksheet::Item;
-
-#[cfg(not(target_arch = "wasm32"))]
-pub use grader::check_is_plain_text;
-pub use grader::{Grader, Ids};
+pub use grader::Grader;
+pub use identify::Ids;
 pub use judge::points::{Grade, Status, points_text};
 pub use plan::Plan;
+#[cfg(not(target_arch = "wasm32"))]
+pub use read::check_is_plain_text;
 pub use read::{ExaminedUpload, Upload};
+pub use write::Gradebook;
 pub use write::import::{FilledClassList, ImportReport, TargetColumns};
 pub use write::policy::Policy;
 pub use write::repeats::Repeats;
@@ -49,25 +60,3 @@ pub use write::students::Student;
 
 /// Maximum size of a list of hand-ins, in bytes.
 pub const BYTES_MAX: usize = 64 * 1_024 * 1_024;
-
-/// The grades of a class.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Gradebook {
-    /// The items that can earn points, each with its number in the worksheet.
-    pub items: Vec<(usize, Item)>,
-    /// The headings of the columns that describe the students.
-    pub headings: Vec<String>,
-    /// The heading of the column from which the student IDs were read, if there is one.
-    pub id_heading: Option<String>,
-    /// The students, in order of their first row in the list.
-    pub students: Vec<Student>,
-    /// Sentences about problems that affect the whole class.
-    pub warnings: Vec<String>,
-}
-
-impl Gradebook {
-    /// Returns the highest possible total.
-    pub fn max_points(&self) -> u32 {
-        self.items.iter().map(|(_, item)| item.points).sum()
-    }
-}

@@ -106,6 +106,11 @@ impl Plan {
             .collect()
     }
 
+    /// Prefixes `sentence` with an item's `number`, unless a single exercise is being graded.
+    pub(crate) fn with_item_number(&self, number: usize, sentence: &str) -> String {
+        if self.is_single() { sentence.to_string() } else { format!("Item {number}: {sentence}") }
+    }
+
     /// Whether this is one exercise, as opposed to several or a worksheet.
     pub(crate) fn is_single(&self) -> bool {
         self.fingerprint.is_none() && self.sheet.items.len() == 1

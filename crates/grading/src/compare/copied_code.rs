@@ -8,7 +8,7 @@
 //! Each program is compared with a bounded number of others, found through its smallest hashes
 //! (MinHash), so the work grows with the size of the class and not with its square.
 
-use crate::Grader;
+use crate::judge::Judged;
 use sim::sorted::{SortedSet, sort_by_key};
 
 /// The shared hashes must outnumber the others by this many, in a class of two or three.
@@ -20,12 +20,14 @@ const KEYS: usize = 12;
 /// A program is compared with this many from each end of the earlier programs with the same key.
 const NEIGHBORS: usize = 2;
 
-impl Grader {
+impl Judged<'_> {
     /// Like `equal_texts`, for passing code. Failing code earns nothing, so it is not compared.
     pub(super) fn similar_code(&self, task: usize) -> Vec<(usize, usize, &'static str)> {
-        let programs = self.passing_code(task);
+        let passing =
+            |(at, entry)| self.tasks[task].passing_code(task, entry).map(move |it| (at, it));
+        let programs: Vec<_> = self.entries.iter().enumerate().flat_map(passing).collect();
         let prints: Vec<&[u64]> = programs.iter().map(|it| it.1.fingerprint.as_slice()).collect();
-        let doublings = self.students.len().max(2).ilog2() as usize - 1;
+        let doublings = self.class.owners.student_count().max(2).ilog2() as usize - 1;
         let sources = earliest_matches(&prints, LEAD_MIN + LEAD_PER_DOUBLING * doublings);
         let flag = |((at, _), source): (&(usize, _), Option<usize>)| {
             let source = programs[source?].0;

@@ -16,7 +16,7 @@
 //! Each solution is compared with a bounded number of others, found through an inverted index, so
 //! the work grows with the size of the class and not with its square.
 
-use crate::Grader;
+use crate::judge::Judged;
 use crate::judge::solution::{Choice, Origin, Solution};
 use sim::sorted::{SortedMap, SortedSet, sort_by_key};
 
@@ -46,7 +46,7 @@ enum Evidence {
     Nudged,
 }
 
-impl Grader {
+impl Judged<'_> {
     /// Finds similar solutions to `task`. For each, returns the index of the flagged entry, the
     /// index of the entry that it resembles, and the start of the flag's sentence.
     pub(super) fn similar_solutions(&self, task: usize) -> Vec<(usize, usize, &'static str)> {

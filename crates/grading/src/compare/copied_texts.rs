@@ -1,13 +1,14 @@
 //! Flags written answers of at least 12 words that repeat another student's answer word for word.
 
+use crate::Status;
+use crate::judge::Judged;
 use crate::judge::entry::Entry;
-use crate::{Grader, Status};
 use sim::sorted::SortedMap;
 
 /// Minimum length of a free-text answer, in words, at which an identical answer is flagged.
 const WORDS_MIN: usize = 12;
 
-impl Grader {
+impl Judged<'_> {
     /// Finds answers to `task` that differ only in case, spacing and punctuation. For each, returns
     /// the index of the flagged entry, the index of the entry that it repeats, and the start of the
     /// flag's sentence.

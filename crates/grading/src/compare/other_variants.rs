@@ -4,7 +4,8 @@
 //! Each failed hand-in is compared with the classmates' solutions, and then replayed on their
 //! variants. The replays are limited to 20,000 for each exercise.
 
-use crate::Grader;
+use super::Findings;
+use crate::judge::Judged;
 use crate::judge::entry::Entry;
 use course::catalog::Catalog;
 use course::exercise::Exercise;
@@ -32,7 +33,7 @@ struct Failure {
 
 /// The state of the search for one task.
 #[derive(Default)]
-pub(crate) struct VariantSearch {
+pub(super) struct VariantSearch {
     /// The distinct variants in the class.
     variants: Vec<(Variant, Exercise)>,
     /// The first entry that solves its variant with these settings and interventions.
@@ -45,8 +46,8 @@ pub(crate) struct VariantSearch {
 
 impl VariantSearch {
     /// Notes the variant of the entry `at`, and its hand-ins for `task`.
-    fn add_entry(&mut self, grader: &Grader, catalog: &Catalog, task: usize, at: usize) {
-        let (entry, Some(judge)) = (&grader.entries[at], &grader.tasks[task].judge) else { return };
+    fn add_entry(&mut self, judged: Judged<'_>, catalog: &Catalog, task: usize, at: usize) {
+        let (entry, Some(judge)) = (&judged.entries[at], &judged.tasks[task].judge) else { return };
         let text =
             catalog.get(&judge.exercise.start.pattern).map_or("", |it| it.tables().exercises);
         let variant = |id: &str| {
@@ -78,10 +79,16 @@ impl VariantSearch {
     }
 
     /// Notes one entry or does at most one replay, and returns whether there is more to do.
-    pub(crate) fn advance(&mut self, grader: &mut Grader, catalog: &Catalog, task: usize) -> bool {
-        let at = grader.list.preamble + self.entries_added;
-        if at < grader.entries.len() && grader.tasks[task].item.is_per_student() {
-            self.add_entry(grader, catalog, task, at);
+    pub(super) fn advance(
+        &mut self,
+        judged: Judged<'_>,
+        catalog: &Catalog,
+        task: usize,
+        findings: &mut Findings,
+    ) -> bool {
+        let at = judged.class.list.preamble + self.entries_added;
+        if at < judged.entries.len() && judged.tasks[task].item.is_per_student() {
+            self.add_entry(judged, catalog, task, at);
             self.entries_added += 1;
             return true;
         }
@@ -89,11 +96,11 @@ impl VariantSearch {
         let at = failure.own.entry;
         let mut source = self.solvers.get(&failure.work.to_string()).copied();
         let next = self.variants.get(failure.tried).filter(|_| source.is_none());
-        if let (Some((variant, exercise)), Some(judge)) = (next, &mut grader.tasks[task].judge) {
+        if let (Some((variant, exercise)), Some(judge)) = (next, &judged.tasks[task].judge) {
             self.replays += 1;
             if self.replays > REPLAYS_MAX {
-                let place = grader.hand_in_location(grader.list.hand_ins[at].line);
-                grader.warnings.extend((self.replays == REPLAYS_MAX + 1).then(|| {
+                let place = judged.class.hand_in_location(judged.class.list.hand_ins[at].line);
+                findings.warnings.extend((self.replays == REPLAYS_MAX + 1).then(|| {
                     format!(
                         "From {place} on, failed hand-ins were compared with the classmates' \
                          solutions, but not tried on their variants."
@@ -109,14 +116,14 @@ impl VariantSearch {
             }
             source = Some(variant.entry);
         }
-        let is_classmate = |it: &usize| grader.entries[*it].student != grader.entries[at].student;
+        let is_classmate = |it: &usize| judged.entries[*it].student != judged.entries[at].student;
         if let Some(source) = source.filter(is_classmate) {
             let sentence = format!(
                 "The hand-in fails its own variant, but solves that of {}.",
-                grader.student_label(source)
+                judged.student_label(source)
             );
-            let flag = grader.with_item_number(task, &sentence);
-            grader.entries[at].flags.push(flag);
+            let flag = judged.with_item_number(task, &sentence);
+            findings.entries[at].flags.push(flag);
         }
         true
     }

@@ -4,10 +4,12 @@
 //! A spreadsheet may have dropped the zeros from the list. Then the IDs in the classmates' hand-ins
 //! have the same length, or have zeros that the list lacks too.
 
+use super::Findings;
 use super::other_variants::replayed;
+use crate::Ids;
 use crate::identify::people::abridged;
+use crate::judge::Judged;
 use crate::list::identity::is_same_id;
-use crate::{Grader, Ids};
 use course::exercise::assignment::{normalize_id, student_of};
 use sim::sorted::{SortedMap, SortedSet};
 
@@ -66,30 +68,30 @@ impl Loss {
     }
 }
 
-impl Grader {
+impl Judged<'_> {
     /// Flags the zeros that a spreadsheet does not explain, and warns of those that it may.
-    pub(crate) fn flag_padded_ids(&mut self) {
-        let students = self.entries_by_student();
+    pub(super) fn flag_padded_ids(&self, findings: &mut Findings) {
+        let students = self.class.entries_by_student();
         let class: Vec<Spelling> = students.iter().flat_map(|it| self.spellings(it)).collect();
         let mut losses = SortedMap::new();
         let mut unconfirmed = Vec::new();
         for id in class.iter().filter(|it| !it.is_exact()) {
             let length = id.entered.len();
             let loss = *losses.entry(length).or_insert_with(|| Loss::of_length(length, &class));
-            let is_intact = id.has_listed_zeros() || matches!(self.ids, Ids::Student(_));
+            let is_intact = id.has_listed_zeros() || matches!(self.class.ids, Ids::Student(_));
             if is_intact || loss == Loss::Unlikely {
                 let flag = format!(
                     "The hand-in was made for the ID “{}”, not for “{}”. Other leading zeros can \
                      select another variant.",
                     id.entered, id.listed
                 );
-                id.entries.iter().for_each(|at| self.entries[*at].flags.push(flag.clone()));
+                id.entries.iter().for_each(|at| findings.entries[*at].flags.push(flag.clone()));
             } else if loss == Loss::Unconfirmed {
                 unconfirmed.push(id.entered.clone());
             }
         }
         if !unconfirmed.is_empty() {
-            self.warnings.push(format!(
+            findings.warnings.push(format!(
                 "The list lacks the leading zeros of {}. A spreadsheet may have dropped them, but \
                  check that, because other zeros can select another variant.",
                 abridged(&unconfirmed)
@@ -119,8 +121,8 @@ impl Grader {
 
     /// Returns `id` as the row or the path of the entry `at` has it.
     fn listed_spelling(&self, at: usize, id: &str) -> Option<String> {
-        let row = &self.list.hand_ins[at];
-        let cells = row.cells.iter().zip(&self.list.columns).filter(|(_, it)| !it.is_added);
+        let row = &self.class.list.hand_ins[at];
+        let cells = row.cells.iter().zip(&self.class.list.columns).filter(|(_, it)| !it.is_added);
         let texts = row.id.iter().chain(cells.map(|(cell, _)| cell)).chain([&row.name]);
         let texts = texts.chain(&self.entries[at].identity.id);
         texts.filter_map(|text| normalize_id(text).ok()).find(|listed| is_same_id(listed, id))

@@ -10,9 +10,10 @@
 //! for the same ID. The ID belongs to a student only if that student has stronger evidence than
 //! everyone else (see [`Strength`]).
 
+use super::Class;
 use crate::list::identity::{comparable_id, is_same_id};
 use crate::list::{HandIn, List};
-use crate::{Grade, Grader, Status};
+use crate::{Grade, Status};
 use course::exercise::assignment::normalize_id;
 use course::worksheet::Item;
 use sim::sorted::SortedMap;
@@ -118,6 +119,10 @@ impl Owners {
         true
     }
 
+    pub(crate) fn student_count(&self) -> usize {
+        self.entries.len()
+    }
+
     /// Returns the indexes of all entries of the student who has the entry `at`.
     pub(crate) fn entries_beside(&self, at: usize) -> &[usize] {
         self.entries.get(&self.keys[at]).map_or(&[], Vec::as_slice)
@@ -172,7 +177,7 @@ impl IdProblem {
     }
 }
 
-impl Grader {
+impl Class {
     /// Returns whether the normalized `id` belongs to the student of the entry `at`, or to a member
     /// of the group whose file that is.
     pub(crate) fn ownership(&self, at: usize, id: &str) -> Ownership {

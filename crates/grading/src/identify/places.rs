@@ -1,7 +1,7 @@
 //! Says where a hand-in came from. The command numbers the lines of all lists in one sequence, as
 //! its column `line` does. The page shows code with line numbers, so it names the file or the list.
 
-use crate::Grader;
+use super::Class;
 
 /// The pasted list, or a file that is read as a list.
 #[derive(Clone, Default)]
@@ -12,18 +12,13 @@ pub(crate) struct Source {
     pub(crate) offset: u32,
 }
 
-impl Grader {
-    /// Words flags, remarks and warnings for the page. Call it before [`Grader::advance`].
-    pub fn use_page_wording(&mut self) {
-        self.is_for_page = true;
-    }
-
+impl Class {
     /// Names the hand-in that starts on `line`: "ada.js", "line 3 of class.csv" or "line 3".
-    pub fn hand_in_location(&self, line: u32) -> String {
+    pub(crate) fn hand_in_location(&self, line: u32) -> String {
         self.place_with(line, "", "line")
     }
 
-    /// Like [`Grader::hand_in_location`], for the start of a sentence.
+    /// Like [`Class::hand_in_location`], for the start of a sentence.
     pub(crate) fn place_as_subject(&self, line: u32) -> String {
         self.place_with(line, "The file ", "Line")
     }

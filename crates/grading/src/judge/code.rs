@@ -1,10 +1,11 @@
 //! Grades the code that students hand in for a challenge, from the results of tests that the
 //! grader's caller runs. Equal code is tested once. `compare/` looks for copied code.
 
-use super::entry::{Attempt, Task};
+use super::entry::{Attempt, Entry};
 use super::exercise::Judgment;
-use crate::list::HandIn;
-use crate::{Grade, Grader, Status};
+use crate::list::{HandIn, List};
+use crate::task::Task;
+use crate::{Grade, Status};
 use course::catalog::Catalog;
 use course::challenge::{self, Tested};
 use course::worksheet::{Answer, Submission};
@@ -78,6 +79,24 @@ impl Task {
         self.tests.get(challenge::code(&Link::parse(&attempt.judgment.as_ref()?.row.link))?)
     }
 
+    /// Stores the result for one of the [`programs`], if that is for this task.
+    pub(crate) fn record_test(&mut self, link: &Link, tested: &Tested) {
+        let is_own = self.program(link).as_ref() == Some(link);
+        if let Some(code) = challenge::code(link).filter(|_| is_own) {
+            self.tests.insert(code.to_string(), tested.clone());
+        }
+    }
+
+    /// Returns each passing program that `entry` has for this task, which has this `index`.
+    pub(crate) fn passing_code<'t>(
+        &'t self,
+        index: usize,
+        entry: &Entry,
+    ) -> impl Iterator<Item = &'t Tested> {
+        let passes = move |it: &&Attempt| it.task == index && it.grade.status == Status::Right;
+        entry.attempts.iter().filter(passes).filter_map(|it| self.tested(it))
+    }
+
     /// Returns the cells of [`COLUMNS`].
     pub(crate) fn code_cells(&self, attempt: &Attempt) -> [String; 4] {
         let Some(tested) = self.tested(attempt) else { return Default::default() };
@@ -87,62 +106,28 @@ impl Task {
     }
 }
 
-impl Grader {
-    /// Returns the links whose code must be tested, each with only a challenge, code and the
-    /// lecturer's test. Call this after every [`Grader::advance`], and pass all results to
-    /// [`Grader::record_test`] before the next. Code without a result is left to the lecturer.
-    pub fn take_untested(&mut self) -> Vec<Link> {
-        std::mem::take(&mut self.untested)
+/// Returns the distinct programs in `list`, each as a link with only a challenge, code and the
+/// lecturer's test.
+pub(crate) fn programs(list: &List, tasks: &[Task]) -> Vec<Link> {
+    if tasks.iter().all(|task| task.challenge().is_none()) {
+        return Vec::new();
     }
-
-    /// Stores the result for a link from [`Grader::take_untested`].
-    pub fn record_test(&mut self, link: &Link, tested: &Tested) {
-        let Some(code) = challenge::code(link) else { return };
-        for task in self.tasks.iter_mut().filter(|task| task.program(link).as_ref() == Some(link)) {
-            task.tests.insert(code.to_string(), tested.clone());
-        }
-    }
-
-    /// Collects the distinct programs in the list of hand-ins.
-    pub(crate) fn find_untested(&mut self) {
-        if self.tasks.iter().all(|task| task.challenge().is_none()) {
-            return;
-        }
-        let mut programs = SortedMap::new();
-        for found in self.list.hand_ins.iter().flat_map(|hand_in| &hand_in.links) {
-            for link in solutions(&found.text) {
-                for program in self.tasks.iter().filter_map(|task| task.program(&link)) {
-                    programs.insert(program.to_string(), program);
-                }
+    let mut programs = SortedMap::new();
+    for found in list.hand_ins.iter().flat_map(|hand_in| &hand_in.links) {
+        for link in solutions(&found.text) {
+            for program in tasks.iter().filter_map(|task| task.program(&link)) {
+                programs.insert(program.to_string(), program);
             }
         }
-        self.untested = programs.iter().map(|(_, link)| link.clone()).collect();
     }
+    programs.into_values().collect()
+}
 
-    /// Remarks on passing code that fails with the lecturer's extra seeds.
-    pub(crate) fn remark_on_extra_seeds(&mut self, task: usize) {
-        let remark = |(at, tested): (usize, &Tested)| {
-            let extra = tested.extra.as_ref()?;
-            let link = address(extra.failure.as_ref()?);
-            let text = format!("Extra seeds, which cost no points: {} {link}", extra.verdict);
-            Some((at, self.with_item_number(task, &text)))
-        };
-        let remarks: Vec<_> = self.passing_code(task).into_iter().filter_map(remark).collect();
-        for (at, remark) in remarks {
-            self.entries[at].remarks.push(remark);
-        }
-    }
-
-    /// Returns each passing program for `task`, with the index of its entry.
-    pub(crate) fn passing_code(&self, task: usize) -> Vec<(usize, &Tested)> {
-        let mut found = Vec::new();
-        for (at, entry) in self.entries.iter().enumerate() {
-            let passes = |it: &&Attempt| it.task == task && it.grade.status == Status::Right;
-            let attempts = entry.attempts.iter().filter(passes);
-            found.extend(attempts.filter_map(|it| Some((at, self.tasks[task].tested(it)?))));
-        }
-        found
-    }
+/// Returns the remark on passing code that fails with the lecturer's extra seeds.
+pub(super) fn extra_seeds_remark(tested: &Tested) -> Option<String> {
+    let extra = tested.extra.as_ref()?;
+    let link = address(extra.failure.as_ref()?);
+    Some(format!("Extra seeds, which cost no points: {} {link}", extra.verdict))
 }
 
 /// Returns the solutions in a worksheet's hand-in, or else the link `text` itself.

@@ -5,20 +5,22 @@
 //! A row is called an entry, and can contain two kinds of link. One kind solves a single exercise,
 //! and the other holds the answers to a whole worksheet.
 
+use super::code::extra_seeds_remark;
 use super::exercise::{Judge, Judgment};
 use super::solutions::Work;
+use crate::identify::Class;
 use crate::identify::id_owners::Ownership;
 use crate::identify::uploaded::Held;
 use crate::links::{FoundLink, LINKS_MAX};
 use crate::list::HandIn;
 use crate::list::identity::{Identity, is_same_id};
-use crate::{Grade, Grader, Ids, Status};
+use crate::task::Task;
+use crate::{Grade, Ids, Plan, Status};
 use course::catalog::Catalog;
-use course::challenge::{self, Tested};
+use course::challenge;
 use course::exercise::assignment::{normalize_id, student_of};
-use course::worksheet::{self, Answer, Item, Submission};
+use course::worksheet::{self, Answer, Submission};
 use lesson::link::Link;
-use sim::sorted::SortedMap;
 
 const DAMAGED: &str = "The hand-in's link is damaged.";
 const FOREIGN: &str = "The hand-in answers another worksheet, or another version of it. Grade it \
@@ -28,19 +30,6 @@ const EMPTY: &str = "The hand-in's link has only the task, without any work. It 
 const OTHER_ADDRESS: &str = "The hand-in's address is not a link to a run.";
 const TOO_MANY: &str = "The hand-in has so many links that some may be unread.";
 const UNRELATED: &str = "The hand-in has links, but none to the work that is being graded.";
-
-/// A worksheet item that can earn points: an exercise or a question.
-pub(crate) struct Task {
-    /// The item's number in the worksheet, from 1.
-    pub(crate) number: usize,
-    pub(crate) item: Item,
-    /// The judge, if the item is an exercise.
-    pub(crate) judge: Option<Judge>,
-    /// A sentence that says why the worksheet's item cannot be graded for anybody.
-    pub(crate) defect: Option<String>,
-    /// The result for each packed code, if the item is a challenge.
-    pub(crate) tests: SortedMap<String, Tested>,
-}
 
 /// One answer to one task.
 pub(crate) struct Attempt {
@@ -55,8 +44,7 @@ pub(crate) struct Attempt {
 
 /// The grading results for one entry of the list of hand-ins.
 pub(crate) struct Entry {
-    /// The index that `Grader::students` assigns to the student. A student may have several
-    /// entries.
+    /// The index of the student's first entry.
     pub(crate) student: usize,
     pub(crate) identity: Identity,
     /// The student's name, taken from the list of hand-ins or else from the worksheet hand-in.
@@ -69,11 +57,6 @@ pub(crate) struct Entry {
     /// The tasks that stay ungraded only if the student has neither an answer nor a worksheet.
     pub(crate) doubts: Vec<Held>,
     pub(crate) remarks: Vec<String>,
-    pub(crate) flags: Vec<String>,
-    /// The line, in the list, of another hand-in that this one may be copied from.
-    pub(crate) copy_of: Option<u32>,
-    /// For each flagged answer, the indexes of its task and of the entry that it resembles.
-    pub(crate) similar: Vec<(usize, usize)>,
 }
 
 impl Entry {
@@ -87,24 +70,28 @@ impl Entry {
     }
 }
 
-impl Grader {
-    /// Grades the next entry of the list of hand-ins.
-    pub(crate) fn judge(&mut self, catalog: &Catalog) {
-        let hand_in = self.list.hand_ins[self.entries.len()].clone();
-        let identity = hand_in.identity();
-        let count = self.students.len();
+/// The judging of one entry.
+pub(crate) struct Judging<'j> {
+    pub(crate) plan: &'j Plan,
+    /// Their judges remember the runs, and the first line with each solution.
+    pub(crate) tasks: &'j mut [Task],
+    pub(crate) class: &'j Class,
+    /// The index of the entry in the class's list.
+    pub(crate) at: usize,
+}
+
+impl Judging<'_> {
+    pub(crate) fn judge(mut self, catalog: &Catalog) -> Entry {
+        let hand_in = &self.class.list.hand_ins[self.at];
         let mut entry = Entry {
-            student: *self.students.entry(identity.key.clone()).or_insert(count),
-            identity,
-            name: self.list.name_of(&hand_in),
+            student: self.class.owners.entries_beside(self.at)[0],
+            identity: hand_in.identity(),
+            name: self.class.list.name_of(hand_in),
             claim: None,
             attempts: Vec::new(),
             held: hand_in.file.as_ref().map(|it| it.held.clone()).unwrap_or_default(),
             doubts: Vec::new(),
             remarks: hand_in.file.as_ref().map(|it| it.remarks.clone()).unwrap_or_default(),
-            flags: Vec::new(),
-            copy_of: None,
-            similar: Vec::new(),
         };
         if let Some(reason) = hand_in.doubt {
             entry.held.extend(self.for_all_tasks(reason));
@@ -120,20 +107,26 @@ impl Grader {
                 continue;
             }
             if link.is_submission {
-                self.read_submission(catalog, &hand_in, at, &mut entry);
+                self.read_submission(catalog, hand_in, at, &mut entry);
             } else {
                 links.extend(self.read_link(catalog, link, &mut entry));
             }
         }
         if hand_in.has_other_url {
-            self.hold_for_address(&hand_in, &mut entry);
+            self.hold_for_address(hand_in, &mut entry);
         }
         let has_links = !links.is_empty();
-        self.judge_links(catalog, &hand_in, links, &mut entry);
+        self.judge_links(catalog, hand_in, links, &mut entry);
         if has_links && !entry.has_answer() && entry.doubts.is_empty() {
             entry.doubts.extend(self.for_all_tasks(UNRELATED));
         }
-        self.entries.push(entry);
+        for (at, task) in self.tasks.iter().enumerate() {
+            let remarks = task.passing_code(at, &entry).filter_map(extra_seeds_remark);
+            let remarks: Vec<String> =
+                remarks.map(|it| self.plan.with_item_number(task.number, &it)).collect();
+            entry.remarks.extend(remarks);
+        }
+        entry
     }
 
     fn for_all_tasks(&self, reason: &'static str) -> impl Iterator<Item = Held> {
@@ -144,8 +137,8 @@ impl Grader {
     /// with `text`, and is longer.
     fn is_completed(&self, text: &str) -> bool {
         let start = text.trim_end_matches(['.', '…']);
-        let entries = self.owners.entries_beside(self.entries.len()).iter().take(LINKS_MAX);
-        let mut links = entries.flat_map(|at| &self.list.hand_ins[*at].links);
+        let entries = self.class.owners.entries_beside(self.at).iter().take(LINKS_MAX);
+        let mut links = entries.flat_map(|at| &self.class.list.hand_ins[*at].links);
         links.any(|it| it.text.len() > text.len() && it.text.starts_with(start))
     }
 
@@ -182,7 +175,7 @@ impl Grader {
         entry: &mut Entry,
     ) {
         let Err(why) = self.judge_submission(catalog, hand_in, index, entry) else { return };
-        let (place, text) = (self.hand_in_location(hand_in.line), &hand_in.links[index].text);
+        let (place, text) = (self.class.hand_in_location(hand_in.line), &hand_in.links[index].text);
         entry.remarks.push(format!("The hand-in in {place} is not graded: {why}."));
         if Submission::from_link(text).is_ok() {
             entry.doubts.extend(self.for_all_tasks(FOREIGN));
@@ -194,7 +187,7 @@ impl Grader {
     /// Leaves the tasks ungraded that the address in `hand_in` may lead to.
     fn hold_for_address(&self, hand_in: &HandIn, entry: &mut Entry) {
         // In another column, it is likelier to be a home page or part of a comment.
-        let mut cells = hand_in.cells.iter().zip(&self.list.columns);
+        let mut cells = hand_in.cells.iter().zip(&self.class.list.columns);
         let is_answer = hand_in.cells.is_empty() && hand_in.links.is_empty()
             || cells.any(|(cell, column)| cell.contains("://") && column.is_for_work());
         if !is_answer && !hand_in.links.is_empty() {
@@ -203,7 +196,7 @@ impl Grader {
         entry.remarks.push(format!(
             "{} has an address that is not a link to a run. If it is a shortened link, open it and \
              put the full one into the list.",
-            self.place_as_subject(hand_in.line)
+            self.class.place_as_subject(hand_in.line)
         ));
         let holds = if is_answer { &mut entry.held } else { &mut entry.doubts };
         holds.extend(self.for_all_tasks(OTHER_ADDRESS));
@@ -271,7 +264,7 @@ impl Grader {
             match fitting.max_by_key(|(_, judge)| judge.similarity(&link)) {
                 Some((at, _)) => by_task[at].push(link),
                 None => {
-                    let place = self.place_as_subject(hand_in.line);
+                    let place = self.class.place_as_subject(hand_in.line);
                     entry.remarks.extend(stray_remark(catalog, &link, &place));
                     // If only one exercise is being graded, judge the link anyway. The results then
                     // have a row for each hand-in, which must say why it was rejected.
@@ -290,7 +283,7 @@ impl Grader {
         let claim = claim.and_then(Result::ok).filter(|_| is_variant);
         let student = claim.clone().or(entry.identity.id.clone());
         let claim = claim.filter(|_| task.item.is_per_student());
-        let problem = claim.and_then(|id| self.id_problem(self.entries.len(), &id, listed));
+        let problem = claim.and_then(|id| self.class.id_problem(self.at, &id, listed));
         Work { link, student, problem }
     }
 
@@ -311,14 +304,14 @@ impl Grader {
             return Err("it answers another worksheet, or another version of this one".to_string());
         }
         let claim = normalize_id(&submission.student_id)?;
-        let (own, listed) = (self.entries.len(), entry.identity.id.as_deref());
-        let problem = self.id_problem(own, &claim, listed).filter(|_| self.checks_ids);
+        let (own, listed) = (self.at, entry.identity.id.as_deref());
+        let problem = self.class.id_problem(own, &claim, listed).filter(|_| self.class.checks_ids);
         // An ID that is not in the list may be a classmate's if only one student's work is graded,
         // because there are no other rows that could rule this out.
         let may_be_copy = problem.is_some()
-            && match self.ownership(own, &claim) {
+            && match self.class.ownership(own, &claim) {
                 Ownership::Own => false,
-                Ownership::Unlisted => matches!(self.ids, Ids::Student(_)),
+                Ownership::Unlisted => matches!(self.class.ids, Ids::Student(_)),
                 Ownership::Foreign(_) | Ownership::Contested(_) => true,
             };
         if entry.name.is_empty() && !may_be_copy {

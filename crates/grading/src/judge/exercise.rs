@@ -17,6 +17,7 @@ use lesson::link::{LENGTH_MAX, Link, TOO_LONG_PARAM};
 use lesson::run::limits::INTERVENTIONS_MAX;
 use lesson::run::trace::{NodeInfo, Trace};
 use sim::sorted::{SortedMap, sort_by_key};
+use std::cell::RefCell;
 use std::rc::Rc;
 
 /// Number of practice variants that `Judge::cast` samples for node names. It samples as many
@@ -100,7 +101,7 @@ pub(crate) struct Judge {
     /// run.
     outcomes: SortedMap<String, Outcome>,
     /// Memoized baselines, keyed by the link of the variant's initial run.
-    baselines: SortedMap<String, Rc<Baseline>>,
+    baselines: RefCell<SortedMap<String, Rc<Baseline>>>,
     /// For each distinct solution, the line of the first hand-in that has it. The order in which a
     /// link lists its interventions is ignored.
     first_lines: SortedMap<String, u32>,
@@ -127,7 +128,7 @@ impl Judge {
             definition: link,
             lesson,
             outcomes: SortedMap::new(),
-            baselines: SortedMap::new(),
+            baselines: RefCell::default(),
             first_lines: SortedMap::new(),
         })
     }
@@ -165,7 +166,7 @@ impl Judge {
     }
 
     /// Whether the settings and interventions of `work` solve `variant`.
-    pub(crate) fn solves_variant(&mut self, work: &Link, variant: &Exercise) -> bool {
+    pub(crate) fn solves_variant(&self, work: &Link, variant: &Exercise) -> bool {
         self.run(variant, &variant.attempt_link(work)).failure.is_none()
     }
 
@@ -319,7 +320,7 @@ impl Judge {
         (judgment.altered, judgment.solution) = (altered, outcome.solution);
     }
 
-    fn run(&mut self, exercise: &Exercise, link: &Link) -> Outcome {
+    fn run(&self, exercise: &Exercise, link: &Link) -> Outcome {
         // One event is enough to get the nodes and the link's errors.
         let start = self.lesson.run_within(link, 1);
         let params = self.lesson.params();
@@ -356,14 +357,14 @@ impl Judge {
         Outcome { count: spent.count, failure: missing, is_judged, solution }
     }
 
-    fn baseline(&mut self, exercise: &Exercise, vocabulary: &Vocabulary<'_>) -> Rc<Baseline> {
+    fn baseline(&self, exercise: &Exercise, vocabulary: &Vocabulary<'_>) -> Rc<Baseline> {
         let lesson = self.lesson;
         let derive = || {
             let trace: Trace = lesson.run(&exercise.start);
             let is_solved = exercise.judge(&exercise.start, &trace, vocabulary).is_solved();
             Rc::new(Baseline { event_times: event_times(&trace), is_solved })
         };
-        self.baselines.entry(exercise.start.to_string()).or_insert_with(derive).clone()
+        self.baselines.borrow_mut().entry(exercise.start.to_string()).or_insert_with(derive).clone()
     }
 }
 

@@ -2,7 +2,7 @@
 //! interventions" or "Nothing was handed in". The lecturer grades written answers by hand, and can
 //! overrule any grade. Points are displayed with at most two decimals.
 
-use super::entry::Task;
+use crate::task::Task;
 use course::worksheet::{Answer, Item, Kind};
 
 /// One student's result for one item.

@@ -1,10 +1,11 @@
 //! Grades the links that an entry has for one exercise or challenge. Each is judged, and the best
 //! counts.
 
-use super::entry::{Attempt, Task};
+use super::entry::Attempt;
 use super::exercise::{Judgment, NO_LINK};
 use crate::identify::id_owners::IdProblem;
 use crate::list::HandIn;
+use crate::task::Task;
 use crate::{Grade, Status};
 use course::catalog::Catalog;
 use lesson::link::Link;

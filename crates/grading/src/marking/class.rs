@@ -1,9 +1,10 @@
 //! Finds the student to whom a mark was given, after the class list was added, changed or removed.
 
+use crate::identify::Class;
 use crate::list::HandIn;
 use crate::list::names::Name;
 use crate::list::roster::Sender;
-use crate::{Grade, Gradebook, Grader, Status, Student};
+use crate::{Grade, Gradebook, Status, Student};
 use course::challenge;
 use lesson::link::Link;
 use lesson::run::digest::{HASH_START, extend_hash};
@@ -24,7 +25,7 @@ pub(super) struct Owner {
 }
 
 /// The students of a gradebook, indexed by ID and by name.
-pub(super) struct Class<'b> {
+pub(super) struct Students<'b> {
     students: &'b [Student],
     pub(super) owners: Vec<Owner>,
     /// The hash of each student's answer to each item.
@@ -37,24 +38,24 @@ pub(super) struct Class<'b> {
     by_name: SortedMap<String, Vec<usize>>,
 }
 
-impl<'b> Class<'b> {
-    pub(super) fn new(grader: &'b Grader, Gradebook { students, .. }: &'b Gradebook) -> Class<'b> {
+impl<'b> Students<'b> {
+    pub(super) fn new(class: &'b Class, Gradebook { students, .. }: &'b Gradebook) -> Students<'b> {
         let with_sender = |at: &usize| {
-            let hand_in = &grader.list.hand_ins[*at];
+            let hand_in = &class.list.hand_ins[*at];
             Some((hand_in.sender.as_ref().filter(|it| !it.key.is_empty())?, hand_in))
         };
-        let entries = grader.entries_by_student();
+        let entries = class.entries_by_student();
         let sent = entries.iter().map(|all| all.iter().filter_map(with_sender).collect()).collect();
         let answers =
             students.iter().map(|it| it.grades.iter().map(answer_hash).collect()).collect();
         let (owners, by_sender, by_id, by_name) = Default::default();
-        let mut class = Class { students, owners, answers, sent, by_sender, by_id, by_name };
+        let mut index = Students { students, owners, answers, sent, by_sender, by_id, by_name };
         let mut counts: SortedMap<(&str, &str), usize> = SortedMap::new();
         for (at, student) in students.iter().enumerate() {
-            class.by_id.entry(&student.id).or_default().push(at);
-            class.by_name.entry(without_addresses(&student.name)).or_default().push(at);
-            for (sender, _) in &class.sent[at] {
-                let all = class.by_sender.entry(&sender.key).or_default();
+            index.by_id.entry(&student.id).or_default().push(at);
+            index.by_name.entry(without_addresses(&student.name)).or_default().push(at);
+            for (sender, _) in &index.sent[at] {
+                let all = index.by_sender.entry(&sender.key).or_default();
                 all.extend(Some(at).filter(|at| all.last() != Some(at)));
             }
             *counts.entry((&student.id, &student.name)).or_default() += 1;
@@ -64,13 +65,13 @@ impl<'b> Class<'b> {
         for (at, Student { id, name, class_list_cells, .. }) in students.iter().enumerate() {
             let class_list_cells =
                 [id, name].into_iter().chain(class_list_cells).filter(|it| !it.is_empty()).cloned();
-            let work = hash(class_list_cells.chain(class.answers[at].iter().cloned()));
+            let work = hash(class_list_cells.chain(index.answers[at].iter().cloned()));
             let count = equals.entry(work.clone()).or_default();
             *count += 1;
             let is_named = !id.is_empty() || !name.is_empty();
-            let is_own = |key: &&str| class.by_sender.get(key).is_some_and(|all| all.len() == 1);
-            let sender = class.sent[at].iter().map(|it| it.0.key.as_str()).find(is_own);
-            class.owners.push(Owner {
+            let is_own = |key: &&str| index.by_sender.get(key).is_some_and(|all| all.len() == 1);
+            let sender = index.sent[at].iter().map(|it| it.0.key.as_str()).find(is_own);
+            index.owners.push(Owner {
                 sender: sender.unwrap_or_default().to_string(),
                 id: id.clone(),
                 name: name.clone(),
@@ -78,7 +79,7 @@ impl<'b> Class<'b> {
                 is_unique: is_named && counts.get(&(id.as_str(), name.as_str())) == Some(&1),
             });
         }
-        class
+        index
     }
 
     /// Returns the index of the student whom `owner` means, or those of a group's members. The mark

@@ -2,7 +2,7 @@
 //! answer, never a position. It therefore follows its answer through changes to the list or the
 //! answer keys, and applies to no other answer. Marks without an answer are kept, and counted.
 
-use super::class::{Class, Owner, hash, is_same_answer};
+use super::class::{Owner, Students, hash, is_same_answer};
 use crate::{Grade, Gradebook, Grader, Repeats};
 use course::challenge;
 use course::unknown_fields::UnknownFields;
@@ -92,7 +92,7 @@ impl Marks {
             None => item.link().map(Link::to_url_safe).unwrap_or_default(),
         };
         let items: Vec<String> = book.items.iter().map(name).collect();
-        let class = Class::new(grader, &book);
+        let class = Students::new(&grader.class, &book);
         let keys = |(answers, owner): (&Vec<String>, &Owner)| {
             let key = |(answer, item): (&String, &String)| Key {
                 owner: owner.clone(),
@@ -132,11 +132,12 @@ impl Marks {
             self.all.entry(member).or_insert(mark);
         }
         let listed = |entries: &Vec<usize>| {
-            let is_listed = entries.iter().any(|at| grader.list.hand_ins[*at].table.is_some());
-            (is_listed && !grader.result_columns.is_empty())
-                .then(|| hash(grader.listed_results(entries).map(str::to_string)))
+            let is_listed =
+                entries.iter().any(|at| grader.class.list.hand_ins[*at].table.is_some());
+            (is_listed && !grader.class.result_columns.is_empty())
+                .then(|| hash(grader.class.listed_results(entries).map(str::to_string)))
         };
-        let listed = grader.entries_by_student().iter().map(listed).collect();
+        let listed = grader.class.entries_by_student().iter().map(listed).collect();
         let mut marked = MarkedGradebook { book, unmatched_marks, keys, listed, outdated };
         for student in 0..marked.keys.len() {
             for item in 0..items.len() {

@@ -139,7 +139,7 @@ pub(crate) fn is_web_page(text: &str) -> bool {
 }
 
 pub(crate) fn is_binary(text: &str) -> bool {
-    text.contains('\0') || crate::grader::check_is_plain_text("", text).is_err()
+    text.contains('\0') || super::check_is_plain_text("", text).is_err()
 }
 
 /// Returns the text after the opening parenthesis of each call of `on`.

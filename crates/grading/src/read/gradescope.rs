@@ -12,8 +12,7 @@
 //! The class list may also have `N` in its column "Submission ID".
 
 use super::yaml::Node;
-use super::{ExaminedUpload, File, paths};
-use crate::Grader;
+use super::{ExaminedUpload, File, Reading, paths};
 use crate::list::List;
 use crate::list::roster::{Roster, Sender};
 use sim::sorted::SortedMap;
@@ -98,7 +97,7 @@ fn numbered_rows(list: &List) -> SortedMap<String, Vec<usize>> {
     rows
 }
 
-impl Grader {
+impl Reading {
     /// Reads the `metadata` files, and reports those that cannot be used.
     pub(super) fn read_metadata(&mut self, metadata: &[&ExaminedUpload]) -> Submissions {
         let mut submissions = Submissions::new();
@@ -109,9 +108,10 @@ impl Grader {
                         submissions.insert(folder, submitters);
                     }
                 }
-                Err(why) => {
-                    self.reports.push(format!("The file {} was skipped: {why}.", upload.path))
-                }
+                Err(why) => self
+                    .result
+                    .reports
+                    .push(format!("The file {} was skipped: {why}.", upload.path)),
             }
         }
         submissions
@@ -137,7 +137,7 @@ impl Grader {
             file.submitters.clone_from(all);
         }
         // These students have handed in, but their folders were not given.
-        self.strays.senders.extend(missing.into_values().flatten().map(|it| it.sender));
+        self.result.strays.senders.extend(missing.into_values().flatten().map(|it| it.sender));
     }
 }
 

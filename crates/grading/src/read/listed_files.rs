@@ -1,13 +1,12 @@
 //! Ties a file with links to the student of the class list whom its name means, as `s1001_v2.txt`
 //! does. The words beside its links then name nobody.
 
-use super::File;
 use super::paths::split_extension;
-use crate::Grader;
+use super::{File, Reading};
 use crate::links::find_all;
 use crate::list::roster::{Roster, Sender};
 
-impl Grader {
+impl Reading {
     /// Finds owners for the `files` that have none. The first `shared` folders are around all work.
     pub(super) fn find_listed_files(&self, files: &mut [File], roster: &Roster, shared: usize) {
         let students = |name: &str| roster.students_of(&Sender::called(name, &[]));

@@ -220,3 +220,9 @@ pub(super) fn order(path: &str) -> Vec<(usize, String)> {
     };
     chunks.map(key).collect()
 }
+
+pub(super) fn common_length<'p>(mut paths: impl Iterator<Item = Vec<&'p str>>) -> usize {
+    let first = paths.next().unwrap_or_default();
+    let lengths = paths.map(|it| it.iter().zip(&first).take_while(|(a, b)| a == b).count());
+    lengths.min().unwrap_or(first.len())
+}

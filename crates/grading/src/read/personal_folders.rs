@@ -3,14 +3,12 @@
 //! folder is a student's unless the files have names of their own.
 
 use super::paths::{folders, in_file_name, in_folder_name, is_plain_id};
-use super::{File, count_distinct};
-use crate::Grader;
+use super::{File, Reading, count_distinct};
 use crate::hand_in::LINES_MAX;
 use crate::links::{LINKS_MAX, find_all, wrapped};
 use crate::list::List;
 use crate::list::names::Name;
 use crate::list::roster::{Roster, Sender};
-use course::exercise::assignment::base_name;
 use sim::sorted::SortedMap;
 
 /// A folder with work that has no owner yet.
@@ -64,7 +62,7 @@ fn is_student_id(id: &str) -> bool {
     id.contains('@') || is_number && !digits.starts_with("20")
 }
 
-impl Grader {
+impl Reading {
     /// Ties the files that have no owner yet to the student whose folder they are in. The first
     /// `shared` folders are around all work.
     pub(super) fn find_personal_folders(&self, files: &mut [File], shared: usize) {
@@ -98,7 +96,8 @@ impl Grader {
         let mut open = Vec::new();
         for ((path, indexes), own) in by_path.iter().zip(&all) {
             let work = || indexes.iter().map(|at| &files[*at]).filter(|it| it.content.has_work());
-            let name = path.iter().rev().find_map(|it| in_folder_name(it, self.challenges));
+            let name =
+                path.iter().rev().find_map(|it| in_folder_name(it, self.expected.challenges));
             let Some(name) = name.filter(|_| work().any(|it| it.owner.is_none())) else { continue };
             let links = work().flat_map(|it| it.content.links());
             let claims = count_distinct(links.filter_map(|it| it.claim.clone()));
@@ -126,7 +125,7 @@ impl Grader {
             // A short number counts the answers.
             let is_count = |text: &str| text.len() < 3 && text.parse::<u8>().is_ok();
             let mut texts = texts.into_iter().filter(|it| !is_count(it));
-            texts.find_map(|it| in_folder_name(it, self.challenges))
+            texts.find_map(|it| in_folder_name(it, self.expected.challenges))
         };
         wrapped::rejoin(file.text).split(['\n', '\r']).filter_map(label).take(LINKS_MAX).collect()
     }
@@ -138,7 +137,7 @@ impl Grader {
             names.extend(self.labels_in(file));
         }
         if names.is_empty() {
-            names.extend(in_file_name(file.path, self.challenges));
+            names.extend(in_file_name(file.path, self.expected.challenges));
         }
         names.retain(|name| !self.names_exercise(name));
         names
@@ -147,16 +146,14 @@ impl Grader {
     /// Whether `text` is the name of an exercise that is being graded, or of its pattern.
     fn names_exercise(&self, text: &str) -> bool {
         let name = Name::new(text);
-        let exercises = self.tasks.iter().filter_map(|task| Some(&task.judge.as_ref()?.exercise));
-        let mut names = exercises.flat_map(|it| [base_name(&it.id), &it.start.pattern]);
-        names.any(|it| Name::new(it).is_same(&name))
+        self.expected.exercise_names.iter().any(|it| Name::new(it).is_same(&name))
     }
 
     /// Reads the pasted list and the class lists among `files`, ahead of the grading.
     pub(super) fn class_list<'f>(&self, files: impl Iterator<Item = &'f File<'f>>) -> List {
         let lists = files.filter(|it| it.owner.is_none() && it.is_class_list);
         let mut list = List::default();
-        for text in self.files.iter().map(String::as_str).chain(lists.map(|it| it.text)) {
+        for text in self.lists.iter().map(String::as_str).chain(lists.map(|it| it.text)) {
             list.start_file();
             list.read(text, &[], LINES_MAX.saturating_sub(list.hand_ins.len()));
         }

@@ -3,13 +3,10 @@
 
 use super::content::{Content, Work, calls_on, has_handler};
 use super::paths::{self, without_challenges};
-use super::{File, Pack, UNREAD_FILE, count_distinct, skipped};
-use crate::Grader;
+use super::{File, Pack, Reading, UNREAD_FILE, Wanted, count_distinct, skipped};
 use crate::identify::uploaded::{Held, Uploaded};
-use crate::judge::entry::Task;
 use crate::links::FoundLink;
 use course::challenge;
-use course::worksheet::Kind;
 
 pub(crate) fn hold(tasks: impl IntoIterator<Item = usize>) -> Vec<Held> {
     tasks.into_iter().map(|task| Held { task, reason: UNREAD_FILE }).collect()
@@ -21,7 +18,13 @@ fn is_program(file: &File) -> bool {
         && !paths::split_extension(file.path).0.to_lowercase().contains("readme")
 }
 
-impl Grader {
+impl Wanted {
+    fn challenge(&self) -> Option<&str> {
+        if let Wanted::Code(name) = self { Some(name) } else { None }
+    }
+}
+
+impl Reading {
     /// Adds an entry for each of a student's `files` that has work, or else one without links. Each
     /// member of a group gets those entries.
     pub(super) fn load_student(&mut self, files: &[File], pack: Pack) {
@@ -64,18 +67,18 @@ impl Grader {
         if entries.is_empty() {
             entries.push(entry(&files[0], Vec::new()));
             if held.is_empty() {
-                held.extend(0..self.tasks.len());
+                held.extend(0..self.expected.tasks.len());
             }
         }
-        self.reports.extend(remarks.iter().cloned());
+        self.result.reports.extend(remarks.iter().cloned());
         (entries[0].remarks, entries[0].held) = (remarks, hold(held));
         let submitters = &files[0].submitters;
         let known_ids: Vec<String> = submitters.iter().flat_map(|it| it.ids.clone()).collect();
         for sender in submitters.iter().map(|it| &it.sender) {
-            self.uploaded.extend(entries.iter().map(|it| it.of_member(sender, &known_ids)));
+            self.result.files.extend(entries.iter().map(|it| it.of_member(sender, &known_ids)));
         }
         if submitters.is_empty() {
-            self.uploaded.append(&mut entries);
+            self.result.files.append(&mut entries);
         }
     }
 
@@ -92,18 +95,18 @@ impl Grader {
         })
     }
 
-    fn tasks_where(&self, fits: impl Fn(&Task) -> bool) -> Vec<usize> {
-        (0..self.tasks.len()).filter(|at| fits(&self.tasks[*at])).collect()
+    fn tasks_where(&self, fits: impl Fn(&Wanted) -> bool) -> Vec<usize> {
+        (0..self.expected.tasks.len()).filter(|at| fits(&self.expected.tasks[*at])).collect()
     }
 
     /// Returns the indexes of the tasks that the unread part of `file` may answer.
     pub(super) fn tasks_left_by(&self, file: &File) -> Vec<usize> {
         match file.rest.map(|it| it.work) {
             Some(Work::Code) => self.challenges_for(file),
-            Some(Work::Runs) => self.tasks_where(|task| task.judge.is_some()),
+            Some(Work::Runs) => self.tasks_where(|task| *task == Wanted::Run),
             None if matches!(file.content, Content::Text(links) if links.is_empty()) => {
                 let has_words = file.text.split_whitespace().nth(2).is_some();
-                self.tasks_where(|it| has_words && matches!(it.item.kind, Kind::Text { .. }))
+                self.tasks_where(|it| has_words && *it == Wanted::Text)
             }
             Some(Work::Any) | None => self.tasks_where(|_| file.has_unread_part()),
         }
@@ -112,7 +115,7 @@ impl Grader {
     /// Returns the challenges in the name of `file`, or else in that of its nearest folder.
     fn challenges_named_by(&self, file: &File) -> Vec<&'static str> {
         let mut named =
-            file.own_part.rsplit('/').map(|it| without_challenges(it, self.challenges).1);
+            file.own_part.rsplit('/').map(|it| without_challenges(it, self.expected.challenges).1);
         named.find(|names| !names.is_empty()).unwrap_or_default()
     }
 
@@ -137,7 +140,7 @@ impl Grader {
             Content::Code(code) => Ok(code),
         };
         let (named, fitting) = (self.challenges_named_by(file), self.challenges_for(file));
-        let names = || fitting.iter().filter_map(|at| self.tasks[*at].challenge());
+        let names = || fitting.iter().filter_map(|at| self.expected.tasks[*at].challenge());
         let why = match (names().next(), code) {
             (None, _) if named.is_empty() => "it is code, but no challenge is being graded".into(),
             (None, _) => format!("the challenge “{}” is not being graded", named[0]),

@@ -5,9 +5,10 @@
 //! The second file exists only if a single exercise is graded. Its `same_as` column points to an
 //! earlier hand-in that is identical or a near copy.
 
-use crate::judge::code;
+use crate::compare::Findings;
 use crate::judge::result_row::{CSV_HEADER, Row};
-use crate::{Gradebook, Grader, Status, Student, points_text};
+use crate::judge::{Judged, code};
+use crate::{Gradebook, Status, Student, points_text};
 use course::worksheet::{Item, Kind};
 use export::csv::{format_file, normalize_bullets};
 
@@ -92,14 +93,9 @@ fn is_graded_by_hand(item: &Item) -> bool {
     matches!(item.kind, Kind::Text { .. } | Kind::Choice { key: None, .. })
 }
 
-impl Grader {
-    /// Whether `hand_ins_csv` returns a table, which it does only if a single exercise is graded.
-    pub fn has_hand_ins_csv(&self) -> bool {
-        self.plan.is_single()
-    }
-
+impl Judged<'_> {
     /// Returns a CSV file with one row per hand-in, or `None` unless a single exercise is graded.
-    pub fn hand_ins_csv(&self) -> Option<String> {
+    pub(crate) fn hand_ins_csv(&self, findings: &Findings) -> Option<String> {
         if !self.plan.is_single() {
             return None;
         }
@@ -107,28 +103,27 @@ impl Grader {
         let code_columns = challenge.into_iter().flat_map(|_| code::COLUMNS);
         let head = CSV_HEADER.split(',').chain(EXTRA_COLUMNS).chain(code_columns);
         let head = head.map(str::to_string).collect();
-        let records =
-            self.entries.iter().zip(&self.list.hand_ins).filter_map(|(entry, hand_in)| {
-                let attempt = entry.attempts.first()?;
-                let row = &attempt.judgment.as_ref()?.row;
-                let duplicate_of_line =
-                    row.duplicate_of_line.or(entry.copy_of.filter(|line| *line < row.line));
-                let derived = entry.identity.id.clone().filter(|_| self.checks_ids);
-                let mut cells = Row { duplicate_of_line, ..row.clone() }.cells();
-                let is_held =
-                    attempt.grade.status == Status::Missing && entry.first_hold().is_some();
-                if is_held || attempt.grade.is_stuck() {
-                    // The column `solved`.
-                    cells[2].clear();
-                }
-                cells.extend([
-                    hand_in.id.clone().or(derived).unwrap_or_default(),
-                    entry.copy_of.map(|line| line.to_string()).unwrap_or_default(),
-                    entry.flags.join(" "),
-                ]);
-                cells.extend(challenge.into_iter().flat_map(|task| task.code_cells(attempt)));
-                Some(cells)
-            });
+        let records = self.entries.iter().enumerate().filter_map(|(at, entry)| {
+            let (hand_in, finding) = (&self.class.list.hand_ins[at], &findings.entries[at]);
+            let attempt = entry.attempts.first()?;
+            let row = &attempt.judgment.as_ref()?.row;
+            let duplicate_of_line =
+                row.duplicate_of_line.or(finding.copy_of.filter(|line| *line < row.line));
+            let derived = entry.identity.id.clone().filter(|_| self.class.checks_ids);
+            let mut cells = Row { duplicate_of_line, ..row.clone() }.cells();
+            let is_held = attempt.grade.status == Status::Missing && entry.first_hold().is_some();
+            if is_held || attempt.grade.is_stuck() {
+                // The column `solved`.
+                cells[2].clear();
+            }
+            cells.extend([
+                hand_in.id.clone().or(derived).unwrap_or_default(),
+                finding.copy_of.map(|line| line.to_string()).unwrap_or_default(),
+                finding.flags.join(" "),
+            ]);
+            cells.extend(challenge.into_iter().flat_map(|task| task.code_cells(attempt)));
+            Some(cells)
+        });
         Some(format_file(std::iter::once(head).chain(records)))
     }
 }

@@ -1,7 +1,7 @@
 //! Writes a student's points and comments as plain text, for the lecturer to return. It has no
 //! flags, no answer keys and nothing about classmates.
 
-use crate::{Grade, Gradebook, Grader, Status, Student, points_text};
+use crate::{Grade, Gradebook, Status, Student, points_text};
 use course::challenge;
 use course::worksheet::Item;
 use export::csv::{format_file, normalize_bullets};
@@ -12,7 +12,7 @@ const NO_POINTS_YET: &str = "Points: not given yet";
 impl Gradebook {
     /// Returns a CSV file for a mail merge, with each student's columns, total and feedback.
     /// `feedback` returns the text for the student with an index. A total is empty if it is not
-    /// final, or if the student has one of the [`Grader::feedback_notices`].
+    /// final, or if the student has one of the `notices`.
     pub fn feedback_csv(
         &self,
         notices: &[Option<&str>],
@@ -34,8 +34,7 @@ impl Gradebook {
         self.feedback_with_notice(None, index, comments, title, site)
     }
 
-    /// Like [`Gradebook::feedback`], with one of the [`Grader::feedback_notices`] in place of all
-    /// points.
+    /// Like [`Gradebook::feedback`], with a `notice` in place of all points.
     pub fn feedback_with_notice(
         &self,
         notice: Option<&str>,
@@ -85,13 +84,6 @@ impl Gradebook {
         let Some(total) = student.total_text() else { return NO_POINTS_YET.to_string() };
         let so_far = if student.ungraded_count() > 0 { " so far" } else { "" };
         format!("Points{so_far}: {total} of {}", self.max_points())
-    }
-}
-
-impl Grader {
-    /// Returns the worksheet's title, which is empty for a list of exercises.
-    pub fn title(&self) -> &str {
-        &self.plan.sheet.title
     }
 }
 

@@ -3,8 +3,9 @@
 //!
 //! A total stays open while something unread could raise it.
 
+use crate::judge::Judged;
 use crate::judge::entry::Attempt;
-use crate::{Grade, Grader, Status};
+use crate::{Grade, Status};
 use std::str::FromStr;
 
 /// Separates the texts that a student gave in answer to one question.
@@ -64,7 +65,7 @@ impl FromStr for Repeats {
     }
 }
 
-impl Grader {
+impl Judged<'_> {
     /// Returns the grade that counts for each task, and the largest number of hand-ins that the
     /// student made for any one task. `indexes` has the student's entries.
     pub(crate) fn grades(&self, indexes: &[usize], repeats: Repeats) -> (Vec<Grade>, usize) {

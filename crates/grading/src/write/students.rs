@@ -3,8 +3,10 @@
 //! the ID in their link.
 
 use super::import::cells::is_excuse;
+use crate::compare::Findings;
+use crate::judge::Judged;
 use crate::list::standing::Standing;
-use crate::{Grade, Gradebook, Grader, Ids, Repeats, Status, points_text};
+use crate::{Grade, Gradebook, Ids, Policy, Repeats, Status, points_text};
 
 /// The grades of one student.
 #[derive(Clone, Debug, PartialEq)]
@@ -89,20 +91,28 @@ impl Student {
     }
 }
 
-impl Grader {
-    /// Returns the grades. Call it after [`Grader::advance`] has finished. `repeats` says which of
-    /// a student's hand-ins counts. Calling this again with another value runs no simulation.
-    pub fn gradebook(&self, repeats: Repeats) -> Gradebook {
-        let rows = self.entries_by_student();
-        let columns = &self.list.columns;
+impl Judged<'_> {
+    /// Returns the grades. `repeats` says which of a student's hand-ins counts.
+    pub(crate) fn gradebook(
+        &self,
+        findings: &Findings,
+        repeats: Repeats,
+        policy: Policy,
+    ) -> Gradebook {
+        let rows = self.class.entries_by_student();
+        let columns = &self.class.list.columns;
         let kept: Vec<usize> =
             (0..columns.len()).filter(|at| columns[*at].is_about_student()).collect();
+        let student = |indexes: &Vec<usize>| Student {
+            cheating_flags: distinct(indexes.iter().flat_map(|at| &findings.entries[*at].flags)),
+            ..self.student(indexes, &kept, repeats, policy)
+        };
         let mut book = Gradebook {
             items: self.tasks.iter().map(|task| (task.number, task.item.clone())).collect(),
             headings: kept.iter().map(|at| columns[*at].heading.clone()).collect(),
-            id_heading: self.id_column.map(|at| columns[at].heading.clone()),
-            students: rows.iter().map(|indexes| self.student(indexes, &kept, repeats)).collect(),
-            warnings: self.warnings.clone(),
+            id_heading: self.class.id_column.map(|at| columns[at].heading.clone()),
+            students: rows.iter().map(student).collect(),
+            warnings: [&self.class.warnings[..], &findings.warnings].concat(),
         };
         // Every row must identify its student. Add an ID column and a name column if the list's own
         // columns do not.
@@ -110,7 +120,7 @@ impl Grader {
         let needs_name_column = |it: &Student| {
             !it.name.is_empty() && (!has_names || it.class_list_cells.iter().all(String::is_empty))
         };
-        if self.id_column.is_none() && book.students.iter().any(|it| !it.id.is_empty()) {
+        if self.class.id_column.is_none() && book.students.iter().any(|it| !it.id.is_empty()) {
             book.prepend("student_id", |student| student.id.clone());
         }
         if book.headings.is_empty() || book.students.iter().any(needs_name_column) {
@@ -119,8 +129,8 @@ impl Grader {
         if book.students.is_empty() {
             book.warnings.push("The list has no hand-ins.".to_string());
         }
-        if self.checks_ids && self.entries.iter().any(|entry| entry.identity.is_claimed) {
-            let warning = if !self.is_for_page {
+        if self.class.checks_ids && self.entries.iter().any(|entry| entry.identity.is_claimed) {
+            let warning = if !self.class.is_for_page {
                 "Some rows do not name a student, so the IDs in their links were trusted."
             } else if self.entries.iter().all(|it| it.identity.is_claimed && !it.name.is_empty()) {
                 "The names and IDs are those that the students typed. No class list confirms them."
@@ -130,29 +140,25 @@ impl Grader {
             };
             book.warnings.push(warning.to_string());
         }
-        if let (Ids::Student(_), [student]) = (&self.ids, book.students.as_mut_slice()) {
-            student.remarks = distinct(student.remarks.iter().chain(&self.reports));
+        if let (Ids::Student(_), [student]) = (&self.class.ids, book.students.as_mut_slice()) {
+            student.remarks = distinct(student.remarks.iter().chain(&self.class.reports));
         }
-        book.warnings.extend(self.reports.iter().cloned());
+        book.warnings.extend(self.class.reports.iter().cloned());
         book.warn_of_stuck_grades();
         book
     }
 
-    /// Returns the indexes of the entries of each student in the gradebook.
-    pub(crate) fn entries_by_student(&self) -> Vec<Vec<usize>> {
-        let mut all = vec![Vec::new(); self.students.len()];
-        for (at, entry) in self.entries.iter().enumerate().skip(self.list.preamble) {
-            all[entry.student].push(at);
-        }
-        all.retain(|indexes| !indexes.is_empty());
-        all
-    }
-
     /// Merges the entries of one student. `indexes` identifies those entries, and `kept` identifies
     /// the list's columns that are copied into the gradebook.
-    fn student(&self, indexes: &[usize], kept: &[usize], repeats: Repeats) -> Student {
+    fn student(
+        &self,
+        indexes: &[usize],
+        kept: &[usize],
+        repeats: Repeats,
+        policy: Policy,
+    ) -> Student {
         let entries = || indexes.iter().map(|at| &self.entries[*at]);
-        let hand_ins = || indexes.iter().map(|at| &self.list.hand_ins[*at]);
+        let hand_ins = || indexes.iter().map(|at| &self.class.list.hand_ins[*at]);
         let (grades, count) = self.grades(indexes, repeats);
         // Cells such as a timestamp describe a hand-in, so they come from the one that counts.
         let line = grades.iter().map(|grade| grade.hand_in_line).max();
@@ -164,22 +170,24 @@ impl Grader {
         };
         let mut remarks = distinct(entries().flat_map(|entry| &entry.remarks));
         remarks.extend(repeats.remark(count));
-        let first = &self.list.hand_ins[indexes[0]];
-        let claim = entries().find_map(|entry| entry.claim.clone()).filter(|_| !self.checks_ids);
-        let derived = self.entries[indexes[0]].identity.id.clone().filter(|_| self.checks_ids);
+        let first = &self.class.list.hand_ins[indexes[0]];
+        let claim =
+            entries().find_map(|entry| entry.claim.clone()).filter(|_| !self.class.checks_ids);
+        let derived =
+            self.entries[indexes[0]].identity.id.clone().filter(|_| self.class.checks_ids);
         let standing = hand_ins().map(|it| it.standing).max().unwrap_or_default();
         let is_spared =
-            standing >= Standing::Submitted || self.listed_results(indexes).any(is_excuse);
+            standing >= Standing::Submitted || self.class.listed_results(indexes).any(is_excuse);
         Student {
             standing,
-            gets_zero: self.policy.zeroes_missing && !is_spared,
+            gets_zero: policy.zeroes_missing && !is_spared,
             line: first.line,
             name: entries().map(|it| it.name.clone()).find(|it| !it.is_empty()).unwrap_or_default(),
             id: first.id.clone().or(derived).or(claim).unwrap_or_default(),
             class_list_cells: kept.iter().map(cell).collect(),
             grades,
             remarks,
-            cheating_flags: distinct(entries().flat_map(|entry| &entry.flags)),
+            cheating_flags: Vec::new(),
         }
     }
 }

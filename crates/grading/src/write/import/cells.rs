@@ -1,6 +1,6 @@
 //! Reads the grades and comments that a class list already has.
 
-use crate::Grader;
+use crate::identify::Class;
 use crate::list::HandIn;
 
 /// Grades that excuse a student from an assignment.
@@ -8,7 +8,7 @@ const EXCUSES: [&str; 3] = ["EX", "Excused", "Exempt"];
 /// Texts that Blackboard has in place of the grade for work that was handed in.
 const PENDING: [&str; 2] = ["Needs Grading", "Needs Marking"];
 
-impl Grader {
+impl Class {
     /// Returns all that may be a grade or a comment in the rows with these `indexes`.
     pub(crate) fn listed_results(&self, indexes: &[usize]) -> impl Iterator<Item = &str> {
         let rows = indexes.iter().map(|at| &self.list.hand_ins[*at]);

@@ -1,6 +1,6 @@
 //! Finds the columns of a class list that can take totals and feedback.
 
-use crate::Grader;
+use crate::identify::Class;
 use crate::list::roster::Platform;
 use crate::list::table::Table;
 
@@ -24,9 +24,9 @@ pub struct TargetColumns {
     pub feedback: Option<String>,
 }
 
-impl Grader {
+impl Class {
     /// Returns the headings of the list's columns that are worth offering for results.
-    pub fn target_headings(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn target_headings(&self) -> impl Iterator<Item = &str> {
         self.result_columns.iter().map(|at| self.list.columns[*at].heading.as_str())
     }
 
@@ -44,7 +44,7 @@ impl Grader {
     }
 
     /// Returns the columns of Moodle's grading worksheet, as far as the list has them.
-    pub fn moodle_targets(&self) -> TargetColumns {
+    pub(crate) fn moodle_targets(&self) -> TargetColumns {
         let total = self.target_headings().find(|it| TOTAL_HEADINGS.contains(it));
         let by_layout = || {
             let at = Table::all(&self.list).iter().find_map(Table::comment_column)?;

@@ -11,11 +11,12 @@ mod notices;
 mod report;
 mod scale;
 
+use crate::identify::Class;
 use crate::list::HandIn;
 use crate::list::roster::Platform;
 use crate::list::standing::Standing;
 use crate::list::table::Table;
-use crate::{Gradebook, Grader, Policy, Student};
+use crate::{Gradebook, Policy, Student};
 use cells::{earlier, is_excuse, is_pending, number};
 pub use columns::TargetColumns;
 use export::csv::{escape_formulas_in_html, format_file, normalize_bullets};
@@ -29,34 +30,14 @@ pub struct FilledClassList {
     pub report: ImportReport,
 }
 
-impl Grader {
-    /// Returns the table of the list that has the `targets`, with the results from `book` in them.
-    /// `feedback` returns the text for the student with an index. The error is a message for the
-    /// user.
-    pub fn filled_list(
-        &self,
-        book: &Gradebook,
-        targets: &TargetColumns,
-        feedback: &dyn Fn(usize) -> String,
-    ) -> Result<FilledClassList, String> {
-        let import = self.import(book, targets, feedback)?;
-        Ok(FilledClassList { csv: import.csv(), report: import.report(self.is_for_page) })
-    }
-
-    /// Like [`Grader::filled_list`], without writing the table.
-    pub fn import_report(
-        &self,
-        book: &Gradebook,
-        targets: &TargetColumns,
-        feedback: &dyn Fn(usize) -> String,
-    ) -> Result<ImportReport, String> {
-        Ok(self.import(book, targets, feedback)?.report(self.is_for_page))
-    }
-
-    fn import<'g>(
+impl Class {
+    /// Decides for each student what an import into the `targets` does. `feedback` returns the text
+    /// for the student with an index. The error is a message for the user.
+    pub(crate) fn import<'g>(
         &'g self,
         book: &'g Gradebook,
         targets: &TargetColumns,
+        policy: Policy,
         feedback: &'g dyn Fn(usize) -> String,
     ) -> Result<Import<'g>, String> {
         let total_column = self.target(targets.total.as_deref())?;
@@ -82,7 +63,7 @@ impl Grader {
         let mut import = Import {
             book,
             feedback,
-            policy: self.policy,
+            policy,
             columns: columns.iter().copied().filter(is_kept).collect(),
             scale: if total_column.is_some() { scale? } else { scale.unwrap_or_default() },
             table,
@@ -149,7 +130,7 @@ struct Row<'g> {
 }
 
 /// A class list, with the decision for each of its students.
-struct Import<'g> {
+pub(crate) struct Import<'g> {
     book: &'g Gradebook,
     feedback: &'g dyn Fn(usize) -> String,
     policy: Policy,
@@ -294,7 +275,7 @@ impl<'g> Import<'g> {
         self.rows.iter().filter(move |row| row.skip == skip)
     }
 
-    fn csv(&self) -> String {
+    pub(crate) fn csv(&self) -> String {
         let head = self.columns.iter().map(|at| self.table.heading(*at).to_string()).collect();
         let record = |row| self.columns.iter().map(|at| self.cell(row, *at)).collect();
         format_file(std::iter::once(head).chain(self.rows_with(None).map(record)))

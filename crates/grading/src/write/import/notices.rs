@@ -2,24 +2,23 @@
 //! gets a notice in place of points.
 
 use super::cells::{earlier, is_excuse, number};
-use super::{Import, Row, Skip, TargetColumns};
+use super::{Import, Row, Skip};
+use crate::identify::Class;
 use crate::list::standing::Standing;
-use crate::{Gradebook, Grader, Student};
+use crate::{Gradebook, Student};
 
 const NO_WORK: &str = "No work of yours was found here.";
 const EXTENSION: &str = "You have an extension, so there is no grade yet.";
 
-impl Grader {
+impl Class {
     /// Returns, for each student, the sentence that replaces the points in their feedback, if any.
-    /// `feedback` is as for [`Grader::filled_list`].
-    pub fn feedback_notices(
+    pub(crate) fn feedback_notices(
         &self,
         book: &Gradebook,
-        targets: &TargetColumns,
-        feedback: &dyn Fn(usize) -> String,
+        import: Option<&Import<'_>>,
     ) -> Vec<Option<&'static str>> {
         let mut notices = self.notices_without_import(book);
-        if let Ok(import) = self.import(book, targets, feedback) {
+        if let Some(import) = import {
             for row in &import.rows {
                 notices[row.index] = import.notice(row);
             }

@@ -71,7 +71,7 @@ impl Skip {
 }
 
 impl Import<'_> {
-    pub(super) fn report(&self, is_for_page: bool) -> ImportReport {
+    pub(crate) fn report(&self, is_for_page: bool) -> ImportReport {
         let mut warnings = Vec::new();
         let grades = self.rows_with(None).filter_map(|row| self.replaced_grade(row));
         warnings.extend(listing("These grades are replaced", grades));

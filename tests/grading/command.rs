@@ -110,7 +110,7 @@ fn every_file_of_hand_ins_is_graded() {
     let both = ["Finch 1/1", "Wren 0/1", "Tern 1/1", "Rook 0/1"];
     assert_eq!(rows(&["monday.csv", "tuesday.csv"]), both);
     assert_eq!(rows(&["more.txt", "monday.csv"]), ["Finch 1/2", "Wren 0/2"]);
-    assert_eq!(rows(&["Lark.txt", "monday.csv"]), ["Lark /1", "Finch 1/1", "Wren 0/1"]);
+    assert_eq!(rows(&["Lark.txt", "monday.csv"]), ["Finch 1/1", "Wren 0/1", "Lark /1"]);
     assert_eq!(rows(&["all"]), ["Crow 1/1", "Dove 0/1"]);
     let forgotten = grade(&folder, &["monday.csv", "tuesday.csv"]);
     assert!(forgotten.is_err_and(|why| why.contains("monday.csv")));

@@ -255,7 +255,7 @@ fn a_folder_names_the_owner_of_links_unless_its_files_name_students() {
     let files =
         [("Red/Ada Lovelace.txt", RIGHT), ("Blue/Ben Ott.txt", WRONG), ("Red/Cy.txt", RIGHT)];
     assert_eq!(points(&download(STALE, list, &files[..2])), "1 0");
-    assert_eq!(rows(&download(STALE, "", &files)), [names[0], names[1], "Cy||1"]);
+    assert_eq!(rows(&download(STALE, "", &files)), [names[1], names[0], "Cy||1"]);
     let files = [("1001/first.txt", WRONG), ("1001/second.txt", RIGHT), ("1002/run.txt", WRONG)];
     assert_eq!(rows(&download(STALE, "", &files)), ["|1001|1", "|1002|0"]);
     let red = format!("Al {RIGHT}\nBo {WRONG}");

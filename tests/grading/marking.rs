@@ -270,7 +270,10 @@ fn the_page_names_the_file_or_the_list_that_a_hand_in_came_from() {
         let student_id = format!("{name}@uni.edu");
         let mut own = Submission { student_id, name: name.into(), ..Submission::new(&sheet) };
         own.answers[4] = Answer::Text(text.into());
-        (format!("hand-in-{name}.txt"), format!("https://lab.example.edu/#{}", own.to_link()))
+        (
+            format!("hand-in-{name}-uni-edu.txt"),
+            format!("https://lab.example.edu/#{}", own.to_link()),
+        )
     };
     let grade = |pasted: &str, files: &[(String, String)]| {
         let plan = Plan::parse(&sheet.to_file()).expect("a worksheet");
@@ -285,7 +288,7 @@ fn the_page_names_the_file_or_the_list_that_a_hand_in_came_from() {
     };
     let (book, _) = grade("", &[own("ada"), own("ben")]);
     assert!(
-        book.students[1].cheating_flags[0].ends_with("that of ada (hand-in-ada.txt)."),
+        book.students[1].cheating_flags[0].ends_with("that of ada (hand-in-ada-uni-edu.txt)."),
         "{book:?}"
     );
     assert!(book.warnings.iter().any(|it| it.starts_with("The names and IDs are")), "{book:?}");
@@ -298,7 +301,7 @@ fn the_page_names_the_file_or_the_list_that_a_hand_in_came_from() {
     let places: Vec<String> =
         book.students.iter().map(|it| grader.hand_in_location(it.line)).collect();
     assert_eq!(places[1..3], ["line 3 of the list", "line 2 of late.csv"]);
-    assert_eq!(places[4], "hand-in-ada.txt");
+    assert_eq!(places[4], "hand-in-ada-uni-edu.txt");
     assert!(book.warnings.iter().any(|it| it.starts_with("Some hand-ins are known")), "{book:?}");
 }
 

@@ -5,6 +5,7 @@ use crate::identify::Class;
 use crate::judge::entry::{Entry, Judging};
 use crate::judge::{Judged, code};
 use crate::list::List;
+use crate::list::names::Name;
 use crate::marking::SuspectedCopy;
 use crate::read::{Expected, Pack, Reading, Wanted};
 use crate::task::Task;
@@ -257,7 +258,7 @@ fn expected(catalog: &Catalog, tasks: &[Task], ids: &Ids) -> Expected {
     let has_challenge = tasks.iter().any(|task| task.challenge().is_some());
     Expected {
         tasks: tasks.iter().map(wanted).collect(),
-        exercise_names: names.map(str::to_string).collect(),
+        exercise_names: names.map(Name::new).collect(),
         challenges: if has_challenge { challenge::all(catalog) } else { &[] },
         is_one_student: matches!(ids, Ids::Student(_)),
     }

@@ -14,15 +14,15 @@ const DOUBT: &str = "A hand-in that was not matched to the class list may be thi
 pub(crate) struct Strays {
     /// The names and IDs in their paths.
     pub(crate) senders: Vec<Sender>,
-    /// Whether any of them may have the work of any student.
-    pub(crate) have_work: bool,
+    /// The paths of those that may have the work of any student.
+    pub(crate) with_work: Vec<String>,
 }
 
 impl List {
     /// Joins `files` and the entries with links to the class list. Returns the files that are to be
     /// graded, and a group's file once for each member.
     pub(crate) fn join(&mut self, files: Vec<Uploaded>, strays: &Strays) -> Vec<Uploaded> {
-        self.has_unknown_work = strays.have_work;
+        self.has_unknown_work = !strays.with_work.is_empty();
         self.join_entries();
         let files = self.join_files(files, strays);
         self.hold_missing_work(&files);
@@ -47,10 +47,9 @@ impl List {
         if files.is_empty() && strays.senders.is_empty() {
             return files;
         }
-        let rows: Vec<usize> = (self.preamble..self.hand_ins.len()).collect();
         let is_class_list =
             self.hand_ins.iter().any(|it| it.table.is_some() || it.links.is_empty());
-        let roster = Roster::new(self, &rows);
+        let roster = Roster::of(self);
         let matches = roster.find_all(&files.iter().map(|it| &it.sender).collect::<Vec<_>>());
         for found in roster.find_all(&strays.senders.iter().collect::<Vec<_>>()) {
             self.doubt(found);
@@ -110,13 +109,11 @@ impl List {
         rows().map(copy).collect()
     }
 
-    /// Joins the other entries to the tables that list the class, which are those without links.
+    /// Joins the other entries to the tables that list the class.
     fn join_entries(&mut self) {
-        let with_links = self.hand_ins.iter().filter(|it| !it.links.is_empty());
-        let answered: SortedSet<usize> = with_links.filter_map(|it| it.table).collect();
+        let class_lists = self.class_lists();
         let all = self.preamble..self.hand_ins.len();
-        let is_listed =
-            |at: &usize| self.hand_ins[*at].table.is_some_and(|it| !answered.contains(&it));
+        let is_listed = |at: &usize| self.hand_ins[*at].table.is_some_and(|it| class_lists[it]);
         let rows: Vec<usize> = all.clone().filter(is_listed).collect();
         if rows.is_empty() {
             return;

@@ -12,6 +12,12 @@ pub(crate) struct Source {
     pub(crate) offset: u32,
 }
 
+impl Source {
+    pub(crate) fn of_file(path: &str) -> Source {
+        Source { path: Some(path.to_string()), offset: 0 }
+    }
+}
+
 impl Class {
     /// Names the hand-in that starts on `line`: "ada.js", "line 3 of class.csv" or "line 3".
     pub(crate) fn hand_in_location(&self, line: u32) -> String {

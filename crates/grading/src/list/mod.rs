@@ -23,6 +23,7 @@ use lesson::run::trace::NodeInfo;
 use roster::Sender;
 use standing::Standing;
 use std::slice::from_ref;
+use table::Table;
 
 /// Maximum length of a name, in characters.
 const NAME_MAX: usize = 100;
@@ -204,6 +205,34 @@ impl List {
     pub(crate) fn start_file(&mut self) {
         (self.header, self.bytes_read, self.file_start) = (None, 0, self.hand_ins.len());
         self.column_indexes.clear();
+    }
+
+    /// Appends a row that has only `links`, as a file of its own.
+    pub(crate) fn push_links(&mut self, links: Vec<FoundLink>, doubt: Option<&'static str>) {
+        self.lines_read += 1;
+        self.hand_ins.push(HandIn { doubt, ..HandIn::new(self.lines_read, String::new(), links) });
+    }
+
+    /// Returns, for each of [`List::tables`], whether it lists the class, as opposed to hand-ins.
+    /// Those are a platform's, and those without links.
+    pub(crate) fn class_lists(&self) -> Vec<bool> {
+        let mut all = vec![true; self.tables.len()];
+        for table in
+            self.hand_ins.iter().filter(|it| !it.links.is_empty()).filter_map(|it| it.table)
+        {
+            all[table] = false;
+        }
+        if all.contains(&false) {
+            for table in Table::all(self).iter().filter(|it| it.platform.is_some()) {
+                let tables = self.tables.iter().zip(&mut all);
+                tables.for_each(|(columns, is_class)| *is_class |= columns == table.columns);
+            }
+        }
+        all
+    }
+
+    pub(crate) fn has_class_list(&self) -> bool {
+        self.class_lists().contains(&true)
     }
 
     fn is_in_preamble(&self) -> bool {

@@ -146,6 +146,11 @@ pub(crate) struct Roster<'l> {
 }
 
 impl<'l> Roster<'l> {
+    /// Indexes all students of `list`.
+    pub(crate) fn of(list: &'l List) -> Roster<'l> {
+        Roster::new(list, &(list.preamble..list.hand_ins.len()).collect::<Vec<_>>())
+    }
+
     /// Indexes the entries of `list` with the indexes `rows`.
     pub(crate) fn new(list: &'l List, rows: &[usize]) -> Roster<'l> {
         let (names, by_id, by_other_id, by_likely_id, by_name, by_group) = Default::default();

@@ -9,17 +9,18 @@
 //!     :email: ada@example.edu
 //! ```
 //!
-//! The class list may also have `N` in its column "Submission ID".
+//! The class list may also have `N` in its column "Submission ID" or "Assignment Submission ID".
 
 use super::yaml::Node;
-use super::{ExaminedUpload, File, Reading, paths};
+use super::{ExaminedUpload, File, Reading};
 use crate::list::List;
 use crate::list::roster::{Roster, Sender};
 use sim::sorted::SortedMap;
 
 const METADATA: &str = "submission_metadata.yml";
 const FOLDER_PREFIX: &str = "submission_";
-const NUMBER_HEADING: &str = "submissionid";
+/// The heading of the submissions' numbers in the list of an assignment, and in that of a question.
+const NUMBER_HEADINGS: [&str; 2] = ["submissionid", "assignmentsubmissionid"];
 
 /// A student who has handed in, alone or in a group.
 #[derive(Clone)]
@@ -55,8 +56,12 @@ pub(super) type Submissions = SortedMap<String, Vec<Submitter>>;
 
 /// Whether `path` is that of an export's metadata. A student's own upload never is.
 pub(super) fn is_metadata(path: &str) -> bool {
-    path.rsplit('/').next() == Some(METADATA)
-        && paths::folders(path).into_iter().all(|it| number(it).is_none())
+    path.rsplit('/').next() == Some(METADATA) && !is_submitted(path)
+}
+
+/// Whether `path` is in a submission's folder.
+pub(super) fn is_submitted(path: &str) -> bool {
+    path.split('/').any(|it| number(it).is_some())
 }
 
 fn number(folder: &str) -> Option<u64> {
@@ -84,7 +89,7 @@ fn parse(text: &str) -> Result<Vec<(String, Vec<Submitter>)>, String> {
 /// Returns the indexes of the rows that have each submission's number, by the name of its folder.
 fn numbered_rows(list: &List) -> SortedMap<String, Vec<usize>> {
     let is_number =
-        |heading: &str| heading.replace([' ', '_'], "").to_lowercase() == NUMBER_HEADING;
+        |heading: &str| NUMBER_HEADINGS.contains(&&*heading.replace([' ', '_'], "").to_lowercase());
     let mut rows: SortedMap<String, Vec<usize>> = SortedMap::new();
     if let Some(column) = list.columns.iter().position(|it| is_number(&it.heading)) {
         for (at, row) in list.hand_ins.iter().enumerate() {
@@ -118,13 +123,16 @@ impl Reading {
     }
 
     /// Ties each file in a submission's folder to the students of that submission.
-    pub(super) fn find_submitters(&mut self, files: &mut [File], mut submissions: Submissions) {
-        let is_submitted = |file: &File| file.path.split('/').any(|it| number(it).is_some());
-        if submissions.is_empty() && !files.iter().any(is_submitted) {
+    pub(super) fn find_submitters(
+        &mut self,
+        files: &mut [File],
+        mut submissions: Submissions,
+        list: &List,
+    ) {
+        if submissions.is_empty() && !files.iter().any(|it| is_submitted(it.path)) {
             return;
         }
-        let list = self.class_list(files.iter().filter(|it| !is_submitted(it)));
-        join(&mut submissions, &list);
+        join(&mut submissions, list);
         let mut missing = submissions.clone();
         for file in files {
             let mut parts = file.path.split('/');
@@ -133,7 +141,7 @@ impl Reading {
             };
             missing.remove(folder);
             file.own_part = parts.collect::<Vec<_>>().join("/");
-            file.owner = all.first().map(|it| it.sender.clone());
+            file.give_to(all[0].sender.clone());
             file.submitters.clone_from(all);
         }
         // These students have handed in, but their folders were not given.
@@ -143,8 +151,7 @@ impl Reading {
 
 /// Names each submitter as `list` does, and adds the submissions that only `list` has.
 fn join(submissions: &mut Submissions, list: &List) {
-    let rows: Vec<usize> = (list.preamble..list.hand_ins.len()).collect();
-    let roster = Roster::new(list, &rows);
+    let roster = Roster::of(list);
     let listed = |at: &usize| {
         let row = &list.hand_ins[*at];
         Submitter::new(&list.name_of(row), row.id.iter().cloned().collect())

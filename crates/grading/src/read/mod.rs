@@ -4,10 +4,9 @@
 
 mod content;
 mod gradescope;
-mod listed_files;
+mod layout;
 mod owners;
 mod paths;
-mod personal_folders;
 mod strays;
 mod student_files;
 mod upload;
@@ -18,18 +17,18 @@ use crate::hand_in::LINES_MAX;
 use crate::identify::joining::Strays;
 use crate::identify::places::Source;
 use crate::identify::uploaded::Uploaded;
-use crate::links::{LINKS_MAX, wrapped};
+use crate::links::{FoundLink, wrapped};
 use crate::list::List;
+use crate::list::names::Name;
 use crate::list::roster::{Roster, Sender};
 use content::{Content, is_web_page};
-use course::worksheet::Submission;
 use gradescope::is_metadata;
+use layout::shared_folders;
 use lesson::run::trace::NodeInfo;
-use owners::shared_folders;
 use paths::Challenges;
 use sim::sorted::{SortedMap, sort_by_key};
 use std::collections::VecDeque;
-use upload::{File, has_rows, skipped, without_litter};
+use upload::{File, skipped, without_litter};
 
 pub(crate) use content::is_binary;
 pub(crate) use upload::are_of_different_students;
@@ -37,8 +36,6 @@ pub use upload::{ExaminedUpload, Upload, check_is_plain_text};
 
 /// Number of CSV records that are read in one step.
 const RECORDS_PER_STEP: usize = 50;
-/// Maximum size of a file that is named after its student, in bytes.
-const NAMELESS_MAX: usize = 1 << 20;
 
 pub(crate) const UNREAD_FILE: &str = "A file that may hold this answer could not be graded.";
 
@@ -62,7 +59,7 @@ pub(crate) struct Expected {
     /// One item for each task.
     pub(crate) tasks: Vec<Wanted>,
     /// The names of the exercises and their patterns. A folder with such a name is nobody's.
-    pub(crate) exercise_names: Vec<String>,
+    pub(crate) exercise_names: Vec<Name>,
     /// All challenges, if any is graded.
     pub(crate) challenges: Challenges,
     /// Whether everything is the work of one student or group.
@@ -82,6 +79,14 @@ pub(crate) struct Submissions {
     pub(crate) reports: Vec<String>,
 }
 
+/// A hand-in whose file names nobody, or only the ID for which the lab saved it. It is matched as a
+/// pasted link is.
+struct LooseFile {
+    path: String,
+    links: Vec<FoundLink>,
+    has_unread_part: bool,
+}
+
 /// The state of this stage. Give it all input before [`Reading::advance`].
 #[derive(Default)]
 pub(crate) struct Reading {
@@ -90,6 +95,8 @@ pub(crate) struct Reading {
     lists: VecDeque<String>,
     /// The list that is being read.
     text: Option<String>,
+    /// The files that follow the lists as rows.
+    loose: Vec<LooseFile>,
     pub(crate) result: Submissions,
 }
 
@@ -111,33 +118,6 @@ impl Reading {
             None => self.lists.push_back(list),
         }
         self.result.sources.resize(self.lists.len(), Source::default());
-    }
-
-    /// Appends `text`, the content of the file called `name`, to the list of hand-ins. If the file
-    /// holds nothing but links to exercises, its name without the extension is taken as the
-    /// student's name. The error is a message for the user.
-    fn load_file(&mut self, name: &str, text: &str) -> Result<(), String> {
-        check_is_plain_text(name, text)?;
-        if self.lists.back().is_some_and(|it| !it.trim().is_empty()) {
-            self.lists.push_back(String::new());
-        }
-        let joined = wrapped::rejoin(&text[..text.floor_char_boundary(NAMELESS_MAX)]);
-        let words: Vec<&str> = joined.split_whitespace().take(LINKS_MAX + 1).collect();
-        // `--challenge` prints a link without a site.
-        let starts = ["http", "write?"];
-        let is_link = |word: &&str| {
-            starts.iter().any(|start| word.starts_with(start)) && !Submission::is_link(word)
-        };
-        let is_nameless = text.len() <= NAMELESS_MAX
-            && (1..=LINKS_MAX).contains(&words.len())
-            && words.iter().all(is_link);
-        let stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
-        self.load(if is_nameless {
-            format!("{stem} {}", words.join(" "))
-        } else {
-            text.to_string()
-        });
-        Ok(())
     }
 
     /// Whether any list has been loaded.
@@ -165,10 +145,16 @@ impl Reading {
             wrapped::rejoin(&self.lists.pop_front().unwrap_or_default())
         });
         self.text = self.result.list.read(&text, cast, RECORDS_PER_STEP).then_some(text);
+        let has_more = self.text.is_some() || !self.lists.is_empty();
+        for LooseFile { path, links, has_unread_part } in self.loose.extract_if(.., |_| !has_more) {
+            let Submissions { list, sources, .. } = &mut self.result;
+            sources.push(Source { offset: list.lines_read, ..Source::of_file(&path) });
+            list.push_links(links, has_unread_part.then_some(UNREAD_FILE));
+        }
         if self.result.list.hand_ins.len() + self.result.files.len() > LINES_MAX {
             return Err(format!("the list has more than {LINES_MAX} hand-ins"));
         }
-        Ok(self.text.is_some() || !self.lists.is_empty())
+        Ok(has_more)
     }
 
     /// Sorts `uploads` into lists and the students' own files, and reports all others.
@@ -186,45 +172,43 @@ impl Reading {
             without_litter(uploads).partition(|it| is_metadata(&it.upload.path));
         let mut files: Vec<File> = uploads.into_iter().map(File::new).collect();
         let shared = shared_folders(&files);
-        if self.expected.is_one_student {
-            for file in files.iter_mut().filter(|file| file.needs_owner()) {
-                let serial = paths::on_platform(file.path, 0).map_or(0, |it| it.0.serial);
-                file.owner = Some(Sender { serial, ..Sender::default() });
-                file.own_part = file.path.to_string();
-            }
-        } else {
-            self.find_owners(&mut files, shared);
-            let submissions = self.read_metadata(&metadata);
-            self.find_submitters(&mut files, submissions);
-        }
-        let has_loose_files = files.iter().any(|it| it.owner.is_none() && !it.is_class_list);
-        let list = if has_loose_files { self.class_list(files.iter()) } else { List::default() };
-        let rows: Vec<usize> = (list.preamble..list.hand_ins.len()).collect();
-        let roster = Roster::new(&list, &rows);
-        if !self.expected.is_one_student {
-            self.find_listed_files(&mut files, &roster, shared);
-        }
-        let has_own_files = files.iter().any(|it| it.owner.is_some() || it.content.is_code());
-        let has_roster = list.hand_ins.iter().any(|it| it.table.is_some() && it.links.is_empty());
-        let (mut owned, others): (Vec<File>, Vec<File>) =
-            files.into_iter().partition(|file| file.owner.is_some());
-        let (mut lists, mut strays) = (Vec::new(), Vec::new());
-        for file in &others {
-            // A long text without links would count against the limit on a list's rows.
-            let is_stray = if self.expected.is_one_student {
-                file.text.lines().nth(1_000).is_some()
-            } else {
-                (has_own_files || has_roster) && !file.is_class_list
-            };
-            let may_be_list = !file.is_html() && !file.text.trim().is_empty();
-            match file.content {
-                Content::Text(links) if may_be_list && (!links.is_empty() || !is_stray) => {
-                    lists.push(file);
+        let list = if self.expected.is_one_student {
+            for file in files.iter_mut() {
+                file.is_list = false;
+                if file.content.has_work() {
+                    let serial = paths::on_platform(file.path, 0).map_or(0, |it| it.0.serial);
+                    file.give_to(Sender { serial, ..Sender::default() });
+                    file.own_part = file.path.to_string();
                 }
-                _ => strays.push(file),
+            }
+            List::default()
+        } else {
+            self.find_owners(&mut files, &metadata, shared)
+        };
+        // Beside nothing but lists, a text without links may have the students' names.
+        let has_only_lists = !self.expected.is_one_student
+            && !list.has_class_list()
+            && files.iter().all(|it| it.owner.is_none() && (it.is_list || !it.content.has_work()));
+        let (mut owned, mut loose, mut strays) = (Vec::new(), Vec::new(), Vec::new());
+        for file in files {
+            let is_text = matches!(file.content, Content::Text(_)) && !file.is_html();
+            if file.owner.is_some() {
+                owned.push(file);
+            } else if (file.is_list || has_only_lists && is_text) && !file.text.trim().is_empty() {
+                self.lists.push_back(file.text.to_string());
+                self.result.sources.push(Source::of_file(file.path));
+            } else if file.has_plain_links() {
+                loose.push(file);
+            } else {
+                strays.push(file);
             }
         }
-        self.load_lists(&lists)?;
+        sort_by_key(&mut loose, |file| paths::order(file.path));
+        self.loose.extend(loose.iter().map(|file| LooseFile {
+            path: file.path.to_string(),
+            links: file.content.links().to_vec(),
+            has_unread_part: file.has_unread_part(),
+        }));
         sort_by_key(&mut owned, |file| {
             let owner = file.owner.as_ref().map(|it| (it.key.clone(), it.serial));
             (owner, paths::order(file.path))
@@ -233,26 +217,8 @@ impl Reading {
         for files in owned.chunk_by(|one, other| key(one) == key(other)) {
             self.load_student(files, pack);
         }
-        self.load_strays(&lists, &strays, &roster, shared);
+        self.load_strays(&strays, &Roster::of(&list), shared);
         Ok(self.result.reports.clone())
-    }
-
-    fn load_lists(&mut self, lists: &[&File]) -> Result<(), String> {
-        let mut stems: Vec<&str> =
-            lists.iter().map(|it| paths::split_extension(it.path).0).collect();
-        sort_by_key(&mut stems, |stem| *stem);
-        // Learning platforms give each student a folder, in which the files may have equal names.
-        let needs_folders = stems.windows(2).any(|pair| pair[0] == pair[1]);
-        for file in lists {
-            let mut parts: Vec<&str> =
-                file.path.rsplit('/').take(if needs_folders { 2 } else { 1 }).collect();
-            parts.reverse();
-            self.load_file(&parts.join(" "), file.text)?;
-            if let Some(source) = self.result.sources.last_mut() {
-                source.path = Some(file.path.to_string());
-            }
-        }
-        Ok(())
     }
 }
 

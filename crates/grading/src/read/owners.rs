@@ -1,65 +1,64 @@
-//! Decides whose each file is, by its path.
+//! Decides once, by where each file lies, whether it is a list or whose work it is. The first of
+//! these counts:
+//!
+//! 1. The student whom a platform has put into the path.
+//! 2. The student of the class list whom a folder names, or else the file's name.
+//! 3. The layout of the files, which `layout.rs` reads.
+//!
+//! An ID in a file moves no work, and a student's file is never read as a list.
 
 use super::content::Content;
+use super::gradescope::is_submitted;
 use super::paths::{
-    self, common_length, folders, in_file_name, in_folder_name, is_plain_id, without_challenges,
+    self, folders, in_file_name, in_folder_name, in_parts_of_file_name, is_plain_id,
+    split_extension, without_challenges,
 };
 use super::upload::{File, has_rows, is_table};
-use super::{Reading, count_distinct};
-use crate::list::roster::Sender;
-use sim::sorted::SortedMap;
+use super::{ExaminedUpload, Reading, count_distinct};
+use crate::hand_in::LINES_MAX;
+use crate::list::List;
+use crate::list::roster::{Roster, Sender};
 
 impl Reading {
-    /// Ties each file to a student, unless it is a list or its path is not clear.
-    pub(super) fn find_owners(&self, files: &mut [File], shared: usize) {
+    /// Gives each student's file its owner, and settles [`File::is_list`]. The first `shared`
+    /// folders are around all work. Returns the class list, as far as it was needed.
+    pub(super) fn find_owners(
+        &mut self,
+        files: &mut [File],
+        metadata: &[&ExaminedUpload],
+        shared: usize,
+    ) -> List {
+        self.find_platform_owners(files, shared);
+        let submissions = self.read_metadata(metadata);
+        let open: Vec<&File> = files.iter().filter(|it| it.owner.is_none()).collect();
+        if open.iter().all(|it| it.is_list && !is_submitted(it.path))
+            && open.len() + usize::from(self.has_text()) <= 1
+            && submissions.is_empty()
+        {
+            return List::default();
+        }
+        let mut list = self.class_list(files);
+        if self.find_listed_owners(files, &Roster::of(&list), shared, |it| it.is_list) {
+            list = self.class_list(files);
+        }
+        self.find_submitters(files, submissions, &list);
+        self.find_listed_owners(files, &Roster::of(&list), shared, |it| !it.is_list);
+        self.find_unlisted_owners(files, &list, shared);
+        list
+    }
+
+    fn find_platform_owners(&self, files: &mut [File], shared: usize) {
         let on_platform = self.platform_owners(files, shared);
         let has_platform =
             files.iter().zip(&on_platform).any(|(file, it)| it.is_some() && !is_table(file.path));
         for (file, on_platform) in files.iter_mut().zip(on_platform) {
             let own = folders(file.path).split_off(shared.min(folders(file.path).len()));
-            file.own_part = format!("{}/{}", own.join("/"), paths::split_extension(file.path).0);
+            file.own_part = format!("{}/{}", own.join("/"), split_extension(file.path).0);
             if let Some((owner, own)) = on_platform.filter(|_| has_platform) {
-                (file.owner, file.own_part) = (Some(owner), own);
+                file.give_to(owner);
+                file.own_part = own;
             }
         }
-        let has_code = files.iter().any(|file| file.content.is_code());
-        let has_sheets = files.iter().any(|it| !it.is_class_list && it.claims().next().is_some());
-        let mut by_folder: SortedMap<Vec<&str>, Vec<usize>> = SortedMap::new();
-        for (at, file) in files.iter().enumerate() {
-            if file.owner.is_none() && !file.is_class_list {
-                let own = folders(file.path).into_iter().skip(shared).collect();
-                by_folder.entry(own).or_default().push(at);
-            }
-        }
-        let all: Vec<&[&str]> = by_folder.keys().map(Vec::as_slice).collect();
-        let owners: Vec<Option<Option<Sender>>> =
-            all.iter().map(|own| self.folder_owner(own, &all)).collect();
-        let has_layout = has_platform || owners.iter().any(|it| matches!(it, Some(Some(_))));
-        for ((own, indexes), owner) in by_folder.iter().zip(owners) {
-            let group = || indexes.iter().map(|at| &files[*at]);
-            let names = group().filter(|it| it.content.has_work());
-            let ids = names.filter_map(|it| in_file_name(it.path, self.expected.challenges));
-            let holds_class = count_distinct(ids.filter(|it| is_plain_id(it))) > 1;
-            let claims = count_distinct(group().flat_map(File::claims));
-            let is_folder_id = owner.iter().flatten().any(|it| it.id.is_some());
-            let is_personal = has_code || has_sheets && (claims <= 1 || is_folder_id);
-            for at in indexes {
-                let file = &mut files[*at];
-                let named = in_file_name(file.path, self.expected.challenges);
-                let plain_id = named.as_ref().is_some_and(|it| is_plain_id(it));
-                file.owner = match &owner {
-                    Some(Some(owner)) if !holds_class => {
-                        (is_personal || file.is_html()).then(|| owner.clone())
-                    }
-                    _ if !file.needs_owner() => None,
-                    Some(None) | Some(Some(_)) if !plain_id => None,
-                    None if has_layout && !plain_id => None,
-                    _ => named.map(|name| Sender::called(&name, &self.without_tasks(own))),
-                };
-            }
-        }
-        self.find_only_student(files);
-        self.find_personal_folders(files, shared);
     }
 
     /// Returns [`paths::on_platform`] for each file. A list, or a file in a student's folder, may
@@ -81,58 +80,99 @@ impl Reading {
         all.map(|(file, owner)| owner.filter(|_| is_trusted(file))).collect()
     }
 
-    /// Returns `None` if none of the `folders` is named after anybody, and `Some(None)` if it is
-    /// not clear which is the student's. `all` has the folders of all files.
-    pub(super) fn folder_owner(&self, folders: &[&str], all: &[&[&str]]) -> Option<Option<Sender>> {
-        let name = |folder: &str| in_folder_name(folder, self.expected.challenges);
-        let named: Vec<(usize, String)> =
-            folders.iter().enumerate().filter_map(|(at, it)| Some((at, name(it)?))).collect();
-        let (at, text) = named.iter().rfind(|it| is_plain_id(&it.1)).or(named.first())?;
-        // A folder with several named folders in it may be a group's.
-        let is_group = named.last().is_some_and(|last| last.0 > *at) && !is_plain_id(text) && {
-            let inside = all.iter().filter_map(|it| it.strip_prefix(&folders[..=*at]));
-            count_distinct(inside.filter_map(|rest| rest.iter().find_map(|it| name(it)))) > 1
-        };
-        let is_clear = !is_group && (named.len() <= 2 || is_plain_id(text));
-        Some(is_clear.then(|| Sender::called(text, &self.without_tasks(&folders[..*at]))))
+    /// Reads the pasted list and the tables among `files`, ahead of the grading.
+    fn class_list(&self, files: &[File]) -> List {
+        let tables = files.iter().filter(|it| it.is_list && !is_submitted(it.path));
+        let mut list = List::default();
+        for text in self.lists.iter().map(String::as_str).chain(tables.map(|it| it.text)) {
+            // One student's long table must leave room for the class list.
+            let room = (2 * LINES_MAX).saturating_sub(list.hand_ins.len());
+            list.start_file();
+            list.read(text, &[], room.min(LINES_MAX));
+        }
+        list.take_ids(None);
+        list
     }
 
-    fn without_tasks<'p>(&self, folders: &[&'p str]) -> Vec<&'p str> {
+    /// Ties each file that `is_chosen` to the student in `roster` whom its path names. Returns
+    /// whether there was any.
+    fn find_listed_owners(
+        &self,
+        files: &mut [File],
+        roster: &Roster,
+        shared: usize,
+        is_chosen: fn(&File) -> bool,
+    ) -> bool {
+        let mut has_found = false;
+        for file in files.iter_mut().filter(|it| it.owner.is_none() && is_chosen(it)) {
+            if let Some(owner) = self.listed_owner(file, roster, shared) {
+                file.give_to(owner);
+                has_found = true;
+            }
+        }
+        has_found
+    }
+
+    fn listed_owner(&self, file: &File, roster: &Roster, shared: usize) -> Option<Sender> {
+        let (all, challenges) = (folders(file.path), self.expected.challenges);
+        let (around, own) = all.split_at(shared.min(all.len()));
+        let listed = |sender: Sender| {
+            let students = roster.students_of(&sender);
+            // A group or a section may have its own class list.
+            (students.len() == 1 || !students.is_empty() && !file.is_list)
+                .then_some((students, sender))
+        };
+        let in_folder = |at: usize| {
+            let name = in_folder_name(own[at], challenges)?;
+            listed(Sender::called(&name, &self.without_tasks(&own[..at])))
+        };
+        let in_name = || match file.saved_for() {
+            Some(id) => listed(Sender { id: Some(id.clone()), ..Sender::called(&id, &[]) }),
+            None => {
+                let outer = if file.needs_owner() { self.without_tasks(own) } else { Vec::new() };
+                let stem = in_folder_name(split_extension(file.path).0, challenges);
+                let mut names = in_file_name(file.path, challenges).into_iter().chain(stem);
+                let whole = names.find_map(|it| listed(Sender::called(&it, &outer)));
+                whole.or_else(|| self.in_part_of_name(file, roster))
+            }
+        };
+        // A file without work that only has a student's name is a stray.
+        let in_name = (file.content.has_work() || file.is_list).then(in_name).flatten();
+        let named = (0..own.len()).filter_map(in_folder).chain(in_name).reduce(|outer, inner| {
+            let is_member = inner.0.iter().all(|it| outer.0.contains(it)) && outer.0.len() > 1;
+            // Such a number may be a section's or a week's.
+            let is_count = |id: &str| id.parse::<u8>().is_ok() && !is_plain_id(id);
+            if is_member || outer.1.id.as_deref().is_some_and(is_count) { inner } else { outer }
+        });
+        // If only one student has work, their folder is around all of it.
+        let in_last = || {
+            let name = in_folder_name(around.last().filter(|_| !file.is_list)?, challenges)?;
+            let is_nameless = own.is_empty() && file.saved_for().is_none();
+            listed(Sender::called(&name, &[])).filter(|it| is_nameless && it.0.len() == 1)
+        };
+        named.or_else(in_last).map(|it| it.1)
+    }
+
+    /// Returns the one student whom some words in the name of `file` mean, as in `s1001_b.txt`.
+    /// Their tutor may have put such words into the name of a list.
+    fn in_part_of_name(&self, file: &File, roster: &Roster) -> Option<(Vec<usize>, Sender)> {
+        let listed = |name: String| {
+            let sender = Sender::called(&name, &[]);
+            Some((roster.students_of(&sender), sender)).filter(|it| !it.0.is_empty())
+        };
+        let parts = in_parts_of_file_name(file.path, self.expected.challenges);
+        let mut named = parts.into_iter().filter_map(listed);
+        let first = named.next().filter(|it| it.0.len() == 1 && !file.is_list)?;
+        let mut others = named.chain(self.labels_in(file).into_iter().filter_map(listed));
+        others.all(|it| it.0 == first.0).then_some(first)
+    }
+
+    pub(super) fn without_tasks<'p>(&self, folders: &[&'p str]) -> Vec<&'p str> {
         let is_kept = |folder: &&str| {
-            !folder.is_empty() && without_challenges(folder, self.expected.challenges).1.is_empty()
+            !folder.is_empty()
+                && without_challenges(folder, self.expected.challenges).1.is_empty()
+                && !self.names_exercise(folder)
         };
         folders.iter().copied().filter(is_kept).collect()
     }
-
-    /// Handles the work of one student alone, whose folder is shared by all files.
-    fn find_only_student(&self, files: &mut [File]) {
-        let work: Vec<&File> = files.iter().filter(|it| it.content.has_work()).collect();
-        let is_open = |file: &&File| file.owner.is_none() && file.needs_owner();
-        if self.has_text() || work.is_empty() || !work.iter().all(is_open) {
-            return;
-        }
-        let folder = folders(work[0].path);
-        let name = folder.last().and_then(|it| in_folder_name(it, self.expected.challenges));
-        let name =
-            name.filter(|it| is_plain_id(it) && work.iter().all(|it| folders(it.path) == folder));
-        let is_alone = work.len() == 1 && !files.iter().any(|it| it.is_class_list);
-        if let Some(name) = name.or(is_alone.then(String::new)) {
-            let is_beside =
-                |it: &File| it.has_unread_part() && folders(it.path).starts_with(&folder);
-            let is_own = |it: &&mut File| {
-                it.needs_owner() || it.owner.is_none() && !it.is_class_list && is_beside(it)
-            };
-            for file in files.iter_mut().filter(is_own) {
-                file.owner = Some(Sender::called(&name, &[]));
-            }
-        }
-    }
-}
-
-/// Returns the number of folders that are around the whole class's files. Lists and other files
-/// above the students' work do not count.
-pub(super) fn shared_folders(files: &[File]) -> usize {
-    let work = files.iter().filter(|it| it.content.has_work() && !it.is_class_list);
-    let depth = work.map(|it| folders(it.path).len()).min().unwrap_or_default();
-    common_length(files.iter().map(|it| folders(it.path)).filter(|it| it.len() >= depth))
 }

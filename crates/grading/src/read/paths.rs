@@ -20,12 +20,15 @@ const COMMON_WORDS: &str = "server servers node main index app script code progr
     challenge task problem question item part worksheet sheet work my mine final new old fix \
     fixed copy of the draft attempt try version test tests helper helpers util utils starter \
     template example reference untitled document notes readme late section group class week \
-    students monday tuesday wednesday thursday friday";
+    students list links monday tuesday wednesday thursday friday";
 /// Follows the student's name and number in a path from Moodle.
 pub(super) const MOODLE: &str = "_assignsubmission_";
 /// Length of the code that Canvas gives a student for anonymous marking.
 const ANONYMOUS_ID_LENGTH: usize = 5;
-pub(crate) const SEPARATORS: [char; 6] = [' ', '_', '-', '.', '(', ')'];
+const SEPARATORS: [char; 6] = [' ', '_', '-', '.', '(', ')'];
+
+/// Maximum number of words of a file's name in which students' names are sought.
+const WORDS_MAX: usize = 12;
 
 /// Each challenge's name in links, and its title.
 pub(crate) type Challenges = &'static [(&'static str, &'static str)];
@@ -158,6 +161,13 @@ pub(super) fn is_plain_id(text: &str) -> bool {
     !text.contains(' ') && (text.contains('@') || text.matches(char::is_numeric).count() >= 3)
 }
 
+/// Whether `id` is an address or a student number, as opposed to `cs3410`, a year or a date.
+pub(super) fn is_student_id(id: &str) -> bool {
+    let digits = id.strip_prefix(char::is_alphabetic).unwrap_or(id);
+    let is_number = digits.len() >= 4 && digits.chars().all(char::is_numeric);
+    id.contains('@') || is_number && !digits.starts_with("20")
+}
+
 /// Returns the student that a folder is named after.
 pub(super) fn in_folder_name(folder: &str, challenges: Challenges) -> Option<String> {
     let rest = without_challenges(folder, challenges).0;
@@ -181,6 +191,25 @@ pub(super) fn in_file_name(path: &str, challenges: Challenges) -> Option<String>
         rest = before;
     }
     (!is_common(rest)).then(|| rest.to_string())
+}
+
+/// Returns each run of words in a file's name that may be a student's name or ID.
+pub(super) fn in_parts_of_file_name(path: &str, challenges: Challenges) -> Vec<String> {
+    let is_telling = |it: &&str| is_plain_id(it) || it.contains(char::is_alphabetic);
+    let phrases = phrases(split_extension(path).0).into_iter().filter(is_telling);
+    phrases.filter_map(|it| in_folder_name(it, challenges)).collect()
+}
+
+/// Returns each run of consecutive words in `text`.
+fn phrases(text: &str) -> Vec<&str> {
+    let (mut words, mut start) = (Vec::new(), 0);
+    for word in text.split(SEPARATORS) {
+        words.extend((!word.is_empty()).then_some((start, start + word.len())));
+        start += word.len() + 1;
+    }
+    words.truncate(WORDS_MAX);
+    let pairs = (0..words.len()).flat_map(|first| (first..words.len()).map(move |it| (first, it)));
+    pairs.map(|(first, last)| &text[words[first].0..words[last].1]).collect()
 }
 
 fn is_word(text: &str) -> bool {

@@ -95,7 +95,8 @@ pub(super) struct File<'u> {
     pub(super) text: &'u str,
     pub(super) content: &'u Content,
     pub(super) rest: Option<Rest>,
-    pub(super) is_class_list: bool,
+    /// Whether it is read as a list. Until its place is known, whether it has a header or is CSV.
+    pub(super) is_list: bool,
     pub(super) owner: Option<Sender>,
     /// All its students, if it is from Gradescope. The first is `owner`.
     pub(super) submitters: Vec<Submitter>,
@@ -110,7 +111,7 @@ impl<'u> File<'u> {
             text: examined.upload.text.as_deref().unwrap_or_default(),
             content: &examined.content,
             rest: examined.rest,
-            is_class_list: examined.is_class_list,
+            is_list: examined.is_class_list,
             owner: None,
             submitters: Vec::new(),
             own_part: String::new(),
@@ -123,8 +124,27 @@ impl<'u> File<'u> {
     }
 
     pub(super) fn claims(&self) -> impl Iterator<Item = String> {
-        let sheets = self.content.links().iter().filter(|link| link.is_submission);
-        sheets.filter_map(|link| link.claim.clone())
+        self.content.links().iter().filter_map(|link| link.claim.clone())
+    }
+
+    pub(super) fn give_to(&mut self, owner: Sender) {
+        (self.owner, self.is_list) = (Some(owner), false);
+    }
+
+    /// Returns the ID in the file's name, if that is the lab's own `hand-in-ID-TITLE.txt`. The name
+    /// lacks the punctuation of an address, so the hand-in supplies that.
+    pub(super) fn saved_for(&self) -> Option<String> {
+        let name = paths::split_extension(self.path).0.strip_prefix("hand-in-")?;
+        let words = |text: &str| -> Vec<String> {
+            let words = text.split(|c: char| !c.is_alphanumeric()).filter(|it| !it.is_empty());
+            words.map(str::to_lowercase).collect()
+        };
+        self.claims().find(|id| words(name).starts_with(&words(id)))
+    }
+
+    /// Whether it is plain text with links, and no list.
+    pub(super) fn has_plain_links(&self) -> bool {
+        self.content.has_work() && !self.needs_owner() && !self.is_list
     }
 
     pub(super) fn is_html(&self) -> bool {
@@ -160,8 +180,11 @@ pub(crate) fn are_of_different_students(path: &str, texts: [&str; 2]) -> bool {
 }
 
 /// Returns the report on a file without work.
-pub(super) fn skipped(File { path, content, .. }: &File) -> String {
+pub(super) fn skipped(File { path, content, rest, .. }: &File) -> String {
     match content {
+        Content::Text(_) if let Some(Rest { why, .. }) = rest => {
+            format!("The file {path} was skipped: {why}.")
+        }
         Content::Unread(why) => format!("The file {path} was skipped: {why}."),
         Content::Lecturers => {
             format!("The file {path} was skipped: it is a worksheet or a marking, not a hand-in.")

@@ -103,14 +103,28 @@ impl Judged<'_> {
         let code_columns = challenge.into_iter().flat_map(|_| code::COLUMNS);
         let head = CSV_HEADER.split(',').chain(EXTRA_COLUMNS).chain(code_columns);
         let head = head.map(str::to_string).collect();
+        let hand_ins = &self.class.list.hand_ins;
+        let is_hand_in = |at: &usize| {
+            let it = &hand_ins[*at];
+            it.table.is_none() || !it.links.is_empty() || it.has_other_url
+        };
         let records = self.entries.iter().enumerate().filter_map(|(at, entry)| {
-            let (hand_in, finding) = (&self.class.list.hand_ins[at], &findings.entries[at]);
+            let (hand_in, finding) = (&hand_ins[at], &findings.entries[at]);
+            // A row of the class list stands for its student only if they handed in nothing.
+            if !is_hand_in(&at) && self.class.owners.entries_beside(at).iter().any(is_hand_in) {
+                return None;
+            }
             let attempt = entry.attempts.first()?;
             let row = &attempt.judgment.as_ref()?.row;
+            let listed = &self.entries[entry.student].name;
+            let is_joined = entry.student != at
+                && hand_in.table.is_none()
+                && hand_ins[entry.student].table.is_some();
+            let name = if is_joined && !listed.is_empty() { listed } else { &row.name };
             let duplicate_of_line =
                 row.duplicate_of_line.or(finding.copy_of.filter(|line| *line < row.line));
             let derived = entry.identity.id.clone().filter(|_| self.class.checks_ids);
-            let mut cells = Row { duplicate_of_line, ..row.clone() }.cells();
+            let mut cells = Row { duplicate_of_line, name: name.clone(), ..row.clone() }.cells();
             let is_held = attempt.grade.status == Status::Missing && entry.first_hold().is_some();
             if is_held || attempt.grade.is_stuck() {
                 // The column `solved`.

@@ -182,11 +182,11 @@ pub(super) struct Grading {
     /// or a submission
     #[arg(long, requires = "grade", help_heading = "Teach and publish")]
     pub(super) zero_missing: bool,
-    /// With --total-column or --feedback-column, replace the grades and comments that differ
+    /// With --total-column, replace the grades that differ; comments are never replaced
     #[arg(long, requires = "import", help_heading = "Teach and publish")]
     pub(super) replace_grades: bool,
     /// With --feedback-column, the lab's address, for the links to failing runs
-    #[arg(long, requires = "feedback_column", value_name = "URL", value_parser = site_url)]
+    #[arg(long, requires = "import", value_name = "URL", value_parser = site_url)]
     #[arg(help_heading = "Teach and publish")]
     pub(super) site_url: Option<String>,
 }

@@ -46,9 +46,22 @@ pub fn import(grader: &mut Grader, policy: Policy) -> FilledClassList {
     grader.filled_list(&book, &grader.moodle_targets(), &|_| "Seen".into()).expect("a list")
 }
 
+/// Returns the index of the student and the grade that Moodle stores, for each row of an import.
+pub fn stored_grades(filled: &FilledClassList) -> Vec<(usize, f64)> {
+    let stored = |row: &Vec<String>| {
+        let number: usize = row[0].rsplit(' ').next().unwrap().parse().expect("a participant");
+        (number - 1, (row[1].parse::<f64>().expect("a grade") * 1e5).round() / 1e5)
+    };
+    let files = std::iter::once(&filled.csv).chain(&filled.second_csv);
+    let mut all: Vec<_> =
+        files.flat_map(|it| records(it).split_off(1)).map(|it| stored(&it)).collect();
+    all.sort_by_key(|it| it.0);
+    all
+}
+
 /// Returns `NAME=GRADE` for each row of an import for Moodle.
 pub fn grades(filled: &FilledClassList) -> Vec<String> {
-    records(&filled.csv)[1..].iter().map(|row| format!("{}={}", row[1], row[4])).collect()
+    stored_grades(filled).iter().map(|(at, grade)| format!("{}={grade}", NAMES[*at])).collect()
 }
 
 pub fn default_grades(tasks: &str, list: &str, files: &[(usize, &str, &str)]) -> Vec<String> {

@@ -1,4 +1,4 @@
-//! Tests that an import replaces the lecturer's own grades and comments only on request.
+//! Tests that an import replaces the lecturer's own grades only on request, and no comment.
 
 use crate::grading::classes::{
     EXTENDED, NOTHING, REPLACE, SUBMITTED, grader, grades, import, moodle, submitted,
@@ -17,21 +17,38 @@ fn with_ada(grade: &str, comment: &str) -> String {
 }
 
 #[test]
-fn a_different_grade_or_comment_stays_and_its_student_is_named() {
-    for (grade, comment) in
-        [("0.75", "After your appeal"), ("0.75", ""), ("0.00", "Late"), ("", "?")]
-    {
-        let mut grader = grader(STALE, &with_ada(grade, comment), &FILES);
+fn a_different_grade_stays_and_its_student_is_named() {
+    for comment in ["After your appeal", ""] {
+        let mut grader = grader(STALE, &with_ada("0.75", comment), &FILES);
         let filled = import(&mut grader, Policy::default());
-        assert_eq!(grades(&filled), ["Ben=1"], "{grade} {comment}");
-        assert!(warns(&filled, &["“Ada”", "stays"]), "{:?}", filled.report);
-        assert_eq!(warns(&filled, &["(0.75 in the list, 0 here)"]), grade == "0.75");
+        assert_eq!(grades(&filled), ["Ben=1"], "{comment}");
+        assert!(warns(&filled, &["“Ada” (0.75 in the list, 0 here)"]), "{:?}", filled.report);
         let filled = import(&mut grader, REPLACE);
         assert_eq!(grades(&filled), ["Ada=0", "Ben=1"]);
         assert!(warns(&filled, &["“Ada”", "replaced"]), "{:?}", filled.report);
     }
     let same = import(&mut grader(STALE, &with_ada("0.00", "Seen"), &FILES), Policy::default());
-    assert!(grades(&same) == ["Ada=0", "Ben=1"] && same.report.warnings.is_empty());
+    assert!(grades(&same) == ["Ben=1"] && same.report.warnings.is_empty(), "{:?}", same.report);
+}
+
+#[test]
+fn a_student_with_a_comment_gets_a_grade_in_a_second_file_and_no_feedback() {
+    let plain = "Name,Grade,Feedback\nAda,,Late\nBen,,";
+    for (list, policy) in [&*with_ada("", "Late"), plain]
+        .into_iter()
+        .flat_map(|it| [(it, Policy::default()), (it, REPLACE)])
+    {
+        let filled = import(&mut grader(STALE, list, &FILES), policy);
+        let (first, second) = (records(&filled.csv), records(filled.second_csv.as_ref().unwrap()));
+        assert!(
+            first.len() == 2 && first[1][1] == "1" && first[1].contains(&"Seen".into()),
+            "{first:?}"
+        );
+        assert!(second.len() == 2 && second[0] == first[0][..first[0].len() - 1], "{second:?}");
+        assert!(
+            warns(&filled, &["“Ada”", "no feedback"]) && warns(&filled, &["“Ada”", "second file"])
+        );
+    }
 }
 
 #[test]
@@ -42,11 +59,11 @@ fn each_student_has_an_outcome_and_scaled_feedback_states_the_grade() {
         filled.report.outcomes,
         ["Keeps 60.00 from the list.", "Imported as 100.", "Not imported: extension."]
     );
-    assert_eq!(records(&filled.csv)[1][9], "Seen<br><br>Grade: 100 of 100");
+    assert_eq!(records(&filled.csv)[1][3], "Seen<br><br>Grade: 100 of 100");
 }
 
 #[test]
-fn every_replaced_grade_and_comment_is_named() {
+fn every_replaced_grade_is_named() {
     let rows: String = (10..40).map(|id| format!("s{id};{RIGHT};0,5;\n")).collect();
     let list = format!("Student ID;Link;Lab;Notes\n{rows}s40;{RIGHT};1,00;Late");
     let filled = fill_with(REPLACE, STALE, &list, &[], ["Lab", "Notes"]).expect("a list");
@@ -55,7 +72,7 @@ fn every_replaced_grade_and_comment_is_named() {
 
     let folder = folder("replace-grades", &[("class.csv", &list)]);
     let args = [STALE, "class.csv", "--total-column", "Lab", "--replace-grades"];
-    assert_eq!(grade(&folder, &args[..4]).expect("a table")[1..], [["s40", "1", "Late"]]);
+    assert_eq!(grade(&folder, &args[..4]).expect("a table")[1..], [["s40", "1"]]);
     assert_eq!(grade(&folder, &args).expect("a table").len(), 32);
 }
 

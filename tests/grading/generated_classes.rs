@@ -43,7 +43,7 @@ impl Platform {
             Platform::Moodle => (
                 "Identifier,Full name,Status,Grade,Maximum Grade,Grade can be changed,\
                  Last modified (submission),Last modified (grade),Feedback comments",
-                ["Full name", "Grade", "Feedback comments"],
+                ["Identifier", "Grade", "Feedback comments"],
             ),
             Platform::Plain => (
                 "Name,Student ID,Status,Lab (out of 10),Notes",
@@ -88,8 +88,11 @@ impl Platform {
         let filled = fill(&format!("{STALE}\n{OTHER}"), &list, &files, [grades, comments]);
         let mut imported = vec![None; class.len()];
         for (name, grade) in column(&filled, names).iter().zip(column(&filled, grades)) {
-            let at = NAMES.iter().position(|it| it == name).expect("a listed student");
-            assert_eq!(imported[at].replace(grade.parse().expect("a number")), None, "{name}");
+            let is_meant =
+                |at: &usize| NAMES[*at] == name || name.ends_with(&(1001 + at).to_string());
+            let at = (0..NAMES.len()).find(is_meant).expect("a listed student");
+            let stored = (grade.parse::<f64>().expect("a number") * 1e5).round() / 1e5;
+            assert_eq!(imported[at].replace(stored), None, "{name}");
         }
         imported
     }
@@ -128,8 +131,9 @@ fn an_import_holds_only_judged_work_changes_no_entry_and_never_drops_with_anothe
             let judged: Vec<[bool; 2]> = own.clone().filter_map(|it| it.solves).collect();
             let solved = [0, 1].into_iter().filter(|task| judged.iter().any(|it| it[*task]));
             let earned = 5.0 * solved.count() as f64;
-            let has_entry = !matches!(listed.grade, "" | "-") && listed.grade.parse() != Ok(earned)
-                || platform != Platform::Canvas && !listed.comment.is_empty();
+            let has_comment = platform != Platform::Canvas && !listed.comment.is_empty();
+            let has_entry = !matches!(listed.grade, "" | "-")
+                && (listed.grade.parse() != Ok(earned) || has_comment);
             let is_extended = platform != Platform::Canvas && listed.status == EXTENDED;
             if judged.is_empty() || has_entry || is_extended && earned < 10.0 {
                 assert_eq!(grade, None, "{context}");

@@ -66,8 +66,10 @@ fn folders_join_a_list_by_any_id_or_by_their_number() {
         assert_eq!(totals(&book), [0.0, 1.0, 1.0, 0.0], "{list}");
         assert!(book.students[0].has_work() && !warns_of(&book, "submission_"), "{book:?}");
     }
-    let book = export(STALE, [WRONG, RIGHT], &[("scores.csv", numbered)]);
-    assert_eq!(rows(&book)[..3], ["Z|z|0", "W|w|1", "Cy Vance|c|1"]);
+    for list in [numbered, &numbered.replace("Submission", "Assignment Submission")] {
+        let book = export(STALE, [WRONG, RIGHT], &[("scores.csv", list)]);
+        assert_eq!(rows(&book)[..3], ["Z|z|0", "W|w|1", "Cy Vance|c|1"]);
+    }
 }
 
 #[test]

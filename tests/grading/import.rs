@@ -40,10 +40,14 @@ pub fn fill_with(
     grader.filled_list(&book, &TargetColumns { total, feedback }, &|_| FEEDBACK.into())
 }
 
+/// Returns the cells under `heading`, in both files.
 pub fn column(filled: &FilledClassList, heading: &str) -> Vec<String> {
-    let rows = records(&filled.csv);
-    let at = rows[0].iter().position(|it| it == heading).expect(heading);
-    rows[1..].iter().map(|row| row[at].clone()).collect()
+    let cells = |file: &String| {
+        let rows = records(file);
+        let at = rows[0].iter().position(|it| it == heading).expect(heading);
+        rows[1..].iter().map(|row| row[at].clone()).collect::<Vec<_>>()
+    };
+    std::iter::once(&filled.csv).chain(&filled.second_csv).flat_map(cells).collect()
 }
 
 /// Whether one warning has all `facts`.
@@ -52,16 +56,19 @@ pub fn warns(filled: &FilledClassList, facts: &[&str]) -> bool {
 }
 
 #[test]
-fn moodles_worksheet_gets_totals_and_feedback_and_keeps_its_other_cells() {
+fn moodles_worksheet_gets_totals_and_feedback_in_the_columns_that_moodle_needs() {
     let grader = graded(NUMBERS, Ids::Detect, &[("class.csv", MOODLE), (ADA, GOOD), (BO, BAD)]);
     let feedback = |_| "Très bien.\n- mention atomicity\n=1+1\n".to_string();
     let book = grader.gradebook(Repeats::Best);
     let filled = grader.filled_list(&book, &grader.moodle_targets(), &feedback).expect("a list");
-    let mut expected = records(MOODLE);
-    for (row, total) in expected[1..].iter_mut().zip(["1", "0"]) {
-        (row[4], row[7]) = (total.into(), "Très bien.<br>- mention atomicity<br>=1+1".into());
-    }
-    assert_eq!((records(&filled.csv), filled.report.warnings), (expected, vec![]));
+    let html = "Très bien.<br>- mention atomicity<br>=1+1";
+    let expected = [
+        ["Identifier", "Grade", "Last modified (grade)", "Feedback comments"],
+        ["Participant 4711", "1", "-", html],
+        ["Participant 4712", "0.000001", "-", html],
+    ];
+    assert_eq!(records(&filled.csv), expected);
+    assert!(filled.report.warnings.is_empty() && filled.report.summary.contains("0.000001"));
 }
 
 #[test]
@@ -105,7 +112,8 @@ fn canvas_gets_only_its_identity_columns_and_students_without_work_keep_their_gr
             assert!(warns(&filled, &["Cy Lark", "Di Teal"]), "{:?}", filled.report.warnings);
         }
     }
-    let list = "LastName,FirstName,ID,Group,SIS Login ID,Section,Notes,Lab\nLi,Al,1,x,al,A,+2 d,";
+    let list = "LastName,FirstName,ID,Group,SIS Login ID,Section,Notes,Lab\n\
+                Points Possible,,,,,,,1\nLi,Al,1,x,al,A,+2 d,";
     let head = records(&fill(STALE, list, &[], ["Lab", ""]).csv)[0].join(",");
     assert_eq!(head, "LastName,FirstName,ID,SIS Login ID,Section,Lab");
 }
@@ -128,9 +136,9 @@ fn late_work_changes_no_other_row_of_moodles_worksheet() {
          Participant 6,Flo,Submitted for grading,,1.00,Yes,9:00,-,\n"
     );
     let files = [("Flo_6_assignsubmission_file/a.txt", RIGHT)];
-    for (total, expected) in [("Grade", ["0", "1"]), ("", ["", ""])] {
+    for (total, expected) in [("Grade", ["0.000001", "1"]), ("", ["", ""])] {
         let filled = fill_with(ZEROS, STALE, &list, &files, [total, "Feedback comments"]).unwrap();
-        assert_eq!(column(&filled, "Full name"), ["Ed", "Flo"]);
+        assert_eq!(column(&filled, "Identifier"), ["Participant 5", "Participant 6"]);
         assert_eq!(column(&filled, "Grade"), expected);
         assert_eq!(column(&filled, "Feedback comments")[1], "R+W&lt;N &amp; W&gt;&#61;2<br>Good");
         assert!(warns(&filled, &["Al", "Di"]) && warns(&filled, &["Bo", "Cy"]));
@@ -138,11 +146,12 @@ fn late_work_changes_no_other_row_of_moodles_worksheet() {
 }
 
 #[test]
-fn other_lists_keep_their_columns_and_get_plain_feedback() {
-    let list = "Student,ID,Section,Lab,Penalty,Extension,Notes\nAda,student001,A,, -2.00, +2 days,";
+fn other_lists_keep_their_names_and_ids_and_get_plain_feedback() {
+    let list = "Student,ID,Login,Section,Lab,Penalty,Notes,End-of-Line Indicator\n\
+                Ada,student001,+ada x,A,,-2.00,,#";
     let filled = fill(STALE, list, &[("Ada.txt", RIGHT)], ["Lab", "Notes"]);
-    assert_eq!(records(&filled.csv)[1][3..], ["1", "-2.00", "'+2 days", FEEDBACK]);
-    assert!(filled.report.warnings.len() == 1 && warns(&filled, &["Extension", "Ada"]));
+    assert_eq!(records(&filled.csv)[1], ["Ada", "student001", "'+ada x", "1", FEEDBACK, "#"]);
+    assert!(filled.report.warnings.len() == 1 && warns(&filled, &["Login", "Ada"]));
 }
 
 #[test]
@@ -183,19 +192,28 @@ fn totals_are_scaled_to_the_stated_maximum_and_a_scale_is_refused() {
         ("Lab [Total Pts: 25 Score] |77", "25"),
         ("Lab Points Grade <Numeric MaxPoints:12.5>", "12.5"),
         ("Lab (out of 20)", "20"),
-        ("Lab (max. 8)", "8"),
-        ("Lab/10.00", "10"),
-        ("Lab (5 points)", "5"),
-        ("Lab 1 - 10 points", "10"),
-        ("Lab [15]", "15"),
+        ("Lab (1 points)", "1"),
+        ("Lab [15]", "1"),
+        ("Out of class 2", "1"),
         ("Lab [Gesamtpunktzahl: 30 Punktzahl] |77", "30"),
-        ("Assignment: Lab 1 (Percentage)", "100"),
         ("Lab Jan/27", "1"),
         ("Lab (501)", "1"),
         ("Lab 3/14", "1"),
     ] {
         let filled = with(&format!("Name,{heading}\nAda Finch,"), heading).expect("a list");
         assert_eq!(column(&filled, heading), [total], "{heading}");
+    }
+    for heading in ["Lab (max. 8)", "Lab/10.00", "Grade/10", "Lab 1 - 10 points", "Lab (%)"] {
+        let result = with(&format!("Name,{heading}\nAda Finch,"), heading);
+        assert!(result.is_err_and(|why| why.contains("“(out of ")), "{heading}");
+    }
+    for (list, heading, download) in [
+        ("Name,Lab (Percentage)\nAda Finch,-", "Lab (Percentage)", "grading worksheet"),
+        ("Name,Lab (Punkte),Geladen\nAda Finch,-,1799500000", "Lab (Punkte)", "grading worksheet"),
+        ("Identifier,Full name,Grade\nParticipant 1,Ada Finch,", "Grade", "grading worksheet"),
+        ("Student,ID,SIS User ID,Section,Lab\nAda Finch,1,s1,A,", "Lab", "Points Possible"),
+    ] {
+        assert!(with(list, heading).is_err_and(|why| why.contains(download)), "{list}");
     }
     for (heading, cells) in [
         ("Lab", ["B+", "7"]),
@@ -218,7 +236,7 @@ fn the_commands_feedback_links_to_the_site_in_quickjs() {
     let args = [NUMBERS, ".", "--feedback-column", "Feedback comments"];
     let with = |site| grade(&folder, &[&args[..], &["--site-url", site]].concat());
     let table = with("https://example.org/lab/#/quorum").expect("a table");
-    assert!(table[1][7].contains(" https://example.org/lab/#/write?"), "{table:?}");
+    assert!(table[1][3].contains(" https://example.org/lab/#/write?"), "{table:?}");
     assert!(with("example.org").is_err());
     assert!(String::from_utf8_lossy(&run(&folder, &args).stderr).contains("--site-url"));
 }
@@ -233,7 +251,7 @@ fn a_locked_grade_is_left_out_and_named_in_any_language() {
             format!("{head}\nParticipant 1,Al,x,,1,{no},-,-,\nParticipant 2,Bo,x,,1,{yes},-,-,");
         let files = [("Al_1_assignsubmission_file/a.txt", RIGHT)];
         let filled = fill_with(ZEROS, STALE, &list, &files, ["Grade", ""]).expect("a list");
-        assert_eq!(column(&filled, "Full name"), ["Bo"]);
+        assert_eq!(column(&filled, "Identifier"), ["Participant 2"]);
         assert!(warns(&filled, &["Al", "cannot be changed"]), "{:?}", filled.report.warnings);
     }
 }
@@ -264,7 +282,7 @@ fn a_file_that_is_named_by_a_user_name_counts_for_that_student() {
 
 #[test]
 fn a_typed_heading_matches_any_kind_of_space() {
-    let plain = "Assignment: Lab 1 (Real)";
+    let plain = "Assignment: Lab 1 (Week 2)";
     for space in ["\u{a0}", "\u{202f}", "\u{3000}", "  ", "\t", " \u{200b}"] {
         let odd = plain.replacen(' ', space, 1);
         for (listed, typed) in [(odd.as_str(), plain), (plain, odd.as_str())] {

@@ -1,7 +1,8 @@
 //! Tests that missing work gets 0 only on request, and that feedback agrees with the import.
 
 use crate::grading::classes::{
-    EXTENDED, NOTHING, SUBMITTED, ZEROS, default_grades, grader, grades, import, moodle,
+    EXTENDED, NAMES, NOTHING, SUBMITTED, ZEROS, default_grades, grader, grades, import, moodle,
+    stored_grades,
 };
 use crate::grading::command::{folder, grade, run};
 use crate::grading::import::{GRADEBOOK, WORKSHEET_HEAD, column, fill, fill_with, warns};
@@ -26,7 +27,7 @@ fn missing_work_is_left_out_and_named_whatever_the_dates_say() {
         assert_eq!(column(&filled, "Grade"), ["1"], "{list}");
         assert!(warns(&filled, &["“Ben”", "no work"]), "{:?}", filled.report);
         let filled = import(&mut grader, ZEROS);
-        assert_eq!(column(&filled, "Grade"), ["1", "0"], "{list}");
+        assert_eq!(grades(&filled), ["Ada=1", "Ben=0"], "{list}");
         assert!(warns(&filled, &["“Ben”", "grade is 0"]), "{:?}", filled.report);
     }
     let filled = fill(STALE, GRADEBOOK, &[("finchada_101_1_a.txt", RIGHT)], ["Lab (6)", ""]);
@@ -50,10 +51,30 @@ fn an_extension_holds_back_a_requested_zero_in_any_language() {
         let files = [("class.csv", list.as_str()), ("Bo_2_assignsubmission_file/a.txt", RIGHT)];
         let mut grader = graded(STALE, Ids::Detect, &files);
         let filled = import(&mut grader, ZEROS);
-        assert_eq!(column(&filled, "Full name"), ["Bo", "Cy"], "{status}");
-        assert_eq!(column(&filled, "Grade"), ["1", "0"]);
+        assert_eq!(stored_grades(&filled), [(1, 1.0), (2, 0.0)], "{status}");
         assert!(warns(&filled, &["Al", "extension"]) && warns(&filled, &["Cy", "grade is 0"]));
         assert_eq!(grader.gradebook(Repeats::Best).students[0].total_text(), None);
+    }
+}
+
+#[test]
+fn a_due_date_of_a_students_own_holds_back_a_zero_in_any_language() {
+    let english = "Identifier,Full name,Status,Allow submissions from,Due date,Cut-off date,Grade,\
+        Maximum grade,Grade can be changed,Last modified (submission),Last modified (grade)";
+    let finnish = "Tunniste,Nimi,Tila,Alkaen,Määräpäivä,Viimeistään,Grade,Enintään,Muutettavissa,\
+        Palautettu,Arvioitu";
+    for head in [english, finnish] {
+        for (days, expected) in [(&[9, 23, 9][..], &["Ada=0", "Cy=0"][..]), (&[9, 23], &[])] {
+            let row = |((at, name), day)| {
+                format!("\nParticipant {at},{name},x,,{day}.1.2027 9:00,,,1,Yes,-,-")
+            };
+            let rows: String = (1..).zip(NAMES).zip(days).map(row).collect();
+            let filled = import(&mut grader(STALE, &format!("{head}{rows}"), &[]), ZEROS);
+            assert!(
+                grades(&filled) == expected && warns(&filled, &["“Ben”", "due date"]),
+                "{head}"
+            );
+        }
     }
 }
 
@@ -76,7 +97,7 @@ fn a_requested_zero_spares_whoever_the_list_speaks_for() {
                 Di,,,,9.00\nEd,,,Submitted,\nFlo,,,,Needs Grading";
     let both = Policy { zeroes_missing: true, replaces_grades: true };
     let filled = fill_with(both, STALE, list, &[], ["Lab", ""]).expect("a list");
-    assert_eq!(records(&filled.csv)[1..], [["Bo", "no", "7", "", "0"]]);
+    assert_eq!(records(&filled.csv)[1..], [["Bo", "0"]]);
 }
 
 #[test]
@@ -131,7 +152,7 @@ fn feedback_states_only_the_points_that_are_imported() {
 fn a_requested_zero_spares_whoever_may_have_work_or_an_excuse_elsewhere() {
     let zeros = |list: &str, files: &[(&str, &str)]| {
         let filled = fill_with(ZEROS, STALE, list, files, ["Grade", ""]).expect("a list");
-        column(&filled, "Name")
+        records(&filled.csv)[1..].iter().map(|row| row[0].clone()).collect::<Vec<_>>()
     };
     let list = "Name,Student ID,Grade\nAda Quill,s1001,\nBen Torr,s1002,";
     assert_eq!(zeros(list, &[("submissions.zip", "PK\u{3}\u{4}")]), [""; 0]);
@@ -141,6 +162,6 @@ fn a_requested_zero_spares_whoever_may_have_work_or_an_excuse_elsewhere() {
                 Cy,,,Turned in,\nDi,no,no,Not turned in,";
     assert_eq!(zeros(list, &[]), ["Di"]);
     let spanish = moodle("1", &[[NOTHING, "", "Hablamos"], [NOTHING, "", ""]]);
-    let spanish = spanish.replace("Feedback comments", "Comentarios").replace("Full name", "Name");
-    assert_eq!(zeros(&spanish, &[]), ["Ben"]);
+    let spanish = spanish.replace("Feedback comments", "Comentarios");
+    assert_eq!(zeros(&spanish, &[]), ["Participant 2"]);
 }

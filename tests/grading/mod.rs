@@ -13,11 +13,13 @@ mod generated_classes;
 #[cfg(unix)]
 mod gradescope;
 mod gradescope_export;
+mod guesses;
 mod import;
 mod joining;
 mod links;
 mod marking;
 mod missing_work;
+mod moodle;
 mod open_totals;
 mod padded_ids;
 mod people;
@@ -32,12 +34,18 @@ use course::exercise::assignment::{reference_solution, variant_id};
 use grading::{Gradebook, Grader, Ids, Plan, Repeats, Student};
 use lesson::link::Link;
 use patternscope::patterns::catalog;
+use std::path::{Path, PathBuf};
 
 const LAB: &str = "https://lab.example.edu/#";
 const STALE: &str = "quorum?exercise=stale-read";
 /// A link that solves [`STALE`], and one that does not.
 const RIGHT: &str = "https://lab.example.edu/#/quorum?exercise=stale-read&do=40ms.read.B";
 const WRONG: &str = "https://lab.example.edu/#/quorum?exercise=stale-read&do=40ms.read.A";
+
+/// Returns the folder with the downloads and classes that tests read.
+fn inputs() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/grading/inputs")
+}
 
 fn graded(tasks: &str, list: &str, ids: Ids) -> Result<Grader, String> {
     let catalog = catalog();

@@ -219,18 +219,17 @@ impl Grader {
         targets: &TargetColumns,
         feedback: &dyn Fn(usize) -> String,
     ) -> Result<FilledClassList, String> {
-        let import = self.class.import(book, targets, self.policy, feedback)?;
-        Ok(FilledClassList { csv: import.csv(), report: import.report(self.is_for_page) })
+        Ok(self.class.import(book, targets, self.policy, feedback)?.filled_list())
     }
 
-    /// Like [`Grader::filled_list`], without writing the table.
+    /// Like [`Grader::filled_list`], without writing the files.
     pub fn import_report(
         &self,
         book: &Gradebook,
         targets: &TargetColumns,
         feedback: &dyn Fn(usize) -> String,
     ) -> Result<ImportReport, String> {
-        Ok(self.class.import(book, targets, self.policy, feedback)?.report(self.is_for_page))
+        Ok(self.class.import(book, targets, self.policy, feedback)?.report())
     }
 
     /// Returns, for each student, the sentence that replaces the points in their feedback, if any.

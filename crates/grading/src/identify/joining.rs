@@ -3,7 +3,9 @@
 
 use super::uploaded::Uploaded;
 use crate::list::identity::is_same_id;
-use crate::list::roster::{Match, Roster, Sender};
+use crate::list::roster::{Match, Platform, Roster, Sender};
+use crate::list::standing::Standing;
+use crate::list::table::Table;
 use crate::list::{HandIn, List};
 use sim::sorted::SortedSet;
 
@@ -25,8 +27,34 @@ impl List {
         self.has_unknown_work = !strays.with_work.is_empty();
         self.join_entries();
         let files = self.join_files(files, strays);
+        self.drop_moodles_copies(&files);
         self.hold_missing_work(&files);
         files
+    }
+
+    /// Removes the links of Moodle's worksheet that are no hand-ins. Its “Online text” is a copy
+    /// of `onlinetext.html` without the tags. In a reopened row, it shows the earlier attempt, and
+    /// the download lacks that file. A status in an unknown language may be such a row's.
+    fn drop_moodles_copies(&mut self, files: &[Uploaded]) {
+        let has_download = files.iter().any(|it| it.sender.platform == Some(Platform::Moodle));
+        let texts = files.iter().filter(|it| it.path.contains("_assignsubmission_onlinetext"));
+        let with_text: SortedSet<&str> = texts.map(|it| it.key.as_str()).collect();
+        let tables =
+            Table::all(self).into_iter().filter(|it| it.platform == Some(Platform::Moodle));
+        let tables: Vec<_> = tables.map(|it| (it.columns.to_vec(), it.comment_column())).collect();
+        for row in &mut self.hand_ins {
+            let columns = row.table.map(|at| &self.tables[at]);
+            let Some((_, comments)) = tables.iter().find(|it| Some(&it.0) == columns) else {
+                continue;
+            };
+            row.links.retain(|link| link.column != *comments);
+            if row.standing == Standing::Reopened
+                || row.standing == Standing::Dated && has_download
+                || with_text.contains(&row.identity().key.as_str())
+            {
+                (row.links, row.has_other_url) = (Vec::new(), false);
+            }
+        }
     }
 
     /// Leaves the students without work ungraded, if it may be among the work that did not join.
@@ -86,7 +114,7 @@ impl List {
                         ));
                     }
                     self.has_unknown_work |= matches!(found, Match::Unknown);
-                    joined.push(file);
+                    joined.push(Uploaded { is_outsider: matches!(found, Match::Outsider), ..file });
                 }
             }
         }

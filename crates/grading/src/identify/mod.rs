@@ -62,6 +62,8 @@ pub(crate) struct Class {
     pub(crate) warnings: Vec<String>,
     /// A sentence for each file that is not graded.
     pub(crate) reports: Vec<String>,
+    /// The paths of the skipped files that may have the work of any student.
+    pub(crate) stray_work: Vec<String>,
     /// Whether sentences are worded for the page.
     pub(crate) is_for_page: bool,
     sources: Vec<Source>,
@@ -84,14 +86,23 @@ impl Class {
         } else {
             let id_column = list.take_ids(id_column);
             list.separate_people(id_column);
+            list.read_standings();
             let files = list.join(files, &strays);
             list.add_files(files, id_column);
             id_column
         };
-        list.read_standings();
+        let stray_work = strays.with_work;
         let warnings = std::mem::take(&mut list.warnings);
-        let mut class =
-            Class { list, ids, id_column, warnings, reports, sources, ..Class::default() };
+        let mut class = Class {
+            list,
+            ids,
+            id_column,
+            warnings,
+            reports,
+            stray_work,
+            sources,
+            ..Class::default()
+        };
         class.result_columns = class.find_result_columns();
         class
     }

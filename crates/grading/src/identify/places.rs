@@ -2,6 +2,7 @@
 //! its column `line` does. The page shows code with line numbers, so it names the file or the list.
 
 use super::Class;
+use crate::list::HandIn;
 
 /// The pasted list, or a file that is read as a list.
 #[derive(Clone, Default)]
@@ -29,21 +30,37 @@ impl Class {
         self.place_with(line, "The file ", "Line")
     }
 
-    fn place_with(&self, line: u32, before_file: &str, before_line: &str) -> String {
+    fn entries_after(&self, line: u32) -> &[HandIn] {
         let all = &self.list.hand_ins;
-        let after = |line: u32| &all[all.partition_point(|it| it.line <= line)..];
-        if let Some(file) = after(line.saturating_sub(1)).first().and_then(|it| it.file.as_ref()) {
+        &all[all.partition_point(|it| it.line <= line)..]
+    }
+
+    fn place_with(&self, line: u32, before_file: &str, before_line: &str) -> String {
+        if let Some(file) =
+            self.entries_after(line.saturating_sub(1)).first().and_then(|it| it.file.as_ref())
+        {
             return format!("{before_file}{}", file.path);
         }
         if !self.is_for_page {
             return format!("{before_line} {line}");
         }
+        self.place_in_list(line, before_file, before_line)
+    }
+
+    /// Names the file of an entry, with the line if it is a list of several. Unlike
+    /// [`Class::hand_in_location`], it does so for the command too.
+    pub(crate) fn origin(&self, hand_in: &HandIn) -> String {
+        let file = hand_in.file.as_ref().map(|it| it.path.clone());
+        file.unwrap_or_else(|| self.place_in_list(hand_in.line, "", "line"))
+    }
+
+    fn place_in_list(&self, line: u32, before_file: &str, before_line: &str) -> String {
         let (started, later) =
             self.sources.split_at(self.sources.partition_point(|it| it.offset < line));
         let Source { path, offset } = started.last().cloned().unwrap_or_default();
         let end = later.first().map_or(u32::MAX, |it| it.offset);
         let has_several =
-            after(offset).get(1).is_some_and(|it| it.line <= end && it.file.is_none());
+            self.entries_after(offset).get(1).is_some_and(|it| it.line <= end && it.file.is_none());
         match path.as_deref() {
             Some(path) if !has_several => format!("{before_file}{path}"),
             path => format!("{before_line} {} of {}", line - offset, path.unwrap_or("the list")),

@@ -24,6 +24,8 @@ pub(crate) struct Uploaded {
     pub(crate) sender: Sender,
     /// Whether the file has joined a row of the class list.
     pub(crate) is_listed: bool,
+    /// Whether the platform's number shows that the sender is not in the class list.
+    pub(crate) is_outsider: bool,
     /// Whether any cell of the class list has the ID in the hand-in.
     pub(crate) is_id_listed: bool,
     /// The student's `Identity::key`.

@@ -165,7 +165,8 @@ impl List {
         let Some(best) = candidates.first() else { return };
         let heading = |it: &Candidate| &self.columns[it.column.0].heading;
         let is_confirmed = 2 * best.agreements > claims;
-        let is_named = best.has_known_heading && best.kind > Some(IdKind::Plain);
+        let is_named = best.has_known_heading && best.kind > Some(IdKind::Plain)
+            || best.kind.is_some() && are_participants(&self.ids(best.column.0));
         let shared = candidates.iter().find(|it| !it.is_personal && it.kind > best.kind);
         let warning = match shared {
             _ if is_confirmed => return,

@@ -137,6 +137,10 @@ impl Column {
         self.is_name() || id_kind(&self.heading).is_some()
     }
 
+    pub(crate) fn has_ids(&self) -> bool {
+        self.id_kind.is_some()
+    }
+
     pub(crate) fn is_name(&self) -> bool {
         self.has_names
     }

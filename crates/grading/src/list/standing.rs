@@ -1,17 +1,22 @@
 //! Reads what a class list says about each student's work: that it was handed in, that it is a
-//! draft, or that the student has an extension. No date is compared with any other.
+//! draft or was reopened, or that the student has more time. No date is parsed.
 
 use super::headings::{has, words};
 use super::id_column::is_placeholder;
 use super::roster::Platform;
 use super::table::{STATUS_SEPARATOR, Table, has_appended_date, is_date, is_no};
 use super::{HandIn, List};
+use sim::sorted::SortedMap;
 
 /// Words in a status that speak against a 0 for missing work.
 const SUBMITTED_WORDS: &str = "submitted turned handed received graded ungraded grading excused \
     exempt abgegeben remis enviado consegnato ingestuurd";
-const DRAFT_WORDS: &str = "draft reopened entwurf brouillon borrador rascunho bozza concept \
+const DRAFT_WORDS: &str = "draft entwurf brouillon borrador rascunho bozza concept \
     robocza luonnos utkast черновик";
+const REOPENED_WORDS: &str = "reopened geöffnet wiedereröffnet réouvert rouvert réouverte rouverte \
+    reabierto reabierta reaberto reaberta riaperto riaperta heropend otwarte återöppnad \
+    возобновлено";
+const DEADLINE_WORDS: &str = "due deadline fällig fälligkeitsdatum abgabetermin";
 const NEGATIONS: &str = "no not nicht keine non pas não niet";
 const EXTENSION_WORDS: &str = "extension extensions extended verlängerung fristverlängerung \
     verlängert prolongation prórroga ampliado prorrogação proroga uitstel";
@@ -23,10 +28,26 @@ pub(crate) enum Standing {
     Unknown,
     /// The student has not finished.
     Draft,
+    /// The student has begun or handed in something, but the words of the status are unknown.
+    Dated,
     /// The student has handed in work, or does not have to.
     Submitted,
+    /// The student's due date is not that of most classmates.
+    OwnDueDate,
     /// The student has an extension, which may still run.
     Extension,
+    /// The list shows a new attempt, and not the grade that an earlier one may have.
+    Reopened,
+}
+
+impl Standing {
+    pub(crate) fn has_more_time(self) -> bool {
+        matches!(self, Standing::OwnDueDate | Standing::Extension)
+    }
+
+    pub(crate) fn speaks_against_zero(self) -> bool {
+        self >= Standing::Dated
+    }
 }
 
 impl List {
@@ -36,9 +57,13 @@ impl List {
         for table in Table::all(self) {
             let granted = |at: &usize| Some((*at, table.granted_by(*at)?));
             let columns: Vec<_> = table.columns.iter().filter_map(granted).collect();
+            let deadlines = table.usual_deadlines();
             for (row, standing) in self.hand_ins.iter().zip(&mut standings) {
                 if table.contains(row) {
                     *standing = table.standing(row, &columns);
+                    if deadlines.iter().any(|(at, usual)| Some(row.cell(*at)) != *usual) {
+                        *standing = Standing::OwnDueDate.max(*standing);
+                    }
                 }
             }
         }
@@ -48,7 +73,24 @@ impl List {
     }
 }
 
-impl Table<'_> {
+impl<'l> Table<'l> {
+    /// Returns each column of deadlines with its most common cell, unless there is a tie.
+    fn usual_deadlines(&self) -> Vec<(usize, Option<&'l str>)> {
+        let has_dates = |at: &usize| {
+            self.rows().map(|row| row.cell(*at)).all(|it| matches!(it, "" | "-") || is_date(it))
+        };
+        let is_named = |at: &usize| has(self.heading(*at), DEADLINE_WORDS);
+        let mut columns: Vec<usize> = self.columns.iter().copied().filter(is_named).collect();
+        if columns.is_empty() && self.platform == Some(Platform::Moodle) {
+            // In every language, the due date and the cut-off date are just before the grade.
+            let grade = self.columns.iter().position(|at| Some(*at) == self.grade_column());
+            let before = self.columns[..grade.unwrap_or_default()].iter().rev();
+            columns.extend(before.take(2).take_while(|at| has_dates(at)));
+        }
+        columns.retain(has_dates);
+        columns.into_iter().map(|at| (at, most_common(self.rows().map(|it| it.cell(at))))).collect()
+    }
+
     /// Returns the standing that an entry in `column` gives, if its heading is like “Lab 1
     /// extension” or “Excused”, as opposed to an assignment's “Extended essay”.
     fn granted_by(&self, column: usize) -> Option<Standing> {
@@ -80,18 +122,29 @@ impl Table<'_> {
         let affirms = |part: &str| has(part, SUBMITTED_WORDS) && !has(part, NEGATIONS);
         let has_date = is_moodle && self.dates.first().is_some_and(|at| is_date(row.cell(*at)));
         let is_denied = words(status).next().is_some_and(|word| has(&word, NEGATIONS));
-        let stated =
-            if mentions_extension(status) || has_appended_date(status) || has_unnamed_extension {
-                Standing::Extension
-            } else if has(status, DRAFT_WORDS) {
-                Standing::Draft
-            } else if status.split(STATUS_SEPARATOR).any(affirms) || has_date && !is_denied {
-                Standing::Submitted
-            } else {
-                Standing::Unknown
-            };
+        let stated = if has(status, REOPENED_WORDS) {
+            Standing::Reopened
+        } else if mentions_extension(status) || has_appended_date(status) || has_unnamed_extension {
+            Standing::Extension
+        } else if has(status, DRAFT_WORDS) {
+            Standing::Draft
+        } else if status.split(STATUS_SEPARATOR).any(affirms) {
+            Standing::Submitted
+        } else if has_date && !is_denied {
+            Standing::Dated
+        } else {
+            Standing::Unknown
+        };
         stated.max(granted.unwrap_or_default())
     }
+}
+
+fn most_common<'c>(cells: impl Iterator<Item = &'c str>) -> Option<&'c str> {
+    let mut counts: SortedMap<&str, usize> = SortedMap::new();
+    cells.for_each(|cell| *counts.entry(cell).or_default() += 1);
+    let most = counts.values().max()?;
+    let mut winners = counts.iter().filter(|it| it.1 == most).map(|it| *it.0);
+    winners.next().filter(|_| winners.next().is_none())
 }
 
 fn mentions_extension(status: &str) -> bool {

@@ -1,9 +1,9 @@
-//! Reads what a class list says about itself: which platform exported it, which grades a column
-//! takes, and whose grade is locked.
+//! Reads what a class list says about itself: which platform exported it, what Moodle's columns
+//! hold in any language, and whose grade is locked.
 
 use super::headings::{has, is_shared_heading, words};
 use super::id_column::{is_timestamp, labels_maximums, platform_number};
-use super::ranges::{POINTS_WORDS, range_in_heading};
+use super::ranges::{MAXIMUM_WORDS, SCALE_WORDS, is_number};
 use super::roster::Platform;
 use super::{HandIn, List};
 use sim::sorted::SortedSet;
@@ -30,14 +30,14 @@ const STATUS_WORDS: &str = "status statut estado stato статус";
 pub(super) const STATUS_SEPARATOR: &str = " - ";
 
 /// Words in Moodle's headings “Grade can be changed” and “Last modified”.
-const CHANGE_WORDS: &str = "changed modified geändert modifiée cambiarse cambiada alterada \
-    cambiata gewijzigd изменена";
+const CHANGE_WORDS: &str = "changed modified geändert modifiée modification cambiarse cambiada \
+    alterada cambiata gewijzigd изменена";
 /// The answer “No”, in several languages.
 const NO_WORDS: &str = "no false nein non não nee nej nei ei nie ne nem nu hayır tidak không нет \
     ні όχι لا לא 否 いいえ 아니오 아니요";
 
-const MAXIMUM_WORDS: &str = "max maximum maximale máxima massima bestwertung possible";
-const SCALE_WORDS: &str = "scale skala bewertungsskala barème escala scala schaal шкала";
+/// Maximum length of a date, in characters. A longer text only mentions one.
+const DATE_MAX: usize = 60;
 
 /// The rows of a list that have the same header.
 pub(crate) struct Table<'l> {
@@ -45,8 +45,8 @@ pub(crate) struct Table<'l> {
     /// The indexes in [`List::columns`], in the header's order.
     pub(crate) columns: &'l [usize],
     pub(crate) platform: Option<Platform>,
-    /// The last two columns with a time or a dash in every row. Moodle's are for the hand-in and
-    /// the grade, and follow any deadlines.
+    /// Moodle's columns for the times of the hand-in and the grade. In an unknown language, they
+    /// are the last two with a time or a dash in every row.
     pub(super) dates: Vec<usize>,
     pub(crate) status: Option<usize>,
     /// The columns in which “No” means that the grade cannot be changed.
@@ -65,7 +65,14 @@ impl<'l> Table<'l> {
         };
         let fits = |cell: &str| cell == "-" || is_date(cell);
         let has_dates = |at: &usize| table.rows().all(|row| fits(row.cell(*at)));
-        table.dates = columns.iter().copied().filter(has_dates).collect();
+        let is_named =
+            |at: &usize| has(table.heading(*at), CHANGE_WORDS) && table.heading(*at).ends_with(')');
+        let named: Vec<usize> = columns.iter().copied().filter(is_named).collect();
+        table.dates = if named.is_empty() {
+            columns.iter().copied().filter(has_dates).collect()
+        } else {
+            named
+        };
         table.dates.drain(..table.dates.len().saturating_sub(2));
         table.status = columns.iter().copied().find(|at| has(table.heading(*at), STATUS_WORDS));
         if table.is_from_canvas() {
@@ -100,7 +107,7 @@ impl<'l> Table<'l> {
         self.list.hand_ins.iter().filter(|row| self.contains(row))
     }
 
-    fn points_possible(&self) -> Option<&'l HandIn> {
+    pub(super) fn points_possible(&self) -> Option<&'l HandIn> {
         // In a list without IDs, the row stays among the students.
         let mut rows = self.list.summary_rows.iter().chain(&self.list.hand_ins);
         rows.find(|row| row.id.is_none() && self.contains(row) && labels_maximums(&row.name))
@@ -153,55 +160,54 @@ impl<'l> Table<'l> {
         has_layout || columns.map(label).any(|label| has(label, PARTICIPANT_WORDS))
     }
 
+    /// Returns the column by which Moodle finds a student, as in “Participant 85”.
+    pub(crate) fn identifier_column(&self) -> Option<usize> {
+        let first = self.rows().next()?;
+        let is_labeled =
+            |at: &usize| platform_number(first.cell(*at)).is_some_and(|it| !it.0.is_empty());
+        self.columns.iter().copied().filter(|at| !self.list.columns[*at].is_name()).find(is_labeled)
+    }
+
+    /// Returns Moodle's column of grades. In every language, the maximum follows it, and is the
+    /// last number before the dates.
+    pub(crate) fn grade_column(&self) -> Option<usize> {
+        let first = self.rows().next().filter(|_| self.platform == Some(Platform::Moodle))?;
+        // A scale has a line for each of its grades.
+        let is_range = |cell: &str| is_number(cell) || cell.contains('\n');
+        let is_maximum = |at: usize| {
+            has(self.heading(at), MAXIMUM_WORDS)
+                || has(self.heading(at), SCALE_WORDS)
+                || self.dates.first().is_some_and(|date| at < *date) && is_range(first.cell(at))
+        };
+        self.columns.windows(2).rfind(|two| is_maximum(two[1])).map(|two| two[0])
+    }
+
+    /// Returns Moodle's column “Last modified (grade)”.
+    pub(crate) fn grading_date_column(&self) -> Option<usize> {
+        self.dates.last().copied().filter(|_| self.platform == Some(Platform::Moodle))
+    }
+
     /// Returns Moodle's column of comments, which follows its last date in every language.
     pub(crate) fn comment_column(&self) -> Option<usize> {
-        let last = self.dates.get(1).filter(|_| self.platform == Some(Platform::Moodle))?;
-        self.columns.iter().copied().skip_while(|at| at != last).nth(1)
+        self.column_after(self.grading_date_column()?)
+    }
+
+    pub(super) fn column_after(&self, column: usize) -> Option<usize> {
+        self.columns.iter().copied().skip_while(|at| *at != column).nth(1)
     }
 
     /// Whether Moodle would ignore a new grade in `row`.
     pub(crate) fn is_locked(&self, row: &HandIn) -> bool {
         self.locks.iter().any(|at| is_no(row.cell(*at)))
     }
-
-    /// Returns all that the list states about the grades in `column`: their maximum, or other text,
-    /// such as a scale or “(read only)”.
-    pub(crate) fn stated_ranges(&self, column: usize) -> Vec<&'l str> {
-        let is_stated = |text: &&str| !matches!(*text, "" | "-");
-        let in_row = self.points_possible().map(|row| row.cell(column)).filter(is_stated);
-        if let Some(text) = in_row.or_else(|| range_in_heading(self.heading(column))) {
-            return vec![text];
-        }
-        let Some(at) = self.range_column(column) else { return Vec::new() };
-        self.rows().map(|row| row.cell(at)).filter(is_stated).collect()
-    }
-
-    /// Returns the column that has the maximum or the scale for `column`.
-    fn range_column(&self, column: usize) -> Option<usize> {
-        let is_range = |at: &usize| {
-            let heading = self.heading(*at);
-            let own: Vec<String> = words(self.heading(column)).collect();
-            let is_keyword = |text: &str| has(text, MAXIMUM_WORDS) || has(text, SCALE_WORDS);
-            // “Lab 2 - Max Points” says nothing about “Lab 1”.
-            let fits = |it: String| is_keyword(&it) || has(&it, POINTS_WORDS) || own.contains(&it);
-            is_keyword(heading) && words(heading).all(fits)
-                || heading.eq_ignore_ascii_case("out of")
-        };
-        let position = self.columns.iter().position(|at| *at == column)?;
-        let after = &self.columns[position + 1..];
-        let named = after.iter().chain(&self.columns[..position]).copied().find(is_range);
-        // In every language, Moodle has it after the grade and before the dates.
-        let is_moodles = |at: &usize| {
-            self.platform == Some(Platform::Moodle) && self.dates.first().is_some_and(|it| at < it)
-        };
-        named.or(after.first().copied().filter(is_moodles))
-    }
 }
 
 /// Whether `cell` is a date, as opposed to a status that ends in one.
 pub(crate) fn is_date(cell: &str) -> bool {
     let is_written_out = cell.contains(' ') && has_year(cell) && numbers(cell).count() > 1;
-    (is_timestamp(cell) || is_written_out) && !has_appended_date(cell)
+    cell.chars().count() <= DATE_MAX
+        && (is_timestamp(cell) || is_written_out)
+        && !has_appended_date(cell)
 }
 
 /// Whether a date follows a status. In every language, Moodle appends only an extension's date.

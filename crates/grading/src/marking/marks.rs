@@ -221,7 +221,8 @@ fn is_same_item(current: &str, stored: &str) -> bool {
 fn old_key(book: &Gradebook, student: usize, item: usize) -> String {
     let (student, (number, question)) = (&book.students[student], &book.items[item]);
     let Grade { answer, link, .. } = &student.grades[item];
-    format!("{}\n{}\n{number}. {}\n{link}\n{answer}", student.id, student.label(), question.title)
+    let name = if student.name.is_empty() { student.label() } else { student.name.clone() };
+    format!("{}\n{name}\n{number}. {}\n{link}\n{answer}", student.id, question.title)
 }
 
 /// Parses points such as `2`, `1.5` or `0,25`. Returns `None` if the text is invalid or exceeds the

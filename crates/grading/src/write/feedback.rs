@@ -44,10 +44,8 @@ impl Gradebook {
         site: &str,
     ) -> String {
         let student = &self.students[index];
-        let names = [student.name.as_str(), &student.id];
-        let name = names.into_iter().find(|it| !it.is_empty()).unwrap_or_default();
         let total = notice.map_or_else(|| self.total_line(student), str::to_string);
-        let mut head = vec![title.to_string(), name.to_string(), total];
+        let mut head = vec![title.to_string(), student.unique_name().unwrap_or_default(), total];
         head.extend(student.remarks.iter().cloned());
         let mut parts = vec![head];
         for (((number, item), grade), comment) in

@@ -9,7 +9,7 @@ pub struct Policy {
     /// Whether a student without work gets 0, unless the list speaks against that. It also lets an
     /// import take a draft as final.
     pub zeroes_missing: bool,
-    /// Whether the result for judged work replaces a different grade or comment in an import.
+    /// Whether the result for judged work replaces a different grade in an import.
     pub replaces_grades: bool,
 }
 

@@ -7,6 +7,7 @@ use crate::compare::Findings;
 use crate::judge::Judged;
 use crate::list::standing::Standing;
 use crate::{Grade, Gradebook, Ids, Policy, Repeats, Status, points_text};
+use sim::sorted::sort_by_key;
 
 /// The grades of one student.
 #[derive(Clone, Debug, PartialEq)]
@@ -26,6 +27,8 @@ pub struct Student {
     /// Sentences about signs of copying or forgery. They are hints, not proof.
     pub cheating_flags: Vec<String>,
     pub(crate) standing: Standing,
+    /// Whether a classmate has the same name.
+    has_namesake: bool,
     /// Whether the total is 0 if the student has no work.
     pub(super) gets_zero: bool,
 }
@@ -65,10 +68,24 @@ impl Student {
         (self.total() < f64::from(possible) || !self.has_work()) && !is_overruled
     }
 
-    /// Returns a label for the student: the name, or else the ID, or else the line number.
+    /// Returns a label for the student: their name or ID, or else the line number.
     pub fn label(&self) -> String {
-        let known = [&self.name, &self.id].into_iter().find(|text| !text.is_empty());
-        known.cloned().unwrap_or_else(|| format!("Line {}", self.line))
+        self.unique_name().unwrap_or_else(|| format!("Line {}", self.line))
+    }
+
+    /// Returns the name, with the ID if a classmate has that name too. Without a name, returns the
+    /// ID.
+    pub(super) fn unique_name(&self) -> Option<String> {
+        let Student { name, id, .. } = self;
+        // With anonymous marking, “Participant 58” is called “Participant”.
+        let is_numbered = id.strip_prefix(name).is_some_and(|it| it.trim().parse::<u64>().is_ok());
+        if name.is_empty() || is_numbered && id.starts_with(char::is_uppercase) {
+            Some(id.clone()).filter(|it| !it.is_empty())
+        } else if self.has_namesake && !id.is_empty() {
+            Some(format!("{name} ({id})"))
+        } else {
+            Some(name.clone())
+        }
     }
 
     /// Returns a name for this student's files that is safe on every system, and unique in the
@@ -114,6 +131,7 @@ impl Judged<'_> {
             students: rows.iter().map(student).collect(),
             warnings: [&self.class.warnings[..], &findings.warnings].concat(),
         };
+        book.note_namesakes();
         // Every row must identify its student. Add an ID column and a name column if the list's own
         // columns do not.
         let has_names = kept.iter().any(|at| columns[*at].is_name());
@@ -177,9 +195,10 @@ impl Judged<'_> {
             self.entries[indexes[0]].identity.id.clone().filter(|_| self.class.checks_ids);
         let standing = hand_ins().map(|it| it.standing).max().unwrap_or_default();
         let is_spared =
-            standing >= Standing::Submitted || self.class.listed_results(indexes).any(is_excuse);
+            standing.speaks_against_zero() || self.class.listed_results(indexes).any(is_excuse);
         Student {
             standing,
+            has_namesake: false,
             gets_zero: policy.zeroes_missing && !is_spared,
             line: first.line,
             name: entries().map(|it| it.name.clone()).find(|it| !it.is_empty()).unwrap_or_default(),
@@ -193,6 +212,16 @@ impl Judged<'_> {
 }
 
 impl Gradebook {
+    fn note_namesakes(&mut self) {
+        let name = |at: &usize| self.students[*at].name.to_lowercase();
+        let mut all: Vec<(String, usize)> =
+            (0..self.students.len()).map(|at| (name(&at), at)).collect();
+        sort_by_key(&mut all, |it| it.0.clone());
+        for (_, at) in all.chunk_by(|a, b| a.0 == b.0).filter(|it| it.len() > 1).flatten() {
+            self.students[*at].has_namesake = true;
+        }
+    }
+
     fn prepend(&mut self, heading: &str, cell: fn(&Student) -> String) {
         self.headings.insert(0, heading.to_string());
         for student in &mut self.students {

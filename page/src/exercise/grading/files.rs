@@ -6,8 +6,8 @@ use crate::browser::window;
 use crate::clipboard::copy;
 use crate::owner::tab;
 use crate::save::{blob, download, save_text, status_message};
-use grading::Grader;
 use grading::marking::{MarkedGradebook, Marks};
+use grading::{FilledClassList, Grader};
 use saved_work::ownership::Work;
 use yew::prelude::*;
 
@@ -68,7 +68,11 @@ impl Grading {
                 (Place::Table, save_text("feedback.csv", "text/csv", &table))
             }
             Export::Import => match grader.filled_list(book, &self.targets(grader), &with_points) {
-                Ok(filled) => (Place::Import, save_text("import.csv", "text/csv", &filled.csv)),
+                Ok(FilledClassList { csv, second_csv, .. }) => {
+                    let first = save_text("import.csv", "text/csv", &csv);
+                    let second = second_csv.map(|it| save_text("import-2.csv", "text/csv", &it));
+                    (Place::Import, [first].into_iter().chain(second).collect::<Vec<_>>().join(" "))
+                }
                 Err(why) => (Place::Import, format!("Nothing was saved: {why}.")),
             },
             Export::Gradescope(at) => {

@@ -85,7 +85,7 @@ impl Grading {
                             |it| &mut it.zeroes_missing) }
                     }
                     if has_columns {
-                        { self.request(link, "Replace grades and comments", "mark-replace",
+                        { self.request(link, "Replace grades", "mark-replace",
                             |it| &mut it.replaces_grades) }
                     }
                 </span>

@@ -30,6 +30,13 @@ pub(super) fn is_pending(grade: &str) -> bool {
     PENDING.iter().any(|it| grade.starts_with(it))
 }
 
+/// Whether `shown` is `grade`, rounded to the decimals that `shown` has.
+pub(super) fn is_rounding_of(shown: &str, grade: f64) -> bool {
+    let places = shown.rsplit_once(['.', ',']).map_or(0, |it| it.1.len());
+    let half = (0..places).fold(0.5, |half, _| half / 10.0);
+    number(shown).is_some_and(|it| (it - grade).abs() <= half + 1e-9)
+}
+
 /// Parses points such as `9`, `9,50` or `1,000.00`.
 pub(crate) fn number(text: &str) -> Option<f64> {
     let (whole, places) = text.rsplit_once(['.', ',']).unwrap_or((text, "0"));

@@ -1,4 +1,5 @@
-//! Finds the columns of a class list that can take totals and feedback.
+//! Finds the columns of a class list that can take totals and feedback, and those that an import
+//! needs beside them.
 
 use crate::identify::Class;
 use crate::list::roster::Platform;
@@ -16,6 +17,8 @@ const TOTAL_HEADINGS: [&str; 9] = [
     "Ocena",
     "Оценка",
 ];
+
+const BRIGHTSPACE_END: &str = "End-of-Line Indicator";
 
 /// The headings of the columns to fill in.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -45,14 +48,44 @@ impl Class {
 
     /// Returns the columns of Moodle's grading worksheet, as far as the list has them.
     pub(crate) fn moodle_targets(&self) -> TargetColumns {
-        let total = self.target_headings().find(|it| TOTAL_HEADINGS.contains(it));
-        let by_layout = || {
-            let at = Table::all(&self.list).iter().find_map(Table::comment_column)?;
-            self.result_columns.contains(&at).then(|| self.list.columns[at].heading.as_str())
+        let tables = Table::all(&self.list);
+        let heading = |column: Option<usize>| {
+            let at = column.filter(|at| self.result_columns.contains(at))?;
+            Some(self.list.columns[at].heading.as_str())
         };
+        let total = self.target_headings().find(|it| TOTAL_HEADINGS.contains(it));
+        let total = total.or_else(|| heading(tables.iter().find_map(Table::grade_column)));
         let feedback = self.target_headings().find(|it| it.starts_with("Feedback"));
-        let feedback = feedback.or_else(by_layout).filter(|it| Some(*it) != total);
+        let feedback = feedback.or_else(|| heading(tables.iter().find_map(Table::comment_column)));
+        let feedback = feedback.filter(|it| Some(*it) != total);
         TargetColumns { total: total.map(str::to_string), feedback: feedback.map(str::to_string) }
+    }
+
+    /// Returns the columns of `table` that its platform needs to find a student and to accept a
+    /// row.
+    pub(super) fn needed_columns(&self, table: &Table<'_>) -> Vec<usize> {
+        let is_needed = |at: &usize| match table.platform {
+            Some(Platform::Canvas) => table.is_canvas_identity(*at),
+            Some(Platform::Moodle) => {
+                [table.identifier_column(), table.grade_column(), table.grading_date_column()]
+                    .contains(&Some(*at))
+            }
+            None => {
+                let column = &self.list.columns[*at];
+                column.is_identifying()
+                    || column.has_ids()
+                    || self.id_column == Some(*at)
+                    || column.heading == BRIGHTSPACE_END
+            }
+        };
+        let needed: Vec<usize> = table.columns.iter().copied().filter(is_needed).collect();
+        // Under headings in an unknown language, any column may name the students.
+        let may_be_name = |at: &usize| self.list.columns[*at].is_about_student();
+        if needed.is_empty() {
+            table.columns.iter().copied().filter(may_be_name).collect()
+        } else {
+            needed
+        }
     }
 
     pub(crate) fn target(&self, heading: Option<&str>) -> Result<Option<usize>, String> {

@@ -1,12 +1,14 @@
 //! Writes totals and feedback into the class list's own columns, so that the learning platform that
 //! exported the list can import it again.
 //!
-//! An import holds only what was judged, and replaces nothing that the lecturer entered, unless the
-//! [`Policy`] says otherwise. A platform imports every cell that differs from its own, so a row
-//! without a result is left out: its blank could erase a newer grade.
+//! An import holds only what was judged, in the columns that the platform needs and those that the
+//! lecturer chose. It replaces no comment, and a grade only if the [`Policy`] says so. A platform
+//! imports every cell that differs from its own, so a row without a result is left out: its blank
+//! could erase a newer grade.
 
 pub(crate) mod cells;
 mod columns;
+mod files;
 mod notices;
 mod report;
 mod scale;
@@ -16,19 +18,14 @@ use crate::list::HandIn;
 use crate::list::roster::Platform;
 use crate::list::standing::Standing;
 use crate::list::table::Table;
-use crate::{Gradebook, Policy, Student};
-use cells::{earlier, is_excuse, is_pending, number};
+use crate::{Grade, Gradebook, Policy, Status, Student};
+use cells::{earlier, is_excuse, is_pending, is_rounding_of, number};
 pub use columns::TargetColumns;
-use export::csv::{escape_formulas_in_html, format_file, normalize_bullets};
+use export::csv::normalize_bullets;
+pub use files::FilledClassList;
 pub use report::ImportReport;
 use scale::Scale;
 use sim::sorted::sort_by_key;
-
-/// A class list with results in it.
-pub struct FilledClassList {
-    pub csv: String,
-    pub report: ImportReport,
-}
 
 impl Class {
     /// Decides for each student what an import into the `targets` does. `feedback` returns the text
@@ -50,12 +47,8 @@ impl Class {
         let columns = self.list.tables.iter().find(|it| has_targets(it));
         let columns = columns.ok_or("the two columns are not in the same class list")?;
         let table = Table::new(&self.list, columns);
-        let is_kept = |at: &usize| match table.platform {
-            _ if wanted.contains(at) => true,
-            // Canvas would undo the grades that other assignments have got since the export.
-            Some(Platform::Canvas) => table.is_canvas_identity(*at),
-            _ => self.list.columns[*at].is_about_student(),
-        };
+        let needed = self.needed_columns(&table);
+        let is_kept = |at: &usize| wanted.contains(at) || needed.contains(at);
         let usual = self.moodle_targets();
         let usual_column = |heading: Option<String>| self.list.column_named(&heading?).ok();
         let grade_column = total_column.or(usual_column(usual.total));
@@ -73,6 +66,8 @@ impl Class {
             comment_column: feedback_column.or(usual_column(usual.feedback)),
             rows: Vec::new(),
             unlisted: Vec::new(),
+            unmatched: self.stray_work.clone(),
+            is_for_page: self.is_for_page,
         };
         // An export has other columns than last week's if it has gained an assignment.
         let has_result =
@@ -88,10 +83,33 @@ impl Class {
                     self.hand_in_location(other.line)
                 ));
             }
-            import.add_student(index, &rows);
+            if !import.add_student(index, &rows) {
+                import.unlisted.push(book.students[index].label());
+                import.unmatched.extend(self.unmatched_work(&book.students[index], entries));
+            }
         }
+        import.wait_for_unmatched_work();
         sort_by_key(&mut import.rows, |row| row.listed.line);
         Ok(import)
+    }
+
+    /// Returns the origins of the `entries` of a `student` without a row in the class list, if they
+    /// could earn points for somebody who has one.
+    fn unmatched_work(&self, student: &Student, entries: &[usize]) -> Vec<String> {
+        let could_earn =
+            |it: &Grade| it.names_id || matches!(it.status, Status::Right | Status::Manual);
+        let hand_ins = entries.iter().map(|at| &self.list.hand_ins[*at]);
+        let is_work = |it: &&HandIn| {
+            it.file
+                .as_ref()
+                .map_or(!it.links.is_empty() || it.has_other_url, |file| !file.is_outsider)
+        };
+        // A row without work is that of another class list.
+        let is_listed = hand_ins.clone().any(|it| it.table.is_some() && !is_work(&it));
+        if is_listed || !student.grades.iter().any(could_earn) {
+            return Vec::new();
+        }
+        hand_ins.filter(is_work).map(|it| self.origin(it)).collect()
     }
 }
 
@@ -102,8 +120,12 @@ enum Skip {
     Locked,
     /// Another row with work has the same ID or name, so the platform cannot tell them apart.
     SharedId,
+    /// The list shows a new attempt, and hides the grade of the earlier one.
+    Reopened,
     /// The student has an extension, and lacks full marks.
     Extension,
+    /// The student has another due date than the class, and lacks full marks.
+    OwnDueDate,
     Ungraded,
     /// The student has no work here, but a grade or a comment in the list.
     GradedBefore,
@@ -117,8 +139,12 @@ enum Skip {
     Draft,
     /// The points may be for a link in the lecturer's own comment.
     LinkInComment,
-    /// The list has another grade or comment.
+    /// The list has another grade.
     Differs,
+    /// The student can get no feedback, and there is no new grade to write.
+    NothingNew,
+    /// The student lacks full marks, and work that was not matched may be theirs.
+    Unmatched,
 }
 
 struct Row<'g> {
@@ -127,6 +153,8 @@ struct Row<'g> {
     /// The index of the student in the gradebook.
     index: usize,
     skip: Option<Skip>,
+    /// Whether the feedback is wanted, and cannot replace a comment.
+    gets_feedback: bool,
 }
 
 /// A class list, with the decision for each of its students.
@@ -149,6 +177,9 @@ pub(crate) struct Import<'g> {
     rows: Vec<Row<'g>>,
     /// The labels of the students without a row.
     unlisted: Vec<String>,
+    /// The origins of the work that could earn points, but has no listed student.
+    unmatched: Vec<String>,
+    is_for_page: bool,
 }
 
 impl<'g> Import<'g> {
@@ -162,9 +193,13 @@ impl<'g> Import<'g> {
         rows.windows(2).map(|two| [two[0], two[1]]).find(|[one, other]| is_repeated(one, other))
     }
 
-    fn add_student(&mut self, index: usize, rows: &[&'g HandIn]) {
+    /// Decides about the student with this `index`. Returns whether the table has a row for them.
+    fn add_student(&mut self, index: usize, rows: &[&'g HandIn]) -> bool {
         let student = &self.book.students[index];
-        let row = |listed: &&'g HandIn| Row { listed, student, index, skip: None };
+        let row = |listed: &&'g HandIn| {
+            let row = Row { listed, student, index, skip: None, gets_feedback: false };
+            Row { gets_feedback: self.has_room_for_feedback(&row), ..row }
+        };
         let skipped =
             rows.iter().map(row).find_map(|it| Some(Row { skip: Some(self.skip(&it)?), ..it }));
         let rank = |listed: &&&HandIn| {
@@ -172,9 +207,18 @@ impl<'g> Import<'g> {
             (earlier(listed, self.grade_column).is_some(), counts)
         };
         let own = rows.iter().filter(|it| self.table.contains(it));
-        match skipped.or_else(|| own.max_by_key(rank).map(row)) {
-            Some(row) => self.rows.push(row),
-            None => self.unlisted.push(student.label()),
+        let Some(row) = skipped.or_else(|| own.max_by_key(rank).map(row)) else { return false };
+        self.rows.push(row);
+        true
+    }
+
+    /// Leaves out everybody below full marks, while there is unmatched work.
+    fn wait_for_unmatched_work(&mut self) {
+        let possible = f64::from(self.book.max_points());
+        for row in self.rows.iter_mut().filter(|_| !self.unmatched.is_empty()) {
+            if row.student.total() < possible {
+                row.skip.get_or_insert(Skip::Unmatched);
+            }
         }
     }
 
@@ -188,17 +232,20 @@ impl<'g> Import<'g> {
         if listed.is_id_contested {
             return Some(Skip::SharedId);
         }
-        if student.standing == Standing::Extension && may_improve {
-            return Some(Skip::Extension);
+        match student.standing {
+            Standing::Reopened => return Some(Skip::Reopened),
+            Standing::Extension if may_improve => return Some(Skip::Extension),
+            Standing::OwnDueDate if may_improve => return Some(Skip::OwnDueDate),
+            _ => {}
         }
         if student.ungraded_count() > 0 {
             return Some(Skip::Ungraded);
         }
         if !student.has_work() {
             let is_waiting = self.grade_column.is_some_and(|at| is_pending(listed.cell(at)));
-            return if grade.is_some() || earlier(listed, self.comment_column).is_some() {
+            return if grade.is_some() || self.may_have_comment(listed) {
                 Some(Skip::GradedBefore)
-            } else if student.standing >= Standing::Submitted || is_waiting {
+            } else if student.standing.speaks_against_zero() || is_waiting {
                 Some(Skip::Submitted)
             } else {
                 (!self.policy.zeroes_missing).then_some(Skip::NoWork)
@@ -217,8 +264,14 @@ impl<'g> Import<'g> {
         }
         let may_replace =
             self.policy.replaces_grades || student.grades.iter().any(|it| it.overrules_list);
-        let differs = self.other_grade(row).is_some() || self.has_other_comment(row);
-        (differs && !may_replace).then_some(Skip::Differs)
+        if self.other_grade(row).is_some() && !may_replace {
+            return Some(Skip::Differs);
+        }
+        let is_known = grade.is_some() && self.other_grade(row).is_none();
+        // In Moodle, the same grade could change the decimals that its worksheet does not show.
+        let is_needless = is_known && (self.is_moodle() || self.feedback_column.is_some());
+        (!row.gets_feedback && (is_needless || self.total_column.is_none()))
+            .then_some(Skip::NothingNew)
     }
 
     /// Returns the student's total as the column of grades takes it.
@@ -230,60 +283,34 @@ impl<'g> Import<'g> {
     fn other_grade<'r>(&self, row: &Row<'r>) -> Option<&'r str> {
         let old = earlier(row.listed, self.grade_column)?;
         let new = self.total(row).and_then(|it| number(&it));
-        (new.is_none() || new != number(old)).then_some(old)
+        let is_same =
+            |new| number(old) == Some(new) || self.is_moodle() && is_rounding_of(old, new);
+        (!new.is_some_and(is_same)).then_some(old)
     }
 
-    fn has_other_comment(&self, row: &Row) -> bool {
-        let differs = |at: usize| {
-            earlier(row.listed, Some(at)).is_some_and(|old| old != self.cell(row, at).trim())
-        };
-        self.feedback_column.is_some_and(differs)
+    fn is_moodle(&self) -> bool {
+        self.table.platform == Some(Platform::Moodle)
     }
 
-    /// Whether the platform displays the cells of `column` as HTML.
-    fn is_html(&self, column: usize) -> bool {
-        self.table.platform == Some(Platform::Moodle) && Some(column) == self.comment_column
+    /// Whether Moodle has a record of grading for this row. Opening its grading page makes one.
+    fn has_grading_date(&self, listed: &HandIn) -> bool {
+        self.table.grading_date_column().is_some_and(|at| listed.cell(at) != "-")
     }
 
-    fn gets_results(&self, column: usize) -> bool {
-        [self.total_column, self.feedback_column].contains(&Some(column))
+    /// Moodle exports a comment without its tags, so a picture leaves the cell empty.
+    fn may_have_comment(&self, listed: &HandIn) -> bool {
+        earlier(listed, self.comment_column).is_some() || self.has_grading_date(listed)
     }
 
-    fn cell(&self, row: &Row, column: usize) -> String {
-        let text = if !self.gets_results(column) {
-            row.listed.original_cell(column).to_string()
-        } else if Some(column) == self.total_column {
-            self.total(row).unwrap_or_default()
-        } else if self.is_html(column) {
-            html(&self.feedback_for(row))
-        } else {
-            normalize_bullets(&self.feedback_for(row))
-        };
-        if self.is_html(column) { escape_formulas_in_html(&text) } else { text }
+    fn has_room_for_feedback(&self, row: &Row) -> bool {
+        let is_same = |old: &str| old == normalize_bullets(&self.feedback_for(row)).trim();
+        self.feedback_column.is_some()
+            && (!self.may_have_comment(row.listed)
+                || !self.is_moodle()
+                    && earlier(row.listed, self.feedback_column).is_some_and(is_same))
     }
 
-    fn feedback_for(&self, row: &Row) -> String {
-        let text = (self.feedback)(row.index);
-        match self.scale.and_then(|it| it.feedback_line(row.student.total())) {
-            Some(line) => format!("{}\n\n{line}", text.trim_end()),
-            None => text,
-        }
+    fn imported(&self) -> impl Iterator<Item = &Row<'g>> {
+        self.rows.iter().filter(|row| row.skip.is_none())
     }
-
-    /// Returns the rows that are left out for this reason, or those that are written.
-    fn rows_with(&self, skip: Option<Skip>) -> impl Iterator<Item = &Row<'g>> {
-        self.rows.iter().filter(move |row| row.skip == skip)
-    }
-
-    pub(crate) fn csv(&self) -> String {
-        let head = self.columns.iter().map(|at| self.table.heading(*at).to_string()).collect();
-        let record = |row| self.columns.iter().map(|at| self.cell(row, *at)).collect();
-        format_file(std::iter::once(head).chain(self.rows_with(None).map(record)))
-    }
-}
-
-/// Returns HTML that displays `text` with its line breaks.
-fn html(text: &str) -> String {
-    let escaped = text.trim_end().replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
-    escaped.lines().collect::<Vec<_>>().join("<br>")
 }

@@ -4,7 +4,6 @@
 use super::cells::{earlier, is_excuse, number};
 use super::{Import, Row, Skip};
 use crate::identify::Class;
-use crate::list::standing::Standing;
 use crate::{Gradebook, Student};
 
 const NO_WORK: &str = "No work of yours was found here.";
@@ -29,7 +28,7 @@ impl Class {
     /// Until a column is chosen, any grade in a student's row may be the one for this work.
     fn notices_without_import(&self, book: &Gradebook) -> Vec<Option<&'static str>> {
         let notice = |(student, entries): (&Student, Vec<usize>)| {
-            if student.standing == Standing::Extension && student.may_improve(book.max_points()) {
+            if student.standing.has_more_time() && student.may_improve(book.max_points()) {
                 return Some(EXTENSION);
             }
             let has_grade = self.listed_results(&entries).any(|cell| number(cell).is_some());
@@ -48,10 +47,13 @@ impl Import<'_> {
         match skip {
             // The feedback already says which points are still to be given.
             Skip::Ungraded => None,
-            Skip::Extension => Some(EXTENSION),
+            Skip::NothingNew => None,
+            Skip::Unmatched => Some("Some work has yet to be matched, so there is no grade yet."),
+            Skip::Extension | Skip::OwnDueDate => Some(EXTENSION),
             Skip::Draft => Some("Your work is still a draft, so there is no grade yet."),
             Skip::Submitted | Skip::NoWork => Some(NO_WORK),
             Skip::Locked
+            | Skip::Reopened
             | Skip::SharedId
             | Skip::Excused
             | Skip::GradedBefore

@@ -1,7 +1,8 @@
-//! Scales totals to the maximum that the list states for a column, and refuses a column that does
-//! not take points.
+//! Scales totals to the maximum that the list states for a column. Refuses a column that does not
+//! take points, or whose maximum is not certain.
 
 use super::cells::{earlier, is_excuse, number};
+use crate::list::ranges::Range;
 use crate::list::roster::Platform;
 use crate::list::table::Table;
 use crate::points_text;
@@ -27,7 +28,27 @@ impl Scale {
             )
         };
         let mut stated = None;
-        for text in table.stated_ranges(column) {
+        let texts = match table.range(column) {
+            Range::Stated(texts) => texts,
+            Range::Unstated => Vec::new(),
+            Range::Hinted(text) if number(text) == Some(possible) => vec![text],
+            Range::Hinted(text) => {
+                return Err(format!(
+                    "it is not certain that {text} is the maximum of the column “{heading}”. End \
+                     its heading with “(out of {text})”, or with the right number"
+                ));
+            }
+            Range::Missing(platform) => {
+                let download = match platform {
+                    Platform::Canvas => "Canvas's whole gradebook, with the row “Points Possible”",
+                    Platform::Moodle => "the assignment's grading worksheet from Moodle",
+                };
+                return Err(format!(
+                    "the list does not state the maximum of the column “{heading}”. Use {download}"
+                ));
+            }
+        };
+        for text in texts {
             // Only Moodle is known to write no separator for thousands.
             let is_ambiguous = table.platform != Some(Platform::Moodle)
                 && text.split_once(',').is_some_and(|it| it.1.len() == 3 && !text.contains('.'));

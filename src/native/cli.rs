@@ -147,7 +147,8 @@ pub(super) struct Grading {
     /// With --grade, print one row per student even for a single exercise
     #[arg(long, requires = "grade", help_heading = "Teach and publish")]
     pub(super) gradebook: bool,
-    /// With --grade, which of a student's hand-ins counts: best (the default), first or last
+    /// With --grade, which of a student's hand-ins counts: best, first or last; the default is last
+    /// for a worksheet with choices, and otherwise best
     #[arg(long, requires = "grade", value_name = "RULE", help_heading = "Teach and publish")]
     pub(super) repeats: Option<Repeats>,
     /// With --grade, the heading of the column with the student IDs

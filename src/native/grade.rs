@@ -43,7 +43,7 @@ pub(super) fn grade(
         code::test_code(&mut grader, install, options.extra_seeds.clone(), deadline);
     }
 
-    let book = grader.gradebook(options.repeats.unwrap_or_default());
+    let book = grader.gradebook(grader.repeats(options.repeats));
     for warning in &book.warnings {
         eprintln!("patternscope: {warning}");
     }

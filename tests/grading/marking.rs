@@ -65,7 +65,7 @@ fn grader(Marking { inputs, .. }: &Marking) -> Grader {
 
 fn marked(marking: &mut Marking) -> MarkedGradebook {
     let grader = grader(marking);
-    marking.marks.apply(&grader, marking.inputs.repeats)
+    marking.marks.apply(&grader, grader.repeats(marking.inputs.repeats))
 }
 
 fn give(marking: &mut Marking, answer: (usize, usize), points: &str, comment: &str) {

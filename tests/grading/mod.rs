@@ -23,6 +23,7 @@ mod moodle;
 mod open_totals;
 mod padded_ids;
 mod people;
+mod repeats;
 mod text_boxes;
 mod text_lessons;
 mod uncertain_ids;

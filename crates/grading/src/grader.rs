@@ -179,6 +179,12 @@ impl Grader {
         self.class.hand_in_location(line)
     }
 
+    /// Returns the rule that the lecturer has `chosen`, or else the last hand-in for a worksheet
+    /// with choices, and the best for anything else.
+    pub fn repeats(&self, chosen: Option<Repeats>) -> Repeats {
+        chosen.unwrap_or_else(|| self.plan.default_repeats())
+    }
+
     /// Returns the grades. `repeats` says which of a student's hand-ins counts. Calling this again
     /// with another value runs no simulation.
     pub fn gradebook(&self, repeats: Repeats) -> Gradebook {

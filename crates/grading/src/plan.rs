@@ -3,6 +3,7 @@
 //! default points from `crates/course/src/worksheet/item.rs`. The limit is in `links/mod.rs`.
 //! A challenge's link has the test that students see, unless it names another.
 
+use crate::Repeats;
 use crate::links::{LINKS_MAX, find_all};
 use crate::list::List;
 use course::catalog::Catalog;
@@ -104,6 +105,13 @@ impl Plan {
         all.chain([challenge::PATTERN_NAME])
             .filter(|name| names.iter().any(|it| it == name))
             .collect()
+    }
+
+    /// Returns the rule for repeated hand-ins unless the lecturer chooses one. If there are
+    /// choices, the best hand-in would reward a student who tries every option.
+    pub(crate) fn default_repeats(&self) -> Repeats {
+        let has_choices = self.sheet.items.iter().any(|it| matches!(it.kind, Kind::Choice { .. }));
+        if has_choices { Repeats::Last } else { Repeats::Best }
     }
 
     /// Prefixes `sentence` with an item's `number`, unless a single exercise is being graded.

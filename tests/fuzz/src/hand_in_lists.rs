@@ -20,7 +20,7 @@ fn grade(catalog: &Catalog, plan: &str, list: &str) -> Result<(), String> {
     let mut grader = Grader::new(catalog, plan, Ids::Detect).expect("a grader");
     grader.load(list.to_string());
     while grader.advance(catalog)? {}
-    let book = grader.gradebook(Repeats::default());
+    let book = grader.gradebook(Repeats::Best);
     let _ = (book.csv(), grader.hand_ins_csv());
     for (at, student) in book.students.iter().enumerate() {
         assert!((0.0..=f64::from(book.possible())).contains(&student.total()));

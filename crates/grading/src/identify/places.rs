@@ -9,13 +9,15 @@ use crate::list::HandIn;
 pub(crate) struct Source {
     /// `None` for the pasted list.
     pub(crate) path: Option<String>,
+    /// The same for all sources whose hand-ins are in a known order.
+    pub(crate) sequence: String,
     /// Number of lines in the sources before this one.
     pub(crate) offset: u32,
 }
 
 impl Source {
     pub(crate) fn of_file(path: &str) -> Source {
-        Source { path: Some(path.to_string()), offset: 0 }
+        Source { path: Some(path.to_string()), sequence: path.to_string(), offset: 0 }
     }
 }
 
@@ -28,6 +30,15 @@ impl Class {
     /// Like [`Class::hand_in_location`], for the start of a sentence.
     pub(crate) fn place_as_subject(&self, line: u32) -> String {
         self.place_with(line, "The file ", "Line")
+    }
+
+    /// Returns a name for the list or the series of files that has the entry `at`. Nothing says in
+    /// which order the hand-ins of different sequences were made.
+    pub(crate) fn sequence_of(&self, at: usize) -> &str {
+        let hand_in = &self.list.hand_ins[at];
+        let started = &self.sources[..self.sources.partition_point(|it| it.offset < hand_in.line)];
+        let of_file = hand_in.file.as_ref().map(|it| &it.sequence);
+        of_file.or(started.last().map(|it| &it.sequence)).map_or("", String::as_str)
     }
 
     fn entries_after(&self, line: u32) -> &[HandIn] {
@@ -57,7 +68,7 @@ impl Class {
     fn place_in_list(&self, line: u32, before_file: &str, before_line: &str) -> String {
         let (started, later) =
             self.sources.split_at(self.sources.partition_point(|it| it.offset < line));
-        let Source { path, offset } = started.last().cloned().unwrap_or_default();
+        let Source { path, offset, .. } = started.last().cloned().unwrap_or_default();
         let end = later.first().map_or(u32::MAX, |it| it.offset);
         let has_several =
             self.entries_after(offset).get(1).is_some_and(|it| it.line <= end && it.file.is_none());

@@ -32,6 +32,8 @@ pub(crate) struct Uploaded {
     pub(crate) key: String,
     pub(crate) id: Option<String>,
     pub(crate) path: String,
+    /// The same for those of the student's files that are in a known order.
+    pub(crate) sequence: String,
     pub(crate) links: Vec<FoundLink>,
     /// Sentences about the student's files that are not graded.
     pub(crate) remarks: Vec<String>,

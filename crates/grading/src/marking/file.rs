@@ -5,7 +5,7 @@ use super::class::Owner;
 use super::marks::{Key, Mark};
 use super::{Attachment, Marking, MarkingInputs, Marks};
 use crate::plan::with_first_test;
-use crate::{BYTES_MAX, Ids, TargetColumns};
+use crate::{BYTES_MAX, Ids, Repeats, TargetColumns};
 use course::unknown_fields::UnknownFields;
 use serde_json::{Value, json};
 
@@ -18,6 +18,9 @@ const DAMAGED: &str = "it is damaged or incomplete";
 /// The field that says that a challenge's plain link has the latest test. Without it, the marking
 /// was made with the first.
 const LATEST_TEST: &str = "latest_test";
+/// The field that says that the lecturer has chosen no rule for repeated hand-ins. Without it, the
+/// stored rule stays.
+const DEFAULT_REPEATS: &str = "default_repeats";
 /// The fields that identify a mark.
 const IDS: &[&str] = &["student", "item", "answer"];
 
@@ -111,9 +114,12 @@ impl MarkingInputs {
             "pasted": &*self.pasted_hand_ins,
             "files": files,
             "column": column,
-            "repeats": self.repeats.name(),
+            "repeats": self.repeats.unwrap_or(Repeats::Best).name(),
             "import": self.targets.as_ref().map(TargetColumns::to_json),
         });
+        if self.repeats.is_none() {
+            json[DEFAULT_REPEATS] = true.into();
+        }
         if with_first_test(&self.worksheet_or_links).is_some() {
             json[LATEST_TEST] = true.into();
         }
@@ -127,13 +133,15 @@ impl MarkingInputs {
             Some(Attachment { path: text(&it[0])?, text: content })
         };
         let tasks = text(&json["tasks"])?;
+        let repeats: Repeats = json["repeats"].as_str()?.parse().ok()?;
         let pinned = with_first_test(&tasks).filter(|_| json[LATEST_TEST] != true);
         Some(MarkingInputs {
             worksheet_or_links: pinned.unwrap_or(tasks),
             pasted_hand_ins: json["pasted"].as_str()?.into(),
             files: json["files"].as_array()?.iter().map(file).collect::<Option<_>>()?,
             id_source: text(&json["column"]).map_or(Ids::Detect, Ids::Column),
-            repeats: json["repeats"].as_str()?.parse().ok()?,
+            repeats: Some(repeats)
+                .filter(|it| *it != Repeats::Best || json[DEFAULT_REPEATS] != true),
             targets: TargetColumns::from_json(&json["import"]),
             unknown_fields: UnknownFields::default(),
         })

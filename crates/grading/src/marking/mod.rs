@@ -35,7 +35,8 @@ pub struct MarkingInputs {
     pub pasted_hand_ins: Rc<str>,
     pub files: Vec<Attachment>,
     pub id_source: Ids,
-    pub repeats: Repeats,
+    /// The rule for repeated hand-ins, if the lecturer has chosen one.
+    pub repeats: Option<Repeats>,
     /// The list's columns for the results, if the lecturer has chosen any.
     pub targets: Option<TargetColumns>,
     pub unknown_fields: UnknownFields,

@@ -148,7 +148,8 @@ impl Reading {
         let has_more = self.text.is_some() || !self.lists.is_empty();
         for LooseFile { path, links, has_unread_part } in self.loose.extract_if(.., |_| !has_more) {
             let Submissions { list, sources, .. } = &mut self.result;
-            sources.push(Source { offset: list.lines_read, ..Source::of_file(&path) });
+            let (sequence, offset) = (paths::sequence(&path), list.lines_read);
+            sources.push(Source { path: Some(path), sequence, offset });
             list.push_links(links, has_unread_part.then_some(UNREAD_FILE));
         }
         if self.result.list.hand_ins.len() + self.result.files.len() > LINES_MAX {

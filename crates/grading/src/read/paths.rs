@@ -239,6 +239,21 @@ pub(super) fn without_challenges(text: &str, all: Challenges) -> (String, Vec<&'
     (text.trim_matches(&SEPARATORS[..4]).to_string(), found)
 }
 
+/// Returns a text that is the same for a student's files whose order is known: those that Canvas
+/// has numbered, and those whose paths differ only in a count, as `a.txt` and `a (2).txt` do.
+pub(super) fn sequence(path: &str) -> String {
+    if on_platform(path, !0).is_some_and(|it| it.0.serial > 0) {
+        return "/".to_string();
+    }
+    let without_count = |word| {
+        let letters = str::trim_end_matches(word, |c: char| c.is_ascii_digit());
+        if word.len() - letters.len() <= 2 { letters } else { word }
+    };
+    let (name, extension) = split_extension(path);
+    let words = name.split(SEPARATORS).map(without_count).filter(|it| !matches!(*it, "" | "v"));
+    format!("{}/{}.{extension}", folders(path).join("/"), words.collect::<Vec<_>>().join(" "))
+}
+
 /// Returns a key that puts `server` before `server-2`, and that before `server-10`.
 pub(super) fn order(path: &str) -> Vec<(usize, String)> {
     let name = format!("{}/{}", folders(path).join("/"), split_extension(path).0);

@@ -34,6 +34,7 @@ impl Reading {
             key: owner.key.clone(),
             id: owner.id.clone(),
             path: file.path.to_string(),
+            sequence: paths::sequence(file.path),
             links,
             ..Uploaded::default()
         };

@@ -1,24 +1,26 @@
-//! The rule for which of a student's repeated hand-ins counts: the best (the default, with ties
-//! going to the last), the first or the last.
+//! The rule for which of a student's repeated hand-ins counts: the best (with ties going to the
+//! last), the first or the last. Where the order is not known and would matter, the lecturer
+//! decides.
 //!
 //! A total stays open while something unread could raise it.
 
 use crate::judge::Judged;
 use crate::judge::entry::Attempt;
 use crate::{Grade, Status};
+use sim::sorted::{SortedMap, sort_by_key};
 use std::str::FromStr;
 
 /// Separates the texts that a student gave in answer to one question.
 const OTHER_ANSWER: &str = "\n\n[From a later hand-in]\n";
+const UNKNOWN_ORDER: &str = "The student's hand-ins differ here, and their order is not known.";
 /// Maximum number of a student's written answers to one question that are compared for repeats.
 const COMPARED_MAX: usize = 50;
 
 /// The rule for which hand-in counts if a student has several. "First" and "last" refer to the
-/// order in the list of hand-ins.
-#[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
+/// order within a list, a file, or a series of numbered files.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Repeats {
     /// The hand-in with the most points counts. Among equals, the last one does.
-    #[default]
     Best,
     /// The first hand-in counts.
     First,
@@ -50,6 +52,15 @@ impl Repeats {
             Repeats::Last => all.last(),
         }
     }
+
+    /// Returns each of `all` that may count, if only those of one sequence are in a known order.
+    fn candidates<'s, T>(self, all: impl Iterator<Item = (&'s str, T)>) -> Vec<T> {
+        let mut by_sequence: SortedMap<&str, Vec<T>> = SortedMap::new();
+        for (sequence, item) in all.filter(|_| self != Repeats::Best) {
+            by_sequence.entry(sequence).or_default().push(item);
+        }
+        by_sequence.into_values().filter_map(|all| self.pick(all.into_iter(), |_| 0.0)).collect()
+    }
 }
 
 impl FromStr for Repeats {
@@ -71,30 +82,48 @@ impl Judged<'_> {
     pub(crate) fn grades(&self, indexes: &[usize], repeats: Repeats) -> (Vec<Grade>, usize) {
         let entries = || indexes.iter().map(|at| &self.entries[*at]);
         let rank = |it: &Attempt| it.grade.rank(&self.tasks[it.task].item);
-        let hand_ins =
-            || entries().flat_map(|it| it.attempts.chunk_by(|a, b| a.submission == b.submission));
+        let of_entry = |at: &usize| {
+            let (sequence, attempts) = (self.class.sequence_of(*at), &self.entries[*at].attempts);
+            attempts.chunk_by(|a, b| a.submission == b.submission).map(move |all| (sequence, all))
+        };
+        let hand_ins: Vec<(&str, &[Attempt])> = indexes.iter().flat_map(of_entry).collect();
         // Pick one worksheet hand-in as a whole, not the best answer to each question. Otherwise a
         // student could get any multiple-choice question right by handing in once per option.
-        let sheets = || hand_ins().filter(|all| all[0].submission.is_some());
-        let sheet = repeats.pick(sheets(), |all| all.iter().map(rank).sum());
-        let counts = |all: &&[Attempt]| {
+        let sheets = || hand_ins.iter().copied().filter(|it| it.1[0].submission.is_some());
+        let sheet = repeats.pick(sheets().map(|it| it.1), |all| all.iter().map(rank).sum());
+        let possible_sheets = repeats.candidates(sheets());
+        let counts = |(_, all): &&(&str, &[Attempt])| {
             all[0].submission.is_none() || sheet.is_some_and(|sheet| std::ptr::eq(sheet, *all))
         };
         let (mut grades, mut most) = (Vec::new(), sheets().count());
         for (at, task) in self.tasks.iter().enumerate() {
             let is_answer = |it: &&Attempt| it.task == at && it.grade.status != Status::Missing;
-            let answers: Vec<&Attempt> =
-                hand_ins().filter(counts).flatten().filter(is_answer).collect();
+            let mut answers: Vec<(&str, &Attempt)> = Vec::new();
+            for (sequence, all) in hand_ins.iter().filter(counts) {
+                answers.extend(all.iter().filter(is_answer).map(|it| (*sequence, it)));
+            }
             most = most.max(answers.len());
-            // Only the lecturer can tell which written answer is the best.
-            let all = hand_ins().flatten().filter(is_answer).map(|it| &it.grade);
-            let written = joined(all.filter(|it| it.is_written() && repeats == Repeats::Best));
-            let picked = repeats.pick(answers.into_iter(), |it| rank(it));
+            let mut possible = repeats.candidates(answers.iter().copied());
+            if possible_sheets.len() > 1 {
+                possible.retain(|it| it.submission.is_none());
+                possible.extend(possible_sheets.iter().map(|all| &all[at]));
+                sort_by_key(&mut possible, |it| it.grade.hand_in_line);
+            }
+            let is_open = possible.iter().any(|it| it.grade.points != possible[0].grade.points);
+            // Only the lecturer can tell which written answer is the best, or the last.
+            if repeats == Repeats::Best {
+                possible.extend(hand_ins.iter().flat_map(|it| it.1).filter(is_answer));
+            }
+            let written = joined(possible.iter().map(|it| &it.grade).filter(|it| it.is_written()));
+            let picked = repeats.pick(answers.iter().map(|it| it.1), |it| rank(it));
             let grade = written.or_else(|| picked.map(|it| it.grade.clone()));
             let mut held = entries().flat_map(|it| &it.held).filter(|it| it.task == at);
             let doubts = entries().flat_map(|it| &it.doubts).filter(|_| sheet.is_none());
             let mut doubts = doubts.filter(|it| it.task == at);
             let hold = match &grade {
+                _ if is_open && !grade.as_ref().is_some_and(Grade::is_written) => {
+                    Some(UNKNOWN_ORDER)
+                }
                 Some(it) if it.status != Status::Wrong => None,
                 Some(_) => held.next().map(|it| it.reason),
                 None => {

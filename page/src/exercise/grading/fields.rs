@@ -32,7 +32,7 @@ impl Grading {
         if let State::Done(grader, marked) = &mut self.state {
             let Marking { inputs, marks } = &mut self.desk.marking;
             grader.policy = self.policy;
-            **marked = marks.apply(grader, inputs.repeats);
+            **marked = marks.apply(grader, grader.repeats(inputs.repeats));
         }
     }
 

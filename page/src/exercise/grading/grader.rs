@@ -236,7 +236,7 @@ impl Grading {
         }
         let marking = &mut self.desk.marking;
         let before = marking.marks.clone();
-        let marked = marking.marks.apply(grader, marking.inputs.repeats);
+        let marked = marking.marks.apply(grader, grader.repeats(marking.inputs.repeats));
         if marking.marks != before {
             self.desk.store_marks(&Browser::Device);
             self.report();

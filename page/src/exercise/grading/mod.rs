@@ -271,7 +271,7 @@ impl Grading {
                 self.start(ctx)?;
             }
             Msg::Repeats(repeats) => {
-                self.change(|inputs| inputs.repeats = repeats);
+                self.change(|inputs| inputs.repeats = Some(repeats));
                 self.apply_marks();
             }
             Msg::List(listing) => (self.listing, self.status) = (listing, None),

@@ -242,9 +242,10 @@ impl Grading {
         };
         let value = |event: Event| event.target_unchecked_into::<HtmlSelectElement>().value();
         let on_rule = link.batch_callback(move |event| value(event).parse().ok().map(Msg::Repeats));
+        let repeats = grader.repeats(self.desk.marking.inputs.repeats);
         let rule = |(rule, name): (Repeats, &'static str)| {
             html! {
-                <option value={name} selected={rule == self.desk.marking.inputs.repeats}>
+                <option value={name} selected={rule == repeats}>
                     { format!("the {name} counts") }</option>
             }
         };

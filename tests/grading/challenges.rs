@@ -125,6 +125,14 @@ fn a_link_without_a_name_is_graded_as_the_challenge_that_it_opens() {
 }
 
 #[test]
+fn a_worksheets_challenge_that_names_no_test_gets_a_warning() {
+    for (link, count) in [("-numbers", 1), ("-numbers&test=2", 0)] {
+        let book = crate::grading::book(&OLD_FILE.replace("-numbers", link), "Name,ID\nAda,s1");
+        assert_eq!(book.warnings.iter().filter(|it| it.contains("&test=2")).count(), count);
+    }
+}
+
+#[test]
 fn an_unknown_challenge_is_refused() {
     let text = "write?challenge=paxos";
     assert!(Item::from_link(&catalog(), Link::parse(text)).is_err());

@@ -8,7 +8,7 @@ use course::worksheet::{Answer, Kind, Submission, Worksheet};
 use grading::marking::{
     Attachment, MarkedGradebook, Marking, MarkingSession, Marks, SaveStatus, Store,
 };
-use grading::{Grader, Ids, Plan, Repeats, TargetColumns, Upload};
+use grading::{Grader, Ids, Plan, Repeats, Student, TargetColumns, Upload};
 use lesson::link::Link;
 use serde_json::{Value, json};
 use session::code_grading::Tested;
@@ -116,6 +116,49 @@ fn a_stored_marking_keeps_the_test_and_the_marks_of_a_challenges_plain_link() {
     let mut new = Marking::from_file(&marking.to_file()).unwrap();
     assert_eq!(new.inputs, marking.inputs);
     assert!(!marked(&mut new).book.items[0].1.uses_legacy_test());
+}
+
+#[test]
+fn invalid_points_hold_their_student_back_until_they_are_corrected() {
+    let mut marking = Marking::default();
+    marking.inputs.worksheet_or_links = STALE.to_string();
+    marking.inputs.pasted_hand_ins = format!("Name,Link,Grade\nAda,{WRONG},\nBen,{RIGHT},").into();
+    let grader = grader(&marking);
+    let mut marked = marking.marks.apply(&grader, Repeats::Best);
+    for (typed, expected) in
+        [("0.125", None), ("0.5", Some("0.5")), ("2", None), ("x", None), (" ", Some("0"))]
+    {
+        marked.edit(&mut marking.marks, (0, 0), |mark| mark.points = typed.to_string());
+        let book = &marked.book;
+        let filled = grader.filled_list(book, &grader.moodle_targets(), &|_| String::new());
+        let rows = records(&filled.expect("a list").csv);
+        assert_eq!(rows.iter().find(|it| it[0] == "Ada").map(|it| &*it[1]), expected, "{typed}");
+        assert_eq!(book.students[0].total_text().as_deref(), expected, "{typed}");
+        assert_eq!(book.students[0].ungraded_count(), usize::from(expected.is_none()));
+        assert_eq!(
+            book.invalid_points_warning().is_some_and(|it| it.contains("Ada")),
+            expected.is_none()
+        );
+    }
+}
+
+/// Each comment in these markings is the answer or the link that it was given for.
+#[test]
+fn the_markings_of_0_12_open_with_all_their_marks() {
+    for file in include_str!("inputs/markings-0.12.0.jsonl").lines() {
+        let Marking { inputs, mut marks } = Marking::from_file(file).expect("a marking");
+        let files: Vec<(&str, &str)> =
+            inputs.files.iter().map(|it| (&*it.path, it.text.as_deref().unwrap())).collect();
+        let grader = uploads::graded(&inputs.worksheet_or_links, Ids::Detect, &files);
+        let marked = marks.apply(&grader, grader.repeats(inputs.repeats));
+        let has_mark = |(at, student): &(usize, &Student)| {
+            let grade = student.grades.last().expect("an item");
+            marked.comments(&marks, *at).concat() == format!("{}{}", grade.answer, grade.link)
+                && grade.points == Some(0.5)
+        };
+        let count = marked.book.students.iter().enumerate().filter(has_mark).count();
+        assert_eq!((count, marked.unmatched_marks), (2, 0), "{files:?}");
+    }
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! The items that earn points, each with its judge. Rejects a plan that cannot be graded, and warns
-//! of missing answer keys and of exercises that are only for practice.
+//! of missing answer keys, the weaker test of a challenge, and exercises that are only for
+//! practice.
 
 use crate::Plan;
 use crate::judge::code::check_name;
@@ -61,14 +62,19 @@ impl Task {
         Ok(tasks)
     }
 
-    /// Returns a warning for the lecturer if the task has no answer key, or is an assignment that
-    /// is meant for practice only.
+    /// Returns a warning for the lecturer, if the task may not be graded as they expect.
     pub(crate) fn warning(&self, catalog: &Catalog) -> Option<String> {
         let number = self.number;
         if let Kind::Choice { key: None, .. } = self.item.kind {
             return Some(format!(
                 "Item {number} has no answer key, so it is left to you. The worksheet's file has \
                  the keys, but its link does not."
+            ));
+        }
+        if self.challenge().is_some() && self.item.link().is_some_and(challenge::lacks_test) {
+            return Some(format!(
+                "Item {number} is graded with the weaker test 1, because its link has no &test=2. \
+                 Adding that makes a new worksheet, so do it before you hand one out."
             ));
         }
         let exercise = &self.judge.as_ref()?.exercise;

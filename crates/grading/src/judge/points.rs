@@ -25,7 +25,10 @@ pub struct Grade {
     pub overridden_auto_points: Option<f64>,
     /// Whether the lecturer has typed the points, even if they equal the automatic ones.
     pub is_typed: bool,
-    /// Whether they were typed while the list had its present grades and comments for the student.
+    /// Whether the lecturer has typed points that are not valid, which leaves the answer ungraded.
+    pub has_invalid_points: bool,
+    /// Whether the points were typed while the list had its present grades and comments for the
+    /// student.
     pub(crate) overrules_list: bool,
     /// The sentence that says why the grader has left this to the lecturer.
     pub(crate) hold: Option<String>,
@@ -63,6 +66,7 @@ impl Grade {
             link,
             overridden_auto_points: None,
             is_typed: false,
+            has_invalid_points: false,
             overrules_list: false,
             hold: None,
             names_id: false,
@@ -72,7 +76,7 @@ impl Grade {
     /// Sets the points that the lecturer gives. `None` restores the automatic points. If the answer
     /// can only be graded by hand, `None` makes it ungraded again.
     pub fn set_manual_points(&mut self, points: Option<f64>) {
-        self.is_typed = points.is_some();
+        (self.is_typed, self.has_invalid_points) = (points.is_some(), false);
         if self.status == Status::Manual {
             self.points = points;
             return;
@@ -80,6 +84,13 @@ impl Grade {
         let automatic = self.overridden_auto_points.or(self.points);
         self.points = points.or(automatic);
         self.overridden_auto_points = automatic.filter(|_| self.points != automatic);
+    }
+
+    /// Leaves the answer ungraded until [`Grade::set_manual_points`] is called.
+    pub(crate) fn set_invalid_points(&mut self) {
+        self.set_manual_points(None);
+        self.overridden_auto_points = self.points.take();
+        (self.is_typed, self.has_invalid_points) = (true, true);
     }
 
     /// Returns the reason, followed by the lecturer's change to the points if there is one.

@@ -8,6 +8,7 @@ use super::names::Name;
 use super::{Column, List};
 use course::exercise::assignment::normalize_id;
 use sim::sorted::SortedMap;
+use std::cell::OnceCell;
 
 const DISAGREE: &str = "its number or ID and its name do not point to the same student";
 const SEVERAL: &str = "it fits several students in the class list";
@@ -143,6 +144,8 @@ pub(crate) struct Roster<'l> {
     by_likely_id: Index,
     by_name: Index,
     by_group: Index,
+    /// The single words of the names. It is built on first use.
+    by_word: OnceCell<Index>,
 }
 
 impl<'l> Roster<'l> {
@@ -163,6 +166,7 @@ impl<'l> Roster<'l> {
             by_likely_id,
             by_name,
             by_group,
+            by_word: OnceCell::new(),
         };
         let columns = |is_wanted: &dyn Fn(&Column) -> bool| -> Vec<usize> {
             (0..list.columns.len()).filter(|at| is_wanted(&list.columns[*at])).collect()
@@ -304,6 +308,18 @@ impl<'l> Roster<'l> {
         let is_name = normalize_id(id) == normalize_id(&sender.name);
         let mut names = students.iter().flat_map(|it| self.names_of(*it));
         if is_name && names.any(|it| it.is_lookalike(name)) { &[] } else { students }
+    }
+
+    /// Returns the students whose name has this one of the [`Name::words`].
+    pub(crate) fn with_word(&self, word: &str) -> &[usize] {
+        let build = || {
+            let mut index = Index::default();
+            for (student, names) in self.names.iter() {
+                names.iter().flat_map(Name::words).for_each(|word| index.add(word, *student));
+            }
+            index
+        };
+        self.by_word.get_or_init(build).get(word)
     }
 
     fn with_name(&self, name: &Name) -> Vec<usize> {

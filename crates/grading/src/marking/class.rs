@@ -127,7 +127,11 @@ impl<'b> Students<'b> {
             // Version 0.6 named a student after the end of the path of a file with links.
             let stem = Name::new(path.rsplit_once('.').map_or(path, |it| it.0));
             let ends_path = !name.words().is_empty() && stem.words().ends_with(name.words());
+            // Up to version 0.12, a file that names no listed student counted for the ID in it.
+            let is_unlisted = hand_in.file.as_ref().is_some_and(|it| !it.is_listed);
             ends_path
+                || is_unlisted
+                    && hand_in.claim().is_some_and(|id| id.eq_ignore_ascii_case(&owner.id))
                 || name.is_same(&Name::new(&sender.name))
                 || part.is_some_and(|it| path.contains(it))
         })

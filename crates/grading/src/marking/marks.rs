@@ -167,7 +167,7 @@ impl MarkedGradebook {
         self.outdated.get(&(student, item))
     }
 
-    /// Changes a mark, and the points with it. Invalid points count as no entry.
+    /// Changes a mark, and the points with it. Invalid points leave the answer ungraded.
     pub fn edit(
         &mut self,
         marks: &mut Marks,
@@ -202,8 +202,11 @@ impl MarkedGradebook {
         }
         let (mark, task) = (self.mark(marks, student, item), &self.book.items[item].1);
         let grade = &mut self.book.students[student].grades[item];
-        if task.points > 0 {
-            grade.set_manual_points(mark.and_then(|it| parse_points(&it.points, task)));
+        let typed = mark.map(|it| it.points.trim()).filter(|it| !it.is_empty());
+        match typed.map(|it| parse_points(it, task)) {
+            _ if task.points == 0 => {}
+            Some(None) => grade.set_invalid_points(),
+            valid => grade.set_manual_points(valid.flatten()),
         }
         grade.overrules_list =
             grade.is_typed && mark.is_some_and(|it| it.listed == self.listed[student]);
@@ -226,12 +229,8 @@ fn old_key(book: &Gradebook, student: usize, item: usize) -> String {
 }
 
 /// Parses points such as `2`, `1.5` or `0,25`. Returns `None` if the text is invalid or exceeds the
-/// item's maximum. An item that is worth no points always gets 0.
-pub fn parse_points(typed: &str, item: &Item) -> Option<f64> {
-    if item.points == 0 {
-        return Some(0.0);
-    }
-    let typed = typed.trim();
+/// item's maximum.
+fn parse_points(typed: &str, item: &Item) -> Option<f64> {
     let (whole, places) = typed.split_once(['.', ',']).unwrap_or((typed, ""));
     let is_number = typed.contains(|c: char| c.is_ascii_digit()) && places.len() <= 2;
     let hundredths: u32 = format!("{whole}{places:0<2}").parse().ok().filter(|_| is_number)?;

@@ -18,7 +18,7 @@ use std::rc::Rc;
 pub use attachments::{Attachment, Earlier};
 pub use copies::SuspectedCopy;
 pub use desk::{MarkingSession, SaveStatus, Store};
-pub use marks::{COMMENT_MAX, Mark, MarkedGradebook, Marks, parse_points};
+pub use marks::{COMMENT_MAX, Mark, MarkedGradebook, Marks};
 
 /// The content of a marking's file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

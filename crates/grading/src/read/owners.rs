@@ -5,7 +5,8 @@
 //! 2. The student of the class list whom a folder names, or else the file's name.
 //! 3. The layout of the files, which `layout.rs` reads.
 //!
-//! An ID in a file moves no work, and a student's file is never read as a list.
+//! An ID in a file can confirm an owner but moves no work, and a student's file is never read as a
+//! list.
 
 use super::content::Content;
 use super::gradescope::is_submitted;
@@ -17,6 +18,7 @@ use super::upload::{File, has_rows, is_table};
 use super::{ExaminedUpload, Reading, count_distinct};
 use crate::hand_in::LINES_MAX;
 use crate::list::List;
+use crate::list::names::Name;
 use crate::list::roster::{Roster, Sender};
 
 impl Reading {
@@ -150,7 +152,22 @@ impl Reading {
             let is_nameless = own.is_empty() && file.saved_for().is_none();
             listed(Sender::called(&name, &[])).filter(|it| is_nameless && it.0.len() == 1)
         };
-        named.or_else(in_last).map(|it| it.1)
+        named
+            .or_else(in_last)
+            .map(|it| it.1)
+            .or_else(|| Reading::confirmed_owner(file, own, roster))
+    }
+
+    /// Returns the student whom one word of the path suggests, as in `ada.txt`, if the ID in `file`
+    /// confirms that. `own` has the folders below those of the whole class.
+    fn confirmed_owner(file: &File, own: &[&str], roster: &Roster) -> Option<Sender> {
+        let id = file.claims().next().filter(|_| !file.is_list)?;
+        let sender = Sender { id: Some(id.clone()), ..Sender::called(&id, &[]) };
+        let name = Name::new(own.first().unwrap_or(&split_extension(file.path).0));
+        let mut named = name.words().iter().map(|word| roster.with_word(word));
+        let student = named.find(|students| students.len() == 1)?;
+        (student == roster.students_of(&sender) && file.claims().all(|it| it == id))
+            .then_some(sender)
     }
 
     /// Returns the one student whom some words in the name of `file` mean, as in `s1001_b.txt`.

@@ -8,7 +8,7 @@
 use crate::compare::Findings;
 use crate::judge::result_row::{CSV_HEADER, Row};
 use crate::judge::{Judged, code};
-use crate::{Gradebook, Status, Student, points_text};
+use crate::{Grade, Gradebook, Status, Student, points_text};
 use course::worksheet::{Item, Kind};
 use export::csv::{format_file, normalize_bullets};
 
@@ -74,9 +74,15 @@ impl Gradebook {
             matches!(it.status, Status::Wrong | Status::Missing)
                 || it.overridden_auto_points.is_some()
                 || it.is_stuck()
+                || it.has_invalid_points
         });
+        let reason = |grade: &Grade| {
+            let invalid =
+                if grade.has_invalid_points { " The typed points are not valid." } else { "" };
+            grade.explanation() + invalid
+        };
         let lost: Vec<(usize, String)> =
-            lost.map(|((number, _), it)| (*number, it.explanation())).collect();
+            lost.map(|((number, _), it)| (*number, reason(it))).collect();
         let is_one_reason =
             lost.len() == self.items.len() && lost.iter().all(|it| it.1 == lost[0].1);
         let mut all: Vec<String> = if is_one_reason {

@@ -47,7 +47,11 @@ impl Gradebook {
     pub fn gradescope_with_comments(&self, index: usize, comments: &[&str]) -> String {
         let student = &self.students[index];
         let mut remarks = student.remarks.clone();
-        if student.grades.iter().any(|it| it.is_stuck() && it.points.is_none()) {
+        if student
+            .grades
+            .iter()
+            .any(|it| (it.is_stuck() || it.has_invalid_points) && it.points.is_none())
+        {
             remarks.push("Some items could not be graded, so this score is not final.".into());
         }
         let mut results = Results {

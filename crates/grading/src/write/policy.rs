@@ -1,4 +1,5 @@
-//! The two decisions that only the lecturer can make, and the notes on who has no work.
+//! The two decisions that only the lecturer can make, and the notes on who has no work or invalid
+//! points.
 
 use crate::identify::people::quoted;
 use crate::{Gradebook, Student};
@@ -14,6 +15,19 @@ pub struct Policy {
 }
 
 impl Gradebook {
+    /// Returns a sentence that names every student whose typed points are not valid.
+    pub fn invalid_points_warning(&self) -> Option<String> {
+        let students = self.students.iter().filter(|it| it.has_invalid_points());
+        let labels: Vec<String> = students.map(Student::label).collect();
+        (!labels.is_empty()).then(|| {
+            format!(
+                "The points that you typed for {} are not valid, so there is no grade until you \
+                 correct them.",
+                quoted(&labels)
+            )
+        })
+    }
+
     /// Returns the sentences that name every student without work.
     pub fn missing_work_warnings(&self) -> Vec<String> {
         let without_work = || self.students.iter().filter(|it| !it.has_work());

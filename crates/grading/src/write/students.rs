@@ -43,8 +43,13 @@ impl Student {
     /// no 0 for work that is missing or unread.
     pub fn total_text(&self) -> Option<String> {
         let is_open = self.grades.iter().any(|it| it.is_stuck() && it.points.is_none())
+            || self.has_invalid_points()
             || self.total() == 0.0 && self.ungraded_count() > 0;
         (!is_open && !self.is_left_out()).then(|| points_text(self.total()))
+    }
+
+    pub fn has_invalid_points(&self) -> bool {
+        self.grades.iter().any(|it| it.has_invalid_points)
     }
 
     /// Returns the number of answers that still need points from the lecturer.

@@ -3,7 +3,7 @@
 
 use super::storage::Browser;
 use super::{Grading, Msg, State};
-use grading::marking::{COMMENT_MAX, MarkedGradebook, Marking, parse_points};
+use grading::marking::{COMMENT_MAX, MarkedGradebook, Marking};
 use grading::{Status, points_text};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::html::Scope;
@@ -47,8 +47,7 @@ impl Grading {
         let (student, (number, item)) = (&marked.book.students[at], &marked.book.items[index]);
         let grade = &student.grades[index];
         let mark = marked.mark(&self.desk.marking.marks, at, index).cloned().unwrap_or_default();
-        let is_invalid =
-            parse_points(&mark.points, item).is_none() && !mark.points.trim().is_empty();
+        let is_invalid = grade.has_invalid_points;
         let automatic = grade
             .overridden_auto_points
             .or(grade.points)
@@ -73,7 +72,8 @@ impl Grading {
                         { format!(" of {}", item.points) }
                         if is_invalid {
                             <small class="tone-bad" role="alert">
-                                { format!("Enter 0 to {}", item.points) }</small>
+                                { format!("Enter 0 to {}, with at most 2 decimals", item.points) }
+                            </small>
                         }
                     </label>
                 }

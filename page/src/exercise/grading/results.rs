@@ -29,7 +29,10 @@ impl Filter {
         match self {
             Filter::All => true,
             Filter::Flagged => !student.cheating_flags.is_empty(),
-            Filter::Written => student.grades.iter().any(|it| it.status == Status::Manual),
+            Filter::Written => {
+                student.grades.iter().any(|it| it.status == Status::Manual)
+                    || student.has_invalid_points()
+            }
         }
     }
 
@@ -178,6 +181,9 @@ impl Grading {
                         { "The form has changed. Choose Grade the class to update these grades." }
                     </span></p>
                 }
+                if let Some(text) = book.invalid_points_warning() {
+                    <p class="notice bad" data-test="mark-invalid"><span>{ text }</span></p>
+                }
                 { for first.iter().map(warning) }
                 if !more.is_empty() {
                     <details class="more-warnings">
@@ -300,6 +306,7 @@ impl Grading {
         // Show the reasons without expanding the row if they are brief: there is only one graded
         // item, or all items missed for the same reason.
         let shows_reasons = book.items.len() == 1
+            || student.has_invalid_points()
             || student
                 .grades
                 .iter()
@@ -346,6 +353,7 @@ fn points(student: &Student, grade: &Grade, number: usize) -> Html {
         None => "?".to_string(),
     };
     let (tone, status_icon) = match grade.status {
+        _ if grade.has_invalid_points => ("tone-bad", icon("pencil")),
         _ if grade.overridden_auto_points.is_some() => ("tone-active", icon("pencil")),
         Status::Right => ("tone-good", icon("check")),
         Status::Wrong => ("tone-bad", icon("cross")),

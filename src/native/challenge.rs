@@ -49,7 +49,11 @@ pub(super) fn challenge(name: &str, file: &str, out: &mut Output) -> Result<(), 
     let mut lines = std::iter::once(verdict_line(&verdict)).chain(details);
     // A failing verdict is a whole result too, which must not leave an earlier pass in the file.
     let written = lines.try_for_each(|line| writeln!(out, "{line}")).and_then(|()| out.finish());
-    written.map_err(|why| why.to_string())?;
+    if let Err(why) = written
+        && !out.is_closed
+    {
+        return Err(why.to_string());
+    }
     match verdict {
         Verdict::Passed { .. } => Ok(()),
         Verdict::Failed(_) => Err(format!(

@@ -7,6 +7,7 @@ mod files;
 
 use super::challenge::{Build, install_chosen, install_engine};
 use super::cli::Grading;
+use super::print::warn;
 use super::replace;
 use course::catalog::Catalog;
 use files::{peek_text, read_text};
@@ -44,9 +45,7 @@ pub(super) fn grade(
     }
 
     let book = grader.gradebook(grader.repeats(options.repeats));
-    for warning in &book.warnings {
-        eprintln!("patternscope: {warning}");
-    }
+    warn(&book.warnings);
     let table = table(&grader, &book, options)?;
     if let Some(folder) = &options.gradescope {
         write_results(&book, folder)?;
@@ -62,9 +61,7 @@ fn table(grader: &Grader, book: &Gradebook, options: &Grading) -> Result<String,
         feedback: options.feedback_column.clone(),
     };
     if targets == TargetColumns::default() {
-        for warning in book.missing_work_warnings() {
-            eprintln!("patternscope: {warning}");
-        }
+        warn(book.missing_work_warnings());
         let is_per_student = options.gradebook || options.repeats.is_some();
         return Ok(grader.hand_ins_csv().filter(|_| !is_per_student).unwrap_or_else(|| book.csv()));
     }
@@ -72,12 +69,10 @@ fn table(grader: &Grader, book: &Gradebook, options: &Grading) -> Result<String,
     let site = options.site_url.as_deref().unwrap_or_default();
     let feedback = |at| book.feedback(at, &comments, grader.title(), site);
     let filled = grader.filled_list(book, &targets, &feedback)?;
-    for sentence in filled.report.warnings.iter().chain([&filled.report.summary]) {
-        eprintln!("patternscope: {sentence}");
-    }
+    warn(filled.report.warnings.iter().chain([&filled.report.summary]));
     let mut grades = book.students.iter().flat_map(|student| &student.grades);
     if targets.feedback.is_some() && site.is_empty() && grades.any(|it| it.has_failing_run()) {
-        eprintln!("patternscope: The feedback's links lack the lab's address. Add --site-url URL.");
+        warn(["The feedback's links lack the lab's address. Add --site-url URL."]);
     }
     Ok(filled.csv)
 }

@@ -77,6 +77,6 @@ pub(super) fn warn_of_unused_settings(
     let params = lesson.params();
     let (values, _) = params.resolve(&[&full.params[..], changes].concat());
     for notice in params.no_effect_complaints(&[own, changes].concat(), &values) {
-        eprintln!("patternscope: {notice}");
+        super::print::warn([notice]);
     }
 }

@@ -126,7 +126,7 @@ fn printable(text: &str) -> String {
 }
 
 fn warn(text: &str) {
-    eprintln!("patternscope: {}", printable(text));
+    super::print::warn([printable(text)]);
 }
 
 /// Prints the column mapping and the importer's notes to standard error.

@@ -22,7 +22,7 @@ use cli::Cli;
 use lesson::AnyLesson;
 use link_argument::{check_has_no_errors, find_lesson, only_link, warn_of_unused_settings};
 use output::Output;
-use print::{output_format, print};
+use print::{output_format, print, warn};
 use std::io::{self, Write};
 use std::path::Path;
 use std::process::ExitCode;
@@ -36,12 +36,15 @@ pub fn main(args: impl Iterator<Item = String>) -> ExitCode {
         Err(error) if error.use_stderr() => {
             Err(error.to_string().trim_start_matches("error: ").trim_end().to_string())
         }
-        Err(help) => write!(io::stdout(), "{help}").map_err(|e| e.to_string()),
+        Err(help) => match write!(io::stdout(), "{help}") {
+            Err(why) if why.kind() != io::ErrorKind::BrokenPipe => Err(why.to_string()),
+            _ => Ok(()),
+        },
     };
     match outcome {
         Ok(()) => ExitCode::SUCCESS,
         Err(why) => {
-            eprintln!("patternscope: {why}");
+            warn([why]);
             ExitCode::FAILURE
         }
     }
@@ -49,8 +52,9 @@ pub fn main(args: impl Iterator<Item = String>) -> ExitCode {
 
 fn run_and_finish(cli: &Cli) -> Result<(), String> {
     let mut out = Output::new(cli)?;
-    run(cli, &mut out)?;
-    out.finish().map_err(|e| e.to_string())
+    let outcome = run(cli, &mut out).and_then(|()| out.finish().map_err(|e| e.to_string()));
+    // A challenge's verdict is in the exit status, whether or not anybody reads the text.
+    if out.is_closed && cli.challenge.is_none() { Ok(()) } else { outcome }
 }
 
 fn run(cli: &Cli, out: &mut Output) -> Result<(), String> {

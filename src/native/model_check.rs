@@ -47,7 +47,7 @@ pub fn run_all_checks(
     out: &mut impl Write,
 ) -> io::Result<()> {
     for lesson in lessons.iter().filter(|it| it.tables().checks.is_empty()) {
-        eprintln!("patternscope: {}", no_checks(*lesson));
+        super::print::warn([no_checks(*lesson)]);
     }
     let all = lessons.iter().flat_map(|it| it.tables().checks.iter().map(|check| (*it, check)));
     let mut checks: Vec<(usize, (&dyn AnyLesson, &Check))> = all.enumerate().collect();

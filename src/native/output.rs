@@ -10,7 +10,13 @@ use std::io::{self, BufWriter, StdoutLock, Write};
 use std::path::{Path, PathBuf};
 
 /// The buffered destination of the result.
-pub(super) enum Output {
+pub(super) struct Output {
+    sink: Sink,
+    /// Whether the reader of a pipe has gone, as `head` does once it has enough.
+    pub(super) is_closed: bool,
+}
+
+enum Sink {
     Standard(BufWriter<StdoutLock<'static>>),
     /// The content is `None` after [`Output::finish`].
     File(PathBuf, Option<BufWriter<Replacement>>),
@@ -20,32 +26,44 @@ impl Output {
     /// Checks the file before the work begins, because grading or a check can take minutes.
     pub(super) fn new(cli: &Cli) -> Result<Output, String> {
         let Some(path) = cli.output.as_deref().filter(|path| *path != "-") else {
-            return Ok(Output::Standard(BufWriter::new(io::stdout().lock())));
+            return Ok(Output {
+                sink: Sink::Standard(BufWriter::new(io::stdout().lock())),
+                is_closed: false,
+            });
         };
         let content = check_target(path, &inputs(cli)?).and_then(|()| Replacement::new(path));
         let content = content.map_err(|why| locate(path, why).to_string())?;
-        Ok(Output::File(path.to_path_buf(), Some(BufWriter::new(content))))
+        Ok(Output {
+            sink: Sink::File(path.to_path_buf(), Some(BufWriter::new(content))),
+            is_closed: false,
+        })
     }
 
     /// Declares the result whole, which puts a file in its place.
     pub(super) fn finish(&mut self) -> io::Result<()> {
-        match self {
-            Output::Standard(out) => out.flush(),
-            Output::File(path, content) => {
+        let result = match &mut self.sink {
+            Sink::Standard(out) => out.flush(),
+            Sink::File(path, content) => {
                 let commit = |content: BufWriter<Replacement>| content.into_inner()?.commit();
                 content.take().map_or(Ok(()), commit).map_err(|why| locate(path, why))
             }
-        }
+        };
+        self.note_closing(result)
     }
 
     fn with<T>(&mut self, work: impl FnOnce(&mut dyn Write) -> io::Result<T>) -> io::Result<T> {
-        match self {
-            Output::Standard(out) => work(out),
-            Output::File(path, content) => {
+        let result = match &mut self.sink {
+            Sink::Standard(out) => work(out),
+            Sink::File(path, content) => {
                 let content = content.as_mut().expect("nothing is written after `finish`");
                 work(content).map_err(|why| locate(path, why))
             }
-        }
+        };
+        self.note_closing(result)
+    }
+
+    fn note_closing<T>(&mut self, result: io::Result<T>) -> io::Result<T> {
+        result.inspect_err(|why| self.is_closed |= why.kind() == io::ErrorKind::BrokenPipe)
     }
 }
 

@@ -211,9 +211,10 @@ fn open_and_warn(link: &Link, changes: &[Change]) -> io::Result<Session> {
     Ok(session)
 }
 
+/// Prints to standard error. Unlike `eprintln!`, it does not panic if that is a closed pipe.
 pub(super) fn warn(warnings: impl IntoIterator<Item = impl Display>) {
     for warning in warnings {
-        eprintln!("patternscope: {warning}");
+        let _ = writeln!(io::stderr(), "patternscope: {warning}");
     }
 }
 

@@ -29,7 +29,9 @@ impl Replacement {
         let is_stream = DESCRIPTORS.iter().any(|it| path.starts_with(it))
             || fs::metadata(path).is_ok_and(|it| !it.is_file());
         if is_stream {
-            return Ok(Replacement { content: File::create(path)?, target: None });
+            // The shell may have opened the file behind a descriptor with `>>`.
+            let content = File::options().append(true).open(path)?;
+            return Ok(Replacement { content, target: None });
         }
         let target = resolve(path)?;
         if target.exists() {

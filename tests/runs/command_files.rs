@@ -115,6 +115,16 @@ fn a_list_in_a_code_page_keeps_its_names_in_the_import() {
 }
 
 #[test]
+fn a_log_that_is_cut_inside_its_last_character_keeps_its_hosts() {
+    let folder =
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/grading/inputs/classes/damaged-utf8");
+    for files in [&["a.csv", "b.csv"][..], &["cut.csv"], &["whole.csv"]] {
+        let text = String::from_utf8(run(&folder, &[&["--log"], files].concat()).stdout).unwrap();
+        assert!(text.contains("zürich") && !text.contains('Ã'), "{text}");
+    }
+}
+
+#[test]
 fn utf16_without_a_byte_order_mark_is_refused_by_name() {
     let text: String = SENDS.chars().flat_map(|c| [c, '\0']).collect();
     let folder = folder("utf16", &[("a.txt", &text)]);
@@ -180,6 +190,36 @@ mod replacing {
             let file = fs::metadata(folder.join(name)).unwrap();
             assert!(output.status.success() && file.len() > 0);
             assert_eq!(file.permissions().mode() & 0o777, mode, "{name}");
+        }
+    }
+
+    #[test]
+    fn a_descriptor_that_the_shell_appends_to_keeps_its_file() {
+        let folder = folder("append", &[("all.txt", "earlier\n")]);
+        let printed = run(&folder, &["quorum"]).stdout;
+        let output = run_after(&folder, "exec >> all.txt", &["quorum", "--output", "/dev/stdout"]);
+        assert!(output.status.success(), "{output:?}");
+        assert!(
+            fs::read(folder.join("all.txt")).unwrap() == [&b"earlier\n"[..], &printed].concat()
+        );
+    }
+
+    #[test]
+    fn a_closed_pipe_ends_the_command_quietly() {
+        let folder = folder("closed-pipe", &[("list.txt", "Ada")]);
+        let closed = || std::io::pipe().unwrap().1;
+        for args in [
+            &["--json", "raft"][..],
+            &["--seeds", "1..2000", "quorum"],
+            &["quorum", "--output", "/dev/stdout"],
+            &["--help"],
+        ] {
+            let output = command(&folder, args).stdout(closed()).output().unwrap();
+            assert!(output.status.success() && output.stderr.is_empty(), "{output:?}");
+        }
+        for (args, status) in [(&["--grade", EXERCISE, "list.txt"][..], 0), (&["none"], 1)] {
+            let ended = command(&folder, args).stdout(closed()).stderr(closed()).status().unwrap();
+            assert_eq!(ended.code(), Some(status), "{args:?}");
         }
     }
 

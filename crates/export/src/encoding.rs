@@ -28,7 +28,8 @@ pub fn decode(bytes: &[u8]) -> Decoded {
     } else {
         let sample = &bytes[..bytes.len().min(valid + SAMPLE)];
         let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
-        detector.feed(sample, sample.len() == bytes.len());
+        // The file itself may be a prefix, as a log is that was cut inside a character.
+        detector.feed(sample, false);
         detector.guess(None, Utf8Detection::Allow)
     };
     // A byte order mark overrides the guess.
@@ -153,6 +154,12 @@ mod tests {
         for bytes in [&b"z\xc3\xbcrich \xff\n"[..], b"z\xc3\xbcrich\nZo\xeb, J\xf6rg\n"] {
             assert!(decode(bytes).note("a.csv").is_some_and(|it| it.contains("not valid UTF-8")));
         }
+    }
+
+    #[test]
+    fn utf8_that_is_cut_inside_its_last_character_keeps_its_other_letters() {
+        let whole = "zürich,köln\nzürich,Grö".as_bytes();
+        assert_eq!(decode(&whole[..whole.len() - 1]).text, "zürich,köln\nzürich,Gr\u{fffd}");
     }
 
     #[test]

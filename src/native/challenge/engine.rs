@@ -59,10 +59,10 @@ pub(in crate::native) fn install_engine(build: Build) -> Result<(), String> {
             if fs::read(&file).ok()
                 != fs::read(sources.join("target/code").join(ENGINE_FILE_NAME)).ok()
             {
-                eprintln!(
-                    "patternscope: the engine in dist differs from that of the sources, which is \
-                     used; to use the one in dist, add --engine dist"
-                );
+                crate::native::print::warn([
+                    "the engine in dist differs from that of the sources, which is used; to use \
+                     the one in dist, add --engine dist",
+                ]);
             }
             Ok(())
         }

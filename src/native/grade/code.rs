@@ -2,6 +2,7 @@
 //! on standard error.
 
 use crate::native::challenge::finish_on_all_cores;
+use crate::native::print::warn;
 use crate::native::threads::{cores, in_given_order};
 use challenges::check::{ChallengeTest, Verdict};
 use course::challenge::Tested;
@@ -45,7 +46,7 @@ pub(super) fn test_code(
     let all = links.clone();
     // A test cannot be interrupted, so a late one runs on until the command exits.
     thread::spawn(move || test_all(&all, extra_seeds.as_ref(), &sender));
-    let report = |done| eprintln!("patternscope: tested {done} of {} programs", links.len());
+    let report = |done| warn([format!("tested {done} of {} programs", links.len())]);
     let time_left = || deadline.map_or(Duration::MAX, |it| it.duration_since(Instant::now()));
     let mut done = 0;
     report(done);

@@ -1,8 +1,8 @@
 //! Runs the Gradescope script as the manual prints it, in a folder with Gradescope's layout.
 
-use crate::grading::LAB;
 use crate::grading::command::{folder, run};
 use crate::grading::worksheets::{hand_in, sheet};
+use crate::grading::{LAB, inputs};
 use challenges::{Challenge, new_run_link};
 use course::worksheet::{Answer, Submission, Worksheet};
 use lesson::link::Link;
@@ -12,6 +12,8 @@ use std::process::Command;
 use std::{env, fs};
 
 const EMAIL: &str = "ada@example.edu";
+/// The only student whose number Gradescope knows.
+const MIRA: &str = "mira@example.edu";
 /// The code that passes a test soonest. Only test 1 lets it pass.
 const CODE: &str = "on('take', (m) => reply(m, { number: m.id }));";
 
@@ -31,7 +33,9 @@ fn autograde(
     let manual = include_str!("../../docs/grading.md");
     let script =
         manual.split("```bash run_autograder\n").nth(1).and_then(|it| it.split("```").next());
-    let users: Vec<Value> = email.split(',').map(|it| json!({ "email": it })).collect();
+    let user = |email: &str| json!({ "email": email, "sid": (email == MIRA).then_some("s4001") });
+    let users: Vec<Value> = email.split(',').map(user).collect();
+    let ids = email.replace(MIRA, &format!("{MIRA},s4001"));
     let metadata = json!({ "users": users }).to_string();
     let folder = folder(
         &format!("gradescope-{name}"),
@@ -53,7 +57,7 @@ fn autograde(
     bash.env_clear().env("PATH", path).env("HOME", &folder);
     if Command::new("jq").arg("--version").output().is_err() {
         // The autograder installs jq, but a developer's machine may lack it.
-        bash.env("BASH_FUNC_jq%%", format!("() {{ echo '{email}'; }}"));
+        bash.env("BASH_FUNC_jq%%", format!("() {{ echo '{ids}'; }}"));
     }
     let output = bash.arg("run_autograder").current_dir(&folder).output().expect("bash");
     assert!(output.status.success(), "{output:?}");
@@ -132,6 +136,20 @@ fn the_hand_in_is_found_among_other_files() {
         let results = results("files", EMAIL, &files);
         assert_eq!(results["score"], 6.0, "{results}");
         assert!(results["output"].as_str().is_some_and(|it| it.contains("a.pdf")), "{results}");
+    }
+}
+
+#[test]
+fn a_hand_in_may_be_made_for_the_address_or_the_student_number() {
+    let read = |path: &str| fs::read(inputs().join("classes").join(path)).expect(path);
+    let source = [("worksheet.txt", &*read("week-4.txt"))];
+    for (path, score) in
+        [("own/hand-in.txt", 10.0), ("number/hand-in.txt", 10.0), ("pdf/hand-in.pdf", 0.0)]
+    {
+        let file = (path.rsplit('/').next().unwrap(), &*read(&format!("gradescope-zero/{path}")));
+        let (results, _) = autograde("number", MIRA, &source, &[file]);
+        let is_open = results["output"].to_string().contains("not final");
+        assert!(results["score"] == score && is_open == (score == 0.0), "{results}");
     }
 }
 

@@ -6,6 +6,8 @@ pub(crate) mod joining;
 mod labels;
 pub(crate) mod people;
 pub(crate) mod places;
+#[cfg(test)]
+mod tests;
 pub(crate) mod uploaded;
 
 use crate::list::identity::is_same_id;

@@ -9,6 +9,8 @@ mod owners;
 mod paths;
 mod strays;
 mod student_files;
+#[cfg(test)]
+pub(crate) mod tests;
 mod upload;
 mod yaml;
 

@@ -51,8 +51,9 @@ impl Reading {
 
     fn find_platform_owners(&self, files: &mut [File], shared: usize) {
         let on_platform = self.platform_owners(files, shared);
-        let has_platform =
-            files.iter().zip(&on_platform).any(|(file, it)| it.is_some() && !is_table(file.path));
+        let has_platform = files.iter().zip(&on_platform).any(|(file, it)| {
+            it.is_some() && (!is_table(file.path) || file.path.contains(paths::MOODLE))
+        });
         for (file, on_platform) in files.iter_mut().zip(on_platform) {
             let own = folders(file.path).split_off(shared.min(folders(file.path).len()));
             file.own_part = format!("{}/{}", own.join("/"), split_extension(file.path).0);
@@ -76,7 +77,7 @@ impl Reading {
         };
         let is_trusted = |file: &File| match file.content {
             _ if file.path.contains(paths::MOODLE) => true,
-            Content::Text(_) if has_rows(file.path, file.text) => is_usual && !is_table(file.path),
+            Content::Text(_) if has_rows(file.path, file.text) => is_usual,
             _ => is_usual || !folders(file.path).get(shared).is_some_and(is_named),
         };
         all.map(|(file, owner)| owner.filter(|_| is_trusted(file))).collect()

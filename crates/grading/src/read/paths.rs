@@ -16,8 +16,8 @@ use course::exercise::assignment::normalize_id;
 /// Words in the names of files and folders that say nothing about a student.
 const COMMON_WORDS: &str = "server servers node main index app script code program source src lib \
     js javascript solution solutions answer answers submission submissions upload uploads download \
-    downloads file files hand in handin handins link text homework hw assignment lab exercise ex \
-    challenge task problem question item part worksheet sheet work my mine final new old fix \
+    downloads file files hand in ins handin handins link text homework hw assignment lab exercise \
+    ex challenge task problem question item part worksheet sheet work my mine final new old fix \
     fixed copy of the draft attempt try version test tests helper helpers util utils starter \
     template example reference untitled document notes readme late section group class week \
     students list links monday tuesday wednesday thursday friday";
@@ -119,7 +119,10 @@ fn canvas(part: &str) -> Option<(Sender, String)> {
     };
     let (serial, own) = canvas_upload(rest)?;
     let is_year = id.starts_with("20") && (id.len() == 4 && serial.len() == 2 || id.len() == 8);
-    let is_date = id.starts_with('0') || is_year && is_number(split_extension(&own).0);
+    // The name of Canvas's gradebook starts with the time of its export.
+    let is_date = id.starts_with('0')
+        || name.starts_with("20") && name.contains('-')
+        || is_year && is_number(split_extension(&own).0);
     let is_plain = |word: &str| word.len() > 2 && is_common(word);
     let is_name = if words.contains(&"question") {
         !name.split('_').all(is_plain)

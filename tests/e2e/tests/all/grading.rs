@@ -21,6 +21,7 @@ pub fn capture_downloads(page: &Page) {
     page.exec(
         "const make = URL.createObjectURL;
         URL.createObjectURL = (blob) => {
+            window.allSaved?.push(blob.text());
             blob.text().then((text) => { window.saved = text });
             return make.call(URL, blob);
         };
@@ -119,7 +120,7 @@ fn points_given_by_hand_reach_the_saved_results() {
 
 #[test]
 fn marks_outlast_a_new_class_list_and_reach_its_columns() {
-    let list = "Identifier,Full name,Grade,Notes\nParticipant 7,Zoë Li,0.25,\n";
+    let list = "Identifier,Full name,Grade,Maximum grade,Notes\nParticipant 7,Zoë Li,0.25,2,\n";
     let link = "#/worksheet?hand-in=1&sheet=1a621b24&id=s1&wrote=They+overlap&end=01";
     let page = open();
     paste(&page, "mark-exercise", SHEET);
@@ -141,16 +142,14 @@ fn marks_outlast_a_new_class_list_and_reach_its_columns() {
         column.dispatchEvent(new Event('change', { bubbles: true }));",
     );
     let saved = save(&page, "save-import");
-    assert!(
-        saved.contains("Participant 7,Zoë Li,1.5,") && saved.contains("Quorums<br>"),
-        "{saved}"
-    );
+    assert!(saved.contains("Participant 7,1.5,") && saved.contains("Quorums<br>"), "{saved}");
     page.assert_no_console_errors();
 }
 
 #[test]
 fn an_excused_student_gets_no_zero_in_the_import_or_the_feedback() {
-    let list = "Student,ID,SIS User ID,Section,Grade\nAda Li,101,s1,A,EX\nBo Ott,102,s2,A,\n";
+    let list = "Student,ID,SIS User ID,Section,Grade\nPoints Possible,,,,1\n\
+                Ada Li,101,s1,A,EX\nBo Ott,102,s2,A,\n";
     let page = open();
     paste(&page, "mark-exercise", STALE);
     paste(&page, "mark-list", list);

@@ -126,6 +126,8 @@ impl Judging<'_> {
                 remarks.map(|it| self.plan.with_item_number(task.number, &it)).collect();
             entry.remarks.extend(remarks);
         }
+        // An attempt is large, and most entries have only one.
+        entry.attempts.shrink_to_fit();
         entry
     }
 

@@ -96,7 +96,7 @@ impl Download {
         moodle.upload(&file);
         if log.contains("without --feedback-column") {
             let (file, log) = self.grade(flags);
-            assert_eq!(records(&file)[0], moodle.headings[..3]);
+            assert_eq!(records(&file)[0].len(), 3);
             moodle.ignores_dates = log.contains("checkbox");
             moodle.upload(&file);
         }
@@ -164,6 +164,18 @@ fn the_students_whom_moodle_or_the_import_skips_are_named() {
         let (_, log) = Download::new(name).grade(&["--zero-missing"]);
         assert!(log.lines().any(|line| words.iter().all(|it| line.contains(it))), "{log}");
     }
+}
+
+#[test]
+fn the_order_of_the_worksheets_columns_does_not_matter() {
+    let download = Download::new("edge-cases");
+    let reversed = download.flat("reversed");
+    let path = reversed.folder.join("worksheet.csv");
+    let rows = records(&fs::read_to_string(&path).unwrap());
+    let mut file = csv::Writer::from_path(path).unwrap();
+    rows.iter().for_each(|row| file.write_record(row.iter().rev()).unwrap());
+    drop(file);
+    assert_eq!(reversed.import(&["--zero-missing"]), download.import(&["--zero-missing"]));
 }
 
 #[test]

@@ -33,9 +33,11 @@ impl<'l> Table<'l> {
         let cells = |at: usize| self.rows().map(move |row| row.cell(at)).filter(is_stated);
         let in_row = self.points_possible().map(|row| row.cell(column)).filter(is_stated);
         let in_heading = || range_in_heading(heading).filter(|_| self.platform.is_none());
-        let field = next.filter(|at| {
-            self.grade_column() == Some(column) || is_field_for(heading, self.heading(*at))
-        });
+        let field = if self.grade_column() == Some(column) {
+            self.maximum_column()
+        } else {
+            next.filter(|at| is_field_for(heading, self.heading(*at)))
+        };
         let stated: Vec<&str> = match in_row.or_else(in_heading) {
             Some(text) => vec![text],
             None => field.into_iter().flat_map(cells).collect(),

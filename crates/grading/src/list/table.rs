@@ -6,7 +6,7 @@ use super::id_column::{is_timestamp, labels_maximums, platform_number};
 use super::ranges::{MAXIMUM_WORDS, SCALE_WORDS, is_number};
 use super::roster::Platform;
 use super::{HandIn, List};
-use sim::sorted::SortedSet;
+use sim::sorted::{SortedSet, sort_by_key};
 
 /// The columns by which Canvas finds a student. It does not translate their headings.
 const CANVAS_IDENTITY: [&str; 9] = [
@@ -24,6 +24,9 @@ const CANVAS_IDENTITY: [&str; 9] = [
 /// Moodle's label before a student's number, in several languages.
 const PARTICIPANT_WORDS: &str = "participant participante partecipante teilnehmer deelnemer \
     deltagare uczestnik résztvevő участник 参与者 参加者";
+
+/// Moodle's heading for the points, in several languages.
+const GRADE_WORDS: &str = "grade bewertung note calificación nota valutazione cijfer ocena оценка";
 
 const STATUS_WORDS: &str = "status statut estado stato статус";
 /// Separates the parts of a status in Moodle.
@@ -67,12 +70,10 @@ impl<'l> Table<'l> {
         let has_dates = |at: &usize| table.rows().all(|row| fits(row.cell(*at)));
         let is_named =
             |at: &usize| has(table.heading(*at), CHANGE_WORDS) && table.heading(*at).ends_with(')');
-        let named: Vec<usize> = columns.iter().copied().filter(is_named).collect();
-        table.dates = if named.is_empty() {
-            columns.iter().copied().filter(has_dates).collect()
-        } else {
-            named
-        };
+        let mut named: Vec<usize> = columns.iter().copied().filter(is_named).collect();
+        sort_by_key(&mut named, |at| has(table.heading(*at), GRADE_WORDS));
+        let dated: Vec<usize> = columns.iter().copied().filter(has_dates).collect();
+        table.dates = if named.len() >= dated.len().min(2) { named } else { dated };
         table.dates.drain(..table.dates.len().saturating_sub(2));
         table.status = columns.iter().copied().find(|at| has(table.heading(*at), STATUS_WORDS));
         if table.is_from_canvas() {
@@ -168,18 +169,26 @@ impl<'l> Table<'l> {
         self.columns.iter().copied().filter(|at| !self.list.columns[*at].is_name()).find(is_labeled)
     }
 
-    /// Returns Moodle's column of grades. In every language, the maximum follows it, and is the
-    /// last number before the dates.
+    /// Returns Moodle's column of grades. In an unknown language, it is that before the maximum.
     pub(crate) fn grade_column(&self) -> Option<usize> {
+        let maximum = self.maximum_column()?;
+        let named = self.columns.iter().find(|at| is_grade_heading(self.heading(**at)));
+        named.or(self.columns.iter().take_while(|at| **at != maximum).last()).copied()
+    }
+
+    /// Returns Moodle's column with the maximum or the scale. In an unknown language, it is the
+    /// last such one before the dates.
+    pub(super) fn maximum_column(&self) -> Option<usize> {
         let first = self.rows().next().filter(|_| self.platform == Some(Platform::Moodle))?;
         // A scale has a line for each of its grades.
         let is_range = |cell: &str| is_number(cell) || cell.contains('\n');
-        let is_maximum = |at: usize| {
-            has(self.heading(at), MAXIMUM_WORDS)
-                || has(self.heading(at), SCALE_WORDS)
-                || self.dates.first().is_some_and(|date| at < *date) && is_range(first.cell(at))
+        let is_named =
+            |at: &usize| [MAXIMUM_WORDS, SCALE_WORDS].iter().any(|it| has(self.heading(*at), it));
+        let fits = |at: &usize| {
+            self.dates.first().is_some_and(|date| at < date) && is_range(first.cell(*at))
         };
-        self.columns.windows(2).rfind(|two| is_maximum(two[1])).map(|two| two[0])
+        let mut all = self.columns.iter().copied();
+        all.clone().find(is_named).or_else(|| all.rfind(fits))
     }
 
     /// Returns Moodle's column “Last modified (grade)”.
@@ -189,7 +198,8 @@ impl<'l> Table<'l> {
 
     /// Returns Moodle's column of comments, which follows its last date in every language.
     pub(crate) fn comment_column(&self) -> Option<usize> {
-        self.column_after(self.grading_date_column()?)
+        let after_date = self.column_after(self.grading_date_column()?);
+        self.columns.iter().copied().find(|at| has(self.heading(*at), "feedback")).or(after_date)
     }
 
     pub(super) fn column_after(&self, column: usize) -> Option<usize> {
@@ -200,6 +210,10 @@ impl<'l> Table<'l> {
     pub(crate) fn is_locked(&self, row: &HandIn) -> bool {
         self.locks.iter().any(|at| is_no(row.cell(*at)))
     }
+}
+
+pub(crate) fn is_grade_heading(heading: &str) -> bool {
+    has(heading, GRADE_WORDS) && words(heading).count() == 1
 }
 
 /// Whether `cell` is a date, as opposed to a status that ends in one.

@@ -3,20 +3,7 @@
 
 use crate::identify::Class;
 use crate::list::roster::Platform;
-use crate::list::table::Table;
-
-/// Moodle's heading for the points, in several languages.
-const TOTAL_HEADINGS: [&str; 9] = [
-    "Grade",
-    "Bewertung",
-    "Note",
-    "Calificación",
-    "Nota",
-    "Valutazione",
-    "Cijfer",
-    "Ocena",
-    "Оценка",
-];
+use crate::list::table::{Table, is_grade_heading};
 
 const BRIGHTSPACE_END: &str = "End-of-Line Indicator";
 
@@ -53,7 +40,7 @@ impl Class {
             let at = column.filter(|at| self.result_columns.contains(at))?;
             Some(self.list.columns[at].heading.as_str())
         };
-        let total = self.target_headings().find(|it| TOTAL_HEADINGS.contains(it));
+        let total = self.target_headings().find(|it| is_grade_heading(it));
         let total = total.or_else(|| heading(tables.iter().find_map(Table::grade_column)));
         let feedback = self.target_headings().find(|it| it.starts_with("Feedback"));
         let feedback = feedback.or_else(|| heading(tables.iter().find_map(Table::comment_column)));

@@ -29,55 +29,72 @@ struct Guess {
     is_folder: bool,
 }
 
+/// The places and the IDs of the files that are plainly students' work.
+struct KnownWork {
+    /// Each [`Guess::parent`], with its [`Guess::is_folder`].
+    places: SortedSet<(String, bool)>,
+    keys: SortedSet<String>,
+    shapes: SortedSet<(String, usize)>,
+}
+
+impl KnownWork {
+    fn has_place_of(&self, guess: &Guess) -> bool {
+        self.places.contains(&(guess.parent.clone(), guess.is_folder))
+    }
+
+    fn has_shape_of(&self, owner: &Sender) -> bool {
+        shape(owner).is_some_and(|(letters, length)| {
+            (length - 1..=length + 1).any(|it| self.shapes.contains(&(letters.clone(), it)))
+        })
+    }
+}
+
+/// The files without an owner in one folder.
+struct Folder<'f> {
+    /// The folders below those of the whole class.
+    path: &'f [&'f str],
+    indexes: &'f [usize],
+    /// The result of [`Reading::folder_owner`].
+    owner: Option<Option<Guess>>,
+    has_work: bool,
+    /// Whether it is named after a student number or an address.
+    is_personal: bool,
+    /// Whether its files are named after several students.
+    is_section: bool,
+}
+
 impl Reading {
     /// Handles the `files` that have no owner yet. `list` is the class list, and the first `shared`
     /// folders are around all work.
     pub(super) fn find_unlisted_owners(&mut self, files: &mut [File], list: &List, shared: usize) {
         let (has_class_list, is_alone) = (list.has_class_list(), files.len() == 1);
         let has_owners = files.iter().any(|it| it.owner.is_some());
-        let open: Vec<usize> = (0..files.len()).filter(|at| files[*at].owner.is_none()).collect();
         let tables: Vec<bool> = files.iter().map(|it| it.is_list).collect();
-        for at in &open {
-            files[*at].is_list = tables[*at] || self.has_students(&files[*at], is_alone);
+        for file in files.iter_mut().filter(|it| it.owner.is_none() && !it.is_list) {
+            file.is_list = self.has_students(file, is_alone);
         }
-        let mut guesses = self.guesses(files, &open, shared);
-        let mut places = SortedSet::new();
-        for (at, guess) in guesses
-            .extract_if(.., |(at, _)| !files[*at].is_list && files[*at].content.has_work())
-            .collect::<Vec<_>>()
-        {
-            places.insert((guess.parent, guess.is_folder));
-            files[at].give_to(guess.owner);
-        }
-        let owners = || files.iter().filter_map(|it| it.owner.as_ref());
-        let keys: SortedSet<String> = owners().map(|it| it.key.clone()).collect();
-        let shapes: SortedSet<(String, usize)> =
-            owners().filter(|it| it.platform.is_none()).filter_map(shape).collect();
-        for (at, Guess { owner, parent, is_folder }) in guesses {
-            let file = &mut files[at];
-            let is_among_students = places.contains(&(parent, is_folder));
-            let has_their_shape = shape(&owner).is_some_and(|(letters, length)| {
-                (length - 1..=length + 1).any(|it| shapes.contains(&(letters.clone(), it)))
-            });
+        let is_plain =
+            |(at, _): &(usize, Guess)| !files[*at].is_list && files[*at].content.has_work();
+        let (plain, others): (Vec<_>, Vec<_>) =
+            self.guesses(files, shared).into_iter().partition(is_plain);
+        let known = give_out(files, plain);
+        for (at, guess) in others {
+            let (file, owner) = (&mut files[at], &guess.owner);
+            let (has_work, has_place) =
+                (known.keys.contains(&owner.key), known.has_place_of(&guess));
             let is_own = if !file.is_list {
-                is_folder
-                    && (keys.contains(&owner.key) || is_among_students && file.has_unread_part())
+                guess.is_folder && (has_work || has_place && file.has_unread_part())
             } else if tables[at] {
-                has_their_shape || keys.contains(&owner.key) && !has_owners
-            } else if has_their_shape || owner.id.as_deref().is_some_and(is_student_id) {
-                true
-            } else if is_among_students && !has_class_list || keys.contains(&owner.key) {
-                self.result.reports.extend((file.content.links().len() > 1).then(|| format!(
-                    "The file {} lies among the students' files, so it counts as one student's. If \
-                     it is a list, save it as a .csv file.",
-                    file.path
-                )));
+                known.has_shape_of(owner) || has_work && !has_owners
+            } else if known.has_shape_of(owner) || owner.id.as_deref().is_some_and(is_student_id) {
                 true
             } else {
-                false
+                let is_own = has_work || has_place && !has_class_list;
+                self.result.reports.extend(doubt_about_rows(file).filter(|_| is_own));
+                is_own
             };
             if is_own {
-                file.give_to(owner);
+                file.give_to(guess.owner);
             }
         }
         self.find_only_student(files);
@@ -90,62 +107,64 @@ impl Reading {
         }
     }
 
-    /// Returns the guess for each of the files with the indexes `open` that has one.
-    fn guesses(&self, files: &[File], open: &[usize], shared: usize) -> Vec<(usize, Guess)> {
-        let mut by_folder: SortedMap<Vec<&str>, Vec<usize>> = SortedMap::new();
-        for at in open {
-            let own = folders(files[*at].path).into_iter().skip(shared);
+    /// Returns the index and the guess of each file without an owner for which there is one.
+    fn guesses(&self, files: &[File], shared: usize) -> Vec<(usize, Guess)> {
+        let mut by_path: SortedMap<Vec<&str>, Vec<usize>> = SortedMap::new();
+        for (at, file) in files.iter().enumerate().filter(|(_, it)| it.owner.is_none()) {
+            let own = folders(file.path).into_iter().skip(shared);
             // An empty name is nobody's, and keeps the other folders at their depth.
             let own = own.map(|it| if self.names_exercise(it) { "" } else { it });
-            by_folder.entry(own.collect()).or_default().push(*at);
+            by_path.entry(own.collect()).or_default().push(at);
         }
-        let all: Vec<&[&str]> = by_folder.keys().map(Vec::as_slice).collect();
-        let mut has_sections = false;
-        let mut has_layout =
-            files.iter().any(|it| it.owner.as_ref().is_some_and(|it| it.platform.is_some()));
-        let mut owners = Vec::new();
-        for (own, indexes) in by_folder.iter() {
-            let owner = self.folder_owner(own, &all);
-            let work = || {
-                indexes
-                    .iter()
-                    .map(|at| &files[*at])
-                    .filter(|it| it.content.has_work() && !it.is_list)
+        let paths: Vec<&[&str]> = by_path.keys().map(Vec::as_slice).collect();
+        let all: Vec<Folder> = by_path
+            .iter()
+            .map(|(path, indexes)| self.folder(files, path, indexes, &paths))
+            .collect();
+        let has_sections = all.iter().any(|it| it.is_section && it.owner.is_some());
+        let has_layout = files.iter().flat_map(|it| &it.owner).any(|it| it.platform.is_some())
+            || all.iter().any(|it| it.has_work && matches!(it.owner, Some(Some(_))));
+        let guess = |folder: &Folder, file: &File| {
+            let name = self.name_of(file);
+            let names_itself =
+                has_sections && !folder.is_personal && name.is_some() && !file.needs_owner();
+            // Beside the students' folders, code that is called `helpful.js` may be anybody's.
+            let is_clear = |name: &String| {
+                is_plain_id(name) || !file.needs_owner() || folder.owner.is_none() && !has_layout
             };
-            let name = |file: &File| file.saved_for().or_else(|| self.name_of(file));
-            let is_personal =
-                owner.iter().flatten().any(|it| it.owner.id.as_deref().is_some_and(is_student_id));
-            let holds_class = count_distinct(work().filter_map(name).filter(|it| is_plain_id(it)))
-                > 1
-                || count_distinct(work().filter(|it| !it.needs_owner()).filter_map(name)) > 1;
-            let is_section = holds_class && !is_personal;
-            has_sections |= is_section && owner.is_some();
-            has_layout |= matches!(owner, Some(Some(_))) && work().next().is_some();
-            owners.push((owner, is_section, is_personal));
-        }
-        let mut guesses = Vec::new();
-        for ((own, indexes), (owner, is_section, is_personal)) in by_folder.iter().zip(owners) {
-            for at in indexes {
-                let file = &files[*at];
-                let name = self.name_of(file);
-                let names_itself =
-                    has_sections && !is_personal && name.is_some() && !file.needs_owner();
-                // Beside the students' folders, code that is called `helpful.js` may be anybody's.
-                let is_clear = |name: &String| {
-                    is_plain_id(name) || !file.needs_owner() || owner.is_none() && !has_layout
-                };
-                let guess = match &owner {
-                    Some(Some(guess)) if !is_section && !names_itself => Some(guess.clone()),
-                    _ => name.filter(is_clear).map(|name| Guess {
-                        owner: Sender::called(&name, &self.without_tasks(own)),
-                        parent: own.join("/"),
-                        is_folder: false,
-                    }),
-                };
-                guesses.extend(guess.map(|it| (*at, it)));
+            match &folder.owner {
+                Some(Some(guess)) if !folder.is_section && !names_itself => Some(guess.clone()),
+                _ => name.filter(is_clear).map(|name| Guess {
+                    owner: Sender::called(&name, &self.without_tasks(folder.path)),
+                    parent: folder.path.join("/"),
+                    is_folder: false,
+                }),
             }
-        }
-        guesses
+        };
+        let placed =
+            all.iter().flat_map(|folder| folder.indexes.iter().map(move |at| (folder, *at)));
+        placed.filter_map(|(folder, at)| Some((at, guess(folder, &files[at])?))).collect()
+    }
+
+    /// Describes the folder at `path`, which has the files with these `indexes`.
+    fn folder<'f>(
+        &self,
+        files: &[File],
+        path: &'f [&'f str],
+        indexes: &'f [usize],
+        paths: &[&[&str]],
+    ) -> Folder<'f> {
+        let owner = self.folder_owner(path, paths);
+        let id = owner.iter().flatten().find_map(|it| it.owner.id.as_deref());
+        let is_personal = id.is_some_and(is_student_id);
+        let work = indexes.iter().map(|at| &files[*at]);
+        let work = work.filter(|it| it.content.has_work() && !it.is_list);
+        let name = |file: &File| file.saved_for().or_else(|| self.name_of(file));
+        let ids = work.clone().filter_map(name).filter(|it| is_plain_id(it));
+        // The files of one program have names of their own too.
+        let names = work.clone().filter(|it| !it.needs_owner()).filter_map(name);
+        let is_section = !is_personal && (count_distinct(ids) > 1 || count_distinct(names) > 1);
+        Folder { path, indexes, owner, has_work: work.count() > 0, is_personal, is_section }
     }
 
     /// Returns the student whom the name of `file` suggests, unless the lab has chosen that name.
@@ -228,11 +247,34 @@ impl Reading {
         text.split(['\n', '\r']).filter_map(label).take(LINKS_MAX).collect()
     }
 
-    /// Whether `text` is the name of an exercise that is being graded, or of its pattern.
+    /// Whether `text` is the name of an exercise that is being graded, or of its known.
     pub(super) fn names_exercise(&self, text: &str) -> bool {
         let name = Name::new(text);
         self.expected.exercise_names.iter().any(|it| it.is_same(&name))
     }
+}
+
+/// Gives the files with these indexes to the students of their `guesses`.
+fn give_out(files: &mut [File], guesses: Vec<(usize, Guess)>) -> KnownWork {
+    let mut places = SortedSet::new();
+    for (at, guess) in guesses {
+        places.insert((guess.parent, guess.is_folder));
+        files[at].give_to(guess.owner);
+    }
+    let owners = || files.iter().filter_map(|it| it.owner.as_ref());
+    let shapes = owners().filter(|it| it.platform.is_none()).filter_map(shape).collect();
+    KnownWork { places, keys: owners().map(|it| it.key.clone()).collect(), shapes }
+}
+
+/// Returns the warning for a student's file that may have the work of several.
+fn doubt_about_rows(file: &File) -> Option<String> {
+    (file.content.links().len() > 1).then(|| {
+        format!(
+            "The file {} lies among the students' files, so it counts as one student's. If it is a \
+             list, save it as a .csv file.",
+            file.path
+        )
+    })
 }
 
 /// Returns the letters and the length of an ID, which those of one class mostly share.

@@ -44,7 +44,9 @@ impl Reading {
             list = self.class_list(files);
         }
         self.find_submitters(files, submissions, &list);
-        self.find_listed_owners(files, &Roster::of(&list), shared, |it| !it.is_list);
+        let roster = Roster::of(&list);
+        let around = shared - usize::from(self.is_in_own_folder(files, &roster, shared));
+        self.find_listed_owners(files, &roster, around, |it| !it.is_list);
         self.find_unlisted_owners(files, &list, shared);
         list
     }
@@ -118,7 +120,7 @@ impl Reading {
 
     fn listed_owner(&self, file: &File, roster: &Roster, shared: usize) -> Option<Sender> {
         let (all, challenges) = (folders(file.path), self.expected.challenges);
-        let (around, own) = all.split_at(shared.min(all.len()));
+        let own = &all[shared.min(all.len())..];
         let listed = |sender: Sender| {
             let students = roster.students_of(&sender);
             // A group or a section may have its own class list.
@@ -147,16 +149,19 @@ impl Reading {
             let is_count = |id: &str| id.parse::<u8>().is_ok() && !is_plain_id(id);
             if is_member || outer.1.id.as_deref().is_some_and(is_count) { inner } else { outer }
         });
-        // If only one student has work, their folder is around all of it.
-        let in_last = || {
-            let name = in_folder_name(around.last().filter(|_| !file.is_list)?, challenges)?;
-            let is_nameless = own.is_empty() && file.saved_for().is_none();
-            listed(Sender::called(&name, &[])).filter(|it| is_nameless && it.0.len() == 1)
-        };
-        named
-            .or_else(in_last)
-            .map(|it| it.1)
-            .or_else(|| Reading::confirmed_owner(file, own, roster))
+        named.map(|it| it.1).or_else(|| Reading::confirmed_owner(file, own, roster))
+    }
+
+    /// Whether the last of the `shared` folders is that of the only student who has work.
+    fn is_in_own_folder(&self, files: &[File], roster: &Roster, shared: usize) -> bool {
+        let mut work = files.iter().filter(|it| it.content.has_work() && !it.is_list).peekable();
+        let folder =
+            work.peek().and_then(|it| folders(it.path).get(shared.checked_sub(1)?).copied());
+        let name = folder.and_then(|it| in_folder_name(it, self.expected.challenges));
+        let own = name.map(|it| roster.students_of(&Sender::called(&it, &[]))).unwrap_or_default();
+        let named = work.filter_map(|it| self.listed_owner(it, roster, shared));
+        let others = named.map(|it| roster.students_of(&it)).filter(|it| *it != own);
+        own.len() == 1 && count_distinct(others) <= 1
     }
 
     /// Returns the student whom one word of the path suggests, as in `ada.txt`, if the ID in `file`

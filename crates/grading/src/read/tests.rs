@@ -47,6 +47,14 @@ fn a_file_that_names_a_listed_student_is_theirs_whatever_it_holds() {
 }
 
 #[test]
+fn a_folder_around_all_work_is_a_students_only_if_it_holds_no_class() {
+    let path = "Ben Torr/s1001.txt";
+    assert_eq!(owner(path, LINK, &[("class.csv", LIST)]).as_deref(), Some("Ben Torr"));
+    let others = [("class.csv", LIST), ("Ben Torr/s1003.txt", LINK)];
+    assert_eq!(owner(path, LINK, &others).as_deref(), Some("s1001"));
+}
+
+#[test]
 fn an_id_confirms_a_part_of_a_name_but_decides_nothing_alone() {
     let others = [("class.csv", LIST), ("s1003.txt", LINK)];
     for (path, id, expected) in [

@@ -313,6 +313,8 @@ impl Grading {
                 .all(|it| it.reason == student.grades[0].reason && it.status != Status::Right);
         let notes =
             if shows_reasons { book.grade_explanations(student) } else { student.remarks.clone() };
+        // Any other label has the ID in it.
+        let shows_id = student.label() == student.name && student.id != student.name.to_lowercase();
         let no_total = if student.is_left_out() { "–" } else { "?" };
         let cell = |(grade, (number, _)): (&Grade, &(usize, Item))| points(student, grade, *number);
         html! {
@@ -320,7 +322,7 @@ impl Grading {
                 <th scope="row">
                     <button class="plain" aria-expanded={is_open.to_string()} {onclick}
                         translate="no">{ student.label() }</button>
-                    if !student.name.is_empty() && student.id != student.name.to_lowercase() {
+                    if shows_id {
                         <small translate="no">{ &student.id }</small>
                     }
                 </th>

@@ -52,8 +52,12 @@ fn after_a_crash_in_each_chapter_the_story_is_short_and_the_card_has_the_causes(
             let crashed = crashed_halfway(&open(chapter.link(lesson.about().name)));
             let story = crashed.story().printed_story();
             let parts = from_the_fault(&crashed, crashed.cursor());
-            part_counts.push(parts.len());
-            word_counts.push(parts.iter().map(|part| words(part)).sum());
+            // The story of a recovery takes the card's place, and has its own transcripts.
+            let tells_outage = crashed.chapter().unwrap().1.tells_outage;
+            if !tells_outage {
+                part_counts.push(parts.len());
+                word_counts.push(parts.iter().map(|part| words(part)).sum());
+            }
             assert!(parts.iter().filter(|part| is_added(part)).count() <= 3, "{story}");
             let card = crashed.story().what_if().unwrap();
             for row in card.rows.iter().filter(|row| !row.cause.is_empty()) {
@@ -64,12 +68,11 @@ fn after_a_crash_in_each_chapter_the_story_is_short_and_the_card_has_the_causes(
             for row in card.rows.iter().filter(|row| row.is_changed) {
                 changed_rows += 1;
                 assert!(card.explained_rows(&end).contains(&row), "{}: {story}", row.subject);
-                let tells_outage = crashed.chapter().unwrap().1.tells_outage;
                 assert!(row.event <= end.cursor() || tells_outage, "{}: {story}", row.subject);
             }
         }
     }
-    assert_eq!(part_counts.len(), 45);
+    assert_eq!(part_counts.len(), 36);
     assert!(changed_rows >= 45, "only {changed_rows} rows change");
     let [parts, words] = [part_counts, word_counts].map(median);
     assert!(parts <= 3 && words <= 75, "the median is {parts} parts and {words} words");

@@ -141,7 +141,7 @@ fn every_wire_of_every_chapter_can_be_cut_and_reconnected_in_the_story() {
 #[test]
 fn a_fault_is_told_with_its_true_cause_and_in_the_patterns_words() {
     for (link, told, untold) in [
-        ("2pc?chapter=1&do=0.crash.N2", "[[Node 2]] has not answered", "Earlier, "),
+        ("2pc?chapter=1&do=0.crash.N2", "has come from [[Node 2]]", "Earlier, "),
         ("sql?chapter=2&do=1.9s.crash.E", "engine is down", "Earlier, "),
         ("lease?chapter=2&do=5s.crash.S", "cannot write", "holds the lease in the end."),
         ("vc?chapter=2&do=0.crash.S2", "like is not accepted", "like is lost"),

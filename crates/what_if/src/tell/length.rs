@@ -4,6 +4,7 @@ use lesson::telling::ToldPart;
 
 /// Maximum number of words in a part's text.
 const WORDS_MAX: usize = 55;
+const SAME_AS_BEFORE: &str = "The same applies as before.";
 
 fn words(text: &str) -> usize {
     text.split_terminator(' ').count()
@@ -19,4 +20,21 @@ pub(super) fn shorten(part: &mut ToldPart) {
     let fitting = ends.take_while(|end| words(&text[..*end]) <= WORDS_MAX);
     let (shown, rest) = text.split_at(fitting.last().unwrap_or(text.len()));
     part.say(shown).detail(rest.trim_start());
+}
+
+/// Shortens each fault's part from `since` on if half of it repeats earlier such parts.
+pub(super) fn drop_repeats(parts: &mut [ToldPart], since: u32) {
+    let mut told: Vec<String> = Vec::new();
+    for part in parts.iter_mut().filter(|it| it.is_about_fault()) {
+        let own: Vec<String> = part.text.split_inclusive(". ").map(|it| it.trim().into()).collect();
+        let mut new: Vec<&str> =
+            own.iter().filter(|it| !told.contains(it)).map(|it| &it[..]).collect();
+        if part.event >= since && new.len() * 2 <= own.len() {
+            if own.first().is_some_and(|first| told.contains(first)) {
+                new.insert(0, SAME_AS_BEFORE);
+            }
+            part.text = new.join(" ").into();
+        }
+        told.extend(own);
+    }
 }

@@ -21,8 +21,11 @@ impl<'t> Teller<'t> {
             if matches!(fault.intervention, AnyIntervention::Restart(_) | AnyIntervention::Heal) {
                 continue;
             }
-            let kind = &fault.fault_interval(self.trace)?.kind;
-            matches!(kind, FaultIntervalKind::Down(_) | FaultIntervalKind::Cut(_)).then_some(())?;
+            match &fault.fault_interval(self.trace)?.kind {
+                FaultIntervalKind::Down(_) => {}
+                FaultIntervalKind::Cut(pairs) if !pairs.is_empty() => {}
+                _ => return None,
+            }
             if self.end_of(&latest).is_some_and(|end| end < fault.effect_event) {
                 latest.clear();
             }
@@ -88,6 +91,8 @@ impl<'t> Teller<'t> {
                 }
             }
         }
+        sim::sorted::sort_by_key(&mut outage.nodes, |node| *node);
+        outage.nodes.dedup();
         for events in [&mut outage.losses, &mut outage.missed_commands] {
             sim::sorted::sort_by_key(events, |event| *event);
             events.dedup();

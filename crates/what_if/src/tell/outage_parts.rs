@@ -2,14 +2,16 @@
 //! patterns share: the one that waits for a repair, and the ending if nothing was missed.
 
 use super::earlier::Earlier;
-use super::length::shorten;
+use super::length::{drop_repeats, shorten};
 use super::script_parts::is_scripted_after;
 use super::{Teller, numbered_part_id};
 use crate::edits::additions::AddedIntervention;
 use crate::explain::fault_texts::FaultTexts;
+use lesson::SceneOptions;
+use lesson::draw::Room;
 use lesson::kit::words::capitalize;
 use lesson::run::trace::RecordKind;
-use lesson::telling::{Outage, Recovery, Telling, ToldPart, intern_label};
+use lesson::telling::{Outage, Recovery, Telling, ToldPart, intern_all, intern_label};
 
 const AWAY: &str = "outage-lasts";
 
@@ -65,6 +67,7 @@ impl Teller<'_> {
         self.merge(&mut telling, new, outage.start, since);
         self.conclude(&mut telling, recovery, &outage, &faults);
         settle_questions(&mut telling, since);
+        drop_repeats(&mut telling.parts, since);
         telling.parts.iter_mut().filter(|it| it.is_about_fault()).for_each(shorten);
         Some(telling)
     }
@@ -117,13 +120,15 @@ impl Teller<'_> {
             {
                 None
             }
-            Recovery::Pending { waiting, .. } => Some(self.away(last.event, waiting, faults)),
+            Recovery::Pending { waiting, .. } => {
+                Some(self.focused(self.away(last.event, waiting, faults), outage))
+            }
             Recovery::Request(offer) => {
                 telling.offer = Some(self.with_restored_guarantees(offer, last.event));
                 None
             }
             Recovery::Complete(ending) => Some(*ending),
-            Recovery::Unneeded => Some(self.nothing_missed(*outage.ending(end), faults)),
+            Recovery::Unneeded => Some(self.focused(self.nothing_missed(outage, faults), outage)),
         };
         let end = part.as_ref().map_or(end, |it| it.event.max(end));
         while telling.parts.pop_if(|it| is_scripted_after(it, end)).is_some() {}
@@ -132,16 +137,24 @@ impl Teller<'_> {
         }
     }
 
-    fn nothing_missed(&self, mut ending: ToldPart, faults: &[&AddedIntervention]) -> ToldPart {
-        ending.say(match self.absent(faults) {
-            Some(Absent { noun, state, .. }) => format!(
-                "No result depended on {noun} while it was {state}, so it has nothing to catch up \
-                 on."
-            ),
-            None => "No result depended on anything that your faults have stopped, so no node has \
-                     to catch up."
-                .to_string(),
-        });
+    /// Lets `part` highlight the nodes of `outage`, and not the one that acts at its event.
+    fn focused(&self, mut part: ToldPart, outage: &Outage) -> ToldPart {
+        let options = SceneOptions::default();
+        let scene = self.trace.state_queries().scene(self.trace, part.event, Room::Wide, &options);
+        let items = outage.nodes.iter().filter_map(|node| scene.as_ref()?.node(*node));
+        part.focus(intern_all(items.map(|item| &item.key)));
+        part
+    }
+
+    fn nothing_missed(&self, outage: &Outage, faults: &[&AddedIntervention]) -> ToldPart {
+        let mut ending = *outage.ending(outage.end.unwrap_or(0));
+        if let Some(Absent { noun, state, .. }) = self.absent(faults) {
+            ending.say(format!("No result depended on {noun} while it was {state}."));
+        }
+        ending.say(format!(
+            "The run ends as it would without your {}, which leaves nothing to catch up on.",
+            outage.noun
+        ));
         ending
     }
 

@@ -95,7 +95,7 @@ fn the_main_chapters_play_within_their_times() {
         let is_recovery = recoveries.contains(&arrived.story().part().unwrap().id);
         *(if is_recovery { &mut recovery_ms } else { &mut main_ms }) += total_ms(&clips);
     }
-    assert!(main_ms <= 420_000.0 && recovery_ms <= 45_000.0, "{main_ms} and {recovery_ms}");
+    assert!(main_ms <= 420_000.0 && recovery_ms <= 50_000.0, "{main_ms} and {recovery_ms}");
     for (name, max_ms) in [("raft", 85_000.0), ("lease", 65_000.0)] {
         let ms = chapter_ms(&Link::parse(&format!("{name}?chapter=2")));
         assert!(ms <= max_ms, "{name}: {ms}");

@@ -162,7 +162,7 @@ pub(super) fn no_quorum(run: &Run, group: u16) -> Option<String> {
     Some(match group {
         0 => "No clinic is running now.".to_string(),
         _ => format!(
-            "For now, a doctor reaches at most {}, too few for {request} quorum.",
+            "For now, a new request reaches at most {}, too few for {request} quorum.",
             counted(group, "clinic")
         ),
     })

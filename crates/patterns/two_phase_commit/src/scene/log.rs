@@ -101,6 +101,8 @@ fn disk(slot: Rect) -> Item {
 
 /// Returns the ring around a record that recovery reads.
 fn glow(record: Rect) -> Item {
-    let frame = Rect::around(record.center(), record.width + 5.0, record.height + 5.0);
-    Item::new("read", frame).shape(Shape::rect(frame, 7.0).stroke(Color::GOLD, 3.0)).into_backdrop()
+    let frame = Rect::around(record.center(), record.width + 2.0, record.height + 2.0);
+    Item::new("read", frame)
+        .shape(Shape::rect(frame, 7.0).hollow().stroke(Color::GOLD, 3.0))
+        .into_backdrop()
 }

@@ -17,6 +17,8 @@ use lesson::kit::words::number_in_words;
 use lesson::live::duration;
 use lesson::telling::{Plot, Telling, ToldPart, intern_label};
 
+pub(super) const FORGOTTEN: &str = "The [[coordinator]] is back but remembers nothing.";
+
 pub(super) const PROBLEM: Plot<TwoPhaseCommit> = Plot::new(
     "The problem",
     "protocol=none&latency=constant&do=20ms.crash.C.0~300ms.restart.C~400ms.audit.C",
@@ -88,7 +90,7 @@ fn step_by_step(story: &mut Telling, transfer: &Transfer) -> Option<()> {
     }
     let audit = Audit::find(transfer.run)?;
     (audit.missing == lesson.amount && stays_missing(transfer)).then_some(())?;
-    let part = audited(story, lesson, &audit, "The [[coordinator]] is back but remembers nothing.");
+    let part = audited(story, lesson, &audit, FORGOTTEN);
     part.title = "A restart does not help";
     let rule = by_size(lesson, "both accounts or neither", "all its accounts or none");
     part.say(format!("A transfer has to change {rule}."));

@@ -3,7 +3,7 @@
 use super::facts::{Outage, Run, loss};
 use super::outage::task_of;
 use crate::engine::algorithm::Line;
-use crate::engine::message::Message;
+use crate::engine::message::{Message, Note};
 use crate::engine::nodes::{COORDINATOR, Node};
 use crate::engine::record::{Record, WriteMode, account};
 use crate::{TwoPhaseCommit, Variant};
@@ -34,7 +34,8 @@ pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<St
             let is_decided = id != COORDINATOR && matches!(record, "COMMIT" | "ABORT");
             let rest = if is_decided { " The coordinator’s decision stands." } else { "" };
             format!(
-                "Its own {record} record was not on its disk yet, so that record is lost.{rest} {}",
+                "Its own {record} record was not on its disk yet, so that record and its effects \
+                 are lost.{rest} {}",
                 effect(id)
             )
         }
@@ -119,11 +120,20 @@ fn found_in_log(run: &Run, id: NodeId, event: u32) -> Option<String> {
             "Its log holds [[{kind}]] but no END, so a node may still be waiting. It sends {kind} \
              again."
         ),
-        Record::Prepared { .. } => format!(
-            "Its log holds [[PREPARED]] but no decision, so it is [[in doubt]]. It keeps account \
-             {} locked, and asks the [[coordinator]].",
-            account(id)
-        ),
+        Record::Prepared { tx, .. } => {
+            let is_vote = |note: &Note| matches!(note, Note::Voted { .. }) && note.tx() == Some(tx);
+            let has_voted = run.notes(0).iter().any(|(_, by, note)| *by == id && is_vote(note));
+            format!(
+                "Its log holds [[PREPARED]] but no decision, so it is [[in doubt]]. It keeps \
+                 account {} locked, and asks the [[coordinator]].{}",
+                account(id),
+                if has_voted {
+                    ""
+                } else {
+                    " The crash has stopped its vote, which is never sent."
+                }
+            )
+        }
         _ => format!("Its log holds {kind}, so its share of the {task} is over."),
     })
 }

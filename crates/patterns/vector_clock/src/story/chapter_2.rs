@@ -143,7 +143,7 @@ fn more_likes(facts: &Facts, story: &mut Telling, last: &Like) {
     // The storyboard fixes the color of User D, who may be at another server here.
     let (title, subject) = match &users[..] {
         [user] => ("One more like", format!("User {user} also likes")),
-        _ => ("More likes", format!("{} also like", named(&users))),
+        _ => ("More likes", format!("{} have also liked", named(&users))),
     };
     story.part("more-likes", last.event, title).focus(inset(facts, last.server)).say(format!(
         "{subject} the post, on Server{} {}. That makes {}, but each server knows only those in \

@@ -90,7 +90,9 @@ fn chart_on_return(run: &Run, id: NodeId, event: u32) -> String {
     let chart = format!("The chart at {}", named(Clinics::only(id)));
     let cluster = Cluster::at(run, event, id);
     if cluster.holders.has(id) {
-        return format!("{chart} has the allergy (v2), which was safe on its disk.");
+        let is_restart = run.trace.record(event).node == Some(id);
+        let rest = if is_restart { ", which was safe on its disk" } else { "" };
+        return format!("{chart} has the allergy (v2){rest}.");
     }
     let is_underway = run.trace.messages.iter().zip(run.end.payloads).any(|(message, content)| {
         let arrives_later = matches!(message.outcome, MessageOutcome::Arrived(at) if at > event);

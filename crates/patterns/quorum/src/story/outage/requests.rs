@@ -175,15 +175,12 @@ fn answered<'t>(run: &Run, story: &'t mut Telling, read: &Request) -> &'t mut To
         "No clinic has the write, so [[Doctor 2]] sees [[“No allergies”]].".to_string()
     } else if new.is_empty() {
         format!(
-            "{} first, with v1. So [[Doctor 2]] sees [[“No allergies”]], although {} v2.",
+            "{} with v1. So [[Doctor 2]] sees [[“No allergies”]], although {} v2.",
             subject(quorum, "replies", "reply"),
             subject(holders, "has", "have")
         )
     } else if old.is_empty() {
-        format!(
-            "{} first, with v2. So [[Doctor 2]] sees the allergy.",
-            subject(new, "replies", "reply")
-        )
+        format!("{} with v2. So [[Doctor 2]] sees the allergy.", subject(new, "replies", "reply"))
     } else {
         format!(
             "{} with v1, and {} with v2. The newest version wins, so [[Doctor 2]] sees the \

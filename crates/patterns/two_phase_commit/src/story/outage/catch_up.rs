@@ -8,7 +8,6 @@ use crate::engine::record::{Decision, Tx, account, node};
 use crate::scene::READS_LOG;
 use crate::story::facts::{Run, Transfer};
 use crate::story::phrases::{focus_on, marked, protocol};
-use lesson::kit::words::capitalize;
 use lesson::run::trace::{FaultIntervalKind, RecordKind};
 use lesson::telling::{Outage, Question, Telling};
 use pieces::causes::connection_obstacle;
@@ -56,9 +55,8 @@ pub(super) fn tell(run: &Run, outage: &Outage, story: &mut Telling) {
             part.focus(own).cues(&[READS_LOG]);
         }
         let next = returns.get(index + 1).copied().unwrap_or(u32::MAX);
-        let mut later = attempts
-            .iter()
-            .filter(|it| (back..next).contains(&it.arrival) && (it.sent > back || !it.is_answer));
+        let moment = |it: &Attempt| if it.is_answer { it.sent } else { it.arrival };
+        let mut later = attempts.iter().filter(|it| (back..next).contains(&moment(it)));
         let attempt = later.clone().find(|it| it.is_news).or(later.next());
         match attempt.filter(|it| is_written < Some(it.arrival)) {
             Some(attempt) if attempt.is_answer => {
@@ -107,8 +105,8 @@ fn attempts(run: &Run) -> Vec<Attempt> {
 fn same_answer(story: &mut Telling, attempt: &Attempt) {
     let part = story.outage_part("answer", attempt.sent, "The coordinator answers");
     part.focus(&["coordinator"]).say(format!(
-        "Now the question from {} gets through too. A decision never changes, so the answer is {} \
-         again.",
+        "Now the question from {} gets through too. Every node gets the same answer, which is \
+         {}.",
         marked(attempt.receiver),
         attempt.name
     ));
@@ -146,8 +144,8 @@ fn answer(run: &Run, story: &mut Telling, attempt: &Attempt, back: u32) {
         part.answer_question(
             WHAT_IS_SENT,
             "ABORT",
-            "The votes were only in the coordinator’s memory. Without a COMMIT record, it treats \
-             the transfer as aborted.",
+            "Votes are not a decision. Without a COMMIT record, the coordinator treats the \
+             transfer as aborted.",
         );
     }
 }
@@ -155,9 +153,9 @@ fn answer(run: &Run, story: &mut Telling, attempt: &Attempt, back: u32) {
 fn next_attempt(run: &Run, story: &mut Telling, attempt: &Attempt) {
     let id = attempt.receiver;
     let effect = match attempt.decision {
-        _ if !attempt.is_news => {
-            "It has handled that already, so it only repeats its reply. No money moves twice."
-                .to_string()
+        None if !attempt.is_news => "It has handled that already, so it only replies.".to_string(),
+        Some(_) if !attempt.is_news => {
+            "It has the decision already, so it only replies. No money moves twice.".to_string()
         }
         Some(_) if locking(run, attempt.arrival - 1).contains(&id) => {
             format!("It follows the decision and unlocks account {}.", account(id))
@@ -167,11 +165,15 @@ fn next_attempt(run: &Run, story: &mut Telling, attempt: &Attempt) {
     };
     let part = story.outage_part("next-attempt", attempt.arrival, "The next attempt");
     part.focus(focus_on(&[id]));
-    part.say(format!(
-        "{} is sent again, and now reaches {}.",
-        capitalize(attempt.name),
-        marked(id)
-    ));
+    part.say(if attempt.is_news {
+        format!("This time, {} reaches {}.", attempt.name, marked(id))
+    } else {
+        format!(
+            "The [[coordinator]] lacks a reply, so {} gets {} once more.",
+            marked(id),
+            attempt.name
+        )
+    });
     part.say(effect);
 }
 

@@ -52,6 +52,13 @@ pub(super) fn tell(run: &Run, outage: &Outage, story: &mut Telling) {
     lost_replies(run, outage, &losses, story);
 }
 
+fn names(nodes: &[NodeId]) -> String {
+    match nodes {
+        [_] | [_, _] => english_list(&nodes.iter().map(|id| marked(*id)).collect::<Vec<_>>()),
+        _ => "several nodes".to_string(),
+    }
+}
+
 fn missed_requests(run: &Run, outage: &Outage, story: &mut Telling) {
     let transfer = run.orders().first().and_then(|order| order.event);
     for event in &outage.missed_commands {
@@ -81,10 +88,7 @@ fn missing_votes(run: &Run, losses: &[Loss], story: &mut Telling) {
     let alike: Vec<&Loss> = [first].into_iter().chain(missing.take_while(is_alike)).collect();
     let mut nodes: Vec<NodeId> = run.settings.banks().collect();
     nodes.retain(|id| alike.iter().any(|it| it.node() == *id));
-    let names = match nodes[..] {
-        [_] | [_, _] => english_list(&nodes.iter().map(|id| marked(*id)).collect::<Vec<_>>()),
-        _ => "several nodes".to_string(),
-    };
+    let names = names(&nodes);
     let loss = match (is_prepare(first), nodes.len()) {
         (true, 1) => format!("PREPARE does not reach {names}, so it cannot vote."),
         (true, _) => format!("PREPARE does not reach {names}, so they cannot vote."),
@@ -110,7 +114,7 @@ fn timeout(run: &Run, outage: &Outage, story: &mut Telling) {
     story.outage_part("vote-timeout", event, "The wait for the votes").focus(&["coordinator"]).say(
         format!(
             "The Vote timeout has passed, and a vote is still missing. So the [[coordinator]] \
-             decides to [[ABORT]] the {}.",
+             has decided to [[ABORT]] the {}.",
             task_of(run, tx)
         ),
     );
@@ -156,13 +160,16 @@ fn retries(run: &Run, losses: &[Loss], story: &mut Telling) {
         if has_blocking || is_repeat {
             continue;
         }
+        let round = own.iter().filter(|it| it.sent.send_event == loss.sent.send_event);
+        let mut silent: Vec<NodeId> = round.map(|it| it.node()).collect();
+        sim::sorted::sort_by_key(&mut silent, |id| *id);
         let title =
             if retry.is_some() { "The coordinator waits for a reply" } else { "A message is lost" };
         let part = story.outage_part("retry", loss.event, title).focus(focus_on(&[id]));
         part.say(match retry {
             Some(_) => format!(
-                "{} has not answered {name}, so the [[coordinator]] resends it every {}.",
-                marked(id),
+                "No reply to {name} has come from {}, so the [[coordinator]] resends it every {}.",
+                names(&silent),
                 duration(run.settings.retry)
             ),
             None => format!("{} does not reach {}.", capitalize(name), marked(id)),
@@ -188,7 +195,7 @@ fn lost_replies(run: &Run, outage: &Outage, losses: &[Loss], story: &mut Telling
     let text = match *last.content {
         Message::Ack { tx, decision } if locking(run, last.event).is_empty() => format!(
             "[[{decision}]] was sent before the crash, so the nodes finish without the \
-             [[coordinator]]. But it misses their acknowledgment (ACK), so the {} stays open in \
+             [[coordinator]]. But it misses an acknowledgment (ACK), so the {} stays open in \
              its log.",
             task_of(run, tx)
         ),

@@ -46,6 +46,11 @@ pub(super) fn tell(run: &Run, outage: &Outage, story: &Telling, end: u32) -> Opt
         result += &format!(", and {subject} {}", total(&mut part, lesson, sum));
     }
     part.say(result + ".");
+    let has_audit = |run: &Run| Audit::find(run).is_some();
+    let is_audit_lost = !has_audit(run) && Run::read(outage.baseline, has_audit) == Some(true);
+    if is_audit_lost && outage.missed_commands.is_empty() {
+        part.say("The audit gets no result.");
+    }
     let longest = |run: &Run| LockTime::of(run.end, TX).longest();
     let is_longer = Run::read(outage.baseline, longest)
         .is_some_and(|usual| longest(run) > usual && longest(run).0 - usual.0 > lesson.delay.0);
@@ -66,8 +71,14 @@ fn lesson_of(run: &Run, outage: &Outage, fate: Fate) -> &'static str {
         return "No node has changed its account, so the [[customer]] can safely ask again.";
     }
     if !run.settings.has_voting_phase() {
+        let is_under_way = |at| {
+            run.at(at, |it| {
+                let coordinator = it.world.node(COORDINATOR).coordinator();
+                coordinator.is_some_and(|it| it.transactions.contains_key(&TX))
+            })
+        };
         return match crash {
-            Some(_) if sum_of_balances(run) == initial_total(run.settings) => {
+            Some(at) if is_under_way(at) && sum_of_balances(run) == initial_total(run.settings) => {
                 "That is luck: without a log, a crash between two steps loses money."
             }
             Some(_) => "Without a log, a crash erases what the [[coordinator]] still had to do.",

@@ -6,14 +6,17 @@ mod catch_up;
 mod effects;
 mod ending;
 
+use super::chapter_1::FORGOTTEN;
 use super::facts::{Run, TX, Transfer};
 use super::outcomes::{Fate, transfer_fate};
+use super::phrases::{accounts, by_count};
 use crate::checks::balances::bank_state;
 use crate::engine::algorithm::switched_off;
 use crate::engine::message::Message;
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Tx, account, node};
 use crate::{TwoPhaseCommit, Variant};
+use lesson::kit::words::capitalize;
 use lesson::telling::{DeliveryObstacle, Outage, Recovery, Telling};
 use sim::NodeId;
 
@@ -36,18 +39,21 @@ pub(super) fn outage(run: &Run, outage: &Outage, story: &mut Telling) -> Option<
     let has_news = story.parts.len() > count || has_crashed && transfer_fate(run) != Fate::Done;
     drop_outdated_parts(run, story);
     match outage.end {
-        None => {
-            Some(Recovery::Pending { effects: effects::IDS, waiting: lock_at_crashed_node(run) })
-        }
+        None => Some(Recovery::Pending { effects: effects::IDS, waiting: lasting_locks(run) }),
         Some(_) if !has_news && !outage.has_changed_result => Some(Recovery::Unneeded),
         Some(end) => ending::tell(run, outage, story, end).map(Recovery::Complete),
     }
 }
 
-/// Drops the written parts that wait for a repair, or that the parts about the outage replace.
+/// Drops the written text that waits for a repair, or that the parts about the outage replace.
 fn drop_outdated_parts(run: &Run, story: &mut Telling) {
     let is_over = run.end.world.history().transactions().all(|(tx, _)| !is_open(run, tx));
     let has_own_return = catch_up::has_own_return(run, story);
+    for part in story.parts.iter_mut().filter(|_| has_own_return) {
+        if let Some(rest) = part.text.strip_prefix(FORGOTTEN) {
+            part.text = rest.trim_start().to_string().into();
+        }
+    }
     story.parts.retain(|part| match part.id {
         "both-or-neither" => is_over,
         id => !(has_own_return && catch_up::WRITTEN_RETURNS.contains(&id)),
@@ -61,16 +67,24 @@ fn is_open(run: &Run, tx: Tx) -> bool {
     coordinator.is_some_and(|it| it.transactions.contains_key(&tx))
 }
 
-/// Says that a crashed node keeps its account locked, if one does.
-fn lock_at_crashed_node(run: &Run) -> Option<String> {
+/// Says which accounts are locked when the run ends, and why.
+fn lasting_locks(run: &Run) -> Option<String> {
     let last = run.trace.last();
-    let is_down = |id: &NodeId| run.crash_or_pause(*id, last) == Some(DeliveryObstacle::Down(*id));
-    let id = locking(run, last).into_iter().find(is_down)?;
-    Some(format!(
-        "Account {} stays locked, because {} cannot learn the decision while it is down.",
-        account(id),
-        node(id)
-    ))
+    let locked = Some(locking(run, last)).filter(|it| !it.is_empty())?;
+    let is_down =
+        |id: &&NodeId| run.crash_or_pause(**id, last) == Some(DeliveryObstacle::Down(**id));
+    Some(match locked.iter().find(is_down) {
+        Some(id) => format!(
+            "Account {} stays locked, because {} cannot learn the decision while it is down.",
+            account(*id),
+            node(*id)
+        ),
+        None => format!(
+            "{} {} locked for as long as no decision arrives.",
+            capitalize(&accounts(run.settings, &locked)),
+            by_count(&locked, "stays", "stay")
+        ),
+    })
 }
 
 /// Returns the nodes whose accounts are locked after `event`.

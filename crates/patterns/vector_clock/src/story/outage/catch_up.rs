@@ -95,10 +95,7 @@ impl Case<'_> {
             let fate = if merged.counted == mine.counted { "left out" } else { "[[overwritten]]" };
             format!("{arrival}, {joint} {} {fate}.", likes_from_are(dropped))
         } else if self.facts.rule() == Merge::LastWriterWins && merged.counted == mine.counted {
-            format!(
-                "{arrival}. That count is the one that {name} has kept already, so it still \
-                 shows {total}."
-            )
+            format!("{arrival}. This count brings no new like, so {name} still shows {total}.")
         } else if self.facts.rule() == Merge::Add && !copy.shared().is_empty() {
             format!(
                 "{arrival}, so {name} adds the totals and shows {total}. That counts {} again.",

@@ -2,6 +2,7 @@
 //! never sent.
 
 use super::Case;
+use crate::Merge;
 use crate::engine::message::{Body, Command};
 use crate::engine::slot::server;
 use crate::story::facts::Users;
@@ -66,18 +67,20 @@ impl Case<'_> {
         });
         let Some((event, name, news)) = lost else { return false };
         let part = story.outage_part("lost-copy", event, "A copy is sent");
-        part.focus(one_server(name.to)).say(format!(
-            "The copy from {} is lost, so {} lacks {}.",
-            marked(name.from),
-            marked(name.to),
-            likes_from(news)
-        ));
+        // A server that keeps only the later count might have ignored this one.
+        let effect = match self.facts.rule() {
+            Merge::LastWriterWins => "does not get that count".to_string(),
+            _ => format!("lacks {}", likes_from(news)),
+        };
+        let (sender, receiver) = (marked(name.from), marked(name.to));
+        part.focus(one_server(name.to));
+        part.say(format!("The copy from {sender} is lost, so {receiver} {effect}."));
         part.say(match run.settings.gossip_period() {
             _ if self.facts.is_down(name.from, event) => String::new(),
             Some(period) => format!(
                 "{} gets no acknowledgment (ACK), so it tries again about every {}.",
                 server(name.from),
-                duration(period)
+                duration(period).replace(".00", "")
             ),
             None => "In this run, no server resends a lost copy by itself.".to_string(),
         });

@@ -53,7 +53,7 @@ impl Case<'_> {
             "The servers have accepted {}, but {phones} {}{}.",
             likes(facts.given()),
             english_list(&shown),
-            if lags { ", with a copy still unsent" } else { "" }
+            if lags { " while a copy is unsent" } else { "" }
         )
     }
 
@@ -68,13 +68,13 @@ impl Case<'_> {
         match facts.rule() {
             Merge::LastWriterWins if is_distorted => {
                 format!(
-                    "The {noun} itself lost no accepted like, but keeping only the later count \
-                     does."
+                    "The {noun} itself lost no accepted like. A like is lost whenever only the \
+                     later count is kept."
                 )
             }
             Merge::Add if is_distorted => {
                 format!(
-                    "The {noun} itself lost no accepted like, but adding totals counts a like \
+                    "The {noun} itself lost no accepted like. Adding totals counts a like \
                      again."
                 )
             }

@@ -79,10 +79,6 @@ pub fn graded_answer(panel: &Panel, judged: &GradedAnswer) -> Html {
     });
     let reason = html! {
         <>
-            if panel.session.story().has_what_if() {
-                <button key={question.question.as_str()} class="quiet show-why" data-test="show-why"
-                    aria-expanded="false" onclick={toggle_reason}>{ "Show why" }</button>
-            }
             <p class="reason">
                 if let Some(reason) = &judged.reason {
                     { crate::text::prose(reason) }{ " " }
@@ -100,14 +96,6 @@ pub fn graded_answer(panel: &Panel, judged: &GradedAnswer) -> Html {
         chosen.map(|at| question.options[at]),
         reason,
     )
-}
-
-/// Opens or folds the reason. Only the What if card's styles fold it, by this attribute.
-fn toggle_reason(click: MouseEvent) {
-    let target: web_sys::Element = click.target_unchecked_into();
-    let Ok(Some(button)) = target.closest("button") else { return };
-    let is_open = button.get_attribute("aria-expanded").as_deref() == Some("true");
-    let _ = button.set_attribute("aria-expanded", if is_open { "false" } else { "true" });
 }
 
 /// The `right` option of a question, beside the one that the reader has `chosen`.

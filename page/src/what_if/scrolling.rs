@@ -31,7 +31,7 @@ fn show_text() {
 
 /// Shows the card and its news, unless the run has no card to open. Of the things that do not fit
 /// together, an open question stays in view, or else the row that the current part tells, or else
-/// the first change. On a phone, the part's text outranks the rows that it does not tell.
+/// the first change. On a phone, the part's text outranks the rows.
 #[hook]
 pub fn use_news_in_view(session: &Session, is_open: Option<bool>) {
     let moment = (
@@ -60,9 +60,9 @@ fn show_news() {
     show_text();
     show(".slide-cards thead");
     show(".fault-changed");
+    show(".fault-news");
     if is_phone() {
         show_text();
     }
-    show(".fault-news");
     scroll_into_view(".column .predict", (0.0, 4.0));
 }

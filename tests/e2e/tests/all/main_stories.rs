@@ -1,7 +1,7 @@
 //! Plays the start of every story on a first visit, and the likes, the bank and the clinics with a
 //! changed setting.
 
-use e2e::Page;
+use e2e::{Key, Page};
 
 const NEXT: &str = "[data-test=beat-next]";
 const COUNT: &str = "[data-test=beat-count]";
@@ -19,15 +19,14 @@ fn every_story_plays_on_a_first_visit() {
     }
 }
 
-/// Clicks a setting's `button` in chapter 2, and looks for `words` in the scene of the last part.
+/// Clicks a setting's `button` in chapter 2, and looks for `words` in the last scene of its run.
 fn assert_ends_with(pattern: &str, button: &str, words: &str) {
     let page = Page::open(&format!("#/{pattern}"));
     page.wait_loaded();
     page.click(&format!("[data-test='{button}']"));
     page.wait_until("the changed chapter", "location.hash.includes('note=chapter.2')");
     page.wait_for("[data-test=change][aria-busy=false]");
-    page.click(".bar[data-test=beat]:last-child");
-    page.wait_text(NEXT, "Next chapter");
+    page.press(Key::End);
     let scene = "document.querySelector('[data-test=stage] .scene').textContent";
     page.wait_until(words, &format!("{scene}.includes('{words}')"));
     page.assert_no_console_errors();

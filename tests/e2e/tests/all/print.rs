@@ -34,7 +34,7 @@ fn one_sheet_has_the_scene_and_the_current_part() {
         ("#/quorum?chapter=2&part=6", "Write coordinator", "[data-test=beat-text]"),
         ("#/quorum?at=12&tab=diagram", "Clinic E", ".predict h3"),
         ("#/quorum?at=14", "Clinic E", "[data-test=last-text]"),
-        ("#/2pc?do=29.544ms.pause.C&note=chapter.2&at=end", "PREPARED", ".fault-card .cause"),
+        ("#/2pc?do=29.544ms.pause.C&note=chapter.2&at=32", "PREPARED", ".fault-card .cause"),
     ] {
         page.visit(link);
         page.wait_for("[data-test=stage] .node");

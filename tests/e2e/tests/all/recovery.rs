@@ -8,12 +8,12 @@ use crate::what_if::crash;
 
 const NEXT: &str = "[data-test=beat-next]";
 const TITLE: &str = ".telling h2";
-const PARTS_MAX: usize = 20;
+const PRESSES_MAX: usize = 40;
 
 /// Presses the main button until the story has its ending. Returns the offers on the way.
 fn read_to_the_ending(page: &Page) -> Vec<String> {
     let mut offers = Vec::new();
-    for _ in 0..PARTS_MAX {
+    for _ in 0..PRESSES_MAX {
         page.wait_loaded();
         if page.text(TITLE).ends_with(" cost") {
             return offers;
@@ -69,9 +69,9 @@ fn the_card_repairs_at_an_earlier_part_and_skips_the_repair_at_the_last() {
 
 #[test]
 fn a_click_on_a_wire_cuts_and_reconnects_it_in_the_story() {
-    let page = Page::open("#/2pc?chapter=2");
+    let page = Page::open("#/vector-clock?chapter=2");
     page.hover("[data-test=stage] .node[data-target=n0]");
-    for (label, title) in [("Cut", "cut off"), ("Reconnect", "repaired")] {
+    for (label, title) in [("Cut", "Cut off"), ("Reconnect", "repaired")] {
         page.click("[data-test=stage] .wire[data-key$='track-0-1']");
         page.wait_text("[data-test=wire-toggle]", label);
         page.click("[data-test=wire-toggle]");

@@ -70,7 +70,7 @@ fn one_button_leads_from_the_home_page_through_all_chapters() {
         );
         page.wait_gone("[data-test=play][title=Pause]");
     }
-    assert_eq!(titles.len(), 17, "{titles:?}");
+    assert_eq!(titles.len(), 20, "{titles:?}");
     assert!(key_presses > 0, "the button never had the label that selects the keyboard");
     page.press('f');
     page.wait_text("[data-test=closing]", "3 chapters, 1 of 3 predictions right");

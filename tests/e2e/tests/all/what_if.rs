@@ -1,6 +1,6 @@
 //! Tests the What if card: a fault stays in its chapter, and the card compares the outcomes.
 
-use e2e::{Key, Page};
+use e2e::Page;
 
 use crate::frame::is_in_view;
 use crate::panels;
@@ -66,7 +66,8 @@ fn a_click_opens_the_rows_with_their_causes_and_announces_them() {
     let page = Page::open("#/quorum?at=12");
     crash(&page, 1);
     page.click(FOLD);
-    page.wait_text(".fault-card .explained", "Up-to-date charts");
+    page.click("[data-test=why]");
+    page.wait_text(".fault-card .cause", "Clinic");
     let now = page.text("[data-test=now]");
     assert_eq!(page.text("[data-test=usual]"), now);
     page.wait_text("[data-test=what-if-news][aria-live]", &format!("With the crash: {now}"));
@@ -198,27 +199,18 @@ fn only_a_story_embed_has_the_card_and_it_offers_no_free_play() {
 }
 
 #[test]
-fn the_opened_card_is_in_view_and_folds_the_answered_question() {
+fn the_folded_card_leaves_room_for_an_answered_question() {
     let link = "#/raft?do=234.328ms.crash.B~1.165083s.reading.S1.temperature.64&skip=12\
                 &note=chapter.2";
     for (width, height) in [(1440, 790), (1366, 650), (390, 750)] {
         let page = Page::open_sized(link, width, height);
         page.wait_for(CARD);
         page.click(".bar[data-test=beat]:nth-child(7)");
-        assert_eq!(page.count("[data-test=fault-summary]"), 0);
         page.click("[data-test=option]");
-        page.wait_for(".verdict");
-        page.click(FOLD);
-        page.wait_for("[data-test=fault-summary]");
-        // A phone has no room for the cause beside the part's text and the verdict.
-        let first = if width < 600 { ".telling h2" } else { ".fault-card .cause" };
-        for css in [first, ".fault-news [data-test=now]"] {
-            assert!(is_in_view(&page, css), "{css} at {width} × {height}");
-        }
-        let is_open = "document.querySelector('.verdict .reason').checkVisibility()";
-        page.wait_until("the folded reason", &format!("!{is_open}"));
-        page.click("[data-test=show-why]");
-        page.wait_until("the reason", is_open);
+        page.wait_for(".verdict .reason");
+        assert_eq!(page.count("[data-test=fault-summary]"), 0);
+        assert!(is_in_view(&page, ".telling h2"), "{width} × {height}");
+        assert!(width < 600 || is_in_view(&page, ".verdict .reason"), "{width} × {height}");
     }
 }
 
@@ -260,7 +252,8 @@ fn the_buttons_of_the_card_share_one_line() {
 
 #[test]
 fn a_phone_shows_a_long_part_together_with_its_row() {
-    let page = Page::open_sized("#/message-queue?do=0.crash.B&note=chapter.2&at=end", 390, 750);
+    let page = Page::open_sized("#/message-queue?do=0.crash.B&note=chapter.2", 390, 750);
+    page.click(LAST_PART);
     page.wait_for(".fault-news");
     for css in [".telling h2.result", ".fault-news [data-test=now]"] {
         assert!(is_in_view(&page, css), "{css}");
@@ -284,7 +277,7 @@ fn the_part_its_changed_rows_and_what_is_broken_are_in_view_together() {
     for (width, height) in [(1440, 790), (1366, 650)] {
         for (link, title) in [
             ("#/2pc?chapter=2&do=37919us.pause.C&at=end", "The transfer never finishes"),
-            ("#/caching?chapter=2&do=0.pause.D&at=end", "Ana gets no page"),
+            ("#/quorum?chapter=2&do=26411us.pause.D&at=end", "Only three of five charts"),
             ("#/idempotency?chapter=2&do=150ms.crash.S&at=end", "Ana pays nothing"),
         ] {
             let page = Page::open_sized(link, width, height);

@@ -152,7 +152,7 @@ impl Teller<'_> {
             ending.say(format!("No result depended on {noun} while it was {state}."));
         }
         ending.say(format!(
-            "The run ends as it would without your {}, which leaves nothing to catch up on.",
+            "The run ends as it would without your {}, which has cost nothing.",
             outage.noun
         ));
         ending

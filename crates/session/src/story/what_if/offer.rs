@@ -49,7 +49,7 @@ impl StoryView<'_> {
     /// Opens the run with the repair or the offered request just before that change, and plays on
     /// to the next part. A run that has none shows its end.
     pub(crate) fn with_offer_taken(self, catalog: &Catalog) -> Option<Session> {
-        let cursor = Some(self.cursor()).filter(|_| self.keeps_faults_in_story())?;
+        let cursor = self.keeps_faults_in_story().then_some(self.cursor())?;
         let (link, time) = self.link_with_offer(cursor)?;
         let link = Link { cursor_event: Some(cursor.to_string()), ..link };
         let next = self.apply(catalog, Action::Open(link.into()));

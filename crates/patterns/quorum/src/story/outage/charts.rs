@@ -26,6 +26,9 @@ pub(super) fn tell(run: &Run, outage: &Outage, requests: &[Request], story: &mut
             }
             _ => continue,
         };
+        if Cluster::at(run, back, id).down.has(id) {
+            continue;
+        }
         part.focus(focus_on(&[], "clinic", Clinics::only(id)));
         part.text = format!("{opening}{}", chart_on_return(run, id, back)).into();
     }
@@ -74,7 +77,7 @@ fn missed_message(run: &Run, outage: &Outage, requests: &[Request], story: &mut 
         ));
         return;
     }
-    part.say(format!("The write does not reach {clinic}, and is never resent."));
+    part.say(format!("The write does not reach {clinic}."));
     part.say(if request.end < event {
         "It was confirmed without that clinic.".to_string()
     } else {

@@ -120,7 +120,21 @@ fn ending(run: &Run, outage: &Outage, all: &[Request], end: u32) -> Box<ToldPart
             form(count, "has", "have")
         ),
     });
-    let is_confirmed = all.iter().any(|it| it.status == Status::Confirmed);
+    let has_confirmation = |all: &[Request]| all.iter().any(|it| it.status == Status::Confirmed);
+    let is_confirmed = has_confirmation(all);
+    let usual = Run::read(outage.baseline, |usual| {
+        let holders = Cluster::at(usual, usual.trace.last(), NodeId(0)).holders;
+        (has_confirmation(&Request::all(usual)), holders.len())
+    });
+    // The chapter has told the write that fails in both runs.
+    if let (false, Some((false, count))) = (is_confirmed, usual) {
+        part.say(if count == holders.len() {
+            format!("Your {} has not changed that number.", outage.noun)
+        } else {
+            format!("Without your {}, it would be {}.", outage.noun, spelled(count))
+        });
+        return part;
+    }
     let has_missed_write = outage.nodes.iter().any(|id| Cluster::at(run, end, *id).old.has(*id));
     part.say(if !is_confirmed {
         "A write without a confirmation can still take effect, because nothing undoes it."

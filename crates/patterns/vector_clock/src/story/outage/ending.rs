@@ -2,10 +2,11 @@
 
 use super::Case;
 use crate::Merge;
-use crate::engine::slot::likes;
+use crate::engine::slot::{likes, server};
 use crate::story::phrases::{all_phones, phones_show, plural};
 use lesson::kit::words::{capitalize, english_list};
 use lesson::telling::{Telling, ToldPart};
+use sim::NodeId;
 use sim::SortedSet;
 
 /// The ids of the written parts that tell the final counts.
@@ -47,13 +48,13 @@ impl Case<'_> {
         if facts.is_exact(event) {
             return format!("{} {}.", capitalize(phones), likes(facts.given()));
         }
-        let lags =
-            facts.run.settings.ids().any(|id| facts.version(id, event).known != facts.likers);
+        let knows_all = |id: &NodeId| facts.version(*id, event).known == facts.likers;
+        let behind = facts.run.settings.ids().find(|id| !knows_all(id));
         format!(
-            "The servers have accepted {}, but {phones} {}{}.",
+            "The servers have accepted {}, but {phones} {}.{}",
             likes(facts.given()),
             english_list(&shown),
-            if lags { " while a copy is unsent" } else { "" }
+            behind.map(|id| format!(" {} still lacks a copy.", server(id))).unwrap_or_default()
         )
     }
 

@@ -1,4 +1,4 @@
-//! Records the README's GIF from the built page, in about 25 s: the votes, the commit point and the
+//! Records the README's GIF from the built page, in about 30 s: the votes, the commit point and the
 //! moving money. Then the coordinator crashes before that point, and recovers after its
 //! restart. The argument is the file to write.
 

@@ -87,7 +87,9 @@ fn attempts(run: &Run) -> Vec<Attempt> {
             _ => None,
         };
         if is_answer || matches!(cause.kind, RecordKind::Timer | RecordKind::Fault) {
-            let is_news = !run.trace.record(arrival).notes.is_empty();
+            let record = run.trace.record(arrival);
+            // A node answers a repeated request at once, and a new one only after its fsync.
+            let is_news = !record.notes.is_empty() || decision.is_none() && record.sent.is_empty();
             let (receiver, sent) = (sent.to, sent.send_event);
             all.push(Attempt { sent, arrival, receiver, tx, name, decision, is_answer, is_news });
         }

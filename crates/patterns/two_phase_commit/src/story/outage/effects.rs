@@ -96,6 +96,11 @@ fn missing_votes(run: &Run, losses: &[Loss], story: &mut Telling) {
         (false, _) => format!("The votes of {names} are lost at the cut."),
     };
     let part = story.outage_part("missing-vote", alike[alike.len() - 1].event, "A vote is missing");
+    if let Message::Prepare { tx, .. } | Message::Yes { tx, .. } = first.content
+        && task_of(run, *tx) == "audit"
+    {
+        part.say("An audit has begun, which needs a vote from every node too.");
+    }
     part.focus(focus_on(&nodes)).say(loss).say(format!(
         "The [[coordinator]] never asks twice. It waits at most {} for the votes.",
         duration(run.settings.vote_timeout)
@@ -147,12 +152,15 @@ fn retries(run: &Run, losses: &[Loss], story: &mut Telling) {
     let mut requests: Vec<Loss> = losses.to_vec();
     requests.retain(|it| it.sent.name.from == COORDINATOR && repeated(it.content).is_some());
     let tx_of = |it: &Loss| repeated(it.content).map(|(tx, _)| tx);
+    sim::sorted::sort_by_key(&mut requests, |it| (tx_of(it).map(|tx| tx.0), it.event));
     for own in requests.chunk_by(|one, next| tx_of(one) == tx_of(next)) {
         let retry = own.iter().find(is_retry);
         let loss = *retry.unwrap_or(&own[0]);
-        let (id, Some((_, name))) = (loss.node(), repeated(loss.content)) else { continue };
+        let (id, Some((tx, name))) = (loss.node(), repeated(loss.content)) else { continue };
         let is_locked = locking(run, loss.event).contains(&id);
         let is_decision = !matches!(loss.content, Message::Move { .. });
+        let is_audit = is_decision && task_of(run, tx) == "audit";
+        let name = &if is_audit { format!("the audit’s {name}") } else { name.to_string() };
         // The nodes' wait for this coordinator says more than its wait for them.
         let has_blocking = story.event_of(BLOCKING).is_some_and(|at| at > loss.sent.send_event);
         let is_repeat =

@@ -1,4 +1,4 @@
-//! What becomes of each request during and after an outage, unless a written part tells it: its
+//! Tells each request's outcome during and after an outage, unless a written part does: its
 //! clinic is down, its coordinator crashes, too few clinics reply, or a read is answered.
 
 use crate::engine::message::{Message, OpKind};

@@ -1,4 +1,4 @@
-//! What a restarted server finds on its disk, and the copies with which the servers catch up.
+//! Tells a restarted server's durable state, and the copies with which the servers catch up.
 //! Without retries, the reader is offered the copy that is still missing.
 
 use super::Case;

@@ -114,7 +114,7 @@ fn a_stalled_request_is_kept_as_the_chapters_own_and_can_be_released() {
     let trace = lesson().run(&kept);
     let edits = Edits::find(lesson(), CHAPTER, &kept, &trace, &Baselines::default());
     assert_eq!(edits.expect("a chapter").additions().count(), 1);
-    assert_eq!(requests.unpin_requests_after(kept, Time(0)), faulty);
+    assert_eq!(requests.unpin_requests_after(lesson(), kept, Time(0)), faulty);
 }
 
 #[test]

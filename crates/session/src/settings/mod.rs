@@ -113,7 +113,7 @@ impl<'s> SettingsView<'s> {
         );
         let place = origin.and_then(Origin::script_location);
         let old = ConditionalRequests::of(lesson, place, &self.link, self.reading.baselines())
-            .unpin_requests_after(self.link.clone(), Time(0));
+            .unpin_requests_after(lesson, self.link.clone(), Time(0));
         let link = Link { params, with, ..old.clone() };
         let wanted = self.latest_change().map_or(&link, |it| &it.requested_settings);
         let mut applied = setting_change::apply(lesson, (&link, wanted), changes).ok()?;

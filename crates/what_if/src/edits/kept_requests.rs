@@ -86,7 +86,8 @@ impl ConditionalRequests {
         since: Time,
         baselines: &Baselines,
     ) -> Link {
-        let released = Self::of(lesson, place, link, baselines).unpin_requests_after(edited, since);
+        let released =
+            Self::of(lesson, place, link, baselines).unpin_requests_after(lesson, edited, since);
         Self::of(lesson, place, &released, baselines).pin_requests_after(lesson, released, since)
     }
 
@@ -94,12 +95,23 @@ impl ConditionalRequests {
         self.all.iter().filter_map(|request| request.kept_in(link)).collect()
     }
 
-    /// Returns `link` with the script's own lines in place of the requests kept after `since`.
-    pub fn unpin_requests_after(&self, mut link: Link, since: Time) -> Link {
+    /// Returns `link` with the script's own lines in place of the requests kept after `since`. A
+    /// request stays if its line would be due before that, and so change the past.
+    pub fn unpin_requests_after(
+        &self,
+        lesson: &dyn AnyLesson,
+        mut link: Link,
+        since: Time,
+    ) -> Link {
         for request in self.all.iter().rev() {
             if let Some(kept) = request.kept_in(&link).filter(|kept| kept.time > since) {
-                link.interventions.remove(kept.intervention_index);
-                link.skipped_lines.retain(|skip| *skip != kept.script_line.to_string());
+                let mut next = link.clone();
+                next.interventions.remove(kept.intervention_index);
+                next.skipped_lines.retain(|skip| *skip != kept.script_line.to_string());
+                let due = || time_of(&lesson.run(&next), request.line);
+                if since == Time(0) || due().is_none_or(|time| time >= since) {
+                    link = next;
+                }
             }
         }
         link.skipped_lines
@@ -109,7 +121,7 @@ impl ConditionalRequests {
 
     /// Returns `link` with the requests that it needs to keep. Nothing changes before `since`.
     pub fn pin_requests_after(&self, lesson: &dyn AnyLesson, link: Link, since: Time) -> Link {
-        let mut link = self.unpin_requests_after(link, since);
+        let mut link = self.unpin_requests_after(lesson, link, since);
         // A kept line may trigger the later ones, so they are judged in a new run.
         while let Some(next) = self.keep_next(lesson, &link, since) {
             link = next;

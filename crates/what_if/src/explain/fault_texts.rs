@@ -116,8 +116,13 @@ impl FaultTexts<'_> {
 
     fn general_meaning(self, fault: &AddedIntervention) -> String {
         let sentence = match &fault.intervention {
-            AnyIntervention::CrashAfter(..) if fault.fault_interval(self.trace).is_none() => {
-                "The crash waits for a message that it never sends in this run, so it stays up."
+            AnyIntervention::CrashAfter(Node(node), _)
+                if fault.fault_interval(self.trace).is_none() =>
+            {
+                &format!(
+                    "The crash waits for a message that {} never sends in this run, so it stays up.",
+                    self.noun_for_node(*node)
+                )
             }
             AnyIntervention::Crash(_) | AnyIntervention::CrashAfter(..) => {
                 "It misses every message that arrives while it is down."

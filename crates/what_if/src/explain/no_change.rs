@@ -161,8 +161,9 @@ impl NoChangeExplainer<'_> {
         let kind = match fault.intervention {
             AnyIntervention::MessageFault(_, kind) => kind,
             AnyIntervention::Command(..) => return Some(self.traffic()),
-            AnyIntervention::CrashAfter(..) => {
-                return Some("The node never sends the message that would crash it.".to_string());
+            AnyIntervention::CrashAfter(ref target, _) => {
+                let node = capitalize(&self.texts.noun_for_node(target.node()?));
+                return Some(format!("{node} never sends the message that would crash it."));
             }
             _ => return None,
         };

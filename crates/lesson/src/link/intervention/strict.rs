@@ -125,7 +125,11 @@ impl Parser<'_> {
     fn one_way(&self, rest: &str) -> Result<AnyIntervention, String> {
         let (from, to) =
             rest.split_once('-').ok_or("write a cut as A,B-C, meaning from A and B to C")?;
-        Ok(AnyIntervention::CutConnections(self.targets(from)?, self.targets(to)?))
+        let (from, to) = (self.targets(from)?, self.targets(to)?);
+        if from.len() == 1 && from == to {
+            return Err("a cut needs two different nodes".into());
+        }
+        Ok(AnyIntervention::CutConnections(from, to))
     }
 
     fn clock(&self, rest: &str) -> Result<AnyIntervention, String> {

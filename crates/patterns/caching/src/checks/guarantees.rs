@@ -55,9 +55,11 @@ pub(crate) const GUARANTEES: Guarantees<Caching> = guarantees![
     .checked(|id| guarantee(id, Always, check_one_fill).promised_if(has_leases)),
     Guarantee::new(
         ANSWERED,
-        "Every read gets a price, unless its server crashes",
-        "No read reaches its timeout of 3\u{a0}s, even if the cache or the other server crashes.",
+        "Every read that a server takes gets a price, unless that server crashes",
+        "No read reaches its timeout of 3\u{a0}s, even if the cache or the other server crashes. A \
+         server takes no read while it is down or paused.",
     )
+    .exported_as("Every read gets a price, unless its server crashes")
     .reported("not every read got a price in time", "no read has timed out")
     .checked(|id| guarantee(id, Always, check_answered).of_history())
     .excused(excuses::unanswered),

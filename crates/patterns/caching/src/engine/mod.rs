@@ -13,7 +13,7 @@
 //! - With a TTL, no hit is stale by more than the TTL plus 1 s.
 //! - With leases, at most one token is valid at a time.
 //! - With leases and deletes, no older price returns to the cache after a write's `Delete`.
-//! - Every read gets a price, unless its server crashes.
+//! - Every read that a server takes gets a price, unless that server crashes.
 //!
 //! Read `message.rs` first, then `server.rs`, `cache.rs` and `database.rs`. `algorithm.rs` has the
 //! rules that can be switched off. `protocol.rs`, `commands.rs` and `fingerprint.rs` connect the

@@ -14,11 +14,10 @@ use sim::MessageFault;
 pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<String> {
     let settings = &run.settings.0;
     let has_disk = settings.is_on(Line::SavePromise) && settings.is_on(Line::SaveAccepted);
-    let quorum = format!(
-        "A robot needs replies from a quorum: {} of the {} acceptors.",
-        settings.largest_quorum(),
-        settings.n
-    );
+    let quorum = match (settings.largest_quorum(), settings.n) {
+        (_, 1) => "A robot needs a reply from the only acceptor.".to_string(),
+        (size, n) => format!("A robot needs replies from a quorum: {size} of the {n} acceptors."),
+    };
     Some(match *fault {
         FaultOrRepair::Crash(id) if is_robot(id) => {
             "It forgets any unfinished proposal, but the acceptors keep their votes.".into()

@@ -51,6 +51,7 @@ pub(crate) fn narration() -> Narration<FailureDetector> {
     Narration::ending_with(ending::ending)
         .part(part("collects", collects))
         .part(part("in-time", in_time))
+        .part(part("old-heartbeat", old_heartbeat))
         .part(part("unlike", comparison::unlike))
         .part(part("outlasts", comparison::outlasts))
         .question("unlike", comparison::comparison)
@@ -270,10 +271,24 @@ fn instance(now: &Now) -> Option<String> {
 fn suspect_was_alive(now: &Now) -> Option<String> {
     let monitor = now.world.node(MONITOR).monitor()?;
     now.notes().find_map(|(_, note)| match note {
-        Note::Heard { service, was: Level::Suspected, .. } => {
+        Note::Heard { service, was: Level::Suspected, .. } if !is_down(now, *service) => {
             let incident =
                 monitor.cases.get(service).filter(|incident| incident.back == Recovered::No)?;
             incident.order.as_ref().map(|_| wording::suspect_was_alive(*service))
+        }
+        _ => None,
+    })
+}
+
+fn is_down(now: &Now, service: NodeId) -> bool {
+    now.world.slot(service).status == sim::Status::Down
+        || now.world.node(service).service().is_some_and(|it| it.process == Process::Stopped)
+}
+
+fn old_heartbeat(now: &Now) -> Option<String> {
+    now.notes().find_map(|(_, note)| match note {
+        Note::Heard { service, was: Level::Suspected, .. } if is_down(now, *service) => {
+            Some(wording::old_heartbeat(*service))
         }
         _ => None,
     })

@@ -265,7 +265,12 @@ fn has_asked_twice(now: &Now) -> Option<bool> {
 fn new_lease(now: &Now) -> Option<String> {
     let holder = new_holder(now)?;
     Some(if has_asked_twice(now)? {
-        wording::second_grant(holder)
+        let grants = now.envelopes.iter().filter(|it| it.name.to == holder.0);
+        let tokens = grants.filter_map(|it| match it.message {
+            Message::Grant { token, .. } => Some(token),
+            _ => None,
+        });
+        wording::second_grant(holder, tokens.max()?)
     } else {
         wording::new_lease(holder)
     })

@@ -88,6 +88,11 @@ fn final_copies(run: &End) -> Option<String> {
     }
     let copies = || quorum.replicas().map(|id| copy_at(quorum, run.world, id));
     let newest = copies().max_by_key(|copy| (copy.newest(), copy.items().len()))?;
+    let values =
+        copies().map(|copy| Vec::from_iter(copy.items().iter().map(|it| it.value.clone())));
+    if Vec::from_iter(values).array_windows().all(|[one, next]| one == next) {
+        return Some(text::different_versions(&newest));
+    }
     let holders = copies().filter(|copy| *copy == newest).count();
     Some(text::different_copies(holders, quorum.n, &newest))
 }

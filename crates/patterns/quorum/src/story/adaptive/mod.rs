@@ -11,6 +11,7 @@ pub(crate) mod questions;
 pub(crate) mod wording;
 
 use crate::checks::completeness::Add;
+use crate::checks::history::Outcome;
 use crate::checks::history::{self, Entry, History};
 use crate::engine::chart::{has_chart, is_chart};
 use crate::engine::message::{Message, Note, OpKind};
@@ -70,6 +71,7 @@ pub(crate) fn narration() -> Narration<Quorum> {
             let common = has_chart(copy).then(|| common_copy(now.protocol, now.world))??;
             adds::kept_chart(now, &common).map(|_| "rivals")
         })
+        .once_per_outcome("write", |now| is_second_try(now).then_some("again"))
         .once_per_outcome("answer", |now| Some(read_result(now)?.kind()));
     adds::extend(narration)
 }
@@ -101,9 +103,19 @@ fn restart(now: &Now) -> Option<String> {
 fn writes(now: &Now) -> Option<String> {
     now.notes().find_map(|(node, note)| match note {
         Note::Writing { version, value, to, needs, .. } if !is_chart(value) => {
-            Some(wording::write(node, value, *version, *to, *needs))
+            let lead = if is_second_try(now) { "The doctor tries again. " } else { "" };
+            Some(lead.to_string() + &wording::write(node, value, *version, *to, *needs))
         }
         _ => None,
+    })
+}
+
+/// Whether this step begins to write a value whose earlier write has failed.
+fn is_second_try(now: &Now) -> bool {
+    let mut requests = now.world.history().entries().map(|(_, request)| request);
+    now.notes().any(|(_, note)| {
+        let Note::Writing { value, .. } = note else { return false };
+        requests.any(|it| it.value == *value && matches!(it.ended, Some((.., Outcome::Refused))))
     })
 }
 

@@ -9,7 +9,7 @@ use super::{
 use crate::Variant;
 use crate::checks::decisions::is_committed;
 use crate::engine::algorithm::first_skipped_line;
-use crate::engine::message::{Note, Why};
+use crate::engine::message::{Message, Note, Why};
 use crate::engine::nodes::COORDINATOR;
 use lesson::kit::faults::crashed_node;
 use sim::{Event, Fault};
@@ -131,7 +131,14 @@ pub(super) fn restart(now: &Now) -> Option<String> {
             let log = now.world.node(who).wal();
             let names = names(now);
             let records: Vec<String> = log.durable().map(|record| names.record(record)).collect();
-            Some(wording::restart(who, &records))
+            let resent = now.sent().find_map(|it| match it.message {
+                Message::Commit { .. } => Some("COMMIT"),
+                Message::Abort { .. } => Some("ABORT"),
+                _ => None,
+            });
+            Some(
+                wording::restart(who, &records) + &resent.map(wording::resends).unwrap_or_default(),
+            )
         }
         _ => None,
     })

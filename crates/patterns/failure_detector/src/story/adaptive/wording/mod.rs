@@ -59,6 +59,7 @@ pub(crate) const PARTS: &[Phrase] = &[
     ),
     phrase("collects", "A service collects garbage", ""),
     phrase("in-time", "A heartbeat ends a long gap", ""),
+    phrase("old-heartbeat", "An old heartbeat arrives", ""),
     phrase("unlike", "The connections differ", ""),
     phrase("outlasts", "A very late heartbeat", ""),
 ];
@@ -368,6 +369,14 @@ pub(crate) fn instance(service: NodeId, gap: Span, handling: GapHandling) -> Str
              statistics."
         ),
     }
+}
+
+pub(crate) fn old_heartbeat(service: NodeId) -> String {
+    format!(
+        "{} sent this heartbeat before it crashed. The monitor cannot know that, so it trusts the \
+         service until the next long silence.",
+        name(service)
+    )
 }
 
 pub(crate) fn suspect_was_alive(service: NodeId) -> String {

@@ -427,7 +427,15 @@ pub(crate) fn new_lease((who, token): Holder) -> String {
     format!("{} has asked again and gets a new lease, with token {token}.", node(who))
 }
 
-pub(crate) fn second_grant((who, token): Holder) -> String {
+/// Narrates the grant for a repeated request. `highest` is the last token that has been granted.
+pub(crate) fn second_grant((who, token): Holder, highest: u32) -> String {
+    if highest > token {
+        return format!(
+            "{} had asked several times before the first grant arrived. Each of its waiting \
+             requests is granted too, with the tokens from {token} up to {highest}.",
+            node(who)
+        );
+    }
     format!(
         "{} had asked a second time before the first grant arrived. That request is granted too, \
          so the node now uses token {token}.",

@@ -15,7 +15,7 @@ pub(crate) fn failure(at: NodeId, request: &Entry) -> String {
         OpKind::Write if is_chart(&request.value) => {
             format!("The write that adds “{}” {outcome}.", change_text(&request.value))
         }
-        OpKind::Write => format!("The write of “{}” {outcome}.", request.value),
+        OpKind::Write => format!("The write of “{}” at {} {outcome}.", request.value, clinic(at)),
         OpKind::Read => format!("A read at {} {outcome}.", clinic(at)),
     }
 }
@@ -56,6 +56,10 @@ pub(crate) fn same_copies(n: u16, copy: &Copy) -> String {
         1 => format!("The only copy ends with {}.", read_result(copy)),
         _ => format!("All {n} copies end with {}.", read_result(copy)),
     }
+}
+
+pub(crate) fn different_versions(newest: &Copy) -> String {
+    format!("All copies have the same value, but only some have {}.", read_result(newest))
 }
 
 pub(crate) fn different_copies(holders: usize, n: u16, newest: &Copy) -> String {

@@ -126,6 +126,11 @@ pub(crate) fn restart(who: NodeId, records: &[String]) -> String {
     }
 }
 
+/// Returns a further sentence for a coordinator that sends its `decision` as it restarts.
+pub(crate) fn resends(decision: &str) -> String {
+    format!(" The log has no END, so it sends {decision}, which frees any node that is in doubt.")
+}
+
 pub(crate) const RESTARTS_UNREAD: &str =
     "The coordinator restarts, but it does not read its log. It begins with an empty one.";
 

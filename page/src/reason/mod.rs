@@ -119,7 +119,7 @@ fn happened(session: &Session) -> Html {
         .map(|(at, part)| {
             html! {
                 <li><b>{ part.title }</b><small>{ time(session.trace.record(at).time) }</small>
-                    <p>{ prose(&session.story().text_without_card(part)) }</p></li>
+                    <p>{ prose(&part.text) }</p></li>
             }
         })
         .collect();

@@ -11,13 +11,6 @@ use yew::prelude::*;
 /// text that it is created with.
 const DELAY_MS: u32 = 300;
 
-/// Returns the cause that the folded card shows for the current part, if there is one.
-pub fn folded_sentences(session: &Session, card: &WhatIfCard) -> Vec<String> {
-    Vec::from_iter(
-        card.rows.iter().find(|row| row.is_told_now(session)).map(|row| row.cause.clone()),
-    )
-}
-
 /// Returns one text for each thing that the open card shows.
 pub fn open_sentences(session: &Session, card: &WhatIfCard) -> Vec<String> {
     let [without, with] = card.column_labels();

@@ -1,7 +1,7 @@
 //! The card's frame, its remarks and its buttons. It is folded while the story's parts do the
-//! telling, and opens on a click, or at the last part if the parts leave the causes to it.
+//! telling, and opens on a click, or at the last part if the parts have only some results.
 
-use super::announcer::{Announcer, folded_sentences, open_sentences};
+use super::announcer::{Announcer, open_sentences};
 use super::earlier::Earlier;
 use super::heading::heading;
 use super::scrolling::use_news_in_view;
@@ -46,8 +46,7 @@ pub fn Card(panel: &Panel) -> Html {
     );
     let (open, is_open) = (is_open.setter(), *is_open);
     let summary = card.changed_count_text().filter(|_| is_open && is_in_column);
-    let sentences =
-        if is_open { open_sentences(session, card) } else { folded_sentences(session, card) };
+    let sentences = if is_open { open_sentences(session, card) } else { Vec::new() };
     html! {
         <section {class} aria-label="What if" data-test="what-if-card">
             <div class="fault-head">
@@ -64,13 +63,7 @@ pub fn Card(panel: &Panel) -> Html {
                     <p class="fault-summary" data-test="fault-summary">{ summary }</p>
                 }
             </div>
-            if is_open {
-                { body(panel, card) }
-            } else {
-                for cause in sentences.iter().filter(|it| !it.is_empty()) {
-                    <p class="fault-remark fault-fate">{ prose(cause) }</p>
-                }
-            }
+            if is_open { { body(panel, card) } }
             { buttons(panel, is_open.then_some(card)) }
             <Announcer {sentences} />
         </section>

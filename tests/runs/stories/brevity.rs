@@ -43,7 +43,7 @@ fn crashed_halfway(start: &Session) -> Session {
 }
 
 #[test]
-fn after_a_crash_in_each_chapter_the_story_is_short_and_the_card_has_the_causes() {
+fn after_a_crash_in_each_chapter_the_story_is_short_and_each_cause_is_told_once() {
     let mut part_counts = Vec::new();
     let mut word_counts = Vec::new();
     let mut changed_rows = 0;
@@ -60,19 +60,16 @@ fn after_a_crash_in_each_chapter_the_story_is_short_and_the_card_has_the_causes(
             }
             assert!(parts.iter().filter(|part| is_added(part)).count() <= 3, "{story}");
             let card = crashed.story().what_if().unwrap();
-            for row in card.rows.iter().filter(|row| !row.cause.is_empty()) {
-                let repeats = |id: &str| text(&crashed, id).contains(&row.cause);
-                assert!(!parts.iter().any(|part| repeats(part.id)), "{story}");
-            }
             let end = crashed.update(&catalog(), Action::GoToEvent(parts.last().unwrap().event));
             for row in card.rows.iter().filter(|row| row.is_changed) {
                 changed_rows += 1;
-                assert!(card.explained_rows(&end).contains(&row), "{}: {story}", row.subject);
+                let is_on_card = card.explained_rows(&end).contains(&row);
+                assert!(is_on_card != row.is_told_in_part, "{}: {story}", row.subject);
                 assert!(row.event <= end.cursor() || tells_outage, "{}: {story}", row.subject);
             }
         }
     }
-    assert_eq!(part_counts.len(), 36);
+    assert_eq!(part_counts.len(), 21);
     assert!(changed_rows >= 45, "only {changed_rows} rows change");
     let [parts, words] = [part_counts, word_counts].map(median);
     assert!(parts <= 3 && words <= 75, "the median is {parts} parts and {words} words");
@@ -113,7 +110,7 @@ fn a_chapters_part_about_the_crash_replaces_the_general_one() {
 fn a_chapter_that_stops_early_keeps_the_request_with_its_lesson() {
     let end = at("isolation?chapter=1&do=220ms.crash.A").update(&catalog(), Action::End);
     let card = end.story().what_if().unwrap();
-    let lesson = card.explained_rows(&end).into_iter().find(|it| it.cause.contains("dirty read"));
+    let lesson = card.rows.iter().find(|it| it.cause.contains("dirty read"));
     assert!(
         lesson.is_some_and(|row| row.is_told_in_part && !row.is_changed),
         "{}",
@@ -128,12 +125,13 @@ fn a_wrong_count_is_told_rather_than_the_phone_of_the_crashed_server() {
 }
 
 #[test]
-fn a_result_keeps_its_cause_wherever_there_is_no_card() {
+fn a_result_has_its_cause_in_its_part_and_not_again_on_the_card() {
     let crashed = at("2pc?chapter=2&do=37919us.pause.C");
-    let row = &crashed.story().what_if().unwrap().rows[0];
+    let card = crashed.story().what_if().unwrap();
+    let row = &card.rows[0];
     let part = crashed.trace.parts.iter().find(|part| part.name == "other-course").unwrap();
-    assert_eq!(part.text, "The transfer never finishes.");
-    assert_eq!(crashed.story().text_without_card(part), format!("{} {}", part.text, row.cause));
+    assert_eq!(part.text, format!("The transfer never finishes. {}", row.cause));
+    assert!(card.explained_rows(&crashed).iter().all(|it| it.key != row.key));
     let unrepaired = at("quorum?read_repair=off&note=chapter.2");
     assert!(text(&unrepaired, "other-settings").contains("Read repair"));
 }
@@ -158,9 +156,10 @@ fn a_fault_at_the_time_of_a_part_follows_that_part() {
 #[test]
 fn a_part_about_an_outcome_has_its_result_as_the_heading() {
     let crashed = at("2pc?chapter=2&do=37919us.pause.C");
+    let card = crashed.story().what_if().unwrap();
     for part in &crashed.trace.parts {
         let expected = match part.name {
-            "other-course" => ("The transfer never finishes", ""),
+            "other-course" => ("The transfer never finishes", card.rows[0].cause.as_str()),
             _ => (part.title, part.text.as_str()),
         };
         assert_eq!(crashed.story().heading_and_text(part), expected);

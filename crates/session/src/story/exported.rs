@@ -51,6 +51,9 @@ impl<'s> StoryView<'s> {
     }
 
     pub(super) fn exported_parts(self) -> Vec<ExportedPart<'s>> {
+        if self.hides_story() {
+            return Vec::new();
+        }
         let Some((_, chapter)) = self.chapter() else {
             return self.stops().into_iter().flat_map(|stop| stop.parts).map(stop_part).collect();
         };
@@ -90,7 +93,7 @@ impl<'s> StoryView<'s> {
             id,
             title,
             event: Some(event),
-            text: Some(self.text_without_card(narrated)),
+            text: Some(narrated.text.clone()),
             marked_text: Some(text),
             detail: if detail.is_empty() { None } else { Some(detail) },
             question,

@@ -105,9 +105,12 @@ impl Subject {
                 faults.push(format!("no cause for {}: {}", row.subject, row.now));
             }
             let mut parts = shown_parts(changed).into_iter().map(|(_, part)| part);
-            if parts.any(|part| !part.outcome_row_keys.is_empty() && part.text.contains(&row.cause))
-            {
-                faults.push(format!("a part repeats the cause of {}", row.subject));
+            let teller = parts.find(|part| part.outcome_row_keys.contains(&row.key));
+            let told = teller.map(|part| format!("{} {}", part.text, part.detail));
+            // The card may put a sentence about a reply in flight before the cause.
+            let end = row.cause.rsplit(". ").next().unwrap_or_default();
+            if told.is_some_and(|text| !text.contains(end) && !end.ends_with("still arrives.")) {
+                faults.push(format!("the part about {} lacks its cause", row.subject));
             }
             if row.now == row.usual_result {
                 faults.push(format!("the cells hide the change of {}", row.subject));

@@ -88,7 +88,7 @@ fn requests(outcomes: &[Outcome]) -> impl Iterator<Item = &Outcome> + Clone {
     outcomes.iter().filter(|outcome| outcome.row.as_ref().is_some_and(|row| !row.is_final_state))
 }
 
-pub(crate) fn outcome_in<'o>(outcomes: &'o [Outcome], key: &str) -> Option<&'o Outcome> {
+fn outcome_in<'o>(outcomes: &'o [Outcome], key: &str) -> Option<&'o Outcome> {
     outcomes.iter().find(|outcome| key_of(outcome) == Some(key))
 }
 

@@ -7,7 +7,7 @@ pub(crate) mod kept_requests;
 pub(crate) mod repairs;
 pub mod scripts;
 
-use crate::compare::{Comparison, first_difference, outcome_in};
+use crate::compare::{Comparison, first_difference};
 use additions::AddedIntervention;
 use baselines::Baselines;
 use kept_requests::{ConditionalRequests, Kept};
@@ -76,11 +76,6 @@ impl Edits {
     /// until the first call, because most changes of a setting do not load the outcomes' chunk.
     pub fn comparison(&self, story: &dyn AnyStory, trace: &Trace) -> &Comparison {
         self.comparison.get_or_init(|| Comparison::new(story, trace, self.baseline.as_deref()))
-    }
-
-    /// Returns the cause in the row with this key, once the outcomes are compared.
-    pub fn outcome_cause(&self, key: &str) -> Option<&str> {
-        Some(&outcome_in(&self.comparison.get()?.edited_outcomes, key)?.cause)
     }
 
     /// Whether the edits get a **What if** card.

@@ -4,6 +4,8 @@ use lesson::telling::ToldPart;
 
 /// Maximum number of words in a part's text.
 const WORDS_MAX: usize = 55;
+/// The same for a part about an outage, which reads like a written one.
+const OUTAGE_WORDS_MAX: usize = 40;
 const SAME_AS_BEFORE: &str = "The same applies as before.";
 
 fn words(text: &str) -> usize {
@@ -12,12 +14,13 @@ fn words(text: &str) -> usize {
 
 /// Moves the sentences beyond the limit behind **More detail**.
 pub(super) fn shorten(part: &mut ToldPart) {
-    if words(&part.text) <= WORDS_MAX {
+    let most = if part.is_about_outage { OUTAGE_WORDS_MAX } else { WORDS_MAX };
+    if words(&part.text) <= most {
         return;
     }
     let text = std::mem::take(&mut part.text);
     let ends = text.match_indices(". ").map(|(index, _)| index + 1);
-    let fitting = ends.take_while(|end| words(&text[..*end]) <= WORDS_MAX);
+    let fitting = ends.take_while(|end| words(&text[..*end]) <= most);
     let (shown, rest) = text.split_at(fitting.last().unwrap_or(text.len()));
     part.say(shown).detail(rest.trim_start());
 }

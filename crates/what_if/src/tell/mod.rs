@@ -2,8 +2,7 @@
 //!
 //! The pattern writes the parts, for any settings. This folder adds one for each fault. If the
 //! pattern tells the reader's outage, its parts follow. Otherwise a few parts have the results that
-//! the written ones leave out: they say what happened, and the card says why. Only a result that no
-//! card shows keeps its cause in its part.
+//! the written ones leave out. Each says what happened, and why.
 
 mod change_parts;
 mod earlier;

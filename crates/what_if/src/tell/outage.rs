@@ -62,6 +62,10 @@ impl<'t> Teller<'t> {
         let start = faults.first()?.effect_event;
         let requests = self.edits.requests.iter().map(|it| it.injection_event);
         let is_alike = faults.iter().all(|it| it.noun() == faults[0].noun());
+        let mut changed_results = Vec::from_iter(
+            comparison.edited_outcomes.iter().filter(|it| comparison.is_changed(it)),
+        );
+        sim::sorted::sort_by_key(&mut changed_results, |it| it.event);
         let mut outage = Outage {
             start,
             end: self.end_of(faults),
@@ -72,10 +76,7 @@ impl<'t> Teller<'t> {
             missed_commands: Vec::new(),
             requests: requests.filter(|event| *event > start).collect(),
             baseline,
-            has_changed_result: comparison
-                .edited_outcomes
-                .iter()
-                .any(|it| comparison.is_changed(it)),
+            changed_results,
         };
         for fault in faults {
             if let FaultIntervalKind::Down(node) = fault.fault_interval(self.trace)?.kind {

@@ -11,9 +11,7 @@ use lesson::SceneOptions;
 use lesson::draw::Room;
 use lesson::kit::words::capitalize;
 use lesson::run::trace::RecordKind;
-use lesson::telling::{Outage, Recovery, Telling, ToldPart, intern_all, intern_label};
-
-const AWAY: &str = "outage-lasts";
+use lesson::telling::{AWAY_PART, Outage, Recovery, Telling, ToldPart, intern_all, intern_label};
 
 /// The only node that an outage concerns, in words.
 struct Absent {
@@ -38,7 +36,8 @@ impl Teller<'_> {
         earlier: Option<&Earlier>,
     ) -> Option<Telling> {
         let is_chapter = self.run.place.1.is_none();
-        (is_chapter && self.story.tells_outages()).then_some(())?;
+        (is_chapter && self.story.tells_outages() && self.edits.rules_off.is_empty())
+            .then_some(())?;
         let faults = self.outage_faults(earlier)?;
         let outage = self.outage(&faults)?;
         let earlier = earlier.filter(|it| it.telling.tells_outage);
@@ -68,7 +67,8 @@ impl Teller<'_> {
         self.conclude(&mut telling, recovery, &outage, &faults);
         settle_questions(&mut telling, since);
         drop_repeats(&mut telling.parts, since);
-        telling.parts.iter_mut().filter(|it| it.is_about_fault()).for_each(shorten);
+        let added = telling.parts.iter_mut().filter(|it| it.is_about_fault() || it.is_about_outage);
+        added.for_each(shorten);
         Some(telling)
     }
 
@@ -167,19 +167,23 @@ impl Teller<'_> {
         lasting.retain(|fault| fault.end_event(self.trace).is_none());
         let has_gone_on = lasting.iter().any(|fault| fault.effect_event < event);
         let Some(Absent { noun, state, repair }) = self.absent(&lasting) else {
-            let mut part = ToldPart::new(AWAY, event, "The outage goes on");
+            let mut part = ToldPart::new(AWAY_PART, event, "The outage goes on");
             part.say(waiting.unwrap_or_default());
             part.say("Nothing in this run ends the outage. Repair it to see what has been missed.");
             return part;
         };
         let title = intern_label(format!("{} is still {state}", capitalize(&noun)));
-        let mut part = ToldPart::new(AWAY, event, title);
+        let mut part = ToldPart::new(AWAY_PART, event, title);
+        let aim = match waiting {
+            Some(_) => "the recovery",
+            None => "whether it has anything to catch up on",
+        };
         part.say(match waiting {
             Some(sentence) => sentence,
             None if has_gone_on => format!("The run has gone on without {noun}."),
             None => format!("No request is left that needs {noun}."),
         });
-        part.say(format!("{repair} it to see whether it has anything to catch up on."));
+        part.say(format!("{repair} it to see {aim}."));
         part
     }
 

@@ -35,7 +35,7 @@ pub(super) fn offer_way_back(telling: &mut Telling) {
     }
 }
 
-impl Teller<'_> {
+impl<'t> Teller<'t> {
     pub(super) fn tell_outcomes(&self, telling: &mut Telling) {
         let is_about_settings = telling.fits && !telling.has_user_changes;
         let id = if is_about_settings { OTHER_SETTINGS } else { OUTCOME };
@@ -63,7 +63,7 @@ impl Teller<'_> {
         part
     }
 
-    pub(super) fn comparison(&self) -> &Comparison {
+    pub(super) fn comparison(&self) -> &'t Comparison {
         self.edits.comparison(self.story, self.trace)
     }
 
@@ -73,14 +73,10 @@ impl Teller<'_> {
         part
     }
 
-    /// Appends the result of `outcome` to `part`, and its cause unless the card has that.
+    /// Appends the result of `outcome` to `part`, with its cause.
     pub(super) fn append(&self, part: &mut ToldPart, outcome: &Outcome) {
-        part.say(&outcome.result);
-        if let Some(row) = self.row_on_card(outcome) {
-            part.outcome_row_keys.push(row.key.clone());
-        } else {
-            part.say(&outcome.cause);
-        }
+        part.say(&outcome.result).say(&outcome.cause);
+        part.outcome_row_keys.extend(self.row_on_card(outcome).map(|row| row.key.clone()));
         shorten(part);
     }
 
@@ -99,7 +95,7 @@ impl Teller<'_> {
         let comparison = self.comparison();
         // A setting such as the number of nodes changes the final state without doing any harm.
         let broken = self.edits.baseline.as_ref().and_then(|it| newly_broken(self.trace, it));
-        let tells_state = !telling.fits || broken.is_some();
+        let tells_state = !telling.fits || broken.is_some() && !telling.tells_final_state;
         let off_card =
             comparison.edited_outcomes.iter().filter(|it| self.row_on_card(it).is_none());
         let all = off_card.filter(|outcome| tells_state || !is_about_final_state(outcome));

@@ -1,5 +1,5 @@
-//! Gives a part to the first and the last event that change a row of the card. It holds only the
-//! result, because the card has the cause and the other rows.
+//! Gives a part to the first and the last event that change a row of the card. The card has the
+//! other rows.
 
 use super::outcome_parts::OUTCOME;
 use super::{Teller, numbered_part_id};

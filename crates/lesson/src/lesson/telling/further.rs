@@ -1,4 +1,4 @@
-//! Declares a further run, and lists its parts after those of its chapter.
+//! Declares a further run, and lists its parts among those of its chapter.
 
 use super::{OTHER_RUN_EVENT, ScriptOverride, Telling, WritePartsFn, intern_label};
 use crate::lesson::Lesson;
@@ -19,6 +19,8 @@ pub(super) struct Entry {
     event: u32,
     button: &'static str,
     pub query: &'static str,
+    /// The id of the chapter's own part that follows it, if any does.
+    next: Option<&'static str>,
 }
 
 impl<L: Lesson> Further<L> {
@@ -34,7 +36,7 @@ impl<L: Lesson> Further<L> {
     ) -> Self {
         Further {
             id,
-            entry: Entry { event, button, query },
+            entry: Entry { event, button, query, next: None },
             tell,
             scripts: &[],
             opening: None,
@@ -51,6 +53,12 @@ impl<L: Lesson> Further<L> {
         tell: WritePartsFn<L>,
     ) -> Self {
         Further::new(id, OTHER_RUN_EVENT, button, query, tell)
+    }
+
+    /// Lists an [unplaced](Self::unplaced) run before this part of the unchanged chapter.
+    pub const fn before(mut self, part: &'static str) -> Self {
+        self.entry.next = Some(part);
+        self
     }
 
     /// Sets the [scripts for other settings](super::Plot::scripts_for_settings).
@@ -72,7 +80,7 @@ impl<L: Lesson> Further<L> {
 }
 
 impl Entry {
-    /// Appends the parts of the further run `told` to the chapter with this number, each with the
+    /// Adds the parts of the further run `told` to the chapter with this number, each with the
     /// button that opens it.
     pub fn append(&self, chapter: &mut Telling, number: usize, told: Telling) {
         let first = told.parts.first().expect("a further run tells its own link").id;
@@ -85,7 +93,8 @@ impl Entry {
             }
             part.run_buttons.insert(0, (self.button, intern_label(query)));
             part.event = if index < last { OTHER_RUN_EVENT } else { self.event };
-            chapter.parts.push(part);
+            let next = chapter.parts.iter().position(|it| Some(it.id) == self.next);
+            chapter.parts.insert(next.unwrap_or(chapter.parts.len()), part);
         }
     }
 }

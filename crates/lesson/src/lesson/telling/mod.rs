@@ -34,7 +34,7 @@ pub use further::Further;
 pub use key_moment::{AnimationOrder, KeyMoment};
 pub use label::{intern_all, intern_label};
 pub use order::{PlannedCommand, request_keys};
-pub use outage::{Offer, Outage, Recovery};
+pub use outage::{AWAY_PART, Offer, Outage, Recovery};
 pub use outcome::Outcome;
 pub use outcome::{FaultDelay, Harm, Row, RowFigure};
 pub use part::ToldQuestion;
@@ -78,6 +78,8 @@ pub struct Telling {
     pub lacks_outcomes: bool,
     /// Whether the pattern tells the reader's [outage](Outage), so that no part is a bare result.
     pub tells_outage: bool,
+    /// Whether a written part tells the state in which the run ends, so that no outcome has to.
+    pub tells_final_state: bool,
     /// The repair or the request that follows this run's last part.
     pub offer: Option<Offer>,
 }
@@ -98,6 +100,7 @@ impl From<&Chapter> for Telling {
             has_user_changes: false,
             lacks_outcomes: false,
             tells_outage: false,
+            tells_final_state: false,
             offer: None,
         }
     }

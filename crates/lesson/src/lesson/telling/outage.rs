@@ -10,9 +10,15 @@
 //!    their latest change, and drops the new ones from that time.
 //! 4. Blame only what differs from the [baseline](Outage::baseline).
 
-use super::{FAULT_PART_PREFIX, Telling, ToldPart, intern_label};
+use super::{FAULT_PART_PREFIX, Outcome, Telling, ToldPart, intern_label};
 use crate::run::Trace;
 use sim::NodeId;
+
+/// The id of the part that waits for the repair.
+pub const AWAY_PART: &str = "outage-lasts";
+
+/// Maximum number of changed results that get parts of their own.
+const RESULTS_MAX: usize = 3;
 
 /// The reader's latest crash or cut, and those that overlap it.
 pub struct Outage<'t> {
@@ -34,8 +40,8 @@ pub struct Outage<'t> {
     pub requests: Vec<u32>,
     /// The run without the reader's changes.
     pub baseline: &'t Trace,
-    /// Whether a row of the **What if** card differs from the baseline's.
-    pub has_changed_result: bool,
+    /// The outcomes that differ from the baseline's, in the order of their events.
+    pub changed_results: Vec<&'t Outcome>,
 }
 
 /// The state in which an outage's parts leave the story.
@@ -77,6 +83,48 @@ impl Outage<'_> {
         let title = intern_label(format!("What the {} cost", self.noun));
         Box::new(ToldPart::new("outage-cost", event, title))
     }
+
+    /// Whether one of its faults is in effect at `event`.
+    pub fn lasts(&self, event: u32) -> bool {
+        self.start < event && self.end.is_none_or(|end| event < end)
+    }
+
+    /// Whether `node` crashes in it.
+    pub fn has_crashed(&self, node: NodeId) -> bool {
+        self.crashes.iter().any(|(crashed, _)| *crashed == node)
+    }
+
+    /// Tells the first changed results of requests with their causes, one of each kind. `is_final`
+    /// says whether a result stands, so that no repair can make its words false.
+    pub fn tell_results(&self, story: &mut Telling, is_final: &dyn Fn(&Outcome) -> bool) {
+        let mut told: Vec<&str> = Vec::new();
+        for outcome in self.changed_results.iter().filter(|it| it.event > self.start) {
+            let Some(row) = outcome.row.as_ref().filter(|row| !row.is_final_state) else {
+                continue;
+            };
+            if told.len() < RESULTS_MAX
+                && !told.contains(&&*row.compared_value)
+                && is_final(outcome)
+                && let Some(part) =
+                    story.untold_part("result", outcome.event, intern_label(row.subject.as_str()))
+            {
+                part.say(&outcome.result).say(&outcome.cause);
+                told.push(&row.compared_value);
+            }
+        }
+    }
+
+    /// Returns the recovery once its faults have ended. Unless nothing was missed, the ending
+    /// follows the event `settled`, and has the `cost` for the people and one `lesson`.
+    pub fn recovery(&self, story: &Telling, settled: u32, cost: &str, lesson: &str) -> Recovery {
+        let mut told = story.parts.iter().filter(|it| it.is_about_outage && it.event > self.start);
+        if self.changed_results.is_empty() && !told.any(|it| it.id != AWAY_PART) {
+            return Recovery::Unneeded;
+        }
+        let mut ending = self.ending(settled.max(self.end.unwrap_or(0)));
+        ending.say(cost).say(lesson);
+        Recovery::Complete(ending)
+    }
 }
 
 impl Telling {
@@ -91,6 +139,26 @@ impl Telling {
         let part = self.part(id, event, title);
         part.is_about_outage = true;
         part
+    }
+
+    /// Like [`outage_part`](Self::outage_part), unless a written part is at that event.
+    pub fn untold_part(
+        &mut self,
+        id: &'static str,
+        event: u32,
+        title: &'static str,
+    ) -> Option<&mut ToldPart> {
+        (!self.written_events().contains(&event)).then(|| self.outage_part(id, event, title))
+    }
+
+    /// Returns the event of the last part that the chapter's function has written.
+    pub fn last_written_event(&self) -> u32 {
+        self.written_events().into_iter().max().unwrap_or(0)
+    }
+
+    /// Returns the event of the last part that is not about a fault.
+    pub fn last_told_event(&self) -> u32 {
+        self.parts.iter().filter(|it| !it.is_about_fault()).map(|it| it.event).max().unwrap_or(0)
     }
 
     /// Returns the part about the fault or the repair at `event`, unless a written part tells it.

@@ -1,5 +1,6 @@
 //! Chapter 1: the later write displaces a like. Its words and its scene leave out the clocks.
 
+use super::chapter_2;
 use super::endings::{AFTER_EXCHANGE, loss};
 use super::facts::{Arrival, Facts, Like, S1, S2};
 use super::phrases::{
@@ -12,12 +13,12 @@ use lesson::telling::{Question, Telling, ToldPart, intern_all, intern_label};
 use sim::Span;
 
 pub(super) fn problem(facts: &Facts, story: &mut Telling) -> Option<()> {
-    one_post(facts, story);
     if facts.rule() != Merge::LastWriterWins {
         // The scene without clocks draws timestamps, which the other rules do not have.
         story.cues = &[];
-        return None;
+        return chapter_2::pattern(facts, story);
     }
+    one_post(facts, story);
     let last = facts.last_like()?;
     facts.arrivals.iter().all(|copy| copy.event > last.event).then_some(())?;
     likes_arrive(facts, story, last);

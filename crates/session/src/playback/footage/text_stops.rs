@@ -26,7 +26,7 @@ impl TextStop {
     fn at_part(session: Session, told: StoryView, part: &StoryPart) -> TextStop {
         let (heading, _) = told.heading_and_text(part);
         let result = (heading != part.title).then(|| heading.to_string());
-        TextStop { result, ..TextStop::new(session, part.title, told.text_without_card(part)) }
+        TextStop { result, ..TextStop::new(session, part.title, part.text.clone()) }
     }
 }
 

@@ -85,7 +85,7 @@ impl StoryView<'_> {
     }
 
     /// Whether the card is open unless the reader folds it: at the last part of a run whose parts
-    /// leave the causes to the card.
+    /// have only some of its results.
     pub fn opens_what_if(self) -> bool {
         self.is_at_last_own_part() && self.chapter().is_some_and(|(_, it)| !it.tells_outage)
     }
@@ -112,17 +112,6 @@ impl StoryView<'_> {
             edits: edits.clone(),
         };
         Some(WhatIfCard { remarks: card.find_remarks(texts), ..card })
-    }
-
-    /// Returns the text of `part` for a place without the card, such as a film. A result then
-    /// keeps its cause.
-    pub fn text_without_card(self, part: &StoryPart) -> String {
-        let told = self.chapter().and_then(|(_, it)| it.parts.iter().find(|it| it.id == part.name));
-        let key = told.and_then(|told| told.outcome_row_keys.first());
-        match key.and_then(|key| self.place().edits()?.outcome_cause(key)) {
-            None | Some("") => part.text.clone(),
-            Some(cause) => format!("{} {cause}", part.text),
-        }
     }
 
     /// Returns the heading and the text of `part`, once the reader has reached it. A part about an

@@ -193,7 +193,7 @@ fn why_not_made(edits: &Edits, texts: FaultTexts) -> String {
 }
 
 impl Row {
-    /// Whether the current part tells this row's result, and leaves its cause to the card.
+    /// Whether the current part tells this row's result.
     pub fn is_told_now(&self, session: &Session) -> bool {
         let is_showing = session.playback().narration_source() == NarrationSource::Part;
         let part = session.story().part().filter(|_| is_showing);
@@ -231,10 +231,10 @@ impl WhatIfCard {
         }
     }
 
-    /// Returns the rows whose causes are open at first.
+    /// Returns the rows whose causes are open at first: the changed ones that no part explains.
     pub fn explained_rows(&self, session: &Session) -> Vec<&Row> {
         let mut rows = self.shown_rows(session);
-        rows.retain(|row| row.is_essential() && !row.cause.is_empty());
+        rows.retain(|row| row.is_changed && !row.is_told_in_part && !row.cause.is_empty());
         rows
     }
 }

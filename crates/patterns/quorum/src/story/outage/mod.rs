@@ -48,7 +48,7 @@ pub(super) fn outage(run: &Run, outage: &Outage, story: &mut Telling) -> Option<
     if let Some(offer) = offered_read(run, outage, &orders, story) {
         return Some(Recovery::Request(offer));
     }
-    if story.parts.len() > count || outage.has_changed_result {
+    if story.parts.len() > count || !outage.changed_results.is_empty() {
         return Some(Recovery::Complete(ending(run, outage, &all, end)));
     }
     let stale = Clinics::matching(run, &|id| outage.nodes.contains(&id)).among(stale_at_end(run));

@@ -40,7 +40,7 @@ pub(super) fn outage(run: &Run, outage: &Outage, story: &mut Telling) -> Option<
     drop_outdated_parts(run, story);
     match outage.end {
         None => Some(Recovery::Pending { effects: effects::IDS, waiting: lasting_locks(run) }),
-        Some(_) if !has_news && !outage.has_changed_result => Some(Recovery::Unneeded),
+        Some(_) if !has_news && outage.changed_results.is_empty() => Some(Recovery::Unneeded),
         Some(end) => ending::tell(run, outage, story, end).map(Recovery::Complete),
     }
 }

@@ -37,7 +37,7 @@ impl Case<'_> {
 
     /// Tells the likes after the fault that no written part tells.
     fn accepted(&self, story: &mut Telling) {
-        let told = story.written_events().into_iter().max().unwrap_or(0);
+        let told = story.last_written_event();
         let mut likes = self.facts.likes.iter().filter(|it| it.event > told.max(self.outage.start));
         let users: Vec<&str> = likes.clone().map(|like| like.user).collect();
         let Some(last) = likes.next_back() else { return };

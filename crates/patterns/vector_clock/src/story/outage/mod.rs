@@ -45,7 +45,7 @@ pub(super) fn outage(run: &Run, outage: &Outage, story: &mut Telling) -> Option<
     case.tell_effects(story);
     case.tell_disks(story);
     case.tell_catch_up(story);
-    let has_news = story.parts.len() > count || outage.has_changed_result;
+    let has_news = story.parts.len() > count || !outage.changed_results.is_empty();
     let mut recovery = match outage.end {
         None => Recovery::Pending { effects: effects::IDS, waiting: None },
         Some(_) if let Some(offer) = case.missing_copy() => Recovery::Request(offer),

@@ -1,11 +1,12 @@
 //! Chapter 1: two nodes disagree because they do not replicate their inputs.
 
 use super::Run;
-use super::facts::cluster::{alerted, running};
+use super::elections::takeover;
+use super::facts::cluster::{alerted, holders, next_win, running};
 use super::facts::requests::Request;
 use super::no_replication::{alert_arrives, first_reading, listeners, operator_asks};
-use super::wording::with_size;
-use crate::engine::machine::Action;
+use super::wording::{LOGS, all_nodes, share, with_size};
+use crate::engine::machine::{Action, Status};
 use crate::scene::{GUIDED, cue};
 use crate::{Raft, Replication};
 use lesson::kit::words::{capitalize, number_in_words};
@@ -29,7 +30,7 @@ const STATE_AT_B: Question = Question {
 
 fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     if run.settings.replication == Replication::Raft {
-        return None;
+        return with_raft(run, story);
     }
     two_nodes(run, story);
     let reading = first_reading(run, story, "first-reading");
@@ -46,6 +47,41 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
         part.answer_question(STATE_AT_B, "It is running", reason);
     }
     operator_asks(run, story, "operator-asks").and(reading)
+}
+
+/// Tells the same inputs with the pattern switched on.
+fn with_raft(run: &Run, story: &mut Telling) -> Option<()> {
+    story.part("two-nodes", 0, "One log for all nodes").focus(LOGS).say(
+        "With “Replication” set to Raft, the nodes that control a factory machine elect a leader. \
+         It copies every input into each node's log, a numbered list of inputs.",
+    );
+    let win = next_win(run, 0)?;
+    let part = takeover(run, story, ["first-reading", "The votes are counted"], &win);
+    let reading = Request::first_reading(run).filter(|it| it.sent < win.at);
+    if let Some((at, _)) = reading.and_then(|it| it.answer(run)) {
+        part.say("A reading from [[Sensor 1]] had to wait for that, and is now confirmed.").event =
+            at;
+    }
+    let alert = Request::first(run, Action::Alert)?;
+    let commit = *alert.commits(run).first()?;
+    let count = holders(run, commit, alert.index(run)?)?.count();
+    (alert.applications(run).first()?.at == commit.at).then_some(())?;
+    let part = story.part("one-hears", commit.at, "The alert arrives").focus(LOGS);
+    let copies = share(run, part, count);
+    part.say(format!(
+        "The machine [[overheats]]. The leader shuts it down only once a majority, {copies} nodes, \
+         has the alert in its log."
+    ));
+    let (at, view) = Request::first(run, Action::Read)?.answer(run)?;
+    let agreed = alert.applications(run).last()?.at.max(at);
+    (view.status == Status::ShutDown && alerted(run, agreed) == run.settings.initial_voters())
+        .then_some(())?;
+    story.part("operator-asks", agreed, "The operator checks the machine").focus(LOGS).say(format!(
+        "The [[operator]] is told [[shut down]], and {} would say so. Nodes that apply the same \
+         log in the same order cannot disagree.",
+        all_nodes(run.settings.initial_voters().count())
+    ));
+    Some(())
 }
 
 fn two_nodes(run: &Run, story: &mut Telling) {

@@ -3,6 +3,7 @@
 use super::facts::cluster::leaders;
 use super::{Run, message_faults};
 use crate::Replication;
+use crate::text::names;
 use lesson::telling::FaultOrRepair;
 use sim::NodeId;
 
@@ -17,6 +18,7 @@ pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<St
             return Some(other_crash(run, id).into());
         }
         FaultOrRepair::Crash(id) if id.0 >= raft.nodes => return Some(other_crash(run, id).into()),
+        FaultOrRepair::Restart(id) => return restart(run, id, event),
         FaultOrRepair::Crash(_) if !is_replicated => {
             "The node misses every input while it is down, and no other node keeps them for it."
         }
@@ -45,9 +47,6 @@ pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<St
             "The node neither votes nor stores entries while it is down, and keeps only what is \
              already on its disk."
         }
-        FaultOrRepair::Restart(id) if id.0 < raft.nodes => {
-            "The node starts again from its disk, and needs a leader to send it what it has missed."
-        }
         FaultOrRepair::Split(_) => "Requests, votes and entries across the cut are lost.",
         _ => return None,
     };
@@ -59,6 +58,30 @@ pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<St
     Some(format!(
         "{text} A majority is {needed}, and the largest group of connected nodes now has {left}."
     ))
+}
+
+/// Says what a restarted node finds on its disk.
+fn restart(run: &Run, id: NodeId, event: u32) -> Option<String> {
+    let (term, last, status) = run.at(event, |now| {
+        let server = now.world.node(id).server()?;
+        Some((server.term, server.log.last().index, server.machine.view.status))
+    })?;
+    let log = match last {
+        0 => "an empty log".to_string(),
+        _ => format!("a log that ends at entry {last}"),
+    };
+    Some(if run.settings.replication == Replication::None {
+        format!(
+            "It finds {log} on its disk, and says that the machine is {}.",
+            names::status(status)
+        )
+    } else {
+        let term = if term > 0 { format!("term {term} and ") } else { String::new() };
+        format!(
+            "It starts as a follower, and finds {term}{log} on its disk. It does not know what the \
+             other nodes have committed."
+        )
+    })
 }
 
 fn other_crash(run: &Run, id: NodeId) -> &'static str {

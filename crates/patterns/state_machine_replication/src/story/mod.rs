@@ -13,6 +13,7 @@ mod healing;
 mod no_replication;
 mod meaning;
 mod message_faults;
+mod outage;
 mod outcomes;
 mod replication;
 pub(crate) mod script;

@@ -37,6 +37,8 @@ macro_rules! changed {
 }
 
 const OTHER_RUNS: &[&str] = &[
+    // The pattern, switched on in its first chapter
+    "chapter=1&replication=raft",
     // A sensor to which no node listens
     "replication=none&nodes=1&do=900ms.reading.S2.vibration.5&skip=all&note=chapter.3",
     // Settings from the drawer
@@ -137,6 +139,7 @@ const SUBJECT: Subject = Subject {
 };
 
 testing::story_tests!(SUBJECT);
+testing::outage_tests!(SUBJECT);
 
 fn is_true(asked: &Asked, option: &str) -> bool {
     let trace = asked.trace;
@@ -148,6 +151,9 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         count_in(option) == copies_at_shutdown(trace)
     } else if asked.question.contains("The network heals") {
         option == fate_of_alert(asked)
+    } else if asked.question.contains("is behind") {
+        let mut later = trace.records[asked.decided as usize..].iter();
+        option.contains("missing entries") && later.any(|it| has_note(it, "appends", ""))
     } else {
         panic!("no oracle for {}", asked.question)
     }

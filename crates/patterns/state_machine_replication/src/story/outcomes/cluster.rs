@@ -56,7 +56,8 @@ pub(super) fn further_alerts(run: &Run) -> Outcome {
     };
     let opening = match leader {
         _ if blocked.iter().all(|id| way_in(run, *id).is_none()) => {
-            "A sensor sends nothing new until its previous request is answered, but "
+            "A sensor sends nothing new until its previous request is answered. That answer is \
+             missing, because "
         }
         Some(_) => "Alerts do not reach the leader, because ",
         None => "Alerts do not reach a listening node, because ",

@@ -97,7 +97,8 @@ pub(super) fn operator(run: &Run, task: &Task) -> Outcome {
     let at = replies.as_ref().map_or(at, |it| it.at);
     if replies.as_ref().is_some_and(Replies::disagree) {
         let outcome = row(at, "The operator gets contradictory answers.", "Two answers").failed();
-        return with_course(run, outcome, (order, &read), "The nodes do not share their inputs");
+        let cause = "The nodes do not share their inputs.";
+        return with_course(run, outcome, (order, &read), "").because(cause);
     }
     let status = names::status(view.status);
     let is_stale = run.end.world.history().calls.is_stale(read.op);

@@ -1,7 +1,7 @@
 //! Chapter 1: without a lease, two nodes show different prices.
 
-use super::Run;
 use super::facts::requests::{Fate, Trade, Update};
+use super::{Run, chapter_2};
 use crate::Lease;
 use crate::engine::roles::{A, B};
 use crate::scene::cue;
@@ -20,7 +20,7 @@ const SECOND_PRICE: Question = Question {
 
 fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     if run.settings.is_leased() {
-        return None;
+        return chapter_2::first_holder(run, story);
     }
     two_nodes(run, story);
     let first = Trade::after(run, 0, A);

@@ -55,6 +55,16 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     told.into_iter().collect()
 }
 
+/// Tells chapter 1 with the pattern switched on. Its script ends before the holder fails.
+pub(super) fn first_holder(run: &Run, story: &mut Telling) -> Option<()> {
+    lock_with_limit(run.settings, story);
+    let grant = Grant::after(run, 0).filter(|it| it.to == A)?;
+    run.settings.is_enabled(Line::OneAtATime).then_some(())?;
+    gets_key(run.settings, story, grant);
+    first_write(run, story, grant)?;
+    same_price(run, story)
+}
+
 /// Tells the first new lease before the holder's last crash that no other part tells. Later parts
 /// would otherwise skip its token.
 fn new_lease(run: &Run, story: &mut Telling, first: Grant) -> Option<()> {

@@ -5,6 +5,7 @@ use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;
 use super::chapter_3::LIMIT;
 use super::meaning::meaning;
+use super::outage::outage;
 use super::outcomes::outcomes;
 use super::script::conditional_lines;
 use crate::Lease;
@@ -17,7 +18,7 @@ use lesson::storyboard::ColoredWord;
 use lesson::telling::{AnimationOrder, Story};
 
 pub(crate) static STORY: Story<Lease> =
-    split_story!(Lease, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
+    split_story!(Lease, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF, outage)
         .requests(conditional_lines)
         .nouns(&[("Coordinator", "the coordinator"), ("Store", "the store")])
         .settings(&[

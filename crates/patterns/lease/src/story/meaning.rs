@@ -3,6 +3,9 @@
 use super::Run;
 use super::facts::leases::time_left;
 use super::message_faults::{duplicated, missing};
+use crate::engine::message::Note;
+use crate::engine::roles::Node;
+use crate::text::{node, price};
 use lesson::telling::FaultOrRepair;
 use sim::NodeId;
 use sim::fault::MessageFault;
@@ -20,10 +23,7 @@ pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<St
             "A paused holder neither answers traders nor renews its lease, but the lease’s time \
              keeps running."
         }
-        FaultOrRepair::Restart(id) if id.0 < lease.nodes && lease.is_leased() => {
-            "The node comes back without a lease, so it has to ask for one before it may set the \
-             price."
-        }
+        FaultOrRepair::Restart(id) => return restart(run, id, event),
         FaultOrRepair::Split(ref side) if *side == [lease.store()] => {
             "No node can read or save the price in the store while this cut lasts."
         }
@@ -57,4 +57,33 @@ fn crash(run: &Run, id: NodeId, event: u32) -> &'static str {
         "No lease is granted or renewed while the coordinator is down. A holder can still use the \
          time that it has left."
     }
+}
+
+/// Says what a restarted node, coordinator or store still knows.
+fn restart(run: &Run, id: NodeId, event: u32) -> Option<String> {
+    let lease = run.settings;
+    let back = run.notes(event).first().filter(|(at, ..)| *at == event);
+    Some(match back {
+        Some((.., Note::Back { waits: Some(span), .. })) => format!(
+            "It no longer knows which node holds the lease. So it grants nothing for {span}, until \
+             any earlier lease must have expired."
+        ),
+        Some((.., Note::Back { holder: Some(holder), .. })) => {
+            format!(
+                "Its disk says that {} holds the lease, so it keeps that promise.",
+                node(*holder)
+            )
+        }
+        _ => run.at(event, |shot| match shot.world.node(id) {
+            Node::Store(store) => Some(format!(
+                "Its disk says {}, so no price that it had accepted is lost.",
+                price(store.price)
+            )),
+            Node::Client(_) if lease.is_leased() => Some(
+                "It has no lease and no copy of the price, because both were only in its memory."
+                    .to_string(),
+            ),
+            _ => None,
+        })?,
+    })
 }

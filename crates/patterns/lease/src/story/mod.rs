@@ -10,6 +10,7 @@ pub(crate) mod chapters;
 mod facts;
 mod meaning;
 mod message_faults;
+mod outage;
 mod outcomes;
 pub(crate) mod script;
 mod takeover;

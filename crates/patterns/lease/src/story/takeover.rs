@@ -39,7 +39,9 @@ pub(super) fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     let grant = Grant::after(run, crash.start_event).filter(|it| it.to != A)?;
     next_holder(run, story, crash.start_event, grant)?;
     let part = successor_writes(run, story, grant)?;
-    if time_left(run, A, crash.start_event).is_none() {
+    // The wait for a store that is out of reach is not the lease's doing.
+    let has_waited = Update::stored(run, grant.to, 96)?.first_loss(run).is_some();
+    if time_left(run, A, crash.start_event).is_none() || has_waited {
         return Some(());
     }
     let wait = rounded(run.time_between(crash.start_event, grant.at));

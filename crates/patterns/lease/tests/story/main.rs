@@ -29,6 +29,8 @@ macro_rules! paused {
 }
 
 const OTHER_RUNS: &[&str] = &[
+    // The pattern, switched on in its first chapter
+    "chapter=1&coordination=lease",
     // Values between the grid's points
     "skew=-10%&note=chapter.2",
     "skew=-34%&note=chapter.2",
@@ -116,6 +118,7 @@ const SUBJECT: Subject = Subject {
 };
 
 testing::story_tests!(SUBJECT);
+testing::outage_tests!(SUBJECT);
 
 fn is_true(asked: &Asked, option: &str) -> bool {
     match asked.part {
@@ -126,6 +129,10 @@ fn is_true(asked: &Asked, option: &str) -> bool {
             let arrival = later.find(|it| it.text.starts_with("The store receives a write of $95"));
             let is_accepted = has_fact(arrival.expect("the late write"), "accepts");
             option.starts_with(if is_accepted { "Accept it" } else { "Reject it" })
+        }
+        _ if asked.question.contains("restarted node") => {
+            let answer = &asked.trace.records[asked.decided as usize];
+            option.contains("rejected") == answer.text.contains("receives a denial")
         }
         part => panic!("no oracle for the question of {part}"),
     }

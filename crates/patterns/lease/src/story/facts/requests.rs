@@ -1,7 +1,8 @@
 //! Finds how each price change and each trade ended.
 
 use super::Run;
-use crate::engine::message::Note;
+use crate::engine::message::{Message, Note};
+use lesson::run::trace::MessageOutcome;
 use sim::{NodeId, OpId};
 
 #[derive(Copy, Clone, PartialEq, Eq)]
@@ -54,6 +55,19 @@ impl Update {
     /// Like [`Update::find`], but only if the store accepts the change.
     pub(crate) fn stored(run: &Run, node: NodeId, price: i64) -> Option<Update> {
         Update::find(run, node, price).filter(|it| it.fate == Fate::Stored)
+    }
+
+    /// Returns the event at which its write is first lost.
+    pub(crate) fn first_loss(&self, run: &Run) -> Option<u32> {
+        let mut sent = run.trace.messages.iter().zip(run.end.payloads);
+        sent.find_map(|(message, payload)| match (message.outcome, payload) {
+            (MessageOutcome::Lost(at, _), Message::Write { number, .. })
+                if (message.name.from, *number) == (self.op.node, self.op.number) =>
+            {
+                Some(at)
+            }
+            _ => None,
+        })
     }
 }
 

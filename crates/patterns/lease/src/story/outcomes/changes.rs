@@ -3,7 +3,6 @@
 use super::holders::{how_obtained, why_no_lease, writing_barrier};
 use super::{Order, TOLERANCE, ordered_price, overwritten, setback, why_not_begun};
 use crate::engine::algorithm::Line;
-use crate::engine::message::Message;
 use crate::engine::roles::A;
 use crate::story::Run;
 use crate::story::facts::leases::time_left;
@@ -11,7 +10,6 @@ use crate::story::facts::requests::{Fate, Update};
 use crate::story::wording::without_fencing;
 use crate::text::{node, price};
 use lesson::kit::words::english_list;
-use lesson::run::trace::MessageOutcome;
 use lesson::telling::Outcome;
 use pieces::causes::{
     because_clause, obstacle_clauses, one_way_obstacle, outage, with_wait_and_holdups,
@@ -31,7 +29,7 @@ pub(super) fn outcome(run: &Run, order: &Order, updates: &[Update]) -> Option<Ou
         );
     };
     let Update { began, ended, token, .. } = *update;
-    let ended = first_loss(run, update).filter(|_| update.fate == Fate::Missing).unwrap_or(ended);
+    let ended = update.first_loss(run).filter(|_| update.fate == Fate::Missing).unwrap_or(ended);
     let writer = node(order.node);
     let has_arrived = matches!(update.fate, Fate::Fenced(_));
     let obstacle = setback(run, &[order.node, run.settings.store()], began, ended);
@@ -84,19 +82,6 @@ pub(super) fn outcome(run: &Run, order: &Order, updates: &[Update]) -> Option<Ou
         // The lease does its job, although the change is not saved.
         Fate::Fenced(_) | Fate::NoLease | Fate::Dropped => outcome.costing(2),
         Fate::Missing => outcome.failed(),
-    })
-}
-
-/// Returns the event at which the write of `update` is first lost.
-fn first_loss(run: &Run, update: &Update) -> Option<u32> {
-    let mut sent = run.trace.messages.iter().zip(run.end.payloads);
-    sent.find_map(|(message, payload)| match (message.outcome, payload) {
-        (MessageOutcome::Lost(at, _), Message::Write { number, .. })
-            if (message.name.from, *number) == (update.op.node, update.op.number) =>
-        {
-            Some(at)
-        }
-        _ => None,
     })
 }
 

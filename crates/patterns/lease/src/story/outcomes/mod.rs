@@ -9,10 +9,10 @@ use super::Run;
 use super::facts::requests::{Fate, Update};
 use crate::Lease;
 use crate::engine::message::Command;
-use crate::engine::roles::B;
+use crate::engine::roles::{A, B};
 use crate::text::price;
 use lesson::telling::{self, DeliveryObstacle, Outcome};
-use pieces::causes::{because_clause, message_obstacles};
+use pieces::causes::{because_clause, message_obstacles, outage};
 use sim::{NodeId, Span};
 
 /// The largest change in a wait that a trader does not notice.
@@ -25,7 +25,8 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let updates = Update::all(run);
     let mut orders = run.orders();
     // With more nodes, the script has a line for each possible successor.
-    orders.retain(|order| order.time.is_some() || (lease.is_leased() && lease.nodes == 2));
+    let has_takeover = lease.is_leased() && outage(run.trace, A, 0, u32::MAX).is_some();
+    orders.retain(|order| order.time.is_some() || (has_takeover && lease.nodes == 2));
     let mut all = Vec::new();
     for order in &orders {
         if order.node > lease.store() {

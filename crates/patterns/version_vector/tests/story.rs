@@ -31,6 +31,8 @@ macro_rules! changed {
 }
 
 const OTHER_RUNS: &[&str] = &[
+    // The pattern, switched on in its first chapter
+    "chapter=1&scheme=version-vector",
     // Settings from the drawer
     "context=omit&note=chapter.2",
     "prune=2&note=chapter.2",
@@ -101,6 +103,7 @@ const SUBJECT: Subject = Subject {
 };
 
 testing::story_tests!(SUBJECT);
+testing::outage_tests!(SUBJECT);
 
 fn is_true(asked: &Asked, option: &str) -> bool {
     let Asked { trace, event, decided, .. } = *asked;

@@ -2,7 +2,7 @@
 
 use super::Run;
 use super::facts::{A, Arrival, B, Movement, agreement, has_vectors, meeting, true_stock};
-use super::phrases::{INSET, every_warehouse, rejection, unbroken};
+use super::phrases::{INSET, every_warehouse, named, rejection, resolves, unbroken};
 use crate::VersionVectors;
 use crate::engine::record::Tag;
 use crate::engine::version::letter;
@@ -22,11 +22,34 @@ pub(super) const PROBLEM: Plot<VersionVectors> = Plot::new(
 
 fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     one_stock(run, story);
-    let first = Movement::first(run, A, 20).filter(|_| !has_vectors(run))?;
+    let first = Movement::first(run, A, 20)?;
     let order = Movement::first(run, B, -40).filter(|it| it.stock >= 0)?;
     let second = Movement::find(run, first.at, A, 10).filter(|it| it.base == first.stock)?;
     trucks(run, story, [&first, &order, &second]);
+    if has_vectors(run) {
+        return with_vectors(run, story, meeting(run, &second, &order)?);
+    }
     last_write(run, story, &second, &order)
+}
+
+/// Tells the sync with the pattern switched on.
+fn with_vectors(run: &Run, story: &mut Telling, met: Arrival) -> Option<()> {
+    met.comparison.is_conflict().then_some(())?;
+    sync_part(story, met.at).say(format!(
+        "Neither vector includes the other, so the sync finds a [[conflict]], and B's shipment \
+         survives. {} and shows {}. The true stock is {}.",
+        resolves(run, &named(&[met.node])),
+        met.comparison.held.shows,
+        true_stock(run, met.at)
+    ));
+    if agreement(run, met).is_none() && run.trace.fault_intervals.is_empty() {
+        story.tells_final_state = true;
+        story.part("next-sync", run.trace.last(), "No write is lost").say(
+            "This run has only one sync, so not every warehouse has both versions yet. But a \
+             version vector shows what each one lacks, so another sync would bring it.",
+        );
+    }
+    Some(())
 }
 
 fn one_stock(run: &Run, story: &mut Telling) {
@@ -44,8 +67,13 @@ fn trucks(run: &Run, story: &mut Telling, [first, order, second]: [&Movement; 3]
     part.focus(&["warehouse-A", "warehouse-B"]);
     let stock = second.stock;
     part.say(format!("[[Warehouse A]] receives 20 items, then 10 more, and writes {stock}."));
+    let (tag, meaning) = if has_vectors(run) {
+        ("version vector", "counts the writes that it has seen")
+    } else {
+        ("timestamp", "says when it happened")
+    };
     if order.write.is_none() {
-        part.cues(&[REJECTED]).say(rejection(run)).say("Each write gets a timestamp.");
+        part.cues(&[REJECTED]).say(rejection(run)).say(format!("Each write gets a {tag}."));
         return;
     }
     let when = if order.at < first.at {
@@ -56,8 +84,8 @@ fn trucks(run: &Run, story: &mut Telling, [first, order, second]: [&Movement; 3]
         "After that"
     };
     part.say(format!(
-        "{when}, [[Warehouse B]] ships 40 and writes {}. Each write gets a timestamp, which says \
-         when it happened.",
+        "{when}, [[Warehouse B]] ships 40 and writes {}. Each write gets a {tag}, which \
+         {meaning}.",
         order.stock
     ));
 }

@@ -5,6 +5,7 @@ use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;
 use super::chapter_3::LIMIT;
 use super::meaning::meaning;
+use super::outage::outage;
 use super::outcomes::outcomes;
 use super::script::conditional_lines;
 use crate::VersionVectors;
@@ -17,7 +18,7 @@ use lesson::storyboard::ColoredWord;
 use lesson::telling::Story;
 
 pub(crate) static STORY: Story<VersionVectors> =
-    split_story!(VersionVectors, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
+    split_story!(VersionVectors, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF, outage)
         .requests(|run| conditional_lines(run.settings))
         .settings(&[
             ("warehouses", "Warehouses"),

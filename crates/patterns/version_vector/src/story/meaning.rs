@@ -1,6 +1,7 @@
 //! The meaning of the reader's faults for the warehouses.
 
 use super::Run;
+use crate::checks::guarantees::shown_at;
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
 use lesson::run::trace::MessageOutcome;
@@ -18,13 +19,20 @@ pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<St
             "A crashed warehouse misses orders, deliveries and syncs, but its record is safe on \
              its disk. A record that it has already sent travels on."
         }
+        FaultOrRepair::Crash(id) if has_unshared_write(run, id, event) => {
+            "A crashed warehouse misses orders, deliveries and syncs. Only its disk has its latest \
+             change, which is safe there, but cannot spread."
+        }
         FaultOrRepair::Crash(_) => {
             "A crashed warehouse misses orders, deliveries and syncs, but its record is safe on \
              its disk. The others do not wait for it."
         }
-        FaultOrRepair::Restart(_) => {
-            "The warehouse works again with the record on its disk. Only a sync can tell it what \
-             the others have written."
+        FaultOrRepair::Restart(id) => {
+            let stock = run.at(event, |shot| shown_at(run.settings, shot.world, id));
+            return Some(format!(
+                "The record on its disk says {stock}, and it can take orders at once. Only a sync \
+                 can tell it what the others have written."
+            ));
         }
         FaultOrRepair::Split(_) if !changes_cuts(run, event) => {
             "The partition already separates these warehouses, so this cut blocks no further sync."
@@ -49,6 +57,15 @@ fn is_still_heard(run: &Run, sender: NodeId, event: u32) -> bool {
         let is_sent = message.name.from == sender && message.send_event < event;
         let arrives_later = matches!(message.outcome, MessageOutcome::Arrived(at) if at > event);
         is_sent && arrives_later && matches!(payload, Message::Sync { .. } | Message::Back { .. })
+    })
+}
+
+/// Whether warehouse `id` has made a write by `event` that no other has seen.
+fn has_unshared_write(run: &Run, id: NodeId, event: u32) -> bool {
+    run.at(event, |shot| {
+        let history = shot.world.history();
+        let mut own = history.acknowledged().filter(|write| write.participant == id);
+        own.any(|write| run.settings.others(id).all(|other| !history.has_seen(other, write)))
     })
 }
 

@@ -10,6 +10,7 @@ pub(crate) mod chapters;
 mod facts;
 mod further_runs;
 mod meaning;
+mod outage;
 mod outcomes;
 mod phrases;
 pub(crate) mod script;

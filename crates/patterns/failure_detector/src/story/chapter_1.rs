@@ -3,8 +3,8 @@
 
 use super::chapters::{MONITOR, SECOND};
 use super::facts::{Alarm, Delay, Facts, NEVER, Reaction, Run, S2};
-use super::false_alarms;
 use super::phrases::{every, exact, rounded};
+use super::{false_alarms, swim};
 use crate::scene::cue::{LONG_TIMEOUT, ROLES, SPARED, TRAFFIC};
 use crate::{Detector, Model};
 use lesson::kit::words::{capitalize, number_in_words};
@@ -29,11 +29,17 @@ const REACTION_TO_ANY_DELAY: Question = Question {
 pub(super) fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     let facts = &Facts::find(run);
     let settings = run.settings;
-    let has_timeout = settings.detector == Detector::Phi && settings.model == Model::Timeout;
-    (has_timeout && settings.services >= 2 && facts.fails_over_at_threshold()).then_some(())?;
+    if settings.detector == Detector::Swim {
+        let stakes = "A silent member is suspected first, and gets time to object.";
+        return swim::opening(facts, story, "four-services", stakes).and(None);
+    }
+    (settings.services >= 2 && facts.fails_over_at_threshold()).then_some(())?;
     services_and_monitor(facts, story);
 
     let slowdown = facts.slowdown()?;
+    if settings.model != Model::Timeout {
+        return with_learned_limit(facts, story, &facts.delay(slowdown)?);
+    }
     let sent = facts.slow_heartbeat(slowdown);
     if let Some(first) = facts.impatient_alarm(&|alarm| alarm.at < sent) {
         still_alive(facts, story, first.at.min(slowdown))?;
@@ -54,6 +60,25 @@ pub(super) fn tell(run: &Run, story: &mut Telling) -> Option<()> {
         }
         Reaction::Nothing | Reaction::Alert { .. } => in_time(facts, story, &delay),
     }
+}
+
+/// Tells the same delay with the pattern switched on.
+fn with_learned_limit(facts: &Facts, story: &mut Telling, delay: &Delay) -> Option<()> {
+    slow_network(facts, story, "slow-network", delay);
+    let (event, result) = match delay.reaction {
+        Reaction::Failover(alarm) => (alarm.at, "That is too little, so it is declared [[dead]]."),
+        _ => (delay.arrived, "The [[heartbeat]] arrives in time, so the service keeps running."),
+    };
+    let method = if facts.settings.model.is_graded() {
+        "It rates each silence with a suspicion level, [[φ]], based on earlier gaps."
+    } else {
+        "It learns its timeout from the gaps that it has measured."
+    };
+    story.part("declared-dead", event, "The monitor decides").focus(MONITOR).say(format!(
+        "This monitor has no fixed timeout. {method} It allows [[Service 2]] up to {}. {result}",
+        exact(rounded(delay.limit, Span::ms(10)))
+    ));
+    Some(())
 }
 
 fn services_and_monitor(facts: &Facts, story: &mut Telling) {

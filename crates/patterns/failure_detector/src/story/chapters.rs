@@ -2,6 +2,7 @@
 //! scene, and the color of each word that a text marks as `[[word]]`.
 
 use super::meaning::{NOUNS, meaning};
+use super::outage::outage;
 use super::outcomes::outcomes;
 use super::{chapter_1, chapter_2, chapter_3, chapter_scripts, further_runs, swim_script};
 use crate::FailureDetector;
@@ -15,7 +16,7 @@ use lesson::storyboard::ColoredWord;
 use lesson::telling::{Further, Plot, Story};
 
 pub(crate) static STORY: Story<FailureDetector> =
-    split_story!(FailureDetector, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
+    split_story!(FailureDetector, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF, outage)
         .nouns(NOUNS)
         .requests(|run| swim_script::conditional_faults(run.settings))
         .settings(STORY_SETTINGS)

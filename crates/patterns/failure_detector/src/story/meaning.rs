@@ -3,7 +3,7 @@
 use super::facts::Run;
 use super::message_faults;
 use crate::Detector;
-use crate::engine::message::{GATEWAY, MONITOR, ORCHESTRATOR, STANDBY};
+use crate::engine::message::{FIRST, GATEWAY, MONITOR, ORCHESTRATOR, STANDBY};
 use lesson::telling::FaultOrRepair::{self, Command, Crash, Pause, Restart, Split};
 
 pub(super) const NOUNS: &[(&str, &str)] = &[
@@ -58,8 +58,15 @@ fn with_monitor(fault: &FaultOrRepair) -> Option<&'static str> {
              service again."
         }
         Restart(MONITOR) => {
-            "It remembers its unfinished orders, but no heartbeats, so it measures every silence \
-             anew."
+            "It remembers its unfinished orders, but has lost every heartbeat and gap. So it \
+             measures each silence from now on."
+        }
+        Restart(GATEWAY) => {
+            "Requests get through again. Any order that it has missed is still lost."
+        }
+        Restart(id) if id.0 >= FIRST => {
+            "The machine is back, and starts a new instance of the service. The monitor learns of \
+             that only from a heartbeat."
         }
         Split(_) => {
             "Any heartbeat or order that has to cross the cut is lost. The clients’ requests take \

@@ -12,6 +12,7 @@ mod false_alarms;
 mod further_runs;
 mod meaning;
 mod message_faults;
+mod outage;
 mod outcomes;
 mod phrases;
 pub(crate) mod script;

@@ -41,7 +41,12 @@ fn part<'t>(
     story.part(id, event, title).focus(INSET)
 }
 
-fn opening(facts: &Facts, story: &mut Telling, id: &'static str, more: &str) -> Option<()> {
+pub(super) fn opening(
+    facts: &Facts,
+    story: &mut Telling,
+    id: &'static str,
+    more: &str,
+) -> Option<()> {
     let config = &facts.settings.swim;
     (config.probe != Order::Everybody && config.suspicion > 0).then_some(())?;
     story.cues = &[OBJECTION];

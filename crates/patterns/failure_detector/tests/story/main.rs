@@ -37,6 +37,11 @@ const SUBJECT: Subject = Subject {
     },
     folder: env!("CARGO_MANIFEST_DIR"),
     other_runs: &[
+        // The pattern, switched on in its first chapter
+        "chapter=1&model=normal",
+        "chapter=1&model=adaptive",
+        "chapter=1&model=normal&phi=0.5",
+        "chapter=1&detector=swim",
         // A delayed heartbeat that heads into a cut.
         problem_with!("1.895s.split.M"),
         // A monitor that misses a pause, and a standby that misses a failover.
@@ -135,6 +140,7 @@ const SUBJECT: Subject = Subject {
 };
 
 testing::story_tests!(SUBJECT);
+testing::outage_tests!(SUBJECT);
 
 /// Returns the events of the notes whose fact starts with `fact`, and which name `node`.
 fn events(trace: &Trace, fact: &str, node: &str) -> Vec<u32> {

@@ -5,6 +5,7 @@ use super::durations::{age, bound, seconds};
 use super::facts::feed::{Feed, Price};
 use super::facts::query::{Order, Origin, Query, asked, sent_by};
 use super::facts::{first_note, is_central};
+use super::live_price::{self, LIVE_PRICE};
 use super::{Run, first_query, market};
 use crate::Federation;
 use crate::engine::answer::Consistency;
@@ -21,7 +22,8 @@ use sim::sorted::sort_by_key;
 
 const STAKES: &str = "A [[manager]] trades shares, so an old price costs her money.";
 
-pub(super) const PATTERN: Plot<Federation> = Plot::new("The pattern", "", tell).cues(&[CLOSE_UP]);
+pub(super) const PATTERN: Plot<Federation> =
+    Plot::new("The pattern", "", tell).cues(&[CLOSE_UP]).further(&[LIVE_PRICE]);
 
 const USUAL_WAIT: Question = Question {
     text: "The four sub-queries take 34, 34, 30 and 32\u{a0}ms. How long does the engine wait in \
@@ -58,6 +60,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     cost_of_sale(run, &mut part, &price);
     story.parts.push(part);
     if price.is_stale && price.origin == Origin::Replica {
+        story.offer(live_price::ID);
         catches_up(run, story, &feed);
     }
     first.map(|_| ())

@@ -7,6 +7,7 @@ use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;
 use super::chapter_3::LIMIT;
 use super::meaning::{NOUNS, meaning};
+use super::outage::outage;
 use super::outcomes::outcomes;
 use crate::Federation;
 use crate::scene::cue::{CLOSE_UP, FEED, RESULT};
@@ -18,7 +19,7 @@ use lesson::storyboard::ColoredWord;
 use lesson::telling::Story;
 
 pub(crate) static STORY: Story<Federation> =
-    split_story!(Federation, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
+    split_story!(Federation, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF, outage)
         .nouns(NOUNS)
         .settings(&[
             ("centralised", "Central copy"),

@@ -21,7 +21,7 @@ pub(super) fn second_attempt(run: &Run, story: &mut Telling, query: &Query) {
     }
 }
 
-fn retry_part(run: &Run, query: &Query) -> Option<ToldPart> {
+pub(super) fn retry_part(run: &Run, query: &Query) -> Option<ToldPart> {
     let it = run.settings;
     let retries = query.sub_queries.iter().filter_map(|sub| Some((sub, sub.retry?)));
     let (sub_query, retry) = retries.clone().next()?;

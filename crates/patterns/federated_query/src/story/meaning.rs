@@ -59,6 +59,14 @@ pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<St
         FaultOrRepair::Restart(ENGINE) if is_central(run) => {
             "It has lost its copy in the crash, so it starts a new one at once."
         }
+        FaultOrRepair::Restart(ENGINE) => {
+            "It holds no data of its own, so it has nothing to recover, and can take the next query."
+        }
+        FaultOrRepair::Restart(MANAGER) => "Her screen is empty until a new query has its result.",
+        FaultOrRepair::Restart(id) if run.settings.replica_of(id) > 0 => {
+            "It has its copy from before the crash, which stays that old until the next update."
+        }
+        FaultOrRepair::Restart(_) => "Its data was on its disk, so it can serve sub-queries again.",
         FaultOrRepair::Split(ref side) if run.is_cut_off(MANAGER, ENGINE, event) => {
             return Some(manager_cut_off(run, side));
         }

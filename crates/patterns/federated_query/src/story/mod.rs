@@ -9,8 +9,10 @@ pub(crate) mod chapters;
 mod durations;
 mod facts;
 mod first_query;
+mod live_price;
 mod market;
 mod meaning;
+mod outage;
 mod outcomes;
 pub(crate) mod script;
 

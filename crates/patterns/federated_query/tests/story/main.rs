@@ -118,11 +118,14 @@ const SUBJECT: Subject = Subject {
     folder: env!("CARGO_MANIFEST_DIR"),
     other_runs: OTHER_RUNS,
     is_true,
-    has_problem: |_, id| panic!("no oracle for {id}"),
+    has_problem: |trace, _| {
+        trace.records.iter().any(|it| it.text.contains("Feed B replica are cut"))
+    },
     forecasts: forecasts::ALL,
 };
 
 testing::story_tests!(SUBJECT);
+testing::outage_tests!(SUBJECT);
 
 fn is_true(asked: &Asked, option: &str) -> bool {
     let trace = asked.trace;

@@ -390,3 +390,13 @@ fn a_long_list_of_options_is_read_to_its_end() {
     assert_eq!(off.parse(&format!("{repeated}save-first"), &values), Ok(both));
     assert!(off.parse(&format!("{repeated}nonsense"), &values).is_err());
 }
+
+#[test]
+fn unknown_settings_beyond_the_last_complaint_are_counted_and_dropped() {
+    let unknown = String::from_iter((0..3_000).map(|it| format!("x{it}=1&")));
+    let link = Link::parse(&format!("quorum?{unknown}r=4"));
+    let session = session::Session::open(&catalog(), link).expect("a pattern");
+    assert_eq!((session.declared.values.number("r"), session.link.params.len()), (4, 101));
+    let last = session.complaints().last().expect("a complaint");
+    assert_eq!(last.why, "2900 further parts cannot be used");
+}

@@ -94,8 +94,12 @@ impl Catalog {
     /// stored a trace of the same run, that trace is reused. Otherwise the link is simulated.
     pub fn run(&self, link: &Link) -> Option<Trace> {
         let lesson = self.get(&link.pattern)?;
-        let prefetched = self.prefetched.take().filter(|(known, _)| known.same_run(link));
-        Some(prefetched.map_or_else(|| lesson.run(link), |(_, trace)| trace))
+        Some(self.take_cached(link).unwrap_or_else(|| lesson.run(link)))
+    }
+
+    /// Empties the cache, and returns its trace if that is the run of `link`.
+    pub fn take_cached(&self, link: &Link) -> Option<Trace> {
+        Some(self.prefetched.take().filter(|(known, _)| known.same_run(link))?.1)
     }
 
     /// Caches the trace of `link` for the next call of `run`.

@@ -1,12 +1,12 @@
 //! The names of the chunks that a release page has to load before it opens a link.
 
-use crate::Session;
 use crate::opening::numbered_part::has_part;
 use crate::playback::on_demand::MOTION;
 use crate::reducer::on_demand::LATER;
 use crate::story::narration::can_narrate;
 use crate::story::origin::Origin;
 use crate::teaching::notes::is_reserved;
+use crate::{LongRuns, Session};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::live::is_live;
@@ -25,8 +25,13 @@ pub fn of_run(link: &Link) -> Vec<String> {
 }
 
 /// Returns the further chunks that a session of `link` needs to tell its story. Only the
-/// pattern knows its chapters, so it must have loaded.
+/// pattern knows its chapters, so it must have loaded. No long run is simulated to find out.
 pub fn of_story(catalog: &Catalog, link: &Link) -> Vec<String> {
+    let exact = LongRuns::default().attempt(|| of_story_exactly(catalog, link));
+    exact.unwrap_or_else(|_| vec![adaptive(&link.pattern)])
+}
+
+fn of_story_exactly(catalog: &Catalog, link: &Link) -> Vec<String> {
     let Some(lesson) = catalog.get(&link.pattern) else { return Vec::new() };
 
     let link = &crate::expanded_link(catalog, link.clone());

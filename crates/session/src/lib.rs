@@ -76,6 +76,7 @@ pub use playback::{
 pub use reducer::{mode::Mode, undo::UndoHistory};
 pub use story::answers::kept::KeptAnswers;
 
+pub use ::what_if::runs::LongRuns;
 pub use opening::short_link::{expanded_link, full_link};
 pub use opening::{declarations::Declarations, report::LinkReport};
 pub use playback::{playhead::Playhead, transport::Transport};

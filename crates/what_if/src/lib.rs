@@ -14,6 +14,7 @@
 mod compare;
 mod edits;
 mod explain;
+pub mod runs;
 mod tell;
 #[cfg(test)]
 mod tests;
@@ -24,7 +25,6 @@ pub use compare::{
     newly_broken,
 };
 pub use edits::additions::AddedIntervention;
-pub use edits::baselines::Baselines;
 pub use edits::kept_requests::{ConditionalRequests, parse_timed_skip};
 pub use edits::repairs::{repair_label, repair_time};
 pub use edits::{Edits, RULE_SEPARATOR, is_request, scripts};

@@ -1,9 +1,10 @@
 //! Tests edits of quorum's chapter 2. `tests/runs/stories/what_if.rs` checks the cards of all
 //! patterns.
 
+use crate::runs::{self, LongRuns};
 use crate::scripts::{ScriptLocation, unedited_link};
-use crate::{Baselines, ConditionalRequests, Edits, FaultTexts, NoChangeExplainer, PartWriters};
 use crate::{ChangedRun, first_difference, parse_timed_skip, tell};
+use crate::{ConditionalRequests, Edits, FaultTexts, NoChangeExplainer, PartWriters};
 use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::run::Trace;
@@ -26,7 +27,7 @@ fn edited(query: &str) -> (Trace, Edits) {
     let link = link(query);
     let trace = lesson().run(&link);
     assert_eq!(trace.complaints, [], "{query}");
-    let edits = Edits::find(lesson(), CHAPTER, &link, &trace, &Baselines::default());
+    let edits = Edits::find(lesson(), CHAPTER, &link, &trace);
     (trace, edits.expect("a chapter"))
 }
 
@@ -86,15 +87,8 @@ fn a_fault_gets_its_part_only_from_the_writers() {
     let (trace, edits) = edited("do=1ms.crash.B");
     let title = FaultTexts { story: lesson().story().expect("a story"), trace: &trace }
         .title(&edits.faults[0]);
-    let (link, baselines) = (&link("do=1ms.crash.B"), &Baselines::default());
-    let run = ChangedRun {
-        lesson: lesson(),
-        place: CHAPTER,
-        link,
-        trace: &trace,
-        edits: &edits,
-        baselines,
-    };
+    let link = &link("do=1ms.crash.B");
+    let run = ChangedRun { lesson: lesson(), place: CHAPTER, link, trace: &trace, edits: &edits };
     for writers in [None, Some(PartWriters::ALL)] {
         let telling = tell(lesson().story().expect("a story"), run, writers);
         assert_eq!(telling.lacks_outcomes, writers.is_none());
@@ -105,27 +99,39 @@ fn a_fault_gets_its_part_only_from_the_writers() {
 #[test]
 fn a_stalled_request_is_kept_as_the_chapters_own_and_can_be_released() {
     let faulty = link("do=0.crash.A");
-    let requests = ConditionalRequests::of(lesson(), Some(CHAPTER), &faulty, &Baselines::default());
+    let requests = ConditionalRequests::of(lesson(), Some(CHAPTER), &faulty);
     let kept = requests.pin_requests_after(lesson(), faulty.clone(), Time(0));
     assert!(
         kept.interventions.len() > 1 && kept.skipped_lines.len() == kept.interventions.len() - 1,
         "{kept}"
     );
     let trace = lesson().run(&kept);
-    let edits = Edits::find(lesson(), CHAPTER, &kept, &trace, &Baselines::default());
+    let edits = Edits::find(lesson(), CHAPTER, &kept, &trace);
     assert_eq!(edits.expect("a chapter").additions().count(), 1);
     assert_eq!(requests.unpin_requests_after(lesson(), kept, Time(0)), faulty);
 }
 
 #[test]
 fn the_two_latest_baselines_are_reused() {
-    let baselines = Baselines::default();
-    let run = |query| baselines.get_or_run(lesson(), &link(query));
+    let run = |query| runs::baseline(lesson(), &link(query));
     let [first, second] = ["r=1", "r=2"].map(run);
     assert!(Rc::ptr_eq(&first, &run("r=1")));
     run("r=4");
     assert!(Rc::ptr_eq(&first, &run("r=1")));
     assert!(!Rc::ptr_eq(&second, &run("r=2")));
+}
+
+#[test]
+fn an_attempt_names_each_long_run_until_it_has_them_all() {
+    let long = link("anti_entropy=1ms&latency=exponential&do=2s.read.A");
+    let work = || [&link("r=1"), &long].map(|it| runs::baseline(lesson(), it).digest());
+    let mut provided = LongRuns::default();
+    assert_eq!(provided.attempt(work), Err(long.clone().into()));
+    provided.add(&long, lesson().run(&long));
+    assert_eq!(
+        provided.attempt(work),
+        Ok([&link("r=1"), &long].map(|it| lesson().run(it).digest()))
+    );
 }
 
 #[test]

@@ -3,14 +3,16 @@
 //!
 //! When an action leads to a different run, that run is computed first. If the computation finishes
 //! within one slice, the action is applied at once. Otherwise the progress bar appears, and the
-//! action is applied after the last slice.
+//! action is applied after the last slice. If it turns out to need another long run, such as the
+//! one without the reader's faults, that is computed in the same way.
 
 use crate::app::{App, Msg};
 use crate::schedule::slices::{self, time_slice};
+use course::catalog::Catalog;
 use gloo_timers::callback::Timeout;
 use lesson::link::Link;
-use lesson::run::IncrementalRun;
-use session::{Action, Route};
+use lesson::run::{IncrementalRun, Trace};
+use session::{Action, LongRuns, Route};
 use view::format_length;
 use yew::prelude::*;
 
@@ -24,6 +26,8 @@ const BAR_MS: f64 = 100.0;
 pub struct PendingRun {
     link: Link,
     run: IncrementalRun,
+    /// Whether an attempt has lacked this run.
+    was_missing: bool,
     action: Action,
     /// Actions that arrived during the computation and also need a new run. They are sent again
     /// when this run is done.
@@ -31,6 +35,11 @@ pub struct PendingRun {
     /// Time of the last progress bar update, in ms.
     drawn_at: f64,
     timer: Option<Timeout>,
+}
+
+/// Stores the run that a session is about to show, where the next attempt finds it.
+pub(super) fn provide(catalog: &Catalog, runs: &mut LongRuns, link: &Link, trace: Trace) {
+    if LongRuns::is_long(&trace) { runs.add(link, trace) } else { catalog.cache_trace(link, trace) }
 }
 
 impl PendingRun {
@@ -45,7 +54,21 @@ impl App {
     /// slice. Otherwise the action is stored, and applied once its run is computed.
     pub(super) fn is_ready(&mut self, ctx: &Context<App>, action: &Action) -> bool {
         let Route::Lesson(session) = &self.route else { return true };
-        let Some(link) = session.rerun_link(action) else { return true };
+        let (link, was_missing) = match self.long_runs.attempt(|| session.rerun_link(action)) {
+            Ok(None) => return true,
+            Ok(Some(link)) => (link, false),
+            Err(missing) => (*missing, true),
+        };
+        self.compute(ctx, (link, was_missing), action)
+    }
+
+    /// Starts on the run of `link` for `action`, and returns whether it is done already.
+    pub(super) fn compute(
+        &mut self,
+        ctx: &Context<App>,
+        (link, was_missing): (Link, bool),
+        action: &Action,
+    ) -> bool {
         let mut queue = Vec::new();
         if let Some(pending) = self.pending.as_mut() {
             if !is_same_param(&pending.action, action) || !pending.queue.is_empty() {
@@ -58,9 +81,8 @@ impl App {
         }
         self.pending = None;
         let Some(lesson) = self.catalog.get(&link.pattern) else { return true };
-        let (run, link, action) = (lesson.derive(&link), link.clone(), action.clone());
-        let pending =
-            PendingRun { link, run, action, queue, drawn_at: js_sys::Date::now(), timer: None };
+        let (run, action, drawn_at) = (lesson.derive(&link), action.clone(), js_sys::Date::now());
+        let pending = PendingRun { link, run, was_missing, action, queue, drawn_at, timer: None };
         self.advance_run(ctx, pending, FIRST_SLICE_MS).is_some()
     }
 
@@ -72,7 +94,11 @@ impl App {
         slice_ms: f64,
     ) -> Option<Action> {
         if let Some(trace) = pending.run.advance(time_slice(slice_ms)) {
-            self.catalog.cache_trace(&pending.link, trace);
+            if pending.was_missing {
+                self.long_runs.add(&pending.link, trace);
+            } else {
+                provide(&self.catalog, &mut self.long_runs, &pending.link, trace);
+            }
             for next in pending.queue {
                 ctx.link().send_message(Msg::Do(next));
             }
@@ -95,7 +121,7 @@ impl App {
         }
         match self.advance_run(ctx, pending, slices::RUN.length_ms) {
             Some(action) => {
-                self.apply(action);
+                self.apply(ctx, action);
                 true
             }
             None => should_redraw,

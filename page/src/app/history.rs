@@ -11,7 +11,9 @@ use crate::speed;
 use crate::widgets::player::reduced_motion;
 use crate::widgets::undo::History;
 use lesson::link::Link;
-use session::{Action, AuthorshipTracker, KeptAnswers, Route, Session, SharedView, UndoHistory};
+use session::{
+    Action, AuthorshipTracker, KeptAnswers, LongRuns, Route, Session, SharedView, UndoHistory,
+};
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::Context;
@@ -107,13 +109,22 @@ impl App {
     }
 
     /// Applies an action to the session. Returns whether to re-render.
-    pub(super) fn apply(&mut self, action: Action) -> bool {
+    pub(super) fn apply(&mut self, ctx: &Context<App>, action: Action) -> bool {
         let Some(before) = self.session() else { return false };
         speed::follow(&before, &action);
         let typed = matches!(action, Action::Open(_)).then(|| self.typed_link()).flatten();
         let sent = typed.map_or_else(|| action.clone(), |link| Action::Visit(link.into()));
         let seen = Session::clone(&before).seen_as(self.player.viewing());
-        let mut next = speed::applied_to(seen.update(&self.catalog, sent), &self.catalog);
+        let next = match self.long_runs.attempt(|| seen.update(&self.catalog, sent)) {
+            Ok(next) => next,
+            Err(missing) => {
+                return !self.compute(ctx, (*missing, true), &action) || self.apply(ctx, action);
+            }
+        };
+        if self.pending.is_none() {
+            self.long_runs = LongRuns::default();
+        }
+        let mut next = speed::applied_to(next, &self.catalog);
         if !are_loaded(&next.missing_chunks()) {
             // Playing on would leave the action's moment, and so cancel it.
             self.route = Route::Lesson(before.update(&self.catalog, Action::Pause).into());

@@ -22,7 +22,7 @@ use crate::{breakdown, code, guide_pages, home, page, saved_progress, shortcuts}
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::run::Trace;
-use session::{Action, Route};
+use session::{Action, LongRuns, Route};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -41,7 +41,6 @@ pub fn mount() {
     crate::focus::watch();
     home::keep_static_parts();
     navigation::when_ready(|catalog| {
-        let catalog = Rc::new(catalog);
         yew::Renderer::<App>::with_props(AppContext { catalog }).render();
     });
 }
@@ -60,8 +59,8 @@ pub enum Msg {
     GoHistory(i32),
     /// Compute the next slice of the pending run.
     NextSlice,
-    /// The run of this link has been computed.
-    Computed(Link, Box<Trace>),
+    /// The runs of this link have been computed.
+    Opened(Link, Route),
     /// The download for the next link has changed its state.
     Download,
     /// Give up loading the pattern.
@@ -88,6 +87,8 @@ pub struct App {
     go_history: Callback<i32>,
     /// The run that is being computed in response to an action.
     pending: Option<background_run::PendingRun>,
+    /// The long runs that have been computed for that action so far.
+    long_runs: LongRuns,
     /// The link to open next, while its pattern is loading or its run is being computed.
     loading: Option<navigation::Loading>,
     /// The actions that wait for their code, each with the moment at which the user chose it.
@@ -124,7 +125,8 @@ impl Component for App {
         let memory = Rc::new(RefCell::new(history::Memory::load()));
         events::listen(link.callback(|msg| msg), &memory);
         let arrival = address::enter();
-        let route = Route::open(&catalog, code::completed(Link::parse(&arrival.text)));
+        let open = || Route::open(&catalog, code::completed(Link::parse(&arrival.text)));
+        let route = navigation::FIRST_ROUTE.take().unwrap_or_else(open);
         let player = Player::new(link.callback(Msg::Do));
         let go_history = link.callback(Msg::GoHistory);
         let send = link.callback(Msg::Do);
@@ -141,6 +143,7 @@ impl Component for App {
             send,
             go_history,
             pending: None,
+            long_runs: LongRuns::default(),
             loading: None,
             postponed: Vec::new(),
             _keys: keys,
@@ -167,14 +170,14 @@ impl Component for App {
             Msg::Do(action) if changes_setting(&action) => {
                 // Yew yields after 16 ms, and the browser would then paint the old scene again. A
                 // microtask gives the rendering its own 16 ms, still before that paint.
-                if !self.is_ready(ctx, &action) || self.apply(action) {
+                if !self.is_ready(ctx, &action) || self.apply(ctx, action) {
                     spawn_local(async { redraw() });
                 }
                 false
             }
-            Msg::Do(action) => !self.is_ready(ctx, &action) || self.apply(action),
+            Msg::Do(action) => !self.is_ready(ctx, &action) || self.apply(ctx, action),
             Msg::NextSlice => self.next_slice(ctx),
-            Msg::Computed(link, trace) => self.on_computed(link, *trace),
+            Msg::Opened(link, route) => self.on_opened(&link, route),
             Msg::Download => self.on_download(ctx),
             Msg::GiveUp => self.give_up(),
             Msg::Redraw => true,

@@ -2,6 +2,7 @@
 //! result. Meanwhile, the old view stays on screen with "Loading the pattern…". A failed download
 //! shows an error with "Try again" and "Go back".
 
+use super::background_run::provide;
 use crate::app::{App, Msg, address, lazy_views};
 use crate::browser::{hash, window};
 use crate::chunks::{self, LoadState, Place, Urgency, Wait, are_loaded};
@@ -10,9 +11,10 @@ use crate::owner::tab;
 use crate::schedule::slices::derive;
 use course::catalog::Catalog;
 use lesson::link::Link;
-use lesson::run::Trace;
 use patternscope::guide::text_lessons;
-use session::{Action, Route};
+use session::{Action, LongRuns, Route};
+use std::cell::Cell;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// A link to show once its pattern is loaded and its run is computed.
@@ -28,12 +30,50 @@ impl Loading {
     }
 }
 
+thread_local! {
+    /// The session of the initial address, until the root component takes it.
+    pub(super) static FIRST_ROUTE: Cell<Option<Route>> = const { Cell::new(None) };
+}
+
+/// Calls `notify` with the result of `work`, after computing in slices each long run that it needs.
+fn with_long_runs<T>(
+    catalog: Rc<Catalog>,
+    mut runs: LongRuns,
+    work: impl Fn(&Catalog) -> T + 'static,
+    notify: impl FnOnce(T, LongRuns) + 'static,
+) {
+    let missing = match runs.attempt(|| work(&catalog)) {
+        Ok(result) => return notify(result, runs),
+        Err(missing) => missing,
+    };
+    let Some(lesson) = catalog.get(&missing.pattern) else { return };
+    derive(lesson.derive(&missing), move |trace| {
+        runs.add(&missing, trace);
+        with_long_runs(catalog, runs, work, notify);
+    });
+}
+
+/// Opens `typed`, which names a pattern of the catalog, after computing its runs in slices.
+fn open_in_slices(catalog: Rc<Catalog>, typed: Link, notify: Callback<Route>) {
+    let (short, shared) = (typed.clone(), catalog.clone());
+    let full = move |catalog: &Catalog| session::full_link(catalog, short.clone());
+    with_long_runs(shared, LongRuns::default(), full, move |link, mut runs| {
+        let Some(lesson) = catalog.get(&link.pattern) else { return };
+        derive(lesson.derive(&link), move |trace| {
+            provide(&catalog, &mut runs, &link, trace);
+            let open = move |catalog: &Catalog| Route::open(catalog, typed.clone());
+            with_long_runs(catalog, runs, open, move |route, _| notify.emit(route));
+        });
+    });
+}
+
 /// Loads the pattern of the initial address, computes its run, and then calls `on_ready` with the
 /// catalog. Until then, the static HTML page shows the progress or a loading error.
-pub fn when_ready(on_ready: fn(Catalog)) {
-    let catalog = patternscope::patterns::catalog();
+pub fn when_ready(on_ready: fn(Rc<Catalog>)) {
+    let catalog = Rc::new(patternscope::patterns::catalog());
     let address = hash();
-    let link = catalog.resolve_alias(Link::parse(&address::current().text));
+    let typed = Link::parse(&address::current().text);
+    let link = catalog.resolve_alias(typed.clone());
     // The user can follow links on the static page, so the address may have changed by the time
     // loading is done. Each wait therefore starts over.
     let start_over = Callback::from(move |()| when_ready(on_ready));
@@ -41,12 +81,13 @@ pub fn when_ready(on_ready: fn(Catalog)) {
     if !are_loaded(&needed) {
         return Wait::new(needed, start_over).forget();
     }
-    let link = session::full_link(&catalog, code::completed(link));
-    if let Some(lesson) = catalog.get(&link.pattern) {
-        return derive(lesson.derive(&link), move |trace| {
-            catalog.cache_trace(&link, trace);
-            if hash() == address { on_ready(catalog) } else { when_ready(on_ready) }
+    if catalog.get(&link.pattern).is_some() {
+        let shared = catalog.clone();
+        let mount = Callback::from(move |route| {
+            FIRST_ROUTE.set(Some(route).filter(|_| hash() == address));
+            if hash() == address { on_ready(shared.clone()) } else { when_ready(on_ready) }
         });
+        return open_in_slices(catalog, code::completed(typed), mount);
     }
     // Load the page's view before mounting, so that "Loading…" does not replace the static page.
     let is_lesson = text_lessons::NAMES.contains(&link.pattern.as_str());
@@ -81,12 +122,11 @@ impl App {
                     && are_loaded(&chunks::of_session(&self.catalog, &link))
                     && !tab().is_owner_changing() =>
             {
-                let open = Action::Open(Box::new(session::full_link(
-                    &self.catalog,
-                    code::completed(link),
-                )));
+                let full = || session::full_link(&self.catalog, code::completed(link.clone()));
+                let Ok(full) = self.long_runs.attempt(full) else { return self.open(ctx, link) };
+                let open = Action::Open(Box::new(full));
                 if self.is_ready(ctx, &open) {
-                    self.apply(open);
+                    self.apply(ctx, open);
                 }
             }
             _ => self.open(ctx, link),
@@ -104,15 +144,15 @@ impl App {
             self.loading = Some(Loading { link, wait: Some(wait) });
             return;
         }
-        let link = session::full_link(&self.catalog, code::completed(link));
-        let Some(lesson) = self.catalog.get(&link.pattern) else {
-            return self.arrive(Route::open(&self.catalog, link));
-        };
+        let link = code::completed(link);
+        if self.catalog.get(&link.pattern).is_none() {
+            return self
+                .arrive(Route::open(&self.catalog, session::full_link(&self.catalog, link)));
+        }
         self.loading = Some(Loading { link: link.clone(), wait: None });
-        let scope = ctx.link().clone();
-        derive(lesson.derive(&link), move |trace| {
-            scope.send_message(Msg::Computed(link, trace.into()))
-        });
+        let typed = self.typed_link().unwrap_or_else(|| link.clone());
+        let notify = ctx.link().callback(move |route| Msg::Opened(link.clone(), route));
+        open_in_slices(self.catalog.clone(), typed, notify);
     }
 
     /// Continues once the code for the next link has loaded.
@@ -124,12 +164,11 @@ impl App {
     }
 
     /// Shows the computed run, unless the user has navigated elsewhere.
-    pub(super) fn on_computed(&mut self, link: Link, trace: Trace) -> bool {
-        if self.loading.take_if(|loading| loading.link == link).is_none() {
+    pub(super) fn on_opened(&mut self, link: &Link, route: Route) -> bool {
+        if self.loading.take_if(|loading| loading.link == *link).is_none() {
             return false;
         }
-        self.catalog.cache_trace(&link, trace);
-        self.arrive(Route::open(&self.catalog, self.typed_link().unwrap_or(link)));
+        self.arrive(route);
         true
     }
 

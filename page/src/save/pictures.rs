@@ -5,6 +5,8 @@
 use super::{blob, download, save_text, status_message};
 use crate::browser::window;
 use crate::diagram::Viewport;
+use crate::schedule::frames::Ticker;
+use gloo_timers::callback::Interval;
 use js_sys::Function;
 use lesson::run::Trace;
 use session::Session;
@@ -26,6 +28,7 @@ const EVENT_WIDTH: f64 = 26.0;
 const WIDTHS: (f64, f64) = (800.0, 3_200.0);
 /// Width of a saved diagram that shows only a part of the run, in pixels.
 const RANGE_WIDTH: f64 = 1_200.0;
+const FRAME_MS: u32 = 16;
 
 /// Saves a drawing as SVG or PNG, depending on `name`, and calls `notify` with a status message.
 pub fn save_drawing(name: String, scene: &Drawing, sheet: DrawingKind, notify: Callback<String>) {
@@ -113,7 +116,11 @@ fn png(name: String, text: String, size: PixelSize, notify: Callback<String>) {
         let context = context.unchecked_into::<CanvasRenderingContext2d>();
         let (width, height) = (f64::from(size.width), f64::from(size.height));
         context.draw_image_with_html_image_element_and_dw_and_dh(image, 0.0, 0.0, width, height)?;
+        // Chromium encodes in idle time, which may only begin after a frame, or else after 1 s.
+        let frames = Ticker::new(|_| {});
+        let frames = Interval::new(FRAME_MS, move || frames.request_frame());
         let done = Closure::once_into_js(move |blob: Option<Blob>| {
+            drop(frames);
             let saved = blob.is_some_and(|blob| download(&name, &blob).is_ok());
             let mut status = status_message(&name, saved);
             if saved && size.is_downscaled {

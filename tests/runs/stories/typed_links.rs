@@ -209,11 +209,8 @@ fn every_label_above_a_scene_names_its_setting() {
     for lesson in catalog().iter() {
         let params = lesson.params();
         for (name, label) in lesson.storyboard().unwrap().shown_settings {
-            assert_eq!(
-                params.find_by_any_spelling(label).map(|it| it.name),
-                Some(*name),
-                "{label}"
-            );
+            let named = params.named_by(&[(label.to_string(), String::new())]).flatten().next();
+            assert_eq!(named.map(|it| it.name), Some(*name), "{label}");
         }
     }
 }

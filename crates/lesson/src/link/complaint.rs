@@ -14,6 +14,8 @@ pub struct Complaint {
 }
 
 const PART_LENGTH_MAX: usize = 60;
+/// Number of complaints about one link that are shown. The others are only counted.
+pub(crate) const COMPLAINTS_MAX: usize = 100;
 
 impl Complaint {
     /// Creates a complaint about `part`.

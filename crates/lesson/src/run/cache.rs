@@ -15,6 +15,7 @@ const BLOCK_SIZE: usize = 64;
 
 /// A block of consecutive messages, with the range of events that they span. A view can skip the
 /// whole block if it does not show that range.
+#[derive(Clone)]
 pub struct MessageBlock {
     pub ids: Range<u32>,
     /// The first event that sends one of them.
@@ -25,6 +26,7 @@ pub struct MessageBlock {
 }
 
 /// The memoized values of one trace.
+#[derive(Clone)]
 pub(crate) struct Cache {
     pub(super) vector_clock_nodes: Vec<NodeId>,
     pub(super) clock_entry_nodes: OnceCell<Vec<NodeId>>,

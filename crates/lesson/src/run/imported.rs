@@ -46,6 +46,7 @@ pub struct ImportedRun {
 }
 
 /// The data that only an imported trace has.
+#[derive(Clone)]
 pub(crate) struct ImportedData {
     merges: Vec<(u32, u32)>,
     is_timed: bool,

@@ -3,10 +3,12 @@
 
 use super::trace::{Message, Trace};
 use std::cell::OnceCell;
+use std::rc::Rc;
 
-type Write = Box<dyn Fn(usize) -> Option<String>>;
+type Write = Rc<dyn Fn(usize) -> Option<String>>;
 
 /// The title of each message, by its index in `Trace::messages`.
+#[derive(Clone)]
 pub(crate) struct Titles {
     written: Vec<OnceCell<Option<String>>>,
     write: Write,
@@ -20,7 +22,7 @@ impl Titles {
 
     /// Creates the titles of a run whose messages have only labels.
     pub(crate) fn none() -> Titles {
-        Titles::new(0, Box::new(|_| None))
+        Titles::new(0, Rc::new(|_| None))
     }
 }
 

@@ -271,6 +271,7 @@ pub enum Relation {
 }
 
 /// A finished run.
+#[derive(Clone)]
 pub struct Trace {
     /// The pattern's name in links.
     pub pattern: &'static str,
@@ -335,7 +336,7 @@ pub struct Trace {
     /// Extra data for a run that was imported from a log.
     pub(crate) imported: Option<ImportedData>,
     /// Extra data for a run in free play.
-    pub(crate) live: Option<Box<LiveRun>>,
+    pub(crate) live: Option<Rc<LiveRun>>,
 }
 
 impl Trace {

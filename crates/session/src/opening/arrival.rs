@@ -39,7 +39,7 @@ impl Session {
         // The chapter numbers its parts differently.
         let is_at_part = has_part(typed) && typed.cursor_event.is_none();
         link.cursor_event.take_if(|_| is_at_part);
-        let mut told = self.open_next(catalog, link.with_origin(Some(NOTE.into())))?;
+        let mut told = Session::open_as_written(catalog, link.with_origin(Some(NOTE.into())))?;
         if told.cursor() != self.cursor() && !is_at_part {
             told = told.with_cursor(self.cursor());
         }
@@ -74,8 +74,7 @@ impl Session {
             .storyboard()?
             .chapter_of(&Link::of(&self.link.pattern))
             .filter(|it| *it == MAIN)?;
-        let edits =
-            Edits::find(lesson, (index, None), &self.link, &self.trace, self.reading.baselines())?;
+        let edits = Edits::find(lesson, (index, None), &self.link, &self.trace)?;
         let faultless = edits.baseline.as_deref().filter(|_| edits.has_what_if_card());
         let has_words = || story.tell((index, None), faultless.unwrap_or(&self.trace)).fits;
         Some(edits.first_unscripted_event.is_none() && has_words())
@@ -128,7 +127,7 @@ impl Session {
         }
         let usual = params.resolve(&own.params).0;
         let mut names = Vec::new();
-        for param in typed.params.iter().filter_map(|(name, _)| params.find_by_any_spelling(name)) {
+        for param in params.named_by(&typed.params).flatten() {
             let values = &self.declared.values;
             if param.applies(values) && usual.get(param.name) != values.get(param.name) {
                 names.push(param.name);

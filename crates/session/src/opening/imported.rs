@@ -36,7 +36,7 @@ impl Session {
             part_lines: &[],
             lacks_promise: false,
         };
-        let mut reading = Reading::new(StoryPlace::Outside, Default::default());
+        let mut reading = Reading::new(StoryPlace::Outside);
         // A log has no story, so it counts as a run whose story was left.
         reading.set_return_link(Some(Rc::new(link.clone())));
         let mut session = Session::new(link, declared, trace, reading);

@@ -19,7 +19,7 @@ use lesson::link::{Complaint, Link};
 use lesson::run::{Trace, digest};
 use lesson::telling::Telling;
 use std::rc::Rc;
-use what_if::{Baselines, ChangedRun, Edits};
+use what_if::{ChangedRun, Edits, runs};
 
 /// The route that a link resolves to.
 #[derive(Clone)]
@@ -57,26 +57,17 @@ impl Session {
 
     /// Runs `link`, with only the story that it names.
     pub(crate) fn open_as_written(catalog: &Catalog, link: Link) -> Option<Session> {
-        Session::open_with(catalog, link, Baselines::default())
-    }
-
-    /// Like [`Session::open_as_written`], but reuses the baselines of this session.
-    pub(crate) fn open_next(&self, catalog: &Catalog, link: Link) -> Option<Session> {
-        Session::open_with(catalog, link, self.reading.baselines().clone())
-    }
-
-    fn open_with(catalog: &Catalog, link: Link, baselines: Baselines) -> Option<Session> {
         let link = catalog.normalize(link);
         let lesson = catalog.get(&link.pattern)?;
         if has_part(&link) {
             return (on_demand::later().open_at_part)(catalog, link);
         }
         if let Some(full) = short_link::expanded(lesson, &link) {
-            return Session::open_with(catalog, full, baselines);
+            return Session::open_as_written(catalog, full);
         }
         let params = lesson.params();
         let (values, _) = params.resolve(&link.params);
-        let mut trace = catalog.run(&link)?;
+        let mut trace = catalog.take_cached(&link).unwrap_or_else(|| runs::to_open(lesson, &link));
         let digest = link.run.as_deref().filter(|_| trace.live().is_none());
         let digest_match = digest.map(|run| digest::compare(run, &trace));
         let commands = lesson.commands(&values);
@@ -87,7 +78,7 @@ impl Session {
             matches!(origin, Some(Origin::Chapter(..))) || lesson.has_loaded_adaptive_story(),
             "the adaptive story of {link} was needed before it had loaded"
         );
-        let place = tell(lesson, origin, &link, &mut trace, &baselines)?;
+        let place = tell(lesson, origin, &link, &mut trace)?;
         let usual =
             if trace.live().is_some() { lesson.free_play() } else { Link::of(&link.pattern) };
         let promised = fault_search::promised_guarantees(lesson, &usual);
@@ -113,8 +104,7 @@ impl Session {
             lacks_promise,
         };
         let exercise = catalog.exercise(&link);
-        let mut session =
-            Session::new(link, declared, trace.into(), Reading::new(place, baselines));
+        let mut session = Session::new(link, declared, trace.into(), Reading::new(place));
         session.solving = Solving::new(exercise);
         session.report.digest_match = digest_match;
         // If the link has the reader's own interventions, count the whole run as seen, so that
@@ -159,12 +149,9 @@ fn tell(
     origin: Option<Origin>,
     link: &Link,
     trace: &mut Trace,
-    baselines: &Baselines,
 ) -> Option<StoryPlace> {
     match origin {
-        Some(Origin::Chapter(index, part)) => {
-            tell_chapter(lesson, (index, part), link, trace, baselines)
-        }
+        Some(Origin::Chapter(index, part)) => tell_chapter(lesson, (index, part), link, trace),
         Some(Origin::Experiment(experiment)) => {
             Some((narration().narrate_experiment)(lesson, experiment, link, trace))
         }
@@ -179,15 +166,14 @@ fn tell_chapter(
     (index, part): (usize, Option<usize>),
     link: &Link,
     trace: &mut Trace,
-    baselines: &Baselines,
 ) -> Option<StoryPlace> {
     let written = &lesson.storyboard()?.chapters[index];
     let is_changed = Origin::Chapter(index, part).is_changed_in(lesson, link);
     let story = lesson.story().filter(|_| is_changed);
-    let edits = story.and_then(|_| Edits::find(lesson, (index, part), link, trace, baselines));
+    let edits = story.and_then(|_| Edits::find(lesson, (index, part), link, trace));
     let told = story.zip(edits.as_ref()).map(|(story, edits)| {
         let writers = can_narrate(lesson).then(|| narration().part_writers);
-        let run = ChangedRun { lesson, place: (index, part), link, trace, edits, baselines };
+        let run = ChangedRun { lesson, place: (index, part), link, trace, edits };
         what_if::tell(story, run, writers)
     });
     let further = part.and_then(|part| {

@@ -13,7 +13,7 @@ use lesson::live::is_live;
 use lesson::{AnyLesson, Params, setting_change};
 use sim::Time;
 use what_if::scripts::script_links;
-use what_if::{Baselines, ConditionalRequests};
+use what_if::{ConditionalRequests, runs};
 
 type Pair = (String, String);
 
@@ -60,15 +60,17 @@ pub(crate) fn expanded(lesson: &dyn AnyLesson, short: &Link) -> Option<Link> {
     let mut run = with_settings(lesson, index, &typed)?;
     if !short.interventions.is_empty() || !short.skipped_lines.is_empty() {
         run = with_interventions(run, short);
-        run =
-            ConditionalRequests::of(lesson, origin.script_location(), &run, &Baselines::default())
-                .pin_requests_after(lesson, run, Time(0));
+        run = ConditionalRequests::of(lesson, origin.script_location(), &run).pin_requests_after(
+            lesson,
+            run,
+            Time(0),
+        );
     }
     let Link { params, interventions, skipped_lines, .. } = run;
     let mut link = Link { params, interventions, skipped_lines, ..short.clone() };
     // Without a chapter, this word opens the closing page of the whole story.
     if link.cursor_event.as_deref() == Some(END) {
-        link.cursor_event = Some(lesson.run(&link).last().to_string());
+        link.cursor_event = Some(runs::run(lesson, &link).last().to_string());
     }
     let hides_story = link.notes.iter().any(|note| is_reserved(note));
     let needs_note = origin.is_changed_in(lesson, &link) && !hides_story;
@@ -93,7 +95,7 @@ fn with_settings(lesson: &dyn AnyLesson, index: usize, typed: &[Pair]) -> Option
     let params = lesson.params();
     let (wanted, complaints) = params.resolve(&overlaid(&params, own.clone(), typed).params);
     let mut texts = Vec::new();
-    for param in typed.iter().filter_map(|(name, _)| params.find_by_any_spelling(name)) {
+    for param in params.named_by(typed).flatten() {
         texts.push((param.name, param.text(wanted.get(param.name))));
     }
     let changes: Vec<_> = texts.iter().map(|(name, text)| (*name, Some(text.as_str()))).collect();
@@ -107,7 +109,7 @@ fn with_settings(lesson: &dyn AnyLesson, index: usize, typed: &[Pair]) -> Option
 
 /// Returns `link` with the `typed` pairs in place of its own for the same settings.
 fn overlaid(params: &Params, mut link: Link, typed: &[Pair]) -> Link {
-    for param in typed.iter().filter_map(|(name, _)| params.find_by_any_spelling(name)) {
+    for param in params.named_by(typed).flatten() {
         link = link.with_param(param.name, None);
     }
     link.params.extend_from_slice(typed);

@@ -93,7 +93,7 @@ impl Session {
     pub(crate) fn rerun_as_is(&self, catalog: &Catalog, link: Link) -> Session {
         let link = Link { run: None, ..link };
         let (select, keeps_time) = (self.link.select.clone(), link.cursor_event.is_some());
-        let Some(fresh) = self.open_next(catalog, link) else {
+        let Some(fresh) = Session::open_as_written(catalog, link) else {
             return self.clone();
         };
         let fresh = fresh.without_lost_view(self);
@@ -169,7 +169,7 @@ impl Session {
             }
             return next.with_view_state();
         }
-        let Some(mut fresh) = self.open_next(catalog, link) else { return self.clone() };
+        let Some(mut fresh) = Session::open_as_written(catalog, link) else { return self.clone() };
         fresh.changes.set_before(fresh.settings().change_kept_from(self));
         let fresh = fresh.with_parts_of(self);
         let is_other = fresh.place().chapter_index() != self.place().chapter_index()

@@ -112,7 +112,7 @@ impl<'s> SettingsView<'s> {
             self.place().origin().filter(|_| self.story().keeps_faults_in_story()),
         );
         let place = origin.and_then(Origin::script_location);
-        let old = ConditionalRequests::of(lesson, place, &self.link, self.reading.baselines())
+        let old = ConditionalRequests::of(lesson, place, &self.link)
             .unpin_requests_after(lesson, self.link.clone(), Time(0));
         let link = Link { params, with, ..old.clone() };
         let wanted = self.latest_change().map_or(&link, |it| &it.requested_settings);
@@ -130,8 +130,7 @@ impl<'s> SettingsView<'s> {
             }
         } else if self.live().is_none() {
             self.story().adapt_chapter_script(&old, changes, &mut applied);
-            let requests =
-                ConditionalRequests::of(lesson, place, &applied.link, self.reading.baselines());
+            let requests = ConditionalRequests::of(lesson, place, &applied.link);
             applied.link = requests.pin_requests_after(lesson, applied.link.clone(), Time(0));
         }
         Some(applied)

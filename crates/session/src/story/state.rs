@@ -7,7 +7,6 @@ use crate::teaching::notes::Note;
 use lesson::link::Link;
 use sim::sorted::SortedMap;
 use std::rc::Rc;
-use what_if::Baselines;
 
 /// The answers to the story's questions, by the id of the part that asks.
 pub(crate) type Guesses = SortedMap<&'static str, Guess>;
@@ -16,7 +15,6 @@ pub(crate) type Guesses = SortedMap<&'static str, Guess>;
 #[derive(Clone)]
 pub struct Reading {
     place: StoryPlace,
-    baselines: Baselines,
     notes: Vec<Note>,
     guesses: Guesses,
     pub(super) answered: Answers,
@@ -31,9 +29,9 @@ impl PartialEq for Reading {
 }
 
 impl Reading {
-    pub(crate) fn new(place: StoryPlace, baselines: Baselines) -> Reading {
+    pub(crate) fn new(place: StoryPlace) -> Reading {
         let (notes, guesses, answered) = Default::default();
-        Reading { place, baselines, notes, guesses, answered, return_link: None }
+        Reading { place, notes, guesses, answered, return_link: None }
     }
 
     /// Returns a teacher's notes on the run, in the order of their events.
@@ -53,10 +51,6 @@ impl Reading {
 
     pub(crate) fn place(&self) -> &StoryPlace {
         &self.place
-    }
-
-    pub(crate) fn baselines(&self) -> &Baselines {
-        &self.baselines
     }
 
     pub(crate) fn answer(&mut self, part: &'static str, guess: Guess) {

@@ -7,8 +7,8 @@
 //! that, and which node it should hit. So it lists the fault with a time, such as `1.1s.crash.C`,
 //! for each run that can have it. The link then gives that line this time, as in `skip=9.1.1s`.
 
-use super::baselines::Baselines;
 use super::scripts::{ScriptLocation, longest_matching_script};
+use crate::runs;
 use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::link::intervention::split_time;
@@ -63,7 +63,6 @@ impl ConditionalRequests {
         lesson: &dyn AnyLesson,
         place: Option<ScriptLocation>,
         link: &Link,
-        baselines: &Baselines,
     ) -> ConditionalRequests {
         let Some(place) = place else { return ConditionalRequests::default() };
         if link.interventions.is_empty() || link.skipped_lines.iter().any(|skip| skip == "all") {
@@ -72,7 +71,7 @@ impl ConditionalRequests {
         match longest_matching_script(lesson, place, link) {
             Some(script) if script.interventions.len() < link.interventions.len() => {
                 let unedited = Link { params: link.params.clone(), ..script };
-                ConditionalRequests::read(lesson, &baselines.get_or_run(lesson, &unedited))
+                ConditionalRequests::read(lesson, &runs::baseline(lesson, &unedited))
             }
             _ => ConditionalRequests::default(),
         }
@@ -84,11 +83,9 @@ impl ConditionalRequests {
         place: Option<ScriptLocation>,
         (link, edited): (&Link, Link),
         since: Time,
-        baselines: &Baselines,
     ) -> Link {
-        let released =
-            Self::of(lesson, place, link, baselines).unpin_requests_after(lesson, edited, since);
-        Self::of(lesson, place, &released, baselines).pin_requests_after(lesson, released, since)
+        let released = Self::of(lesson, place, link).unpin_requests_after(lesson, edited, since);
+        Self::of(lesson, place, &released).pin_requests_after(lesson, released, since)
     }
 
     pub(crate) fn kept_in(&self, link: &Link) -> Vec<Kept> {
@@ -136,7 +133,7 @@ impl ConditionalRequests {
         if open.peek().is_none() && self.later_fault.is_none() {
             return None;
         }
-        let trace = lesson.run(link);
+        let trace = runs::trial(lesson, link);
         let displaced = open.find(|request| request.is_displaced(&trace, since));
         let mut next = link.clone();
         if self.later_fault.is_some_and(|usual| displaced.is_none_or(|it| usual < it.usual))

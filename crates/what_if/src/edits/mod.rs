@@ -2,14 +2,13 @@
 //! and the comparison of both runs. They are found when a link opens, and kept with its chapter.
 
 pub(crate) mod additions;
-pub(crate) mod baselines;
 pub(crate) mod kept_requests;
 pub(crate) mod repairs;
 pub mod scripts;
 
 use crate::compare::{Comparison, first_difference};
+use crate::runs;
 use additions::AddedIntervention;
-use baselines::Baselines;
 use kept_requests::{ConditionalRequests, Kept};
 use lesson::AnyLesson;
 use lesson::algorithm::Rule;
@@ -51,7 +50,6 @@ impl Edits {
         place: ScriptLocation,
         link: &Link,
         trace: &Trace,
-        baselines: &Baselines,
     ) -> Option<Edits> {
         let values = lesson.params().resolve(&link.params).0;
         let script = longest_matching_script(lesson, place, link);
@@ -61,14 +59,14 @@ impl Edits {
             != (&link.interventions, &link.skipped_lines)
         {
             let unedited = Link { params: link.params.clone(), ..script.clone() };
-            let unedited = baselines.get_or_run(lesson, &unedited);
+            let unedited = runs::baseline(lesson, &unedited);
             let kept = ConditionalRequests::read(lesson, &unedited).kept_in(link);
             edits.compare_links(lesson, [link, &script], trace, &kept);
             edits.compare_skips(trace, &unedited, &kept);
             edits.baseline = Some(unedited);
         }
         let plain = without_drawer_settings(lesson, place, link, script)?;
-        edits.compare_settings(lesson, [link, &plain], trace, baselines);
+        edits.compare_settings(lesson, [link, &plain], trace);
         Some(edits)
     }
 
@@ -107,7 +105,6 @@ impl Edits {
         lesson: &dyn AnyLesson,
         [link, plain]: [&Link; 2],
         trace: &Trace,
-        baselines: &Baselines,
     ) {
         let params = lesson.params();
         let [ours, theirs] = [link, plain].map(|it| params.resolve(&it.params).0);
@@ -120,7 +117,7 @@ impl Edits {
         // A workload is another script.
         if changed.contains(&"workload") {
             let unedited = self.baseline.as_deref().unwrap_or(trace);
-            if first_difference(&baselines.get_or_run(lesson, plain), unedited).is_some() {
+            if first_difference(&runs::baseline(lesson, plain), unedited).is_some() {
                 self.depart_at(0);
             }
         }
@@ -136,10 +133,9 @@ impl Edits {
         self.rules_off
             .retain(|rule| restored.line(rule.line).is_some_and(|it| !restored.is_off(it)));
         if self.rules_off.is_empty() {
-            self.baseline.get_or_insert_with(|| baselines.get_or_run(lesson, plain));
+            self.baseline.get_or_insert_with(|| runs::baseline(lesson, plain));
         } else {
-            self.baseline =
-                Some(baselines.get_or_run(lesson, &with_rules_on(link, &self.rules_off)));
+            self.baseline = Some(runs::baseline(lesson, &with_rules_on(link, &self.rules_off)));
         }
     }
 

@@ -28,7 +28,7 @@ impl Teller<'_> {
     /// Returns the earlier story, if it has changes of its own, and may differ from this one's
     /// beginning.
     pub(super) fn earlier(&self) -> Option<Earlier> {
-        let ChangedRun { lesson, place, link, baselines, .. } = self.run;
+        let ChangedRun { lesson, place, link, .. } = self.run;
         let time_of = |it: &AddedIntervention| self.trace.record(it.injection_event).time;
         let now = self.edits.additions().map(time_of).max()?;
         let (latest, older): (Vec<_>, Vec<_>) =
@@ -41,10 +41,9 @@ impl Teller<'_> {
         let kept =
             (0..link.interventions.len()).filter(|at| latest.iter().all(|it| it.index != *at));
         undone.interventions = kept.map(|at| link.interventions[at].clone()).collect();
-        let link: Link =
-            ConditionalRequests::keep_after(lesson, Some(place), (link, undone), now, baselines);
-        let trace = lesson.run(&link);
-        let edits = Edits::find(lesson, place, &link, &trace, baselines)?;
+        let link: Link = ConditionalRequests::keep_after(lesson, Some(place), (link, undone), now);
+        let trace = crate::runs::run(lesson, &link);
+        let edits = Edits::find(lesson, place, &link, &trace)?;
         // A request that was kept for the change may count as the reader's without it.
         if edits.additions().count() > older.len() {
             return None;

@@ -15,7 +15,6 @@ mod result_parts;
 mod script_parts;
 
 use crate::edits::Edits;
-use crate::edits::baselines::Baselines;
 use crate::edits::scripts::ScriptLocation;
 use lesson::AnyLesson;
 use lesson::algorithm::Rule;
@@ -52,7 +51,6 @@ pub struct ChangedRun<'r> {
     pub link: &'r Link,
     pub trace: &'r Trace,
     pub edits: &'r Edits,
-    pub baselines: &'r Baselines,
 }
 
 struct Teller<'t> {

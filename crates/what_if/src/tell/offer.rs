@@ -33,7 +33,7 @@ impl Teller<'_> {
         let mut link = self.run.link.clone();
         let time = repair_time(self.edits, self.trace, event);
         link.interventions.push(format!("{}.{request}", time.exact()));
-        let after = self.run.lesson.run(&link);
+        let after = crate::runs::run(self.run.lesson, &link);
         let restored =
             broken.iter().filter(|it| broken_verdicts(&after).all(|own| own.name != **it));
         Offer { restored_guarantees: intern_all(restored), ..offer }

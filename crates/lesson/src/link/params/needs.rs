@@ -17,13 +17,10 @@ impl Params {
         values: &Values,
     ) -> Vec<Complaint> {
         let mut notices = Vec::new();
+        let named = Vec::from_iter(self.named_by(typed));
         for param in self.iter() {
-            let names_it = |name: &str| {
-                self.find_by_any_spelling(name).is_some_and(|it| it.name == param.name)
-            };
-            let Some((name, text)) = typed.iter().rfind(|(name, _)| names_it(name)) else {
-                continue;
-            };
+            let last = named.iter().rposition(|it| it.is_some_and(|it| it.name == param.name));
+            let Some((name, text)) = last.map(|at| &typed[at]) else { continue };
             // An invalid value has its own complaint.
             let Ok(value) = param.parse(text, values) else { continue };
             if !has_effect((param, value), values) {

@@ -4,7 +4,7 @@
 //! unknown settings and about a link that is too long.
 
 use super::{Param, Params, Value, Values};
-use crate::link::complaint::{Complaint, truncate_input};
+use crate::link::complaint::{COMPLAINTS_MAX, Complaint, truncate_input};
 use crate::link::spelling::{comparison_key, did_you_mean, find_equivalent};
 use crate::link::{CHAPTER_PARAM, LENGTH_MAX, TOO_LONG_PARAM};
 
@@ -93,7 +93,7 @@ impl Params {
 
     /// Returns the link's (name, value) pairs `typed` in canonical spelling. Unknown names and
     /// invalid values stay as the user entered them. Tracking parameters, such as `utm_source`, are
-    /// removed.
+    /// removed, and so are the unknown names that are too many to complain about.
     pub fn canonicalize(&self, typed: &[(String, String)]) -> Vec<(String, String)> {
         let mut exact = typed.to_vec();
         self.resolve_with(typed, &mut |at, param, value, values| {
@@ -105,10 +105,35 @@ impl Params {
                 *text = param.text(value);
             }
         });
-        let mut known = typed.iter().map(|(name, _)| self.match_name(name).is_some());
-        let is_kept = |name: &str| !is_tracking_param(name) && name != TOO_LONG_PARAM;
-        exact.retain(|(name, _)| known.next() == Some(true) || is_kept(name));
+        let (mut matched, mut unknown) = (self.match_names(typed).into_iter(), 0);
+        exact.retain(|pair @ (name, _)| {
+            if matched.next().flatten().is_some() || self.is_no_setting(pair) {
+                return true;
+            }
+            unknown += 1;
+            unknown <= COMPLAINTS_MAX && !is_tracking_param(name) && name != TOO_LONG_PARAM
+        });
         exact
+    }
+
+    /// Whether `pair` switches free play on, or holds the free text.
+    fn is_no_setting(&self, (name, text): &(String, String)) -> bool {
+        (&**name, &**text) == crate::live::LIVE_MODE_PARAM || self.1 == Some(name)
+    }
+
+    /// Returns the result of [`match_name`](Self::match_name) for each pair. Comparing spellings is
+    /// expensive, so only an exact name counts after the last complaint.
+    fn match_names(&self, typed: &[(String, String)]) -> Vec<Option<(usize, Confidence)>> {
+        let mut unknown = 0;
+        let match_pair = |(name, _): &(String, String)| {
+            if unknown >= COMPLAINTS_MAX {
+                return Some((self.0.iter().position(|it| it.name == name)?, Confidence::Exact));
+            }
+            let matched = self.match_name(name);
+            unknown += usize::from(matched.is_none());
+            matched
+        };
+        typed.iter().map(match_pair).collect()
     }
 
     fn resolve_with(
@@ -116,8 +141,7 @@ impl Params {
         typed: &[(String, String)],
         on_used: OnUsed<'_>,
     ) -> (Values, Vec<Complaint>) {
-        let matched: Vec<Option<(usize, Confidence)>> =
-            typed.iter().map(|(name, _)| self.match_name(name)).collect();
+        let matched = self.match_names(typed);
         let (mut values, mut complaints) = (Values::default(), Vec::new());
         for (number, param) in self.0.iter().enumerate() {
             let mut value = param.default_for(&values);
@@ -162,19 +186,17 @@ impl Params {
             }
             values.set(param.name, value);
         }
-        let is_mode =
-            |(name, text): &(String, String)| (&**name, &**text) == crate::live::LIVE_MODE_PARAM;
-        let is_text = |(name, _): &(String, String)| self.1 == Some(name);
-        if let Some((_, text)) = typed.iter().rfind(|pair| is_text(pair)) {
+        if let Some((_, text)) = typed.iter().rfind(|(name, _)| self.1 == Some(name)) {
             values.1.clone_from(text);
         }
-        let mut unknown = typed
-            .iter()
-            .zip(&matched)
-            .filter(|(pair, matched)| matched.is_none() && !is_mode(pair) && !is_text(pair));
-        for ((name, text), _) in unknown.by_ref().filter(|((name, _), _)| !is_tracking_param(name))
-        {
-            complaints.push(self.unknown_complaint(name, text, complaints.len() < SUGGESTIONS_MAX));
+        for (pair @ (name, text), matched) in typed.iter().zip(&matched) {
+            if matched.is_some() || self.is_no_setting(pair) || is_tracking_param(name) {
+                continue;
+            }
+            complaints.push(match complaints.len() {
+                COMPLAINTS_MAX.. => Complaint::new(name, "this pattern has no such parameter"),
+                count => self.unknown_complaint(name, text, count < SUGGESTIONS_MAX),
+            });
         }
         (values, complaints)
     }
@@ -211,9 +233,12 @@ impl Params {
         declared.next().filter(|_| declared.next().is_none())
     }
 
-    /// Returns the parameter that `name` refers to in a link, in any accepted spelling.
-    pub fn find_by_any_spelling(&self, name: &str) -> Option<&Param> {
-        Some(&self.0[self.match_name(name)?.0])
+    /// Returns the parameter that each of the `typed` pairs refers to, in any accepted spelling.
+    pub fn named_by(
+        &self,
+        typed: &[(String, String)],
+    ) -> impl Iterator<Item = Option<&Param>> + use<'_> {
+        self.match_names(typed).into_iter().map(|matched| Some(&self.0[matched?.0]))
     }
 
     fn unknown_complaint(&self, name: &str, text: &str, suggest: bool) -> Complaint {

@@ -17,6 +17,7 @@ use crate::lesson::inspect::{LegendSymbol, Tone};
 use crate::lesson::metric::{Costs, Metric};
 use crate::lesson::narration::ENDING_PART_ID;
 use crate::lesson::statement::Statements;
+use crate::link::complaint::COMPLAINTS_MAX;
 use crate::link::complaint::Complaint;
 use crate::run::cache::Cache;
 use crate::run::clocks::ClockHistory;
@@ -358,7 +359,6 @@ fn entrances(joins_later: &[bool], records: &[Record], messages: &[Message]) -> 
 
 /// Truncates a long list of complaints, and says how many were omitted.
 fn truncate_complaints(mut complaints: Vec<Complaint>) -> Vec<Complaint> {
-    const COMPLAINTS_MAX: usize = 100;
     if complaints.len() > COMPLAINTS_MAX {
         let more = complaints.len() - COMPLAINTS_MAX;
         complaints.truncate(COMPLAINTS_MAX);

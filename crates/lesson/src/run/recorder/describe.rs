@@ -91,7 +91,7 @@ pub(super) fn titles<L: Lesson>(
     let write = move |id: usize| {
         (const { L::WORDING.message_title })(&replay.lesson, &world, &envelopes[id].message)
     };
-    Titles::new(count, Box::new(write))
+    Titles::new(count, Rc::new(write))
 }
 
 /// Returns the message of each envelope. Reuses `past`, which holds the first ones.

@@ -61,7 +61,7 @@ impl Server {
     fn poll(self: &Rc<Self>) -> Option<Option<Trace>> {
         let _ = self.task.borrow_mut().as_mut().poll(&mut Context::from_waker(Waker::noop()));
         let mut reply = self.mailbox.reply.take()?;
-        if let Some(live) = reply.as_mut().and_then(|trace| trace.live.as_mut()) {
+        if let Some(live) = reply.as_mut().and_then(|trace| Rc::get_mut(trace.live.as_mut()?)) {
             live.recorder = Some(self.clone());
         }
         Some(reply)
@@ -122,7 +122,7 @@ async fn run_ahead<L: Lesson, P: Play<L>>(
     let end = limit.unwrap_or(RunEndReason::TimeLimit);
     recorder.monitor.close(simulation.world(), end, recorder.builder.records.len() as u32 - 1);
     let (mut trace, replay) = recorder.finish_shared(simulation, end, past.messages);
-    trace.live = Some(Box::new(LiveRun {
+    trace.live = Some(Rc::new(LiveRun {
         setup,
         traffic_version: 1 + u8::from(P::FIRST_TRAFFIC.is_some()),
         journal,

@@ -181,7 +181,7 @@ impl<'s> SettingsView<'s> {
         if let Some(scope) = lesson.scope(&values).filter(|_| self.live().is_none()) {
             scope.retain_valid(&mut link);
         }
-        let trace = Rc::new(lesson.run(&link));
+        let trace = what_if::runs::run(lesson, &link);
         if self.live().is_none() {
             // That run has other events and messages, so only the time carries over.
             link.cursor_event =

@@ -14,7 +14,7 @@ impl StoryView<'_> {
     /// Opens that run at its end.
     pub fn earlier_what_if_at_end(self, catalog: &Catalog) -> Option<Session> {
         let link = self.left.last_what_if_link()?;
-        Some(self.open_next(catalog, Link::clone(link))?.apply(catalog, Action::End))
+        Some(Session::open_as_written(catalog, Link::clone(link))?.apply(catalog, Action::End))
     }
 
     /// Returns the earlier run with a card for `fresh`, which is opened after this session.

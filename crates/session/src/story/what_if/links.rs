@@ -55,7 +55,7 @@ impl StoryView<'_> {
         if link.same_run_in_any_order(&edited) {
             return None;
         }
-        let event = self.lesson()?.run(&link).event_at(self.intervention_time());
+        let event = what_if::runs::run(self.lesson()?, &link).event_at(self.intervention_time());
         Some(Link { cursor_event: Some(event.to_string()), ..link })
     }
 
@@ -63,9 +63,7 @@ impl StoryView<'_> {
     pub(super) fn keeping_requests(self, edited: Link, since: Time) -> Option<Link> {
         let (lesson, place) =
             (self.lesson()?, self.place().origin().and_then(Origin::script_location));
-        let baselines = self.reading.baselines();
-        let kept =
-            ConditionalRequests::keep_after(lesson, place, (&self.link, edited), since, baselines);
+        let kept = ConditionalRequests::keep_after(lesson, place, (&self.link, edited), since);
         let Link { embed, show_clocks, notes, origin, .. } = self.link.clone();
         Some(self.with_own_origin(Link { embed, show_clocks, notes, origin, ..kept.run_inputs() }))
     }
@@ -82,7 +80,7 @@ impl StoryView<'_> {
 
     /// Returns `link` at the last of its additions that this run does not have.
     fn at_addition(self, catalog: &Catalog, link: Link) -> Option<Link> {
-        let next = self.open_next(catalog, link)?;
+        let next = Session::open_as_written(catalog, link)?;
         let edits = next.place().edits()?;
         let is_new = |it: &AddedIntervention| {
             !self.link.interventions.contains(&next.link.interventions[it.index])

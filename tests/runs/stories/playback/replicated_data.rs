@@ -49,11 +49,17 @@ fn the_old_alert_is_replaced_under_the_subtitle_that_says_so() {
         let all = film("raft?chapter=3&part=6", room);
         let has_entry = |scene: &Scene, key: &str| {
             let row = scene.item("logs").unwrap().children.iter().find(|it| it.key == "row-B");
-            let mut tiles = row.unwrap().children.iter().flat_map(|it| &it.children);
-            tiles.any(|tile| tile.key == key)
+            row.is_some_and(|it| {
+                it.children.iter().flat_map(|it| &it.children).any(|it| it.key == key)
+            })
         };
-        let (scene, words) = all.iter().find(|it| !has_entry(&it.0, "entry-3-1")).unwrap();
-        assert!(has_entry(scene, "entry-3-2") && words.contains("overwrite"), "{words}");
+        let (_, words) = all.iter().find(|it| !has_entry(&it.0, "entry-3-1")).unwrap();
+        assert!(words.contains("overwrite"), "{words}");
+        let close_up = texts(&all[all.len() - 1].0, "logs");
+        assert!(
+            ["Before", "Now"].iter().all(|it| close_up.contains(&it.to_string())),
+            "{close_up:?}"
+        );
     }
 }
 

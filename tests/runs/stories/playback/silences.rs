@@ -102,7 +102,10 @@ fn the_lease_drains_to_zero_before_it_expires() {
         let left: Vec<f64> =
             frames[..expiry].iter().filter_map(|it| seconds_left(&it.scene)).collect();
         assert!(left[left.len() - 1] < 0.05, "{link}: {left:?}");
-        assert!(left.windows(2).all(|pair| pair[0] - pair[1] < 0.6), "{link}: {left:?}");
+        // The part's own number fades out first.
+        let draining = Vec::from_iter(left.iter().skip_while(|it| **it == left[0]));
+        assert!(left[0] - draining[0] < 1.0, "{link}: {left:?}");
+        assert!(draining.windows(2).all(|pair| pair[0] - pair[1] < 0.6), "{link}: {left:?}");
     }
 }
 

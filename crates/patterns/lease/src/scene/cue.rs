@@ -34,6 +34,5 @@ pub(crate) const ONLY_WRITE: &str = "only-write";
 pub(crate) const WAITING: &str = "waiting";
 /// Says that the token check stopped the late write.
 pub(crate) const TOKEN_CHECK: &str = "token-check";
-/// Gives the timeline the scene's full width, except in the narrow layout. Hides the callout and
-/// the traders' prices.
+/// Shows the timeline although the store has not seen a token yet.
 pub(crate) const TIMELINE: &str = "timeline";

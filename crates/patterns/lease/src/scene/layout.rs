@@ -1,6 +1,5 @@
 //! The positions of the lease scene's elements, and the tracks along which its messages travel.
-//! Both depend only on the settings, the size of the scene, and whether the story shows the gate or
-//! enlarges the timeline.
+//! Both depend only on the settings, the size of the scene, and whether the story shows the gate.
 
 use crate::Lease;
 use lesson::draw::{Point, Rect, Room, Track};
@@ -27,8 +26,6 @@ pub(super) struct Layout {
     pub(super) traders: [TraderLayout; 2],
     pub(super) timeline: Option<Rect>,
     pub(super) panel: Option<Rect>,
-    /// Whether the timeline has the full width, in place of the details around the nodes.
-    pub(super) has_large_timeline: bool,
 }
 
 #[derive(Copy, Clone)]
@@ -60,7 +57,7 @@ impl Layout {
             (Room::Narrow, false) => (266.0, 108.0, 50.0, 120.0),
         };
         let store = Rect::new(middle - width / 2.0, top, width, height);
-        let gate = gate_above(store, gate);
+        let gate = Rect::around(store.at(store.width / 2.0, -17.0), gate, 28.0);
         let beside = if lease.is_leased() && lease.fencing { gate } else { store }.right() + 8.0;
         let history = match (room, is_pair) {
             (Room::Wide, true) => Some((beside + 6.0, 386.0, 200.0)),
@@ -105,36 +102,6 @@ impl Layout {
             traders: [left, right],
             timeline: timeline.filter(|_| lease.is_leased()),
             panel,
-            has_large_timeline: false,
-        }
-    }
-
-    /// Moves everything up, to make room for a timeline along the bottom. Changes only the large
-    /// layouts with two nodes and one coordinator.
-    pub(super) fn with_large_timeline(mut self) -> Layout {
-        let (rise, store_y, top) = match self.room {
-            _ if !self.is_pair || self.coordinators.len() != 1 => return self,
-            Room::Wide => (56.0, 232.0, 288.0),
-            Room::Presenting => (54.0, 172.0, 225.0),
-            Room::Narrow => return self,
-        };
-        self.nodes.iter_mut().for_each(|node| node.y -= rise);
-        self.traders.iter_mut().for_each(|trader| trader.feet.y -= rise);
-        // The nodes now reach up to the coordinator, which has to fit between them.
-        let (coordinator, gap) = (self.coordinators[0], self.nodes[1].x - self.nodes[0].right());
-        let width = coordinator.width.min(gap - 8.0);
-        self.coordinators[0] = Rect::around(coordinator.center(), width, coordinator.height);
-        let area = self.room.area().grown(-7.0);
-        let store = Rect { y: store_y, height: 49.0, ..self.store };
-        Layout {
-            store,
-            gate: gate_above(store, width - 4.0),
-            history: None,
-            decision: None,
-            timeline: Some(Rect::new(area.x, top, area.width, area.bottom() + 3.0 - top)),
-            panel: None,
-            has_large_timeline: true,
-            ..self
         }
     }
 
@@ -160,14 +127,7 @@ impl Layout {
     fn to_coordinator(&self, node: Rect, coordinator: Rect) -> Track {
         let port = coordinator.at(coordinator.width / 2.0, coordinator.height);
         let top = node.at(node.width / 2.0, 0.0);
-        if self.has_large_timeline {
-            // The space between the nodes is left to the writes.
-            let (side, center) = (self.side(top), coordinator.center());
-            let top = top.offset(side * node.width / 3.0, 0.0);
-            let end = center.offset(side * coordinator.width / 2.0, -12.0);
-            let corner = Point::new(top.x, end.y);
-            Track::from(top).curve_to(top.toward(corner, 0.75), end.toward(corner, 0.75), end)
-        } else if self.is_pair && self.coordinators.len() == 1 {
+        if self.is_pair && self.coordinators.len() == 1 {
             // In the narrow room, start lower to leave space for an arrowhead below the callout.
             let share = if self.room == Room::Narrow { 0.4 } else { 0.3 };
             let port = port.offset(self.side(node.center()) * self.spread(), 0.0);
@@ -191,12 +151,7 @@ impl Layout {
         let front = if self.has_gate { self.gate } else { self.store };
         let port = front.at(front.width / 2.0, 0.0);
         if self.is_pair {
-            // Beside a large timeline, the store is almost level with the nodes.
-            let share = match (self.has_large_timeline, self.has_gate) {
-                (true, _) => 0.1,
-                (_, true) => 0.56,
-                _ => 0.66,
-            };
+            let share = if self.has_gate { 0.56 } else { 0.66 };
             self.elbow(node, share, port.offset(self.side(node.center()) * self.spread(), 0.0))
         } else {
             self.bend(node.at(node.width / 2.0, node.height), port)
@@ -261,10 +216,6 @@ impl Layout {
         let half = height / 2.0;
         Track::from(start).curve_to(start.offset(0.0, half), end.offset(0.0, -half), end)
     }
-}
-
-fn gate_above(store: Rect, width: f64) -> Rect {
-    Rect::around(store.at(store.width / 2.0, -17.0), width, 28.0)
 }
 
 fn mirrored(rect: Rect, area: Rect) -> Rect {

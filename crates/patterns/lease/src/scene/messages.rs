@@ -161,7 +161,7 @@ fn capsule_content(message: &Message, layout: &Layout) -> CapsuleContent {
         content.trailing_cells.push((text, Color::Warn));
         // Writes and loads travel between the two nodes, where only the wide room has space.
         let is_to_store = matches!(message, Message::Write { .. } | Message::Load { .. });
-        let is_tight = layout.has_large_timeline || layout.room == Room::Presenting;
+        let is_tight = layout.room == Room::Presenting;
         if layout.room == Room::Narrow || (is_to_store && is_tight && layout.is_pair) {
             content.label = content.short_label.clone();
         }

@@ -83,18 +83,10 @@ pub(super) fn draw(lease: &Lease, shot: &Shot<'_, Lease>, room: Room) -> Scene {
     };
     let has_accepted = shot.world.history().writes.accepted > 0;
     let has_gate = lease.is_leased() && (has_accepted || !shot.has_cue(cue::GRADUAL));
-    let layout = Layout { has_gate, ..Layout::new(lease, room) };
-    // The large timeline leaves no room for the bubbles that show a trader's trouble, or the
-    // trade that the text tells.
-    let record = shot.trace.record(shot.event);
-    let recipient = record.message.and(record.node);
-    let trades = |id| shot.mentioned_nodes().any(|it| it == id) && recipient == Some(id);
-    let is_well = |id| shot.world.is_up(id) && !trader::has_given_up(shot, id) && !trades(id);
-    let is_large = shot.has_cue(cue::TIMELINE) && (1..=2).all(|it| is_well(lease.trader_id(it)));
     let ctx = SceneContext {
         lease,
         shot,
-        layout: if is_large { layout.with_large_timeline() } else { layout },
+        layout: Layout { has_gate, ..Layout::new(lease, room) },
         holders: lease.clients().filter(holds).collect(),
         trades: [1, 2].map(|number| Trade::last(shot, lease.trader_id(number))),
         late_write: harmful_write(lease, shot.world),

@@ -54,6 +54,9 @@ pub(super) fn verdict(ctx: &SceneContext<'_>) -> (String, Color) {
         ..0 => (format!("Holder stops {length} too late"), Color::Bad),
         0 => ("No safety margin".to_string(), Color::Warn),
         1.. if ctx.is_live() => holder_line(ctx),
+        1.. if longest_pause(ctx) > margin => {
+            ("A pause exceeds the safety margin".to_string(), Color::Warn)
+        }
         1.. => (format!("Holder stops {length} early"), Color::Answer),
     }
 }
@@ -70,6 +73,13 @@ pub(super) fn margin(ctx: &SceneContext<'_>) -> Option<(i128, String)> {
     let slowest = lease.clients().map(rate).min().unwrap_or(TRUE_RATE_PPM);
     let margin = margin_us(lease.lease, lease.term(), fastest, slowest);
     Some((margin, seconds(Span(u64::try_from(margin.unsigned_abs()).unwrap_or(u64::MAX)))))
+}
+
+/// Returns the longest of the nodes' latest pauses so far, in microseconds.
+fn longest_pause(ctx: &SceneContext<'_>) -> i128 {
+    let pauses = ctx.lease.clients().filter_map(|id| ctx.pause(id));
+    let lengths = pauses.map(|(from, to)| to.unwrap_or(ctx.shot.now()).since(from).0);
+    lengths.max().unwrap_or(0).into()
 }
 
 /// Returns the status line of free play, which names the holder.

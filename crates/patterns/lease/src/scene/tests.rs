@@ -104,8 +104,8 @@ const IN_EVERY_ROOM: &[Claim] = &[
 
 const IN_LARGE_ROOMS: &[Claim] = &[
     ("stops-first", "inset", "1.7 s margin, as clock speeds vary"),
-    ("stops-first", "inset", "Node A, for 3.3 s"),
-    ("stops-first", "inset", "Node A, for 5.0 s"),
+    ("stops-first", "callout", "3.3 s"),
+    ("stops-first", "callout", "5.0 s"),
     ("others-move-on", "inset", "The pause outlasted the lease"),
     ("gets-key", "callout", "3.3 s of 5.0 s"),
     ("lock-with-limit", "coordinator", "It lasts 5.0 s"),
@@ -134,27 +134,32 @@ fn every_part_shows_what_its_text_states() {
 }
 
 #[test]
-fn every_moment_with_the_large_timeline_is_laid_out() {
-    for chapter in STORY.storyboard().chapters {
+fn the_nodes_and_the_timeline_keep_their_places_through_a_chapter() {
+    let chapters = STORY.storyboard().chapters.iter();
+    for (chapter, room) in chapters.flat_map(|it| Room::ALL.map(|room| (it, room))) {
         let trace = run::<Lease>(chapter.query);
-        for (event, room) in (0..=trace.last()).flat_map(|it| Room::ALL.map(|room| (it, room))) {
+        let scenes = Vec::from_iter((0..=trace.last()).map(|event| {
             let direction = STORY.storyboard().scene_options(chapter, event, "");
-            if direction.cues.contains(&super::cue::TIMELINE) {
-                let scene = stage::scene(&trace, event, room, &direction).expect("a scene");
-                assert_eq!(scene.layout_problems(), [""; 0], "{} at {event}", chapter.title);
-            }
+            stage::scene(&trace, event, room, &direction).expect("a scene")
+        }));
+        for key in ["node-A", "node-B", "store", "inset"] {
+            let mut places =
+                Vec::from_iter(scenes.iter().flat_map(|it| Some(it.item(key)?.bounds)));
+            places.dedup();
+            assert!(places.len() <= 1, "{key} in {}: {places:?}", chapter.title);
         }
     }
 }
 
 #[test]
-fn the_parts_about_the_timeline_give_it_the_full_width() {
-    for id in ["stops-first", "next-holder", "updates-continue", "others-move-on"] {
-        for room in Room::ALL {
-            let width = part(id, room).item("inset").expect("the timeline").bounds.width;
-            assert!(width > 0.9 * room.area().width, "{id} in {room:?}");
-        }
-    }
+fn the_status_line_stops_praising_the_margin_once_a_pause_exceeds_it() {
+    let color = |id| part(id, Room::Wide).verdict_line.map(|(_, color)| color);
+    assert_eq!(color("worst-pause"), Some(lesson::draw::Color::Answer));
+    assert_eq!(color("late-write-arrives"), Some(lesson::draw::Color::Warn));
+}
+
+#[test]
+fn a_narrow_scene_names_the_margin_and_the_token() {
     assert!(item_text(&part("stops-first", Room::Narrow), "callout").contains("margin"));
     assert!(item_text(&part("updates-continue", Room::Narrow), "gate").contains("34"));
 }
@@ -266,14 +271,4 @@ fn each_variant_shows_its_own_state() {
 fn the_poster_takes_its_prices_from_the_run() {
     let poster = stage::poster(crate::tests::lesson());
     assert_eq!(text_of(&poster).trim(), "Why do I pay $100? Others pay $95.");
-}
-
-#[test]
-fn the_large_timeline_does_not_hide_a_trader_in_trouble() {
-    let direction = SceneOptions { cues: vec![super::cue::TIMELINE], ..SceneOptions::default() };
-    for (query, word) in [("do=9s.crash.T1", "crashed"), ("do=9s.split.T1", "no answer")] {
-        let trace = run::<Lease>(query);
-        let scene = stage::scene(&trace, trace.last(), Room::Wide, &direction).expect("a scene");
-        assert!(item_text(&scene, "bubble-1").contains(word), "{query}");
-    }
 }

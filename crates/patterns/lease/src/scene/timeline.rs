@@ -54,12 +54,8 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let terms = &terms[terms.len().saturating_sub(TERMS_MAX)..];
 
     let is_short = frame.height < 100.0;
-    let is_roomy = ctx.layout.has_large_timeline && frame.height > 140.0;
-    let (height, result_size) = if is_roomy { (26.0, 18.0) } else { (20.0, 15.5) };
-    let pitch = height + GAP;
-    // On a wide axis, the marks above the bars fit beside the title.
-    let rise = if ctx.layout.has_large_timeline { 6.0 } else { 2.0 };
-    let top = if is_short { 3.0 } else { frame.height / 2.0 - height - rise };
+    let (height, pitch) = (20.0, 20.0 + GAP);
+    let top = if is_short { 3.0 } else { frame.height / 2.0 - height - 2.0 };
     let row = frame.sub_rect(96.0, top, frame.width - 108.0, height);
     let held = terms.iter().filter(|it| it.is_holder_side()).collect();
     let timeline = Timeline { ctx, terms, held, row, from, to };
@@ -77,8 +73,7 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let needs_legend = bars.iter().any(|it| it.key.starts_with("margin") && it.texts().is_empty());
     inset = inset.shapes([name("Used by", 0.0), name(coordinators, pitch)]).children(bars);
     if !is_short {
-        let line =
-            Shape::text(frame.at(12.0, frame.height - 11.0), result, result_size).bold().fill(ink);
+        let line = Shape::text(frame.at(12.0, frame.height - 11.0), result, 15.5).bold().fill(ink);
         inset = inset
             .children(timeline.axis())
             .children(needs_legend.then(|| legend(frame)))
@@ -164,12 +159,9 @@ impl Timeline<'_> {
     fn bar(&self, term: &Term, rect: Rect) -> Item {
         let ink = term.holder.map_or(Color::Warn, color);
         let used = Rect { width: self.rect_between(term.from, term.end()).width, ..rect };
-        let mut names = term.holder.map_or(vec!["waits".to_string()], |holder| {
+        let names = term.holder.map_or(vec!["waits".to_string()], |holder| {
             vec![node(holder), letter(holder.0).to_string()]
         });
-        if self.ctx.layout.has_large_timeline && self.ctx.shot.has_cue(cue::MARGIN) {
-            names.insert(0, format!("{}, for {}", names[0], seconds(term.to.since(term.from))));
-        }
         // Put the name before or after the needle, so that the needle never crosses it.
         let needle = self.x(self.ctx.shot.now()).clamp(used.x, used.right());
         let (before, after) = (needle - used.x, used.right() - needle);

@@ -44,9 +44,6 @@ pub(super) fn items(ctx: &SceneContext<'_>, number: u16) -> Vec<Item> {
     };
     let key = format!("trader-{number}");
     let person = things::person(&key, layout.feet, &role::trader(number), appearance(number), mood);
-    if ctx.layout.has_large_timeline {
-        return vec![person.node(id)];
-    }
     let speech = match (things::outage_label(ctx.shot.status(id)), trade) {
         (Some((word, color, _)), _) => Some(("has", word.to_string(), color)),
         _ if is_unanswered => Some(("no", "answer".to_string(), Color::Warn)),

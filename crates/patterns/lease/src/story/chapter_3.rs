@@ -135,7 +135,7 @@ fn others_move_on(
     }
     let part = story.part("others-move-on", at, "The others move on");
     let token = marked_token(part, newer.token);
-    part.focus(NODE_B).cues(&[cue::TIMELINE]).say(format!(
+    part.focus(NODE_B).say(format!(
         "The lease expires, so [[Node B]] gets a new one with {token} and sets the price to $96."
     ));
     match (Margin::of(run.settings), overlap(run, at)) {

@@ -107,7 +107,7 @@ fn next_holder(run: &Run, story: &mut Telling, crash: u32, grant: Grant) -> Opti
     let part = lease_passes(story, at, grant).focus(grantor_focus(lease));
     // The cue applies to every node without a lease.
     if lease.nodes == 2 && crash_lasts(run, at) {
-        part.cues(&[cue::GRANT_SENT, cue::TIMELINE, cue::WAITING]);
+        part.cues(&[cue::GRANT_SENT, cue::WAITING]);
     }
     let token = marked_token(part, grant.token);
     let is_safe = Margin::of(lease) == Margin::Safe && !has_clock_fault(run, at);
@@ -152,7 +152,7 @@ fn answer_wait(run: &Run, part: &mut ToldPart, crash: u32, grant: Grant) -> Opti
 
 fn lease_passes(story: &mut Telling, at: u32, grant: Grant) -> &mut ToldPart {
     let title = intern_label(format!("The lease passes to {}", node(grant.to)));
-    story.part("next-holder", at, title).cues(&[cue::TIMELINE])
+    story.part("next-holder", at, title)
 }
 
 fn successor_writes<'s>(
@@ -163,7 +163,7 @@ fn successor_writes<'s>(
     let write = Update::stored(run, grant.to, 96)?;
     second_token(run, story, "successor-asks-twice", grant, write.began);
     let part = story.part("updates-continue", write.ended, "Updates continue");
-    part.focus(intern_all([&node_key(grant.to), "store"])).cues(&[cue::TIMELINE]);
+    part.focus(intern_all([&node_key(grant.to), "store"]));
     let token = marked_token(part, write.token);
     Some(part.say(format!("[[{}]] writes $96 with {token}.", node(grant.to))))
 }

@@ -88,7 +88,7 @@ pub(super) fn draw(lesson: &Quorum, shot: &Shot<'_, Quorum>, room: Room) -> Opti
     scene.items.extend(shot.has_cue(SETUP).then(|| rules_panel::rules(&ctx)));
     scene.items.extend(shot.has_cue(TRADE_OFF).then(|| rules_panel::trade_off(&ctx)));
     scene.summary = ctx.summary();
-    scene.verdict_line = (!shot.has_cue(NO_QUORUMS)).then(|| status_line::verdict(lesson));
+    scene.verdict_line = (!shot.has_cue(NO_QUORUMS)).then(|| status_line::verdict(lesson, shot));
     Some(scene)
 }
 

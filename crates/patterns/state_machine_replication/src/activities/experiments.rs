@@ -67,7 +67,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
     Experiment::claim(
         5,
         "figure-7",
-        "Figure 7: logs that have drifted apart are repaired",
+        "Raft paper, Figure 7: logs that differ are repaired",
         "The logs (a) to (f) of the Raft paper are those of Nodes A to F. Watch Node G from 2.73 s \
          on: it leads term 8, finds where each log agrees with its own, and repairs all six.",
         paper::FIGURE_7
@@ -138,7 +138,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
     Experiment::claim(
         11,
         "figure-8",
-        "Figure 8: a majority has an entry, and it is replaced",
+        "Raft paper, Figure 8: a majority's entry is replaced",
         "Figure 8 of the Raft paper, (a) to (d). In term 4 a majority has entry 2, which is of \
          term 2, and Node A does not commit it. Watch term 5: Node E replaces that entry.",
         paper::FIGURE_8_D
@@ -146,7 +146,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
     Experiment::claim(
         11,
         "figure-8-own",
-        "Figure 8, the other end: an entry of its own term",
+        "Raft paper, Figure 8 (e): an entry of its own term",
         "Figure 8 (e). An entry of term 4 reaches a majority before Node A crashes. That commits \
          entry 2 as well. Watch Node E ask for votes: it can no longer win.",
         paper::FIGURE_8_E
@@ -202,8 +202,8 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
     Experiment::mistake(
         "own-term",
         "Broken rule: a leader counts copies of old entries",
-        "Figure 8 again. In term 4 Node A considers entry 2 committed, because a majority has it. \
-         Watch term 5: Node E replaces it all the same.",
+        "Figure 8 of the Raft paper. In term 4 Node A considers entry 2 committed, because a \
+         majority has it. Watch term 5: Node E replaces it all the same.",
         paper::FIGURE_8_MISTAKE
     ),
     Experiment::mistake(

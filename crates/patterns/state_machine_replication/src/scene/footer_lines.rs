@@ -3,7 +3,7 @@
 //! others report a removed entry, a missing leader, or the time left on a lease. `table.rs` draws
 //! them.
 
-use super::cue::{APPENDING, ODD_SIZE, OVERWRITTEN};
+use super::cue::{APPENDING, ODD_SIZE};
 use super::factory_state::Condition;
 use super::node::has_successor;
 use super::{SceneContext, observers};
@@ -154,17 +154,8 @@ fn overwritten(ctx: &SceneContext<'_>) -> Option<StatusLine> {
     let is_same = |it: &&(NodeId, u32, &[Entry])| it.1 == *index && it.2.first() == entries.first();
     let nodes: Vec<String> =
         removed.iter().rev().filter(is_same).map(|it| letter(it.0).to_string()).collect();
-    let (age, wording) = if ctx.shot.has_cue(OVERWRITTEN) {
-        ("old ", format!("overwritten on {}", english_list(&nodes)))
-    } else {
-        ("", format!("removed from {}", english_list(&nodes)))
-    };
-    Some(line(
-        "removed",
-        format!("{age}{}", names::entry(entries.first()?)),
-        [&wording, "removed"],
-        BAD,
-    ))
+    let wording = format!("removed from {}", english_list(&nodes));
+    Some(line("removed", names::entry(entries.first()?), [&wording, "removed"], BAD))
 }
 
 /// Returns the line that replaces the count of copies in the story part about appending.

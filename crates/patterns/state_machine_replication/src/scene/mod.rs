@@ -3,7 +3,6 @@
 //! page.
 
 pub(crate) mod key_moments;
-mod consistency_check;
 mod factory;
 mod factory_state;
 mod footer_lines;
@@ -12,6 +11,7 @@ mod messages;
 mod network;
 mod node;
 mod observers;
+mod overwrite;
 mod remarks;
 mod row;
 mod status_line;
@@ -67,6 +67,11 @@ const BACKGROUND: Color = Color::Material("--bg");
 /// Returns the color of a term. Term 0 gets the neutral ink color.
 pub(super) fn term_color(term: u32) -> Color {
     term.checked_sub(1).map_or(Color::Ink, |term| Color::Id((term % 5) as u16))
+}
+
+/// Names a term in a node or a tile, where "term" leaves room for only one digit.
+fn term_label(term: u32) -> String {
+    if term < 10 { format!("term {term}") } else { format!("T{term}") }
 }
 
 /// The inputs for drawing one moment: the run's state, the layout and the physical machine.

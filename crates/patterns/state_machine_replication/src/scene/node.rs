@@ -4,7 +4,7 @@
 
 use super::factory_state::Condition;
 use super::layout::SMALL;
-use super::{BACKGROUND, SceneContext, TIMER, cue, footer_lines, remarks, term_color};
+use super::{BACKGROUND, SceneContext, TIMER, cue, footer_lines, remarks, term_color, term_label};
 use crate::engine::lease::lease_duration;
 use crate::engine::state::{Health, Role, Server};
 use crate::engine::voters::MembershipStatus;
@@ -77,8 +77,7 @@ pub(super) fn node(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Item 
     let mut item = Item::new(format!("node-{}", letter(id)), frame).node(id);
     item = item.shapes([disc, name.fill(if outage.is_some() { color } else { Color::Ink })]);
     if has_term {
-        let wordings = [format!("term {term}"), term.to_string()];
-        let wording = text::first_fitting(&wordings, MIN_FONT_SIZE, 2.0 * radius + 4.0);
+        let wording = term_label(term);
         let label = Shape::text(center.offset(0.0, radius / 4.0 + 5.0), wording, MIN_FONT_SIZE);
         let label = if radius < 30.0 { label } else { label.bold() };
         let label = label.anchor(Anchor::Middle).fill(color);

@@ -3,13 +3,11 @@
 //!
 //! Each part of a chapter selects its remark with a cue, which is a named instruction to the scene.
 
-use super::consistency_check::Check;
 use super::factory_state::Condition;
+use super::overwrite::Check;
 use super::tally::Tally;
 use super::{GUIDED, SceneContext, term_color};
 use crate::engine::log::{Entry, Payload};
-use crate::engine::machine::Action;
-use crate::engine::message::Note;
 use crate::engine::state::Server;
 use crate::text::letter;
 use lesson::draw::text::{self, MIN_FONT_SIZE};
@@ -46,7 +44,7 @@ pub(crate) mod cue {
     pub(crate) const UP_TO_DATE: &str = "up-to-date";
     /// Marks the leader that steps down, and hides routine traffic.
     pub(crate) const STEPS_DOWN: &str = "steps-down";
-    /// Names the entry that was just overwritten, and shows the messages that replace it and the
+    /// Enlarges the entry that was just overwritten, and shows the messages that replace it and the
     /// consistency check that those messages passed.
     pub(crate) const OVERWRITTEN: &str = "overwritten";
     /// States how often the sensor had to send its alert, and for how long the machine overheated.
@@ -117,8 +115,8 @@ fn wording(ctx: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
             &format!("only\n{share}:\n{name} steps down"),
         )
     } else if has(cue::OVERWRITTEN) {
-        let ([question, answer], short) = Check::of(ctx)?.dialogue();
-        Some(([question, answer].into_iter().chain(resent_alert(ctx)).collect(), short))
+        let (lines, short) = Check::of(ctx)?.dialogue();
+        Some((lines.into(), short))
     } else if has(cue::TRIES) {
         let heat = duration(ctx.factory.overheated?).replace('\u{a0}', " ");
         let main = format!("The ALERT got through on try {tries}");
@@ -137,17 +135,6 @@ fn odd_and_even(nodes: usize) -> Option<(Vec<String>, String)> {
     let odd = format!("{} nodes need {}, so {spare} may crash", 2 * spare + 1, spare + 1);
     let even = format!("{} nodes need {}, so still only {spare}", 2 * spare + 2, spare + 2);
     remark(&[&odd, &even], "")
-}
-
-/// Points to the alert in the newest leader's log, if the sensor has reached that leader.
-fn resent_alert(ctx: &SceneContext<'_>) -> Option<String> {
-    let leader = ctx.raft.newest_leader(ctx.shot.world)?;
-    ctx.shot.latest_note(|node, note| match note {
-        Note::TakesUp { request, index } if node == leader && request.ask == Action::Alert => {
-            Some(format!("The sensor resent the alert: see entry {index}"))
-        }
-        _ => None,
-    })
 }
 
 /// Returns whether a node has stopped leading in the current event.

@@ -6,7 +6,7 @@ use super::cue::SAME_ID;
 use super::factory_state::Condition;
 use super::footer_lines::ReplicaCount;
 use super::node::{CROWN, crown_color};
-use super::{SceneContext, factory, remarks, term_color};
+use super::{SceneContext, factory, remarks, term_color, term_label};
 use crate::engine::log::{Entry, Log, Payload};
 use crate::engine::machine::Action;
 use crate::engine::state::{Role, Server};
@@ -149,7 +149,7 @@ fn tiles(
             Payload::Apply(request) if ctx.shot.has_cue(SAME_ID) => {
                 Footnote::Text(format!("ID {}", request.sequence))
             }
-            Payload::Noop | Payload::Apply(_) => Footnote::Text(format!("term {}", entry.term)),
+            Payload::Noop | Payload::Apply(_) => Footnote::Text(term_label(entry.term)),
         };
         tiles.push(tile(key, span(index, index), entry, entry_state, footnote));
     }
@@ -168,7 +168,7 @@ fn remark(frame: Rect, wordings: &[String], color: Color) -> Item {
 }
 
 /// Returns the frame of the tile in `cell`.
-pub(super) fn inner(cell: Rect) -> Rect {
+fn inner(cell: Rect) -> Rect {
     let margin = if cell.height > 30.0 { 2.5 } else { 1.2 };
     cell.sub_rect(2.0, margin, cell.width - 4.0, cell.height - 2.0 * margin)
 }

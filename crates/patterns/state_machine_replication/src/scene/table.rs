@@ -2,12 +2,11 @@
 //! column, the vertical line after the last committed entry, and up to two status lines below. The
 //! text of the status lines is in `footer_lines.rs`, and `row.rs` draws the entries.
 
-use super::consistency_check::Check;
-use super::cue::{APPENDING, OVERWRITTEN, ROUTINE};
+use super::cue::{APPENDING, ROUTINE};
 use super::factory_state::OperatorUpdate;
 use super::footer_lines::{self, ReplicaCount, StatusLine};
 use super::row::{self, Window};
-use super::{BACKGROUND, SceneContext, timer_chart};
+use super::{BACKGROUND, SceneContext, overwrite, timer_chart};
 use lesson::draw::text::{self, MIN_FONT_SIZE};
 use lesson::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, things};
 
@@ -15,9 +14,11 @@ pub(super) fn table(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Item {
     if let Some(chart) = timer_chart::item(ctx) {
         return chart.children(footer(ctx, counts));
     }
-    // These parts are not about counting copies.
-    let counts =
-        if ctx.shot.has_cue(APPENDING) || ctx.shot.has_cue(OVERWRITTEN) { &[] } else { counts };
+    if let Some(close_up) = overwrite::close_up(ctx) {
+        return close_up;
+    }
+    // That part is not about counting copies.
+    let counts = if ctx.shot.has_cue(APPENDING) { &[] } else { counts };
     let (frame, window) = (ctx.layout.grid.frame, Window::of(ctx));
     let title = match (ctx.is_replicated(), window.is_dense) {
         _ if ctx.layout.is_narrow() => "",
@@ -38,8 +39,7 @@ pub(super) fn table(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Item {
     if !ctx.is_replicated() {
         return table;
     }
-    let rings = Check::of(ctx).and_then(|check| check.rings(ctx, &window));
-    table.children(commit_line(ctx, &window, title)).children(rings).children(footer(ctx, counts))
+    table.children(commit_line(ctx, &window, title)).children(footer(ctx, counts))
 }
 
 /// Returns the highlight behind the column of the entry whose copies a leader is counting.

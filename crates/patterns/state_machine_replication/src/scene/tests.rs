@@ -84,7 +84,7 @@ fn every_part_shows_the_machine_and_the_roles_that_its_text_states_in_every_room
         ("two-leaders", "overheating", "node-C", "old leader"),
         ("consistency-first", "shut down", "sensor-1", "ALERT ID 1"),
         ("gives-up", "overheating", "row-B", "ALERT"),
-        ("heals", "overheating", "logs", "old ALERT"),
+        ("heals", "overheating", "logs", "Entry 3"),
         ("heals", "overheating", "remark", "entry 2"),
         ("heals", "overheating", "remark", "term 1?"),
         ("heals", "overheating", "remark", "C: yes"),
@@ -114,11 +114,19 @@ fn every_part_shows_the_machine_and_the_roles_that_its_text_states_in_every_room
 }
 
 #[test]
-fn log_repair_marks_the_checked_entry_in_three_logs() {
+fn log_repair_shows_only_the_overwritten_entry_and_the_one_before_it() {
     for room in Room::ALL {
         let scene = part("heals", room);
-        let mut marks = scene.item("logs").expect("the table").children.iter();
-        assert_eq!(marks.find(|it| it.key == "checked").map(|it| it.shapes.len()), Some(3));
+        let texts = |row: &Item| Vec::from_iter(row.texts().iter().map(|it| it.content.clone()));
+        let rows = &scene.item("logs").expect("the close-up").children;
+        assert_eq!(
+            Vec::from_iter(rows.iter().map(|row| texts(row).join(" ").replace('\u{a0}', " "))),
+            [
+                "Leader D 71 °C term 1 no-op term 2",
+                "Before B, C 71 °C term 1 ALERT term 1",
+                "Now B, C 71 °C term 1 no-op term 2"
+            ]
+        );
         assert_eq!(scene.layout_problems(), [""; 0], "{room:?}");
     }
 }
@@ -129,8 +137,7 @@ fn the_larger_rooms_spell_out_counts_and_retries() {
         ("majority-commits", "logs", "3 of 5 stored ALERT: committed"),
         ("gives-up", "node-C", "steps down"),
         ("heals", "remark", "D: is your entry 2 from term 1? B and C: yes"),
-        ("heals", "remark", "see entry 5"),
-        ("heals", "logs", "old ALERT overwritten on B and C"),
+        ("heals", "logs", "Entry 3 is overwritten"),
         ("two-nodes", "remark", "the other takes over"),
         ("follower-crashes", "remark", "5 nodes need 3, so 2 may crash"),
         ("elected", "remark", "C A E 3 votes for C B D 2 cannot elect a rival"),

@@ -122,8 +122,8 @@ fn overwritten(
         "Figure 7 of the Raft paper shows logs that differ more. In Figure 8, an entry from an \
          earlier term is replaced although a majority stores it.",
     );
-    part.button("See six logs repaired (Figure 7)", FIGURE_7);
-    part.button("See an old entry replaced (Figure 8)", FIGURE_8_D);
+    part.button("See six logs repaired", FIGURE_7);
+    part.button("See an old entry replaced", FIGURE_8_D);
     Some(())
 }
 

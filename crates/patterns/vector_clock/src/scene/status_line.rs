@@ -36,21 +36,21 @@ impl SceneContext<'_> {
 /// Compares the range of the servers' counts with the `right` count of `noun`.
 fn sentence([least, most]: [i128; 2], right: i128, noun: &str) -> String {
     let short = |count: i128| cells::fit_number(count, 40.0);
-    let shown = match most.abs_diff(least) {
-        0 => short(most),
-        1 => format!("{} or {}", short(least), short(most)),
-        _ => format!("{} to {}", short(least), short(most)),
-    };
-    let plural = |count: i128| if count == 1 { noun.to_string() } else { format!("{noun}s") };
-    let text = if least == right && most == right {
-        format!("Servers show {shown} {}", plural(right))
-    } else if least >= 0 && most <= right {
-        format!("Servers show {shown} of {} {}", short(right), plural(right))
+    let (shown, plural) = (short(most), |count| if count == 1 { "" } else { "s" });
+    let text = if least < most {
+        format!("One server shows {}, another {shown}", short(least))
+    } else if most == right {
+        format!("Servers show {shown} {noun}{}", plural(right))
+    } else if (0..right).contains(&most) {
+        format!("Servers show {shown} of {} {noun}{}", short(right), plural(right))
     } else {
-        format!("Servers show {shown} {}, not {}", plural(most), short(right))
+        format!("Servers show {shown} {noun}{}, not {}", plural(most), short(right))
     };
     if text.chars().count() <= VERDICT_MAX {
         return text;
     }
-    format!("{shown} of {} {}", short(right), plural(right))
+    if least < most {
+        return format!("Counts differ: {} to {shown}", short(least));
+    }
+    format!("{shown} of {} {noun}{}", short(right), plural(right))
 }

@@ -12,7 +12,7 @@ use crate::story;
 use crate::trade_offs::Part;
 use crate::what_if::what_if_card;
 use course::exercise::assignment::{is_assignment, student_of};
-use session::Embed;
+use session::{Action, Embed};
 use yew::prelude::*;
 
 /// The layout for embedding in an iframe.
@@ -31,7 +31,7 @@ pub fn embedded(props: &Props, part: Embed) -> Html {
     let with_card = session.story().has_what_if().then_some("with-card");
     html! {
         <div {class} style={lanes_style(session)}>
-            if exercise.is_some() || asks_for_id {
+            if session.exercise().is_some() {
                 <section class="task" aria-label="Task" data-test="task">
                     if let Some(exercise) = exercise {
                         if exercise.is_custom() {
@@ -40,7 +40,7 @@ pub fn embedded(props: &Props, part: Embed) -> Html {
                             <b>{ &exercise.title }{ ". " }</b>{ &exercise.task }
                         }
                     }
-                    if asks_for_id { { lazy(LazyView::Assignment, &panel) } }
+                    { if asks_for_id { lazy(LazyView::Assignment, &panel) } else { tries(&panel) } }
                 </section>
             }
             <main class={classes!("middle", has_student.then_some("with-verdict"))}>
@@ -66,6 +66,21 @@ pub fn embedded(props: &Props, part: Embed) -> Html {
                 } }
             </main>
             { embedded_bar(&panel) }
+        </div>
+    }
+}
+
+/// The hint on how to act in an exercise, and the buttons that take a try back.
+fn tries(panel: &Panel) -> Html {
+    let latest = panel.session.link.interventions.len().checked_sub(1);
+    html! {
+        <div class="tries">
+            <span data-test="tip">{ panel.session.acting().gesture_hints().join(" ") }</span>
+            <button class="button small" data-test="take-back" disabled={latest.is_none()}
+                onclick={latest.map(|it| panel.on(Action::RemoveIntervention(it as u32)))}>
+                { "Undo" }</button>
+            <button class="button small" data-test="start-again" onclick={panel.on(Action::Reset)}>
+                { "Start again" }</button>
         </div>
     }
 }

@@ -8,7 +8,7 @@ use testing::page::{play_out, send};
 
 /// Answers the open question, and waits until playback stops.
 fn answered(catalog: &Catalog, mut session: Session) -> Session {
-    for action in session.story().answer_actions(0) {
+    for action in session.story().answer_actions(Guess::Chose(0)) {
         session = send(catalog, &session, action);
     }
     play_out(catalog, session)
@@ -105,9 +105,8 @@ fn only_an_answer_to_the_question_at_which_play_has_stopped_plays_on() {
     let catalog = catalog();
     let start = opened(&catalog, "two-phase-commit?chapter=2");
     let stopped = played(&catalog, &start, Action::TogglePlay);
-    let skip =
-        Action::Guess(stopped.story().question().expect("a question").0.name, Guess::Skipped);
-    let skipped = played(&catalog, &played(&catalog, &stopped, skip), Action::NextPart);
+    let skip = stopped.story().answer_actions(Guess::Skipped).into_iter();
+    let skipped = skip.fold(stopped.clone(), |session, action| played(&catalog, &session, action));
     let left = played(&catalog, &stopped, Action::Part(-1));
     let returned = answered(&catalog, played(&catalog, &left, Action::NextPart));
     let part = |session: &Session| session.story().panel_content().stop_number;

@@ -298,13 +298,12 @@ fn a_found_run_is_explained_and_holds_with_its_remedy() {
 }
 
 #[test]
-fn an_adapted_script_is_announced_and_both_settings_are_compared_on_it() {
+fn both_settings_are_compared_on_an_adapted_script() {
     let chapter =
         open(Link::parse("two-phase-commit?latency=constant&do=30ms.crash.C~400ms.restart.C"));
     let adapted = set(&chapter, "protocol", "three-phase");
     assert_ne!(adapted.link.interventions, chapter.link.interventions);
     let change = adapted.settings().settings_change().unwrap();
-    assert!(change.title.contains("events changed too"), "{}", change.title);
     assert_eq!(change.undo.interventions, chapter.link.interventions);
     let same_faults =
         open(Link { interventions: adapted.link.interventions.clone(), ..chapter.link.clone() });

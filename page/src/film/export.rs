@@ -127,7 +127,8 @@ async fn sample(
     let renderer = Renderer::new(&settings.session, settings.layout, FILM_PIXELS)?;
     // Split the pairs of consecutive frames into two groups, and sample each separately. Many
     // pixels change with the words, but few change during motion.
-    let words = |at: usize| &plan.footage[plan.frames[at].segment].clip.subtitle;
+    let words =
+        |at: usize| plan.footage[plan.frames[at].segment].clip.subtitle_at(plan.frames[at].share);
     let is_transition = |at: &usize| words(*at) != words(at + 1);
     let (transitions, moving): (Vec<usize>, Vec<usize>) =
         (1..plan.frames.len()).map(|at| at - 1).partition(is_transition);

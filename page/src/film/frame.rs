@@ -342,7 +342,7 @@ impl Renderer {
         let name = if cuts.is_empty() { session.declared.about.title } else { &cuts };
         let y = write(top, name, (400, SMALL_SIZE), "film-small");
         let y = write(y, title, (700, TITLE_SIZE), "film-title").max(self.places.words_top);
-        let words = clip.subtitle.as_deref().unwrap_or_default();
+        let words = clip.subtitle_at(frame.share).unwrap_or_default();
         let size = self.fitting_size(words, bottom - y);
         let y = write(y, words, (400, size), &format!("film-{size}"));
         write(y, &self.below, (400, SMALL_SIZE), "film-small");

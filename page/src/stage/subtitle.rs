@@ -9,7 +9,8 @@ use crate::by_address::ByAddress;
 use crate::schedule::redraw::use_after_scene;
 use crate::story::paragraph::colored;
 use crate::text;
-use session::what_if::is_outcome_only;
+use gloo_timers::callback::Timeout;
+use session::clip::Clip;
 use session::{Passage, Session, Subtitle, ViewOptions};
 use view::stage::describe_cuts;
 use yew::prelude::*;
@@ -48,25 +49,30 @@ pub fn subtitle(run: &Run) -> Html {
     let class = classes!(
         "subtitle",
         (subtitle == Subtitle::NotStarted && !has_news).then_some("silent"),
-        (matches!(subtitle, Subtitle::Title(_)) && !has_news).then_some("titled"),
+        (subtitle == Subtitle::Part && !has_news).then_some("told"),
     );
     let passage = |passage: Passage| match passage.color {
         Some(color) => colored(&panel, passage, color),
         None => text::prose(passage.text),
     };
-    let words = match &subtitle {
-        Subtitle::Sentence(words) => html! {
-            <span key={words.as_str()}>
-                { for session.story().passages(words).into_iter().map(passage) }</span>
-        },
+    let sentence = |words: &str| {
+        let passages = session.story().passages(words);
+        html! { <span key={words}>{ for passages.into_iter().map(passage) }</span> }
+    };
+    let mut words = match &subtitle {
+        Subtitle::Sentence(words) => sentence(words),
         Subtitle::FastForward(label) => html! {
             <span class="fast-forward" data-test="fast-forward">{ label }</span>
         },
-        // The column has the result in place of this title.
-        Subtitle::Title(_) if session.story().part().is_some_and(is_outcome_only) => html! {},
-        Subtitle::Title(title) => html! { <span class="part-title" key={*title}>{ *title }</span> },
-        Subtitle::Blank | Subtitle::NotStarted => html! {},
+        Subtitle::Part | Subtitle::Blank | Subtitle::NotStarted => html! {},
     };
+    if let Some(clip) = session.clip()
+        && let Some(approach) = &clip.approach
+    {
+        let before = approach.subtitle.as_deref().map(sentence).unwrap_or_default();
+        let ms = (approach.ms * session.transport.clip_ms() / clip.ms()) as u32;
+        words = html! { <OnArrival clip={ByAddress(clip.clone())} {ms} {before} after={words} /> };
+    }
     html! {
         <section {class} aria-label="What happened">
             { time(session) }
@@ -87,6 +93,28 @@ pub fn subtitle(run: &Run) -> Html {
             }
         </section>
     }
+}
+
+#[derive(Properties, PartialEq)]
+struct ArrivalProps {
+    clip: ByAddress<Clip>,
+    /// The screen time after which the message of `clip` lands.
+    ms: u32,
+    before: Html,
+    after: Html,
+}
+
+/// The words before and after a message lands.
+#[component]
+fn OnArrival(ArrivalProps { clip, ms, before, after }: &ArrivalProps) -> Html {
+    let landed = use_state(|| None);
+    let (land, ms) = (landed.setter(), *ms);
+    use_effect_with(clip.clone(), move |clip| {
+        let clip = clip.clone();
+        let flight = Timeout::new(ms, move || land.set(Some(clip)));
+        move || drop(flight)
+    });
+    if landed.as_ref() == Some(clip) { after.clone() } else { before.clone() }
 }
 
 /// The time of the current event.

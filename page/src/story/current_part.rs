@@ -10,8 +10,8 @@ use crate::text::prose;
 use lesson::narration::ENDING_PART_ID;
 use lesson::run::trace::StoryPart;
 use lesson::telling::ToldPart;
-use session::NarrationSource;
 use session::tour::PanelContent;
+use session::{NarrationSource, Session};
 use yew::prelude::*;
 
 /// The current part of the story, with its question and graded answers. During an exercise, it
@@ -91,14 +91,19 @@ fn told_part(panel: &Panel, part: &StoryPart, test: &'static str) -> Html {
     }
 }
 
+/// Returns the parts that the column keeps while the reader steps on from them.
+pub(super) fn parts_behind(session: &Session) -> Vec<&StoryPart> {
+    // In the other layouts, the subtitle takes the text's place.
+    let has_column = !is_narrow() && !session.transport.is_presented() && !session.embedded();
+    if has_column { session.playback().last_told_parts() } else { Vec::new() }
+}
+
 /// The column between two parts, with any note or question. It keeps the last part while the
 /// reader steps, and otherwise has the title of the next.
 fn on_the_way(panel: &Panel, page: &PanelContent) -> Html {
     let session = &panel.session;
     let title = page.parts.first().map_or(session.declared.about.scenario, |part| part.title);
-    // In the other layouts, the subtitle takes the text's place.
-    let has_column = !is_narrow() && !session.transport.is_presented() && !session.embedded();
-    let behind = if has_column { session.playback().last_told_parts() } else { Vec::new() };
+    let behind = parts_behind(session);
     let ahead =
         (behind.is_empty() && session.playback().is_part_still_untold(page)).then_some("ahead");
     html! {

@@ -1,6 +1,7 @@
 //! The story's progress bar, and the line "Part 2 of 5" and **Replay** above the part's title.
 
 use super::chapters;
+use super::current_part::parts_behind;
 use crate::panel::{Highlight, Panel};
 use crate::widgets::icon::icon;
 use lesson::pluralize;
@@ -61,7 +62,12 @@ fn go_to_stop(panel: &Panel, stop: &Stop) -> Action {
 
 /// Returns the place in the story: "Part 2 of 5".
 pub fn part_number(session: &Session, page: &PanelContent) -> String {
+    let is_told = |stop: &Stop, part| std::ptr::eq(stop.parts[0], part);
+    let behind = parts_behind(session).first().and_then(|part| {
+        session.story().listed_stops().iter().position(|stop| is_told(stop, *part))
+    });
     match (page.stop_number, page.total_stops) {
+        (_, all) if let Some(index) = behind => format!("After part {} of {all}", index + 1),
         (0, all) => pluralize(all as u64, "part"),
         (number, all) if session.playback().is_part_still_untold(page) => {
             format!("On the way to part {number} of {all}")

@@ -17,15 +17,16 @@ pub fn question(panel: &Panel, question: &Question) -> Html {
     let asked = question.question;
     let option = |at: usize| {
         let panel = panel.clone();
-        (asked.options[at], Callback::from(move |_| answer(&panel, at)))
+        (asked.options[at], Callback::from(move |_| answer(&panel, Guess::Chose(at))))
     };
     let options = panel.session.story().option_order(asked).into_iter().map(option);
     let said = chosen(question.guess).map(|at| asked.options[at]);
     prediction(&asked.question, said, options.collect())
 }
 
-fn answer(panel: &Panel, option: usize) {
-    for action in panel.session.story().answer_actions(option) {
+/// Answers or skips the open question.
+pub(super) fn answer(panel: &Panel, guess: Guess) {
+    for action in panel.session.story().answer_actions(guess) {
         panel.send.emit(action);
     }
 }
@@ -131,6 +132,6 @@ pub fn use_answer_keys(panel: &Panel) {
 fn answer_by_key(panel: &Panel, key: &str) -> Option<()> {
     let (_, question) = panel.session.story().question()?;
     let index = key.parse::<usize>().ok()?.checked_sub(1)?;
-    answer(panel, *panel.session.story().option_order(question).get(index)?);
+    answer(panel, Guess::Chose(*panel.session.story().option_order(question).get(index)?));
     Some(())
 }

@@ -78,18 +78,19 @@ pub fn on_show_question(is_question_below: UseStateSetter<bool>) -> Callback<Mou
 
 fn show_question() {
     scroll_into_view(QUESTION, (0.0, 4.0));
+    hide_if_cut(".column .chapters", 0.0);
     if is_present(QUESTION) {
-        hide_cut_heading();
+        hide_if_cut(".column .telling > h2", HEADING_LEADING);
     }
 }
 
-/// Scrolls on if the column's upper edge runs through the part's heading.
-fn hide_cut_heading() -> Option<()> {
+/// Scrolls on if the column's upper edge runs through an element, below its blank `leading`.
+fn hide_if_cut(selector: &str, leading: f64) -> Option<()> {
     let column = find(".column")?;
     let edge = column.get_bounding_client_rect().top();
-    let heading = find(".column .telling > h2")?.get_bounding_client_rect();
-    if heading.top() + HEADING_LEADING < edge && edge < heading.bottom() {
-        column.set_scroll_top(column.scroll_top() + (heading.bottom() - edge).ceil() as i32);
+    let bounds = find(selector)?.get_bounding_client_rect();
+    if bounds.top() + leading < edge && edge < bounds.bottom() {
+        column.set_scroll_top(column.scroll_top() + (bounds.bottom() - edge).ceil() as i32);
     }
     Some(())
 }

@@ -1,6 +1,7 @@
 //! Shows the story's Back and Next buttons. Chooses the label of the Next button, such as "Next
 //! part", "Next chapter", "Skip question" or "Restart Node 1".
 
+use super::question::answer;
 use crate::app::navigate;
 use crate::drawer::{Change, use_drawer};
 use crate::owner::tab;
@@ -77,8 +78,8 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
         && !is_under_way
         && (session.story().hides_story() || session.story().follows_found_run_story());
     let label = match question {
+        _ if is_under_way => "Skip the wait",
         Some(_) => "Skip question",
-        None if is_under_way => "Skip the wait",
         None if let Some(offer) = offer => offer.label,
         None if session.story().detour_return_link().is_some() => session.story().way_back_label(),
         None if session.story().next_chapter().is_some() => "Next chapter",
@@ -98,11 +99,14 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
     if label == SUMMARY && session.embedded() {
         return html! {};
     }
-    let action = match question {
-        Some((part, _)) if !is_under_way => Action::Guess(part.name, Guess::Skipped),
-        _ if offer.is_some() && !is_under_way => Action::TakeOffer,
-        _ if plays_again => Action::TogglePlay,
-        _ => Action::NextPart,
+    let onclick = match question {
+        Some(_) if !is_under_way => {
+            let panel = panel.clone();
+            Callback::from(move |_| answer(&panel, Guess::Skipped))
+        }
+        _ if offer.is_some() && !is_under_way => panel.on(Action::TakeOffer),
+        _ if plays_again => panel.on(Action::TogglePlay),
+        _ => panel.on(Action::NextPart),
     };
     // After a found run, its remedy is the way on.
     let is_primary =
@@ -113,7 +117,7 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
         .is_in_reading_pause()
         .then(|| format!("--reading:{}ms", session.transport.clip_ms() as u32));
     html! {
-        <button {class} style={reading} data-test={test} onclick={panel.on(action)}>
+        <button {class} style={reading} data-test={test} {onclick}>
             { label }{ if is_primary { icon("right") } else { html! {} } }</button>
     }
 }

@@ -1,9 +1,10 @@
 //! Turns the groups of a range into clips with subtitles, and sets their durations at normal speed.
 //!
 //! A spoken move slows down until its subtitle can be read, and keeps that subtitle during the wait
-//! after it. Silent events play together in at most 3 s, or else as a fast-forward.
+//! after it. Words about an arrival follow the landing, until which the earlier ones stay.
+//! Silent events play together in at most 3 s, or else as a fast-forward.
 
-use super::clip::{Clip, Kind, Pictures};
+use super::clip::{Approach, Clip, Kind, Pictures};
 use super::fast_forward::FAST_FORWARD_MS;
 use super::fast_forward::PICTURES;
 use super::groups::{GroupKind, Priority, Speech, StepGroup};
@@ -140,8 +141,13 @@ impl EventRange<'_> {
         let first_ms = captions[0].waits_ms().max(FIRST_WAIT_MAX_MS);
         let wait_scale =
             f64::min(waits_max_ms / waits_ms.max(waits_max_ms), FIRST_WAIT_MAX_MS / first_ms);
-        let timed = captions.into_iter().flat_map(|caption| caption.into_timed(wait_scale));
-        with_joined_waits(timed.collect())
+        let timed = captions.into_iter().map(|caption| caption.into_timed(wait_scale));
+        let has_flights = !self.run.view_options.reduces_motion;
+        with_joined_waits(if has_flights {
+            with_approaches(timed)
+        } else {
+            timed.flatten().collect()
+        })
     }
 
     fn takes_time(&self) -> bool {
@@ -327,6 +333,23 @@ impl EventRange<'_> {
         }
         if total_ms(&waits) < WAIT_MIN_MS { Vec::new() } else { waits }
     }
+}
+
+/// Joins `captions`, whose words wait for the landing of their message. They make up for that
+/// time during the next clip, so that the range gets no longer.
+fn with_approaches(captions: impl Iterator<Item = Vec<Clip>>) -> Vec<Clip> {
+    let (mut all, mut owed_ms) = (Vec::<Clip>::new(), 0.0);
+    for mut clips in captions {
+        let ms = total_ms(&clips);
+        let Some(first) = clips.first_mut() else { continue };
+        let flight_ms = if first.sentence().is_some() { first.flight_ms() } else { 0.0 };
+        let late_ms = flight_ms.max(owed_ms).min(first.ms());
+        let subtitle = all.last().and_then(Clip::sentence).cloned();
+        first.approach = (late_ms > 0.0).then_some(Approach { ms: late_ms, subtitle });
+        owed_ms = first.sentence().map_or(0.0, |words| late_ms + reading_ms(words) - ms);
+        all.extend(clips);
+    }
+    all
 }
 
 /// Joins the waits among `clips` into pieces, and gives each the picture before the next move.

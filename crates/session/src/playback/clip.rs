@@ -53,10 +53,21 @@ pub struct Clip {
     pub move_ms: f64,
     /// The words below the picture. Consecutive clips may share them.
     pub subtitle: Option<Rc<str>>,
+    /// The start of the clip, before its subtitle is true.
+    pub approach: Option<Approach>,
     /// Its pictures, if the run has a scene.
     pub(super) pictures: Option<Rc<Pictures>>,
     /// Whether it follows a wait.
     pub(super) is_continuation: bool,
+}
+
+/// The time until a message lands. Words about its arrival wait for that.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Approach {
+    /// The duration at normal speed.
+    pub ms: f64,
+    /// The earlier words, which stay meanwhile.
+    pub subtitle: Option<Rc<str>>,
 }
 
 /// The scenes between which a clip moves.
@@ -98,7 +109,8 @@ impl Pictures {
     }
 
     /// Returns the picture at this `share` of `clip`'s move. Only the action is slowed down to fill
-    /// the move, because a slow return of the halo would look like a standstill.
+    /// the move, because a slow return of the halo would look like a standstill. Nor is a flight
+    /// that the words wait for.
     fn action_frame(&self, from: &Scene, (trace, clip): (&Trace, &Clip), share: f64) -> Scene {
         let Some((transition, lit)) = &self.move_transition else {
             return frame(from, &with_arrivals(from, &self.end, trace, clip.to), share);
@@ -106,7 +118,10 @@ impl Pictures {
         let settling_ms = self.move_ms() - transition.duration_ms();
         let acting_share = 1.0 - settling_ms / self.move_ms().max(clip.move_ms);
         if share < acting_share {
-            let ms = transition.duration_ms() * share / acting_share;
+            let flight_ms = if clip.approach.is_some() { transition.arrival_ms() } else { 0.0 };
+            let (played_ms, acting_ms) = (share * clip.move_ms, acting_share * clip.move_ms);
+            let pace = (transition.duration_ms() - flight_ms) / (acting_ms - flight_ms);
+            let ms = played_ms.min(flight_ms) + (played_ms - flight_ms).max(0.0) * pace;
             transition.frame(from, &with_arrivals(from, lit, trace, clip.to), ms)
         } else {
             frame(lit, &self.end, (share - acting_share) / (1.0 - acting_share))
@@ -117,13 +132,34 @@ impl Pictures {
 impl Clip {
     pub(crate) fn new(kind: Kind, from: u32, to: u32) -> Clip {
         let (wait_ms, move_ms) = (0.0, 0.0);
-        let (subtitle, pictures) = (None, None);
-        Clip { kind, from, to, wait_ms, move_ms, subtitle, pictures, is_continuation: false }
+        let (subtitle, approach, pictures, is_continuation) = (None, None, None, false);
+        Clip { kind, from, to, wait_ms, move_ms, subtitle, approach, pictures, is_continuation }
     }
 
     /// Returns the duration at normal speed.
     pub fn ms(&self) -> f64 {
         self.wait_ms + self.move_ms
+    }
+
+    /// Returns the words when the clip has played this `share` of its time.
+    pub fn subtitle_at(&self, share: f64) -> Option<&str> {
+        let approach = self.approach.as_ref().filter(|it| share * self.ms() < it.ms);
+        approach.map_or(&self.subtitle, |it| &it.subtitle).as_deref()
+    }
+
+    /// Returns the subtitle, unless it is the label of a fast-forward.
+    pub(super) fn sentence(&self) -> Option<&Rc<str>> {
+        self.subtitle.as_ref().filter(|_| self.kind != Kind::FastForward)
+    }
+
+    /// Returns the time into its move at which the event's message lands, or 0 without one.
+    pub(super) fn flight_ms(&self) -> f64 {
+        let action = self.pictures.as_ref().and_then(|it| it.move_transition.as_ref());
+        match (&self.kind, action) {
+            (Kind::KeyMoment(it), _) => it.arrival_ms() * self.move_ms / it.duration_ms(),
+            (Kind::Move, Some((transition, _))) => transition.arrival_ms(),
+            _ => 0.0,
+        }
     }
 
     /// Whether it is a move in which something happens that takes time to watch.

@@ -15,8 +15,8 @@ use view::narration::describe_event;
 pub enum Subtitle {
     /// The description of a step or a move.
     Sentence(String),
-    /// The title of the part whose text is showing.
-    Title(&'static str),
+    /// No words, because a part's text is showing.
+    Part,
     /// The label of a fast-forward.
     FastForward(String),
     /// No words, although the reader has moved on from the start.
@@ -63,14 +63,10 @@ impl<'s> PlaybackView<'s> {
             Subtitle::Sentence(self.step_sentence(viewing))
         } else if self.narration_source() == NarrationSource::Title {
             Subtitle::Blank
-        } else if self.story().is_at_start() {
+        } else if self.story().is_at_start() || self.story().panel_content().parts.is_empty() {
             Subtitle::NotStarted
         } else {
-            self.story()
-                .panel_content()
-                .parts
-                .last()
-                .map_or(Subtitle::NotStarted, |part| Subtitle::Title(part.title))
+            Subtitle::Part
         }
     }
 

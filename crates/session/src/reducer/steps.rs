@@ -11,15 +11,10 @@ use std::rc::Rc;
 use view::narration::{first_caption_sentence, reading_ms};
 
 impl Session {
-    /// Plays the next step. If the step before it is still reaching a part, only ends that one.
+    /// Ends whatever is playing, and plays the next step.
     pub(super) fn stepped_forward(mut self, catalog: &Catalog) -> Session {
         let viewing = self.transport.view_options();
-        let has_unread_part =
-            self.playback().is_part_still_moving() && !self.playback().steps_by_event(viewing);
         self = self.without_playback();
-        if has_unread_part {
-            return self;
-        }
         let is_at_end = self.cursor() == self.trace.last();
         let leaves_run = is_at_end
             || self.playhead.has_pending_part()
@@ -104,7 +99,8 @@ impl Session {
         let Some((mut next, mut clips)) = resting.next_step(catalog) else { return resting };
         let words = first_caption_sentence(next.trace.record(next.cursor()));
         if let Some(last) = clips.last_mut() {
-            last.move_ms = last.move_ms.max(reading_ms(&words));
+            let flight_ms = last.approach.as_ref().map_or(0.0, |it| it.ms - last.wait_ms);
+            last.move_ms = last.move_ms.max(flight_ms + reading_ms(&words));
             last.subtitle = Some(words.into());
         }
         // Unlike a step, this plays its last move with reduced motion too.

@@ -65,14 +65,15 @@ impl<'s> StoryView<'s> {
         self.cursor() < self.trace.last() && self.question().is_some()
     }
 
-    /// Returns the actions that answer the open question with `option` and play on. Playback waits
-    /// if another question is open at this event, because it would skip that one.
-    pub fn answer_actions(self, option: usize) -> Vec<Action> {
+    /// Returns the actions that answer or skip the open question, and play on. Playback waits if
+    /// another question is open at this event, because it would skip that one.
+    pub fn answer_actions(self, guess: Guess) -> Vec<Action> {
         let Some((part, _)) = self.question() else { return Vec::new() };
-        let mut actions = vec![Action::Guess(part.name, Guess::Chose(option))];
+        let mut actions = vec![Action::Guess(part.name, guess)];
         let mut answered = self.session.clone();
-        answered.reading.answer(part.name, Guess::Chose(option));
-        if self.has_open_question() && !self.is_playing() && answered.story().question().is_none() {
+        answered.reading.answer(part.name, guess);
+        let goes_on = self.has_open_question() || guess == Guess::Skipped;
+        if goes_on && !self.is_playing() && answered.story().question().is_none() {
             actions.push(Action::NextPart);
         }
         actions

@@ -117,6 +117,11 @@ impl Transition {
         departed.max(self.ends[0].max(OPENING_MS) + LANDING_MS).max(self.flights.in_flight_ms)
     }
 
+    /// Returns the time at which the event's message lands, or 0 without one.
+    pub fn arrival_ms(&self) -> f64 {
+        self.flights.arrival_ms
+    }
+
     /// Whether nothing happens in it that takes time to watch.
     pub fn is_empty(&self) -> bool {
         self.flights == Flights::default() && self.ends[Turn::Speech as usize] <= OPENING_MS

@@ -374,3 +374,15 @@ fn a_duration_is_set_without_typing() {
     page.click(".duration-slider button");
     page.wait_for("[data-test=solved]");
 }
+
+#[test]
+fn an_embedded_exercise_says_how_to_begin_and_takes_a_try_back() {
+    let page = Page::open("#/quorum?exercise=stale-read&embed=1");
+    page.wait_text("[data-test=tip]", "Click");
+    for button in ["take-back", "start-again"] {
+        page.visit("#/quorum?exercise=stale-read&embed=1&do=40ms.read.A");
+        page.wait_for("[data-test=take-back]:enabled");
+        page.click(&format!("[data-test={button}]"));
+        page.wait_for("[data-test=take-back]:disabled");
+    }
+}

@@ -15,14 +15,13 @@ fn a_subtitle_is_whole_and_large_and_leaves_the_scene_in_place() {
     let page = Page::open("#/");
     for (width, height) in [(1440, 790), (1366, 650), (390, 750)] {
         page.set_viewport(width, height);
-        for (link, title, words) in [
-            ("#/two-phase-commit?at=8", "The commit point", "Node 2 receives COMMIT"),
-            ("#/quorum?at=12", "A read asks every clinic", "Clinic A receives the read"),
+        for (link, words) in [
+            ("#/two-phase-commit?at=8", "Node 2 receives COMMIT"),
+            ("#/quorum?at=12", "Clinic A receives the read"),
         ] {
             page.visit(link);
             page.wait_for(TEXT);
-            // On a phone, the part's own title stands directly below the scene.
-            assert_eq!(page.text(CAPTION), if width > 390 { title } else { "" });
+            assert_eq!(page.text(CAPTION), "");
             let scene = page.rect(SCENE);
             page.click(STEP);
             page.wait_text(CAPTION, words);
@@ -49,7 +48,30 @@ fn a_step_leaves_the_last_part_in_its_place_and_dims_it() {
         assert_eq!((page.text(".telling h2"), page.text(LAST)), (title.clone(), text.clone()));
         assert_eq!(page.rect(LAST), place);
         assert_ne!(color(LAST), ink);
+        page.wait_text(COUNT, "After part 2 of");
     }
+}
+
+#[test]
+fn a_step_is_told_once_its_message_has_landed() {
+    let page = Page::open_animated("#/quorum?at=12");
+    page.wait_loaded();
+    let press = format!(
+        "document.querySelector('{STEP}').click();
+         const frame = () => new Promise(requestAnimationFrame);
+         return frame().then(frame).then(frame)
+             .then(() => document.querySelector('{CAPTION}').textContent)"
+    );
+    assert_eq!(page.exec(&press), "");
+    page.wait_text(CAPTION, "Clinic A receives the read");
+}
+
+#[test]
+fn one_click_skips_a_question() {
+    let page = Page::open("#/quorum?chapter=1&part=3");
+    page.wait_text(NEXT, "Skip question");
+    page.click(NEXT);
+    page.wait_text(COUNT, "Part 4 of");
 }
 
 #[test]

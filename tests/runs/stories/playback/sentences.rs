@@ -91,12 +91,9 @@ fn a_subtitle_sums_up_a_list_and_counts_what_it_names() {
 }
 
 #[test]
-fn a_part_has_its_title_below_the_scene_once_the_reader_has_moved_on() {
+fn the_line_below_the_scene_does_not_repeat_a_part() {
     let start = at("quorum");
     assert_eq!(start.playback().subtitle(LAPTOP), Subtitle::NotStarted);
     let next = watch(&start, Action::NextPart).1;
-    assert_eq!(
-        next.playback().subtitle(LAPTOP),
-        Subtitle::Title(next.story().part().unwrap().title)
-    );
+    assert_eq!(next.playback().subtitle(LAPTOP), Subtitle::Part);
 }

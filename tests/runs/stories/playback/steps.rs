@@ -62,6 +62,18 @@ fn a_step_shows_and_says_something_new_skips_no_part_and_can_be_undone() {
 }
 
 #[test]
+fn a_press_during_an_animation_ends_it_and_takes_the_next_step() {
+    for pattern in ["vector-clock", "two-phase-commit", "quorum"] {
+        let patient = steps(LAPTOP, &Link::of(pattern));
+        let mut hasty = patient[0].clone().seen_as(LAPTOP);
+        for expected in &patient[1..] {
+            hasty = hasty.update(&test_catalog::catalog(), Action::Step);
+            assert_eq!(place(&hasty), place(expected), "{}", expected.link);
+        }
+    }
+}
+
+#[test]
 fn idle_heartbeats_and_messages_between_changing_nodes_keep_those_rules() {
     for link in [
         "failure-detector?model=timeout&timeout=300s&latency=constant&workload=empty\
@@ -168,17 +180,6 @@ fn a_repeated_heartbeat_leaves_and_arrives_in_one_step() {
     let sent = arrived.trace.record(12).message.unwrap();
     let leaving = clips[0].clip().unwrap().end_scene().unwrap();
     assert!(leaving.visible_capsules().any(|it| it.message.id == sent));
-}
-
-#[test]
-fn a_step_during_a_key_moment_shows_its_part() {
-    let merging = press(&at("vector-clock?at=4.1"), Action::Step);
-    assert_eq!(merging.playback().narration_source(), NarrationSource::Title);
-    let next = press(&merging, Action::Step);
-    assert_eq!(
-        (next.playback().narration_source(), next.story().part().unwrap().id),
-        (NarrationSource::Part, "maximum")
-    );
 }
 
 #[test]

@@ -311,3 +311,27 @@ fn with_reduced_motion_each_move_is_a_still_picture() {
         );
     }
 }
+
+#[test]
+fn words_about_an_arrival_wait_until_the_message_has_landed() {
+    for link in ["vector-clock?chapter=2&part=3", "2pc?chapter=2&part=3", "quorum?chapter=2&part=3"]
+    {
+        let (mut count, mut earlier) = (0, None);
+        let mut session = at(link);
+        for _ in 0..3 {
+            let (clips, arrived) = watch(&session, Action::NextPart);
+            for clip in clips.iter().filter_map(Session::clip) {
+                if let Some(approach) = &clip.approach {
+                    count += 1;
+                    assert!(approach.ms <= clip.ms(), "{link}: event {}", clip.to);
+                    assert!(approach.subtitle.is_none() || approach.subtitle == earlier, "{link}");
+                    assert_eq!(clip.subtitle_at(0.0), approach.subtitle.as_deref());
+                    assert_eq!(clip.subtitle_at(1.0), clip.subtitle.as_deref());
+                }
+                earlier.clone_from(&clip.subtitle);
+            }
+            session = arrived;
+        }
+        assert!(count > 0, "{link}");
+    }
+}

@@ -274,13 +274,7 @@ impl<'s> SettingsView<'s> {
         if !moved.is_empty() {
             aside = format!(" That moved {}.", moves(&moved));
         }
-        match before.actions_sentence() {
-            Some(sentence) => aside.push_str(&sentence),
-            None if !before.is_older && self.has_other_script(&before.link) => {
-                aside.push_str(" The story's events changed too.");
-            }
-            None => {}
-        }
+        aside.extend(before.actions_sentence());
         let what = if typed.is_empty() { "a setting".to_string() } else { moves(&typed) };
         let changed = |param: &&Param| ChangedSetting {
             name: param.name,

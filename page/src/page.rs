@@ -47,8 +47,6 @@ pub fn Page(props: &Props) -> Html {
     use_move_on(session, *aside, &drawer);
     use_needed_tab(session, &drawer);
     use_requested_values(&panel, &drawer);
-    // Last, because a link's tab outranks the others.
-    use_linked_place(&drawer);
     let inspect = use_callback(drawer.dispatcher(), |(), drawer| {
         drawer.dispatch(Change::Show(Tab::State.into()));
     });
@@ -62,6 +60,8 @@ pub fn Page(props: &Props) -> Html {
         let begin = Callback::from(move |()| presenting.set(true));
         wait.replace(Some(Wait::new(vec![LATER.to_string()], begin)));
     });
+    // After the other hooks of the drawer, because a link's tab outranks them.
+    use_linked_place(&drawer, &present);
     let browsing = match *aside {
         Some(Aside::List(list)) => Some(list),
         _ => None,

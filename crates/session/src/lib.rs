@@ -43,7 +43,7 @@ use std::rc::Rc;
 use story::place::StoryPlace;
 use view::Target;
 
-pub use self::measure::{found_run, jobs};
+pub use self::measure::{charts, found_run, jobs};
 pub use inspection::{blame, columns, verdict};
 pub use opening::{page_names, target_text};
 pub use settings::{change, shortcut};

@@ -262,7 +262,7 @@ impl App {
             self.route = route;
             return;
         };
-        self.linked = self.linked.next(view.tab.as_deref());
+        self.linked = self.linked.next(view.tab.clone());
         let mut next = self.with_view(opened, Link::parse(&text), &view);
         next = speed::applied_to(
             crate::example::with_way_back(next, before.as_deref()),

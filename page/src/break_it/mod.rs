@@ -22,8 +22,9 @@ use yew::prelude::*;
 pub fn risk_line(panel: &Panel) -> Html {
     let session = &panel.session;
     let is_told = session.story().found_verdict().is_some() || session.story().hides_story();
-    // In free play, only the past counts.
-    let until = if session.live().is_some() { session.cursor() } else { session.trace.last() };
+    // An experiment is there to show its own failure. In other runs, only the past counts.
+    let is_prepared = session.story().experiment().is_some();
+    let until = if is_prepared { session.trace.last() } else { session.cursor() };
     let is_open =
         !is_told && !session.settings().has_changed_setting() && !breaks_by(session, &[], until);
     html! { if is_open && warning(session).is_some() { { trade_off(Part::Card, panel) } } }

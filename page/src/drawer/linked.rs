@@ -1,30 +1,40 @@
 //! Opens the tab that a shared link names (`tab=`).
 
 use super::{Change, Drawer, Place};
+use session::SharedView;
 use yew::prelude::*;
 
-/// The context with the place that the latest address named, if that was a valid one.
+/// The context with the `tab=` of the latest address.
 #[derive(Clone, Default, PartialEq)]
 pub struct LinkedPlace {
-    place: Option<Place>,
+    pub tab: Option<AttrValue>,
     /// Number of addresses so far, so that the same one opens its place again.
-    visits: u32,
+    pub visits: u32,
 }
 
 impl LinkedPlace {
     /// Returns the value for the next address.
-    pub fn next(&self, tab: Option<&str>) -> LinkedPlace {
-        LinkedPlace { place: tab.and_then(Place::parse), visits: self.visits + 1 }
+    pub fn next(&self, tab: Option<String>) -> LinkedPlace {
+        LinkedPlace { tab: tab.map(Into::into), visits: self.visits + 1 }
+    }
+
+    /// Returns the place, if it is a valid one.
+    pub fn place(&self) -> Option<Place> {
+        Place::parse(self.tab.as_ref()?)
     }
 }
 
-/// Shows the linked place, whichever tab was remembered or open.
+/// Shows the linked place, whichever tab was remembered or open, or else calls `present` if the
+/// link asks for that.
 #[hook]
-pub fn use_linked_place(drawer: &Drawer) {
-    let (linked, drawer) = (use_context::<LinkedPlace>(), drawer.dispatcher());
-    use_effect_with(linked.filter(|it| it.place.is_some()), move |linked| {
-        if let Some(place) = linked.clone().and_then(|it| it.place) {
+pub fn use_linked_place(drawer: &Drawer, present: &Callback<()>) {
+    let (drawer, present) = (drawer.dispatcher(), present.clone());
+    let linked = use_context::<LinkedPlace>();
+    use_effect_with(linked.unwrap_or_default(), move |linked| {
+        if let Some(place) = linked.place() {
             drawer.dispatch(Change::Show(place));
+        } else if linked.tab.as_deref() == Some(SharedView::PRESENT) {
+            present.emit(());
         }
     });
 }

@@ -7,6 +7,8 @@ use measure::variants::VariantComparison;
 use patternscope::patterns::{catalog, trade_offs};
 use session::Session;
 use session::change::setting_label;
+use session::charts::survey::SEEDS;
+use session::charts::values::Entry;
 use sim::sorted::sort_by_key;
 
 #[derive(Clone)]
@@ -20,27 +22,12 @@ pub enum Chart {
     Each(&'static str),
 }
 
-/// The settings of a picture of **All values**.
-#[derive(Clone, PartialEq)]
-pub struct Entry {
-    /// One setting, or the two of a grid.
-    pub names: Vec<&'static str>,
-    pub labels: Vec<&'static str>,
-    pub is_choice: bool,
-}
-
-impl Entry {
-    pub fn title(&self) -> String {
-        format!("All values of {}", self.labels.join(" and "))
-    }
-}
-
 impl Chart {
     pub fn id(&self) -> String {
         match self {
             Chart::Values(entry) => values_id(entry.names[0]),
             Chart::Sweep(sweep) => sweep_id(sweep.name),
-            Chart::Seeds => "seeds".to_string(),
+            Chart::Seeds => SEEDS.to_string(),
             Chart::Each(name) => format!("{EACH}{name}"),
         }
     }
@@ -75,13 +62,15 @@ impl Chart {
 
 /// Returns every chart of the session. `wanted` is the id of the chart to show.
 pub fn all(session: &Session, wanted: &str) -> Vec<Chart> {
-    let sweeps =
-        catalog().get(session.trace.pattern).map_or(&[][..], |lesson| lesson.tables().sweeps);
     let mut all = of_settings(session);
     all.push(Chart::Seeds);
     all.extend(compared_setting(session, wanted).map(Chart::Each));
-    all.extend(sweeps.iter().map(Chart::Sweep));
+    all.extend(sweeps(session).iter().map(Chart::Sweep));
     all
+}
+
+pub fn sweeps(session: &Session) -> &'static [Sweep] {
+    catalog().get(session.trace.pattern).map_or(&[], |lesson| lesson.tables().sweeps)
 }
 
 /// Returns **All values** of each setting that applies. An exercise has none, because they could

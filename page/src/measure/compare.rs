@@ -5,31 +5,26 @@
 //! Results that the user has not seen yet stay hidden while the story asks a question.
 //! `crates/measure/src/variants/values.rs` chooses the values to compare.
 
-mod handout;
-
 use super::kept::with_kept;
 use super::place::EACH;
-use super::{own_broken_rules, rule_heading, select_value};
+use super::select_value;
+use super::words::{method, notes, warnings};
 use crate::browser::href;
 use crate::panel::Panel;
+use crate::save::offer::{Savable, Subject};
 use crate::text::prose;
 use crate::workers::{self, Job};
 use lesson::Tone;
 use lesson::link::Link;
-use lesson::live::is_live;
-use measure::variants::{
-    Cell, ComparisonCategory, ComparisonLine, Outcome, Variant, VariantComparison,
-};
-use measure::wording::MISSING;
+use measure::variants::{Cell, ComparisonLine, Outcome, Variant, VariantComparison};
 use patternscope::patterns::catalog;
-use session::Action;
+use session::charts::comparison::{describe, handout, lines, tone};
+use session::{Action, Session};
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// Maximum number of broken guarantees in the summary above the table. The table shows all of them.
 const FINDINGS_SHOWN: usize = 2;
-const ONE_RUN: &str = "This is one run. A value that works here can still fail in another.";
-
-const IN_FREE_PLAY: &str = " It goes on for at least two minutes of play after your last action.";
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -112,7 +107,7 @@ impl Component for Compare {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { panel, name, .. } = ctx.props();
+        let panel = &ctx.props().panel;
         let is_hidden = panel.session.story().has_open_question() && !self.state.was_seen;
         html! {
             <>
@@ -122,15 +117,11 @@ impl Component for Compare {
                         { "Every run has the same seed. Click a value to set it." }</p>
                 </div>
                 <div class="measure-chart" data-test="variants">
-                    { rule_heading(own_broken_rules(&panel.session, Some(name))) }
                     if is_hidden {
                         // The results would give away the answer to the story's question.
                         <p class="hint">{ "Shown when the open question is answered." }</p>
                     } else if let Some(variants) = &self.state.shown {
-                        { self.verdict(variants) }
-                        { self.table(ctx, variants) }
-                        { remarks(variants) }
-                        { self.savable(variants) }
+                        { self.results(ctx, variants) }
                     }
                 </div>
             </>
@@ -139,8 +130,29 @@ impl Component for Compare {
 }
 
 impl Compare {
+    /// The table with its words. It can be saved once it is complete and about the present run.
+    fn results(&self, ctx: &Context<Self>, variants: &VariantComparison) -> Html {
+        let shows_same = self.state.shows_same;
+        let is_shown = move |line: &ComparisonLine| line.differs || shows_same;
+        let description = describe(&ctx.props().panel.session, variants, is_shown);
+        let (name, saved) = (format!("{EACH}{}", variants.param_name), variants.clone());
+        let content = Callback::from(move |it: Rc<Session>| handout(&it, &saved, is_shown));
+        html! {
+            <>
+                { warnings(&description.warnings) }
+                { self.verdict(variants, &description.lead) }
+                { self.table(ctx, variants, &description.title) }
+                { notes(&description) }
+                <details data-test="method">
+                    <summary>{ "How this was measured" }</summary>{ method(&description) }
+                </details>
+                if self.pending.is_none() { <Savable subject={Subject::Table} {name} {content} /> }
+            </>
+        }
+    }
+
     /// The result in plain words, once all runs have finished.
-    fn verdict(&self, variants: &VariantComparison) -> Html {
+    fn verdict(&self, variants: &VariantComparison, lead: &str) -> Html {
         let lesson = catalog().get(&self.link.pattern);
         let Some(lesson) = lesson.filter(|_| variants.finished_count() == variants.all.len())
         else {
@@ -157,10 +169,7 @@ impl Compare {
                 if more > 0 {
                     <p>{ format!("The table has {more} more.") }</p>
                 }
-                <p class="one-run">
-                    { ONE_RUN }
-                    if is_live(&self.link) { { IN_FREE_PLAY } }
-                </p>
+                <p class="one-run">{ lead }</p>
             </div>
         }
     }
@@ -199,12 +208,10 @@ impl Compare {
         format!("{verb} {count} {rows} not differ")
     }
 
-    fn table(&self, ctx: &Context<Self>, variants: &VariantComparison) -> Html {
-        let (panel, lines) = (&ctx.props().panel, variants.lines());
-        let (differing, same): (Vec<&ComparisonLine>, Vec<&ComparisonLine>) = lines
-            .iter()
-            .filter(|line| line.topic != ComparisonCategory::End)
-            .partition(|line| line.differs);
+    fn table(&self, ctx: &Context<Self>, variants: &VariantComparison, title: &str) -> Html {
+        let (panel, lines) = (&ctx.props().panel, lines(variants));
+        let (differing, same): (Vec<&ComparisonLine>, Vec<&ComparisonLine>) =
+            lines.iter().partition(|line| line.differs);
         let onclick = ctx.link().callback(|_: MouseEvent| Msg::ToggleSame);
         let all = variants.all.len();
         let busy = self.pending.is_some().to_string();
@@ -213,7 +220,7 @@ impl Compare {
             <div class="comparison" data-test="variants-table" aria-busy={busy}
                 style={format!("--choices:{all}")}>
                 <table class="card">
-                    <caption class="hidden">{ caption(variants) }</caption>
+                    <caption class="hidden">{ title }</caption>
                     <thead><tr>
                         <th scope="col">{ variants.param_label }</th>
                         { for variants.all.iter().map(|variant| head(panel, variants, variant)) }
@@ -243,10 +250,6 @@ impl Compare {
             </div>
         }
     }
-}
-
-fn caption(variants: &VariantComparison) -> String {
-    format!("{}: every value with the same seed", variants.param_label)
 }
 
 /// The list of the settings that can be compared.
@@ -302,22 +305,9 @@ fn row(variants: &VariantComparison, line: &ComparisonLine) -> Html {
     };
     html! {
         <tr>
-            { row_head(line) }
+            <th scope="row"><span>{ &line.label }</span></th>
             { for variants.all.iter().zip(&line.cells).map(cell) }
         </tr>
-    }
-}
-
-/// A row's label, and the reason for the cells that it lacks.
-fn row_head(line: &ComparisonLine) -> Html {
-    html! {
-        <th scope="row">
-            <span>{ &line.label }</span>
-            if let Some(reason) = &line.missing_reason {
-                <small class="hint" data-test="figure-notes">
-                    { format!(" {MISSING} means that {reason}") }</small>
-            }
-        </th>
     }
 }
 
@@ -339,36 +329,10 @@ fn same_in_all_row(line: &ComparisonLine, all: usize) -> Html {
     let cell = line.cells.first().and_then(Option::as_ref);
     html! {
         <tr>
-            { row_head(line) }
+            <th scope="row"><span>{ &line.label }</span></th>
             <td class={cell.and_then(tone)} colspan={all.to_string()}>
                 { prose(cell.map_or("–", |cell| cell.text.as_str())) }
             </td>
         </tr>
-    }
-}
-
-fn tone(cell: &Cell) -> Option<&'static str> {
-    match cell.tone {
-        Tone::Bad => Some("tone-bad"),
-        Tone::Warn => Some("tone-warn"),
-        _ => None,
-    }
-}
-
-/// Lists the side effects of each value: other parameters that changed with it, and interventions
-/// that had no effect.
-fn remarks(variants: &VariantComparison) -> Html {
-    let line = |variant: &Variant| {
-        let all = variants.remarks(variant);
-        html! {
-            if !all.is_empty() {
-                <li><b>{ &variant.value }</b>{ format!(": {}.", all.join("; ")) }</li>
-            }
-        }
-    };
-    html! {
-        <ul class="hint remarks" data-test="variants-remarks">
-            { for variants.all.iter().map(line) }
-        </ul>
     }
 }

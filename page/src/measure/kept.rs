@@ -14,8 +14,8 @@ pub struct Kept {
     pub chart: Option<String>,
     /// The assumptions of **All values** that the learner has changed.
     pub assumed: ChangedAssumptions,
-    /// Those of them that the latest chart has written into the drawer's section.
-    pub assumed_in_section: ChangedAssumptions,
+    /// The number of the address whose assumptions were adopted last.
+    pub visits: u32,
     /// The surveys by the name of their sweep. The one without a name is that of the learner's run.
     pub surveys: SortedMap<Option<&'static str>, Surveyed>,
     pub comparison: Comparison,

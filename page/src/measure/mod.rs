@@ -9,10 +9,10 @@
 mod all_values;
 mod chart;
 mod compare;
-mod handout;
 mod kept;
 pub mod place;
 mod survey;
+mod words;
 
 use crate::app::address::cover::use_back;
 use crate::browser::{adopt_styles, focus};
@@ -26,9 +26,8 @@ use chart::Chart;
 use compare::Compare;
 use gloo_timers::callback::Timeout;
 use kept::with_kept;
-use measure::wording::broken_rules;
+use session::Action;
 use session::trade_offs::split_assumptions;
-use session::{Action, Session};
 use survey::SurveyChart;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -37,8 +36,8 @@ use yew::prelude::*;
 #[component]
 pub fn Measure(panel: &Panel) -> Html {
     let (session, drawer) = (&panel.session, use_drawer());
-    let section = drawer.as_ref().and_then(|it| it.section());
-    let section = section.map(|it| split_assumptions(it).0.to_string());
+    let whole = drawer.as_ref().and_then(|it| it.open()?.section.clone());
+    let section = whole.as_ref().map(|it| split_assumptions(it).0.to_string());
     let drawer = drawer.map(|it| it.dispatcher());
     let choose = use_callback(drawer.clone(), |id: String, drawer| {
         drawer.iter().for_each(|it| it.dispatch(Change::Show(place::of(id.clone()))));
@@ -76,7 +75,8 @@ pub fn Measure(panel: &Panel) -> Html {
             close.emit(());
         }
     };
-    html! { <div class="measure" {onkeydown}>{ contents(panel, charts, shown, &choose) }</div> }
+    let contents = contents(panel, charts, shown, (whole.unwrap_or_default(), &choose));
+    html! { <div class="measure" {onkeydown}>{ contents }</div> }
 }
 
 /// **All values** over the scene of a presentation, for the setting that the session names.
@@ -103,7 +103,7 @@ pub fn Presented(panel: &Panel) -> Html {
     html! {
         <div class="measure-cover">
             <div class="measure">
-                { contents(panel, &charts, shown, &choose) }
+                { contents(panel, &charts, shown, (AttrValue::default(), &choose)) }
                 <button class="quiet measure-close" data-test="close-values" {onclick}>
                     { "Back to the scene" }{ icon("down") }</button>
             </div>
@@ -112,16 +112,24 @@ pub fn Presented(panel: &Panel) -> Html {
 }
 
 /// The list of `charts`, and the one that is `shown`.
-fn contents(panel: &Panel, charts: &[Chart], shown: &Chart, choose: &Callback<String>) -> Html {
+fn contents(
+    panel: &Panel,
+    charts: &[Chart],
+    shown: &Chart,
+    (section, choose): (AttrValue, &Callback<String>),
+) -> Html {
     adopt_styles(include_str!("style.css"));
     let (panel, pattern) = (panel.clone(), panel.session.trace.pattern);
     let key = format!("{pattern} {}", shown.id());
     let chart = match shown.clone() {
         Chart::Values(entry) => html! { <AllValues {key} {panel} {entry} /> },
-        Chart::Sweep(sweep) => {
-            html! { <SurveyChart {key} session={panel.session} sweep={Some(sweep.name)} /> }
+        Chart::Sweep(sweep) => html! {
+            <SurveyChart {key} session={panel.session} sweep={Some(sweep.name)} {section}
+                {choose} />
+        },
+        Chart::Seeds => {
+            html! { <SurveyChart {key} session={panel.session} sweep={None} {section} {choose} /> }
         }
-        Chart::Seeds => html! { <SurveyChart {key} session={panel.session} sweep={None} /> },
         Chart::Each(name) => html! { <Compare key={pattern} {panel} {name} {choose} /> },
     };
     let group = |charts: &[Chart]| {
@@ -138,19 +146,6 @@ fn contents(panel: &Panel, charts: &[Chart], shown: &Chart, choose: &Callback<St
             <>{ chart }</>
         </>
     }
-}
-
-/// The heading of a chart whose runs break a rule on purpose.
-fn rule_heading(text: Option<String>) -> Html {
-    html! { if let Some(text) = text { <p class="measure-rule" data-test="rule-off">{ text }</p> } }
-}
-
-/// Returns the text of that heading for repeats of the learner's run. `varied` is the setting that
-/// differs between them, whose values name themselves.
-fn own_broken_rules(session: &Session, varied: Option<&str>) -> Option<String> {
-    let (params, mut link) = (&session.declared.params, session.link.run_inputs());
-    link.params.retain(|(name, _)| Some(name.as_str()) != varied);
-    broken_rules(params, &params.resolve(&link.params).0)
 }
 
 /// Calls `close`, if there is one, in place of the shortcut Escape.

@@ -15,6 +15,7 @@ mod planned_faults;
 mod promises;
 mod quorum;
 mod risks;
+mod saved_charts;
 mod sharding;
 mod state_machine_replication;
 mod two_phase_commit;

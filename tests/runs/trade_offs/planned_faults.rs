@@ -97,18 +97,33 @@ fn every_need_works_during_the_assumed_outage() {
 }
 
 #[test]
-fn an_invalid_size_is_ignored_and_a_valid_one_is_offered() {
+fn an_impossible_size_becomes_the_nearest_one_and_an_invalid_one_is_ignored() {
     for (link, chart, chosen) in [
-        ("quorum?n=3", "r~down:2", "0"),
+        ("quorum?n=3", "r~down:2", "1"),
         ("quorum?n=3", "r~down:-1,down", "0"),
         ("quorum?n=3", "r~gc:3s,down:1", "1"),
-        ("failure-detector", "phi~gc:601s", "0"),
+        ("failure-detector", "phi~gc:601s", "600s"),
         ("failure-detector", "phi~gc:2.5s", "2.5s"),
     ] {
         let sheet = picture(&open(link), chart);
         let control = sheet.assumption_controls.last().expect("a control");
         assert_eq!(control.chosen, chosen, "{chart}");
         assert_eq!(sheet.changed_assumptions.len(), usize::from(chosen != "0"), "{chart}");
+    }
+}
+
+#[test]
+fn a_need_is_left_out_only_with_a_reason() {
+    for (link, chart, count, is_explained) in [
+        ("quorum", "r~down:2", 2, false),
+        ("quorum", "r~down:3", 1, true),
+        ("failure-detector?workload=empty", "phi~gc:3s", 1, true),
+        ("failure-detector?workload=empty&pause=3s", "phi", 4, false),
+        ("failure-detector?workload=empty&heartbeat=2s", "phi", 1, true),
+    ] {
+        let sheet = picture(&open(link), chart);
+        let found = (needs(&sheet).len(), !sheet.picture.missing_needs.is_empty());
+        assert_eq!(found, (count, is_explained), "{link} {chart}");
     }
 }
 

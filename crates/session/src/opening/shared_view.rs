@@ -15,6 +15,9 @@ pub struct SharedView {
 }
 
 impl SharedView {
+    /// The value of `tab` that opens presentation mode, which has no drawer.
+    pub const PRESENT: &str = "present";
+
     /// Returns the view of `session` with this open tab.
     pub fn of(session: &Session, tab: Option<String>) -> SharedView {
         // The link of a demonstration has its own settings.

@@ -4,10 +4,10 @@
 use super::ChangedAssumptions;
 
 /// Splits a section of the tab Measure into the id of a chart and its assumptions. A damaged
-/// assumption is left out.
+/// assumption has no value.
 pub fn split_assumptions(section: &str) -> (&str, ChangedAssumptions) {
     let (id, list) = section.split_once('~').unwrap_or((section, ""));
-    let pairs = list.split(',').filter_map(|text| text.split_once(':'));
+    let pairs = list.split_terminator(',').map(|text| text.split_once(':').unwrap_or((text, "")));
     (id, pairs.map(|(name, value)| (name.to_string(), value.to_string())).collect())
 }
 

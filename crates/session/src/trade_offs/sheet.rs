@@ -204,9 +204,13 @@ impl SettingChart {
         let broken_rules = broken_rules(&params, &around);
         // A need's card makes a promise that only the whole algorithm keeps.
         let needs = picture.use_cases.iter().filter(|_| broken_rules.is_none());
+        let use_case_options = needs.map(offer).collect();
+        if broken_rules.is_some() {
+            picture.missing_needs.clear();
+        }
         changed_assumptions.extend(chosen_fault.map(|(_, pair)| pair));
         Some(SettingChart {
-            use_case_options: needs.map(offer).collect(),
+            use_case_options,
             broken_rules,
             statements: lesson.tables().statements,
             assumption_controls: controls(
@@ -298,7 +302,8 @@ fn probes(link: &Link, columns: &[Column], column: &Column) -> Vec<MeasurementPl
     column.queries.iter().map(probe).collect()
 }
 
-/// Returns the size that `assumed` gives the planned fault, and that assumption, if it is valid.
+/// Returns the size that `assumed` gives the planned fault, or the nearest possible one, and that
+/// assumption.
 fn chosen_fault(
     picture: &Picture,
     assumed: &ChangedAssumptions,
@@ -306,7 +311,7 @@ fn chosen_fault(
 ) -> Option<(u64, (String, String))> {
     let param = &picture.planned_fault.as_ref()?.size;
     let (name, text) = assumed.iter().rfind(|(name, _)| name == param.name)?;
-    let size = param.parse(text, values).ok()?;
+    let size = param.nearest_valid(text, values).ok()?;
     Some((amount(size)?.cast_unsigned(), (name.clone(), param.text(size))))
 }
 
@@ -339,7 +344,7 @@ fn controls(
         }
         let chosen = all.iter().find(|(value, ..)| *value == chosen)?.1.clone();
         let options = all.into_iter().map(|(_, text, shown)| (text, shown)).collect();
-        Some(AssumptionControl { name, label, options, chosen })
+        Some(AssumptionControl { name, label, options, chosen }).filter(|it| it.options.len() > 1)
     };
     picture.assumptions.iter().filter_map(control).collect()
 }

@@ -1,12 +1,11 @@
-//! The figures of a sheet so far, and what the grid, the curves and the rows share: a value's
-//! description, the marks on it, setting it, and **Show me**.
+//! What the grid, the curves and the rows share: a value's description for a screen reader, its
+//! badges, setting it, and **Show me**.
 
-use super::measurements::with_results;
 use crate::browser::focus;
 use crate::widgets::icon::icon;
 use session::Action;
+use session::charts::figures::ChartFigures;
 use session::showing::{DemonstrationSpec, Subject};
-use session::trade_offs::{MeasuredFigure, SettingChart};
 use std::cell::Cell;
 use std::ops::Deref;
 use std::rc::Rc;
@@ -35,106 +34,30 @@ impl<T> Deref for Shared<T> {
     }
 }
 
-/// Cells and columns are given by their indexes in the sheet.
+/// The figures with their controls.
 pub struct Figures {
-    pub sheet: Shared<SettingChart>,
-    /// For each cell and column, the cell that measures it. `None` if its runs do not fit.
-    owners: Vec<Vec<Option<usize>>>,
-    /// For each cell and column, the figure if that cell measures it.
-    readings: Vec<Vec<Option<MeasuredFigure>>>,
+    chart: ChartFigures,
     /// The cell that was set last, whose run may still be computed.
     asked: Cell<Option<usize>>,
     send: Callback<Action>,
 }
 
+impl Deref for Figures {
+    type Target = ChartFigures;
+
+    fn deref(&self) -> &ChartFigures {
+        &self.chart
+    }
+}
+
 impl Figures {
-    pub fn new(sheet: Shared<SettingChart>, send: Callback<Action>) -> Figures {
-        let of_cell = |cell: usize| -> (Vec<_>, Vec<_>) {
-            let of_column = |id: &str| {
-                let owner = sheet.measuring_cell(cell, id).map(|(owner, _)| owner);
-                let read = |_| with_results(|all| sheet.measured_figure(cell, id, all));
-                (owner, owner.filter(|owner| *owner == cell).and_then(read))
-            };
-            sheet.columns.iter().map(|column| of_column(column.id)).unzip()
-        };
-        let (owners, readings) = (0..sheet.cells.len()).map(of_cell).unzip();
-        Figures { asked: Cell::new(sheet.current_cell), sheet, owners, readings, send }
-    }
-
-    pub fn reading(&self, cell: usize, column: usize) -> Option<&MeasuredFigure> {
-        self.readings[(*self.owners.get(cell)?.get(column)?)?][column].as_ref()
-    }
-
-    pub fn value(&self, cell: usize, column: usize) -> Option<f64> {
-        self.reading(cell, column)?.value
-    }
-
-    /// Returns the figures of a column that exist so far.
-    pub fn column(&self, column: usize) -> impl Iterator<Item = &MeasuredFigure> {
-        self.readings.iter().filter_map(move |all| all.get(column)?.as_ref())
-    }
-
-    /// Returns a figure's size as a share of the largest in its column.
-    pub fn share(&self, cell: usize, column: usize) -> f64 {
-        let most = self.column(column).filter_map(|it| it.value).fold(0.0, |a, b| b.abs().max(a));
-        self.value(cell, column).filter(|_| most > 0.0).map_or(0.0, |value| value.abs() / most)
-    }
-
-    /// Returns "measuring", "first" once every cell has a figure, or "final".
-    pub fn state(&self) -> &'static str {
-        let owners = self.owners.iter().flat_map(|all| all.iter().enumerate());
-        let all = owners.filter_map(|(column, owner)| Some(self.reading((*owner)?, column)));
-        match all.map(|reading| reading.map(|it| it.is_final)).min() {
-            Some(None) => "measuring",
-            Some(Some(false)) => "first",
-            _ => "final",
-        }
-    }
-
-    /// Returns a figure as text. A provisional one is marked, because its 0% proves nothing.
-    pub fn text(&self, cell: usize, column: usize) -> String {
-        self.written(cell, column, |reading| reading.text.clone())
-    }
-
-    /// Like [`text`](Self::text), for a figure that `write` formats.
-    pub fn written(
-        &self,
-        cell: usize,
-        column: usize,
-        write: impl Fn(&MeasuredFigure) -> String,
-    ) -> String {
-        match self.reading(cell, column) {
-            Some(reading) if reading.is_final && reading.value.is_none() => reading.text.clone(),
-            Some(reading) if reading.is_final => write(reading),
-            Some(reading) if reading.value.is_some() => format!("{}?", write(reading)),
-            None if self.owners[cell].get(column).is_none_or(Option::is_none) => "–".to_string(),
-            _ => "…".to_string(),
-        }
-    }
-
-    /// Returns the class of a figure that is not final.
-    pub fn rough(&self, cell: usize, column: usize) -> Option<&'static str> {
-        self.reading(cell, column).is_none_or(|it| !it.is_final).then_some("rough")
-    }
-
-    /// Returns the class and the word that mark the values now and before.
-    pub fn mark(&self, cell: usize) -> Option<(&'static str, &'static str)> {
-        let all = [
-            (self.sheet.current_cell, ("is-now", "Now")),
-            (self.sheet.previous_cell, ("was", "Before")),
-        ];
-        all.into_iter().find(|(marked, _)| *marked == Some(cell)).map(|(_, mark)| mark)
+    pub fn new(chart: ChartFigures, send: Callback<Action>) -> Figures {
+        Figures { asked: Cell::new(chart.sheet.current_cell), chart, send }
     }
 
     /// Returns the badges of the needs that a cell meets.
     pub fn badges(&self, cell: usize) -> Html {
         self.needs(cell).map(badge).collect()
-    }
-
-    /// Returns the indexes of the needs that a cell meets.
-    pub fn needs(&self, cell: usize) -> impl Iterator<Item = usize> {
-        let all = self.sheet.use_case_options.iter().enumerate();
-        all.filter(move |(_, offer)| offer.cell == Some(cell)).map(|(index, _)| index)
     }
 
     /// Describes a cell, whose settings are called `name`, with its figures in `columns`.
@@ -199,7 +122,7 @@ impl Figures {
 
     /// The button that plays a counted failure, if the figure has one. `place` follows its label.
     pub fn show_one(&self, cell: usize, column: usize, place: &str) -> Option<Html> {
-        let (seed, owner) = (self.reading(cell, column)?.failing_seed?, self.owners[cell][column]?);
+        let (seed, owner) = (self.reading(cell, column)?.failing_seed?, self.owner(cell, column)?);
         let id = self.sheet.columns[column].id;
         let title = self.sheet.column(owner, id)?.failure_demo.as_ref()?.title.clone();
         let showing = DemonstrationSpec {

@@ -7,25 +7,28 @@ mod curves;
 mod figures;
 mod grid;
 mod linked;
-mod handout;
 mod measurements;
 mod rows;
 
-use super::chart::Entry;
 use super::kept::with_kept;
-use super::{rule_heading, select_value};
+use super::place::values_id;
+use super::select_value;
+use super::words::{method, notes, warnings};
 use crate::browser::{adopt_styles, focus, is_present};
 use crate::panel::Panel;
+use crate::save::offer::{Savable, Subject};
 use crate::widgets::field::Select;
 use figures::{Figures, Shared, badge};
 use linked::{use_assumptions_in_section, use_linked_assumptions};
 use measurements::{use_measuring, with_results};
 use patternscope::patterns::trade_offs;
 use session::Action;
-use session::trade_offs::{
-    AssumptionControl, FigureUnit, MeasurementPlan, SettingChart, UseCaseOption,
-};
+use session::charts::Description;
+use session::charts::figures::ChartFigures;
+use session::charts::values::{Entry, describe, handout};
+use session::trade_offs::{AssumptionControl, SettingChart, UseCaseOption};
 use std::rc::Rc;
+use view::handout::{Block, Handout};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -52,6 +55,7 @@ pub fn AllValues(Props { panel, entry }: &Props) -> Html {
     });
     use_linked_assumptions(pattern);
     let assumed = with_kept(pattern, |kept| kept.assumed.clone());
+    use_assumptions_in_section(entry, assumed.clone());
     let fault = use_memo(Shared(session.trace.clone()), |_| {
         session.trade_offs().fault_in_run(trade_offs(&session.link.pattern), entry.names[0])
     });
@@ -66,56 +70,55 @@ pub fn AllValues(Props { panel, entry }: &Props) -> Html {
             entry.names[0],
             assumed,
         )?;
-        Some(Shared(latest.borrow_mut().insert(Rc::new(sheet)).clone()))
+        let description = describe(session, declared, (entry, &sheet), assumed);
+        Some((Shared(latest.borrow_mut().insert(Rc::new(sheet)).clone()), description))
     });
-    let used = built.as_ref().as_ref().map(|sheet| sheet.changed_assumptions.clone());
-    use_assumptions_in_section(pattern, entry, used.unwrap_or_default());
     // The card's button takes the focus along, to the learner's value.
     use_effect_with((), |()| {
         if is_present(".effect-all:focus") {
             focus(".values-body [tabindex='0']");
         }
     });
-    let Some(sheet) = (*built).clone() else { return Html::default() };
-    html! { <Frame entry={entry.clone()} {sheet} {assume} send={panel.send.clone()} /> }
+    let Some((sheet, description)) = (*built).clone() else { return Html::default() };
+    let (entry, send) = (entry.clone(), panel.send.clone());
+    html! { <Frame {entry} {sheet} {description} {assume} {send} /> }
 }
 
 #[derive(Properties, PartialEq)]
 struct FrameProps {
     entry: Entry,
     sheet: Shared<SettingChart>,
+    description: Description,
     assume: Assume,
     send: Callback<Action>,
 }
 
 #[component]
-fn Frame(FrameProps { entry, sheet, assume, send }: &FrameProps) -> Html {
+fn Frame(FrameProps { entry, sheet, description, assume, send }: &FrameProps) -> Html {
     let probes = use_memo(sheet.clone(), |sheet| sheet.measurement_plans());
     let version = use_measuring(probes.clone());
     let figures = Shared(use_memo((sheet.clone(), send.clone(), version), |(sheet, send, _)| {
-        Figures::new(sheet.clone(), send.clone())
+        let read = |all: &_| ChartFigures::new(sheet.0.clone(), description.clone(), all);
+        Figures::new(with_results(read), send.clone())
     }));
-    let saved = figures.clone();
+    let (saved, description) = (savable(entry, figures.clone()), figures.description.clone());
     let (state, label, labels) = (figures.state(), entry.labels[0], entry.labels.clone());
-    let (noun, hint, picture) = if labels.len() > 1 {
-        ("square", "Click a square to set both.", html! { <grid::Grid {figures} {labels} /> })
+    let (hint, picture) = if labels.len() > 1 {
+        ("Click a square to set both.", html! { <grid::Grid {figures} {labels} /> })
     } else if entry.is_choice {
-        ("figure", "Click a row to choose it.", rows::rows(&figures, label))
+        ("Click a row to choose it.", rows::rows(&figures, label))
     } else {
-        ("dot", "Click or drag to set it.", html! { <curves::Curves {figures} {label} /> })
+        ("Click or drag to set it.", html! { <curves::Curves {figures} {label} /> })
     };
     let is_final = state == "final";
-    let notes = if is_final { with_results(|all| sheet.notes(all)) } else { Vec::new() };
     let progress = with_results(|all| all.progress(&probes));
-    let assumes =
-        format!("Assumes {} {}", sheet.picture.assumptions_text, runs(&probes, sheet, noun));
     // The planned fault is the first thing to choose, so its control is not folded away.
     let fault = sheet.picture.planned_fault.as_ref().map(|fault| fault.size.name);
     let (fault, others): (Vec<_>, Vec<_>) =
         sheet.assumption_controls.iter().partition(|it| Some(it.name) == fault);
     html! {
         <>
-            { handout::savable(entry, saved, &assumes) }
+            { saved }
             <div class="measure-tools values-hint">
                 { for fault.iter().map(|it| control(it, assume)) }
                 <p id="chart-hint">{ if is_final { hint } else { "Measuring…" } }</p>
@@ -123,45 +126,43 @@ fn Frame(FrameProps { entry, sheet, assume, send }: &FrameProps) -> Html {
             </div>
             <section class="measure-chart values" data-test="all-values" data-state={state}
                 aria-label={entry.title()}>
-                { rule_heading(sheet.broken_rules.clone()) }
+                { warnings(&description.warnings) }
                 <div class="values-body" aria-busy={(!is_final).to_string()}>{ picture }</div>
-                if !notes.is_empty() {
-                    <p class="values-foot" data-test="figure-notes">{ notes.join(" ") }</p>
-                }
-                if others.is_empty() {
-                    <p class="values-foot" data-test="assumes">{ assumes }</p>
-                } else {
-                    <details class="values-foot" data-test="assumes">
-                        <summary>{ assumes }</summary>
-                        { for others.iter().map(|it| control(it, assume)) }
-                    </details>
-                }
+                { notes(&description) }
+                <details class="values-foot" data-test="assumes">
+                    <summary>{ &description.lead }</summary>
+                    { for others.iter().map(|it| control(it, assume)) }
+                    { method(&description) }
+                </details>
             </section>
-            if !sheet.use_case_options.is_empty() {
+            if !sheet.use_case_options.is_empty() || !sheet.picture.missing_needs.is_empty() {
                 <section class="values-needs" aria-labelledby="needs-title">
                     <h2 id="needs-title">{ "What do you need?" }</h2>
                     { for sheet.use_case_options.iter().enumerate()
                         .map(|(at, it)| offer(at, it, send)) }
+                    if !sheet.picture.missing_needs.is_empty() {
+                        <p class="measure-note" data-test="missing-needs">
+                            { &sheet.picture.missing_needs }</p>
+                    }
                 </section>
             }
         </>
     }
 }
 
-/// Says how many runs are behind a figure. `noun` is what shows one.
-fn runs(probes: &[MeasurementPlan], sheet: &SettingChart, noun: &str) -> String {
-    let all = || probes.iter().map(|probe| probe.runs);
-    let text = |runs: Option<u32>| FigureUnit::Count("run", "runs").text(runs.map(f64::from));
-    let (least, most) = (all().min().unwrap_or(1), all().max());
-    if sheet.picture.grid_axis_settings.is_some() {
-        let squares = sheet.cells.iter().filter_map(|cell| cell.columns.first());
-        let squares = squares.filter(|it| it.text_if_missing.is_none()).map(|it| it.runs);
-        format!("{} per {noun}.", text(squares.min()))
-    } else if Some(least) == most {
-        format!("{} per {noun}.", text(most))
-    } else {
-        format!("Up to {} per {noun}.", text(most))
-    }
+/// Offers the figures so far to **Save as a file**.
+fn savable(entry: &Entry, figures: Shared<Figures>) -> Html {
+    let subject = if entry.is_choice { Subject::Table } else { Subject::Chart };
+    let (name, entry) = (values_id(entry.names[0]), entry.clone());
+    let content = Callback::from(move |_| {
+        let picture = match entry.labels[..] {
+            [_] if entry.is_choice => Vec::new(),
+            [label] => vec![Block::Drawings(vec![curves::handout::drawing(&figures, label)])],
+            _ => grid::handout::blocks(&figures, &entry.labels).into(),
+        };
+        Handout { css: curves::CSS, ..handout(&figures, &entry, picture) }
+    });
+    html! { <Savable {subject} {name} {content} /> }
 }
 
 fn control(

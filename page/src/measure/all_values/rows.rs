@@ -1,14 +1,8 @@
 //! The picture of a choice: a row for each option, with a figure and a bar in each column.
 
 use super::figures::{Figures, Shared, bar, on_keys};
-use session::trade_offs::ChartCell;
+use session::charts::values::option_name;
 use yew::prelude::*;
-
-/// Returns the display name of an option, or else its keyword.
-pub fn option_name(own: &ChartCell) -> String {
-    let is_keyword = own.label == own.settings[0].1;
-    if is_keyword { own.label.replace('-', " ") } else { own.label.clone() }
-}
 
 /// `label` is the name of the setting.
 pub fn rows(figures: &Shared<Figures>, label: &str) -> Html {

@@ -5,14 +5,15 @@ use super::{Msg, SurveyChart};
 use crate::measure::select_value;
 use measure::survey::Survey;
 use session::Session;
+use session::charts::survey::link_without_story;
 use yew::prelude::*;
 
 impl SurveyChart {
     pub(super) fn workload_select(&self, ctx: &Context<Self>, session: &Session) -> Html {
         let onchange = ctx.link().callback(|event: Event| Msg::Workload(select_value(&event)));
-        let without = self.state.without_story;
+        let without = self.state.choices.without_story;
         html! {
-            if self.link_without_story(session).is_some() {
+            if link_without_story(session).is_some() {
                 <select aria-label="What happens in a run" data-test="many-under" {onchange}>
                     <option value="" selected={!without}>{ "with the story’s events" }</option>
                     <option value="bare" selected={without}>
@@ -22,14 +23,8 @@ impl SurveyChart {
         }
     }
 
-    pub(super) fn metric(&self, session: &Session) -> &'static str {
-        let all = &session.trace.metrics;
-        let chosen = all.iter().find(|metric| Some(metric.name) == self.state.metric.as_deref());
-        chosen.or(all.first()).map_or("", |metric| metric.name)
-    }
-
     pub(super) fn metrics(&self, ctx: &Context<Self>, session: &Session) -> Html {
-        let chosen = self.metric(session);
+        let chosen = self.state.choices.plot(session).metric;
         let onchange = ctx.link().callback(|event: Event| Msg::Metric(select_value(&event)));
         html! {
             <select aria-label="What is measured" data-test="many-metric" {onchange}>
@@ -46,12 +41,12 @@ impl SurveyChart {
         let (params, values) = (&session.declared.params, &session.declared.values);
         let option = |name: &'static str| {
             let label = params.get(name).map_or(name, |param| param.label);
-            let selected = self.state.vary.as_deref() == Some(name);
+            let selected = self.state.choices.varied.as_deref() == Some(name);
             html! { <option value={name} {selected}>{ format!("for each {label}") }</option> }
         };
         html! {
             <select aria-label="What is varied" data-test="many-vary" {onchange}>
-                <option value="" selected={self.state.vary.is_none()}>
+                <option value="" selected={self.state.choices.varied.is_none()}>
                     { "with your settings" }</option>
                 { for Survey::variable_params(params, values).into_iter().map(option) }
             </select>

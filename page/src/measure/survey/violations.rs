@@ -6,6 +6,7 @@ use lesson::statement::violation_text_by_title;
 use lesson::{AnyLesson, pluralize};
 use measure::survey::{Finding, Survey, SurveyRow};
 use patternscope::patterns::catalog;
+use session::charts::survey::{finding_text, unbroken_text};
 use yew::prelude::*;
 
 /// Maximum number of broken guarantees in the summary.
@@ -35,14 +36,6 @@ pub fn verdict(survey: &Survey) -> Html {
             { for findings.iter().take(FINDINGS_SHOWN).map(line) }
         </div>
     }
-}
-
-pub fn finding_text(survey: &Survey, Finding { statement, count, .. }: &Finding) -> String {
-    format!("In {count} of {}, {statement}.", pluralize(survey.completed_runs(), "run"))
-}
-
-pub fn unbroken_text(survey: &Survey) -> String {
-    format!("No guarantee was broken in {}.", pluralize(survey.completed_runs(), "run"))
 }
 
 /// Lists the violations for each value of the varied setting. If no setting is varied, lists them

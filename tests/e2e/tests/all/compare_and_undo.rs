@@ -81,7 +81,7 @@ fn the_comparison_follows_the_experiment_and_the_choice() {
     );
     wait_for_comparison(&page);
     page.wait_count("[data-test=variant]", 9);
-    page.wait_text("[data-test=variants-remarks]", "R read quorum is 2");
+    page.wait_text("[data-test=figure-notes]", "R read quorum is 2");
     let before = table_row(&page, "messages sent");
     page.exec("location.hash = '#/quorum?at=26&do=1ms.crash.A'");
     page.wait_until(
@@ -129,16 +129,16 @@ fn many_runs_are_measured_without_the_story_and_say_so() {
     let page = open("#/quorum?do=12ms.crash.B");
     panels::chart(&page, "seeds");
     page.click("[data-test=many-run]");
-    page.wait_text("[data-test=many-what]", "with the events of this run");
+    page.wait_text("[data-test=figure-notes]", "with the events of this run");
     page.exec(
         "const select = document.querySelector('[data-test=many-under]');
          select.value = 'bare'; select.dispatchEvent(new Event('change', { bubbles: true }))",
     );
-    page.wait_gone("[data-test=many-what]");
+    page.wait_gone("[data-test=figure-notes]");
     page.click("[data-test=many-run]");
-    page.wait_text("[data-test=many-what]", "without the story");
+    page.wait_text("[data-test=figure-notes]", "without the story");
     page.wait_text("[data-test=many-table]", "±");
-    let link = page.attr("[data-test=many-what] a", "href");
+    let link = page.attr("[data-test=many-run-link]", "href");
     assert_eq!(link.as_deref(), Some("#/quorum?workload=probe"));
     page.visit("#/quorum?workload=probe");
     panels::chart(&page, "seeds");

@@ -88,3 +88,20 @@ fn show_me_saves_both_sides_and_not_the_hidden_run() {
     assert_eq!(page.count("[data-test=format] option"), 3);
     page.assert_no_console_errors();
 }
+
+#[test]
+fn the_link_of_a_survey_opens_it_with_its_figure_and_a_link_sets_all_assumptions() {
+    let page = Page::open("#/quorum?chapter=2&r=1&w=1&tab=measure.seeds~figure:fresh");
+    page.wait_text("[data-test=many-table] caption", "First read is up to date");
+    page.wait_for("[data-test=many][aria-busy=false]");
+    suggested_format(&page);
+    let texts = has_texts_of("[data-test=many] :is(.measure-note, thead td, #chart-hint)");
+    assert_saves(&page, "chart-svg", "quorum.seeds.svg", &texts);
+    let link = page.prop("[data-test=shared-link]", "value").unwrap_or_default();
+    assert!(link.ends_with("tab=measure.seeds~figure:fresh"), "{link}");
+    close_dialog(&page);
+    for (assumed, down) in [("~down:1", "1"), ("", "0")] {
+        page.visit(&format!("#/quorum?tab=measure.values-r{assumed}"));
+        page.wait_text("#assume-down option:checked", down);
+    }
+}

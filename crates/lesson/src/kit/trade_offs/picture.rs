@@ -25,6 +25,8 @@ pub struct Picture {
     /// The one of the `assumptions` that is a fault and no setting.
     pub planned_fault: Option<PlannedFault>,
     pub use_cases: Vec<UseCase>,
+    /// The reason why some of the usual needs are left out, or `""`.
+    pub missing_needs: String,
     /// For a grid, the settings of its columns and of its rows. The first of `columns` fills the
     /// squares, and the others are [beside them](Column::depending_only_on).
     pub grid_axis_settings: Option<[&'static str; 2]>,
@@ -44,6 +46,7 @@ impl Picture {
             assumptions: Vec::new(),
             planned_fault: None,
             use_cases: Vec::new(),
+            missing_needs: String::new(),
             grid_axis_settings: None,
             grid_boundary: None,
         }

@@ -2,7 +2,7 @@
 
 use super::Layout;
 use crate::measure::all_values::figures::{Figures, Shared};
-use crate::measure::all_values::handout::marked;
+use session::charts::values::marked;
 use view::handout::{Block, Cell, Table};
 
 /// Returns the heading, the caption and the table. `labels` are those of the two settings.

@@ -110,8 +110,11 @@ fn describe(mut picture: Picture, plan: &FaultPlan<'_>) -> Picture {
 fn advise(picture: Picture, plan: &FaultPlan<'_>) -> Picture {
     let mut picture = describe(picture, plan);
     let pause = plan.size_in_run.map(|own| own.max(plan.size));
-    if pause != Some(0) {
+    if pause != Some(0) && !picture.use_cases.is_empty() {
         picture.use_cases.clear();
+        picture.missing_needs = "The needs about jitter are left out, because they assume that no \
+                                 service pauses."
+            .to_string();
     }
     let pause = pause.map(|pause| if pause == 0 { TYPICAL.0 } else { pause });
     match pause.and_then(|pause| remedy(plan, pause)) {
@@ -181,7 +184,7 @@ fn remedy(plan: &FaultPlan<'_>, pause: u64) -> Option<(String, String)> {
     };
     let pause = length(pause);
     let verdict = if settings.contains("pause=") {
-        format!("No threshold alone outlasts a garbage-collection pause of {pause}.")
+        format!("With that allowance, the monitor outlasts a garbage-collection pause of {pause}.")
     } else {
         format!("The monitor outlasts a garbage-collection pause of {pause}.")
     };

@@ -104,18 +104,25 @@ pub(super) fn model(values: &Values) -> Picture {
 }
 
 /// Adds (title, settings, reason) needs, unless the learner's settings may make a reason untrue.
-/// The need for pauses follows them.
+/// They take back an acceptable pause, so that they stay on offer. The need for pauses is last.
 fn with_needs(picture: Picture, values: &Values, all: &[[&'static str; 3]]) -> Picture {
     let is_usual = values.span("heartbeat") == Span::seconds(1)
-        && values.span("pause") == Span(0)
         && values.count("window") >= 100
         && (Span::ms(100)..=Span::ms(200)).contains(&values.span("sigma_min"))
         && values.span("delay") <= Span::ms(400)
         && (is(values, "latency", "uniform") || is(values, "latency", "constant"))
         && !is_off(values, Line::SigmaFloor);
-    let all = all.iter().filter(|_| is_usual);
-    let picture = pause::with_need(picture);
-    all.fold(picture, |picture, [title, settings, reason]| picture.need(title, *settings, *reason))
+    let mut picture = pause::with_need(picture);
+    if !is_usual {
+        picture.missing_needs = "The needs about jitter are left out, because they hold only for \
+                                 the usual heartbeat, delays and statistics."
+            .to_string();
+        return picture;
+    }
+    let no_pause = if values.span("pause") == Span(0) { "" } else { "&pause=0" };
+    all.iter().fold(picture, |picture, [title, settings, reason]| {
+        picture.need(title, format!("{settings}{no_pause}"), *reason)
+    })
 }
 
 const FAST: &str = "Fast failover, cheap restarts";

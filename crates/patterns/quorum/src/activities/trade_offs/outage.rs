@@ -18,13 +18,12 @@ const SIZES: &[(&str, &str)] = &[
     ("7", "7"),
 ];
 
-/// Adds the assumption, if an outage can leave the probe's requests working.
-pub(super) fn with_outage(picture: Picture, design: Design) -> Picture {
-    if design.n < 3 || !design.asks_all {
-        return picture;
-    }
-    // The doctors of the probe need Clinics A and B.
-    let size = Param::number("down", "Clinics down", 0, "").range(|it| (0, it.number("n") - 2));
+/// Adds the assumption. It has no size but 0 if an outage would stop the probe's requests.
+pub(super) fn with_outage(picture: Picture) -> Picture {
+    let size = Param::number("down", "Clinics down", 0, "").range(|values| {
+        // The doctors of the probe need Clinics A and B.
+        (0, if Design::of(values).asks_all { (values.number("n") - 2).max(0) } else { 0 })
+    });
     picture
         .with_planned_fault(PlannedFault { size, size_in_run: |_| Some(0), columns, advise }, SIZES)
 }
@@ -70,5 +69,13 @@ fn advise(mut picture: Picture, plan: &FaultPlan<'_>) -> Picture {
         count(CLINICS, down)
     );
     picture.use_cases.clear();
-    with_needs(picture, Design::of(plan.own), down)
+    let design @ Design { n, .. } = Design::of(plan.own);
+    if 2 * (n - down) <= n {
+        picture.missing_needs = format!(
+            "No values are safe with {down} of {n} clinics down. Reads and writes can each wait \
+             for at most {}, so R\u{a0}+\u{a0}W cannot exceed {n}.",
+            n - down
+        );
+    }
+    with_needs(picture, design, down)
 }

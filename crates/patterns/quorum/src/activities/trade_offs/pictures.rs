@@ -29,7 +29,7 @@ pub(super) fn grid(values: &Values) -> Picture {
             |it| it.number("r") + it.number("w") > it.number("n"),
             format!("{start} R\u{a0}+\u{a0}W\u{a0}>\u{a0}{n}"),
         );
-    with_outage(with_needs(picture, design, 0), design)
+    with_outage(with_needs(picture, design, 0))
 }
 
 fn with_network(picture: Picture) -> Picture {

@@ -20,6 +20,7 @@ const { QUALITY, Vocabulary, essential, isGeneral, mentions, quality, stemsOf, w
  * @property {string[]} [cues] Phrases that ask for this entry, once the query has named its lesson.
  * @property {string[]} passages Texts. The words of a query must not be spread over several.
  * @property {string} link A link without `#`.
+ * @property {string} [focus] The selector of the control that gets the focus there.
  *
  * @typedef {object} Document An entry as stems.
  * @property {Entry} entry

@@ -9,7 +9,8 @@ const matching = import(`./search-match.js${new URL(import.meta.url).search}`);
 /** @typedef {import('./search-words.js').Matches} Matches */
 
 const GROUPS = {
-  missing: 'Not covered', term: 'Glossary', pattern: 'Patterns', summary: 'Summaries', part: 'Story parts',
+  missing: 'Not covered', term: 'Glossary', setting: 'Settings',
+  pattern: 'Patterns', summary: 'Summaries', part: 'Story parts',
   experiment: 'Experiments', exercise: 'Exercises', question: 'Interview', guide: 'Guide',
   comparison: 'Comparisons', code: 'Pseudocode', challenge: 'Write it yourself', scene: 'In a scene',
 };
@@ -143,6 +144,7 @@ const addOption = (group, name, attributes) =>
 /** @type {(group: Element, result: Result, query: Matches[]) => void} */
 function addResult(group, { entry, passage }, query) {
   const option = addOption(group, 'a', { href: `${LAB}#${entry.link}`, tabindex: '-1' });
+  if (entry.focus) option.dataset.focus = entry.focus;
   addText(add(option, 'strong'), entry.title, query);
   const cue = add(option, 'span', { class: 'search-cue', 'aria-hidden': 'true' });
   if (entry.link.includes('note=why.')) cue.append('See it happen');
@@ -217,7 +219,7 @@ function expand(more) {
  * @param {HTMLAnchorElement} link
  */
 function focusResult(link) {
-  window.focusOnArrival?.(/[?&]tab=/.test(link.hash) ? '.drawer-body' : '.column h2', ARRIVAL_FRAMES);
+  window.focusOnArrival?.(link.dataset.focus ?? (/[?&]tab=/.test(link.hash) ? '.drawer-body' : '.column h2'), ARRIVAL_FRAMES);
 }
 
 input.addEventListener('input', update);

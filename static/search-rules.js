@@ -41,14 +41,14 @@ export const RULE = Object.fromEntries([
 ].map((name, rank) => [name, rank]));
 
 export const KIND_BONUS = {
-  missing: 0, term: 4, pattern: 3, question: 2, comparison: 2, part: 1.5, code: 1, experiment: 1, summary: 0.5,
+  missing: 0, term: 4, pattern: 3, setting: 2.5, question: 2, comparison: 2, part: 1.5, code: 1, experiment: 1, summary: 0.5,
   exercise: 0, guide: 0, challenge: -8, scene: -7,
 };
 const WEIGHT = { title: 10, keyword: 8, passage: 3, place: 2, phrase: 3 };
 // These kinds explain their keywords. The others only show them.
 const EXPLAINING = ['term', 'question'];
 // These kinds rise above a passage only by their exact name.
-export const BY_NAME_ONLY = ['scene', 'challenge', 'pattern'];
+export const BY_NAME_ONLY = ['scene', 'challenge', 'pattern', 'setting'];
 // A word that more patterns use, such as "leader", is too common to be a query's subject.
 const PATTERNS_MAX = 5;
 // A longer query with one of these terms asks what that role does, and not what the word means.
@@ -156,6 +156,8 @@ function countInHeading(document, { loose, own }) {
 function exactness({ entry, names }, query) {
   // A label of one word, such as "timeout", explains nothing.
   if (entry.kind === 'scene' && names[0].length === 1) return 0;
+  // A setting of one word, such as "Retry", yields to whatever explains that word.
+  if (entry.kind === 'setting') return Math.max(...names.map((name) => asName(query, name) / (name.length > 1 ? 1 : 2)));
   const isFull = (at) => (at === 0 && entry.kind !== 'challenge') || EXPLAINING.includes(entry.kind);
   return Math.max(...names.map((name, at) => asName(query, name) * (isFull(at) ? 1 : WEIGHT.keyword / WEIGHT.title)));
 }

@@ -214,7 +214,7 @@ fn follow_all(links: Vec<Link>) {
 #[test]
 fn the_links_of_the_home_page_the_guide_and_the_closing_pages_open() {
     let catalog = patternscope::patterns::catalog();
-    let mut markup = vec![home::home(&catalog, |_| Default::default(), |_| String::new())];
+    let mut markup = vec![home::home(&catalog, &Default::default(), |_| String::new())];
     markup.extend(Page::all().into_iter().map(|page| pages::page(page, &catalog, Lab)));
     for pattern in catalog.listed().iter().map(|listed| listed.about.name) {
         markup.extend([

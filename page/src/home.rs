@@ -1,6 +1,6 @@
 //! The home page once the engine has loaded, with the reader's progress and cached pictures. Its
 //! markup is in `src/guide/home.rs`, and its top bar is in `guide_pages.rs`.
-//! `crates/saved_work/src/progress/mod.rs` decides where a story resumes.
+//! `src/guide/home/resume.rs` decides where a story resumes.
 //!
 //! The home page contains pictures of real runs. A release build has them in a file. Otherwise they
 //! are drawn one at a time, provided that their pattern is loaded.
@@ -12,11 +12,7 @@ use crate::owner::tab;
 use crate::text::raw;
 use course::catalog::Catalog;
 use gloo_timers::callback::Timeout;
-use lesson::link::Link;
-use patternscope::guide::challenges::Standings;
-use patternscope::guide::home::{
-    LIVE, LIVE_PATTERN, StoryProgress, entries, home_with_challenges, live_scene,
-};
+use patternscope::guide::home::{LIVE, LIVE_PATTERN, entries, home, live_scene};
 use patternscope::guide::pictures;
 use patternscope::patterns::catalog_with_exercises;
 use std::cell::RefCell;
@@ -82,22 +78,6 @@ fn cached_picture(wanted: &str) -> Option<String> {
     drawn.map(|(_, markup)| markup).or_else(|| downloaded_picture(wanted))
 }
 
-/// Returns the reader's progress in `pattern`.
-fn story_progress(pattern: &str) -> StoryProgress {
-    let progress = tab().progress();
-    match (progress.story(pattern), progress.bookmark(pattern)) {
-        _ if progress.has_finished(pattern) => StoryProgress::Done,
-        (_, Some(bookmark)) => StoryProgress::Begun(bookmark.part, bookmark.of),
-        (Some(story), None) => StoryProgress::Begun(story.part, story.of),
-        (None, None) => StoryProgress::New,
-    }
-}
-
-/// Returns the link to the furthest part that the reader has reached in the chapters of `pattern`.
-fn bookmark(pattern: &str) -> Option<Link> {
-    tab().progress().bookmark(pattern).map(|bookmark| Link::parse(&bookmark.link))
-}
-
 /// The home page, which lists the catalog.
 #[component]
 pub fn Home(AppContext { catalog }: &AppContext) -> Html {
@@ -123,12 +103,7 @@ pub fn Home(AppContext { catalog }: &AppContext) -> Html {
         });
     }
     let picture = |name: &str| cached_picture(name).unwrap_or_else(|| placeholder(name));
-    let progress = tab().progress();
-    let (listed, standings) = (catalog_with_exercises(), Standings::of(&progress));
-    let recent = progress.recent_lessons();
-    let shown =
-        home_with_challenges(&listed, story_progress, bookmark, picture, &standings, &recent);
-    let mut markup = shown.into_string();
+    let mut markup = home(&catalog_with_exercises(), &tab().progress(), picture).into_string();
     DOCUMENTS.with_borrow(|links| markup.push_str(links));
     html! { <main class="home">{ raw(markup) }</main> }
 }

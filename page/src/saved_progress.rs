@@ -36,14 +36,14 @@ pub fn keep_early_position(session: &Session) {
             .positions()
             .iter()
             .for_each(|position| tab().save_position_as_text(position));
+        session.story().last_place().iter().for_each(|place| tab().save_place(place));
     }
 }
 
-/// Returns the link to the furthest part that the reader has reached in an unfinished story.
+/// Returns the link at which the reader has left an unfinished story.
 fn bookmark(pattern: &str) -> Option<Link> {
     let progress = tab().progress();
-    let bookmark = progress.bookmark(pattern).filter(|_| !progress.has_finished(pattern))?;
-    Some(Link::parse(&bookmark.link))
+    progress.resume_link(pattern).filter(|_| !progress.has_finished(pattern)).map(Link::parse)
 }
 
 /// Whether the learner has ever completed the task of free play with this id.
@@ -62,8 +62,8 @@ pub struct Props {
     pub session: Rc<Session>,
 }
 
-/// An invisible component that saves how far the reader has read the unmodified story, and the
-/// tasks that they complete in free play.
+/// An invisible component that saves how far the reader has read the story, where they are in it,
+/// and the tasks that they complete in free play.
 #[component]
 pub fn SaveProgress(Props { session }: &Props) -> Html {
     let session = use_after_scene(session);
@@ -82,11 +82,13 @@ pub fn SaveProgress(Props { session }: &Props) -> Html {
             tab().change_progress(|it| it.record_task(pattern, task.id));
         }
     });
+    let place = session.story().last_place();
     use_effect_with((session.link.run_inputs(), position), move |_| {
         tab().change_progress(|progress| {
             session.story().record_position(progress);
             progress.visit(session.declared.about.name);
         });
     });
+    use_effect_with(place, |place| place.iter().for_each(|place| tab().save_place(place)));
     Html::default()
 }

@@ -1,7 +1,7 @@
 //! Tests that the home page and each story's closing page agree with the chapters that the patterns
 //! declare.
 
-use super::home::{StoryProgress, entries, home_with_bookmarks};
+use super::home::entries;
 use super::recap::{lines, recaps};
 use crate::patterns::catalog;
 use lesson::draw::Room;
@@ -18,26 +18,6 @@ fn every_card_has_a_poster_and_opens_the_first_chapter() {
         assert_eq!(entry.chapters, chapters, "{name}: guide/recap.txt needs a line per chapter");
         assert_eq!(storyboard.chapter_of(&entry.start()), Some(0), "{name}: guide/home.txt");
         assert!(!poster(lesson).is_empty(), "{name} has no poster");
-    }
-}
-
-#[test]
-fn a_card_shows_the_chapter_of_its_bookmark() {
-    let catalog = catalog();
-    for lesson in catalog.iter() {
-        let name = lesson.about().name;
-        for (index, chapter) in lesson.storyboard().expect(name).chapters.iter().enumerate() {
-            // Open a session to get the link, because a real bookmark stores the session's link,
-            // which may differ from the one that the chapter declares.
-            let link = Session::open(&catalog, chapter.link(name)).expect(name).link;
-            let progress =
-                |it: &str| if it == name { StoryProgress::Begun(1, 9) } else { StoryProgress::New };
-            let bookmark = |_: &str| Some(link.clone());
-            let page =
-                home_with_bookmarks(&catalog, progress, bookmark, |_| String::new()).into_string();
-            assert!(page.contains(&format!("Continue chapter {}", index + 1)), "{link}");
-            assert_eq!(page.matches("<i class=\"read").count(), index, "{link}");
-        }
     }
 }
 

@@ -6,10 +6,10 @@
 //! - `page | NAME`: a page of the guide
 //! - `questions | TOPIC | TITLE`: a topic without a lesson, and its questions
 
-use super::home::entries;
+use super::Page;
+use super::home::{entries, last_place};
 use super::interview::{Place, questions_of, title};
 use super::read::{Item, sections};
-use super::{Page, text_lessons};
 use course::catalog::Catalog;
 use course::exercise::parse_all;
 use lesson::link::Link;
@@ -55,15 +55,9 @@ fn story(catalog: &Catalog, progress: &Progress, name: &str) -> Option<Task> {
     let is_done = progress.has_finished(name);
     let entry = entries().into_iter().find(|entry| entry.pattern == name);
     let start = entry.map(|entry| entry.start()).or_else(|| Some(page(name)?.link))?;
-    let link = furthest_part(progress, name).filter(|_| !is_done).unwrap_or(start);
+    let link =
+        last_place(progress, name).filter(|_| !is_done).map_or(start, |it| Link::parse(&it.link));
     Some(Task { kind: "story", title: title(catalog, name).into(), link, is_done: Some(is_done) })
-}
-
-fn furthest_part(progress: &Progress, name: &str) -> Option<Link> {
-    match text_lessons::named(name) {
-        Some(lesson) => Some(lesson.link(lesson.part(progress.story(name)?.part as usize)?.number)),
-        None => Some(Link::parse(&progress.bookmark(name)?.link)),
-    }
 }
 
 fn page(name: &str) -> Option<Task> {

@@ -20,6 +20,7 @@
 
 mod labels;
 mod pseudocode;
+mod settings;
 
 use super::comparisons::Comparison;
 use super::header::FOR_TEACHERS;
@@ -71,6 +72,7 @@ struct Entry {
     cues: Vec<String>,
     passages: Vec<String>,
     link: String,
+    focus: Option<String>,
 }
 
 impl Entry {
@@ -96,7 +98,8 @@ impl Entry {
     }
 
     fn json(self) -> Value {
-        let Entry { kind, title, place, keywords, names, topics, cues, mut passages, link } = self;
+        let Entry { kind, title, place, keywords, names, topics, cues, mut passages, link, focus } =
+            self;
         passages.retain(|passage| !passage.is_empty());
         let mut json = json!({
             "kind": kind, "title": title, "place": place, "keywords": keywords,
@@ -106,6 +109,9 @@ impl Entry {
             if !phrases.is_empty() {
                 json[name] = phrases.into();
             }
+        }
+        if let Some(selector) = focus {
+            json["focus"] = selector.into();
         }
         json
     }
@@ -127,6 +133,7 @@ fn all(catalog: &Catalog) -> Vec<Entry> {
         all.push(pattern(listed, &card));
         all.push(summary(listed));
         all.extend(practice(card.pattern, listed.about.title));
+        all.extend(settings::of(lesson));
         all.extend(parts(listed, chapters));
         all.extend(experiments(lesson));
         all.extend(labels::of(catalog, lesson).into_iter().map(|it| label(listed, it)));

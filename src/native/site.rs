@@ -20,7 +20,7 @@ mod metadata;
 #[cfg(test)]
 mod tests;
 
-use crate::guide::home::{LIVE, StoryProgress, home, live_scene};
+use crate::guide::home::{LIVE, home, live_scene};
 use crate::guide::{pictures, search};
 use crate::patterns::catalog;
 use course::catalog::Catalog;
@@ -54,7 +54,7 @@ pub fn write(folder: &Path, url: Option<&str>) -> Result<(), String> {
     let before = before.split_once(HOME).map_or(before, |(before, _old_home)| before);
     let documents = documents(&catalog);
     let home =
-        html! { (home(&catalog, |_| StoryProgress::New, |_| String::new())) (links(&documents)) };
+        html! { (home(&catalog, &Default::default(), |_| String::new())) (links(&documents)) };
     let before = with_open_graph(&first_paint::without_index(before), site.as_ref());
     let pictures_tag = format!("<meta name=\"home-pictures\" content=\"./{HOME_PICTURES}\">");
     let tags = first_paint::write(folder, &catalog)? + &pictures_tag;

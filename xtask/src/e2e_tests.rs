@@ -13,13 +13,14 @@ use crate::{chunks, seal};
 const E2E: &str = "--package e2e";
 
 /// Name filters for the Chromium tests that gate every change.
-const CORE_TESTS: [&str; 22] = [
+const CORE_TESTS: [&str; 23] = [
     // Each pattern's digest and first visit.
     "webkit::every_pattern_reproduces_its_native_digest",
     "chunks::no_first_visit_grows",
     "main_stories::every_story_plays_on_a_first_visit",
     // The way to the three main stories and their settings.
-    "front_door::the_three_scenarios_are_on_the_first_screen",
+    "front_door::the_scenarios_are_on_the_first_screen",
+    "front_door::continue_opens",
     "front_door::the_button_to_the_main_settings",
     "first_paint::an_early_click_on_the_way_to_the_settings",
     // The three main stories.

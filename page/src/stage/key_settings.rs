@@ -17,7 +17,7 @@ use lesson::draw::Color;
 use lesson::text::capitalize;
 use lesson::{Choice, Kind, Param, Switch, Value, Values};
 use session::Session;
-use session::shortcut::SettingsShortcut;
+use session::shortcut::{SettingsShortcut, control_selector};
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -83,7 +83,7 @@ fn RowEnd(RowEndProps { verdict, shortcut }: &RowEndProps) -> Html {
             if let Some(SettingsShortcut { label, link, setting }) = shortcut {
                 // `static/arrival-focus.js` moves the focus.
                 <a class="to-settings" href={href(link)} data-test="to-key-settings"
-                    data-focus={format!("[data-setting={setting}] :enabled")}>
+                    data-focus={control_selector(setting)}>
                     { label }{ icon("right") }</a>
             }
             if let Some((text, color)) = verdict {

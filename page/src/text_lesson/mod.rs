@@ -70,7 +70,7 @@ fn Lesson(Props { context, lesson, number }: &Props) -> Html {
         if phase == FirstPlayPhase::Stopped {
             tab().change_progress(|progress| lesson.record(progress, number));
         }
-        tab().change_progress(|progress| progress.visit(lesson.name));
+        lesson.place(number).iter().for_each(|place| tab().save_place(place));
     });
     let player = |part: &'static Part| {
         let reader = reader.clone();

@@ -4,14 +4,14 @@
 //! Cards are grouped under the question that their patterns answer. The question, the teaser and
 //! the length come from each pattern's `guide/home.txt`.
 
-use super::StoryProgress;
+use super::resume::last_place;
 use crate::guide::HOME;
 use crate::guide::assemble::CHAPTER_COUNTS;
 use crate::guide::read::sections;
 use crate::guide::text_lessons::TextLesson;
 use lesson::link::Link;
 use maud::{Html, html};
-use sim::sorted::sort_by_key;
+use saved_work::progress::{Place, Progress};
 
 /// The data for one pattern's card on the home page.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -35,24 +35,6 @@ impl Entry {
     /// Returns the link at which the pattern's story begins.
     pub fn start(&self) -> Link {
         Link::parse(&format!("{}?{}", self.pattern, self.first_chapter))
-    }
-
-    /// Returns the index of the chapter that `link` belongs to, without loading the pattern. The
-    /// start link belongs to the first chapter. The default run is always the second chapter. Any
-    /// other link counts as the last chapter.
-    pub(in crate::guide) fn chapter(&self, link: &Link) -> usize {
-        let named = link.origin().and_then(|note| note.split('.').nth(1)?.parse::<usize>().ok());
-        if let Some(number) = named {
-            return number.clamp(1, self.chapters) - 1;
-        }
-        let sorted = |mut link: Link| {
-            sort_by_key(&mut link.params, |(name, _)| name.clone());
-            link
-        };
-        let link = sorted(link.clone());
-        let known = [self.start(), Link::of(self.pattern)].map(sorted);
-        let mut known = known.iter().take(self.chapters);
-        known.position(|chapter| chapter.same_run(&link)).unwrap_or(self.chapters - 1)
     }
 }
 
@@ -83,52 +65,59 @@ pub fn hook(pattern: &str) -> &'static str {
 pub(super) struct Card {
     pub(super) entry: Entry,
     pub(super) title: &'static str,
-    pub(super) progress: StoryProgress,
-    /// The link that a click opens.
-    pub(super) link: Link,
-    /// The index of the chapter that the link belongs to, and the number of chapters.
-    pub(super) chapter: (usize, usize),
+    /// Whether the reader has ever finished the lesson.
+    pub(super) is_done: bool,
+    /// The place at which they have left it, unless that is its end.
+    pub(super) place: Option<Place>,
 }
 
 impl Card {
-    pub(super) fn of_lesson(lesson: &TextLesson, progress: StoryProgress) -> Card {
+    pub(super) fn new(entry: Entry, title: &'static str, progress: &Progress) -> Card {
+        let is_done = progress.has_finished(entry.pattern);
+        let is_end = |it: &Place| it.chapter + 1 >= entry.chapters && it.part >= it.of;
+        // A finished lesson resumes only if the reader has been back.
+        let has_returned = progress.place(entry.pattern).is_some_and(|place| !is_end(place));
+        let place = last_place(progress, entry.pattern).filter(|_| !is_done || has_returned);
+        Card { entry, title, is_done, place }
+    }
+
+    pub(super) fn of_lesson(lesson: &TextLesson, progress: &Progress) -> Card {
         let (question, hook) = (lesson.card("question"), lesson.card("hook"));
         let minutes = lesson.card("minutes").parse().unwrap_or(0);
         let (pattern, chapters) = (lesson.name, lesson.chapters.len());
         let entry = Entry { question, pattern, hook, minutes, first_chapter: "", chapters };
-        let reached = match progress {
-            StoryProgress::Begun(number, _) => lesson.part(number as usize),
-            StoryProgress::New | StoryProgress::Done => None,
-        };
-        let part = reached.unwrap_or(&lesson.parts[0]);
-        let chapter = (part.chapter, chapters);
-        Card { entry, title: lesson.title, progress, link: lesson.link(part.number), chapter }
+        Card::new(entry, lesson.title, progress)
+    }
+
+    /// Returns the place that a click opens. A finished lesson starts over instead.
+    pub(super) fn open_place(&self) -> Option<&Place> {
+        self.place.as_ref().filter(|_| !self.is_done)
+    }
+
+    pub(super) fn href(&self) -> String {
+        let link = self.open_place().map(|place| place.link.clone());
+        format!("#{}", link.unwrap_or_else(|| self.entry.start().to_string()))
     }
 
     pub(super) fn markup(&self, poster: Html) -> Html {
-        let Card { entry, title, progress, link, chapter: (current, chapters) } = self;
-        let (finished, is_begun) = match progress {
-            StoryProgress::New => (0, false),
-            StoryProgress::Begun(..) => (*current, true),
-            StoryProgress::Done => (*chapters, false),
-        };
+        let Card { entry, title, is_done, .. } = self;
+        let open = self.open_place().map(|place| place.chapter);
+        let finished = if *is_done { entry.chapters } else { open.unwrap_or(0) };
         html! {
-            a.entry href={ "#" (link.to_string()) } data-test={ "entry-" (entry.pattern) } {
+            a.entry href=(self.href()) data-test={ "entry-" (entry.pattern) } {
                 span.poster data-picture=(entry.pattern) { (poster) }
                 strong { (title) }
                 span.hook { (entry.hook) }
                 span.standing {
                     span.thirds aria-hidden="true" {
-                        @for chapter in 0..*chapters {
-                            i.read[chapter < finished].open[is_begun && chapter == finished] {}
+                        @for chapter in 0..entry.chapters {
+                            i.read[chapter < finished].open[open == Some(chapter)] {}
                         }
                     }
-                    @match progress {
-                        StoryProgress::New => { span { "Not started" } }
-                        StoryProgress::Begun(..) => {
-                            span.begun { "Continue chapter " (finished + 1) }
-                        }
-                        StoryProgress::Done => { span.done { "Done ✓" } }
+                    @match open {
+                        Some(chapter) => { span.begun { "Continue chapter " (chapter + 1) } }
+                        None if *is_done => { span.done { "Done ✓" } }
+                        None => { span { "Not started" } }
                     }
                     span { (entry.minutes) " min" }
                 }

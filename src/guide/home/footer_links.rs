@@ -10,11 +10,12 @@ use course::catalog::Catalog;
 use course::exercise::parse_all;
 use lesson::link::Link;
 use maud::{Html, html};
+use session::SharedView;
 use session::page_names::TEACHERS;
 
 /// A link with an icon and a description.
 struct Feature {
-    link: Link,
+    link: String,
     title: &'static str,
     text: String,
     /// SVG path data, centered on the origin.
@@ -30,28 +31,28 @@ fn features(catalog: &Catalog) -> [Feature; 4] {
         patterns.map(|it| parse_all(it.about.name, it.exercises_txt).len()).sum();
     [
         Feature {
-            link: Link::of(Page::Which.name()),
+            link: Link::of(Page::Which.name()).to_string(),
             title: Page::Which.title(),
             text: format!("Start from one of {problems} common problems and find its pattern."),
             icon: "M0-9v18M0-7h6l3 2.5-3 2.5H0M0 0h-6l-3 2.5 3 2.5H0",
             test_id: "which",
         },
         Feature {
-            link: Link::of(Page::Interview.name()),
+            link: Link::of(Page::Interview.name()).to_string(),
             title: "Interview",
             text: format!("Follow a seven-day plan, and watch {questions} answers run."),
             icon: "M-9-7H9V4H0l-5 4V4h-4zM-5-3H5M-5 0H1",
             test_id: "interview",
         },
         Feature {
-            link: Link::of(Page::Exercises.name()),
+            link: Link::of(Page::Exercises.name()).to_string(),
             title: Page::Exercises.title(),
             text: format!("Break a system or keep it whole, in {exercises} checked exercises."),
             icon: "M-6 9V-8H8L4-3.5 8 1H-6",
             test_id: "all-exercises",
         },
         Feature {
-            link: Link::of(Page::Glossary.name()),
+            link: Link::of(Page::Glossary.name()).to_string(),
             title: Page::Glossary.title(),
             text: "Look up a term, and open a run that shows what it means.".to_string(),
             icon: "M0-5V8M0-5q-4-3-9-2V6q5-1 9 2 4-3 9-2V-7q-5-1-9 2",
@@ -61,30 +62,31 @@ fn features(catalog: &Catalog) -> [Feature; 4] {
 }
 
 fn teachers_features() -> [Feature; 4] {
+    let presented = SharedView { tab: Some(SharedView::PRESENT.into()), ..SharedView::default() };
     [
         Feature {
-            link: entries()[0].start(),
+            link: presented.address(&entries()[0].start()),
             title: "Present a story",
-            text: "Open a story, choose Present, and go on with a clicker.".to_string(),
+            text: "Go on with a clicker. Every story has the button Present.".to_string(),
             icon: "M-9-8H9V4H-9zM-4 9l4-5 4 5M-5 0l3-4 3 3 4-4",
             test_id: "to-present",
         },
         Feature {
-            link: Link::of(Page::Worksheet.name()),
+            link: Link::of(Page::Worksheet.name()).to_string(),
             title: Page::Worksheet.title(),
             text: "Put chapters, exercises and your own questions into one link.".to_string(),
             icon: "M-7-9H7V9H-7zM-3-4H3M-3 0H3M-3 4H1",
             test_id: "to-worksheet",
         },
         Feature {
-            link: Link::of(Page::Mark.name()),
+            link: Link::of(Page::Mark.name()).to_string(),
             title: Page::Mark.title(),
             text: "Paste your students’ links, and get one graded row for each.".to_string(),
             icon: "M-9-4l2 2 4-5M-9 5l2 2 4-5M1-4H9M1 5H9",
             test_id: "to-marking",
         },
         Feature {
-            link: Link::of(Page::Log.name()),
+            link: Link::of(Page::Log.name()).to_string(),
             title: Page::Log.title(),
             text: "See a log of a real system in the same diagram as the lessons.".to_string(),
             icon: "M-9-6H9M-9 6H9M-6-6l5 12M2 6L7-6",
@@ -128,7 +130,7 @@ pub(super) fn links(catalog: &Catalog) -> Html {
 impl Feature {
     fn markup(&self) -> Html {
         html! {
-            a href={ "#" (self.link.to_string()) } data-test=(self.test_id) {
+            a href={ "#" (self.link) } data-test=(self.test_id) {
                 svg viewBox="-20 -20 40 40" aria-hidden="true" { path d=(self.icon) {} }
                 strong { (self.title) }
                 span { (self.text) }

@@ -1,9 +1,10 @@
-//! The three scenarios on the home page's first screen: the likes, the bank transfer and the
-//! clinics. Their small pictures are part of the page, so they show before anything has loaded.
-//! `static/home.css` colors them.
+//! The four scenarios on the home page's first screen: the likes, the bank transfer, the clinics
+//! and the threshold φ. Their small pictures are part of the page, so they show before anything has
+//! loaded. `static/home.css` colors them.
 
 use super::cards::Card;
 use maud::{Html, html};
+use session::shortcut::control_selector;
 
 /// A lesson, named after the situation that it tells.
 struct Scenario {
@@ -11,24 +12,47 @@ struct Scenario {
     name: &'static str,
     /// Draws the shapes of a picture of 96 × 64 units.
     picture: fn() -> Html,
+    /// The main setting that its name promises. It then opens chapter 2, which has that setting.
+    setting: Option<&'static str>,
 }
 
-const SCENARIOS: [Scenario; 3] = [
-    Scenario { pattern: "vector-clock", name: "Likes on a post", picture: likes },
-    Scenario { pattern: "two-phase-commit", name: "A bank transfer", picture: transfer },
-    Scenario { pattern: "quorum", name: "One patient, five clinics", picture: clinics },
+const SCENARIOS: [Scenario; 4] = [
+    Scenario { pattern: "vector-clock", name: "Likes on a post", picture: likes, setting: None },
+    Scenario {
+        pattern: "two-phase-commit",
+        name: "A bank transfer",
+        picture: transfer,
+        setting: None,
+    },
+    Scenario {
+        pattern: "quorum",
+        name: "One patient, five clinics",
+        picture: clinics,
+        setting: None,
+    },
+    Scenario {
+        pattern: "failure-detector",
+        name: "Slow or dead? Set φ",
+        picture: suspicion,
+        setting: Some("phi"),
+    },
 ];
 
-/// Renders a link for each scenario whose pattern is among `cards`. It leads where its card does.
+/// Renders a link for each scenario whose pattern is among `cards`. It leads where its card does,
+/// unless that is not where its setting is.
 pub(super) fn scenarios(cards: &[Card]) -> Html {
     html! {
         nav.scenarios aria-label="Scenarios to start with" {
-            @for Scenario { pattern, name, picture } in SCENARIOS {
+            @for Scenario { pattern, name, picture, setting } in SCENARIOS {
                 @if let Some(card) = cards.iter().find(|card| card.entry.pattern == pattern) {
-                    a.scenario href={ "#" (card.link.to_string()) }
+                    @let resumes =
+                        setting.is_none() || card.open_place().is_some_and(|it| it.chapter == 1);
+                    @let href = if resumes { card.href() } else { format!("#/{pattern}") };
+                    a.scenario href=(href) data-focus=[setting.map(control_selector)]
                         data-test={ "scenario-" (pattern) } {
                         svg viewBox="0 0 96 64" aria-hidden="true" { (picture()) }
                         strong { (name) } " " span { (card.title) }
+                        @if card.is_done { " " small.done { "Done ✓" } }
                     }
                 }
             }
@@ -79,5 +103,15 @@ fn clinics() -> Html {
                 path.cross d="M-3 1.5h6M0-1.5v6" {}
             }
         }
+    }
+}
+
+/// Draws heartbeats that stop, and the suspicion that then rises through its threshold.
+fn suspicion() -> Html {
+    html! {
+        path.wire d="M6 50h7l3-9 4 14 3-5h8l3-9 4 14 3-5h49" {}
+        path.threshold d="M22 19h68" {}
+        path.rising d="M46 44q26 0 36-36" {}
+        path d="M13 11v17M13 14.5a4.5 4.5 0 1 0 .01 0" {}
     }
 }

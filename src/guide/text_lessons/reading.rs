@@ -2,7 +2,7 @@
 //! page keeps it in the tab, so that a reload and Back return to the same screen.
 
 use super::{Part, TextLesson};
-use saved_work::progress::Progress;
+use saved_work::progress::{Place, Progress};
 use session::Guess;
 use session::trade_offs::FirstPlayPhase;
 
@@ -89,6 +89,13 @@ impl Reading {
 }
 
 impl TextLesson {
+    /// Returns the place of the part with this number. The closing page has none.
+    pub fn place(&self, number: usize) -> Option<Place> {
+        let (pattern, link) = (self.name.to_string(), self.link(number).to_string());
+        let chapter = self.part(number)?.chapter;
+        Some(Place { pattern, chapter, part: number, of: self.parts.len(), link })
+    }
+
     /// Records a part that was read, or the closing page, as in a pattern's story. A link into the
     /// middle of a chapter does not count as reading up to there.
     pub fn record(&self, progress: &mut Progress, number: usize) {

@@ -144,7 +144,7 @@ fn every_page_has_the_same_links_in_its_header() {
 
 #[test]
 fn the_home_page_links_to_every_page_of_the_guide() {
-    let home = home(&catalog(), |_| StoryProgress::New, |_| String::new()).into_string();
+    let home = home(&catalog(), &Default::default(), |_| String::new()).into_string();
     for page in Page::all() {
         assert!(home.contains(&format!("href=\"#/{}\"", page.name())), "{}", page.name());
     }
@@ -152,7 +152,7 @@ fn the_home_page_links_to_every_page_of_the_guide() {
 
 #[test]
 fn the_home_page_of_a_development_build_links_to_no_document() {
-    let home = home(&catalog(), |_| StoryProgress::New, |_| String::new()).into_string();
+    let home = home(&catalog(), &Default::default(), |_| String::new()).into_string();
     assert!(!home.contains(".html"));
 }
 

@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `patternscope-progress` | Stories, exercises, tasks and code |
 //! | `patternscope-replies` | Interview answers. Any in the key above are moved here |
-//! | `patternscope-positions` | Parts read before the chunk `later` has loaded, as plain text |
+//! | `patternscope-positions` | Parts read before `later` has loaded, and the last places |
 //!
 //! Damaged progress that an imported file replaces is kept as `patternscope-damaged-HASH-progress`.
 //!
@@ -12,13 +12,13 @@
 //! tabs may still be open. A new kind of work therefore gets a key of its own.
 
 use super::Tab;
-use crate::progress::{Position, Progress};
+use crate::progress::{Place, Position, Progress};
 
 /// `static/boot.js` also checks this key.
 const MAIN: &str = "patternscope-progress";
 /// The replies to interview questions, in the same format. Version 0.6.0 has them in [`MAIN`].
 const REPLIES: &str = "patternscope-replies";
-/// The lines of the [`Position`]s that are not in [`MAIN`] yet.
+/// The lines of the [`Position`]s and [`Place`]s that are not in [`MAIN`] yet.
 const POSITIONS: &str = "patternscope-positions";
 
 impl Tab {
@@ -80,12 +80,21 @@ impl Tab {
 
     /// Saves `position`. The page's main file calls this, so it must not use JSON.
     pub fn save_position_as_text(&self, position: &Position<'_>) {
+        self.change_lines(|lines| position.appended_to(lines));
+    }
+
+    /// Like [`Tab::save_position_as_text`], for the reader's last place.
+    pub fn save_place(&self, place: &Place) {
+        self.change_lines(|lines| Some(place.appended_to(lines)).filter(|new| new != lines));
+    }
+
+    fn change_lines(&self, change: impl FnOnce(&str) -> Option<String>) {
         if self.is_work_removed() {
             return;
         }
         let suffix = self.storage_key_suffix();
         let lines = self.read_key(POSITIONS, &suffix).unwrap_or_default();
-        let Some(lines) = position.appended_to(&lines) else { return };
+        let Some(lines) = change(&lines) else { return };
         // The home page and the list of students tell by the main key that there is progress.
         if self.write_key(POSITIONS, &suffix, &lines) && self.read_key(MAIN, &suffix).is_none() {
             self.write_key(MAIN, &suffix, r#"{"version":1}"#);
@@ -127,7 +136,8 @@ impl Tab {
         let is_saved = replies.is_some_and(|replies| self.write_apart(suffix, progress, replies))
             || !has_moved && self.write_key(MAIN, suffix, &progress.text());
         if is_saved && let Some(lines) = self.read_key(POSITIONS, suffix) {
-            let unreadable = lines.lines().filter(|line| Position::parse(line).is_none());
+            let is_known = |line| Position::parse(line).is_some() || Place::parse(line).is_some();
+            let unreadable = lines.lines().filter(|line| !is_known(line));
             let rest: String = unreadable.flat_map(|line| [line, "\n"]).collect();
             self.write_key(POSITIONS, suffix, &rest);
         }

@@ -22,6 +22,8 @@ impl Progress {
             }
         }
         other.exercises.iter().for_each(|it| self.solved(&it.exercise, it.used));
+        let elsewhere = other.places.iter().filter(|it| self.place(&it.pattern).is_none());
+        self.places.splice(..0, Vec::from_iter(elsewhere.cloned()));
         other.bookmarks.iter().for_each(|it| self.advance(it.clone()));
         other.chapters.iter().for_each(|(pattern, index)| self.record_chapter(pattern, *index));
         other.tasks.iter().for_each(|(pattern, id)| self.record_task(pattern, id));

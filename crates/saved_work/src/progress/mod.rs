@@ -24,18 +24,21 @@
 //! and `tasks`, which lists the completed tasks of free play, as in `[["quorum","stale"]]`.
 //! `replies` is likewise optional. It has the learner's text for an interview question, and the
 //! ticked points: `[{"question":"quorum.choose","text":"…","ticks":[{"words":7,"run":9}]}]`.
-//! So is `latest`, the name of the lesson that was open last.
+//! So are `latest`, the name of the lesson that was open last, and `places`, which has the moment
+//! at which the reader left each lesson.
 //!
 //! Fields are only ever added, so later versions can read this format. Unknown fields are kept.
 
 mod added_parts;
 mod attempts;
 mod merge;
+mod place;
 mod position;
 mod replies;
 
 pub use attempts::Attempt;
 pub(crate) use attempts::hash;
+pub use place::Place;
 pub use position::{Position, PositionKind};
 pub use replies::{Point, Reply};
 
@@ -66,6 +69,9 @@ pub struct Progress {
     /// The furthest part reached in each story that has chapters.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     bookmarks: Vec<Bookmark>,
+    /// The last place in each lesson, the most recent one last.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    places: Vec<Place>,
     /// The chapters that were read to their end, each as the pattern's name and the chapter's
     /// index.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -138,6 +144,7 @@ impl Default for Progress {
             answers: Vec::new(),
             exercises: Vec::new(),
             bookmarks: Vec::new(),
+            places: Vec::new(),
             chapters: Vec::new(),
             challenges: Vec::new(),
             tasks: Vec::new(),
@@ -223,7 +230,7 @@ impl Progress {
 
     /// Records that the lesson `name` is open, if it has been begun.
     pub fn visit(&mut self, name: &str) {
-        if self.bookmark(name).is_some() || self.story(name).is_some() {
+        if self.resume_link(name).is_some() || self.story(name).is_some() {
             self.latest = Some(name.to_string());
         }
     }
@@ -231,9 +238,10 @@ impl Progress {
     /// Returns the names of the begun lessons: first the one that was open last, and then the
     /// others by their latest progress. A name may occur twice.
     pub fn recent_lessons(&self) -> Vec<&str> {
+        let left = self.places.iter().rev().map(|place| &place.pattern);
         let bookmarked = self.bookmarks.iter().rev().map(|bookmark| &bookmark.pattern);
         let others = self.stories.iter().map(|story| &story.pattern);
-        self.latest.iter().chain(bookmarked).chain(others).map(String::as_str).collect()
+        self.latest.iter().chain(left).chain(bookmarked).chain(others).map(String::as_str).collect()
     }
 
     /// Whether the saved progress `text` lists this chapter of `pattern` as read to its end. Uses a

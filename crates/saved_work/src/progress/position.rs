@@ -5,7 +5,7 @@
 //! chapter that ends there or `-`, and the link: `quorum 6 20 inside - /quorum?at=2`.
 
 use super::added_parts::renumbered;
-use super::{Bookmark, Progress};
+use super::{Bookmark, Place, Progress};
 use sim::sorted::sort_by_key;
 
 /// The kind of part at a [`Position`].
@@ -119,7 +119,7 @@ impl Progress {
         }
     }
 
-    /// Records the positions that were saved as lines.
+    /// Records the positions and the places that were saved as lines.
     pub(crate) fn reach_all(&mut self, lines: &str) {
         let listed: Vec<_> = lines.lines().filter_map(Position::parse).collect();
         let recency = |pattern| listed.iter().rposition(|it| it.pattern == pattern);
@@ -131,5 +131,6 @@ impl Progress {
         if let Some(last) = listed.last().filter(|_| self.latest.is_some()) {
             self.visit(last.pattern);
         }
+        lines.lines().filter_map(Place::parse).for_each(|place| self.move_to(place));
     }
 }

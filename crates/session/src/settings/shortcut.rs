@@ -67,3 +67,8 @@ fn symbol(label: &str) -> Option<&str> {
     let is_symbol = last.chars().count() == 1 && (last == label || !last.is_ascii());
     is_symbol.then_some(last)
 }
+
+/// Returns the CSS selector of the control above the scene for the setting `name`.
+pub fn control_selector(name: &str) -> String {
+    format!("[data-setting={name}] :enabled")
+}

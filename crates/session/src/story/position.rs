@@ -3,7 +3,7 @@
 use super::origin::Origin;
 use crate::StoryView;
 use lesson::link::Link;
-use saved_work::progress::{Position, PositionKind, Progress};
+use saved_work::progress::{Place, Position, PositionKind, Progress};
 
 impl StoryView<'_> {
     /// Returns the positions that count as reached: the reader's own, after those of the earlier
@@ -22,6 +22,20 @@ impl StoryView<'_> {
             return None;
         }
         self.position_in_chapter().or_else(|| self.position_in_default_run())
+    }
+
+    /// Returns the place that "Continue" would open: this very moment of a chapter.
+    pub fn last_place(self) -> Option<Place> {
+        let is_read = self.follows_story() && !self.embedded() && !self.shows_closing_page();
+        let (chapter, telling) = self.chapter().filter(|_| is_read)?;
+        let run = self.link.run_inputs().with_notes_of(&self.link);
+        (!self.playhead.is_where_retold()).then(|| Place {
+            pattern: self.declared.about.name.to_string(),
+            chapter,
+            part: self.parts_shown().max(1),
+            of: telling.parts.len(),
+            link: Link { cursor_event: self.link.cursor_event.clone(), ..run }.to_string(),
+        })
     }
 
     /// Records the [positions](Self::positions) in `progress`.

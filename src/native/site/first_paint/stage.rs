@@ -7,7 +7,7 @@ use lesson::text::capitalize;
 use lesson::{Choice, Kind, Param, Switch, Value, Values};
 use maud::{Html, html};
 use session::Session;
-use session::shortcut::SettingsShortcut;
+use session::shortcut::{SettingsShortcut, control_selector};
 use view::stage::{element, opacity_attribute, source_code_attributes};
 
 /// Maximum range of a number setting that gets − and + buttons.
@@ -66,7 +66,7 @@ pub(super) fn key_settings(session: &Session) -> Html {
             @for (param, label) in shown { (setting(session, param, label)) }
             @if let Some(shortcut) = SettingsShortcut::of(session) {
                 a.to-settings href={ "#" (shortcut.link.to_url_safe()) }
-                    data-focus={ "[data-setting=" (shortcut.setting) "] :enabled" }
+                    data-focus=(control_selector(shortcut.setting))
                     data-live=(live_selector("to-key-settings")) {
                     (shortcut.label) (icon("right"))
                 }

@@ -1,4 +1,4 @@
-//! Tests the way of a new reader: from the home page to one of the three scenarios, and from a
+//! Tests the way of a new reader: from the home page to one of the scenarios, and from a
 //! story's first screen to its main settings.
 
 use e2e::{Key, Page};
@@ -6,12 +6,14 @@ use serde_json::json;
 
 const SIZES: [(u32, u32); 2] = [(1366, 650), (390, 750)];
 const CONTINUE: &str = "[data-test=start]";
+const PHI: &str = "[data-setting=phi] :focus";
 const TO_SETTINGS: &str = "[data-test=to-key-settings]";
 /// The pattern of each scenario, its name and its pattern's title.
-const SCENARIOS: [(&str, &str, &str); 3] = [
+const SCENARIOS: [(&str, &str, &str); 4] = [
     ("vector-clock", "Likes on a post", "Vector clocks"),
     ("two-phase-commit", "A bank transfer", "Two-phase commit"),
     ("quorum", "One patient, five clinics", "Quorum reads and writes"),
+    ("failure-detector", "Slow or dead? Set φ", "Failure detectors"),
 ];
 
 /// Checks that each scenario is whole on the first screen, with its picture.
@@ -30,14 +32,15 @@ fn assert_scenarios_in_view(page: &Page, (width, height): (u32, u32)) {
 }
 
 #[test]
-fn the_three_scenarios_are_on_the_first_screen_and_one_click_opens_each() {
+fn the_scenarios_are_on_the_first_screen_and_one_click_opens_each() {
     for (width, height) in SIZES {
         let page = Page::open_sized("#/", width, height);
         assert_scenarios_in_view(&page, (width, height));
         assert_eq!(page.count(CONTINUE), 0);
         for (pattern, _, title) in SCENARIOS {
             page.click(&format!("[data-test=scenario-{pattern}]"));
-            page.wait_for("[data-test=chapter-1][aria-current]");
+            let has_slider = pattern == "failure-detector";
+            page.wait_for(if has_slider { PHI } else { "[data-test=chapter-1][aria-current]" });
             page.wait_text(".top h1", title);
             page.click("[data-test=brand]");
         }
@@ -55,7 +58,7 @@ fn a_card_has_its_progress_and_its_duration_in_one_row() {
 }
 
 #[test]
-fn continue_comes_before_the_three_scenarios_which_stay_in_view() {
+fn continue_comes_before_the_scenarios_which_stay_in_view() {
     let page = Page::open("#/state-machine-replication?chapter=1");
     page.wait_loaded();
     page.press_with(Key::Shift, Key::Right);
@@ -68,6 +71,49 @@ fn continue_comes_before_the_three_scenarios_which_stay_in_view() {
         let (_, top, _, high) = page.rect(CONTINUE);
         assert!(top + high <= page.rect(".scenarios").1, "{width}×{height}");
     }
+}
+
+#[test]
+fn continue_opens_where_the_reader_stopped() {
+    let [step, back, next] = ["forward", "back", "beat-next"].map(|it| format!("[data-test={it}]"));
+    let (part_4, chapter_3) = ("[data-test=beat]:nth-child(4)", "[data-test=chapter-3]");
+    let page = Page::open("#/two-phase-commit?chapter=2");
+    for (way, clicks, offer) in [
+        ("a skip", vec![part_4, &next], "Chapter 2, part 5"),
+        ("a look ahead", vec![chapter_3, "[data-test=chapter-1]", &next], "Chapter 1, part 2"),
+        ("a step back", vec![&step, &step, &step, &back, &back], "Chapter 1, part"),
+        ("a reload", vec![&step], "Chapter 1, part"),
+    ] {
+        for control in clicks {
+            page.click(control);
+            page.wait_until("the playback ends", &format!("!({})", crate::PLAYING));
+        }
+        let shown =
+            || ["[data-test=beat-count] .number", ".transport .time"].map(|it| page.text(it));
+        let left = shown();
+        if way == "a reload" {
+            page.reload();
+        }
+        page.click("[data-test=brand]");
+        page.wait_text(CONTINUE, offer);
+        page.click(CONTINUE);
+        page.wait_for("[data-test=stage] .scene");
+        assert_eq!(shown(), left, "after {way}");
+    }
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_teacher_presents_a_story_with_one_click_and_the_search_opens_a_setting() {
+    let page = Page::open("#/");
+    page.click("[data-test=to-present]");
+    page.wait_for(".lecture");
+    page.press(Key::Escape);
+    page.click(".top .search-button");
+    page.type_keys(".search-dialog input", "phi threshold");
+    page.wait_for("[data-kind=setting] [aria-selected=true]");
+    page.press(Key::Enter);
+    page.wait_for(PHI);
 }
 
 #[test]

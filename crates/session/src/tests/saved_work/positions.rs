@@ -68,6 +68,22 @@ fn a_jump_counts_once_the_parts_before_it_are_read_and_rereading_takes_no_room()
 }
 
 #[test]
+fn the_last_place_follows_every_move_and_counts_as_nothing_read() {
+    let memory = Memory::default();
+    let sessions = reading("quorum");
+    for (index, is_migrated) in [(6, false), (2, true), (4, false), (1, false)] {
+        let place = sessions[index].story().last_place().expect("a chapter's part");
+        open(&memory).save_place(&place);
+        if is_migrated {
+            open(&memory).migrate_progress();
+        }
+        let progress = open(&memory).progress();
+        assert_eq!((progress.place("quorum"), progress.bookmark("quorum")), (Some(&place), None));
+    }
+    assert_eq!(memory.browser.borrow()["patternscope-positions"].lines().count(), 1);
+}
+
+#[test]
 fn a_skipped_chapter_does_not_count_as_read() {
     let mut progress = Progress::default();
     let chapters = |progress: &Progress| {

@@ -105,7 +105,7 @@ impl ConditionalRequests {
                 let mut next = link.clone();
                 next.interventions.remove(kept.intervention_index);
                 next.skipped_lines.retain(|skip| *skip != kept.script_line.to_string());
-                let due = || time_of(&lesson.run(&next), request.line);
+                let due = || time_of(&runs::trial(lesson, &next), request.line);
                 if since == Time(0) || due().is_none_or(|time| time >= since) {
                     link = next;
                 }

@@ -68,6 +68,7 @@ mod speed;
 mod stage;
 mod storage_warning;
 mod story;
+mod tab_only;
 mod text;
 mod text_file;
 mod text_lesson;

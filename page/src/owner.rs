@@ -1,8 +1,9 @@
-//! Connects the browser's storage to the rules of `session::ownership`, which decide whose work
-//! this tab shows and saves.
+//! Connects the browser's storage to the rules of `saved_work::ownership`, which decide whose
+//! work this tab shows and saves.
 
 use crate::browser::window;
-use saved_work::ownership::{Area, Storage, Tab};
+use crate::tab_only;
+use saved_work::ownership::{Area, Storage, Tab, is_shared_host};
 use wasm_bindgen::prelude::*;
 
 thread_local! {
@@ -36,6 +37,9 @@ impl Storage for WebStorage {
     }
 
     fn set(&self, area: Area, key: &str, text: &str) -> bool {
+        if area == Area::Tab {
+            tab_only::follow_storage();
+        }
         open(area).is_some_and(|storage| match text {
             "" => storage.remove_item(key).is_ok(),
             text => storage.set_item(key, text).is_ok(),
@@ -54,5 +58,11 @@ impl Storage for WebStorage {
     fn persist(&self) {
         // Only a secure origin has this API.
         let _ = persist();
+    }
+
+    fn is_host_shared(&self) -> bool {
+        let address = window().location();
+        let [host, path] = [address.hostname(), address.pathname()].map(Result::unwrap_or_default);
+        is_shared_host(&host, &path)
     }
 }

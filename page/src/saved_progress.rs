@@ -54,6 +54,7 @@ pub fn has_completed(pattern: &'static str, id: &'static str) -> bool {
 
 /// Downloads the saved progress as a file, and returns a status message.
 pub(crate) fn save_file() -> String {
+    tab().report_progress_exported();
     save_text("patternscope-progress.json", "application/json", &tab().progress_file())
 }
 

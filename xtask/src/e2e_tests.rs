@@ -13,7 +13,7 @@ use crate::{chunks, seal};
 const E2E: &str = "--package e2e";
 
 /// Name filters for the Chromium tests that gate every change.
-const CORE_TESTS: [&str; 23] = [
+const CORE_TESTS: [&str; 22] = [
     // Each pattern's digest and first visit.
     "webkit::every_pattern_reproduces_its_native_digest",
     "chunks::no_first_visit_grows",
@@ -37,8 +37,7 @@ const CORE_TESTS: [&str; 23] = [
     // Saved work.
     "scenes::the_home_page_continues_at_the_furthest_part",
     "worksheet_students::answers_and_drafts_of_earlier_versions",
-    "kept_work_students::answers_to_a_worksheet",
-    "kept_work_students::a_prepared_task",
+    "kept_work::every_kind_of_work_follows_the_answer",
     "kept_work_students::answers_of_version_0_11_0",
     // Marking.
     "grading::marks_outlast_a_new_class_list",

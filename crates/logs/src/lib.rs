@@ -66,6 +66,7 @@ pub use decode::{normalize_newlines, text_of};
 pub use entry::Entry;
 pub use execution::{EventDetails, Execution};
 pub use expression::{LogRegexes, RegexSearchRequest, suggest_expression};
+pub use formats::is_unknown_format;
 pub use limits::{BYTES_MAX, CLOCK_HOSTS_MAX, EVENTS_MAX, HOSTS_MAX, size_error};
 pub use marks::EventMark;
 pub use notes::Note;

@@ -24,8 +24,14 @@ pub fn listen(send: Callback<Msg>, memory: &Rc<RefCell<Memory>>) {
     SEND.set(send.clone());
     on(&["hashchange", "popstate"], Box::new(move |_| send.emit(Msg::Address)));
     // Another tab may have deleted the work that this one shows.
-    let leave_work = |_| tab().shown_redirect_address().iter().for_each(|it| reopen(it));
-    on(&["storage", "pageshow"], Box::new(leave_work));
+    let follow_other_tabs = |_| {
+        tab().shown_redirect_address().iter().for_each(|it| reopen(it));
+        tab().announce_worksheet();
+    };
+    on(&["storage", "pageshow"], Box::new(follow_other_tabs));
+    on(&["pagehide"], Box::new(|_| tab().withdraw_worksheet()));
+    tab().announce_worksheet();
+    crate::tab_only::follow_storage();
     let ask = |event: Event| {
         if tab().has_work_at_risk() {
             event.prevent_default();

@@ -18,7 +18,7 @@ use crate::lazy::{self, Lazy, LazyView};
 use crate::owner::tab;
 use crate::widgets::player::Player;
 use crate::widgets::undo::History;
-use crate::{breakdown, code, guide_pages, home, page, saved_progress, shortcuts};
+use crate::{breakdown, code, guide_pages, home, page, saved_progress, shortcuts, tab_only};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::run::Trace;
@@ -222,7 +222,7 @@ impl Component for App {
                 </ContextProvider<AppContext>>
             },
         };
-        html! { <>{ self.loading_status(ctx) }{ page }</> }
+        html! { <>{ tab_only::notice() }{ self.loading_status(ctx) }{ page }</> }
     }
 
     fn rendered(&mut self, _: &Context<Self>, _first: bool) {

@@ -9,12 +9,13 @@ use super::screen::{Command, Tab, View};
 use super::top::menu;
 use super::typos::use_typo;
 use super::{address_of, is_too_long, task_of};
+use crate::app::reopen;
 use crate::browser::window;
 use crate::computer::AskComputer;
 use crate::owner::tab;
 use crate::save::save_text;
 use crate::saved_progress::save_file;
-use saved_work::ownership::{Change, DraftStatus, Work};
+use saved_work::ownership::{Change, Computer, DraftStatus};
 use script::limits::SOURCE_BYTES_MAX;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -67,6 +68,16 @@ pub fn Pane(Props { view, target }: &Props) -> Html {
     });
     let on_edit = use_callback(draft.change.clone(), |text, it| it.emit(Change::Edit(text)));
     let on_enter = use_callback(view.command.clone(), |(), it| it.emit(Command::Show(Tab::Code)));
+    let on_answer = use_callback(
+        (view.running.clone(), draft.is_foreign, draft.refresh.clone()),
+        move |(), (running, was_foreign, refresh)| {
+            refresh.emit(());
+            // The run must not go on showing a draft that is now hidden.
+            if !was_foreign && tab().draft(challenge).is_others_code(running) {
+                reopen(&address_of(challenge));
+            }
+        },
+    );
     let notes = marks.notes.iter().map(|note| html! { <li>{ note }</li> }).collect::<Html>();
     let has_notes = !marks.notes.is_empty();
     let toggle = |(label, icon): (&'static str, &'static str), opened: Drawer| {
@@ -94,6 +105,8 @@ pub fn Pane(Props { view, target }: &Props) -> Html {
             <ul class="hidden" hidden={!has_notes} aria-label="Notes on the code" data-test="notes">
                 { notes }</ul>
             { drawer(challenge, &state) }
+            <AskComputer onchange={on_answer}
+                if_shared="The address has no code, so use Share for a link." />
         </section>
     }
 }
@@ -178,12 +191,7 @@ fn notice(view: &View) -> Html {
                 <span>{ "This is an older draft, because the browser could not save your later \
                     changes. If the tab with them is still open, continue there." }</span>
             </p>
-        } else if draft.status == DraftStatus::Shared {
-            <div class="notice">
-                <AskComputer work={Work::Named(view.challenge.name().into())}
-                    onchange={&draft.refresh} />
-            </div>
-        } else {
+        } else if tab().computer() == Some(Computer::Own) {
             <EvictionWarning />
         }
     }

@@ -86,7 +86,7 @@ pub fn HandIn(HandInProps { panel, solved }: &HandInProps) -> Html {
     let is_in_address = !panel.session.embedded() && tab().student_sheet().is_none();
     let is_at_risk = is_own && is_in_address && is_begun && copy_state.is_copied != Some(true);
     use_effect_with(is_at_risk, |is_at_risk| {
-        let report = |saved| tab().report_in_tab(&Work::InTab("assignment".into()), saved);
+        let report = |saved| tab().report_in_tab(&Work::Named("assignment".into()), saved);
         if *is_at_risk {
             report(Saved::InMemory);
         }

@@ -1,6 +1,7 @@
 //! The "Your progress" card on the page that lists all exercises. One button exports the reader's
 //! progress to a file. Another button imports such a file (`session::ownership`).
 
+use crate::computer::AskComputer;
 use crate::owner::tab;
 use crate::saved_progress::save_file;
 use crate::text::capitalize;
@@ -71,6 +72,7 @@ pub(super) fn ProgressFile(ProgressFileProps { on_import }: &ProgressFileProps) 
                     data-test="progress-file" {onchange} />
             </p>
             <p role="status" data-test="progress-news">{ &*status }</p>
+            <AskComputer onchange={on_import} />
         </section>
     }
 }
@@ -93,6 +95,10 @@ fn describe(import: ImportResult) -> &'static str {
         }
         ImportResult::StorageRefused => {
             "This browser's storage is full or blocked. Nothing was changed."
+        }
+        ImportResult::Occupied => {
+            "The file has work that would replace other work, such as your marking. Save that and \
+             delete it, and then try again."
         }
     }
 }

@@ -6,13 +6,12 @@
 use super::copy_links::HandIn;
 use super::solve::{attempt_key, failure_label, play_prompt, waiting};
 use crate::browser::{href, window};
-use crate::computer::{ANSWER_FIRST, AskComputer, focus_question};
+use crate::computer::AskComputer;
 use crate::owner::tab;
 use crate::panel::Panel;
 use crate::text::{capitalize, prose};
 use course::exercise::assignment::{normalize_id, student_of};
 use patternscope::guide::offered_links;
-use saved_work::ownership::Work;
 use session::Session;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -29,7 +28,6 @@ pub fn AskForId(panel: &Panel) -> Html {
         Callback::from(move |()| {
             let Some(field) = field.cast::<HtmlInputElement>() else { return };
             match normalize_id(&field.value()) {
-                Ok(_) if focus_question() => error.set(Some(ANSWER_FIRST.to_string())),
                 Ok(student) => {
                     // An embedded run stores nothing in the reader's browser.
                     if !session.embedded() {
@@ -73,11 +71,12 @@ pub fn AskForId(panel: &Panel) -> Html {
     html! {
         <div class="ask-id" data-test="ask-id">
             if !panel.session.embedded() {
-                <AskComputer work={Work::Named("assignment".into())} {onchange} />
+                <AskComputer {onchange} />
             }
             <label for="student-id">{ "Student ID" }</label>
             <input id="student-id" class="text" ref={field} value={(*typed).clone()}
-                autocapitalize="none" spellcheck="false" aria-describedby="student-id-help"
+                autocapitalize="none" autocomplete="off" spellcheck="false"
+                aria-describedby="student-id-help"
                 aria-invalid={error.is_some().to_string()} data-test="student-id"
                 {oninput} {onkeydown} />
             <button class="button primary" data-test="open-variant" onclick={open.reform(|_| ())}>

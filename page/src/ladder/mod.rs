@@ -3,6 +3,7 @@
 use crate::browser::{adopt_styles, is_present, window};
 use crate::code::engine::NOT_BUILT;
 use crate::code::pending;
+use crate::computer::AskComputer;
 use crate::owner::tab;
 use crate::text::raw;
 use challenges::texts::{CARDS, Card};
@@ -37,6 +38,12 @@ pub fn Ladder() -> Html {
     // The home page links here from its last card.
     use_effect_with((), |()| window().scroll_to_with_x_and_y(0.0, 0.0));
     adopt_styles(include_str!("style.css"));
+    let update = use_force_update();
+    // Passes are saved with the code, so they may be hidden.
+    let has_hidden = *use_state(|| {
+        tab().migrate_progress();
+        !tab().hidden_work().is_empty()
+    });
     let standings = Standings::of(&tab().progress_with_unsaved_code());
     let next = standings.next();
     let button = next.map(|card| {
@@ -57,6 +64,7 @@ pub fn Ladder() -> Html {
                 </div>
                 { for button }
             </div>
+            if has_hidden { <AskComputer onchange={move |()| update.force_update()} /> }
             if let Some(notice) = pending::notice() {
                 { notice }
             } else {

@@ -37,7 +37,7 @@ pub const TABLE_HINT: &str = "Write a line for each event, in the order of its h
 
 impl LogViewer {
     pub(super) fn open_clock_example(&mut self, ctx: &Context<Self>) {
-        self.open(ctx, vec![LogFile::new(NAME.to_string(), TABLE.into())]);
+        self.open(ctx, vec![LogFile::new(NAME.to_string(), TABLE.into())], Default::default());
     }
 
     /// Writes the vector clocks beside the events of the log that has just opened, and scrolls to

@@ -137,6 +137,8 @@ impl LogViewer {
             <p class="row">
                 { select(0, "Shown", "log-shown") }
                 if places().nth(1).is_some() { { select(1, "Compared with", "log-beside") } }
+                <button class="button small" data-test="log-remove"
+                    onclick={ctx.link().callback(|_| Msg::Remove)}>{ "Remove this log" }</button>
             </p>
         }
     }

@@ -32,6 +32,7 @@ pub mod save;
 mod sliced_parsing;
 
 use crate::browser::set_title;
+use crate::computer::AskComputer;
 use crate::context::AppContext;
 use crate::shortcuts::{Listener, intercept};
 use comparison::comparison_lists;
@@ -44,9 +45,12 @@ use msg::{Msg, RegexField};
 use open_form::{DropListener, FormState, open_form};
 use opening::{Job, Selection};
 use pane::Pane;
+use pasted::Pasted;
 use patternscope::guide::Page;
 use patternscope::guide::reasons::is_clock_example;
+use saved_work::ownership::Work;
 use session::Action;
+use std::collections::VecDeque;
 use std::rc::Rc;
 use view::Target;
 use yew::prelude::*;
@@ -72,6 +76,8 @@ struct OpenLog {
     columns: Option<Columns>,
     /// The log's files, kept so that they can be parsed again with a different column mapping.
     sources: Vec<LogFile>,
+    /// The saved copy of a pasted log.
+    saved: Option<Work>,
 }
 
 /// The log viewer.
@@ -80,6 +86,12 @@ pub struct LogViewer {
     expressions: LogRegexes,
     /// The files or pasted text that were opened most recently, even if parsing them failed.
     last_sources: Vec<LogFile>,
+    /// The same, if it was typed into the paste field.
+    last_pasted: Option<Pasted>,
+    /// The saved logs that have yet to be opened.
+    waiting: VecDeque<Pasted>,
+    /// An expression for the latest log, if its format was not recognized.
+    suggestion: Option<String>,
     /// The beginning of the log that was most recently opened or pasted. The form previews the
     /// user's regular expression on it.
     sample: AttrValue,
@@ -118,6 +130,9 @@ impl Component for LogViewer {
             catalog: ctx.props().context.catalog.clone(),
             expressions: LogRegexes::default(),
             last_sources: Vec::new(),
+            last_pasted: None,
+            waiting: VecDeque::new(),
+            suggestion: None,
             sample: AttrValue::default(),
             pasted: AttrValue::default(),
             has_parse_failed: false,
@@ -131,13 +146,13 @@ impl Component for LogViewer {
             _keys: intercept(handler),
             _drops: DropListener::new(ctx.link().callback(Msg::Files)),
         };
-        viewer.open_first(ctx);
+        viewer.open_saved(ctx);
         viewer
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
         if ctx.props().is_about_clocks != old.is_about_clocks {
-            self.open_first(ctx);
+            self.open_saved(ctx);
         }
         true
     }
@@ -150,9 +165,14 @@ impl Component for LogViewer {
             Msg::Read(selection, index, source) => {
                 self.on_file_loaded(ctx, selection, index, source)
             }
-            Msg::Pasted(text) => {
-                self.open(ctx, vec![LogFile::new(pasted::NAME.to_string(), text.into_bytes())]);
+            Msg::Pasted(text) if text == *self.pasted => self.open_pasted(ctx, self.typed()),
+            // An example is nobody's work.
+            Msg::Pasted(text) => self.open_text(ctx, &text, self.expressions.clone()),
+            Msg::ReadWith(event) => {
+                self.open_again(ctx, LogRegexes { event, ..self.expressions.clone() });
             }
+            Msg::Remove => self.remove_shown(),
+            Msg::Answered => self.open_saved(ctx),
             Msg::Slice => return self.slice(ctx),
             Msg::Typed(text) => {
                 self.sample = text[..text.floor_char_boundary(SAMPLE_MAX)].to_string().into();
@@ -161,7 +181,7 @@ impl Component for LogViewer {
             Msg::Suggest => self.expressions.event = logs::suggest_expression(&self.sample),
             Msg::Edit(RegexField::Event, text) => self.expressions.event = text,
             Msg::Edit(RegexField::Separator, text) => self.expressions.execution_separator = text,
-            Msg::Reparse => self.open(ctx, self.last_sources.clone()),
+            Msg::Reparse => self.open_again(ctx, self.expressions.clone()),
             Msg::Column(meaning, place) => self.remap_column(ctx, meaning, place),
             Msg::Found(found) => {
                 if let Some(job) = &mut self.job {
@@ -197,7 +217,7 @@ impl Component for LogViewer {
             Msg::Key(action) => return self.dispatch(self.active_pane, action),
         }
         if is_edit {
-            self.keep_pasted(ctx.props());
+            self.save_field(ctx.props());
         }
         true
     }
@@ -220,15 +240,24 @@ impl Component for LogViewer {
         } else {
             "notice warn"
         });
-        let status = html! { <p {class} role="status" data-test="log-news">{ &self.status }</p> };
+        let status = html! {
+            <p {class} role="status" data-test="log-news">
+                <span>{ &self.status }
+                    if let Some(it) = &self.suggestion { { " " }<code>{ it }</code> }</span>
+                if let Some(expression) = self.suggestion.clone() {
+                    <button class="button small" data-test="log-read-with"
+                        onclick={send.reform(move |_| Msg::ReadWith(expression.clone()))}>
+                        { "Read it with this expression" }</button>
+                }
+            </p>
+        };
         html! {
             <main class="logs">
                 <article class="guide" data-test="your-log">
                     <h1>{ Page::Log.title() }</h1>
+                    <AskComputer onchange={send.reform(|()| Msg::Answered)} />
                     { status }
-                    if let Some(warning) = pasted::warning(ctx.props()) {
-                        <p class="notice warn" role="alert" data-test="log-not-kept">{ warning }</p>
-                    }
+                    { self.storage_warning(ctx.props()) }
                     if is_open {
                         { self.selectors(ctx) }
                         if let Some(mapping) = &self.logs[self.panes[0].place.0].columns {

@@ -22,6 +22,12 @@ pub enum Msg {
     Suggest,
     /// Open this pasted text as a log.
     Pasted(String),
+    /// Read the log that was refused with this expression for an event.
+    ReadWith(String),
+    /// Close the log in the first pane, and delete its saved copy.
+    Remove,
+    /// The answer about the computer has changed.
+    Answered,
     /// The user edited one of the two regular expression fields. Holds the field and its new text.
     Edit(RegexField, String),
     /// Parse the most recently opened files or pasted text again, with the current expressions.

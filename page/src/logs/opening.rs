@@ -3,16 +3,19 @@
 //! `crates/logs/src/limits.rs`.
 
 use super::msg::Msg;
+use super::pasted::Pasted;
 use super::sliced_parsing::Loader;
 use super::{LogViewer, OpenLog};
 use crate::browser::read_file;
-use logs::{Log, LogFile, LogReader, LogRegexes, Meaning, size_error};
+use logs::{
+    Log, LogFile, LogReader, LogRegexes, Meaning, is_unknown_format, size_error, suggest_expression,
+};
 use std::rc::Rc;
 use web_sys::File;
 use yew::Context;
 
 /// Maximum number of opened logs that are kept. Opening one more discards the oldest.
-const LOGS_MAX: usize = 8;
+pub const LOGS_MAX: usize = 8;
 
 /// The files that were chosen together, while the browser loads them.
 #[derive(Default)]
@@ -83,14 +86,30 @@ impl LogViewer {
             return;
         }
         let sources = self.selection.sources.drain(..).flatten().collect();
-        self.open(ctx, sources);
+        self.open(ctx, sources, self.expressions.clone());
     }
 
-    pub(super) fn open(&mut self, ctx: &Context<Self>, sources: Vec<LogFile>) {
+    pub(super) fn open(
+        &mut self,
+        ctx: &Context<Self>,
+        sources: Vec<LogFile>,
+        expressions: LogRegexes,
+    ) {
+        self.last_pasted = None;
         let name = name_of(sources.iter().map(LogFile::name));
         self.sample = sources.first().and_then(LogFile::leading_text).unwrap_or_default().into();
         self.last_sources.clone_from(&sources);
-        self.start(ctx, name, LogReader::new(sources, self.expressions.clone(), None), None);
+        self.start(ctx, name, LogReader::new(sources, expressions, None), None);
+    }
+
+    /// Opens the latest files or text again, with `expressions`.
+    pub(super) fn open_again(&mut self, ctx: &Context<Self>, expressions: LogRegexes) {
+        match self.last_pasted.take() {
+            Some(Pasted { text, .. }) => {
+                self.open_pasted(ctx, Pasted { text, expressions, work: None });
+            }
+            None => self.open(ctx, self.last_sources.clone(), expressions),
+        }
     }
 
     /// Parses the current log again, with `meaning` assigned to the column at index `column`, or to
@@ -119,7 +138,7 @@ impl LogViewer {
         reader: LogReader,
         replaces: Option<(usize, usize)>,
     ) {
-        self.status = format!("Reading {name}…");
+        (self.status, self.suggestion) = (format!("Reading {name}…"), None);
         self.job = Some(Job {
             loader: Loader::start(reader, ctx.link().callback(|msg: Msg| msg)),
             name,
@@ -136,21 +155,37 @@ impl LogViewer {
             result.is_err() && replaces.is_none() && !self.sample.trim().is_empty();
         self.status = match (result, replaces) {
             (Ok(log), _) => {
-                self.show(name, log, replaces);
+                self.show(ctx, name, log, replaces);
                 if ctx.props().is_about_clocks {
                     self.show_clocks();
                 }
                 String::new()
             }
+            (Err(why), None) if self.has_parse_failed && is_unknown_format(&why) => {
+                self.suggestion = Some(suggest_expression(&self.sample));
+                format!(
+                    "“{name}” is not shown, because its format is not recognized. If each line has \
+                     a host and then an event, this expression reads it:"
+                )
+            }
             (Err(why), None) => format!("“{name}” is not shown. {why}"),
             (Err(why), Some(_)) => format!("“{name}” cannot be read with these columns. {why}"),
         };
+        if let Some(next) = self.waiting.pop_front() {
+            self.open_pasted(ctx, next);
+        }
         true
     }
 
     /// Stores a parsed log and shows it in a single pane, which ends any comparison. Other opened
     /// logs remain available in the selectors.
-    fn show(&mut self, name: String, log: Log, replaces: Option<(usize, usize)>) {
+    fn show(
+        &mut self,
+        ctx: &Context<Self>,
+        name: String,
+        log: Log,
+        replaces: Option<(usize, usize)>,
+    ) {
         let executions: Vec<_> = log.executions.into_iter().map(Rc::new).collect();
         self.panes.clear();
         if let Some((index, execution)) = replaces {
@@ -162,7 +197,8 @@ impl LogViewer {
             self.logs.remove(0);
         }
         let (name, sources) = (self.unique_name(name), self.last_sources.clone());
-        self.logs.push(OpenLog { name, executions, columns: log.columns, sources });
+        let saved = self.last_pasted.clone().map(|pasted| self.save_log(ctx.props(), pasted));
+        self.logs.push(OpenLog { name, executions, columns: log.columns, sources, saved });
         self.set_pane(0, Some((self.logs.len() - 1, 0)));
     }
 

@@ -41,7 +41,7 @@ pub(super) fn Plan(Props { progress }: &Props) -> Html {
             <p class="week-columns" aria-hidden="true">
                 <span>{ "Story" }</span><span>{ "Exercise" }</span><span>{ "Interview" }</span></p>
             <ol>{ for days.iter().enumerate().map(day) }</ol>
-            <p class="soft">{ "Your progress and answers stay in this browser. " }
+            <p class="soft">{ "Your progress and answers never leave this browser. " }
                 <a href={href(&progress_file::link())} data-test="to-progress-file">
                     { "Save them to a file" }</a></p>
         </section>

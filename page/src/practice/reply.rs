@@ -1,11 +1,12 @@
 //! The field for the learner's answer, and whether it is saved. `session::ownership` saves it.
 
 use crate::browser::Watcher;
+use crate::computer::AskComputer;
 use crate::owner::tab;
 use crate::storage_warning::STORAGE_WARNING;
 use lesson::with_thousands_separators;
 use patternscope::guide::interview::Question;
-use saved_work::ownership::{OpenReply, UnsavedReason};
+use saved_work::ownership::{Computer, OpenReply, UnsavedReason};
 use saved_work::progress::Reply;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -25,17 +26,13 @@ pub(super) fn use_reply(question: String) -> ReplyHandle {
     let open = use_memo(question.clone(), |question| RefCell::new(tab().open_reply(question)));
     let handle = ReplyHandle { open, redraw: use_force_update() };
     let watched = handle.clone();
-    use_effect_with(question, move |question| {
+    use_effect_with(question, move |_| {
         // The storage may have room again.
         let unsaved = tab().why_unsaved(&watched.open.borrow());
         if unsaved.is_some() {
             watched.change(|_| ());
         }
-        let question = question.clone();
-        let watcher = Watcher::new(Callback::from(move |()| {
-            watched.open.replace(tab().open_reply(&question));
-            watched.redraw.force_update();
-        }));
+        let watcher = Watcher::new(watched.reload());
         move || drop(watcher)
     });
     handle
@@ -44,6 +41,15 @@ pub(super) fn use_reply(question: String) -> ReplyHandle {
 impl ReplyHandle {
     pub(super) fn get(&self) -> Reply {
         self.open.borrow().reply.clone()
+    }
+
+    /// Returns a callback that reads the saved reply again.
+    fn reload(&self) -> Callback<()> {
+        let handle = self.clone();
+        Callback::from(move |()| {
+            handle.open.replace(tab().open_reply(&handle.get().question));
+            handle.redraw.force_update();
+        })
     }
 
     /// Changes the reply and saves it.
@@ -64,7 +70,8 @@ impl ReplyHandle {
         let status = match unsaved {
             Some(_) => "Not saved".to_string(),
             None if text.is_empty() => format!("Up to {} characters", limit()),
-            None => "Saved in this browser".to_string(),
+            None if tab().computer() == Some(Computer::Own) => "Saved in this browser".to_string(),
+            None => "Saved in this tab".to_string(),
         };
         html! {
             <>
@@ -81,6 +88,7 @@ impl ReplyHandle {
                         <p class="notice warn" data-test="unsaved">{ explain(why, &text) }</p>
                     }
                 </div>
+                <AskComputer onchange={self.reload()} />
             </>
         }
     }

@@ -27,7 +27,7 @@ pub struct Props {
 /// The bar. During playback it gets new properties at every event, so it looks up the current item
 /// only when the run changes.
 pub struct Bar {
-    /// `None` if the browser's storage was cleared.
+    /// `None` if only another tab has it, or if the browser's storage was cleared.
     sheet: Option<Worksheet>,
     /// The worksheet's `href`.
     worksheet_href: String,
@@ -234,6 +234,7 @@ impl Bar {
     fn next_item(&self, next: usize, onclick: Callback<MouseEvent>) -> Option<Html> {
         let (sheet, work) = self.sheet.as_ref().zip(self.work.as_ref())?;
         let link = item_link(sheet, work, next).filter(|_| sheet.items[next].text.is_empty());
+        let link = link.map(|link| tab().public_link(link));
         let href = link.map_or_else(|| self.worksheet_href.clone(), |link| href(&link));
         let is_done = self.shown.is_some_and(|at| work.has_answered(sheet, at));
         Some(html! {
@@ -279,7 +280,7 @@ impl Bar {
                 <b class="wide">{ "This is practice and will not be handed in." }</b>
                 <b class="narrow">{ "Practice does not count." }</b>
                 if self.sheet.is_none() {
-                    { " Open your worksheet’s link again, because this browser has lost it." }
+                    { " Return to your worksheet’s tab, or open its link again." }
                 } else {
                     <span class="wide">{ " Your answers in the worksheet are unchanged." }</span>
                 }

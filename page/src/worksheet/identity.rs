@@ -1,13 +1,13 @@
-//! The card "About you" of a student's worksheet. It asks whose computer this is, and for the ID,
-//! before the worksheet shows or takes any answers. It then offers the name, a correction of the ID
-//! and a change of student.
+//! The card "About you" of a student's worksheet. It asks whose computer this is, and for the ID.
+//! The worksheet shows and takes answers only with an ID. The card then offers the name, a
+//! correction of the ID and a change of student.
 
 use super::controls::{sentence, text_field};
 use crate::browser::focus;
-use crate::computer::{ANSWER_FIRST, AskComputer, focus_question};
+use crate::computer::AskComputer;
 use crate::owner::tab;
 use course::worksheet::{Item, Submission, Worksheet};
-use saved_work::ownership::{Computer, StrayWork, Work};
+use saved_work::ownership::{Computer, StrayWork};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -74,10 +74,6 @@ impl Component for Identity {
                 reload.emit(());
                 return true;
             }
-            Msg::Submit if focus_question() => {
-                self.error = Some(ANSWER_FIRST.to_string());
-                return true;
-            }
             Msg::Submit if self.is_correcting => tab().correct_id(sheet, &self.typed),
             Msg::Submit => tab().sign_in(sheet, &self.typed),
             Msg::Cancel => Ok(()),
@@ -110,12 +106,14 @@ impl Component for Identity {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { sheet, work, .. } = ctx.props();
         let label = if sheet.id_label.is_empty() { "Student ID" } else { &sheet.id_label };
+        let is_own = tab().computer() == Some(Computer::Own);
         let hint = match work {
-            None => "Enter your ID to start, or to continue your work in this browser.",
+            None if is_own => "Enter your ID to start, or to continue your work in this browser.",
+            None => "Enter your ID to start. Answers in another tab do not count in this one.",
             Some(_) if self.is_correcting => "Your answers and code move to the corrected ID.",
-            Some(_) if tab().computer() == Some(Computer::Shared) => {
-                "Hand in before you close this tab. Until then, anyone who enters your ID in it \
-                 can open your work."
+            Some(_) if !is_own => {
+                "Each tab has its own answers, so work in this one, and hand in before you close \
+                 it. Until then, anyone who enters your ID in it can open your work."
             }
             Some(_) => {
                 "Your work stays in this browser after you hand it in, until you delete it. Anyone \
@@ -125,8 +123,7 @@ impl Component for Identity {
         html! {
             <section class="card" aria-label="About you">
                 if work.is_none() { <h2>{ "Who is working?" }</h2> }
-                <AskComputer work={Work::Answers(sheet.fingerprint())}
-                    onchange={ctx.link().callback(|()| Msg::Answered)} />
+                <AskComputer onchange={ctx.link().callback(|()| Msg::Answered)} />
                 { match work.as_ref().filter(|_| !self.is_correcting) {
                     Some(work) => student(ctx, label, work),
                     None => self.id_form(ctx, label),

@@ -246,8 +246,8 @@ impl Student {
         html! {
             <p class="actions">
                 if let Some(link) = item_link(sheet, submission, at) {
-                    <a {class} href={href(&link)} aria-describedby={heading.to_string()}
-                        data-test="open-item"
+                    <a {class} href={href(&tab().public_link(link))}
+                        aria-describedby={heading.to_string()} data-test="open-item"
                         onclick={ctx.link().callback(move |_: MouseEvent| Msg::Open(at))}>
                         { label }</a>
                 }

@@ -21,6 +21,11 @@ const PRINTERS: [(&str, [&str; 2]); 6] = [
     ("the debug exporter of the OpenTelemetry Collector", ["Span #", "Trace ID "]),
 ];
 
+/// Whether `error` says that a log has no known format, so that an expression may read it.
+pub fn is_unknown_format(error: &str) -> bool {
+    error.ends_with(UNKNOWN_FORMAT)
+}
+
 /// Refuses spans that are printed as text. Their lines could pass for a table or a timed log.
 pub(super) fn refuse_printed_spans(text: &str) -> Result<(), String> {
     let has = |start: &&str| sample(text).lines().any(|line| line.trim_start().starts_with(start));

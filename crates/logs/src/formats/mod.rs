@@ -29,6 +29,7 @@ mod prefixed;
 mod timed;
 
 pub(super) use detect::{parse, sample};
+pub use errors::is_unknown_format;
 pub(super) use errors::missing_columns_error;
 pub(super) use span_list::Spans;
 

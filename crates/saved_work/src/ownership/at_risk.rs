@@ -5,30 +5,18 @@
 //! is outdated once it has lost the second. Work without marks is from version 0.11.0 or earlier.
 
 use super::history::suffix_of;
-use super::{Area, Computer, StorageKey, Tab};
-use challenges::Challenge;
+use super::work::{is_content, name_in};
+use super::{Area, StorageKey, Tab, Work};
 
 /// The marks beside the stored work.
-const TRACKED: &str = "patternscope-tracked-";
-const CURRENT: &str = "patternscope-current-";
+pub(super) const TRACKED: &str = "patternscope-tracked-";
+pub(super) const CURRENT: &str = "patternscope-current-";
 /// In the tab: closing it would lose the work. `static/boot.js` also checks this prefix.
 const AT_RISK: &str = "patternscope-at-risk-";
 /// In the tab: it holds a newer version than the stored one.
 const HELD: &str = "patternscope-held-";
-
-/// A piece of work that can be lost.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Work {
-    /// The worksheet in the builder.
-    Builder,
-    Marking,
-    /// The current student's answers to the worksheet with this fingerprint.
-    Answers(String),
-    /// Any other work, by a name that ends with its owner's suffix.
-    Named(String),
-    /// Likewise, for work that every computer keeps only in the tab's storage.
-    InTab(String),
-}
+/// In the tab: the person who is there now has changed the work.
+const CLAIMED: &str = "patternscope-claimed-";
 
 /// The result of saving a change.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -46,18 +34,21 @@ pub enum Saved {
 impl Tab {
     /// Whether closing this tab would lose work.
     pub fn has_work_at_risk(&self) -> bool {
-        let is_at_risk = |key: &String| key.starts_with(AT_RISK);
-        self.marks.borrow().iter().any(is_at_risk)
-            || self.storage.keys(Area::Tab).iter().any(is_at_risk)
+        !self.marks_of(AT_RISK).is_empty()
     }
 
     /// Records how a change to `work` was saved.
     pub fn report(&self, work: &Work, saved: Saved) {
         let held = if saved == Saved::Stored { Saved::Nothing } else { saved };
-        let ends_with_tab = self.is_shared() || matches!(work, Work::InTab(_));
+        let name = self.name_of(work);
+        let ends_with_tab = self.ends_with_tab(&name);
         let at_risk = if saved == Saved::Stored && ends_with_tab { Saved::InTab } else { held };
         self.mark(self.mark_key(HELD, work), held);
         self.mark(self.mark_key(AT_RISK, work), at_risk);
+        self.claim(&name);
+        if self.has_own_version(&name) && self.home() == Area::Browser {
+            self.outdate_original(&name);
+        }
         match saved {
             Saved::Stored => self.mark_current(work),
             Saved::InTab | Saved::InMemory => self.mark_outdated(work),
@@ -71,13 +62,13 @@ impl Tab {
     }
 
     /// Records that the user has `work` as a file or a link, until its next change. A student's
-    /// answers include their code.
+    /// answers include all their other work.
     pub fn report_exported(&self, work: &Work) {
         self.report_in_tab(work, Saved::Nothing);
         if let Work::Answers(sheet) = work {
-            for &challenge in Challenge::ALL {
-                let code = self.code_work(challenge.name(), &self.student_suffix(sheet));
-                self.report_in_tab(&code, Saved::Nothing);
+            let suffix = self.student_suffix(sheet);
+            for key in self.marks_of(AT_RISK).into_iter().filter(|key| key.ends_with(&suffix)) {
+                self.mark(key, Saved::Nothing);
             }
         }
     }
@@ -111,12 +102,29 @@ impl Tab {
     }
 
     fn mark_key(&self, prefix: &str, work: &Work) -> String {
-        match work {
-            Work::Builder => format!("{prefix}builder"),
-            Work::Marking => format!("{prefix}marking"),
-            Work::Answers(sheet) => format!("{prefix}answers{}", self.student_suffix(sheet)),
-            Work::Named(name) | Work::InTab(name) => format!("{prefix}{name}"),
-        }
+        format!("{prefix}{}", self.name_of(work))
+    }
+
+    /// Returns the tab's marks that start with `prefix`.
+    fn marks_of(&self, prefix: &str) -> Vec<String> {
+        let mut keys = self.storage.keys(Area::Tab);
+        keys.extend_from_slice(&self.marks.borrow());
+        keys.retain(|key| key.starts_with(prefix));
+        keys
+    }
+
+    /// Records that the work with this name is that of the person in this tab.
+    pub(super) fn claim(&self, name: &str) {
+        self.mark(format!("{CLAIMED}{name}"), Saved::InTab);
+    }
+
+    pub(super) fn is_claimed(&self, name: &str) -> bool {
+        self.has_mark(&format!("{CLAIMED}{name}"))
+    }
+
+    /// Records that another person may be in this tab from now on.
+    pub(super) fn drop_claims(&self) {
+        self.marks_of(CLAIMED).into_iter().for_each(|key| self.mark(key, Saved::Nothing));
     }
 
     /// Returns the suffix of the worksheet's current student.
@@ -125,28 +133,20 @@ impl Tab {
     }
 
     fn has_stored_mark(&self, prefix: &str, work: &Work) -> bool {
-        let key = self.mark_key(prefix, work);
-        match work {
-            Work::InTab(_) => self.storage.get(Area::Tab, &key).is_some(),
-            _ => self.read(&key).is_some(),
-        }
+        self.read(&self.mark_key(prefix, work)).is_some()
     }
 
     /// Writes a mark beside the stored `work`. Returns whether that succeeded.
     fn store_mark(&self, prefix: &str, work: &Work, text: &str) -> bool {
-        let key = self.mark_key(prefix, work);
-        match work {
-            Work::InTab(_) => self.storage.set(Area::Tab, &key, text),
-            _ => self.write(&key, text),
-        }
+        self.write(&self.mark_key(prefix, work), text)
     }
 
-    fn has_mark(&self, key: &String) -> bool {
+    pub(super) fn has_mark(&self, key: &String) -> bool {
         self.marks.borrow().contains(key) || self.storage.get(Area::Tab, key).is_some()
     }
 
     /// Sets a mark of the tab that lasts as long as work that is `saved` so, or else removes it.
-    fn mark(&self, key: String, saved: Saved) {
+    pub(super) fn mark(&self, key: String, saved: Saved) {
         let text = if saved == Saved::InTab { "1" } else { "" };
         let is_refused = !self.storage.set(Area::Tab, &key, text);
         let mut marks = self.marks.borrow_mut();
@@ -157,7 +157,7 @@ impl Tab {
     }
 
     fn mark_current(&self, work: &Work) {
-        let is_lasting = self.computer() == Some(Computer::Own) && !matches!(work, Work::InTab(_));
+        let is_lasting = !self.ends_with_tab(&self.name_of(work));
         if is_lasting && !self.has_stored_mark(TRACKED, work) {
             self.storage.persist();
         }
@@ -166,29 +166,25 @@ impl Tab {
         self.store_mark(TRACKED, work, if is_marked { "1" } else { "" });
     }
 
-    pub(super) fn mark_outdated(&self, work: &Work) {
+    fn mark_outdated(&self, work: &Work) {
         self.store_mark(CURRENT, work, "");
         if !self.has_stored_mark(TRACKED, work) && !self.store_mark(TRACKED, work, "1") {
             self.mark(self.mark_key(TRACKED, work), Saved::InTab);
         }
     }
 
-    pub(super) fn forget_age(&self, work: &Work) {
+    fn forget_age(&self, work: &Work) {
         self.store_mark(TRACKED, work, "");
         self.store_mark(CURRENT, work, "");
         self.mark(self.mark_key(TRACKED, work), Saved::Nothing);
     }
 
-    /// Stops asking about the work that has moved from the tab to the browser.
-    pub(super) fn release_stored(&self) {
-        let mut keys = self.storage.keys(Area::Tab);
-        keys.extend(self.marks.borrow().iter().cloned());
-        for name in keys.iter().filter_map(|key| key.strip_prefix(AT_RISK)) {
-            let work = Work::Named(name.to_string());
-            if self.has_stored_mark(CURRENT, &work) {
-                self.report_exported(&work);
-                self.storage.persist();
-            }
+    /// Marks the browser's version of secret work as outdated by the tab's, if it has one.
+    fn outdate_original(&self, name: &str) {
+        let is_original = |key: &String| name_in(key) == Some(name) && is_content(key);
+        if self.keys_in(Area::Browser).iter().any(is_original) {
+            self.set_in(Area::Browser, &format!("{CURRENT}{name}"), "");
+            self.set_in(Area::Browser, &format!("{TRACKED}{name}"), "1");
         }
     }
 }

@@ -6,7 +6,7 @@
 
 use super::{Area, Saved, StorageKey, Tab, Work};
 use course::worksheet::limits::ITEMS_MAX;
-use course::worksheet::{Item, Worksheet};
+use course::worksheet::{Item, Kind, Worksheet};
 
 /// In the tab: the removals, each as its index and a worksheet's file with its items.
 const REMOVALS: &str = "patternscope-worksheet-removals";
@@ -22,12 +22,49 @@ pub struct Removal {
 }
 
 impl Removal {
-    /// Puts the item back, and returns its index, or `None` if `sheet` is full. An item that was
-    /// edited after it lost an option stays beside its earlier version.
+    /// Makes `removals` follow an edit of an item, so that its options return into the edited one.
+    pub fn follow_edit(removals: &mut [Removal], old: &Item, new: &Item) {
+        let (mut old, mut new) = (old.clone(), new.clone());
+        for removal in removals.iter_mut().rev() {
+            if removal.rest.as_ref().is_some_and(|rest| is_same_item(rest, &old))
+                && let Some(whole) = removal.with_option(&new)
+            {
+                removal.rest = Some(std::mem::replace(&mut new, whole.clone()));
+                old = std::mem::replace(&mut removal.item, whole);
+            }
+        }
+    }
+
+    /// Returns `edited` with the removed option, which is right again unless another one is now.
+    fn with_option(&self, edited: &Item) -> Option<Item> {
+        let mut whole = edited.clone();
+        let (
+            Kind::Choice { options: before, key: key_before },
+            Kind::Choice { options: after, key: key_after },
+            Kind::Choice { options, key },
+        ) = (&self.item.kind, &self.rest.as_ref()?.kind, &mut whole.kind)
+        else {
+            return None;
+        };
+        let removed = (0..before.len()).find(|at| after.get(*at) != before.get(*at))?;
+        let at = removed.min(options.len());
+        options.insert(at, before[removed].clone());
+        let was_right = key_before.is_some() && key_after.is_none();
+        *key = key.map(|key| key + usize::from(key >= at)).or(was_right.then_some(at));
+        Some(whole)
+    }
+
+    /// Puts the item or its option back, and returns its index, or `None` if `sheet` is full.
     pub fn restore(&self, sheet: &mut Worksheet) -> Option<usize> {
         let is_rest = |item: &Item| self.rest.as_ref().is_some_and(|it| is_same_item(it, item));
-        if let Some(at) = sheet.items.iter().position(is_rest) {
-            sheet.items[at] = self.item.clone();
+        // Another tab may have edited the question.
+        let is_namesake = |item: &Item| item.title == self.item.title;
+        let items = &mut sheet.items;
+        let found = items.iter().position(is_rest).or_else(|| items.iter().position(is_namesake));
+        if let Some(at) = found
+            && let Some(whole) = self.with_option(&items[at])
+        {
+            items[at] = whole;
             return Some(at);
         }
         let at = self.at.min(sheet.items.len());
@@ -57,16 +94,15 @@ fn is_work(file: &str, ready: &[Worksheet]) -> bool {
 }
 
 impl Tab {
-    /// Returns the builder's worksheet. It is empty until the user says whose computer this is.
+    /// Returns the builder's worksheet.
     pub fn builder_draft(&self) -> Worksheet {
-        let file = self.computer().and_then(|_| self.get(StorageKey::BuilderDraft));
+        let file = self.get(StorageKey::BuilderDraft);
         file.and_then(|file| Worksheet::from_draft(&file).ok()).unwrap_or_default()
     }
 
     /// Returns the stored draft if it is damaged or from a newer version.
     pub fn unreadable_builder_draft(&self) -> Option<String> {
-        let file = self.computer().and_then(|_| self.stored(StorageKey::BuilderDraft));
-        file.filter(|file| Worksheet::from_draft(file).is_err())
+        self.stored(StorageKey::BuilderDraft).filter(|file| Worksheet::from_draft(file).is_err())
     }
 
     /// Saves `sheet` as the draft, and the file `backup`, if any, as the previous draft. Both stay

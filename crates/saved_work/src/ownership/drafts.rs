@@ -2,6 +2,7 @@
 //! with their owner's progress. Code that came with a link is saved only once the learner chooses
 //! **Edit a copy**.
 
+use super::progress::CODE;
 use super::{Saved, StorageKey, Tab, Work};
 use crate::progress::{Attempt, Progress};
 use challenges::{Challenge, challenge_of, source_of, texts, with_code};
@@ -34,8 +35,6 @@ pub struct Draft {
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum DraftStatus {
     Saved,
-    /// It is practice on a shared computer, which ends with the tab.
-    Shared,
     /// The storage is full or blocked, so only this tab has it.
     Refused,
     /// It lacks later changes, which could not be saved.
@@ -45,6 +44,11 @@ pub enum DraftStatus {
 /// Whether `source` does not fit into a link.
 pub fn is_too_long(source: &str) -> bool {
     source.len() > script::limits::SOURCE_BYTES_MAX
+}
+
+/// Names the code for `challenge` of the owner with this suffix.
+pub(super) fn code_work(challenge: &str, suffix: &str) -> Work {
+    Work::Named(format!("{CODE}{challenge}{suffix}"))
 }
 
 fn starter(challenge: Challenge) -> &'static str {
@@ -70,39 +74,24 @@ impl Tab {
     pub fn draft(&self, challenge: Challenge) -> Draft {
         let suffix = self.storage_key_suffix();
         let attempt = self.attempt(challenge, &suffix);
-        let is_in_tab = self.get(StorageKey::UnsavedCode(challenge.name(), &suffix)).is_some();
-        let is_shared = is_in_tab && self.is_shared_practice(&suffix);
-        let work = self.code_work(challenge.name(), &suffix);
-        let status = if is_in_tab && (!is_shared || self.is_held(&work)) {
+        let work = code_work(challenge.name(), &suffix);
+        let status = if self.is_held(&work) {
             DraftStatus::Refused
         } else if attempt.is_some() && self.is_outdated(&work) {
             DraftStatus::Outdated
-        } else if is_shared {
-            DraftStatus::Shared
         } else {
             DraftStatus::Saved
         };
         Draft { challenge, attempt: Rc::new(attempt), status }
     }
 
-    /// Whether the owner's progress outlasts the tab, although their code must not.
-    fn is_shared_practice(&self, suffix: &str) -> bool {
-        suffix.is_empty() && self.is_shared()
-    }
-
-    /// Names the code for `challenge` of the owner with this suffix.
-    pub(super) fn code_work(&self, challenge: &str, suffix: &str) -> Work {
-        let name = format!("code-{challenge}{suffix}");
-        if self.is_shared_practice(suffix) { Work::InTab(name) } else { Work::Named(name) }
-    }
-
     /// Records that the user has saved the draft on the screen as a file.
     pub fn report_code_exported(&self, challenge: Challenge) {
-        self.report_exported(&self.code_work(challenge.name(), &self.storage_key_suffix()));
+        self.report_exported(&code_work(challenge.name(), &self.storage_key_suffix()));
     }
 
     fn unsaved_attempt(&self, challenge: Challenge, suffix: &str) -> Option<Attempt> {
-        serde_json::from_str(&self.get(StorageKey::UnsavedCode(challenge.name(), suffix))?).ok()
+        serde_json::from_str(&self.get(StorageKey::Unsaved(challenge.name(), suffix))?).ok()
     }
 
     /// Adds the drafts that the storage has refused. The saved ones become earlier versions.
@@ -111,13 +100,6 @@ impl Tab {
             if let Some(attempt) = self.unsaved_attempt(challenge, suffix) {
                 progress.save_attempt(attempt, "");
             }
-        }
-    }
-
-    /// Moves the practice code that only this tab has into the progress, if there is room.
-    pub(super) fn store_unsaved_code(&self) {
-        for &challenge in Challenge::ALL {
-            self.unsaved_attempt(challenge, "").iter().for_each(|it| self.save(it, "", ""));
         }
     }
 
@@ -145,6 +127,10 @@ impl Tab {
         }
         self.student_sheet().iter().for_each(|sheet| self.restore(sheet));
         let known = (*draft.attempt).clone();
+        // Running the starter writes nothing, and must not push aside a draft that is hidden.
+        if known.is_none() && matches!(change, Change::Run) {
+            return;
+        }
         let mut attempt = known.unwrap_or_else(|| Attempt::new(draft.challenge.name(), running));
         let base = attempt.draft.clone();
         if !is_foreign {
@@ -156,20 +142,14 @@ impl Tab {
             Change::Run => attempt.record_run(&base),
             Change::PassedTest => attempt.record_pass(),
         }
-        self.save(&attempt, &base, &self.storage_key_suffix());
+        self.save_draft(&attempt, &base, &self.storage_key_suffix());
     }
 
     /// Saves `attempt`, which was made from the draft `base`. If the browser's storage is full or
     /// blocked, it stays in the tab.
-    fn save(&self, attempt: &Attempt, base: &str, suffix: &str) {
-        let slot = StorageKey::UnsavedCode(&attempt.challenge, suffix);
-        let work = self.code_work(&attempt.challenge, suffix);
-        let text = || serde_json::to_string(attempt).unwrap_or_default();
-        if self.is_shared_practice(suffix) {
-            self.set(slot, &text());
-            let is_stored = self.saved(slot) == Saved::InTab;
-            return self.report(&work, if is_stored { Saved::Stored } else { Saved::InMemory });
-        }
+    fn save_draft(&self, attempt: &Attempt, base: &str, suffix: &str) {
+        let slot = StorageKey::Unsaved(&attempt.challenge, suffix);
+        let work = code_work(&attempt.challenge, suffix);
         self.change_progress_of(suffix, |progress| progress.save_attempt(attempt.clone(), base));
         let is_current = |saved: &Attempt| {
             let has_pass =
@@ -180,7 +160,7 @@ impl Tab {
             self.set(slot, "");
             self.report(&work, Saved::Stored);
         } else {
-            self.set(slot, &text());
+            self.set(slot, &serde_json::to_string(attempt).unwrap_or_default());
             self.report(&work, self.saved(slot));
         }
     }

@@ -4,13 +4,15 @@
 //! has entered their ID in this tab. Any other is practice. An entry whose work was deleted or put
 //! aside leads to the worksheet instead.
 
-use super::{StorageKey, Tab};
+use super::{Computer, StorageKey, Tab};
 use crate::progress::hash;
 use course::worksheet::{PAGE_NAME, Worksheet};
 use course::{challenge, exercise};
 use lesson::link::Link;
 use lesson::live::is_live;
 
+/// The key of [`StorageKey::Deletions`].
+pub(super) const DELETIONS: &str = "patternscope-worksheet-deletions";
 const PRACTICE: &str = "practice";
 /// The first line of [`StorageKey::Tasks`] for an assessed worksheet.
 const ASSESSED: &str = "assessed";
@@ -130,7 +132,7 @@ impl Tab {
         let sheet = if last.task == task {
             last.sheet.clone()
         } else {
-            self.own_sheet().or_else(latest).or_else(lost)
+            self.own_sheet().or_else(|| self.announced_sheet(&task)).or_else(latest).or_else(lost)
         };
         Visit { sheet, token: None, deletion: self.latest_deletion(), task }
     }
@@ -172,6 +174,9 @@ impl Tab {
     fn way_out_of(&self, visit: &Visit) -> Option<String> {
         let sheet = match visit.sheet.as_ref().zip(visit.token.as_ref()) {
             Some((sheet, token)) => {
+                if let Some(link) = self.sheet_left_in_browser(sheet) {
+                    return Some(format!("#{link}"));
+                }
                 let is_own = self.get(StorageKey::StudentToken(sheet))? == *token
                     && self.is_signed_in(sheet);
                 (!is_own).then(|| sheet.clone())?
@@ -241,7 +246,7 @@ impl Tab {
     }
 
     /// Returns `link` as the address bar may show it. Browsers list every visited address, so it
-    /// holds no code for a challenge of the tab's assessed worksheet, even in practice.
+    /// holds no code on a shared computer, nor for a challenge of the tab's assessed worksheet.
     pub fn public_link(&self, link: Link) -> Link {
         if challenge::name(&link).is_none() {
             return link;
@@ -251,7 +256,11 @@ impl Tab {
         // A worksheet that has lost its storage may have been assessed.
         let is_lost =
             self.sheet_to_return_to().is_some_and(|it| self.get(StorageKey::Sheet(&it)).is_none());
-        if is_lost || sheets.any(|it| self.is_assessed_sheet(&it) && self.lists(&it, &task)) {
+        let is_shared = self.computer() == Some(Computer::Shared) && link.embed.is_none();
+        if is_shared
+            || is_lost
+            || sheets.any(|it| self.is_assessed_sheet(&it) && self.lists(&it, &task))
+        {
             return link.with_param("code", None);
         }
         link
@@ -281,7 +290,7 @@ impl Tab {
     }
 
     /// Returns the fingerprint of the worksheet that this tab has opened, even if it has left it.
-    fn own_sheet(&self) -> Option<String> {
+    pub(super) fn own_sheet(&self) -> Option<String> {
         Some(self.get(StorageKey::TabPosition)?.split_once(' ')?.0.to_string())
     }
 
@@ -303,6 +312,7 @@ impl Tab {
         self.set(StorageKey::TabPosition, &format!("{fingerprint} {item}"));
         self.add_missing_drafts(sheet);
         self.back_up(&fingerprint);
+        self.announce_worksheet();
     }
 
     /// Prepares to follow a link to an item of `sheet`, even if its task is being practiced.

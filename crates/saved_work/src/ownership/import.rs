@@ -1,6 +1,8 @@
-//! Imports a progress file, by merging it with the progress of the owner on the screen.
+//! Imports a progress file, by merging it with the progress of the owner on the screen. Also
+//! takes a file of hidden work.
 
-use super::Tab;
+use super::progress::MAIN;
+use super::{MoveError, Tab};
 use crate::progress::{Progress, hash};
 
 /// The result of an import.
@@ -15,11 +17,20 @@ pub enum ImportResult {
     NewerSaved,
     /// The storage is full or blocked.
     StorageRefused,
+    /// The file has work that would replace other work, such as another marking.
+    Occupied,
 }
 
 impl Tab {
     /// Imports the text of a progress file.
     pub fn import_progress(&self, file: &str) -> ImportResult {
+        if let Ok(work) = serde_json::from_str(file) {
+            return match self.import_work(work) {
+                Ok(()) => ImportResult::Merged,
+                Err(MoveError::NoRoom) => ImportResult::StorageRefused,
+                Err(MoveError::Occupied) => ImportResult::Occupied,
+            };
+        }
         let Some(mut progress) = Progress::read(file.trim()) else {
             return ImportResult::UnreadableFile;
         };
@@ -41,8 +52,8 @@ impl Tab {
 
     /// Copies damaged progress, whose code may still be legible. Returns whether that succeeded.
     fn back_up_damaged(&self, text: &str) -> bool {
-        let key =
-            format!("patternscope-damaged-{}-progress{}", hash(text), self.storage_key_suffix());
-        self.write(&key, text)
+        let suffix = self.storage_key_suffix();
+        let key = format!("patternscope-damaged-{}-progress{suffix}", hash(text));
+        self.set_in(self.area_of(&format!("{MAIN}{suffix}")), &key, text)
     }
 }

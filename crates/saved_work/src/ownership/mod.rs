@@ -3,7 +3,8 @@
 //!
 //! `students.rs` asks who is there, `history.rs` gives each entry of the browser's history its
 //! owner, and `progress.rs`, `drafts.rs`, `answers.rs` and `replies.rs` save that owner's work.
-//! `computer.rs` decides whether it outlasts the tab, and `at_risk.rs` knows when it would not.
+//! `work.rs` saves any other kind. `place.rs` alone decides whether work outlasts the tab, by the
+//! answer in `computer.rs`, and `at_risk.rs` knows when it would not.
 //!
 //! An original is erased only after its copy is stored, and keys that belong together are written
 //! all or none (`Tab::try_set_all`). Refused work stays in the tab, with a warning. Saved JSON
@@ -12,11 +13,15 @@
 
 mod answers;
 mod at_risk;
+mod belongings;
 mod builder;
 mod computer;
 mod drafts;
+mod hidden;
 mod history;
 mod import;
+mod other_tabs;
+mod place;
 mod progress;
 mod replies;
 mod storage;
@@ -24,17 +29,21 @@ mod stray_work;
 mod students;
 #[cfg(test)]
 mod tests;
+mod work;
 
 pub use answers::{RecordAnswerResult, item_link};
-pub use at_risk::{Saved, Work};
+pub use at_risk::Saved;
 pub use builder::Removal;
 pub use computer::{Computer, MoveError};
 pub use drafts::{Change, Draft, DraftStatus, is_too_long};
+pub use hidden::HiddenWork;
 pub use import::ImportResult;
+pub use place::is_shared_host;
 pub use replies::{OpenReply, UnsavedReason};
 pub use storage::{Area, Storage, StorageKey};
 pub use stray_work::StrayWork;
 pub use students::PracticeCodePolicy;
+pub use work::Work;
 
 use history::Visit;
 use std::cell::{Cell, RefCell};
@@ -56,11 +65,13 @@ pub struct Tab {
     /// Whether the learner has changed the run since it came with an address.
     is_own_run: Cell<bool>,
     backup: RefCell<Backup>,
+    /// The fingerprint of the worksheet that this page lists for other tabs.
+    announced: RefCell<Option<String>>,
 }
 
 impl Tab {
     pub fn new(storage: Box<dyn Storage>) -> Tab {
-        Tab {
+        let tab = Tab {
             storage,
             unsaved: RefCell::default(),
             marks: RefCell::default(),
@@ -69,6 +80,9 @@ impl Tab {
             next: RefCell::default(),
             is_own_run: Cell::default(),
             backup: RefCell::default(),
-        }
+            announced: RefCell::default(),
+        };
+        tab.sign_out_duplicate();
+        tab
     }
 }

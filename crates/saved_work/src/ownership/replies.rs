@@ -1,7 +1,8 @@
 //! Saves replies to interview questions with their owner's progress. A reply that is too long, or
 //! that the browser refuses, stays in the tab.
 
-use super::{StorageKey, Tab, Work};
+use super::progress::REPLY;
+use super::{Saved, StorageKey, Tab, Work};
 use crate::progress::{Progress, Reply};
 use serde::{Deserialize, Serialize};
 
@@ -26,7 +27,7 @@ pub struct OpenReply {
 impl Tab {
     /// Returns the reply to `question` of the owner on the screen.
     pub fn open_reply(&self, question: &str) -> OpenReply {
-        let unsaved = self.get(StorageKey::UnsavedReply(question, &self.storage_key_suffix()));
+        let unsaved = self.get(StorageKey::Unsaved(question, &self.storage_key_suffix()));
         unsaved.and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_else(|| {
             let reply = self.progress().reply(question);
             OpenReply { base: reply.clone(), reply }
@@ -46,9 +47,14 @@ impl Tab {
         open.base = self.progress().reply(&question);
         let unsaved = serde_json::to_string(open).ok().filter(|_| open.reply != open.base);
         let suffix = self.storage_key_suffix();
-        let slot = StorageKey::UnsavedReply(&question, &suffix);
-        self.set(slot, &unsaved.unwrap_or_default());
-        self.report_in_tab(&Work::Named(format!("reply-{question}{suffix}")), self.saved(slot));
+        let slot = StorageKey::Unsaved(&question, &suffix);
+        let work = Work::Named(format!("{REPLY}{question}{suffix}"));
+        self.set(slot, unsaved.as_deref().unwrap_or_default());
+        if unsaved.is_some() {
+            self.report_in_tab(&work, self.saved(slot));
+        } else {
+            self.report(&work, if open.reply.is_blank() { Saved::Nothing } else { Saved::Stored });
+        }
     }
 
     /// Returns why `open` would be lost with this tab, if it would.

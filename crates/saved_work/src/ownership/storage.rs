@@ -8,9 +8,10 @@ use crate::progress::hash;
 
 /// Starts the key under which a tab keeps the hash of a stored value that it failed to replace.
 const BASE_PREFIX: &str = "base-of-";
+const WORKSHEET_PREFIX: &str = "patternscope-worksheet-";
 
 /// A part of the browser's storage.
-#[derive(Copy, Clone, PartialEq, Eq)]
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Area {
     /// `localStorage`, which all tabs share.
     Browser,
@@ -28,6 +29,10 @@ pub trait Storage {
     fn new_token(&self) -> String;
     /// Asks the browser not to evict its storage when space is short. It may ask the user.
     fn persist(&self) {}
+    /// Whether other people's pages can read the storage.
+    fn is_host_shared(&self) -> bool {
+        false
+    }
 }
 
 /// A key under which one string is stored. Unless noted, its field is a worksheet's fingerprint,
@@ -68,10 +73,8 @@ pub enum StorageKey<'s> {
     IsAuthorTab,
     /// In the tab: a link that the builder has yet to add as an item.
     PendingLink,
-    /// In the tab: code that the progress does not have. Holds the challenge and the suffix.
-    UnsavedCode(&'s str, &'s str),
-    /// In the tab: likewise, a reply. Holds the interview question and the suffix.
-    UnsavedReply(&'s str, &'s str),
+    /// In the tab: work that could not be stored, such as code. Holds its name and the suffix.
+    Unsaved(&'s str, &'s str),
 }
 
 impl StorageKey<'_> {
@@ -93,11 +96,11 @@ impl StorageKey<'_> {
             StorageKey::TabStudentClaim(sheet) => ("claim-", sheet),
             StorageKey::IsAuthorTab => ("author", ""),
             StorageKey::PendingLink => ("offered", ""),
-            StorageKey::UnsavedCode(name, suffix) | StorageKey::UnsavedReply(name, suffix) => {
+            StorageKey::Unsaved(name, suffix) => {
                 return format!("patternscope-draft-{name}{suffix}");
             }
         };
-        format!("patternscope-worksheet-{name}{end}")
+        format!("{WORKSHEET_PREFIX}{name}{end}")
     }
 
     fn base_key(self) -> String {
@@ -110,8 +113,7 @@ impl StorageKey<'_> {
             | StorageKey::TabStudentClaim(_)
             | StorageKey::IsAuthorTab
             | StorageKey::PendingLink
-            | StorageKey::UnsavedCode(..)
-            | StorageKey::UnsavedReply(..) => Area::Tab,
+            | StorageKey::Unsaved(..) => Area::Tab,
             _ => Area::Browser,
         }
     }
@@ -154,13 +156,20 @@ impl Tab {
         unsaved.push((key, text.to_string()));
     }
 
-    fn drop_unsaved(&self, slot: StorageKey<'_>) {
+    pub(super) fn drop_unsaved(&self, slot: StorageKey<'_>) {
         let key = slot.key();
         if slot.area() == Area::Browser {
             self.storage.set(Area::Tab, &key, "");
             self.storage.set(Area::Tab, &slot.base_key(), "");
         }
         self.unsaved.borrow_mut().retain(|it| it.0 != key);
+    }
+
+    /// Returns the keys of all values that only this tab has. One may occur twice.
+    pub(super) fn unsaved_keys(&self) -> Vec<String> {
+        let mut keys = self.storage.keys(Area::Tab);
+        keys.extend(self.unsaved.borrow().iter().map(|it| it.0.clone()));
+        keys
     }
 
     /// Returns the value that the computer keeps.
@@ -182,7 +191,7 @@ impl Tab {
     /// Stores all of `values` for every tab, or none of them. Returns whether that succeeded.
     #[must_use]
     pub(super) fn try_set_all(&self, values: &[(StorageKey<'_>, String)]) -> bool {
-        let writes: Vec<_> = values.iter().map(|(slot, text)| (slot.key(), &**text)).collect();
+        let writes: Vec<_> = values.iter().map(|(slot, text)| (slot.key(), text.clone())).collect();
         if values.iter().any(|(slot, _)| self.has_conflict(*slot)) || !self.write_all(&writes) {
             return false;
         }
@@ -197,32 +206,16 @@ impl Tab {
         }
     }
 
-    /// Writes texts under their keys, and rolls back if one is refused. The rollback may be refused
-    /// too, so a copy must come before the write that erases its original.
+    /// Writes all texts under their keys, or none. Returns whether that succeeded.
     #[must_use]
-    pub(super) fn write_all(&self, writes: &[(String, &str)]) -> bool {
-        let mut replaced: Vec<(&str, String)> = Vec::new();
-        for (key, text) in writes {
-            let old = self.read(key).unwrap_or_default();
-            if old == *text {
-                continue;
-            }
-            if !self.write(key, text) {
-                self.roll_back(&replaced);
-                return false;
-            }
-            replaced.push((key, old));
-        }
-        true
+    pub(super) fn write_all(&self, writes: &[(String, String)]) -> bool {
+        transact(writes, &|key| self.read(key), &|key, text| self.write(key, text))
     }
 
-    fn roll_back(&self, replaced: &[(&str, String)]) {
-        for (key, old) in replaced.iter().rev() {
-            // If an original cannot be put back, its copy has to stay.
-            if !self.write(key, old) {
-                return;
-            }
-        }
+    /// Like [`Tab::write_all`], in `area`.
+    #[must_use]
+    pub(super) fn set_all_in(&self, area: Area, writes: &[(String, String)]) -> bool {
+        transact(writes, &|key| self.get_in(area, key), &|key, text| self.set_in(area, key, text))
     }
 
     /// Whether the value of `slot` is the one that the computer keeps.
@@ -230,9 +223,9 @@ impl Tab {
         self.stored(slot) == self.get(slot)
     }
 
-    /// Whether the browser has refused to store some value, which would be lost with this tab.
+    /// Whether the browser has refused to store a part of a worksheet or of its answers.
     pub fn has_failed_write(&self) -> bool {
-        !self.unsaved.borrow().is_empty()
+        self.unsaved.borrow().iter().any(|it| it.0.starts_with(WORKSHEET_PREFIX))
             || self.storage.keys(Area::Tab).iter().any(|key| key.starts_with(BASE_PREFIX))
     }
 
@@ -246,4 +239,27 @@ impl Tab {
             }
         }
     }
+}
+
+/// Writes texts under their keys, and rolls back if one is refused. The rollback may be refused
+/// too, so a copy must come before the write that erases its original.
+fn transact(
+    writes: &[(String, String)],
+    read: &dyn Fn(&str) -> Option<String>,
+    write: &dyn Fn(&str, &str) -> bool,
+) -> bool {
+    let mut replaced: Vec<(&str, String)> = Vec::new();
+    for (key, text) in writes {
+        let old = read(key).unwrap_or_default();
+        if old == *text {
+            continue;
+        }
+        if !write(key, text) {
+            // If an original cannot be put back, its copy has to stay.
+            replaced.iter().rev().all(|(key, old)| write(key, old));
+            return false;
+        }
+        replaced.push((key, old));
+    }
+    true
 }

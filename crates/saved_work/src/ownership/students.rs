@@ -5,8 +5,10 @@
 //! A tab shows the current student's work only if their ID was entered in that tab, and nobody
 //! else's has been entered in any tab since.
 
+use super::belongings::Listed;
+use super::drafts::code_work;
 use super::history::suffix_of;
-use super::{Saved, StorageKey, Tab, Work};
+use super::{Computer, Saved, StorageKey, Tab, Work};
 use crate::progress::{Attempt, Progress};
 use challenges::source_of;
 use course::challenge;
@@ -25,6 +27,7 @@ pub enum PracticeCodePolicy {
 pub(super) struct Backup {
     sheet: String,
     claim: String,
+    computer: Option<Computer>,
     /// The values of [`backed_up`].
     values: Vec<String>,
 }
@@ -127,14 +130,25 @@ impl Tab {
     pub(super) fn back_up(&self, sheet: &str) {
         if let Some(claim) = self.current_claim(sheet).filter(|_| self.is_signed_in(sheet)) {
             let values = backed_up(sheet).map(|slot| self.get(slot).unwrap_or_default()).into();
-            self.backup.replace(Backup { sheet: sheet.to_string(), claim, values });
+            let computer = self.computer();
+            self.backup.replace(Backup { sheet: sheet.to_string(), claim, computer, values });
         }
+    }
+
+    /// Returns the link of `sheet`, if another tab has changed the answer from "own" to "shared"
+    /// since this tab's student worked on it. Their work is then hidden, or in that tab.
+    pub(super) fn sheet_left_in_browser(&self, sheet: &str) -> Option<String> {
+        let backup = self.backup.borrow();
+        let answers = [backup.computer, self.computer()];
+        (backup.sheet == sheet && answers == [Computer::Own, Computer::Shared].map(Some))
+            .then(|| backup.values[1].clone())
     }
 
     /// Stores this tab's student again if the storage was cleared, so that new work has an owner.
     pub(super) fn restore(&self, sheet: &str) {
         let backup = self.backup.borrow();
-        if backup.sheet == sheet && self.get(StorageKey::StudentToken(sheet)).is_none() {
+        let is_cleared = self.get(StorageKey::StudentToken(sheet)).is_none();
+        if backup.sheet == sheet && is_cleared && self.sheet_left_in_browser(sheet).is_none() {
             for (slot, value) in backed_up(sheet).into_iter().zip(&backup.values) {
                 self.set(slot, value);
             }
@@ -154,7 +168,7 @@ impl Tab {
     }
 
     /// Returns the current answers as stored. After an interrupted switch, they are still aside.
-    fn answers_text(&self, sheet: &str) -> Option<String> {
+    pub(super) fn answers_text(&self, sheet: &str) -> Option<String> {
         self.get(StorageKey::Answers(sheet)).or_else(|| {
             let start = format!("{} ", self.get(StorageKey::StudentToken(sheet))?);
             let aside = self.get(StorageKey::OtherStudents(sheet))?;
@@ -315,11 +329,29 @@ impl Tab {
         Ok(())
     }
 
+    /// Signs `student` in again, after a change of the answer has moved their work.
+    pub(super) fn resume(&self, sheet: &Worksheet, student: &Listed) {
+        let fingerprint = &student.sheet;
+        for (slot, _) in self.roster(fingerprint).storage_entries(fingerprint) {
+            self.drop_unsaved(slot);
+        }
+        // If there is no room for this, the worksheet asks for the ID, and then says so.
+        if let Some(moved) = self.others(sheet).iter().find(|it| it.token == student.token) {
+            let _ = self.switch_to(sheet, moved);
+        }
+        let _ = self.sign_in(sheet, &student.id().unwrap_or_default());
+        let work = Work::Answers(fingerprint.clone());
+        if self.is_held(&work) {
+            self.report(&work, self.saved(StorageKey::Answers(fingerprint)));
+        }
+    }
+
     /// Puts the work of this tab's student aside, so that every tab asks who is there.
     pub fn sign_out(&self, sheet: &Worksheet) -> Result<(), String> {
         self.drop_cleared_backup();
         if self.is_signed_in(&sheet.fingerprint()) {
             self.switch_to(sheet, &self.new_student(sheet, ""))?;
+            self.drop_claims();
         }
         Ok(())
     }
@@ -339,8 +371,7 @@ impl Tab {
     pub fn practiced_items(&self, sheet: &Worksheet) -> Vec<usize> {
         let practice = self.progress_of("");
         let has_code = |name: &str| {
-            practice.attempt(name).is_some()
-                || self.get(StorageKey::UnsavedCode(name, "")).is_some()
+            practice.attempt(name).is_some() || self.get(StorageKey::Unsaved(name, "")).is_some()
         };
         let is_practiced = |at: &usize| challenge_of(&sheet.items[*at]).is_some_and(has_code);
         (0..sheet.items.len()).filter(is_practiced).collect()
@@ -373,6 +404,7 @@ impl Tab {
                 self.delete_practice(item, &work);
             }
         }
+        self.drop_claims();
     }
 
     fn delete_practice(&self, item: &Item, work: &Submission) {
@@ -381,8 +413,8 @@ impl Tab {
         }
         if let Some(name) = challenge_of(item) {
             self.change_progress_of("", |all| all.challenges.retain(|it| it.challenge != name));
-            self.set(StorageKey::UnsavedCode(name, ""), "");
-            self.report(&self.code_work(name, ""), Saved::Nothing);
+            self.set(StorageKey::Unsaved(name, ""), "");
+            self.report(&code_work(name, ""), Saved::Nothing);
         }
     }
 

@@ -37,6 +37,10 @@ impl Reply {
     /// Maximum number of characters that are saved as the learner types.
     pub const CHARS_MAX: usize = 5_000;
 
+    pub(crate) fn is_blank(&self) -> bool {
+        self.text.is_empty() && self.ticks.is_empty()
+    }
+
     pub fn is_too_long(&self) -> bool {
         self.text.chars().count() > Reply::CHARS_MAX
     }
@@ -90,17 +94,29 @@ impl Progress {
 
     pub(crate) fn save_reply(&mut self, reply: Reply) {
         self.replies.retain(|other| other.question != reply.question);
-        if !reply.text.is_empty() || !reply.ticks.is_empty() {
+        if !reply.is_blank() {
             self.replies.push(reply);
         }
     }
 
-    pub(crate) fn has_replies(&self) -> bool {
-        !self.replies.is_empty()
-    }
-
-    pub(crate) fn without_replies(self) -> Progress {
-        Progress { replies: Vec::new(), ..self }
+    /// Takes out what the learner has written, as one record for each draft and each reply. The two
+    /// functions name a record by its challenge or its question.
+    pub(crate) fn take_written(
+        &mut self,
+        name_code: fn(&str) -> String,
+        name_reply: fn(&str) -> String,
+    ) -> Vec<(String, Progress)> {
+        let mut blank = Progress::default();
+        blank.unknown.merge_under("/challenges/", &self.unknown);
+        blank.unknown.merge_under("/replies/", &self.unknown);
+        let code = self.challenges.drain(..).map(|it| {
+            (name_code(&it.challenge), Progress { challenges: vec![it], ..blank.clone() })
+        });
+        let replies = self
+            .replies
+            .drain(..)
+            .map(|it| (name_reply(&it.question), Progress { replies: vec![it], ..blank.clone() }));
+        code.chain(replies).collect()
     }
 
     /// Adds the replies of `other`.

@@ -1,29 +1,27 @@
-//! Stores the exercise editor's drafts, per pattern, in the browser tab's session storage, so that
-//! they survive a reload. They end with the tab, so it asks before it is closed.
+//! Saves the exercise editor's drafts, per pattern. A draft holds the exercise's solution.
 //! The "Start a new draft" button is in `mod.rs`.
 
 use super::is_custom_exercise;
-use crate::browser::window;
 use crate::owner::tab;
 use crate::panel::Panel;
 use lesson::SortedMap;
-use saved_work::ownership::{Saved, Work};
+use saved_work::ownership::{Computer, Saved, Work};
 use session::draft::{Draft, DraftTraces, Drafts};
 use session::{Action, Session};
 use std::cell::RefCell;
 use std::rc::Rc;
-use web_sys::Storage;
 use yew::prelude::*;
 
 thread_local! {
-    /// The drafts of each pattern. This in-memory copy keeps them after the editor is closed, even
-    /// if the browser blocks session storage.
-    static DRAFTS: RefCell<SortedMap<String, Drafts>> = const { RefCell::new(SortedMap::new()) };
+    /// The drafts that this tab edits, by their name. Another tab may save others.
+    static OPEN: RefCell<SortedMap<String, Open>> = const { RefCell::new(SortedMap::new()) };
 }
 
-/// Returns the storage of this tab, which survives a reload. Other tabs have their own drafts.
-fn storage() -> Option<Storage> {
-    window().session_storage().ok()?
+#[derive(Clone)]
+struct Open {
+    drafts: Drafts,
+    /// The answer under which they were loaded.
+    computer: Option<Computer>,
 }
 
 /// A handle to the drafts of one pattern.
@@ -34,18 +32,22 @@ pub(super) struct Store {
 }
 
 impl Store {
-    fn key(&self) -> String {
-        format!("patternscope-draft-{}{}", self.pattern, tab().storage_key_suffix())
+    fn name(&self) -> String {
+        format!("{}{}", self.pattern, tab().storage_key_suffix())
     }
 
     pub(super) fn work(&self) -> Work {
-        Work::InTab(self.key())
+        Work::secret(&format!("prepared-{}", self.name()))
     }
 
     pub(super) fn get(&self) -> Drafts {
-        let stored = || Drafts::from_text(&storage()?.get_item(&self.key()).ok()??);
-        let known = DRAFTS.with_borrow(|all| all.get(&self.key()).cloned());
-        known.or_else(stored).unwrap_or_default()
+        let stored = || {
+            tab().adopt(&self.work(), &format!("patternscope-draft-{}", self.name()));
+            Drafts::from_text(&tab().load(&self.work())?)
+        };
+        let open = OPEN.with_borrow(|all| all.get(&self.name()).cloned());
+        let open = open.filter(|it| it.computer == tab().computer());
+        open.map(|it| it.drafts).or_else(stored).unwrap_or_default()
     }
 
     /// Changes the drafts, and redraws the panel.
@@ -61,13 +63,20 @@ impl Store {
         }
     }
 
-    fn save(&self, drafts: &Drafts) -> Option<()> {
-        let storage = storage()?;
-        let text = match storage.get_item(&self.key()).ok()? {
-            Some(stored) => drafts.to_text_replacing(&stored)?,
-            None => drafts.to_text(),
-        };
-        storage.set_item(&self.key(), &text).ok()
+    /// Saves `drafts`, which were `before`, and adds any that another tab has saved meanwhile.
+    fn save(&self, drafts: &mut Drafts, before: &Drafts) {
+        let stored = tab().load(&self.work());
+        if let Some(other) = stored.as_deref().and_then(Drafts::from_text) {
+            drafts.add_missing(&other, before);
+        }
+        let text =
+            stored.map_or_else(|| Some(drafts.to_text()), |it| drafts.to_text_replacing(&it));
+        let has_work = drafts.current.has_work() || drafts.has_earlier();
+        match text {
+            Some(text) => tab().save(&self.work(), if has_work { &text } else { "" }),
+            None if has_work => tab().report(&self.work(), Saved::InMemory),
+            None => {}
+        }
     }
 
     fn write(&self, change: impl FnOnce(&mut Drafts)) {
@@ -75,14 +84,10 @@ impl Store {
         let mut drafts = before.clone();
         change(&mut drafts);
         if drafts != before {
-            let saved = match self.save(&drafts) {
-                _ if !drafts.current.has_work() && !drafts.has_earlier() => Saved::Nothing,
-                Some(()) => Saved::Stored,
-                None => Saved::InMemory,
-            };
-            tab().report(&self.work(), saved);
+            self.save(&mut drafts, &before);
         }
-        DRAFTS.with_borrow_mut(|all| all.insert(self.key(), drafts));
+        let open = Open { drafts, computer: tab().computer() };
+        OPEN.with_borrow_mut(|all| all.insert(self.name(), open));
     }
 }
 

@@ -16,6 +16,7 @@ mod settings;
 mod share_link;
 
 use crate::browser::{adopt_base_styles, focus, href, window};
+use crate::computer::AskComputer;
 use crate::owner;
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
@@ -78,6 +79,10 @@ pub fn Editor(Props { panel, close }: &Props) -> Html {
         let store = store.clone();
         move |(), _| store.report_exported()
     });
+    let on_answer = use_callback(store.work(), {
+        let store = store.clone();
+        move |(), _| store.change(|_| ())
+    });
     let close = close.reform(|()| _ = focus("[data-test=share]"));
     let onkeydown = {
         let close = close.clone();
@@ -118,7 +123,7 @@ pub fn Editor(Props { panel, close }: &Props) -> Html {
                 </div>
                 <div class="fields">
                     if owner::tab().is_held(&store.work()) {
-                        <p class="notice warn" role="alert" data-test="not-saved">{ "This tab is \
+                        <p class="notice warn" role="alert" data-test="not-saved">{ "The browser is \
                             not saving your draft, so copy its link before you reload." }</p>
                     } else if was_outdated {
                         <p class="notice warn" role="alert" data-test="outdated">{ "This draft \
@@ -130,6 +135,7 @@ pub fn Editor(Props { panel, close }: &Props) -> Html {
                         Tab::Exercise => exercise(&form, &review),
                     } }
                     { draft_buttons(&form, &drafts) }
+                    <AskComputer secret={Html::default()} onchange={on_answer} />
                 </div>
                 <share_link::Output review={review.clone()} {onexport} />
             }

@@ -4,6 +4,7 @@
 use super::files::Place;
 use super::form::{Choice, file_button};
 use super::{Age, Export, Grading, Msg, Question, Storage};
+use crate::owner::tab;
 use grading::marking::SaveStatus;
 use saved_work::ownership::Computer;
 use yew::html::Scope;
@@ -18,6 +19,11 @@ pub(super) fn save_button(link: &Scope<Grading>) -> Html {
 }
 
 impl Grading {
+    /// The button that saves the marking, if there is one to save.
+    pub(super) fn save_offer(&self, link: &Scope<Grading>) -> Html {
+        html! { if !self.desk.marking.is_empty() && self.age != Age::Older { { save_button(link) } } }
+    }
+
     /// The buttons that save, open and clear the marking, and the note on where it is kept.
     pub(super) fn keeping(&self, link: &Scope<Grading>) -> Html {
         let has_work = !self.desk.marking.is_empty();
@@ -25,7 +31,7 @@ impl Grading {
         html! {
             <>
                 <div class="row keeping">
-                    if has_work && self.age != Age::Older { { save_button(link) } }
+                    { self.save_offer(link) }
                     { file_button(link, Choice::Marking) }
                     if has_work {
                         <button class="button small" data-test="mark-clear"
@@ -34,7 +40,7 @@ impl Grading {
                     }
                     if has_work && is_kept {
                         <p class="hint" data-test="mark-kept">
-                            if self.computer == Some(Computer::Own) {
+                            if self.computer == Some(Computer::Own) && !tab().withholds_secrets() {
                                 { "The hand-ins, points and comments are kept only in this \
                                     browser, until you choose Clear." }
                             } else {
@@ -55,7 +61,7 @@ impl Grading {
         html! {
             <section class="card" data-test="mark-older">
                 <h2>{ "Your latest changes were not kept" }</h2>
-                <p>{ "The browser had no room for them, so it has only an older copy of your \
+                <p>{ "The browser could not keep them, so it has only an older copy of your \
                     marking, which is not graded. If another tab still has the marking, go on \
                     there. Otherwise open your saved marking, or add the missing hand-ins to the \
                     older copy." }</p>

@@ -27,7 +27,7 @@ mod storage;
 mod uploads;
 
 use crate::browser::{Watcher, adopt_styles, focus};
-use crate::computer::{AskComputer, focus_question};
+use crate::computer::AskComputer;
 use crate::context::AppContext;
 use crate::small_print::small_print;
 use crate::text::capitalize;
@@ -43,7 +43,7 @@ use inputs::Input;
 use patternscope::guide::Page;
 use question::Question;
 use results::Listing;
-use saved_work::ownership::{Computer, Work};
+use saved_work::ownership::Computer;
 use std::rc::Rc;
 use storage::{Age, Storage};
 use web_sys::HtmlElement;
@@ -214,8 +214,7 @@ impl Component for Grading {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let is_answered = self.computer.is_some();
-        let ondrop = ctx.link().batch_callback(move |event: DragEvent| {
+        let ondrop = ctx.link().batch_callback(|event: DragEvent| {
             let sources = uploads::dropped(&event.data_transfer()?);
             // Handle only dropped files. The browser inserts dropped text into the field under the
             // pointer.
@@ -223,10 +222,6 @@ impl Component for Grading {
                 return None;
             }
             event.prevent_default();
-            if !is_answered {
-                focus_question();
-                return None;
-            }
             Some(Msg::Input(Input::Files(Choice::Files, sources)))
         });
         html! {
@@ -234,11 +229,11 @@ impl Component for Grading {
                 <article class="guide grading" data-test="marks">
                     <h1>{ Page::Mark.title() }</h1>
                     <p class="lead">{ Page::Mark.description() }</p>
-                    <AskComputer work={Work::Marking}
+                    <AskComputer secret={self.save_offer(ctx.link())}
                         onchange={ctx.link().callback(|()| Msg::Storage(Storage::Answered))} />
-                    if is_answered && self.age == Age::Older {
+                    if self.age == Age::Older {
                         { self.older_copy(ctx.link()) }
-                    } else if is_answered {
+                    } else {
                         { self.storage_warning(ctx.link()) }
                         { self.form(ctx.link()) }
                     }
@@ -246,9 +241,7 @@ impl Component for Grading {
                         { self.results(ctx.link(), grader, marked) }
                         { self.answers(ctx.link(), marked) }
                     }
-                    if is_answered {
-                        { small_print(self.computer, &[FOLDERS_ON_IOS]) }
-                    }
+                    { small_print(self.computer, &[FOLDERS_ON_IOS]) }
                 </article>
             </main>
         }

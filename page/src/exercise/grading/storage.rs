@@ -53,14 +53,14 @@ pub(super) enum Browser {
 impl Store for Browser {
     fn get(&self, key: &str) -> Option<String> {
         match self {
-            Browser::Device => tab().read_work(key),
+            Browser::Device => tab().read(key),
             Browser::Tab => window().session_storage().ok()??.get_item(key).ok()?,
         }
     }
 
     fn set(&self, key: &str, text: Option<&str>) -> bool {
         match self {
-            Browser::Device => tab().write_work(key, text.unwrap_or_default()),
+            Browser::Device => tab().write(key, text.unwrap_or_default()),
             Browser::Tab => window().session_storage().ok().flatten().is_some_and(|storage| {
                 text.map_or_else(|| storage.remove_item(key), |it| storage.set_item(key, it))
                     .is_ok()
@@ -129,10 +129,6 @@ impl Grading {
     /// Loads the device's marking, unless this tab has an unsaved one, and shows it.
     pub(super) fn load(&mut self, ctx: &Context<Self>) {
         (self.computer, self.draft) = (tab().computer(), draft::load());
-        if self.computer.is_none() {
-            (self.state, self.pass) = (State::Idle, self.pass + 1);
-            return;
-        }
         if self.has_unsaved() {
             self.desk.refresh(&Browser::Device);
         } else {

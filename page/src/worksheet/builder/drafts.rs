@@ -156,9 +156,9 @@ impl Builder {
     }
 }
 
-/// Returns the draft's text in the storage, once the user has said whose computer this is.
+/// Returns the draft's text in the storage.
 pub(super) fn stored_draft() -> Option<String> {
-    tab().computer().and_then(|_| tab().get(StorageKey::BuilderDraft))
+    tab().get(StorageKey::BuilderDraft)
 }
 
 fn name(sheet: &Worksheet) -> String {
@@ -202,7 +202,7 @@ pub(super) fn unreadable_warning(send: &Callback<DraftMsg>) -> Html {
 pub(super) fn older_notice(send: &Callback<DraftMsg>) -> Html {
     html! {
         <p class="notice warn ask" role="alert" data-test="older-draft">
-            <span>{ "The browser had no room for your latest changes, so it has only an older \
+            <span>{ "The browser could not keep your latest changes, so it has only an older \
                 draft. If another tab still has them, go on there." }</span>
             <button class="button small" data-test="show-older-draft"
                 onclick={send.reform(|_: MouseEvent| DraftMsg::AcceptOlder)}>

@@ -40,15 +40,7 @@ pub fn HandOut(props: &Props) -> Html {
     let link = problems.is_empty().then(|| sheet.to_link());
     let save = {
         let (saved, sheet) = (saved.setter(), sheet.clone());
-        move |_: MouseEvent| {
-            let name = file_name(&format!("worksheet {}", sheet.title));
-            let result = blob("text/plain", &sheet.to_file()).and_then(|it| download(&name, &it));
-            // The file lacks the previous draft.
-            if result.is_ok() && tab().get(StorageKey::BuilderDraftBackup).is_none() {
-                tab().report_exported(&Work::Builder);
-            }
-            saved.set(status_message(&name, result.is_ok()));
-        }
+        move |_: MouseEvent| saved.set(save_file(&sheet))
     };
     let listed = problems.iter().take(PROBLEMS_SHOWN).filter(|_| *is_checked);
     html! {
@@ -94,6 +86,24 @@ pub fn HandOut(props: &Props) -> Html {
             </p>
         </section>
     }
+}
+
+/// Downloads the worksheet with its answers, and returns a status message.
+fn save_file(sheet: &Worksheet) -> String {
+    let name = file_name(&format!("worksheet {}", sheet.title));
+    let result = blob("text/plain", &sheet.to_file()).and_then(|it| download(&name, &it));
+    // The file lacks the previous draft.
+    if result.is_ok() && tab().get(StorageKey::BuilderDraftBackup).is_none() {
+        tab().report_exported(&Work::Builder);
+    }
+    status_message(&name, result.is_ok())
+}
+
+/// The button for the notice that the browser does not keep the draft.
+pub fn save_offer(sheet: &Worksheet) -> Html {
+    let sheet = sheet.clone();
+    let onclick = move |_: MouseEvent| drop(save_file(&sheet));
+    html! { <button class="button small" {onclick}>{ "Save your file" }</button> }
 }
 
 /// A warning about the questions in which no option is marked as right. They do not block the link,

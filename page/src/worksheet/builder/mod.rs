@@ -100,7 +100,7 @@ impl Component for Builder {
             Msg::ToggleAssessed => self.sheet.is_assessed = !self.sheet.is_assessed,
             Msg::IdLabel(text) => self.sheet.id_label = text,
             Msg::Add(item) => self.add(item.with_latest_test()),
-            Msg::Edit(at, item) => self.sheet.items[at] = item,
+            Msg::Edit(at, item) => self.edit(at, item),
             Msg::Toggle(at) => self.expanded = (self.expanded != Some(at)).then_some(at),
             Msg::Move(from, to) => self.swap(from, to),
             Msg::Remove(at) => self.remove(at),
@@ -134,16 +134,15 @@ impl Component for Builder {
             <article class="guide worksheet builder" data-test="builder">
                 <h1>{ Page::Worksheet.title() }</h1>
                 <p class="lead">{ Page::Worksheet.description() }</p>
-                <AskComputer work={Work::Builder} onchange={send.reform(|()| DraftMsg::Answered)} />
-                if tab().computer().is_some() {
-                    if tab().is_outdated(&Work::Builder) {
-                        { drafts::older_notice(&send) }
-                    } else {
-                        { drafts::unreadable_warning(&send) }
-                        { storage_warning("Save the file before you close this tab.") }
-                        { self.editor(ctx) }
-                        { small_print(tab().computer(), &[]) }
-                    }
+                <AskComputer secret={hand_out::save_offer(&self.sheet)}
+                    onchange={send.reform(|()| DraftMsg::Answered)} />
+                if tab().is_outdated(&Work::Builder) {
+                    { drafts::older_notice(&send) }
+                } else {
+                    { drafts::unreadable_warning(&send) }
+                    { storage_warning("Save the file before you close this tab.") }
+                    { self.editor(ctx) }
+                    { small_print(tab().computer(), &[]) }
                 }
             </article>
         }

@@ -3,12 +3,18 @@
 
 use super::{Builder, Msg, item};
 use crate::owner::tab;
-use course::worksheet::Kind;
 use course::worksheet::limits::ITEMS_MAX;
+use course::worksheet::{Item, Kind};
 use saved_work::ownership::Removal;
 use yew::prelude::*;
 
 impl Builder {
+    pub(super) fn edit(&mut self, at: usize, item: Item) {
+        Removal::follow_edit(&mut self.removals, &self.sheet.items[at], &item);
+        tab().save_removals(&self.removals);
+        self.sheet.items[at] = item;
+    }
+
     pub(super) fn remove(&mut self, at: usize) {
         let item = self.sheet.items.remove(at);
         self.record(Removal { at, item, rest: None });
@@ -18,12 +24,15 @@ impl Builder {
     }
 
     pub(super) fn remove_option(&mut self, at: usize, option: usize) {
-        let item = self.sheet.items[at].clone();
-        let Kind::Choice { options, key } = &mut self.sheet.items[at].kind else { return };
+        let mut rest = self.sheet.items[at].clone();
+        let Kind::Choice { options, key } = &mut rest.kind else { return };
         let text = options.remove(option);
         *key = key.filter(|key| *key != option).map(|key| key - usize::from(key > option));
-        if !text.trim().is_empty() {
-            self.record(Removal { at, item, rest: Some(self.sheet.items[at].clone()) });
+        if text.trim().is_empty() {
+            self.edit(at, rest);
+        } else {
+            let item = std::mem::replace(&mut self.sheet.items[at], rest.clone());
+            self.record(Removal { at, item, rest: Some(rest) });
         }
         self.status = format!("Removed option {} of item {}.", option + 1, at + 1);
         self.focus = Some(item::selector(at, "option"));

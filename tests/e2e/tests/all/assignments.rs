@@ -98,13 +98,10 @@ fn the_id_is_checked_remembered_and_changed() {
 }
 
 #[test]
-fn the_id_needs_an_answer_about_the_computer_and_a_shared_one_forgets_it() {
+fn a_shared_computer_forgets_the_id() {
     let page = Page::open(ASSIGNMENT);
-    enter_id(&page, "s1234567");
-    page.wait_text("[data-test=id-error]", "own computer");
-    assert_eq!(page.link(), ASSIGNMENT);
     page.click("[data-test=shared-computer]");
-    page.click("[data-test=open-variant]");
+    enter_id(&page, "s1234567");
     page.wait_text("[data-test=student]", "s1234567");
     page.replace_tab(ASSIGNMENT);
     page.wait_text("[data-test=computer]", "Shared");

@@ -166,6 +166,7 @@ fn the_code_that_passed_is_restored_and_an_edit_is_shared() {
         "localStorage.setItem('patternscope-progress', {}); location.hash = '{OPEN}';",
         json!(progress)
     ));
+    answer_own(&page);
     wait_code(&page, "on(");
     page.click(TEST);
     wait_verdict(&page, "Restore the code that passed");
@@ -228,6 +229,7 @@ fn the_worksheet_builder_offers_every_challenge() {
 #[test]
 fn a_draft_survives_a_reload_a_shared_link_and_another_tab() {
     let page = open(OPEN);
+    answer_own(&page);
     write(&page, &format!("// Mine.\n{STARTER}"));
     page.reload();
     wait_code(&page, "// Mine.");
@@ -246,7 +248,7 @@ fn a_draft_survives_a_reload_a_shared_link_and_another_tab() {
     // A frame of the same origin shares the storage, as another tab does.
     page.exec(
         "const other = document.body.appendChild(document.createElement('iframe')).contentWindow;
-         const key = 'patternscope-progress';
+         const key = 'patternscope-work-code-charge-once';
          other.localStorage.setItem(key, localStorage.getItem(key).replace('Mine', 'Other tab'));",
     );
     wait_code(&page, "// Other tab.");
@@ -268,10 +270,15 @@ fn a_passed_challenge_says_so_after_a_reload() {
 #[test]
 fn only_webkit_is_warned_that_it_deletes_drafts() {
     const WARNING: &str = "[data-test=eviction]";
-    assert_eq!(open(OPEN).count(WARNING), 0);
+    let page = open(OPEN);
+    answer_own(&page);
+    write(&page, "// Mine");
+    assert_eq!(page.count(WARNING), 0);
+    drop(page);
     let page = Page::open("#/quorum");
     page.exec(&format!(
         "Object.defineProperty(navigator, 'vendor', {{ value: 'Apple Computer, Inc.' }});
+         localStorage.setItem('patternscope-computer', 'own');
          location.hash = '{OPEN}';"
     ));
     wait_code(&page, "on(");
@@ -283,12 +290,13 @@ fn only_webkit_is_warned_that_it_deletes_drafts() {
 #[test]
 fn a_draft_survives_a_full_storage() {
     let page = open(OPEN);
+    answer_own(&page);
     fill(&page, "localStorage");
     write(&page, &format!("// Unsaved.\n{STARTER}"));
     page.wait_for("[data-test=unsaved]");
     page.reload();
     wait_code(&page, "// Unsaved.");
-    page.exec("localStorage.clear()");
+    page.exec("localStorage.removeItem('f')");
     write(&page, &format!("// Saved.\n{STARTER}"));
     page.wait_gone("[data-test=unsaved]");
 }
@@ -332,7 +340,7 @@ fn a_challenge_is_completed_with_the_keyboard_alone() {
     wait_verdict(&page, "Passed 1,000 runs");
     assert!(page.link().contains("&code="), "the address is the hand-in");
     page.wait_text("[data-test=explanation]", "Why it works");
-    page.wait_until("the saved pass", "localStorage['patternscope-progress'].includes('passing')");
+    page.wait_until("the saved pass", "JSON.stringify(sessionStorage).includes('passing')");
     assert_eq!(page.axe(), [""; 0]);
     page.wait_until("the focus on Next", &format!("document.activeElement.matches('{NEXT}')"));
     page.press(Key::Enter);

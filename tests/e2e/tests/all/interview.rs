@@ -18,7 +18,7 @@ fn a_question_is_answered_compared_and_comes_again() {
     let page = Page::open("#/interview");
     let first = page.text("[data-test=asked]");
     page.type_keys(FIELD, "<b>I ask \"the others\"</b>");
-    page.wait_text("[data-test=saved]", "Saved in this browser");
+    page.wait_text("[data-test=saved]", "Saved in this tab");
     page.click("[data-test=compare]");
     page.click("[data-test=tick-2]");
     page.click("[data-test=point-2]");

@@ -1,16 +1,15 @@
-//! Tests that answers, code, a prepared task and a pasted log are neither lost nor left behind.
+//! Tests that students' answers and pasted logs are neither lost nor left behind.
 
-use crate::challenges::{code, write};
-use crate::grading::capture_downloads;
-use crate::kept_work::{Keeping, Kind, answer_own, asks_before_leaving, check};
+use crate::challenges::code;
+use crate::grading::{capture_downloads, paste};
+use crate::kept_work::{answer_own, asks_before_leaving, is_stored};
 use crate::worksheets::{by_test_id, item};
 use e2e::Page;
 
 /// A challenge and a question.
-const SHEET: &str = "#/worksheet?v=1&title=Lab&exercise=write%3Fchallenge%3Dcharge-once\
+pub const SHEET: &str = "#/worksheet?v=1&title=Lab&exercise=write%3Fchallenge%3Dcharge-once\
     &title=Code&question=Why%3F&end=76993045";
-const ANSWER: &str = "[data-item='2'] textarea";
-const OUTDATED: &str = "[data-test=outdated]";
+pub const ANSWER: &str = "[data-item='2'] textarea";
 
 fn click(page: &Page, name: &str) {
     page.click(&by_test_id(name));
@@ -21,7 +20,7 @@ fn value(page: &Page, css: &str) -> String {
 }
 
 /// Enters the ID, unless this tab has one.
-fn sign_in(page: &Page, id: &str) {
+pub fn sign_in(page: &Page, id: &str) {
     page.wait_for("[data-test=student-id], [data-test=own-id]");
     if page.count(&by_test_id("student-id")) > 0 {
         page.type_keys(&by_test_id("student-id"), &format!("{id}\n"));
@@ -29,98 +28,65 @@ fn sign_in(page: &Page, id: &str) {
     page.wait_for(&by_test_id("own-id"));
 }
 
-fn write_comment(page: &Page, word: &str) {
-    write(page, &format!("// {word}"));
+/// Fills the paste field, even if it is folded, and shows the diagram.
+pub fn paste_log(page: &Page, text: &str) {
+    paste(page, "log-text", text);
+    page.exec("document.querySelector('[data-test=log-open]').click()");
 }
 
 #[test]
-fn answers_to_a_worksheet_are_kept_as_the_computer_allows() {
-    check(&Kind {
-        link: SHEET,
-        keeping: Keeping::Asked,
-        enter: |page| sign_in(page, "s1001"),
-        write: |page, word| page.type_keys(ANSWER, word),
-        read: |page| value(page, ANSWER),
-        outdated: OUTDATED,
-    });
+fn pasted_logs_outlast_a_refused_one_which_its_button_then_reads() {
+    const LOGS: &str = "[data-test=log-shown] option";
+    let page = Page::open("#/your-log");
+    page.wait_for(&by_test_id("log-text"));
+    for count in 1..=4 {
+        paste_log(&page, &format!("host,event\nA,event {count}\n"));
+        page.wait_count(LOGS, count);
+    }
+    paste_log(&page, "P1: send m1 to P2\nP2: receive m1 from P1\n");
+    page.wait_for(&by_test_id("log-read-with"));
+    page.reload();
+    page.wait_count(LOGS, 4);
+    click(&page, "log-read-with");
+    page.wait_text(&by_test_id("log-size"), "2 hosts, 2 events");
+    page.reload();
+    page.wait_count(LOGS, 5);
+    (0..5).for_each(|_| click(&page, "log-remove"));
+    assert!(!asks_before_leaving(&page));
+    page.assert_no_console_errors();
 }
 
 #[test]
-fn code_in_a_worksheet_is_kept_as_the_computer_allows() {
-    check(&Kind {
-        link: SHEET,
-        keeping: Keeping::Asked,
-        enter: |page| {
-            if page.link().starts_with("#/worksheet") {
-                sign_in(page, "s1001");
-                page.click(&item(1, &by_test_id("open-item")));
-            }
-            code(page);
-        },
-        write: write_comment,
-        read: code,
-        outdated: OUTDATED,
-    });
+fn an_item_in_a_second_tab_says_that_it_does_not_count() {
+    for computer in ["own", "shared"] {
+        let page = Page::open(SHEET);
+        click(&page, &format!("{computer}-computer"));
+        sign_in(&page, "s1001");
+        let link = page.attr(&item(1, &by_test_id("open-item")), "href").expect("a link");
+        page.reload();
+        page.wait_for(&by_test_id("own-id"));
+        page.in_new_tab(&link, || {
+            code(&page);
+            page.wait_text(&by_test_id("practice"), "will not be handed in");
+        });
+    }
 }
 
 #[test]
-fn practice_code_is_kept_as_the_computer_allows() {
-    check(&Kind {
-        link: "#/write?challenge=charge-once",
-        keeping: Keeping::Unasked,
-        enter: |page| drop(code(page)),
-        write: write_comment,
-        read: code,
-        outdated: OUTDATED,
-    });
-}
-
-#[test]
-fn a_prepared_task_is_kept_in_its_tab() {
-    const TASK: &str = "[data-test=make-task]";
-    check(&Kind {
-        link: "#/quorum?n=3&r=1&w=1&skip=all&do=1ms.split.A.B,C",
-        keeping: Keeping::InTab,
-        enter: |page| {
-            page.wait_for(&by_test_id("share"));
-            if page.count(&by_test_id("make")) == 0 {
-                click(page, "share");
-                click(page, "prepare");
-            }
-            click(page, "make-tab-exercise");
-        },
-        write: |page, word| {
-            if page.count(TASK) == 0 {
-                click(page, "make-exercise");
-            }
-            page.type_keys(TASK, word);
-        },
-        read: |page| if page.count(TASK) == 0 { String::new() } else { value(page, TASK) },
-        outdated: OUTDATED,
-    });
-}
-
-#[test]
-fn a_pasted_log_is_kept_in_its_tab() {
-    check(&Kind {
-        link: "#/your-log",
-        keeping: Keeping::InTab,
-        enter: |page| page.wait_for(&by_test_id("log-text")),
-        write: |page, word| {
-            page.exec(&format!(
-                "const field = document.querySelector('[data-test=log-text]');
-                 field.value = 'host,event\\nA,{word}\\n';
-                 field.dispatchEvent(new Event('input', {{ bubbles: true }}));
-                 document.querySelector('[data-test=log-open]').click()"
-            ));
-            page.wait_text(".logged", word);
-        },
-        read: |page| {
-            page.wait_gone(".notice[data-test=log-news]");
-            page.text(&by_test_id("your-log"))
-        },
-        outdated: "[data-test=log-not-kept]",
-    });
+fn an_ipad_has_a_notice_for_as_long_as_work_is_only_in_the_tab() {
+    let page = Page::open(SHEET);
+    page.exec(
+        "Object.defineProperty(navigator, 'userAgent', { value: 'Mozilla/5.0 (Macintosh)' });
+         Object.defineProperty(navigator, 'maxTouchPoints', { value: 5 });",
+    );
+    sign_in(&page, "s1001");
+    assert_eq!(page.count(&by_test_id("tab-only")), 0);
+    page.type_keys(ANSWER, "Mine");
+    page.exec("location.hash = '#/quorum'");
+    page.wait_for("[data-test=tab-only] ~ .lab");
+    page.back();
+    answer_own(&page);
+    page.wait_gone(&by_test_id("tab-only"));
 }
 
 #[test]
@@ -150,23 +116,20 @@ fn answers_of_version_0_11_0_open_only_once_the_computer_is_called_own() {
          }",
     );
     page.replace_tab(SHEET);
-    page.type_keys(&by_test_id("student-id"), "s1001\n");
-    page.wait_text(&by_test_id("id-error"), "own computer");
+    sign_in(&page, "s1001");
+    page.wait_text(&by_test_id("ask-computer"), "saved here before");
     assert_eq!(value(&page, ANSWER), "");
     assert_eq!(page.axe(), [""; 0]);
     click(&page, "shared-computer");
-    click(&page, "enter-id");
-    page.wait_for(&by_test_id("own-id"));
+    page.wait_for(&by_test_id("save-hidden"));
     assert_eq!(value(&page, ANSWER), "");
-
-    page.replace_tab(SHEET);
+    assert_eq!(page.axe(), [""; 0]);
     click(&page, "change-computer");
-    sign_in(&page, "s1001");
     assert_eq!(value(&page, ANSWER), "Mine");
     click(&page, "change-computer");
     page.reload();
     page.wait_text(&by_test_id("tally"), "1 of 2");
-    assert_eq!(page.exec("return JSON.stringify(localStorage).includes('Mine')"), false);
+    assert!(!is_stored(&page, "Mine"));
     page.assert_no_console_errors();
 }
 

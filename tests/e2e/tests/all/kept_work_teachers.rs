@@ -2,7 +2,7 @@
 //! next person at a shared computer.
 
 use crate::grading::{self, SHEET, STALE, capture_downloads, drop_files, paste, save};
-use crate::kept_work::{Keeping, Kind, answer_own, asks_before_leaving, check, fill};
+use crate::kept_work::{answer_own, asks_before_leaving, fill, is_stored};
 use crate::worksheets::{by_test_id as id, choose_file, item, open_builder, select};
 use e2e::Page;
 use serde_json::json;
@@ -16,7 +16,7 @@ fn value(page: &Page, field: &str) -> String {
 }
 
 /// Returns the text of all fields.
-fn field_texts(page: &Page) -> String {
+pub fn field_texts(page: &Page) -> String {
     let all = "[...document.querySelectorAll('input, textarea')].map(it => it.value).join(' ')";
     page.exec(&format!("return {all}")).to_string()
 }
@@ -37,41 +37,7 @@ fn double_click(page: &Page, css: &str) {
     }
 }
 
-#[test]
-fn a_draft_is_kept_as_the_computer_allows() {
-    check(&Kind {
-        link: "#/worksheet",
-        keeping: Keeping::Asked,
-        enter: |page| page.wait_for("[data-test=title], [data-test=older-draft]"),
-        write: |page, word| paste(page, "title", word),
-        read: field_texts,
-        outdated: "[data-test=older-draft]",
-    });
-}
-
-#[test]
-fn typed_points_and_comments_are_kept_as_the_computer_allows() {
-    check(&Kind {
-        link: "#/mark-hand-ins",
-        keeping: Keeping::Asked,
-        enter: |page| {
-            page.wait_for("[data-test=mark], [data-test=mark-older]");
-            if field_texts(page).contains("Ada") {
-                page.wait_for(&id("mark-comment"));
-            }
-        },
-        write: |page, word| {
-            if page.count(&id("mark-comment")) == 0 {
-                grade_ada(page);
-            }
-            paste(page, "mark-comment", word);
-        },
-        read: field_texts,
-        outdated: "[data-test=mark-older]",
-    });
-}
-
-fn grade_ada(page: &Page) {
+pub fn grade_ada(page: &Page) {
     paste(page, "mark-exercise", SHEET);
     paste(page, "mark-list", ADA);
     page.click(&id("mark"));
@@ -90,14 +56,26 @@ fn work_from_the_last_release_opens_only_on_an_own_computer() {
         page.exec(&format!("localStorage['patternscope-{key}'] = {}", json!(text)));
         page.reload();
         page.wait_for(&id("ask-computer"));
-        assert_eq!(page.count("main :is(input, textarea)"), 0);
+        assert!(!field_texts(&page).contains(word));
         page.click(&id("shared-computer"));
-        page.wait_for("main textarea");
+        page.wait_for(&id("hidden-work"));
         assert!(!field_texts(&page).contains(word));
         page.click(&id("change-computer"));
         page.wait_text(&id("computer"), "Own");
         assert!(field_texts(&page).contains(word));
     }
+}
+
+#[test]
+fn a_host_with_a_folder_for_each_person_gets_no_keys_or_grades() {
+    let page = open_builder();
+    paste(&page, "title", "Stored");
+    page.exec("history.replaceState(history.state, '', '/~teacher/lab/' + location.hash)");
+    paste(&page, "title", "Changed");
+    page.wait_text("[data-test=computer].notice", "Save your file");
+    assert!(asks_before_leaving(&page) && is_stored(&page, "Stored"));
+    assert!(!is_stored(&page, "Changed"));
+    page.wait_for(&id("delete-hidden"));
 }
 
 #[test]
@@ -155,11 +133,16 @@ fn a_double_click_removes_one_item_and_every_removal_can_be_undone() {
     page.click(&item(1, &id("remove")));
     page.wait_text("#items", "1 item");
     paste(&page, "title", "Ours");
+    page.click(&item(1, &id("toggle")));
+    paste(&page, "option", "Edited");
     page.reload();
     (0..3).for_each(|_| page.click(&id("restore-item")));
     page.wait_gone(&id("restore-item"));
     capture_downloads(&page);
-    assert_eq!(save(&page, "save-file"), before.replace("Mine", "Ours"));
+    assert_eq!(
+        save(&page, "save-file"),
+        before.replace("Mine", "Ours").replace("option A", "option Edited")
+    );
     page.assert_no_console_errors();
 }
 

@@ -8,7 +8,8 @@ fn save_progress(page: &Page) {
         "localStorage.setItem('patternscope-progress', JSON.stringify({ version: 1, challenges: [
             { challenge: 'register', draft: '// mine' },
             { challenge: 'charge-once', draft: '', passed: true },
-        ] }))",
+        ] }));
+        localStorage.setItem('patternscope-computer', 'own')",
     );
     page.reload();
 }

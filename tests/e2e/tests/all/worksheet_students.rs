@@ -161,6 +161,7 @@ fn two_students_use_one_browser_in_turn_and_see_nothing_of_each_other_or_of_prac
 fn answers_and_drafts_of_earlier_versions_open_and_are_deleted_together() {
     let (page, link) = hand_out();
     go(&page, &link);
+    answer_own(&page);
     page.wait_until("the worksheet", "localStorage['patternscope-worksheet-latest']");
     let code = OLD_RUN.split(['&', '\n']).find(|it| it.starts_with("code=")).expect("code");
     let drafts = json!({ "version": 1, "challenges": [
@@ -237,7 +238,7 @@ fn a_link_saves_no_code_and_a_cleared_storage_loses_none() {
     page.wait_for(&by_test_id("attempted"));
     page.reload();
     wait_code(&page, "// After clearing");
-    page.exec("localStorage.clear()");
+    page.exec("sessionStorage.clear()");
     page.reload();
     page.wait_text(&by_test_id("practice"), "link again");
     page.assert_no_console_errors();

@@ -48,10 +48,27 @@ pub struct Memory {
     /// The upcoming writes that `browser` refuses, as bits from the lowest. Removals succeed.
     pub refusals: Rc<Cell<u64>>,
     pub is_persistent: Rc<Cell<bool>>,
+    pub is_host_shared: Rc<Cell<bool>>,
     tokens: Rc<Cell<u32>>,
 }
 
 impl Memory {
+    /// Returns the browser of a user who has said that the computer is their own.
+    pub fn own() -> Memory {
+        let memory = Memory::default();
+        memory.clear();
+        memory
+    }
+
+    /// Clears the browser's storage, after which the user says "own" again.
+    pub fn clear(&self) {
+        *self.browser.borrow_mut() = [("patternscope-computer".into(), "own".into())].into();
+    }
+
+    pub fn has_stored(&self, text: &str) -> bool {
+        format!("{:?}", self.browser.borrow()).contains(text)
+    }
+
     fn area(&self, area: Area) -> &Values {
         if area == Area::Browser { &self.browser } else { &self.tab }
     }
@@ -96,6 +113,10 @@ impl Storage for Memory {
 
     fn persist(&self) {
         self.is_persistent.set(true);
+    }
+
+    fn is_host_shared(&self) -> bool {
+        self.is_host_shared.get()
     }
 }
 
@@ -205,7 +226,19 @@ impl Window {
         self.show();
     }
 
+    /// Uses the browser's "Duplicate tab", which copies the tab's storage and its history.
+    pub fn duplicate(&self) -> Window {
+        let tab = Rc::new(RefCell::new(self.memory.tab.borrow().clone()));
+        let memory = Memory { tab, ..self.memory.clone() };
+        let (tab, sheet) = (Tab::new(Box::new(memory.clone())), self.sheet.clone());
+        let history = self.history.clone();
+        let mut window = Window { tab, memory, sheet, history, at: self.at, editor: None };
+        window.show();
+        window
+    }
+
     pub fn reload(&mut self) {
+        self.tab.withdraw_worksheet();
         self.tab = Tab::new(Box::new(self.memory.clone()));
         self.show();
     }

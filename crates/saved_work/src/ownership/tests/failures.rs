@@ -3,7 +3,7 @@
 use super::browser::{Memory, Window, sheet};
 use super::replies::{KEY, open, shown};
 use super::{start, store, stored_answers, stored_draft, work_as};
-use crate::ownership::{Area, Computer, PracticeCodePolicy, Storage, StorageKey, Work};
+use crate::ownership::{Area, PracticeCodePolicy, Storage, StorageKey};
 use course::worksheet::{Answer, Worksheet};
 
 /// Returns values for [`Memory::refusals`]: each single write, and all writes from each on.
@@ -147,7 +147,6 @@ fn the_builder_replaces_its_draft_only_with_a_backup() {
     for refusals in failures() {
         let (memory, old) = start();
         let tab = open(&memory).tab;
-        tab.set_computer(Computer::Own, &Work::Builder).expect("room");
         tab.save_builder_draft(&old, None);
         memory.refusals.set(refusals);
         tab.save_builder_draft(&sheet(""), Some(old.to_file()));

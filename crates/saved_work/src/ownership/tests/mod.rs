@@ -4,21 +4,20 @@ mod browser;
 mod builder;
 mod computer;
 mod failures;
+mod kinds;
 mod random;
 mod replies;
 mod stray_work;
 mod versions;
 
-use super::{
-    Area, Change, Computer, PracticeCodePolicy, RecordAnswerResult, Storage, StorageKey, Work,
-};
+use super::{Area, Change, PracticeCodePolicy, RecordAnswerResult, Storage, StorageKey};
 use crate::progress::{Attempt, Progress};
 use browser::{CHALLENGE, EXERCISE, Memory, Window, address_with, code_in, sheet};
 use course::worksheet::{Answer, Submission, Worksheet};
 use lesson::link::Link;
 
 fn start() -> (Memory, Worksheet) {
-    (Memory::default(), sheet("assessed"))
+    (Memory::own(), sheet("assessed"))
 }
 
 /// Opens a new tab, enters the ID and opens the challenge.
@@ -117,7 +116,6 @@ fn work_under_a_mistyped_id_is_corrected_or_added_with_that_id() {
 fn only_the_tab_of_the_builder_leads_back_to_it() {
     let (memory, sheet) = start();
     let author = Window::new(&memory, &sheet);
-    author.tab.set_computer(Computer::Own, &Work::Builder).expect("room");
     author.tab.open_builder();
     author.tab.set(StorageKey::BuilderDraft, &sheet.to_file());
     assert!(author.tab.is_preview(&sheet));
@@ -158,7 +156,7 @@ fn code_that_is_typed_after_the_storage_was_cleared_is_kept() {
     for reloads in [false, true] {
         let (memory, sheet) = start();
         let mut window = work_as(&memory, &sheet, "ada");
-        memory.browser.borrow_mut().clear();
+        memory.clear();
         window.memory.tab.borrow_mut().clear();
         if reloads {
             window.reload();
@@ -178,7 +176,7 @@ fn cleared_work_stays_cleared_once_the_tab_moves_on() {
     let (memory, sheet) = start();
     let mut window = work_as(&memory, &sheet, "ada");
     window.write("// Old");
-    memory.browser.borrow_mut().clear();
+    memory.clear();
     window.open_worksheet();
     window.tab.go_to_item(&sheet, None);
     assert_eq!(window.tab.submission(&sheet), None);
@@ -192,7 +190,7 @@ fn a_full_storage_loses_neither_new_code_nor_the_previous_student() {
     assert!(Window::new(&memory, &sheet).tab.sign_in(&sheet, "ben").is_err());
     assert_eq!(work_as(&memory, &sheet, "ada").code(), Some("// By Ada"));
 
-    let memory = Memory::default();
+    let memory = Memory::own();
     memory.is_full.set(true);
     let mut window = work_as(&memory, &sheet, "ben");
     window.write("// By Ben");

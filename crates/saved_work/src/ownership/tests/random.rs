@@ -40,7 +40,7 @@ struct Walk {
 impl Walk {
     fn new(seed: u64) -> Walk {
         let sheet = sheet(if seed.is_multiple_of(2) { "assessed" } else { "" });
-        let memory = Memory::default();
+        let memory = Memory::own();
         Walk {
             dice: Dice::new(seed, 0, 0),
             tabs: vec![(Window::new(&memory, &sheet), None)],
@@ -166,7 +166,7 @@ impl Walk {
     }
 
     fn clear(&mut self) {
-        self.memory.browser.borrow_mut().clear();
+        self.memory.clear();
         let clears_tabs = self.dice.one_in(2);
         for (window, _) in &mut self.tabs {
             if clears_tabs {

@@ -24,7 +24,7 @@ pub fn shown(window: &Window, question: &str) -> String {
 
 #[test]
 fn two_tabs_keep_each_others_texts_and_ticks() {
-    let memory = Memory::default();
+    let memory = Memory::own();
     let [first, second] = [open(&memory), open(&memory)];
     let points = [Point::new("a", None), Point::new("b", None)];
     let stale = [&first, &second].map(|it| (it, it.tab.open_reply("q")));
@@ -40,7 +40,7 @@ fn two_tabs_keep_each_others_texts_and_ticks() {
         assert_eq!(write(&first, "q", text), None);
         assert_eq!([shown(&second, "q"), shown(&second, "other")], [text, "kept"]);
     }
-    memory.browser.borrow_mut().clear();
+    memory.clear();
     assert_eq!(shown(&first, "other"), "");
 }
 
@@ -48,7 +48,7 @@ fn two_tabs_keep_each_others_texts_and_ticks() {
 fn a_reply_that_cannot_be_saved_is_reported_and_survives_a_reload() {
     let longest = "🙂".repeat(Reply::CHARS_MAX);
     for why in [UnsavedReason::TooLong, UnsavedReason::Refused, UnsavedReason::Unreadable] {
-        let memory = Memory::default();
+        let memory = Memory::own();
         let mut window = open(&memory);
         write(&window, "q", "short");
         let saved = memory.get(Area::Browser, KEY).expect("progress");
@@ -88,7 +88,7 @@ fn a_students_reply_is_practice_and_leaves_their_work_alone() {
 #[test]
 fn an_import_reports_what_became_of_the_saved_replies() {
     let file = r#"{"version":1,"replies":[{"question":"q","text":"file"}]}"#;
-    let memory = Memory::default();
+    let memory = Memory::own();
     let window = open(&memory);
     write(&window, "q", "here");
     assert_eq!(window.tab.import_progress(r#"{"version":2}"#), ImportResult::UnreadableFile);

@@ -20,7 +20,7 @@ fn answers(sheet: &Worksheet, id: &str) -> [Answer; 3] {
 
 /// Saves one answer under the ID 1001 and one under 1010, who then adds the first.
 fn adopt(sheet: &Worksheet, stray: &Answer, own: &Answer) -> Window {
-    let window = Window::new(&Memory::default(), sheet);
+    let window = Window::new(&Memory::own(), sheet);
     for (id, answer) in [("1001", stray), ("1010", own)] {
         window.tab.sign_in(sheet, id).expect("a valid ID");
         window.tab.edit_submission(sheet, |work| {

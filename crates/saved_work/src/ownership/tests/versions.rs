@@ -3,7 +3,7 @@
 use super::browser::Memory;
 use super::replies::{KEY, open, shown, write};
 use super::{start, store, stored_answers, work_as};
-use crate::ownership::{Area, Computer, ImportResult, Storage, StorageKey, Tab, Work};
+use crate::ownership::{Area, Computer, ImportResult, Storage, StorageKey, Tab};
 use crate::progress::Attempt;
 use serde_json::{Value, json};
 
@@ -26,7 +26,7 @@ fn released() -> Value {
 }
 
 fn with_progress(json: &Value) -> Memory {
-    let memory = Memory::default();
+    let memory = Memory::own();
     memory.set(Area::Browser, KEY, &json.to_string());
     memory
 }
@@ -55,6 +55,39 @@ fn released_progress_opens_whole_and_open_tabs_of_its_version_destroy_no_reply()
 }
 
 #[test]
+fn the_code_and_replies_of_version_0_12_0_wait_for_an_own_computer_even_if_it_is_full() {
+    for (is_full, first) in [(false, None), (true, None), (false, Some(Computer::Shared))] {
+        let (memory, mut main) = (Memory::default(), released());
+        let replies = main.as_object_mut().expect("an object").remove("replies");
+        memory.set(Area::Browser, KEY, &main.to_string());
+        let replies = json!({ "version": 1, "replies": replies });
+        memory.set(Area::Browser, "patternscope-replies", &replies.to_string());
+        memory.is_full.set(is_full);
+        let window = open(&memory);
+        first.inspect(|it| window.tab.set_computer(*it).expect("room"));
+        window.tab.migrate_progress();
+        let progress = window.tab.progress();
+        assert_eq!((progress.challenges.len(), shown(&window, "q")), (0, String::new()));
+        assert!(progress.exercise("quorum.lost-write").is_some());
+        assert!(window.tab.hidden_work()[0].is_available);
+        assert_eq!(write(&window, "q", "typed"), None);
+        assert_eq!(write(&window, "q", ""), None);
+        window.tab.set_computer(Computer::Own).expect("nothing to move");
+        assert_eq!(file(&window.tab), released());
+    }
+}
+
+#[test]
+fn the_latest_draft_stays_first() {
+    let tab = open(&with_progress(&released())).tab;
+    for name in ["register", "election"] {
+        tab.change_progress(|progress| progress.save_attempt(Attempt::new(name, "a"), ""));
+    }
+    let names: Vec<_> = tab.progress().challenges.into_iter().map(|it| it.challenge).collect();
+    assert_eq!(names, ["election", "register", "gossip"]);
+}
+
+#[test]
 fn unknown_fields_follow_their_entries_through_changes_and_files() {
     for (before, after) in [
         ("", ""),
@@ -77,7 +110,7 @@ fn unknown_fields_follow_their_entries_through_changes_and_files() {
         });
         write(&window, "other", "new");
         write(&window, "q", "edited");
-        let elsewhere = open(&Memory::default()).tab;
+        let elsewhere = open(&Memory::own()).tab;
         elsewhere.import_progress(&window.tab.progress_file());
         elsewhere.import_progress(r#"{"version":1}"#);
         assert_eq!(file(&elsewhere).pointer(&format!("{after}/future")), Some(&json!([1])));
@@ -122,12 +155,13 @@ fn unreadable_work_is_never_overwritten() {
         ("progress", r#"{"version":300}"#),
         ("progress", r#"{"version":1,"chall"#),
         ("replies", r#"{"version":2}"#),
+        ("work-reply-other", r#"{"version":2}"#),
         ("positions", "a later format\n"),
         ("worksheet-answers-*", &answers),
         ("worksheet-aside-*", "900 a later format\n"),
         ("worksheet-draft", "worksheet 2\ntitle Later"),
     ] {
-        let memory = Memory::default();
+        let memory = Memory::own();
         let mut student = work_as(&memory, &sheet, "ada");
         store(&memory, &sheet, &[(key, text.to_string())]);
         student.write("// New");
@@ -135,7 +169,6 @@ fn unreadable_work_is_never_overwritten() {
         let window = open(&memory);
         write(&window, "other", "new");
         window.tab.import_progress(&released().to_string());
-        window.tab.set_computer(Computer::Own, &Work::Builder).expect("room");
         window.tab.save_builder_draft(&sheet, None);
         assert!(memory.browser.borrow().values().any(|it| it.contains(text)), "{key}");
         assert_eq!(shown(&window, "other"), "new");

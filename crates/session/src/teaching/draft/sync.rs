@@ -161,6 +161,17 @@ impl Drafts {
         Some(link)
     }
 
+    /// Keeps as earlier drafts those of `other` that have work, unless `known` has them too.
+    pub fn add_missing(&mut self, other: &Drafts, known: &Drafts) {
+        for draft in other.all().filter(|it| it.has_work() && known.all().all(|own| own != *it)) {
+            self.older.splice(..0, self.earlier.replace(draft.clone()));
+        }
+    }
+
+    fn all(&self) -> impl Iterator<Item = &Draft> {
+        [&self.current].into_iter().chain(&self.earlier).chain(&self.older)
+    }
+
     fn replace(&mut self, draft: Draft) {
         let old = std::mem::replace(&mut self.current, draft);
         if old.has_work()

@@ -60,3 +60,18 @@ fn an_exercise_draft_keeps_unknown_fields_and_replaces_nothing_unreadable() {
     assert_eq!(Drafts::from_text(&text), Some(Drafts::default()));
     assert_eq!(Drafts::default().to_text_replacing(r#"{"current":7}"#), None);
 }
+
+#[test]
+fn another_tab_s_exercise_draft_is_kept_once() {
+    let with_task = |task: &str| {
+        let mut drafts = Drafts::default();
+        drafts.current.task = task.to_string();
+        drafts
+    };
+    let (before, other, mut own) = (with_task("Mine"), with_task("Other"), with_task("Mine too"));
+    own.add_missing(&before, &before);
+    assert!(!own.has_earlier());
+    own.add_missing(&other, &before);
+    own.add_missing(&other, &own.clone());
+    assert_eq!((&*own.current.task, own.to_text().matches("Other").count()), ("Mine too", 1));
+}

@@ -102,6 +102,7 @@ fn open(page: &Page, name: &str, file: &Path) -> Result<(), String> {
     let progress = json!({ "version": 1, "challenges": [{ "challenge": name, "draft": draft }] });
     page.visit("#/");
     let progress = json!(progress.to_string());
+    page.exec("localStorage.clear(); localStorage.setItem('patternscope-computer', 'own')");
     page.exec(&format!("localStorage.setItem('patternscope-progress', {progress})"));
     page.exec(&format!("location.hash = '#/write?challenge={name}'"));
     page.wait_until("the challenge", USABLE);

@@ -118,7 +118,9 @@ impl Component for AskComputer {
 }
 
 fn button(onclick: Callback<MouseEvent>, test: &'static str, label: &'static str) -> Html {
-    html! { <button type="button" class="button small" data-test={test} {onclick}>{ label }</button> }
+    html! {
+        <button type="button" class="button small" data-test={test} {onclick}>{ label }</button>
+    }
 }
 
 fn question(link: &Scope<AskComputer>, hidden: &[HiddenWork]) -> Html {
@@ -161,7 +163,8 @@ fn answer(link: &Scope<AskComputer>, computer: Computer, props: &Props) -> Html 
     html! {
         <p class={classes!("computer-answer", file.is_some().then_some("notice warn"))}
             data-test="computer">
-            <span role="status">{ text }if computer == Computer::Shared { { props.if_shared } }</span>
+            <span role="status">{ text }
+                if computer == Computer::Shared { { props.if_shared } }</span>
             { file.unwrap_or_default() }
             { button(link.callback(move |_| Msg::Answer(other)), "change-computer", label) }
         </p>

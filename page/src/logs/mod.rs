@@ -242,12 +242,13 @@ impl Component for LogViewer {
         });
         let status = html! {
             <p {class} role="status" data-test="log-news">
-                <span>{ &self.status }
-                    if let Some(it) = &self.suggestion { { " " }<code>{ it }</code> }</span>
                 if let Some(expression) = self.suggestion.clone() {
+                    <span>{ &self.status }{ " " }<code>{ &expression }</code></span>
                     <button class="button small" data-test="log-read-with"
                         onclick={send.reform(move |_| Msg::ReadWith(expression.clone()))}>
                         { "Read it with this expression" }</button>
+                } else {
+                    { &self.status }
                 }
             </p>
         };

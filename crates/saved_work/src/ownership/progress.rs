@@ -3,7 +3,7 @@
 //! | Key | Content |
 //! |---|---|
 //! | `patternscope-progress` | Stories, exercises and tasks |
-//! | `patternscope-work-code-NAME`, `patternscope-work-reply-NAME` | One draft or interview answer |
+//! | `patternscope-work-code-NAME`, `patternscope-work-reply-NAME` | One draft, or one reply |
 //! | `patternscope-order` | The names of those, the latest draft first |
 //! | `patternscope-positions` | Parts read before `later` has loaded, and the last places |
 //!

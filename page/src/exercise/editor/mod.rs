@@ -123,8 +123,8 @@ pub fn Editor(Props { panel, close }: &Props) -> Html {
                 </div>
                 <div class="fields">
                     if owner::tab().is_held(&store.work()) {
-                        <p class="notice warn" role="alert" data-test="not-saved">{ "The browser is \
-                            not saving your draft, so copy its link before you reload." }</p>
+                        <p class="notice warn" role="alert" data-test="not-saved">{ "The browser \
+                            is not saving your draft, so copy its link before you reload." }</p>
                     } else if was_outdated {
                         <p class="notice warn" role="alert" data-test="outdated">{ "This draft \
                             lacks your last changes before the reload, which the browser could \

@@ -72,8 +72,12 @@ impl Grading {
     /// Puts the `exercise` that the user came from into an empty form, or else offers it.
     pub(super) fn offer_exercise(&mut self, exercise: &str) {
         if self.lacks_tasks() && !exercise.is_empty() && self.age == Age::Current {
+            // A form that the link alone has filled is no work yet.
+            let has_work = !self.desk.marking.is_empty();
             self.desk.marking.inputs.worksheet_or_links = exercise.to_string();
-            self.desk.store_inputs(&Browser::Device);
+            if has_work {
+                self.desk.store_inputs(&Browser::Device);
+            }
         }
         let is_new = !self.desk.marking.inputs.worksheet_or_links.contains(exercise);
         self.offered = is_new.then(|| exercise.to_string());

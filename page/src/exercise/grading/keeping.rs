@@ -21,7 +21,8 @@ pub(super) fn save_button(link: &Scope<Grading>) -> Html {
 impl Grading {
     /// The button that saves the marking, if there is one to save.
     pub(super) fn save_offer(&self, link: &Scope<Grading>) -> Html {
-        html! { if !self.desk.marking.is_empty() && self.age != Age::Older { { save_button(link) } } }
+        let has_work = !self.desk.marking.is_empty();
+        html! { if has_work && self.age != Age::Older { { save_button(link) } } }
     }
 
     /// The buttons that save, open and clear the marking, and the note on where it is kept.

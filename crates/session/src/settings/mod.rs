@@ -112,8 +112,11 @@ impl<'s> SettingsView<'s> {
             self.place().origin().filter(|_| self.story().keeps_faults_in_story()),
         );
         let place = origin.and_then(Origin::script_location);
-        let old = ConditionalRequests::of(lesson, place, &self.link)
-            .unpin_requests_after(lesson, self.link.clone(), Time(0));
+        let old = ConditionalRequests::of(lesson, place, &self.link).unpin_requests_after(
+            lesson,
+            self.link.clone(),
+            Time(0),
+        );
         let link = Link { params, with, ..old.clone() };
         let wanted = self.latest_change().map_or(&link, |it| &it.requested_settings);
         let mut applied = setting_change::apply(lesson, (&link, wanted), changes).ok()?;

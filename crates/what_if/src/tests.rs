@@ -123,7 +123,8 @@ fn the_two_latest_baselines_are_reused() {
 
 #[test]
 fn an_attempt_names_each_long_run_until_it_has_them_all() {
-    let long = link("anti_entropy=1ms&latency=exponential&do=2s.read.A");
+    let reads = Vec::from_iter((1..=80).map(|second| format!("{second}s.read.A")));
+    let long = link(&format!("do={}", reads.join("~")));
     let work = || [&link("r=1"), &long].map(|it| runs::baseline(lesson(), it).digest());
     let mut provided = LongRuns::default();
     assert_eq!(provided.attempt(work), Err(long.clone().into()));

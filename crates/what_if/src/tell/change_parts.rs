@@ -101,6 +101,10 @@ impl Teller<'_> {
             else {
                 continue;
             };
+            // The story has told the repair that came first.
+            if telling.tells_outage && fault.is_repair() {
+                continue;
+            }
             let title = intern_label(format!("Your {} has no effect", fault.noun()));
             let part =
                 ToldPart::new(numbered_part_id(NO_EFFECT, number), fault.injection_event, title);

@@ -2,6 +2,7 @@
 //! holds up, and the way back.
 
 use super::facts::{Alarm, Facts, Run, Trouble};
+use super::outcomes::outcomes;
 use super::phrases::level;
 use crate::engine::message::{
     FIRST, GATEWAY, MONITOR, Message, Note, ORCHESTRATOR, STANDBY, Site, name,
@@ -9,7 +10,7 @@ use crate::engine::message::{
 use crate::scene::cue::TRAFFIC;
 use crate::scene::seconds;
 use crate::{Action, Detector};
-use lesson::telling::{Outage, Recovery, Telling, ToldPart};
+use lesson::telling::{Outage, Recovery, Row, Telling, ToldPart};
 use pieces::causes::{because_clause, message_obstacle};
 use sim::{NodeId, Span};
 
@@ -71,17 +72,25 @@ impl Case<'_> {
         let moved = moved.filter(|at| facts.is_prompt(alarm, *at));
         let told = story.written_events();
         (!told.contains(&alarm.at)).then_some(())?;
-        let part = part(story, "alarm", moved.unwrap_or(alarm.at), "The monitor decides")?;
+        let mut event = moved.unwrap_or(alarm.at);
+        // Between the parts about the late heartbeat, it would read as the fate of that one.
+        if let Some((sent, arrived)) = story.event_of("slow-again").zip(story.event_of("adapts"))
+            && (sent..=arrived).contains(&event)
+            && self.outage.lasts(arrived + 1)
+        {
+            event = arrived + 1;
+        }
+        let part = part(story, "alarm", event, "The monitor decides")?;
         let limit = if facts.settings.model.is_graded() && alarm.gaps.is_some() {
-            format!("φ reaches {}", level(facts.settings.phi))
+            format!("φ has reached {}", level(facts.settings.phi))
         } else {
             "the timeout is up".to_string()
         };
-        let effect = if moved.is_some() { ", and the [[standby]] takes its clients" } else { "" };
+        let effect = if moved.is_some() { ", and the [[standby]] has its clients" } else { "" };
         part.focus(&["monitor"]).say(format!(
-            "After {} of silence, {limit}. So [[{}]] counts as [[dead]]{effect}.",
-            seconds(alarm.silence),
-            name(service)
+            "For [[{}]], {limit} after {} of silence. So it counts as [[dead]]{effect}.",
+            name(service),
+            seconds(alarm.silence)
         ));
         part.say(if self.outage.has_crashed(service) {
             "No new instance can start on its crashed machine."
@@ -98,8 +107,8 @@ impl Case<'_> {
         let (service, event) = Run::read(usual, |run| {
             let alarms = Facts::find(run).alarms;
             let mut due =
-                alarms.iter().map(|it| (it.service, trace.event_at(usual.record(it.at).time)));
-            due.find(|(_, event)| self.outage.lasts(*event))
+                alarms.iter().map(|it| (it.service, trace.event_at(usual.record(it.at).time) + 1));
+            due.find(|(_, event)| self.outage.lasts(*event) && *event <= trace.last())
         })??;
         let part = part(story, "missed-alarm", event, "A silence goes on")?;
         part.focus(&["monitor"]).say(format!(
@@ -184,24 +193,25 @@ impl Case<'_> {
         Some(())
     }
 
-    /// Says how long the clients have waited, if that has changed.
+    /// Tells the longest wait that the outage has added, or else its false alarms.
     fn cost(&self) -> String {
-        let changed = self.outage.changed_results.iter().filter_map(|it| it.row.as_ref());
-        let clients: Vec<_> = changed.filter(|row| row.key.starts_with("clients-")).collect();
-        let waits = clients.iter().filter_map(|row| Some((row.compared_figure?.amount, row)));
-        match waits.max_by_key(|(wait, _)| *wait) {
-            Some((wait, row)) => {
-                let others = if clients.len() > 1 { ", and others were affected too" } else { "" };
-                let wait = seconds(Span(wait));
-                format!("{} had no answers for {wait} in all{others}.", row.subject)
-            }
-            None if clients.is_empty() => {
-                format!(
-                    "No client has waited noticeably longer because of your {}.",
-                    self.outage.noun
-                )
-            }
-            None => String::new(),
+        let (noun, changed) = (self.outage.noun, &self.outage.changed_results);
+        let usual = Run::read(self.outage.baseline, outcomes).unwrap_or_default();
+        let wait = |row: &Row| row.compared_figure.map_or(0, |figure| figure.amount);
+        let rows = changed.iter().filter_map(|it| it.row.as_ref());
+        let added = rows.filter(|row| row.key.starts_with("clients-")).map(|row| {
+            let before = usual.iter().filter_map(|it| it.row.as_ref()).find(|it| it.key == row.key);
+            (wait(row).saturating_sub(before.map_or(0, wait)), &row.subject)
+        });
+        if let Some((added @ 1.., subject)) = added.max() {
+            return format!(
+                "Your {noun} has added {} without answers for {subject}.",
+                seconds(Span(added))
+            );
+        }
+        match changed.iter().find(|it| it.harm.failed_results > 0) {
+            Some(failure) => failure.result.clone(),
+            None => format!("No client has waited noticeably longer because of your {noun}."),
         }
     }
 

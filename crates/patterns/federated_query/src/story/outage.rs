@@ -35,7 +35,11 @@ pub(super) fn outage<'r>(run: &Run<'r>, outage: &Outage, story: &mut Telling) ->
             matches!(note, Note::Received { .. } | Note::Sold { .. } | Note::NothingToSell)
         };
         let is_over = first_note(run, event, &has_ended).is_some_and(|(at, _)| at == event);
-        stop.is_none_or(|stop| event < stop) && (is_over || outage.missed_commands.contains(&event))
+        let message = run.trace.record(event).message.map(|it| &run.end.payloads[it as usize]);
+        // An order to sell is sent only once.
+        let is_unsold = matches!(message, Some(Message::Sell { .. }));
+        stop.is_none_or(|stop| event < stop)
+            && (is_over || is_unsold || outage.missed_commands.contains(&event))
     };
     outage.tell_results(story, &is_final);
     let Some(end) = outage.end else {
@@ -44,8 +48,8 @@ pub(super) fn outage<'r>(run: &Run<'r>, outage: &Outage, story: &mut Telling) ->
     };
     case.refresh(story, end);
     if case.has_spoiled_query() {
-        let later = case.queries.iter().filter(|query| query.received > end);
-        match later.min_by_key(|query| query.asked) {
+        let mut later = case.queries.iter().filter(|query| query.received > end);
+        match later.next() {
             Some(query) => _ = case.next_result(story, query),
             None if outage.requests.is_empty() => {
                 let (label, request) = ("Send the query again".into(), "ask.M".into());

@@ -19,6 +19,7 @@ use crate::text::node;
 use lesson::kit::words::capitalize;
 use lesson::run::trace::FaultIntervalKind;
 use lesson::telling::{Plot, Telling, ToldPart, intern_all};
+use pieces::causes::connection_obstacle;
 use sim::Span;
 use sim::sorted::sort_by_key;
 
@@ -36,7 +37,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
         return None;
     }
     let grant = Grant::after(run, 0).filter(|it| it.to == A)?;
-    gets_key(run.settings, story, grant);
+    gets_key(run, story, grant);
     let told = [
         stops_first(run, story, grant),
         first_write(run, story, grant),
@@ -60,7 +61,7 @@ pub(super) fn first_holder(run: &Run, story: &mut Telling) -> Option<()> {
     lock_with_limit(run.settings, story);
     let grant = Grant::after(run, 0).filter(|it| it.to == A)?;
     run.settings.is_enabled(Line::OneAtATime).then_some(())?;
-    gets_key(run.settings, story, grant);
+    gets_key(run, story, grant);
     first_write(run, story, grant)?;
     same_price(run, story)
 }
@@ -116,7 +117,8 @@ fn lock_with_limit(lease: &Lease, story: &mut Telling) {
     }
 }
 
-fn gets_key(lease: &Lease, story: &mut Telling, grant: Grant) {
+fn gets_key(run: &Run, story: &mut Telling, grant: Grant) {
+    let lease = run.settings;
     let part = story.part("gets-key", grant.at, "One node gets the key").focus(NODE_A).keep_cues();
     let grantor = capitalize(grantor(lease));
     part.say(format!("{grantor} grants [[Node A]] the lease, drawn as a key."));
@@ -130,7 +132,10 @@ fn gets_key(lease: &Lease, story: &mut Telling, grant: Grant) {
     } else {
         part.say("Without showing its token,");
     }
-    part.say("[[Node A]] now loads the price from the [[store]].");
+    part.say(match connection_obstacle(run, A, lease.store(), grant.at) {
+        None => "[[Node A]] now loads the price from the [[store]].",
+        Some(_) => "[[Node A]] now tries to reach the [[store]].",
+    });
     if Margin::of(lease) == Margin::Safe && lease.term() < lease.lease {
         part.detail(
             "Both sides count down the time that is left. The countdown of Node\u{a0}A starts \

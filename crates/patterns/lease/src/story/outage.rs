@@ -36,12 +36,13 @@ pub(super) fn outage(run: &Run, outage: &Outage, story: &mut Telling) -> Option<
     case.takeover(story);
     // A story that waits for a repair stops while the write is still being retried.
     let stop = case.lost_writes(story).filter(|_| outage.end.is_none());
-    let stop = stop.unwrap_or(run.trace.last());
     let trades = Trade::all(run);
     outage.tell_results(story, &|it| {
         let is_trade = trades.iter().any(|trade| trade.ended == it.event);
         let is_plain = is_trade && it.harm.failed_results == 0;
-        it.event < stop && !outage.losses.contains(&it.event) && !is_plain
+        let has_ended =
+            is_trade || it.event < run.trace.last() && !outage.losses.contains(&it.event);
+        has_ended && !is_plain && stop.is_none_or(|stop| it.event < stop)
     });
     let Some(end) = outage.end else {
         return Some(Recovery::Pending { effects: &[], waiting: case.waiting() });
@@ -128,10 +129,12 @@ impl Case<'_> {
             let (writer, new) = (node(update.op.node), price(update.price));
             part.focus(intern_all([&node_key(update.op.node), "store"]));
             part.say(format!("The write of {new} from [[{writer}]] does not reach the [[store]]."));
-            part.say(if self.run.settings.is_leased() {
+            part.say(if !self.run.settings.is_leased() {
+                format!("Only the copy of {writer} has the new price.")
+            } else if time_left(self.run, update.op.node, at).is_some() {
                 format!("{writer} gets no answer, so it retries for as long as it has its lease.")
             } else {
-                format!("Only the copy of {writer} has the new price.")
+                format!("{writer} no longer has its lease, so it does not try again.")
             });
         }
         Some(last.unwrap_or(first).0).filter(|at| *at > told)
@@ -235,7 +238,7 @@ impl Case<'_> {
         let had_lease = |id| time_left(run, id, self.outage.start).is_some();
         match self.client {
             _ if !run.settings.is_leased() => {
-                "Without a lease, each node trusts its own copy, whatever it has missed."
+                "Without a lease, no node waits for another, and none learns what it has missed."
             }
             Some(id) if had_lease(id) && self.outage.has_crashed(id) => {
                 "A restart does not bring a lease back."

@@ -14,7 +14,7 @@ use crate::engine::message::Note;
 use crate::scene::{GUIDED, cue};
 use crate::{Raft, Replication, text};
 use lesson::kit::words::{capitalize, number_in_words};
-use lesson::run::trace::MessageOutcome;
+use lesson::run::trace::{FaultIntervalKind, MessageOutcome};
 use lesson::telling::{Plot, Telling, ToldPart};
 use pieces::causes::obstacle_clause;
 use sim::NodeId;
@@ -104,6 +104,13 @@ pub(super) fn network_splits<'t>(run: &Run, story: &'t mut Telling, at: u32) -> 
     // The scene draws no crack between fewer nodes.
     if run.settings.nodes > 2 {
         part.focus(&["crack"]);
+    }
+    let mut earlier = run.trace.fault_intervals.iter().filter(|it| it.start_event < at);
+    let is_cut = earlier.any(|it| {
+        matches!(it.kind, FaultIntervalKind::Cut(_)) && it.end_event.is_none_or(|end| end > at)
+    });
+    if is_cut {
+        return part.say("Beside your cut, the network splits again. This is called a partition.");
     }
     part.say("The network splits in two, which is called a partition.")
 }

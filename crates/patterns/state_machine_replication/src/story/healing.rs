@@ -33,7 +33,7 @@ pub(super) fn tell(
         Some(stuck) if !removals.is_empty() => {
             overwritten(run, part, stuck, &removals, append, told)?;
         }
-        _ => _ = part.say("The network heals, so messages cross between the two sides again."),
+        _ => _ = part.say("The network heals, so messages get through again."),
     }
     let Some(commit) = commit else { return confirmed_and_lost(run, story, &alert) };
     let part = shutdown(run, story, &alert, append?, commit)?;

@@ -28,8 +28,8 @@ pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<St
         }
         _ if !is_replicated => return None,
         FaultOrRepair::Split(ref side) if side.iter().all(|id| id.0 >= raft.nodes) => {
-            let text = "Requests and news across this cut are lost. It does not run between the \
-                        nodes, so it stops no vote and no copy of an entry.";
+            let text = "Requests and news across this cut are lost. The nodes still reach each \
+                        other, so no vote and no copy of an entry is lost.";
             return Some(text.to_string());
         }
         FaultOrRepair::Crash(id) | FaultOrRepair::Pause(id)

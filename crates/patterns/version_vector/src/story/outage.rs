@@ -11,7 +11,7 @@ use crate::engine::version::letter;
 use crate::text::names::letters;
 use lesson::kit::words::count_in_words;
 use lesson::live::duration;
-use lesson::telling::{Offer, Outage, Recovery, Telling, intern_all};
+use lesson::telling::{Offer, Outage, Outcome, Recovery, Telling, intern_all};
 use sim::NodeId;
 
 pub(super) fn outage(run: &Run, outage: &Outage, story: &mut Telling) -> Option<Recovery> {
@@ -167,10 +167,13 @@ fn missing_sync(run: &Run, outage: &Outage) -> Option<Offer> {
 }
 
 fn cost(run: &Run, outage: &Outage) -> Option<String> {
-    let mut all = outcomes(run).into_iter();
-    let stock = all.find(|it| it.row.as_ref().is_some_and(|row| row.key == "stock"))?.result;
+    let is_stock = |it: &Outcome| it.row.as_ref().is_some_and(|row| row.key == "stock");
+    let stock = outcomes(run).into_iter().find(is_stock)?.result;
     let is_missed = |event: &u32| outage.changed_results.iter().any(|it| it.event == *event);
     Some(match outage.missed_commands.iter().filter(|it| is_missed(it)).count() {
+        0 if outage.changed_results.iter().all(|it| !is_stock(it)) => {
+            format!("{stock} Your {} has made no difference to that.", outage.noun)
+        }
         0 => stock,
         count => {
             format!("Your {} has cost {}. {stock}", outage.noun, count_in_words(count, "request"))
@@ -181,7 +184,7 @@ fn cost(run: &Run, outage: &Outage) -> Option<String> {
 /// Returns the lesson of an outage, after which `first` is the first sync with news.
 fn lesson(run: &Run, outage: &Outage, first: Option<&Arrival>) -> &'static str {
     match first {
-        _ if !has_vectors(run) => "A timestamp cannot show what a warehouse has missed.",
+        _ if !has_vectors(run) => "With timestamps, a sync keeps only the latest record.",
         Some(sync) if merges(sync) => {
             "A change that has waited is kept beside the others, and not lost."
         }

@@ -10,20 +10,14 @@ use crate::story::facts::requests::{Request, requests};
 use crate::story::wording::{LOGS, keys, name, term};
 use crate::text::names;
 use lesson::kit::words::capitalize;
-use lesson::telling::{Question, Telling};
+use lesson::telling::{Question, Telling, intern_label};
 use pieces::causes::noun_for_node;
 use sim::NodeId;
 use std::ops::RangeInclusive;
 
 const REPLAYS: &str = "It gets the missing entries and applies them";
-const WAY_BACK: Question = Question {
-    text: "The log of this node is behind. How does it reach the same state as the others?",
-    options: &[
-        REPLAYS,
-        "It copies the leader's current state",
-        "The sensors send everything again",
-    ],
-};
+const WAYS_BACK: &[&str] =
+    &[REPLAYS, "It copies the leader's current state", "The sensors send everything again"];
 
 impl Case<'_> {
     pub(super) fn tell_catch_up(&self, story: &mut Telling, end: u32) {
@@ -97,10 +91,13 @@ impl Case<'_> {
         } else {
             format!("{who} learns that {applied} are committed, and applies them in order.")
         });
-        part.say(format!(
-            "So it says that the machine is {}, like every node with those entries.",
-            names::status(after.machine.view.status)
-        ));
+        let status = after.machine.view.status;
+        part.say(if status == before.machine.view.status {
+            "Its state is now the same as on every node with those entries.".to_string()
+        } else {
+            let status = names::status(status);
+            format!("So it says that the machine is {status}, like every node with those entries.")
+        });
         Some(())
     }
 
@@ -135,7 +132,11 @@ impl Case<'_> {
             part.say("That overwrites an entry which was [[never committed]].");
         }
         let reason = "Nodes that apply the same entries in the same order have the same state.";
-        part.answer_question(WAY_BACK, REPLAYS, reason);
+        let text = intern_label(format!(
+            "The log of {} is behind. How does that node reach the same state as the others?",
+            names::node(node)
+        ));
+        part.answer_question(Question { text, options: WAYS_BACK }, REPLAYS, reason);
         Some(())
     }
 

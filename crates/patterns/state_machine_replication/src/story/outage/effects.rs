@@ -6,7 +6,7 @@ use crate::engine::machine::Action;
 use crate::engine::message::Note;
 use crate::story::elections::takeover;
 use crate::story::facts::cluster::{Step, holders, next_win, nodes_where, steps};
-use crate::story::facts::requests::{Request, action_of, requests};
+use crate::story::facts::requests::{Order, Request, action_of, requests};
 use crate::story::wording::{LOGS, MACHINE_AND_LOGS, name, share};
 use crate::text;
 use lesson::kit::words::capitalize;
@@ -197,6 +197,10 @@ impl Case<'_> {
 
     /// Says what waits for the repair at `event`.
     pub(super) fn backlog(&self, event: u32) -> Option<String> {
+        let is_due = |it: &Order| action_of(it) == Some(Action::Alert) && it.due_event < event;
+        if self.run.orders().iter().any(is_due) && super::shutdown(self.run).is_none() {
+            return Some("The machine [[overheats]], and no node acts on an alert.".to_string());
+        }
         let node = self.node.filter(|_| self.is_replicated())?;
         if !self.has_majority(event) {
             return Some("Without a majority, the nodes can commit nothing.".to_string());

@@ -95,7 +95,7 @@ const CLAIMS: &[(&str, &str, &[&str])] = &[
         "reload-times-out at Ana; before confirmed at Ana; before shown at Ben",
         &["stale Oak St", "no answer"],
     ),
-    ("live-price", "sold at M; before asked at M", &["$165.36"]),
+    ("live-price", "sold at M", &["$165.36"]),
     (
         "consistency-first",
         "alert-answered at S1; before answers-again at C",

@@ -164,6 +164,7 @@ fn random_link(lesson: &dyn AnyLesson, number: u64) -> Link {
             4 => format!("pause.{a}"),
             5 => format!("resume.{a}"),
             6 => format!("split.{a}.{b}"),
+            7 if a == b => format!("split.{a}"),
             7 => format!("cut.{a}-{b}"),
             8 => "heal".to_string(),
             9 => format!("clock.{a}.-{k}s,150%"),

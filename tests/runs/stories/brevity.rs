@@ -95,7 +95,7 @@ fn only_the_first_and_the_last_change_get_a_part() {
 #[test]
 fn a_result_at_the_event_of_its_fault_joins_that_part() {
     let crashed = at("quorum?chapter=2&do=26411us.crash.D~0.dup.A-B.1");
-    assert!(text(&crashed, "fault-added-2").ends_with("Doctor 2 cannot open the chart."));
+    assert!(text(&crashed, "fault-added-2").contains("Doctor 2 cannot open the chart."));
     assert!(!ids(&crashed).contains(&"other-course-2"));
 }
 

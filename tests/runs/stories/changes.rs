@@ -67,7 +67,8 @@ fn an_outcome_is_told_as_its_pattern_wrote_it() {
     let written = catalog().get("caching").unwrap().story().unwrap().outcomes(&crashed.trace);
     let failure = written.iter().find(|it| it.result.starts_with("Ana gets no page")).unwrap();
     assert!(failure.cause.contains("Server A"));
-    assert!(crashed.trace.parts.iter().any(|part| part.text.ends_with(&failure.result)));
+    let text = format!("{} {}", failure.result, failure.cause);
+    assert!(crashed.trace.parts.iter().any(|part| part.text.ends_with(&text)));
     assert!(crashed.story().what_if().unwrap().rows.iter().any(|row| row.cause == failure.cause));
 }
 

@@ -176,7 +176,7 @@ fn a_read_of_a_failed_write_is_not_the_latest_confirmed_write() {
     assert_eq!(read_answer("quorum?w=5"), Some("For sure, a write that was never confirmed"));
     let session = open("quorum?w=5");
     assert!(told(&session, "answer")[0].text.contains("never confirmed"));
-    assert!(told(&session, "ending")[0].text.contains("“penicillin” failed"));
+    assert!(told(&session, "ending")[0].text.contains("“penicillin” at Clinic A failed"));
 }
 
 #[test]

@@ -91,7 +91,7 @@ fn a_link_with_notes_keeps_the_reader_in_its_run() {
 fn a_late_repair_keeps_the_written_parts_that_were_read() {
     let crashed = "lease?chapter=2&do=1844830us.crash.A";
     let repaired = ids(&at(&format!("{crashed}~9700ms.restart.A")));
-    for id in ids(&at(crashed)).into_iter().filter(|id| !id.starts_with("other-")) {
+    for id in ids(&at(crashed)).into_iter().filter(|id| *id != "outage-lasts") {
         assert!(repaired.contains(&id), "{id} is not in {repaired:?}");
     }
 }

@@ -211,7 +211,8 @@ fn requests_that_fail_at_the_same_event_are_each_explained() {
     let end = at_end("message-queue?do=250ms.crash.B&note=chapter.2");
     let card = end.story().what_if().unwrap();
     for person in ["Ana", "Ben"] {
-        let rows = card.explained_rows(&end);
+        let mut rows = card.explained_rows(&end);
+        rows.extend(card.rows.iter().filter(|row| row.is_told_in_part));
         assert!(rows.iter().any(|row| row.subject.starts_with(person) && row.fails), "{person}");
     }
 }
@@ -221,7 +222,8 @@ fn the_card_counts_and_shows_every_changed_result() {
     let end = at_end("caching?chapter=2&do=0.crash.D");
     let card = end.story().what_if().unwrap();
     assert_eq!(card.changed_count_text().unwrap(), "5 of 5 results changed.");
-    assert_eq!(card.explained_rows(&end).len(), 5);
+    let told = card.rows.iter().filter(|row| row.is_told_in_part).count();
+    assert_eq!((told, card.explained_rows(&end).len()), (2, 3));
     let crashed = at("leader-follower?chapter=2&do=0.crash.Ana");
     let card = crashed.story().what_if().unwrap();
     assert!(card.shown_rows(&crashed).iter().any(|row| row.subject == "Ben’s second reload"));

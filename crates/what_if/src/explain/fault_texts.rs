@@ -120,7 +120,7 @@ impl FaultTexts<'_> {
                 if fault.fault_interval(self.trace).is_none() =>
             {
                 &format!(
-                    "The crash waits for a message that {} never sends in this run, so it stays up.",
+                    "The crash waits for a message that {} never sends here, so it stays up.",
                     self.noun_for_node(*node)
                 )
             }

@@ -101,7 +101,7 @@ fn the_merged_stock_has_its_own_sentence_and_then_stays_in_view() {
 
 #[test]
 fn the_loss_and_the_repair_of_the_replica_are_spoken() {
-    let (clips, _) = watch(&at("sql?chapter=2&part=8"), Action::NextPart);
+    let (clips, _) = watch(&at("sql?chapter=2&part=9"), Action::NextPart);
     for phrase in ["less than the manager expected", "had missed"] {
         let speaks = |it: &Session| words(it).is_some_and(|words| words.contains(phrase));
         assert!(

@@ -171,25 +171,17 @@ impl Case<'_> {
             (site == to && (is_own || has_waited)).then_some((*at, service))
         })?;
         let who = name(service);
-        let (id, title, text) = match to {
-            Site::Standby => (
-                "late-failover",
-                "The standby takes over",
-                format!(
-                    "The monitor has declared [[{who}]] dead, and the gateway now sends its clients to \
+        if to == Site::Standby {
+            part(story, "late-failover", at, "The standby takes over")?.say(format!(
+                "The monitor has declared [[{who}]] dead, and the gateway now sends its clients to \
                  the [[standby]]."
-                ),
-            ),
-            Site::Own => (
-                "failback",
-                "The clients move back",
-                format!(
-                    "The monitor has a [[heartbeat]] from a new instance of [[{who}]]. So it trusts \
+            ));
+        } else {
+            part(story, "failback", at, "The clients move back")?.say(format!(
+                "The monitor has a [[heartbeat]] from a new instance of [[{who}]]. So it trusts \
                  that service again, and the gateway moves its clients back."
-                ),
-            ),
-        };
-        part(story, id, at, title)?.say(text);
+            ));
+        }
         Some(())
     }
 
@@ -223,7 +215,7 @@ impl Case<'_> {
             }
             Some(MONITOR) if is_crash => "A failover needs a running detector.",
             Some(GATEWAY | ORCHESTRATOR | STANDBY) => {
-                "Detecting a crash is not enough. The monitor repeats its orders until they succeed."
+                "Detecting a crash is not enough. The monitor has to repeat its orders."
             }
             _ if !is_crash => "To the monitor, a cut looks exactly like a crash.",
             _ => "Silence moves clients away, and a heartbeat brings them back.",

@@ -23,9 +23,9 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     let feed = Feed::find(run)?;
     let price = feed.price_in(run, &Query::find(run, 2)?)?;
     let sold = first_note(run, 0, &|note| matches!(note, Note::Sold { .. }))?;
-    let (event, &Note::Sold { shares, expected, paid, .. }) = sold else { return None };
+    let (event, &Note::Sold { expected, paid, .. }) = sold else { return None };
     let source = match price.origin {
-        Origin::Primary => format!("This time the engine has asked [[{}]] itself", feed.name),
+        Origin::Primary => format!("Now the engine asks [[{}]] itself", feed.name),
         Origin::Copy => "With “Central copy” on, no source is asked".to_string(),
         _ => return None,
     };
@@ -36,11 +36,11 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     let result = if paid == expected {
         "exactly what she expected".to_string()
     } else {
-        format!("{} for each", marked(part, paid, feed.color))
+        format!("{} a share", marked(part, paid, feed.color))
     };
     part.focus(&["manager"]).cues(&[FEED, RESULT]).keep_cues().say(format!(
-        "Prices have fallen by 8%, as in chapter 1. {source}, so the [[manager]] sees {} at the \
-         {kind} price, {shown}. She sells {shares} shares, and gets {result}.",
+        "Prices fall by 8%, as in chapter 1. {source}, so the [[manager]] sees {}'s {kind} price, \
+         {shown}. Her sale brings {result}.",
         feed.symbol
     ));
     Some(())

@@ -60,7 +60,7 @@ pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<St
             "It has lost its copy in the crash, so it starts a new one at once."
         }
         FaultOrRepair::Restart(ENGINE) => {
-            "It holds no data of its own, so it has nothing to recover, and can take the next query."
+            "It holds no data of its own, so it has nothing to recover before the next query."
         }
         FaultOrRepair::Restart(MANAGER) => "Her screen is empty until a new query has its result.",
         FaultOrRepair::Restart(id) if run.settings.replica_of(id) > 0 => {

@@ -172,14 +172,16 @@ impl Case<'_> {
             Note::Holds { token, tenure: Tenure::New, .. } => {
                 let token = marked_token(part, token);
                 let text = format!(
-                    "[[{who}]] asks and gets a new lease, with {token}. It loads the price from the [[store]], and may then change it."
+                    "[[{who}]] asks and gets a new lease, with {token}. It loads the price from \
+                     the [[store]], and may then change it."
                 );
                 (text, GRANTED, "The lease is not reserved for any other node.".to_string())
             }
             Note::Denied { why: Why::Held(holder) } => {
                 let reason = format!("The lease is reserved for {}.", node(holder));
                 let text = format!(
-                    "[[{who}]] asks, but its request is rejected. {reason} So {who} may not write, and has to read the price from the [[store]]."
+                    "[[{who}]] asks, but its request is rejected. {reason} So {who} may not \
+                     write, and has to read the price from the [[store]]."
                 );
                 (
                     text,
@@ -210,7 +212,8 @@ impl Case<'_> {
             is_lost && it.fate == Fate::Stored && it.ended > end
         };
         let update = Update::all(self.run).into_iter().find(is_retried)?;
-        story.untold_part("late-write", update.ended, "The next try")?.focus(&["store"]).say(format!(
+        let part = story.untold_part("late-write", update.ended, "The next try")?;
+        part.focus(&["store"]).say(format!(
             "The retry from [[{}]] reaches the [[store]], which accepts it. The price is now {}.",
             node(update.op.node),
             price(update.price)

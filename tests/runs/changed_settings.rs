@@ -190,7 +190,7 @@ fn a_change_keeps_the_part_although_its_time_moves() {
 fn consecutive_steps_of_one_setting_are_one_change() {
     let stepped = set(&set(&open(Link::parse("quorum?at=19")), "w", "2"), "w", "1");
     let change = stepped.settings().settings_change().unwrap();
-    assert_eq!(change.title, format!("You changed W from 3 to 1. {}", change.side_effects_text));
+    assert_eq!((&*change.title, &*change.side_effects_text), ("You changed W from 3 to 1.", ""));
     assert_eq!(change.undo.params, []);
     assert!(stepped.settings().lacks_earlier_guarantee());
     assert_eq!(set(&stepped, "w", "1").settings().settings_change().unwrap().title, change.title);

@@ -119,7 +119,7 @@ const SUBJECT: Subject = Subject {
     other_runs: OTHER_RUNS,
     is_true,
     has_problem: |trace, _| {
-        trace.records.iter().any(|it| it.text.contains("Feed B replica are cut"))
+        trace.records.iter().any(|it| it.text.contains("cannot get its update past the cut"))
     },
     forecasts: forecasts::ALL,
 };

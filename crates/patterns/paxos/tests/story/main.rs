@@ -24,6 +24,8 @@ macro_rules! changed {
 }
 
 const OTHER_RUNS: &[&str] = &[
+    // A single acceptor
+    "chapter=3&n=1&do=320ms.split.M",
     // A duel whose second robot is down
     "n=2&do=100ms.propose.M.gold~130ms.propose.T.purple~190ms.crash.T&skip=all&note=chapter.3",
     // Settings from the drawer

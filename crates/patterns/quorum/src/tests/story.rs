@@ -210,6 +210,10 @@ impl Oracle {
                     self.writes.insert(*op, write.clone());
                     let acks = now.protocol.acks_needed();
                     let text = wording::write(op.node, &write.value, version, to as u16, acks);
+                    let mut others = self.writes.iter().filter(|(other, _)| *other != op);
+                    if others.any(|(_, it)| it.value == write.value && it.confirmed.is_none()) {
+                        self.allow("write", format!("The doctor tries again. {text}"));
+                    }
                     self.allow("write", text);
                     if acks == 0 {
                         self.confirm(now, *op);

@@ -237,7 +237,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     (
         "own-term",
         expect_violation(
-            "Broken rule: copies of old entries count (Raft paper, Figure 8)",
+            "Broken rule: old entries count (Raft paper, Figure 8)",
             small!("nodes=3&force=off&batch=1&mistake=old-terms"),
             &[],
             FIGURE_8,

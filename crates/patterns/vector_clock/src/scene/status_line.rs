@@ -38,7 +38,7 @@ fn sentence([least, most]: [i128; 2], right: i128, noun: &str) -> String {
     let short = |count: i128| cells::fit_number(count, 40.0);
     let (shown, plural) = (short(most), |count| if count == 1 { "" } else { "s" });
     let text = if least < most {
-        format!("One server shows {}, another {shown}", short(least))
+        format!("A server has {} {noun}{}, another {shown}", short(least), plural(least))
     } else if most == right {
         format!("Servers show {shown} {noun}{}", plural(right))
     } else if (0..right).contains(&most) {
@@ -50,7 +50,7 @@ fn sentence([least, most]: [i128; 2], right: i128, noun: &str) -> String {
         return text;
     }
     if least < most {
-        return format!("Counts differ: {} to {shown}", short(least));
+        return format!("From {} to {shown} {noun}s", short(least));
     }
     format!("{shown} of {} {noun}{}", short(right), plural(right))
 }

@@ -60,7 +60,7 @@ pub enum Msg {
     /// Compute the next slice of the pending run.
     NextSlice,
     /// The runs of this link have been computed.
-    Opened(Link, Route),
+    Opened(Box<Link>, Route),
     /// The download for the next link has changed its state.
     Download,
     /// Give up loading the pattern.

@@ -84,7 +84,7 @@ pub fn when_ready(on_ready: fn(Rc<Catalog>)) {
     if catalog.get(&link.pattern).is_some() {
         let shared = catalog.clone();
         let mount = Callback::from(move |route| {
-            FIRST_ROUTE.set(Some(route).filter(|_| hash() == address));
+            FIRST_ROUTE.set((hash() == address).then_some(route));
             if hash() == address { on_ready(shared.clone()) } else { when_ready(on_ready) }
         });
         return open_in_slices(catalog, code::completed(typed), mount);
@@ -151,7 +151,7 @@ impl App {
         }
         self.loading = Some(Loading { link: link.clone(), wait: None });
         let typed = self.typed_link().unwrap_or_else(|| link.clone());
-        let notify = ctx.link().callback(move |route| Msg::Opened(link.clone(), route));
+        let notify = ctx.link().callback(move |route| Msg::Opened(link.clone().into(), route));
         open_in_slices(self.catalog.clone(), typed, notify);
     }
 

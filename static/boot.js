@@ -194,6 +194,7 @@
   // a list of [address, size] by name. They share the engine's memory, and all need "common";
   // the challenges and what is no pattern need "later", too, and "a-b" needs "a" if there is one.
   // A pattern's adaptive story needs only that pattern. All but a pattern need "narration".
+  // The layout "embedded" needs only "common".
   const CHUNKS = new Map(JSON.parse(find('meta[name=chunks]')?.content ?? '[]'));
   const chunks = new Map();
   const arrived = new Set();
@@ -221,8 +222,8 @@
     if (has(name)) return;
     const parent = name.replace(/-[a-z]+$/, '');
     const later = name.endsWith('-adaptive') || name === 'narration' ? [] : ['later'];
-    const shared = isPattern(name) ? ['common'] : ['common', ...later, parent].filter(isChunk);
-    if (!isPattern(name) || !isChunk(`${name}-adaptive`)) shared.push('narration');
+    const shared = isPattern(name) || name === 'embedded' ? ['common'] : ['common', ...later, parent].filter(isChunk);
+    if (isPattern(name) ? !isChunk(`${name}-adaptive`) : name !== 'embedded') shared.push('narration');
     await Promise.all([...shared, name].filter((it) => CHUNKS.has(it)).map(chunk));
     for (const part of [...shared, name]) arrived.add(part);
   }

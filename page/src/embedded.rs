@@ -12,11 +12,16 @@ use crate::story;
 use crate::trade_offs::Part;
 use crate::what_if::what_if_card;
 use course::exercise::assignment::{is_assignment, student_of};
+use lesson::chunk;
+use lesson::split::Chunk;
 use session::{Action, Embed};
 use yew::prelude::*;
 
-/// The layout for embedding in an iframe.
-pub fn embedded(props: &Props, part: Embed) -> Html {
+/// The layout for embedding in an iframe, which loads by itself with a link that asks for it.
+pub const CHUNK: Chunk<fn(&Props, Embed) -> Html> =
+    chunk!("embedded", fn(&Props, Embed) -> Html, embedded);
+
+fn embedded(props: &Props, part: Embed) -> Html {
     let (session, panel) = (&props.session, props.panel());
     if session.settings().demonstration_spec().is_some() {
         return html! { <div class="show-alone">{ trade_off(Part::ShowMe, &panel) }</div> };

@@ -1,7 +1,7 @@
 //! A pattern's page. It chooses the layout: the frame of `frame.rs`, an embed, a presentation, a
 //! challenge or the summary. It also owns what the modes share, such as the drawer's state.
 
-use super::embedded::embedded;
+use super::embedded;
 use super::frame::{Regions, frame};
 use super::header::{Browse, ListKind, Modes, header};
 use super::panel::Panel;
@@ -83,7 +83,7 @@ pub fn Page(props: &Props) -> Html {
         None => matches!(drawer.tab(), Some(Tab::Diagram | Tab::Algorithm | Tab::State)),
     });
     if let Some(part) = session.embed() {
-        return embedded(props, part);
+        return embedded::CHUNK.require()(props, part);
     }
     if session.link.pattern == code::PATTERN_NAME {
         return code::draw(props);

@@ -195,7 +195,7 @@ fn consecutive_steps_of_one_setting_are_one_change() {
     assert!(stepped.settings().lacks_earlier_guarantee());
     assert_eq!(set(&stepped, "w", "1").settings().settings_change().unwrap().title, change.title);
     let other = set(&stepped, "r", "2").settings().settings_change().unwrap();
-    assert_eq!(other.title, format!("You changed R from 3 to 2. {}", other.side_effects_text));
+    assert_eq!((&*other.title, &*other.side_effects_text), ("You changed R from 3 to 2.", ""));
     assert_eq!(
         stepped.update(&catalog(), Action::DiscardPreviousRun).settings().settings_change(),
         None

@@ -4,7 +4,7 @@
 //! A development build is one file, but withholds each chunk until it is asked for. A call that
 //! comes too early therefore stops both pages, with the same message.
 //!
-//! The chunk `later` loads with every chunk except a pattern's stories. It has small views, and the
+//! The chunk `later` loads with every chunk that a story does not need. It has small views, and the
 //! code behind `crates/session/src/reducer/on_demand.rs`. `static/boot.js` prefetches the likeliest
 //! chunks one at a time. The service worker then stores all files, the smallest first.
 
@@ -13,7 +13,7 @@ pub mod prefetch;
 mod wait;
 
 use crate::browser::hash;
-use crate::{code, free_play};
+use crate::{code, embedded, free_play};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::live::is_live;
@@ -78,6 +78,9 @@ pub fn of_run(link: &Link) -> Vec<String> {
     }
     if is_challenge {
         chunks.extend([code::CHUNK.name(), code::ENGINE.to_string()]);
+    }
+    if link.embed.is_some() {
+        chunks.push(embedded::CHUNK.name());
     }
     if SharedView::split(&hash()).1.earlier_settings.is_some() {
         chunks.push(LATER.to_string());

@@ -9,7 +9,8 @@ use crate::header::{Browse, ListKind};
 use crate::measure::place;
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
-use lesson::{Experiment, ExperimentPurpose};
+use lesson::split::Chunk;
+use lesson::{Experiment, ExperimentPurpose, chunk};
 use patternscope::patterns::catalog;
 use session::experiment_link;
 use std::cell::Cell;
@@ -80,7 +81,11 @@ fn SweepButton(SweepProps { name }: &SweepProps) -> Html {
 }
 
 /// The title of the current experiment and its hint about what to watch for, shown above the story.
-pub fn current_experiment(panel: &Panel) -> Html {
+/// Every run outside the chapters waits for this chunk.
+pub const HEADING: Chunk<fn(&Panel) -> Html> =
+    chunk!("narration__experiment", fn(&Panel) -> Html, current_experiment);
+
+fn current_experiment(panel: &Panel) -> Html {
     let Some(experiment) = panel.session.story().original_experiment() else { return html! {} };
     // The title and the hint may be false of a changed run.
     let is_changed = panel.session.story().is_changed();

@@ -59,6 +59,8 @@ fn Story(panel: &Panel) -> Html {
     use_effect_with(experiment, |_| scroll_into_view(".notice:not(.assign > *)", (0.0, 0.0)));
     let is_experiment =
         session.story().original_experiment().is_some() && session.exercise().is_none();
+    let heading =
+        experiments::HEADING.get().filter(|_| is_experiment && !session.story().hides_story());
     let is_told = !session.playback().is_part_still_moving();
     let is_over = is_told && session.story().is_at_story_end() && session.chapter().is_none();
     let with_card = session.story().has_what_if().then_some("with-card");
@@ -73,9 +75,8 @@ fn Story(panel: &Panel) -> Html {
                     <experiments::ExperimentsFold count={session.declared.experiments.len()} />
                 }
                 { notices::notices(panel) }
-                if session.exercise().is_none() && !session.story().hides_story() {
-                    <Memo panel={panel.clone()}
-                        view={experiments::current_experiment as fn(&Panel) -> Html} />
+                if let Some(view) = heading {
+                    <Memo panel={panel.clone()} {view} />
                 }
                 if session.exercise().is_some() {
                     { announcement(panel) }

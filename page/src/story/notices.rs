@@ -5,19 +5,22 @@
 use crate::panel::{Panel, event_button};
 use crate::text::with_period;
 use crate::widgets::icon::icon;
+use lesson::chunk;
 use lesson::link::Link;
 use lesson::run::digest::DigestMatch;
+use lesson::split::Chunk;
 use session::Action;
 use sim::RunEndReason;
 use yew::prelude::*;
+
+/// The notices that only a run outside the chapters needs. Such a run waits for this chunk.
+const OF_OTHER_RUNS: Chunk<fn(&Panel) -> Html> =
+    chunk!("narration__notices", fn(&Panel) -> Html, of_other_runs);
 
 /// The notices, if there are any.
 pub fn notices(panel: &Panel) -> Html {
     let session = &panel.session;
     let complaints: Vec<_> = session.complaints().chain(session.report.notices()).collect();
-    // Omit the divergence notice during an exercise, which gives its own verdict on every change.
-    let unless_exercise = |notice: Option<Html>| notice.filter(|_| session.exercise().is_none());
-    let notes = [shared(panel), unless_exercise(divergence(panel)), end_reason(panel)];
     html! {
         <div class="notices" aria-live="polite" aria-atomic="true">
             if !complaints.is_empty() {
@@ -34,9 +37,16 @@ pub fn notices(panel: &Panel) -> Html {
                     </ul>
                 </section>
             }
-            { for notes.into_iter().flatten() }
+            { for shared(panel) }
+            { for OF_OTHER_RUNS.get().map(|notices| notices(panel)) }
         </div>
     }
+}
+
+fn of_other_runs(panel: &Panel) -> Html {
+    // An exercise gives its own verdict on every change.
+    let divergence = divergence(panel).filter(|_| panel.session.exercise().is_none());
+    divergence.into_iter().chain(end_reason(panel)).collect()
 }
 
 fn notice(panel: &Panel, class: &'static str, test: &'static str, body: Html) -> Html {

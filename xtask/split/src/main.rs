@@ -10,6 +10,7 @@
 //! common.wasm         code that all patterns need
 //! later.wasm          loaded with every chunk that is not a pattern's story
 //! narration.wasm      loaded with later.wasm, and with a pattern's adaptive story
+//! embedded.wasm       the layout for an iframe; needs neither later.wasm nor narration.wasm
 //! <name>.wasm         the remaining code that this split point and any `<name>__<label>` need
 //! <name>_checks.wasm  code that only a pattern's model checks need; loaded with <name>.wasm
 //! <name>_live.wasm    code that only a pattern's free play needs; loaded with <name>.wasm
@@ -144,9 +145,10 @@ fn loads_with(chunk: &str, other: &str, patterns: &[&str]) -> bool {
     chunk.rsplit_once('_').is_some_and(|(parent, _)| parent == other)
 }
 
-/// Whether `chunk` has a pattern's chapters or its adaptive story, or loads with that story.
+/// Whether `chunk` has a pattern's chapters or its adaptive story, or loads with such a story.
 fn is_story(chunk: &str, patterns: &[&str]) -> bool {
-    chunk == NARRATION || patterns.contains(&chunk.strip_suffix("_adaptive").unwrap_or(chunk))
+    [NARRATION, EMBEDDED].contains(&chunk)
+        || patterns.contains(&chunk.strip_suffix("_adaptive").unwrap_or(chunk))
 }
 
 /// The module that is loaded after the main module and before all others.
@@ -155,6 +157,8 @@ const COMMON: &str = "common";
 const LATER: &str = "later";
 /// The shared code that tells runs outside the chapters.
 const NARRATION: &str = "narration";
+/// The layout of a run in another page.
+const EMBEDDED: &str = "embedded";
 /// The pattern of the challenges. It has no story, so it is always loaded together with `LATER`.
 const CHALLENGES: &str = "write";
 /// The name suffix of split points that lead to model checks.

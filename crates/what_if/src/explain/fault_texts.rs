@@ -108,7 +108,7 @@ impl FaultTexts<'_> {
         })
     }
 
-    fn is_down(self, node: NodeId, event: u32) -> bool {
+    pub(crate) fn is_down(self, node: NodeId, event: u32) -> bool {
         let mut outages =
             self.trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(node));
         outages.any(|it| it.start_event <= event && it.end_event.is_none_or(|end| event < end))

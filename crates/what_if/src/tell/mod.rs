@@ -127,7 +127,7 @@ fn list_offered_runs(telling: &mut Telling, chapter: &Chapter, usual: &[&str]) {
                 own.id = numbered_part_id(own.id, 1);
                 own.original_index = None;
             }
-            // A run that the chapter lists between its own parts does not interrupt a fault's story.
+            // A run that the chapter lists between its parts does not interrupt a fault's story.
             let is_next = |part: &ToldPart| part.original_index > Some(index);
             let next = telling.parts.iter().position(is_next).filter(|_| !telling.has_user_changes);
             telling

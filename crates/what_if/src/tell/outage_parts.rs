@@ -12,9 +12,14 @@ use lesson::draw::Room;
 use lesson::kit::words::capitalize;
 use lesson::run::trace::RecordKind;
 use lesson::telling::{AWAY_PART, Outage, Recovery, Telling, ToldPart, intern_all, intern_label};
+use sim::time::NodeId;
+
+/// The state of a node that the reader has crashed.
+const DOWN: &str = "down";
 
 /// The only node that an outage concerns, in words.
 struct Absent {
+    node: NodeId,
     noun: String,
     /// "down" or "cut off".
     state: &'static str,
@@ -128,7 +133,7 @@ impl Teller<'_> {
                 None
             }
             Recovery::Complete(ending) => Some(*ending),
-            Recovery::Unneeded => Some(self.focused(self.nothing_missed(outage, faults), outage)),
+            Recovery::Unneeded => Some(self.focused(Self::nothing_missed(outage), outage)),
         };
         let end = part.as_ref().map_or(end, |it| it.event.max(end));
         while telling.parts.pop_if(|it| is_scripted_after(it, end)).is_some() {}
@@ -146,11 +151,8 @@ impl Teller<'_> {
         part
     }
 
-    fn nothing_missed(&self, outage: &Outage, faults: &[&AddedIntervention]) -> ToldPart {
+    fn nothing_missed(outage: &Outage) -> ToldPart {
         let mut ending = *outage.ending(outage.end.unwrap_or(0));
-        if let Some(Absent { noun, state, .. }) = self.absent(faults) {
-            ending.say(format!("No result depended on {noun} while it was {state}."));
-        }
         ending.say(format!(
             "The run ends as it would without your {}, which has cost nothing.",
             outage.noun
@@ -166,7 +168,7 @@ impl Teller<'_> {
         let mut lasting = faults.to_vec();
         lasting.retain(|fault| fault.end_event(self.trace).is_none());
         let has_gone_on = lasting.iter().any(|fault| fault.effect_event < event);
-        let Some(Absent { noun, state, repair }) = self.absent(&lasting) else {
+        let Some(Absent { node, noun, state, repair }) = self.absent(&lasting) else {
             let mut part = ToldPart::new(AWAY_PART, event, "The outage goes on");
             part.say(waiting.unwrap_or_default());
             part.say("Nothing in this run ends the outage. Repair it to see what has been missed.");
@@ -181,9 +183,15 @@ impl Teller<'_> {
         part.say(match waiting {
             Some(sentence) => sentence,
             None if has_gone_on => format!("The run has gone on without {noun}."),
-            None => format!("No request is left that needs {noun}."),
+            None => format!("Nothing has happened without {noun} yet."),
         });
-        part.say(format!("{repair} it to see {aim}."));
+        let texts = FaultTexts { story: self.story, trace: self.trace };
+        let has_crashed = texts.is_down(node, event) && texts.is_down(node, last);
+        part.say(if has_crashed && state != DOWN {
+            "It has also crashed, so reconnecting it is not enough.".to_string()
+        } else {
+            format!("{repair} it to see {aim}.")
+        });
         part
     }
 
@@ -192,8 +200,8 @@ impl Teller<'_> {
         let [node] = self.nodes_of(fault)[..] else { return None };
         let noun = FaultTexts { story: self.story, trace: self.trace }.noun_for_node(node);
         let is_crash = fault.smaller_partition_side(self.trace).is_none();
-        let (state, repair) = if is_crash { ("down", "Restart") } else { ("cut off", "Reconnect") };
-        Some(Absent { noun, state, repair })
+        let (state, repair) = if is_crash { (DOWN, "Restart") } else { ("cut off", "Reconnect") };
+        Some(Absent { node, noun, state, repair })
     }
 }
 

@@ -149,8 +149,8 @@ fn the_home_page_shows_the_learners_progress() {
     let page = Page::open("#/quorum?at=19");
     page.wait_for("[data-test=stage] .node");
     page.click("[data-test=brand]");
-    page.wait_text("[data-test=entry-quorum]", "Not started"); // viewing one part is not progress
-    assert_eq!(page.count("[data-test=start]"), 0);
+    page.wait_text("[data-test=entry-lease]", "Not started");
+    page.wait_text("[data-test=start]", "Chapter 2, part"); // any moment is a place to continue at
     page.visit("#/quorum");
     page.click("[data-test=beat-next]");
     page.wait_text(".chapters [aria-current]", "2 The pattern");

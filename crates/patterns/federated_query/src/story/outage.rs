@@ -160,11 +160,7 @@ impl Case<'_> {
         query.is_sound(self.run).then_some(())?;
         story.parts.retain(|part| !part.is_about_outage || part.event != query.received);
         let part = story.untold_part("next-result", query.received, "The next result")?;
-        part.focus(SCREEN).cues(&[RESULT]).say(if query.asked < self.outage.end? {
-            "The query that has waited gets through, and the [[manager]] has her result."
-        } else {
-            "The next query of the [[manager]] gets through."
-        });
+        part.focus(SCREEN).cues(&[RESULT]).say("A query of the [[manager]] gets through.");
         part.say(format!(
             "It has the rows of every source, and the oldest are {} old.",
             age(self.run, query.answer.age())

@@ -148,6 +148,12 @@ fn answer(
             r_and_w(quorum),
             spelled(quorum.n)
         ));
+    } else if !cluster.can_miss(quorum.r) {
+        part.say(format!(
+            "[[Doctor 2]] sees the allergy, but only by luck: the write has reached more clinics \
+             than it waited for. After a slower write, {} could have said [[“No allergies”]].",
+            first_replies(run)
+        ));
     } else {
         part.say(format!(
             "[[Doctor 2]] sees the allergy, but only by luck: {} early. With other \

@@ -68,7 +68,7 @@ fn missed_message(run: &Run, outage: &Outage, requests: &[Request], story: &mut 
     });
     let Some((event, id, request)) = lost else { return };
     let clinic = named(Clinics::only(id));
-    let title = intern_label(format!("{} misses a message", run.trace.name(id)));
+    let title = intern_label(format!("{} is out of reach", run.trace.name(id)));
     let part = story.outage_part("misses-message", event, title);
     part.focus(focus_on(&[], "clinic", Clinics::only(id)));
     if request.kind == OpKind::Read {

@@ -171,7 +171,7 @@ impl Component for LogViewer {
             Msg::ReadWith(event) => {
                 self.open_again(ctx, LogRegexes { event, ..self.expressions.clone() });
             }
-            Msg::Remove => self.remove_shown(),
+            Msg::Remove => self.remove_shown(ctx.props()),
             Msg::Answered => self.open_saved(ctx),
             Msg::Slice => return self.slice(ctx),
             Msg::Typed(text) => {

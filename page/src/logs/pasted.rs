@@ -82,9 +82,6 @@ impl LogViewer {
         }
         let work = Work::Named(format!("{}-at-{}ms", kind(props), js_sys::Date::now()));
         pasted.save(&work);
-        if pasted.text == self.pasted && !tab().is_held(&work) {
-            tab().save(&field(props), "");
-        }
         saved_logs(props).iter().rev().skip(SAVED_MAX).for_each(|old| tab().save(old, ""));
         work
     }
@@ -120,12 +117,17 @@ impl LogViewer {
         }
     }
 
-    /// Closes the log in the first pane, and deletes its saved copy.
-    pub(super) fn remove_shown(&mut self) {
-        if let Some(pane) = self.panes.first() {
-            self.logs.remove(pane.place.0).saved.iter().for_each(|work| tab().save(work, ""));
-            self.show_latest();
+    /// Closes the log in the first pane, and deletes its saved copy, also from the paste field.
+    pub(super) fn remove_shown(&mut self, props: &Props) {
+        let Some(pane) = self.panes.first() else { return };
+        if let Some(work) = self.logs.remove(pane.place.0).saved {
+            if Pasted::load(work.clone()).is_some_and(|it| it.text == self.pasted) {
+                self.pasted = AttrValue::default();
+                self.save_field(props);
+            }
+            tab().save(&work, "");
         }
+        self.show_latest();
     }
 
     fn show_latest(&mut self) {

@@ -3,6 +3,7 @@
 //! `embed=` parameter are in `crates/session/src/opening/embed.rs`. `share/embed.rs` writes the
 //! iframe code.
 
+use crate::browser::adopt_base_styles;
 use crate::lazy::{Lazy, LazyView, lazy, trade_off};
 use crate::panel::Panel;
 use crate::playback_controls::embedded_bar;
@@ -22,6 +23,7 @@ pub const CHUNK: Chunk<fn(&Props, Embed) -> Html> =
     chunk!("embedded", fn(&Props, Embed) -> Html, embedded);
 
 fn embedded(props: &Props, part: Embed) -> Html {
+    adopt_base_styles(include_str!("embedded.css"));
     let (session, panel) = (&props.session, props.panel());
     if session.settings().demonstration_spec().is_some() {
         return html! { <div class="show-alone">{ trade_off(Part::ShowMe, &panel) }</div> };

@@ -49,7 +49,7 @@ pub fn subtitle(run: &Run) -> Html {
     let class = classes!(
         "subtitle",
         (subtitle == Subtitle::NotStarted && !has_news).then_some("silent"),
-        (subtitle == Subtitle::Part && !has_news).then_some("told"),
+        (subtitle == Subtitle::Part && !has_news).then_some("beside-part"),
     );
     let passage = |passage: Passage| match passage.color {
         Some(color) => colored(&panel, passage, color),

@@ -282,8 +282,9 @@ fn the_part_its_changed_rows_and_what_is_broken_are_in_view_together() {
         ] {
             let page = Page::open_sized(link, width, height);
             page.wait_text(".telling h2", title);
-            page.wait_for(LAST_CAUSE);
-            for css in [".telling h2", ".explained .cause", LAST_CAUSE, "[data-test=now-broken]"] {
+            page.wait_for("[data-test=now-broken]");
+            let (text, broken) = ("[data-test=beat-text]", "[data-test=now-broken]");
+            for css in [".telling h2", text, ".explained .cause", LAST_CAUSE, broken] {
                 assert!(page.count(css) == 0 || is_in_view(&page, css), "{css} of {link}");
             }
         }
@@ -291,10 +292,10 @@ fn the_part_its_changed_rows_and_what_is_broken_are_in_view_together() {
 }
 
 #[test]
-fn a_folded_card_keeps_the_cause_of_the_current_part() {
+fn a_part_has_its_cause_which_the_card_does_not_repeat() {
     let page = Page::open(PAUSED_BANK);
     page.click(LAST_PART);
-    page.wait_count(".fault-card .cause", 2);
-    page.click(FOLD);
-    page.wait_text(".fault-card.folded .fault-remark", "A prepared node waits");
+    page.wait_text("[data-test=beat-text]", "A prepared node waits");
+    page.wait_count(".fault-card .cause", 1);
+    assert!(!page.text(".fault-card").contains("A prepared node waits"));
 }

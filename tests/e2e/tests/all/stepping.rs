@@ -119,7 +119,8 @@ fn a_long_way_has_subtitles_and_the_status_waits_for_the_picture() {
     page.click(NEXT);
     page.wait_text(CAPTION, "Server 2 sends its copy.");
     assert_eq!(page.text("[data-test=live-verdict]"), status);
-    page.wait_text(CAPTION, "A copy travels back");
+    page.wait_text(CAPTION, "That copy is newer");
+    page.wait_text("[data-test=live-verdict]", "Servers show 2 likes");
     assert_ne!(page.text("[data-test=live-verdict]"), status);
 }
 

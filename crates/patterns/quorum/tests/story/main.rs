@@ -51,6 +51,7 @@ macro_rules! write_back {
 
 const OTHER_RUNS: &[&str] = &[
     "r=1&w=1&read_repair=off&seed=1&note=chapter.1",
+    "r=2&w=1&read_repair=off&seed=6&note=chapter.1",
     "r=3&w=3&read_repair=off&seed=2&note=chapter.1",
     "r=3&w=5&read_repair=off&seed=2&note=chapter.1",
     "n=3&r=1&w=3&read_repair=off&seed=2&note=chapter.1",

@@ -22,7 +22,7 @@ pub(super) fn of(lesson: &dyn AnyLesson) -> Vec<Entry> {
         Some(Entry {
             place: about.title.to_string(),
             keywords: vec![label.to_string()],
-            passages: vec![param.about.to_string()],
+            passages: vec![if param.about.is_empty() { param.label } else { param.about }.into()],
             focus: Some(control_selector(name)),
             ..Entry::new("setting", param.label, &link.to_string())
         })

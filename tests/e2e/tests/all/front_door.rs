@@ -88,7 +88,7 @@ fn continue_opens_where_the_reader_stopped() {
             page.click(control);
             page.wait_until("the playback ends", &format!("!({})", crate::PLAYING));
         }
-        let shown = || [page.link(), page.text(".transport .time")];
+        let shown = || [".chapters [aria-current]", ".transport .time"].map(|it| page.text(it));
         let left = shown();
         if way == "a reload" {
             page.reload();

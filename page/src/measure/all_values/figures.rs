@@ -1,5 +1,5 @@
-//! What the grid, the curves and the rows share: a value's description for a screen reader, its
-//! badges, setting it, and **Show me**.
+//! What the grid, the curves and the rows share: a value's accessible name, its badges, setting it,
+//! and **Show me**.
 
 use crate::browser::focus;
 use crate::widgets::icon::icon;

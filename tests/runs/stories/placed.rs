@@ -7,7 +7,7 @@ use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::{Verdict, VerdictStatus};
 use lesson::storyboard::Part;
-use lesson::telling::ToldPart;
+use lesson::telling::{OTHER_RUN_EVENT, ToldPart};
 use session::Session;
 use test_catalog::catalog;
 
@@ -125,9 +125,9 @@ pub fn faults(session: &Session) -> Vec<String> {
     }
     let is_missing = !chapter.fits && !has_hidden_change(session, &own);
     all.extend(is_missing.then(|| "no branch fits".to_string()));
-    if !chapter.parts.is_sorted_by_key(|part| part.event)
-        || chapter.parts[0].event > trace.opening_event
-    {
+    // A further run has no event here, and may stand between two parts.
+    let events = chapter.parts.iter().map(|part| part.event).filter(|&it| it != OTHER_RUN_EVENT);
+    if !events.is_sorted() || chapter.parts[0].event > trace.opening_event {
         all.push("the parts are out of order".to_string());
     }
     for (part, written) in retold_parts(session) {

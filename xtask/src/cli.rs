@@ -127,7 +127,7 @@ pub struct TestOptions {
     /// Like --full, but search for hours, and test the feature wasmtime
     #[arg(long, conflicts_with = "full")]
     pub deep: bool,
-    /// Like --full, or like --core if that is given, but without running the native tests
+    /// Like --full, or like --core if that is given, but without what `cargo test` runs
     #[arg(long, conflicts_with_all = ["full", "deep", "steps"])]
     pub rest: bool,
     /// Run only these steps, and fail if one cannot run

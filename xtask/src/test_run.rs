@@ -8,9 +8,9 @@ use crate::build::BackgroundBuild;
 use crate::cli::TestOptions;
 use crate::code_files;
 use crate::engine::ENGINE;
-use crate::native_tests::{NEEDS_ENGINE, announce_first_run, reuse_native_command};
+use crate::native_tests::{NEEDS_ENGINE, announce_first_run};
 use crate::shell::{Result, is_ci};
-use crate::test_steps::{CORE, NATIVE, PAGE, STEPS, Step, WASMTIME};
+use crate::test_steps::{CORE, NATIVE, NATIVE_EXTRA, PAGE, STEPS, Step, WASMTIME};
 use crate::tools::{Tool, Toolbox, report};
 
 /// The variable that `crates/effort` reads.
@@ -20,7 +20,7 @@ const INCREMENTAL: &str = "CARGO_INCREMENTAL";
 
 /// The steps during which the page may compile in the background. That compilation takes minutes
 /// but occupies only one core, and these steps often leave a core idle.
-const CONCURRENT_WITH_PAGE: [&str; 4] = ["clippy", "doc", NATIVE, "search"];
+const CONCURRENT_WITH_PAGE: [&str; 5] = ["clippy", "doc", NATIVE, NATIVE_EXTRA, "search"];
 
 /// The name and the duration of each part of a run.
 type Times = Vec<(&'static str, Duration)>;
@@ -50,6 +50,7 @@ impl TestOptions {
         }
         match step.name {
             NATIVE => !self.rest,
+            NATIVE_EXTRA => true,
             WASMTIME => self.deep,
             name if self.core => CORE.contains(&name),
             _ => !self.is_quick(),
@@ -68,7 +69,7 @@ impl TestOptions {
     /// Describes what a run leaves out of `--full`, and how to run it. May be empty.
     fn left_out(&self) -> String {
         let skipped = STEPS.iter().filter(|step| step.name != WASMTIME && !self.includes(step));
-        // `--rest` follows a run of the native tests.
+        // `--rest` follows a run of `cargo test`.
         let skipped = skipped.filter(|step| !(self.rest && step.name == NATIVE));
         let mut lines: Vec<_> = skipped.map(Step::summary).collect();
         if self.effort() == QUICK {
@@ -101,9 +102,6 @@ pub fn run(toolbox: &mut Toolbox, options: &TestOptions) -> Result {
     provide_tools(toolbox, &steps, options)?;
     let steps = runnable(toolbox, steps, options)?;
     times.push(("tools", start.elapsed()));
-    if options.rest {
-        reuse_native_command(toolbox)?;
-    }
     let result = run_steps(toolbox, &steps, &mut times);
     times.push(("total", start.elapsed()));
     println!("\n{:16}{:>10}", "step", "seconds");
@@ -120,7 +118,7 @@ pub fn run(toolbox: &mut Toolbox, options: &TestOptions) -> Result {
 /// Provides the tools of `steps`, and builds the engine for the native tests.
 fn provide_tools(toolbox: &mut Toolbox, steps: &[&Step], options: &TestOptions) -> Result {
     let mut tools: Vec<Tool> = steps.iter().flat_map(|step| step.tools).copied().collect();
-    let uses_engine = steps.iter().any(|step| step.name == NATIVE);
+    let uses_engine = steps.iter().any(|step| step.name == NATIVE_EXTRA);
     if uses_engine && options.requires_engine() {
         tools.push(Tool::EngineCompiler);
     }
@@ -197,7 +195,7 @@ mod tests {
 
     #[test]
     fn no_name_means_the_native_tests_or_with_more_effort_every_step() {
-        assert_eq!(chosen(""), Ok(vec!["native"]));
+        assert_eq!(chosen(""), Ok(vec!["native", "native-extra"]));
         let mut full = chosen("--full").unwrap();
         full.push("wasmtime");
         assert_eq!(full.len(), STEPS.len());
@@ -208,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn the_rest_is_every_step_but_the_native_tests() {
+    fn the_rest_is_every_step_but_that_of_cargo_test() {
         let mut all = chosen("--full").unwrap();
         all.retain(|name| *name != "native");
         assert_eq!((chosen("--rest"), options("--rest").effort()), (Ok(all), "full".to_owned()));
@@ -216,8 +214,17 @@ mod tests {
 
     #[test]
     fn the_core_is_a_fixed_list_and_names_every_other_step_as_left_out() {
-        let mut core =
-            vec!["fmt", "eslint", "clippy", "doc", "native", "search", "page", "e2e-core"];
+        let mut core = vec![
+            "fmt",
+            "eslint",
+            "clippy",
+            "doc",
+            "native",
+            "native-extra",
+            "search",
+            "page",
+            "e2e-core",
+        ];
         assert_eq!(chosen("--core").unwrap(), core);
         let left_out = options("--core --rest").left_out();
         for name in chosen("--full").unwrap() {

@@ -36,19 +36,21 @@ const TUTORIAL: &str = "tutorial";
 const SEARCH: &str = "search";
 const WEBKIT: &str = "e2e-webkit";
 pub const NATIVE: &str = "native";
+pub const NATIVE_EXTRA: &str = "native-extra";
 pub const PAGE: &str = "page";
 /// The only step that `--full` leaves to `--deep`, because it compiles wasmtime.
 pub const WASMTIME: &str = "wasmtime";
 
 /// The steps of `--core`, which gates every change.
-pub const CORE: [&str; 8] = ["fmt", ESLINT, "clippy", "doc", NATIVE, SEARCH, PAGE, "e2e-core"];
+pub const CORE: [&str; 9] =
+    ["fmt", ESLINT, "clippy", "doc", NATIVE, NATIVE_EXTRA, SEARCH, PAGE, "e2e-core"];
 
 /// The programs that xtask runs to build a page. They are tested in the profile that they run in,
 /// and one by one, because cargo would unify their features and compile dependencies again.
 const TOOLS: [&str; 4] = ["compress", "devserver", "meter", "split"];
 
 /// The steps, cheapest first, so that most errors show up within seconds.
-pub static STEPS: [Step; 16] = [
+pub static STEPS: [Step; 17] = [
     Step {
         name: "fmt",
         description: "check that rustfmt would change nothing",
@@ -81,10 +83,16 @@ pub static STEPS: [Step; 16] = [
     },
     Step {
         name: NATIVE,
-        description: "run the unit, integration and doc tests natively",
+        description: "run the lab's unit, integration and doc tests, as `cargo test` does",
+        tools: &[],
+        run: native_tests::lab,
+    },
+    Step {
+        name: NATIVE_EXTRA,
+        description: "test xtask, the comparison with Stateright, and what runs JavaScript",
         // `test_run.rs` provides the engine, which only some runs require.
         tools: &[],
-        run: native_tests::run,
+        run: native_tests::extra,
     },
     Step {
         name: SEARCH,

@@ -110,7 +110,7 @@ fn more_effort_changes_only_the_environment() {
     project.run("test");
     let quick = project.take_calls().join("\n");
     for effort in ["full", "deep"] {
-        project.run(&format!("test --{effort} native"));
+        project.run(&format!("test --{effort} native native-extra"));
         let expected = quick.replace("quick test", &format!("{effort} test"));
         assert_eq!(project.take_calls().join("\n"), expected);
     }
@@ -123,7 +123,7 @@ fn the_running_xtask_is_never_built_again() {
     assert!(config.contains("xtask = \"run --profile tool --package xtask --\""));
     assert!(include_str!("../../Trunk.toml").contains(r#"command_arguments = ["xtask", "seal"]"#));
     let project = Project::new("relink", CI_RUST, "");
-    assert!(project.run("test clippy doc native").status.success());
+    assert!(project.run("test clippy doc native native-extra").status.success());
     let calls = project.take_calls();
     assert!(calls.iter().all(|call| !call.contains("--profile tool")), "{calls:?}");
 }

@@ -113,7 +113,7 @@ fn only_the_quick_test_goes_on_without_the_engine() {
         let calls = project.take_calls().join("\n");
         assert!(calls.contains("test --no-fail-fast") && !calls.contains("ignored"), "{calls}");
 
-        for line in ["test --full native", "test --deep native", "engine"] {
+        for line in ["test --full native-extra", "test --deep native-extra", "engine"] {
             assert!(error(&project.run(line)).contains(cause), "{line}");
         }
         for (name, value) in [("CI", "true"), ("PATTERNSCOPE_EFFORT", "full")] {
@@ -139,14 +139,18 @@ fn a_release_build_fails_with_a_failing_tool() {
 }
 
 #[test]
-fn with_the_engine_both_groups_of_tests_run_and_either_can_fail() {
-    for (test, is_ignored) in [("-z", false), ("-n", true)] {
-        let cargo = format!("[ {test} \"$PATTERNSCOPE_TEST_WITHOUT_ENGINE\" ]");
-        let project = Project::new("groups", super::CI_RUST, &cargo);
+fn with_the_engine_every_group_of_tests_runs_and_can_fail() {
+    let groups = [
+        "[ -z \"$PATTERNSCOPE_TEST_WITHOUT_ENGINE\" ]",
+        "case $* in *xtask) exit 1; esac",
+        "case $* in *peers) exit 1; esac",
+        "case $* in *quickjs*--include-ignored*) exit 1; esac",
+    ];
+    for (cargo, calls) in groups.into_iter().zip(1..) {
+        let project = Project::new("groups", super::CI_RUST, cargo);
         fill_cache(&project, &["code-engine.wasm"]);
-        let why = error(&project.run("test"));
-        assert_eq!(why.contains("--tests quickjs -- --include-ignored"), is_ignored, "{why}");
-        assert_eq!(project.take_calls().len(), 2);
+        assert!(!project.run("test").status.success(), "{cargo}");
+        assert_eq!(project.take_calls().len(), calls, "{cargo}");
     }
 }
 

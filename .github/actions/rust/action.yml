@@ -11,7 +11,7 @@ runs:
   steps:
     - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --no-self-update
       shell: bash
-    - uses: actions/setup-node@v6
+    - uses: actions/setup-node@v7
       with:
         node-version: 26
     - uses: Swatinem/rust-cache@v2

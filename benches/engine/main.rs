@@ -10,6 +10,10 @@
 //! This does not use Criterion, which cannot run in a page, where the performance targets apply,
 //! and whose statistics assume a quiet machine. Native and wasm runs alternate so that load affects
 //! both. The reliable figures are the medians and their ratio.
+//!
+//! To compare two native builds on Linux, set `MALLOC_TRIM_THRESHOLD_=1000000000` and
+//! `MALLOC_MMAP_THRESHOLD_=33554432`. Otherwise glibc may return memory between samples in only one
+//! of them, which can slow a short benchmark by a third.
 
 mod scale;
 

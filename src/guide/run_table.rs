@@ -1,5 +1,14 @@
 //! Renders the `# table` of a closing page, whose cells say whether a setting prevents an anomaly.
-//! Each cell opens the run that shows it. docs/changing-the-guide.md describes its lines.
+//! Each cell opens the run that shows it.
+//!
+//! The table follows the first screen of its summary, as in transaction isolation. Its lines are:
+//!
+//! - `lead`, `group` and `note`: the sentence above the table, the heading of the next rows, and a
+//!   footnote.
+//! - `column` and `row`: a name and a short explanation. A row is followed by one cell for each
+//!   column.
+//! - `possible` and `prevented`: a cell, with its result and optionally a footnote's number. A `>`
+//!   line follows, with the link and its facts.
 
 use super::closing;
 use super::read::{Item, Section};

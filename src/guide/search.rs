@@ -17,6 +17,10 @@
 //! - `# topics NAME`: the industries, use cases and symptoms of a pattern or a page.
 //! - `# cues KIND`: the words that ask for a pattern's `story`, `summary`, interview `questions`
 //!   or `pseudocode`.
+//!
+//! If a query misses its place, add it to `tests/guide/search/cases.txt`, and a short phrase to
+//! `texts/synonyms.txt`. A longer query that contains the phrase is then found too.
+//! `static/search-rules.js` decides the ranking, and `cargo xtask test search` runs the cases.
 
 mod labels;
 mod pseudocode;

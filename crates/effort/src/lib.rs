@@ -2,6 +2,13 @@
 //! through the environment variable `PATTERNSCOPE_EFFORT`.
 //!
 //! A test states the number of cases that it runs at full effort. The other levels derive from it.
+//!
+//! The quick level takes only a sample of long lists, such as the exercises' variants and the
+//! combinations of a story's settings. It leaves out the challenges' wrong solutions, and reuses
+//! the stored runs of **Break it** instead of searching again. Some lists are sampled even at the
+//! full level, such as the changed links whose playback is checked, and the deep level takes more
+//! of them. Released pins, golden digests, migrations and the examples of grading are never
+//! sampled.
 
 #[cfg(not(target_arch = "wasm32"))]
 pub mod property_test;

@@ -4,6 +4,9 @@
 //! `places.txt` has a section `# PATTERN` with lines `KIND SETTING EXPERIMENT…`. A `choice` is
 //! listed, in the order of the lines. A `knob` is folded, like a setting without a line. A pattern
 //! without a section lists its `Group::Pattern`.
+//!
+//! In `choice handoff hint sloppy`, the last two words are the experiments that **See an example**
+//! may open.
 
 use lesson::run::trace::Verdict;
 use lesson::{AnyLesson, Experiment, Group, Kind, Param};

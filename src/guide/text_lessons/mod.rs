@@ -1,8 +1,35 @@
 //! Lessons that are one file in `texts/lessons`, and play runs of the patterns side by side.
-//! docs/changing-the-guide.md describes the format.
 //!
 //! `reading.rs` has the reader's state, and `markup.rs` the closing page and the card's picture.
 //! `pictures/` draws the runs.
+//!
+//! # Adding a text lesson
+//!
+//! Copy `texts/lessons/consistency.txt`, and add its name to `lessons!` below. Its route, card,
+//! search entries, static page and tests follow from that. Fields are separated by ` | `, and each
+//! `# part` has these lines:
+//!
+//! - `setup`, `text` and `detail`: the text before the runs, at their stop, and under **More
+//!   detail**.
+//! - `side`: a label, an outcome, and `bad` if it is bad news. The outcome can quote a metric, as
+//!   in `{save_latency_ms}`, or `{wait_ms}` since the last request. A `>` line follows, with the
+//!   link and its facts. A part has one or two sides.
+//! - `predict`: a question, and the side that it is about, `a` or `b`.
+//! - `option`: an answer, and the facts that would make it right. `*` marks the right one.
+//! - `from`: the time at which its runs start to play, such as `260ms`, if an earlier part has
+//!   shown what comes before.
+//! - `show`: details for the pictures. These are `durations` in the bars, the log `positions` of
+//!   sessions, and `scale 280ms` to draw both sides on one time axis of that length. `write-back`
+//!   lets the subtitles use that term.
+//! - `further`: the text and the link of a pattern that goes deeper.
+//! - `teaches`: words that find the part. A glossary term among them links to it.
+//!
+//! A row of `# table` ends with the number of its part, and a sentence of `# ask` with a side, such
+//! as `7b`.
+//!
+//! A run of three clinics, or of a leader with one follower, gets a plain scene and its operations
+//! as bars, so give each person one request at a time. Any other run shows its pattern's scene. A
+//! message that a new part delivers to a clinic needs a row in `pictures/clinics/narration.txt`.
 
 pub mod markup;
 pub mod pictures;

@@ -1,8 +1,22 @@
 //! The whiteboard of a design question: a diagram that grows with each sentence of the answer.
 //!
-//! This file reads the `+` lines of `texts/designs.txt`, which docs/changing-the-guide.md
-//! describes. `grid.rs` places the boxes, `drawing.rs` and `arrows.rs` draw, and `description.rs`
-//! serves screen readers.
+//! `grid.rs` places the boxes, `drawing.rs` and `arrows.rs` draw, and `description.rs` serves
+//! screen readers. This file reads the `+` lines that follow a sentence's runs in
+//! `texts/designs.txt`:
+//!
+//! ```text
+//! + store Charges | c2 | key → result        a box, with its cell and an optional note
+//! + arrow App -> Checkout | buy | same key   an arrow, and the lines of its label
+//! + zone Region 1 | a1 | d1                  an outline from the top left to the bottom right cell
+//! + problem Stock | fails                    marks a box red for this sentence
+//! + played Stock | Node 2                    the box's name in this sentence's run
+//! + summary Both regions share…              the caption of the finished diagram
+//! ```
+//!
+//! A box is a `user`, `service`, `store`, `cluster` or `cache`, and has a unique name. Cells run
+//! from `a1` to `d3`. The arrow `<->` points both ways, and `-x` fails. A later box replaces the
+//! one in its cell, and a later arrow the one between its boxes.
+//! `cargo test -p patternscope --lib whiteboard` reports invalid lines and overlaps.
 
 mod arrows;
 mod description;

@@ -11,6 +11,44 @@
 //!
 //! A pattern declares only the parameter to vary and the metrics to plot. The code for the runs,
 //! the statistics, the chart and the table is shared by all patterns.
+//!
+//! # Adding a sweep
+//!
+//! A sweep measures a claim, which is a numbered advantage or limit of the pattern, and an
+//! experiment must show that claim too. For the tutorial's pattern, which has no claim yet, add:
+//!
+//! ```text
+//! // text/about.rs, in `ABOUT`
+//! trade_offs: &[lesson::kit::tables::disadvantage(1, "A screen can stay behind.")],
+//!
+//! // activities/experiments.rs, in `EXPERIMENTS`
+//! Experiment::claim(1, "lost", "An update is lost", "Watch Screen A.", "do=0.drop.S-A.2"),
+//!
+//! // activities/experiments.rs
+//! use lesson::{AxisScale, Plot, Sweep};
+//!
+//! pub const SWEEPS: &[Sweep] = &[Sweep {
+//!     name: "loss",
+//!     title: "How many screens fall behind",
+//!     watch: "A lost update is not sent again, so more loss leaves more screens behind.",
+//!     claim_number: 1,
+//!     base_query: "screens=3",
+//!     over: "loss",
+//!     values: &["0", "10", "30"],
+//!     x_scale: AxisScale::Linear,
+//!     declared_series: &[],
+//!     plots: &[Plot::of("behind")],
+//!     seeds: 50,
+//! }];
+//!
+//! // lib.rs
+//! const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
+//!     .experiments(activities::experiments::EXPERIMENTS)
+//!     .sweeps(activities::experiments::SWEEPS);
+//! ```
+//!
+//! **Measure** lists it under **Fixed studies**, and `--sweep loss` prints it. Regenerate the
+//! golden files, which record the new experiment.
 
 use crate::link::Link;
 

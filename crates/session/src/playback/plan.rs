@@ -18,6 +18,10 @@
 //! then silences one group after another, the least important first. Here that would be events 8
 //! and 9. Silent events that need more than 3 s become a fast-forward. No message ever flies
 //! faster.
+//!
+//! Between two parts, the planner aims at 15 s, for which plain events lose their subtitles. Beyond
+//! 20 s, so do repeated key events, but each key row speaks once. Beyond 40 s, a fast-forward shows
+//! fewer pictures.
 
 use super::captions::{Pace, total_ms};
 use super::clip::Clip;

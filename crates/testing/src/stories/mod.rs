@@ -14,6 +14,25 @@
 //! A pattern that tells outages also calls [`outage_tests!`](crate::outage_tests).
 //!
 //! `UPDATE=1` rewrites `tests/branches.txt`. No test proves prose, so read its diff.
+//!
+//! # If a test fails
+//!
+//! - Pinned: edit `tests/chapters.txt` by hand, and only to reword or to add a part. Links and
+//!   bookmarks depend on its ids, order and events.
+//! - Complete: write the missing branch, also in further runs.
+//! - Reached: add a link that reaches the sentence to `other_runs`, or delete the sentence.
+//! - True: decide from a fact of the run, not from a setting. 85% of the harmless faults must leave
+//!   the chapter whole.
+//! - What if: write the outcome, its cause, or the rule's entry in `Story::rules_off`. That entry
+//!   has a title of at most 45 characters, and a text of at most 45 words.
+//! - Causes: correct or delete the cause. A new row about later requests needs a check, as in
+//!   `crates/patterns/caching/tests/story/forecasts.rs`.
+//! - Drawn: correct the part's focus or cues.
+//! - Outages: write the missing class in the outage function, and give it a transcript in
+//!   `tests/outages.txt`. The main button must lead to an ending, and rewrite no part.
+//!
+//! `tests/runs/stories/kept_place.rs` also requires that 90% of the single steps of a setting keep
+//! the reader's part, in each pattern that `has_quotas` names.
 
 mod blame;
 mod branches;

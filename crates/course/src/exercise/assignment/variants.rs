@@ -15,6 +15,19 @@
 //! ```
 //!
 //! An `assign` line can replace the exercise's `run`, `task`, `hint`, `solved` or `need` line.
+//!
+//! # Declaring variants
+//!
+//! 1. Vary what a solution depends on, and close its time window at both ends.
+//! 2. Write the reference solution with `assign solution`. It is also the par for `need fewest`.
+//! 3. Add the most general solutions that you can find to the pattern's `tests/shortcuts.txt`. Try
+//!    a crash with a message count, which needs no time, and a recipe that takes its times from
+//!    the task.
+//! 4. If copying works more often than `tests/docs/copying.rs` allows, add a `practice` line to
+//!    the exercise. It marks the exercise as practice only, and says why.
+//!
+//! Hand-ins depend on released variants, so change only their wording. The pattern's
+//! `tests/assigned.txt` pins two variants of each exercise that has variants.
 
 use super::template::Scope;
 use crate::exercise::Exercise;

@@ -1,5 +1,11 @@
 //! A [`Picture`] declares what **All values** measures for a setting. A number gets a curve for
 //! each column, a choice gets a row for each option, and two numbers get a grid.
+//!
+//! A chart must not hide a risk. Vary a fault's time with `Column::spread_over`, because a fault at
+//! one instant can miss every message when delays are constant. Where the settings allow a failure,
+//! `Column::possible_if` shows "rare" instead of 0. `Tables::missing_reasons` says why a run can
+//! lack a metric, and `Picture::with_planned_fault` adds an assumption that is a fault and no
+//! setting, such as **Clinics down**.
 
 use super::{Figure, OutcomeFn, PlannedFault, Spread};
 use crate::lesson::Values;

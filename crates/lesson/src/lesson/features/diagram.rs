@@ -1,4 +1,28 @@
 //! [`Diagram`]: the bars and clocks on the lanes of the space-time diagram.
+//!
+//! # Adding a bar
+//!
+//! A bar on a node's lane shows a state that lasts. For the tutorial's pattern, add:
+//!
+//! ```text
+//! // text/cards.rs
+//! use lesson::{Diagram, NodeState};
+//!
+//! pub const DIAGRAM: Diagram<SequenceNumber> = Diagram { node_states, ..Diagram::DEFAULT };
+//!
+//! fn node_states(_: &SequenceNumber, world: &World<SequenceNumber>, id: NodeId)
+//!     -> Vec<NodeState>
+//! {
+//!     let node = world.node(id);
+//!     let is_outdated = node.number < node.highest;
+//!     if is_outdated { vec![NodeState::new("outdated", Tone::Bad)] } else { vec![] }
+//! }
+//!
+//! // lib.rs, in `impl Lesson`
+//! const DIAGRAM: lesson::Diagram<Self> = text::cards::DIAGRAM;
+//! ```
+//!
+//! With the rule `ignore-old` off, Screen A now has a bar from the late update on.
 
 use crate::{Lesson, NodeState};
 use sim::{NodeId, VectorClock, World};

@@ -1,4 +1,16 @@
 //! Declares a further run, and lists its parts among those of its chapter.
+//!
+//! # Adding a part to a released chapter
+//!
+//! Stored links count the parts of a chapter's own run, so it gains parts only at its end or in
+//! further runs. Links name a part of a further run by its id, as in `note=chapter.2.same-query`.
+//!
+//! 1. Write the part before the last one of an existing further run, or declare a run with
+//!    `Further::unplaced`. A part may ask a question that the next part of the same run answers.
+//! 2. Give a new run a subtitle that says what differs, with `Further::opening_with`. If it begins
+//!    like the run before it, skip to the difference with `Further::starting_after`.
+//! 3. List the part in `crates/saved_work/src/progress/added_parts.rs`, which renumbers bookmarks.
+//! 4. Regenerate the golden files, which give **Continue** the new count.
 
 use super::{OTHER_RUN_EVENT, ScriptOverride, Telling, WritePartsFn, intern_label};
 use crate::lesson::Lesson;

@@ -1,5 +1,15 @@
 //! Declares the order in which a picture changes: in a key moment, a part whose picture is built up
 //! one cause after another, and in any other move.
+//!
+//! A pattern declares its key moments in its module `scene::key_moments`, each with the part's id
+//! and up to four groups of item keys. Every group must match an item in each room.
+//!
+//! ```text
+//! KeyMoment::new("quorums-overlap", &["write-row", "read-row", "overlap-*, result-*"])
+//! ```
+//!
+//! In any other move, the node that acts changes first, and then the other items.
+//! `Story::changing_in` refines that, so that the banknotes move before a balance changes.
 
 /// The order in which the items of a part's scene light up and change.
 ///

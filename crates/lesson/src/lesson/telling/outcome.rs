@@ -1,4 +1,8 @@
 //! The results that the people in a run get, and their rows in the **What if** card.
+//!
+//! The card marks a changed row as better or worse by its `Harm`: more failures are worse, and
+//! without any, the lower cost is better. The same result after a longer wait is only later.
+//! `crates/session/src/story/what_if/rows.rs` has these rules.
 
 use super::DeliveryObstacle;
 use sim::Span;

@@ -241,6 +241,9 @@ impl<L: Lesson> Story<L> {
 
     /// Sets the events that playback fast-forwards, whatever their weight in the narration table. A
     /// part may have several ranges.
+    ///
+    /// Use it to skip what the reader has seen already, where playing to a part would take over
+    /// 20 s, or over 15 s in the likes, the bank, the clinics and the failure detectors.
     pub const fn fast_forwarding(mut self, repetitions: &'static [RepeatedEvents]) -> Self {
         self.repetitions = repetitions;
         self

@@ -1,5 +1,5 @@
 //! `cargo xtask screenshots`: builds the page and saves screenshots of it, by default in
-//! target/screenshots. They are chosen and taken by `tests/e2e/src/bin/screenshots.rs`, a program
+//! target/screenshots. They are chosen and taken by `tests/e2e/src/bin/screenshots`, a program
 //! of the end-to-end test harness. `tests/e2e/src/bin/animation/main.rs` adds the README's GIF.
 
 use std::path::{Path, PathBuf};

@@ -75,13 +75,14 @@ impl Histogram {
 #[derive(Clone)]
 pub struct Palette {
     /// The colors. `colors[i]` has the palette index `i + 1`, because index 0 is transparent.
-    colors: Vec<[u8; 3]>,
+    pub colors: Vec<[u8; 3]>,
     /// Memoized palette index of each histogram bucket, or `TRANSPARENT` if not yet looked up.
     cache: Vec<u8>,
 }
 
 impl Palette {
-    fn index_of(&mut self, color: [u8; 3]) -> u8 {
+    /// Returns the index of the nearest color.
+    pub fn index_of(&mut self, color: [u8; 3]) -> u8 {
         let index = bucket(color);
         if self.cache[index] == TRANSPARENT {
             let numbers = (1..).zip(&self.colors);

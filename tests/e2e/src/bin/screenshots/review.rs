@@ -1,8 +1,6 @@
-//! Takes screenshots of the page at every size and in both themes, for visual review.
+//! Screenshots of the page at every size and in both themes, for visual review.
 
-use std::env;
-use std::path::{Path, PathBuf};
-use std::process::ExitCode;
+use std::path::Path;
 
 use e2e::{ColorScheme, Page};
 
@@ -18,21 +16,7 @@ const SIZES: [(u32, u32); 5] = [(1440, 900), (1024, 768), (768, 1024), (390, 844
 const SCHEMES: [(&str, ColorScheme); 2] =
     [("light", ColorScheme::Light), ("dark", ColorScheme::Dark)];
 
-fn main() -> ExitCode {
-    let folder = env::args_os().nth(1).map_or_else(|| "target/screenshots".into(), PathBuf::from);
-    match Page::start() {
-        Ok(page) => {
-            capture_all(&page, &folder);
-            ExitCode::SUCCESS
-        }
-        Err(message) => {
-            eprintln!("error: {message}");
-            ExitCode::FAILURE
-        }
-    }
-}
-
-fn capture_all(page: &Page, folder: &Path) {
+pub fn capture(page: &Page, folder: &Path) {
     for (width, height) in SIZES {
         for (scheme_name, scheme) in SCHEMES {
             page.set_viewport(width, height);

@@ -104,9 +104,9 @@ fn points_cannot_be_given_twice() {
 
 #[test]
 fn the_manuals_example_is_valid() {
-    let manual = include_str!("../docs/worksheets.md");
-    let block = manual.split("```").nth(1).and_then(|block| block.split_once('\n'));
-    let sheet = Worksheet::from_file(block.expect("an example").1).expect("a valid file");
+    let manual = include_str!("../docs/teaching-reference.md");
+    let block = manual.split("```").find_map(|block| block.strip_prefix("text week-3.txt\n"));
+    let sheet = Worksheet::from_file(block.expect("an example")).expect("a valid file");
     assert_eq!((sheet.items.len(), sheet.points()), (5, 6));
 }
 

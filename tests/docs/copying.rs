@@ -32,8 +32,6 @@ const PAIRS: usize = 300;
 const SAMPLE: usize = 10;
 /// Highest allowed success rate of copied solutions, in percent, for an exercise meant for grading.
 const LIMIT: usize = 20;
-/// The advice for an exercise that stays within [`LIMIT`] by every measure.
-const GRADING: &str = "Grading";
 
 /// The result for one exercise. Percentages are rounded up.
 struct Measurement {
@@ -55,7 +53,7 @@ impl Measurement {
         } else if self.rule > Some(LIMIT) {
             "With a question"
         } else {
-            GRADING
+            "Grading"
         }
     }
 }
@@ -138,11 +136,6 @@ fn measure(catalog: &Catalog, listed: &CatalogEntry, name: String) -> Measuremen
         shortcut: (100 * best).div_ceil(students),
         rule: best_rule.map(|count| (100 * count).div_ceil(students)),
     }
-}
-
-/// Returns the names of the exercises that are fit for marks without a written question.
-pub fn fit_for_grading() -> impl Iterator<Item = &'static str> {
-    MEASUREMENTS.iter().filter(|one| one.advice() == GRADING).map(|one| one.name.as_str())
 }
 
 /// Returns the measurements as a table for the manual.

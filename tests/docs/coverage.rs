@@ -71,5 +71,5 @@ fn every_field_of_the_json_document_is_documented() {
 
 #[test]
 fn every_grading_column_is_documented() {
-    assert_documented("docs/grading-reference.md", CSV_HEADER.split(',').map(str::to_owned));
+    assert_documented("docs/teaching-reference.md", CSV_HEADER.split(',').map(str::to_owned));
 }

@@ -13,16 +13,10 @@ const BEGIN: &str =
     "<!-- Generated from the code by `UPDATE=1 cargo test --test all docs::`. -->\n";
 const END: &str = "<!-- End of the generated section. -->\n";
 
-/// Compares the first generated section of a page with `current`, or rewrites it if `UPDATE=1`.
+/// Compares the generated section of a page with `current`, or rewrites it if `UPDATE=1`.
 fn assert_current(path: &str, current: &str) {
-    assert_section_current(path, 0, current);
-}
-
-/// Like `assert_current`, for the generated section at `index`.
-fn assert_section_current(path: &str, index: usize, current: &str) {
     let text = read(path);
-    let (start, _) = text.match_indices(BEGIN).nth(index).expect("a generated section");
-    let (before, rest) = (&text[..start], &text[start + BEGIN.len()..]);
+    let (before, rest) = text.split_once(BEGIN).expect("a generated section");
     let (section, after) = rest.split_once(END).expect("the end of a generated section");
     let current = format!("\n{}\n\n", current.trim());
     if section == current {
@@ -83,10 +77,8 @@ fn the_course_outline_and_the_figures_on_copying_are_current() {
     };
     let columns = ["Week", "Lessons", "Exercises", "Not in the lab"];
     let outline = table(columns, WEEKS.into_iter().enumerate().map(row));
-    // One test writes both sections, so that two updates of the page cannot race.
     assert_current("docs/teaching.md", &outline);
     if copying::is_exact() {
-        assert_section_current("docs/teaching.md", 1, &code_list(copying::fit_for_grading()));
-        assert_current("docs/copying.md", &copying::results_table());
+        assert_current("docs/teaching-reference.md", &copying::results_table());
     }
 }

@@ -164,7 +164,7 @@ impl Class {
     }
 }
 
-/// At the deep level, prints the detection rates quoted in docs/grading-reference.md.
+/// At the deep level, prints the detection rates quoted in docs/teaching-reference.md.
 #[test]
 fn a_simulated_class_has_few_false_flags() {
     const SOLVERS: usize = 96;

@@ -30,7 +30,7 @@ fn autograde(
     source: &[(&str, &[u8])],
     files: &[(&str, &[u8])],
 ) -> (Value, String) {
-    let manual = include_str!("../../docs/grading.md");
+    let manual = include_str!("../../docs/teaching-reference.md");
     let script =
         manual.split("```bash run_autograder\n").nth(1).and_then(|it| it.split("```").next());
     let user = |email: &str| json!({ "email": email, "sid": (email == MIRA).then_some("s4001") });

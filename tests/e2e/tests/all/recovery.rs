@@ -10,11 +10,19 @@ const NEXT: &str = "[data-test=beat-next]";
 const TITLE: &str = ".telling h2";
 const PRESSES_MAX: usize = 40;
 
+/// Looks and presses in one script, because the wait may end by itself at any moment.
+fn skip_the_wait(page: &Page) {
+    let button = format!("document.querySelector('{NEXT}')");
+    let script = format!("!{button}.innerText.includes('Skip the wait') || {button}.click()");
+    page.wait_until("the story at rest", &script);
+}
+
 /// Presses the main button until the story has its ending. Returns the offers on the way.
 fn read_to_the_ending(page: &Page) -> Vec<String> {
     let mut offers = Vec::new();
     for _ in 0..PRESSES_MAX {
         page.wait_loaded();
+        skip_the_wait(page);
         if page.text(TITLE).ends_with(" cost") {
             return offers;
         }

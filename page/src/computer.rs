@@ -80,7 +80,9 @@ impl Component for AskComputer {
             Msg::Delete(area) => {
                 tab().delete_hidden_work(area);
                 (self.deleting, self.error, self.has_lost_focus) = (None, None, true);
-                self.status = "The hidden work is deleted.".to_string();
+                let has_rest = tab().hidden_work().iter().any(|it| it.area == area);
+                let rest = if has_rest { ", except for students’ answers" } else { "" };
+                self.status = format!("The hidden work is deleted{rest}.");
             }
         }
         if std::mem::replace(&mut self.computer, tab().computer()) != self.computer {
@@ -137,8 +139,9 @@ fn question(link: &Scope<AskComputer>, hidden: &[HiddenWork]) -> Html {
                 if !hidden.is_empty() {
                     <b>{ "Work that was saved here before opens if you say yes. " }</b>
                 }
-                { "Your own computer keeps what you write. On a shared one, and until you answer, \
-                    that ends with this tab. Progress through the stories stays either way." }</p>
+                { "Your own computer keeps what you write, and anyone who uses this browser can \
+                    open it. On a shared one, and until you answer, it ends with this tab. \
+                    Progress through the stories stays either way." }</p>
         </div>
     }
 }
@@ -152,9 +155,11 @@ fn answer(link: &Scope<AskComputer>, computer: Computer, props: &Props) -> Html 
             Computer::Shared,
             "Change to shared",
         ),
-        Computer::Own => {
-            ("Own computer: this browser keeps your work.", Computer::Shared, "Change to shared")
-        }
+        Computer::Own => (
+            "Own computer: this browser keeps your work, for anyone who uses it.",
+            Computer::Shared,
+            "Change to shared",
+        ),
         Computer::Shared => {
             ("Shared computer: your work ends with this tab. ", Computer::Own, "Change to my own")
         }
@@ -184,8 +189,8 @@ impl AskComputer {
                 "This browser still keeps an earlier copy of keys or grades, which is hidden here."
             }
             (Area::Browser, _) => {
-                "This browser still keeps work from before, which is hidden. It opens if this is \
-                 your own computer."
+                "This browser still keeps hidden work, which may be another person’s. It opens if \
+                 this is your own computer."
             }
         };
         // The second half of a double click must not confirm the first.

@@ -167,6 +167,7 @@ impl Student {
             self.work = saved;
         }
         self.practiced = tab().practiced_items(sheet);
+        self.is_preview = tab().is_preview(sheet);
     }
 
     fn item(&self, ctx: &Context<Self>, work: &Submission, at: usize) -> Html {

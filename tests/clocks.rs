@@ -12,7 +12,7 @@ use lesson::run::Trace;
 use lesson::run::trace::RecordKind::{self, Command, Deliver, Start};
 use lesson::run::trace::Relation;
 use notes::Notes;
-use session::{Action, Agreement, Session};
+use session::{Action, Agreement, Edit, Inspect, Move, Select, Session};
 use sim::NodeId;
 use view::{
     Axis, Group as Drawn, Shape, SpacetimeOptions, Target, TopologyOptions, spacetime, topology,
@@ -150,11 +150,11 @@ fn a_changed_cell_is_marked_and_shows_its_previous_value() {
 
 #[test]
 fn clocks_are_written_beside_events_where_there_is_room() {
-    let session = after("notes", &[Action::ToggleClocks]);
+    let session = after("notes", &[Action::Select(Select::ToggleClocks)]);
     assert_eq!(session.link.to_string(), "/notes?clocks=1");
     assert!(session.inspector().shows_clocks());
     assert!(open("notes?clocks=1").inspector().shows_clocks());
-    assert_eq!(session.update(&catalog(), Action::ToggleClocks).link, Link::of("notes"));
+    assert_eq!(session.update(&catalog(), Select::ToggleClocks).link, Link::of("notes"));
     let interventions: Vec<String> = (0..9).map(|k| format!("{}ms.write.S1.S2", 30 + k)).collect();
     let trace = &open(&format!("notes?do={}", interventions.join("~"))).trace;
     let drawn = |cursor: u32, options: &SpacetimeOptions| -> Vec<(Option<Target>, String)> {
@@ -237,7 +237,10 @@ fn a_comparison_of_two_clocks_is_checked_against_the_trace() {
     let trace = open("notes").trace;
     for (a, b, verdict, (record, agreement)) in table {
         let (a, b) = (event(&trace, *a), event(&trace, *b));
-        let actions = [Action::Select(Some(Target::Event(a))), Action::CompareEvents(Some(b))];
+        let actions = [
+            Action::Select(Select::Target(Some(Target::Event(a)))),
+            Action::Inspect(Inspect::CompareEvents(Some(b))),
+        ];
         let related = after("notes", &actions).inspector().event_relation().expect("two events");
         let clocks = related.clock_comparison.expect("clocks are kept");
         assert!(clocks.verdict.contains(verdict), "{a} {b}: {clocks:?}");
@@ -251,7 +254,10 @@ fn a_causal_link_that_no_clock_records_is_explained() {
     let trace = open("notes").trace;
     let (receive, command) = (event(&trace, (Deliver, "S2")), event(&trace, (Command, "S3")));
     let compare = |a: u32, b: u32| {
-        let actions = [Action::Select(Some(Target::Event(a))), Action::CompareEvents(Some(b))];
+        let actions = [
+            Action::Select(Select::Target(Some(Target::Event(a)))),
+            Action::Inspect(Inspect::CompareEvents(Some(b))),
+        ];
         after("notes", &actions)
             .inspector()
             .event_relation()
@@ -280,7 +286,10 @@ fn faulty_clocks_are_detected() {
         let mut differs = 0;
         let pairs = (0..=trace.last()).flat_map(|b| (0..b).map(move |a| (a, b)));
         for (a, b) in pairs {
-            let actions = [Action::Select(Some(Target::Event(a))), Action::CompareEvents(Some(b))];
+            let actions = [
+                Action::Select(Select::Target(Some(Target::Event(a)))),
+                Action::Inspect(Inspect::CompareEvents(Some(b))),
+            ];
             let related = after(&query, &actions).inspector().event_relation().expect("two events");
             let clocks = related.clock_comparison.expect("clocks are kept");
             let is_before = related.relation == Relation::Before;
@@ -306,7 +315,8 @@ fn the_clocks_of_two_nodes_can_be_compared() {
     let query = "notes?skip=all&do=1ms.write.S1.S2~1ms.write.S2.S1";
     let (s1, s2, user) = (NodeId(0), NodeId(1), NodeId(3));
     let here = |actions: &[Action]| after(query, actions);
-    let concurrent = here(&[Action::GoToEvent(2), Action::CompareNodes(s1, Some(s2))]);
+    let concurrent =
+        here(&[Action::Move(Move::To(2)), Action::Inspect(Inspect::CompareNodes(s1, Some(s2)))]);
     assert_eq!(
         concurrent.link.to_string(),
         "/notes?do=1ms.write.S1.S2~1ms.write.S2.S1&skip=all&at=2&select=S1&with=S2"
@@ -323,28 +333,36 @@ fn the_clocks_of_two_nodes_can_be_compared() {
     assert_eq!((reopened.selection.compared_node(), reopened.complaints().count()), (Some(s2), 0));
     assert_eq!(reopened.inspector().compare_counters(s1), Some(pair));
     // Once S2 has received a message from S1, S2 is ahead.
-    let session = after("notes", &[Action::End, Action::CompareNodes(s1, Some(s2))]);
+    let session = after(
+        "notes",
+        &[Action::Move(Move::End), Action::Inspect(Inspect::CompareNodes(s1, Some(s2)))],
+    );
     assert!(session.inspector().compare_counters(s1).is_some());
     let receive = event(&session.trace, (Deliver, "S2"));
-    let session = session.update(&catalog, Action::GoToEvent(receive));
+    let session = session.update(&catalog, Move::To(receive));
     let words = session.inspector().compare_counters(s1).expect("both count").words;
     assert_eq!(words, "Every entry ≤, one <: Station 1 is behind Station 2.");
     // Only nodes with the same counters are comparable. Hovering is enough, and a node is never
     // compared with itself.
     assert_eq!(concurrent.inspector().comparable_nodes(s1), [s2, NodeId(2)]);
     assert!(concurrent.inspector().comparable_nodes(user).is_empty());
-    let hovered =
-        here(&[Action::Select(Some(Target::Node(s1))), Action::Hover(Some(Target::Node(s2)))]);
+    let hovered = here(&[
+        Action::Select(Select::Target(Some(Target::Node(s1)))),
+        Action::Select(Select::Hover(Some(Target::Node(s2)))),
+    ]);
     assert!(hovered.inspector().compare_counters(s1).is_some());
-    assert_eq!(here(&[Action::CompareNodes(s1, Some(s1))]).selection.compared_node(), None);
+    assert_eq!(
+        here(&[Action::Inspect(Inspect::CompareNodes(s1, Some(s1)))]).selection.compared_node(),
+        None
+    );
     // The comparison survives a rerun and is cleared when the selection changes.
-    let rerun = concurrent.update(&catalog, Action::AddIntervention("pause.S3".to_string()));
+    let rerun = concurrent.update(&catalog, Edit::Add("pause.S3".to_string()));
     assert_eq!(rerun.selection.compared_node(), Some(s2));
     for action in [
-        Action::Select(Some(Target::Node(s2))),
-        Action::Select(Some(Target::Event(1))),
-        Action::CompareEvents(Some(1)),
-        Action::ClearSelectionOrCut,
+        Action::Select(Select::Target(Some(Target::Node(s2)))),
+        Action::Select(Select::Target(Some(Target::Event(1)))),
+        Action::Inspect(Inspect::CompareEvents(Some(1))),
+        Action::Escape,
     ] {
         let next = concurrent.update(&catalog, action.clone());
         assert_eq!(next.selection.compared_node(), None, "{action:?}");

@@ -8,7 +8,7 @@ use lesson::link::Link;
 use lesson::storyboard::Chapter;
 use lesson::telling::ToldPart;
 use saved_work::progress::Progress;
-use session::{Action, Session};
+use session::{Action, Play, Session};
 use test_catalog::{catalog, is_example};
 use testing::page::{play_out, send};
 
@@ -199,7 +199,7 @@ fn next_and_the_button_play_a_further_run_inside_its_chapter() {
         let (id, old_link) = (case.id(), case.own_run_at(case.index));
         assert_eq!(part_id(&old_link), Some(id));
         let part = &ToldPart::from(&case.chapter.parts[case.index]);
-        let by_next = case.own_run_at(case.index - 1).update(&catalog, Action::NextPart);
+        let by_next = case.own_run_at(case.index - 1).update(&catalog, Play::NextPart);
         if case.chapter.parts[case.index].is_in_chapter_run() {
             assert_eq!(old_link.story().offered_runs(part), part.run_buttons);
             let by_button = old_link.update(&catalog, Action::Open(Box::new(case.link.clone())));
@@ -223,7 +223,7 @@ fn next_and_the_button_play_a_further_run_inside_its_chapter() {
             assert_eq!(session.inspector().has_just_switched_run(), case.starts_its_run(), "{id}");
             assert_eq!(session.story().panel_content().parts[0].name, id);
             assert_eq!(session.story().listed_stops().len(), case.chapter.parts.len());
-            session = send(&catalog, &session, Action::Tick);
+            session = send(&catalog, &session, Play::Tick);
         }
         let session = play_out(&catalog, session);
         assert_eq!(session.cursor(), case.event, "{id}");

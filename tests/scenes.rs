@@ -12,7 +12,7 @@ use lesson::run::Trace;
 use lesson::storyboard::{Chapter, Storyboard};
 use lesson::telling::ToldPart;
 use lesson::{AnyLesson, SceneOptions, SortedMap};
-use session::{Action, Guess, Session};
+use session::{Guess, Move, Play, Read, Session, Set};
 use sim::NodeId;
 use support::Rules;
 use test_catalog::{catalog, is_complete};
@@ -99,10 +99,10 @@ fn stops(pattern: &str, chapter: &Chapter) -> Vec<Session> {
     let catalog = catalog();
     let mut stops = vec![open(chapter.link(pattern))];
     while stops.len() < chapter.parts.len() {
-        let mut session = stops[stops.len() - 1].update(&catalog, Action::NextPart);
+        let mut session = stops[stops.len() - 1].update(&catalog, Play::NextPart);
         // A second press skips the playback.
         if session.transport.can_pause() {
-            session = session.update(&catalog, Action::NextPart);
+            session = session.update(&catalog, Play::NextPart);
         }
         stops.push(session);
     }
@@ -114,8 +114,8 @@ fn stops(pattern: &str, chapter: &Chapter) -> Vec<Session> {
 pub fn scenes_on_the_way(playing: &Session) -> Vec<(u32, Scene)> {
     let (catalog, mut all) = (catalog(), Vec::new());
     for event in playing.cursor()..playing.story().next_stop() {
-        let there = playing.update(&catalog, Action::GoToEvent(event));
-        let direction = there.update(&catalog, Action::TogglePlay).story().scene_options();
+        let there = playing.update(&catalog, Move::To(event));
+        let direction = there.update(&catalog, Play::Toggle).story().scene_options();
         let scene = |room| Some((event, stage::scene(&there.trace, event, room, &direction)?));
         all.extend(Room::ALL.into_iter().filter_map(scene));
     }
@@ -139,7 +139,7 @@ fn every_moment_of_every_chapter_is_laid_out_and_draws_what_its_part_names() {
         for chapter in storyboard.chapters {
             let stops = stops(lesson.about().name, chapter);
             let events = effort::thin(10, 0..=stops[0].trace.last()).into_iter();
-            let between = events.map(|event| stops[0].update(&catalog, Action::GoToEvent(event)));
+            let between = events.map(|event| stops[0].update(&catalog, Move::To(event)));
             for session in stops.iter().cloned().chain(between) {
                 for room in Room::ALL {
                     let mut scene = session.inspector().scene(room).expect("a scene");
@@ -165,7 +165,7 @@ fn chapter_moments() -> Vec<Session> {
         for chapter in storyboard.chapters {
             let first = open(chapter.link(lesson.about().name));
             let events = first.cursor()..=first.trace.last();
-            moments.extend(events.map(|event| first.update(&catalog, Action::GoToEvent(event))));
+            moments.extend(events.map(|event| first.update(&catalog, Move::To(event))));
         }
     }
     moments
@@ -329,7 +329,7 @@ fn next_shows_every_part_once_and_leads_through_the_chapters_to_the_closing_page
                 assert_eq!(reopened.story().part().map(|it| it.id), Some(part.id), "{}", stop.link);
                 assert_eq!(reopened.complaints().count(), 0, "{}", stop.link);
                 if number > 1 {
-                    let back = stop.update(&catalog, Action::Part(-1));
+                    let back = stop.update(&catalog, Move::Part(-1));
                     assert_eq!(
                         back.story().panel_content().stop_number,
                         number - 1,
@@ -338,7 +338,7 @@ fn next_shows_every_part_once_and_leads_through_the_chapters_to_the_closing_page
                     );
                 }
             }
-            let after = stops[stops.len() - 1].update(&catalog, Action::NextPart);
+            let after = stops[stops.len() - 1].update(&catalog, Play::NextPart);
             match storyboard.chapters.get(index + 1) {
                 Some(next) => {
                     assert_eq!(after.story().part().map(|part| part.id), Some(next.parts[0].id));
@@ -363,14 +363,13 @@ fn a_question_hides_the_future_and_is_judged_in_the_next_part() {
             for (stop, part) in stops.iter().zip(chapter.parts) {
                 let Some(question) = part.question else { continue };
                 right_answers.push(question.answer);
-                let seen_all = stop.update(&catalog, Action::End);
-                let back = seen_all.update(&catalog, Action::GoToEvent(stop.cursor()));
+                let seen_all = stop.update(&catalog, Move::End);
+                let back = seen_all.update(&catalog, Move::To(stop.cursor()));
                 assert_eq!(back.story().last_revealed_event(), Some(stop.cursor()), "{}", part.id);
                 for option in 0..question.options.len() {
-                    let guessed =
-                        stop.update(&catalog, Action::Guess(part.id, Guess::Chose(option)));
+                    let guessed = stop.update(&catalog, Read::Guess(part.id, Guess::Chose(option)));
                     assert!(guessed.story().panel_content().recent_answers.is_empty());
-                    let next = guessed.update(&catalog, Action::Part(1));
+                    let next = guessed.update(&catalog, Move::Part(1));
                     let judged = next.story().panel_content().recent_answers;
                     assert_eq!(judged[0].question.is_correct(), Some(option == question.answer));
                     assert_eq!(judged[0].reason.as_deref(), Some(question.reason));
@@ -385,9 +384,9 @@ fn a_question_hides_the_future_and_is_judged_in_the_next_part() {
 fn changing_a_setting_keeps_the_chapter_and_changing_it_back_restores_its_run() {
     let catalog = catalog();
     let chapter = open(Link::of("two-phase-commit"));
-    let changed = chapter.update(&catalog, Action::SetParam("amount", Some("7".to_string())));
+    let changed = chapter.update(&catalog, Set::Param("amount", Some("7".to_string())));
     assert!(changed.story().is_changed() && changed.chapter().map(|(index, _)| index) == Some(1));
-    let back = changed.update(&catalog, Action::SetParam("amount", None));
+    let back = changed.update(&catalog, Set::Param("amount", None));
     assert_eq!(back.link, chapter.link);
 }
 

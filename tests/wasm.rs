@@ -7,7 +7,7 @@
 use lesson::link::Link;
 use lesson::run::digest::{DigestMatch, compare, digest};
 use patternscope::patterns::catalog;
-use session::{Action, Route};
+use session::{Action, Edit, Move, Route};
 use view::{SpacetimeOptions, TopologyOptions, spacetime, topology};
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
@@ -74,9 +74,9 @@ fn a_session_opens_steps_intervenes_and_is_drawn() {
         };
         let last = session.trace.last();
         let node = session.trace.cast[0].code.clone();
-        let moved = session.update(&catalog, Action::MoveBy(3));
+        let moved = session.update(&catalog, Move::By(3));
         assert_eq!(moved.cursor(), (session.cursor() + 3).min(last));
-        let crashed = moved.update(&catalog, Action::AddIntervention(format!("crash.{node}")));
+        let crashed = moved.update(&catalog, Edit::Add(format!("crash.{node}")));
         // The link may also spell out the script of the chapter that it has opened.
         let crashes = |link: &Link| {
             link.interventions.iter().filter(|it| it.ends_with(&format!("crash.{node}"))).count()

@@ -15,7 +15,7 @@ use crate::what_if::what_if_card;
 use course::exercise::assignment::{is_assignment, student_of};
 use lesson::chunk;
 use lesson::split::Chunk;
-use session::{Action, Embed};
+use session::{Action, Edit, Embed};
 use yew::prelude::*;
 
 /// The layout for embedding in an iframe, which loads by itself with a link that asks for it.
@@ -84,9 +84,9 @@ fn tries(panel: &Panel) -> Html {
         <div class="tries">
             <span data-test="tip">{ panel.session.acting().gesture_hints().join(" ") }</span>
             <button class="button small" data-test="take-back" disabled={latest.is_none()}
-                onclick={latest.map(|it| panel.on(Action::RemoveIntervention(it as u32)))}>
+                onclick={latest.map(|it| panel.on(Edit::Remove(it as u32)))}>
                 { "Undo" }</button>
-            <button class="button small" data-test="start-again" onclick={panel.on(Action::Reset)}>
+            <button class="button small" data-test="start-again" onclick={panel.on(Edit::Reset)}>
                 { "Start again" }</button>
         </div>
     }

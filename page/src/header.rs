@@ -12,7 +12,7 @@ use crate::saved_progress::BOOKMARK;
 use crate::shortcuts::use_keys;
 use crate::widgets::icon::icon;
 use patternscope::guide::search;
-use session::{Action, Session};
+use session::{Action, Read, Session};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -126,7 +126,7 @@ fn ModeTabs(TabsProps { panel, modes }: &TabsProps) -> Html {
                 Mode::Story if !free && panel.session.story().original_experiment().is_some() => {
                     navigate(&panel.session.story().story_link());
                 }
-                Mode::Story => panel.send.emit(Action::BackToStory),
+                Mode::Story => panel.send.emit(Action::Read(Read::BackToStory)),
                 Mode::FreePlay if !free => open_free_play(&panel.session),
                 Mode::FreePlay | Mode::Exercises => {}
                 Mode::Summary => navigate(&session::summary_link(&panel.session.link.pattern)),

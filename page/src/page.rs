@@ -21,7 +21,7 @@ use crate::lazy::{Lazy, LazyView, lazy};
 use crate::measure::place::{uncovering, use_requested_values};
 use crate::schedule::redraw::{Deferred, Region, use_after_scene};
 use crate::shortcuts::intercept;
-use session::{Action, Embed, Session};
+use session::{Action, Embed, Move, Pace, Session, Show};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -75,7 +75,7 @@ pub fn Page(props: &Props) -> Html {
     let news = (session.transport.is_presented() != *presenting)
         .then(|| (props.send.clone(), *presenting));
     use_effect(move || {
-        news.iter().for_each(|(send, it)| send.emit(Action::SetPresentationMode(*it)))
+        news.iter().for_each(|(send, it)| send.emit(Action::Pace(Pace::Present(*it))))
     });
     props.player.set_shows_events(match session.embed() {
         Some(part) => matches!(part, Embed::Run | Embed::Code),
@@ -158,7 +158,7 @@ fn use_aside(panel: &Panel) -> UseStateHandle<Option<Aside>> {
     let close = (panel.session.settings().demonstration_spec().is_some() && aside.is_some())
         .then(|| panel.send.clone());
     use_effect_with(close, |close| {
-        close.iter().for_each(|send| send.emit(Action::ShowDemonstration(None)))
+        close.iter().for_each(|send| send.emit(Action::Show(Show::Demonstration(None))))
     });
     aside
 }
@@ -173,7 +173,7 @@ fn use_move_on(session: &Session, aside: Option<Aside>, drawer: &Drawer) {
     use_effect_with(drawer.dispatcher(), |drawer| {
         let drawer = drawer.clone();
         let listener = intercept(Callback::from(move |action| {
-            if matches!(action, Action::Part(_)) {
+            if matches!(action, Action::Move(Move::Part(_))) {
                 drawer.dispatch(Change::MoveOn);
             }
             false

@@ -2,7 +2,7 @@
 //! highlighting on hover, the "event 12" button that jumps to an event, and `Memo`, which avoids
 //! redrawing a view on every step.
 
-use session::{Action, Emphasis, Session};
+use session::{Action, Emphasis, Move, Select, Session};
 use std::rc::Rc;
 use view::Target;
 use yew::prelude::*;
@@ -18,7 +18,13 @@ pub struct Panel {
 
 impl Panel {
     /// Returns a click handler that dispatches `action`.
-    pub fn on(&self, action: Action) -> Callback<MouseEvent> {
+    #[inline(always)]
+    pub fn on(&self, action: impl Into<Action>) -> Callback<MouseEvent> {
+        self.on_action(action.into())
+    }
+
+    /// Not generic, so that the page has one copy of the handler.
+    fn on_action(&self, action: Action) -> Callback<MouseEvent> {
         let send = self.send.clone();
         Callback::from(move |_| send.emit(action.clone()))
     }
@@ -39,13 +45,13 @@ impl Panel {
         let send = self.send.clone();
         let enter = Callback::from(move |event: PointerEvent| {
             if target.is_some() && event.pointer_type() == "mouse" {
-                send.emit(Action::Hover(target));
+                send.emit(Action::Select(Select::Hover(target)));
             }
         });
         let send = self.send.clone();
         let leave = Callback::from(move |_| {
             if target.is_some() {
-                send.emit(Action::Hover(None));
+                send.emit(Action::Select(Select::Hover(None)));
             }
         });
         let class = emphasis.map(|emphasis| match emphasis {
@@ -61,7 +67,7 @@ pub fn event_button(panel: &Panel, event: u32) -> Html {
     let Highlight { enter, leave, class } = panel.highlight(Some(Target::Event(event)));
     html! {
         <span class={classes!("inline", "mono", class)} role="button" tabindex="0"
-            onclick={panel.on(Action::GoToEvent(event))} onpointerenter={enter}
+            onclick={panel.on(Move::To(event))} onpointerenter={enter}
                 onpointerleave={leave}>
             { format!("event {event}") }
         </span>

@@ -12,7 +12,7 @@ use crate::widgets::undo::UndoButton;
 use lesson::SortedSet;
 use lesson::run::trace::RecordKind;
 use patternscope::guide::offered_links::full_page;
-use session::{Action, SPEEDS, Session};
+use session::{Action, Move, Pace, Play, SPEEDS, Session};
 use view::format_length;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -63,7 +63,7 @@ pub fn play_button(panel: &Panel) -> Html {
         if panel.session.transport.can_pause() { ("Pause", "pause") } else { ("Play", "play") };
     html! {
         <button class="button play" aria-label={label} title={label} data-test="play"
-            onclick={panel.on(Action::TogglePlay)}>{ icon(name) }<span>{ label }</span></button>
+            onclick={panel.on(Play::Toggle)}>{ icon(name) }<span>{ label }</span></button>
     }
 }
 
@@ -81,12 +81,12 @@ pub fn step_buttons(panel: &Panel, modifier: &str) -> Html {
             <button class="button back" aria-label="Step back"
                 title={format!("One step back: {modifier}←")}
                 data-test="back" aria-disabled={(!has_earlier).then_some("true")}
-                onclick={has_earlier.then(|| panel.on(Action::StepBack))}>
+                onclick={has_earlier.then(|| panel.on(Play::StepBack))}>
                 { icon("previous") }</button>
             <button class="button forward" aria-label="Step forward"
                 title={format!("One step on: {modifier}→")}
                 data-test="forward" aria-disabled={(!has_later).then_some("true")}
-                onclick={has_later.then(|| panel.on(Action::Step))}>
+                onclick={has_later.then(|| panel.on(Play::Step))}>
                 <span>{ "Step" }</span>{ icon("next") }</button>
         </>
     }
@@ -94,7 +94,11 @@ pub fn step_buttons(panel: &Panel, modifier: &str) -> Html {
 
 /// The list of speeds. `test` is its test id.
 pub fn speed(panel: &Panel, test: &'static str) -> Html {
-    speed_list(panel.session.transport.speed(), test, panel.send.reform(Action::Speed))
+    speed_list(
+        panel.session.transport.speed(),
+        test,
+        panel.send.reform(|it| Action::Pace(Pace::Speed(it))),
+    )
 }
 
 /// Like [`speed`], for any clock.
@@ -128,7 +132,7 @@ fn scrubber(panel: &Panel) -> Html {
     let (cursor, last) = (session.cursor(), session.trace.last());
     let oninput = panel.send.reform(|event: InputEvent| {
         let input: HtmlInputElement = event.target_unchecked_into();
-        Action::GoToEvent(input.value().parse().unwrap_or(0))
+        Action::Move(Move::To(input.value().parse().unwrap_or(0)))
     });
     // Set `--done` on the input, not on its parent, or every step would restyle all the marks.
     let done = format!("--done:{}%", percent(cursor, last));

@@ -6,7 +6,7 @@ use crate::shortcuts::{capture, is_inside, unclaimed_key};
 use crate::stage::Props as Run;
 use crate::stage::key_settings::has_key_settings;
 use gloo_timers::callback::Timeout;
-use session::Action;
+use session::{Action, Edit, Move, Play, Read};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -135,7 +135,7 @@ impl Props {
                 if session.selected().is_some()
                     || session.changes.setting_in_all_values().is_some() =>
             {
-                send.emit(Action::ClearSelectionOrCut);
+                send.emit(Action::Escape);
             }
             "Escape" if has_settings && *presenter.shows_settings => {
                 presenter.shows_settings.set(false);
@@ -144,24 +144,24 @@ impl Props {
             "Escape" => presenter.leave.emit(()),
             "d" | "D" => presenter.switch_view(),
             " " if session.acting().runs_until_paused() || !has_next => {
-                send.emit(Action::TogglePlay)
+                send.emit(Action::Play(Play::Toggle))
             }
             // Free play and exercises have no parts, so their arrow keys stay as they are.
             _ if key.contains("Arrow") && !has_parts => return false,
-            "Shift ArrowRight" => send.emit(Action::Step),
-            "Shift ArrowLeft" => send.emit(Action::StepBack),
+            "Shift ArrowRight" => send.emit(Action::Play(Play::Step)),
+            "Shift ArrowLeft" => send.emit(Action::Play(Play::StepBack)),
             " " | "PageDown" | "ArrowRight" if crate::story::main_offer(session).is_some() => {
-                send.emit(Action::TakeOffer)
+                send.emit(Action::Edit(Edit::TakeOffer))
             }
-            " " | "PageDown" | "ArrowRight" => send.emit(Action::NextPart),
+            " " | "PageDown" | "ArrowRight" => send.emit(Action::Play(Play::NextPart)),
             "PageUp" | "ArrowLeft" => match session.story().previous_chapter_link() {
                 Some(link) => navigate(&link),
                 None if session.free_play.is_branch()
                     && session.acting().previous_stop().is_none() =>
                 {
-                    send.emit(Action::BackToStory);
+                    send.emit(Action::Read(Read::BackToStory));
                 }
-                None => send.emit(Action::Part(-1)),
+                None => send.emit(Action::Move(Move::Part(-1))),
             },
             _ => return false,
         }

@@ -20,7 +20,7 @@ use crate::browser::{
     focus, is_dialog_open, is_present, read_preference, window, write_preference,
 };
 use gloo_timers::callback::Timeout;
-use session::{Action, SelectionKind};
+use session::{Action, Inspect, Move, Play, Select, SelectionKind};
 use std::cell::Cell;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -176,7 +176,7 @@ pub fn listen(send: Callback<Action>, go_history: Callback<i32>) -> Listener {
             unclaimed_key(&event).and_then(|key| action_for(&key, event.shift_key()))
         {
             event.prevent_default();
-            let selects = matches!(action, Action::SelectNext(_));
+            let selects = matches!(action, Action::Inspect(Inspect::Next(_)));
             if selects {
                 crate::focus::expect_menu();
             }
@@ -271,20 +271,20 @@ pub fn is_inside(event: &KeyboardEvent, css: &str) -> bool {
 
 fn action_for(key: &str, shift: bool) -> Option<Action> {
     match (key, shift) {
-        (" ", _) => Some(Action::TogglePlay),
-        ("ArrowRight", false) => Some(Action::Step),
-        ("ArrowLeft", false) => Some(Action::StepBack),
-        ("ArrowRight", true) => Some(Action::Part(1)),
-        ("ArrowLeft", true) => Some(Action::Part(-1)),
-        ("Home", _) => Some(Action::Home),
-        ("End", _) => Some(Action::End),
-        ("n" | "N", _) => Some(Action::SelectNext(SelectionKind::Node)),
-        ("m" | "M", _) => Some(Action::SelectNext(SelectionKind::Message)),
-        ("e" | "E", _) => Some(Action::SelectCurrentEvent),
-        ("c" | "C", _) => Some(Action::CompareWithCurrentEvent),
-        ("l" | "L", _) => Some(Action::ToggleClocks),
-        ("x" | "X", _) => Some(Action::ToggleCut),
-        ("Escape", _) => Some(Action::ClearSelectionOrCut),
+        (" ", _) => Some(Action::Play(Play::Toggle)),
+        ("ArrowRight", false) => Some(Action::Play(Play::Step)),
+        ("ArrowLeft", false) => Some(Action::Play(Play::StepBack)),
+        ("ArrowRight", true) => Some(Action::Move(Move::Part(1))),
+        ("ArrowLeft", true) => Some(Action::Move(Move::Part(-1))),
+        ("Home", _) => Some(Action::Move(Move::Home)),
+        ("End", _) => Some(Action::Move(Move::End)),
+        ("n" | "N", _) => Some(Action::Inspect(Inspect::Next(SelectionKind::Node))),
+        ("m" | "M", _) => Some(Action::Inspect(Inspect::Next(SelectionKind::Message))),
+        ("e" | "E", _) => Some(Action::Inspect(Inspect::CurrentEvent)),
+        ("c" | "C", _) => Some(Action::Inspect(Inspect::CompareWithCurrentEvent)),
+        ("l" | "L", _) => Some(Action::Select(Select::ToggleClocks)),
+        ("x" | "X", _) => Some(Action::Inspect(Inspect::ToggleCut)),
+        ("Escape", _) => Some(Action::Escape),
         _ => None,
     }
 }

@@ -4,7 +4,7 @@
 use crate::browser::{read_preference, write_preference};
 use crate::code;
 use course::catalog::Catalog;
-use session::{Action, SPEEDS, Session};
+use session::{Action, Pace, SPEEDS, Session};
 use std::cell::Cell;
 use yew::prelude::*;
 
@@ -35,7 +35,7 @@ fn is_planned(session: &Session) -> bool {
 /// Returns `session` at the chosen speed, if its playback is planned.
 pub fn applied_to(session: Session, catalog: &Catalog) -> Session {
     if is_planned(&session) && session.transport.speed() != CHOSEN.get() {
-        return session.update(catalog, Action::Speed(CHOSEN.get()));
+        return session.update(catalog, Pace::Speed(CHOSEN.get()));
     }
     session
 }
@@ -43,8 +43,10 @@ pub fn applied_to(session: Session, catalog: &Catalog) -> Session {
 /// Takes note of a speed that `action` chooses in `session`. An embedded run stores nothing.
 pub fn follow(session: &Session, action: &Action) {
     match action {
-        Action::Speed(speed) if is_planned(session) && session.embedded() => CHOSEN.set(*speed),
-        Action::Speed(speed) if is_planned(session) => remember(*speed),
+        Action::Pace(Pace::Speed(speed)) if is_planned(session) && session.embedded() => {
+            CHOSEN.set(*speed)
+        }
+        Action::Pace(Pace::Speed(speed)) if is_planned(session) => remember(*speed),
         _ => {}
     }
 }

@@ -112,7 +112,7 @@ pub fn explanation(id: &str) -> Option<Explanation> {
 mod tests {
     use super::*;
     use crate::patterns::catalog;
-    use session::{Action, Session};
+    use session::{Edit, Play, Session};
 
     fn open(link: &str) -> Session {
         Session::open(&catalog(), Link::parse(link)).expect("a pattern")
@@ -133,8 +133,8 @@ mod tests {
         let link = explanation("partition").and_then(|it| it.runs().next()).expect("a run");
         let (catalog, opened) = (catalog(), open(&link));
         assert_eq!((opened.cursor(), opened.complaints().count()), (0, 0));
-        let session = opened.update(&catalog, Action::TogglePlay);
-        assert_eq!(session.update(&catalog, Action::NextPart).cursor(), 14);
+        let session = opened.update(&catalog, Play::Toggle);
+        assert_eq!(session.update(&catalog, Play::NextPart).cursor(), 14);
         let session = testing::page::play_out(&catalog, session);
         assert_eq!(session.cursor(), 14);
         assert_eq!(
@@ -142,7 +142,7 @@ mod tests {
             opened.story().guide_reference()
         );
 
-        let closed = session.update(&catalog, Action::SetNotes(Vec::new()));
+        let closed = session.update(&catalog, Edit::SetNotes(Vec::new()));
         assert_eq!((closed.story().guide_reference(), closed.cursor()), (None, 14));
         assert!(closed.follows_story());
     }

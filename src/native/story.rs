@@ -5,7 +5,7 @@ use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::live::is_live;
 use session::found_run::story_link;
-use session::{Action, Session};
+use session::{Session, Set};
 
 /// A setting's name and the text of its new value.
 pub(super) type Change = (String, String);
@@ -35,7 +35,7 @@ pub(super) fn open(link: &Link, changes: &[Change]) -> Result<(Session, Vec<Stri
             return Err(format!("--set needs a setting, not “{name}”; choose one of: {known}"));
         };
         param.nearest_valid(value, values).map_err(|why| format!("--set {name}={value}: {why}"))?;
-        session = session.update(&catalog, Action::SetParam(param.name, Some(value.clone())));
+        session = session.update(&catalog, Set::Param(param.name, Some(value.clone())));
         warnings.extend(session.changes.rejected_value_reason().map(String::from));
         warnings.extend(session.solving.refusal_reason().map(String::from));
     }

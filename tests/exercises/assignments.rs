@@ -9,7 +9,7 @@ use course::exercise::assignment::{
 use course::exercise::{Exercise, has_practice_variants, named, parse_all};
 use lesson::link::Link;
 use saved_work::progress::Progress;
-use session::{Action, Session};
+use session::{Edit, Session};
 use test_catalog::{catalog, is_complete};
 
 fn open(link: &str) -> Session {
@@ -140,8 +140,8 @@ fn a_hand_in_carries_the_id_through_a_link() {
     {
         let id = variant_id("stale-read.assigned", typed);
         let link = Link { exercise: Some(id), ..Link::of("quorum") };
-        let session = open(&link.to_url_safe())
-            .update(&catalog(), Action::AddTimedIntervention("9ms.read.A".into()));
+        let session =
+            open(&link.to_url_safe()).update(&catalog(), Edit::AddTimed("9ms.read.A".into()));
         let sent = format!(
             "Here: <https://lab.example.edu/#{}>.",
             session.teaching().hand_in_link().to_url_safe()
@@ -168,7 +168,7 @@ fn solving_a_variant_is_progress_for_its_exercise() {
     let read = Variant::new(&catalog, &link).solution().interventions.remove(0);
     let mut progress = Progress::default();
     open(&link.to_url_safe())
-        .update(&catalog, Action::AddTimedIntervention(read))
+        .update(&catalog, Edit::AddTimed(read))
         .teaching()
         .record_solution(&mut progress);
     assert_eq!(progress.exercises.len(), 1);

@@ -10,7 +10,7 @@ use lesson::{Arg, ArgKind, Value};
 use session::controls::{
     self, ControlChoice, InterventionControl, MessageFilter, POSTPONE_DELAYS_MS, slider_stops,
 };
-use session::{Action, Session};
+use session::{Action, Edit, Move, Session, Set};
 use sim::fault::MessageFault;
 use sim::{NodeId, Span, Time};
 use test_catalog::catalog;
@@ -21,12 +21,12 @@ fn open(link: &str) -> Session {
     Session::open(&catalog(), catalog().normalize(Link::parse(link))).expect(link)
 }
 
-fn apply(session: &Session, action: Action) -> Session {
+fn apply(session: &Session, action: impl Into<Action>) -> Session {
     send(&catalog(), session, action)
 }
 
 fn insert(session: &Session, text: &str) -> Session {
-    apply(session, Action::AddTimedIntervention(text.to_string()))
+    apply(session, Edit::AddTimed(text.to_string()))
 }
 
 fn picks(session: &Session, control: InterventionControl) -> Vec<ControlChoice> {
@@ -148,7 +148,7 @@ fn with_settings_of(mut session: Session, solved: &Session) -> Session {
             }
             value => param.text(value),
         };
-        session = apply(&session, Action::SetParam(param.name, Some(text)));
+        session = apply(&session, Set::Param(param.name, Some(text)));
     }
     session
 }
@@ -171,7 +171,7 @@ fn enter(exercise: &str, solution: &Link) -> Result<(), String> {
         if session.is_playing() && !is_solved(&session) {
             return Err(failure("is not waited for"));
         }
-        session = apply(&session, Action::GoToEvent(session.trace.event_at(time)));
+        session = apply(&session, Move::To(session.trace.event_at(time)));
         let (at, made) =
             offered(&session, time, &intervention).ok_or_else(|| failure("is not offered"))?;
         if session.cursor() == session.trace.last() {
@@ -218,8 +218,8 @@ fn the_solutions_of_variants_can_be_entered() {
 
 #[test]
 fn a_held_message_is_not_offered_again() {
-    let start = apply(&open("quorum?exercise=new-then-old"), Action::End);
-    let held = apply(&insert(&start, "5ms.hold.A-B.1"), Action::End);
+    let start = apply(&open("quorum?exercise=new-then-old"), Move::End);
+    let held = apply(&insert(&start, "5ms.hold.A-B.1"), Move::End);
     let interventions =
         picks(&held, InterventionControl::Hold).into_iter().filter_map(|it| it.intervention);
     let texts: Vec<String> =
@@ -254,18 +254,15 @@ fn the_run_plays_once_the_task_needs_no_further_action() {
 #[test]
 fn a_fault_is_taken_back_with_its_repair() {
     let session = open("paxos?exercise=erase-witness&do=250ms.restart.C~200ms.crash.C");
-    assert_eq!(apply(&session, Action::RemoveIntervention(1)).link.interventions, [""; 0]);
-    assert_eq!(
-        apply(&session, Action::RemoveIntervention(0)).link.interventions,
-        ["200ms.crash.C"]
-    );
+    assert_eq!(apply(&session, Edit::Remove(1)).link.interventions, [""; 0]);
+    assert_eq!(apply(&session, Edit::Remove(0)).link.interventions, ["200ms.crash.C"]);
 }
 
 #[test]
 fn a_clock_can_be_adjusted_after_the_run_has_played() {
     let tried = open("version-vector?exercise=wrong-clock&do=0.clock.A.1s,100%25");
-    let adjustment = Action::SetClock(NodeId(0), 3_000_000, 1_000_000);
-    assert!(is_solved(&apply(&apply(&tried, Action::End), adjustment)));
+    let adjustment = Action::Edit(Edit::SetClock(NodeId(0), 3_000_000, 1_000_000));
+    assert!(is_solved(&apply(&apply(&tried, Move::End), adjustment)));
 }
 
 /// Without the write, Clinic C sends no ACK, so its Read becomes its second message to Clinic A.
@@ -274,8 +271,5 @@ fn a_fault_stays_on_its_message_when_an_earlier_one_is_added() {
     let held = open("quorum?exercise=new-then-old&do=40ms.hold.C-A.3~5ms.hold.A-B.1");
     let solved = insert(&held, "5ms.hold.A-C.1");
     assert!(is_solved(&solved) && solved.is_playing());
-    assert_eq!(
-        apply(&solved, Action::RemoveIntervention(2)).link.interventions,
-        held.link.interventions
-    );
+    assert_eq!(apply(&solved, Edit::Remove(2)).link.interventions, held.link.interventions);
 }

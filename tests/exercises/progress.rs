@@ -5,7 +5,7 @@ use course::exercise::parse_all;
 use lesson::ArgKind;
 use lesson::link::Link;
 use saved_work::progress::Progress;
-use session::{Action, Session};
+use session::{Action, Edit, Move, Read, Session, Set};
 use test_catalog::catalog;
 
 const START: &str = "quorum?exercise=lost-write";
@@ -19,7 +19,7 @@ fn open(link: &str) -> Session {
 }
 
 fn insert(intervention: &str) -> Action {
-    Action::AddTimedIntervention(intervention.to_string())
+    Action::Edit(Edit::AddTimed(intervention.to_string()))
 }
 
 fn visit(link: &str) -> Action {
@@ -43,10 +43,17 @@ fn a_solution_from_a_link_is_not_progress() {
     let solution = format!("{UNFINISHED}~{READ}");
     for (link, actions) in [
         (solution.as_str(), vec![]),
-        (&solution, vec![Action::End, Action::LeaveStory, Action::BackToStory]),
+        (
+            &solution,
+            vec![
+                Action::Move(Move::End),
+                Action::Read(Read::LeaveStory),
+                Action::Read(Read::BackToStory),
+            ],
+        ),
         (&solution, vec![insert("90ms.read.A")]),
-        (&solution, vec![Action::RemoveIntervention(5), insert(READ)]),
-        (&solution, vec![Action::Reset, visit(&solution)]),
+        (&solution, vec![Action::Edit(Edit::Remove(5)), insert(READ)]),
+        (&solution, vec![Action::Edit(Edit::Reset), visit(&solution)]),
         (START, vec![insert("9ms.read.A"), visit(&solution)]),
     ] {
         let mut progress = Progress::default();
@@ -64,7 +71,7 @@ fn own_work_is_progress_also_after_a_reload() {
         .iter()
         .map(|intervention| insert(intervention))
         .collect();
-    let again = [vec![Action::Reset], all.clone()].concat();
+    let again = [vec![Action::Edit(Edit::Reset)], all.clone()].concat();
     for (link, actions) in [(START, all), (UNFINISHED, vec![insert(READ)]), (&solution, again)] {
         let mut progress = Progress::default();
         let session = play(&mut progress, link, &actions);
@@ -76,7 +83,7 @@ fn own_work_is_progress_also_after_a_reload() {
 
 #[test]
 fn a_record_is_improved_only_from_an_own_solution() {
-    let set = |name, value: &str| Action::SetParam(name, Some(value.to_string()));
+    let set = |name, value: &str| Action::Set(Set::Param(name, Some(value.to_string())));
     let (start, name) = ("federated-query?exercise=slow-tail", "federated-query.slow-tail");
     let mut progress = Progress::default();
     let steps = [
@@ -102,7 +109,7 @@ fn a_setting_is_reset_to_the_start_of_its_exercise() {
             for (name, _) in exercise.budget.iter().flat_map(|allowed| allowed.settings()) {
                 let start = open(&format!("{}?exercise={}", listed.about.name, exercise.id));
                 let param = start.declared.params.get(name).expect(name);
-                let changed = start.update(&catalog, Action::SetParam(param.name, None));
+                let changed = start.update(&catalog, Set::Param(param.name, None));
                 assert_eq!(
                     changed.teaching().starting_value(param),
                     Some(start.declared.values.get(name))

@@ -5,7 +5,7 @@ use patternscope::lesson::{Catalog, CatalogEntry, Lesson};
 use patternscope::link::Link;
 use patternscope::sim::{Checker, NodeId};
 use patternscope::view::{SpacetimeOptions, TopologyOptions, spacetime, topology};
-use session::{Action, Route};
+use session::{Edit, Move, Route, Set};
 
 pub(super) fn catalog() -> Catalog {
     Catalog::new(vec![CatalogEntry::new::<Ring>()])
@@ -42,9 +42,9 @@ fn it_is_opened_changed_drawn_and_shared() {
     let Route::Lesson(session) = Route::open(&catalog, Link::of("token-ring")) else {
         panic!("it does not open");
     };
-    let session = session.update(&catalog, Action::SetParam("nodes", Some("6".to_string())));
-    let session = session.update(&catalog, Action::MoveBy(4));
-    let session = session.update(&catalog, Action::AddIntervention("crash.D".to_string()));
+    let session = session.update(&catalog, Set::Param("nodes", Some("6".to_string())));
+    let session = session.update(&catalog, Move::By(4));
+    let session = session.update(&catalog, Edit::Add("crash.D".to_string()));
     assert_eq!(session.trace.cast.len(), 6);
     assert!(session.share().to_string().starts_with("/token-ring?nodes=6&do="));
     for cursor in 0..=session.trace.last() {

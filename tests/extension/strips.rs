@@ -10,7 +10,7 @@ use patternscope::sim::{NodeId, Protocol, Time, World};
 use patternscope::view::{
     Drawing, DrawingKind, Group, Shape, Target, TopologyOptions, svg, topology,
 };
-use session::{Action, Route, Session};
+use session::{Move, Route, Session};
 
 impl Ring {
     /// The tokens a station had, as a strip: each is of the group of its round.
@@ -191,7 +191,7 @@ fn an_entry_leads_to_the_event_that_wrote_it() {
         panic!("it does not open");
     };
     let session: Session = (*session).clone();
-    let last = session.update(&catalog(), Action::MoveBy(session.trace.last() as i32));
+    let last = session.update(&catalog(), Move::By(session.trace.last() as i32));
     let wrote = |entry: &str| {
         let at =
             last.inspector().last_cell_change(NodeId(1), "log", entry).expect("it was written");

@@ -6,7 +6,7 @@ use grading::hand_in::ExerciseGrader;
 use grading::{Ids, Repeats, Status};
 use lesson::link::Link;
 use patternscope::patterns::catalog;
-use session::{Action, Session};
+use session::{Edit, Session};
 
 const ASSIGNED: &str = "quorum?exercise=lost-write.assigned";
 const CUSTOM: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all\
@@ -178,7 +178,7 @@ fn the_lab_keeps_the_record_of_an_alteration_until_the_exercise_restarts() {
     let is_altered = |session: &Session| AlteredParts::recorded(&session.link).describe().is_some();
     let forged = open(Link::parse(&format!("{STALE}&given=1ms.crash.B&do=40ms.read.A")));
     assert!(is_altered(&forged) && is_altered(&open(forged.address())));
-    assert!(!is_altered(&forged.update(&catalog, Action::Reset)));
+    assert!(!is_altered(&forged.update(&catalog, Edit::Reset)));
     for honest in [STALE, CUSTOM] {
         let session = open(Link::parse(&format!("{honest}&do=40ms.read.B")));
         let book =

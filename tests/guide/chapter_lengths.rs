@@ -6,7 +6,7 @@ use lesson::link::Link;
 use patternscope::guide::home::home;
 use patternscope::patterns::catalog;
 use saved_work::progress::Progress;
-use session::{Action, Session};
+use session::{Move, Session, Set};
 
 fn markup(progress: &Progress) -> String {
     home(&catalog(), progress, |_| String::new()).into_string().replace("&amp;", "&")
@@ -39,7 +39,7 @@ fn continue_names_and_opens_the_part_that_the_lesson_shows() {
         let name = lesson.about().name;
         for chapter in lesson.storyboard().map_or(&[][..], |storyboard| storyboard.chapters) {
             let first = Session::open(&catalog, chapter.link(name)).expect(name);
-            for session in [first.update(&catalog, Action::End), first] {
+            for session in [first.update(&catalog, Move::End), first] {
                 let (part, of) = session.story().place_in_story().expect("a chapter's part");
                 let link = session.link.to_string();
                 let released = serde_json::json!({"version": 1, "bookmarks": [
@@ -59,7 +59,7 @@ fn continue_names_and_opens_the_part_that_the_lesson_shows() {
 #[test]
 fn continue_keeps_the_readers_changes() {
     let session =
-        open("quorum?chapter=2&part=3").update(&catalog(), Action::SetParam("r", Some("4".into())));
+        open("quorum?chapter=2&part=3").update(&catalog(), Set::Param("r", Some("4".into())));
     let mut progress = Progress::default();
     progress.move_to(session.story().last_place().expect("a place"));
     assert_resumes(&progress, &session);

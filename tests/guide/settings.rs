@@ -5,7 +5,7 @@ use lesson::{Param, Value};
 use patternscope::guide::settings::{Places, entries, example, places, tuned_guarantee};
 use patternscope::patterns::catalog;
 use session::change::value_name;
-use session::{Action, Session, experiment_link};
+use session::{Action, Move, Session, Set, experiment_link};
 
 fn open(link: &str) -> Session {
     Session::open(&catalog(), Link::parse(link)).expect("a known pattern")
@@ -32,7 +32,7 @@ fn every_example_opens_as_an_experiment_that_uses_its_setting_and_leads_back() {
                     "{id}"
                 );
                 assert!(param.applies(&opened.declared.values), "{id} ignores {}", param.name);
-                let played = opened.update(&catalog, Action::GoToEvent(opened.trace.last()));
+                let played = opened.update(&catalog, Move::To(opened.trace.last()));
                 assert_eq!(played.story().detour_origin(), Some(&story.link), "{id}");
             }
         }
@@ -90,7 +90,7 @@ fn reset_returns_to_the_value_with_which_the_mode_opens() {
         let start = open(link);
         let param = start.declared.params.get(name).expect(name);
         assert!(start.settings().reset_action(param).is_none(), "{link}");
-        let changed = start.update(&catalog(), Action::SetParam(name, Some(text.to_string())));
+        let changed = start.update(&catalog(), Set::Param(name, Some(text.to_string())));
         let reset =
             changed.update(&catalog(), changed.settings().reset_action(param).expect("a change"));
         assert_eq!(reset.declared.values.get(name), start.declared.values.get(name), "{link}");

@@ -5,8 +5,8 @@ use std::assert_matches;
 use super::{Author, STALE, open};
 use course::exercise::{Exercise, Goal, describe_goals, parse_all};
 use lesson::link::Link;
-use session::Action;
 use session::draft::{Role, Solvability};
+use session::{Edit, Set};
 use test_catalog::catalog;
 
 fn exercise(link: &str) -> Author {
@@ -33,9 +33,7 @@ fn the_authors_run_suggests_goal_and_budget() {
         (Some("read.1"), 2, 0)
     );
     assert_eq!(author.review().solvability, Some(Solvability::Solved(1)));
-    let solved = author
-        .student()
-        .update(&catalog(), Action::AddTimedIntervention("40ms.read.C".to_string()));
+    let solved = author.student().update(&catalog(), Edit::AddTimed("40ms.read.C".to_string()));
     assert!(solved.teaching().attempt().is_some_and(|attempt| attempt.is_solved()));
 }
 
@@ -54,13 +52,13 @@ fn a_changed_setting_can_be_the_solution_and_stays_out_of_the_link() {
     let mut author = exercise("quorum?n=3&r=1&w=1&skip=all&do=5ms.write.A.latex~60ms.read.B");
     author.edit(|draft, session| draft.set_all_roles(&session.link, Role::Given));
     author.edit(|draft, _| draft.unlock("r", "1".to_string()));
-    author.apply(Action::SetParam("r", Some("3".to_string())));
+    author.apply(Set::Param("r", Some("3".to_string())));
     let link = author.link();
     assert_eq!((link.param("r"), link.budget.as_deref()), (Some("1"), Some("set.r:1")));
     assert_eq!(link.goal.as_deref(), Some("keep.fresh"));
     assert_eq!(author.review().solvability, Some(Solvability::Solved(1)));
     let set = |name, value: &str| {
-        author.student().update(&catalog(), Action::SetParam(name, Some(value.to_string())))
+        author.student().update(&catalog(), Set::Param(name, Some(value.to_string())))
     };
     assert!(set("r", "3").teaching().attempt().is_some_and(|attempt| attempt.is_solved()));
     assert!(set("w", "3").solving.refusal_reason().is_some(), "W is locked");
@@ -90,7 +88,7 @@ fn a_reopened_exercise_gives_the_same_link() {
     assert_eq!(Author::new(&link.to_url_safe()).link(), link);
     let mut author = Author::new(&format!("{}&do=40ms.read.B", link.to_url_safe()));
     assert_eq!(author.link(), link, "a hand-in's solution is left out");
-    author.apply(Action::EditIntervention(1, "6ms.write.A.latex".to_string()));
+    author.apply(Edit::Replace(1, "6ms.write.A.latex".to_string()));
     assert_eq!(
         author.link().given_interventions[1],
         "6ms.write.A.latex",

@@ -5,7 +5,7 @@ mod notes;
 
 use lesson::link::Link;
 use session::draft::{Draft, DraftReview, DraftTraces, Drafts};
-use session::{Action, Session};
+use session::{Action, Move, Session};
 use test_catalog::catalog;
 
 /// A run in which the last intervention, a read, returns stale data.
@@ -41,7 +41,7 @@ impl Author {
         assert_eq!(self.drafts.annotate(&self.session), None, "one round is enough");
     }
 
-    fn apply(&mut self, action: Action) {
+    fn apply(&mut self, action: impl Into<Action>) {
         self.session = self.session.update(&catalog(), action);
         self.settle();
     }
@@ -56,7 +56,7 @@ impl Author {
     }
 
     fn note(&mut self, event: u32, text: &str) {
-        self.apply(Action::GoToEvent(event));
+        self.apply(Move::To(event));
         self.edit(|draft, session| {
             draft.new_note = text.to_string();
             draft.add_note(session);

@@ -4,7 +4,7 @@ use super::{Author, STALE, open};
 use lesson::link::Link;
 use session::draft::Drafts;
 use session::notes::{NOTE_CHARS_MAX, NOTES_MAX};
-use session::{Action, Session};
+use session::{Edit, Move, Play, Session};
 use test_catalog::catalog;
 use testing::page::{play_out, send};
 
@@ -16,7 +16,7 @@ fn events(session: &Session) -> Vec<u32> {
 fn stops(mut session: Session) -> Vec<u32> {
     let (catalog, mut stops) = (catalog(), Vec::new());
     while session.cursor() < session.trace.last() {
-        session = play_out(&catalog, send(&catalog, &session, Action::NextPart));
+        session = play_out(&catalog, send(&catalog, &session, Play::NextPart));
         stops.push(session.cursor());
     }
     stops
@@ -29,7 +29,7 @@ fn notes_are_added_edited_moved_and_restored() {
     author.note(3, "First ");
     assert_eq!(author.texts(), ["First ", "Second"], "the text stays as typed");
     author.edit(|draft, _| draft.note_mut(0).expect("a note").text = "a & b + <c> #1?".into());
-    author.apply(Action::GoToEvent(5));
+    author.apply(Move::To(5));
     author.edit(|draft, session| draft.note_mut(1).expect("a note").move_to(session));
     author.edit(|draft, _| draft.remove_note(0));
     assert_eq!(events(&author.student()), [5]);
@@ -44,7 +44,7 @@ fn the_link_opens_before_every_note() {
         for (event, hides_story) in [(0, false), (0, true), (7, false), (7, true)] {
             let mut author = Author::new(run);
             author.note(event, "Look");
-            author.apply(Action::End);
+            author.apply(Move::End);
             author.edit(|draft, _| draft.hides_story = hides_story);
             let student = author.student();
             assert!(student.cursor() <= event.min(student.trace.opening_event), "{}", student.link);
@@ -60,14 +60,14 @@ fn a_hidden_story_leaves_only_the_notes() {
     assert_eq!(session.trace.digest(), open("quorum").trace.digest());
     assert_eq!(stops(session.clone()), [4, 15, session.trace.last()]);
     for event in 0..=session.trace.last() {
-        let now = session.update(&catalog, Action::GoToEvent(event));
+        let now = session.update(&catalog, Move::To(event));
         assert!(now.story().part().is_none() && now.story().question().is_none(), "{event}");
         assert_eq!(now.story().current_notes().is_empty(), event < 4);
     }
-    let end = session.update(&catalog, Action::End);
-    assert_eq!(end.update(&catalog, Action::Part(-1)).cursor(), 15);
-    assert!(!end.update(&catalog, Action::NextPart).story().shows_closing_page());
-    assert!(session.update(&catalog, Action::SetNotes(Vec::new())).story().hides_story());
+    let end = session.update(&catalog, Move::End);
+    assert_eq!(end.update(&catalog, Move::Part(-1)).cursor(), 15);
+    assert!(!end.update(&catalog, Play::NextPart).story().shows_closing_page());
+    assert!(session.update(&catalog, Edit::SetNotes(Vec::new())).story().hides_story());
 }
 
 #[test]
@@ -93,11 +93,11 @@ fn a_note_keeps_its_moment_when_the_run_changes() {
         .max()
         .expect("the read");
     author.note(read, "The read");
-    author.apply(Action::AddTimedIntervention("30ms.pause.A".to_string()));
+    author.apply(Edit::AddTimed("30ms.pause.A".to_string()));
     let event = events(&author.session)[0];
     assert_ne!(event, read);
     assert_eq!(author.session.trace.record(event).text, open(STALE).trace.record(read).text);
-    author.apply(Action::RemoveIntervention(3));
+    author.apply(Edit::Remove(3));
     assert_eq!(events(&author.session), [read]);
 }
 
@@ -106,11 +106,11 @@ fn going_back_keeps_notes_that_were_written_since() {
     let mut author = Author::new("quorum?seed=1");
     author.note(2, "Before");
     let before = author.session.link.clone();
-    author.apply(Action::AddTimedIntervention("30ms.crash.C".to_string()));
+    author.apply(Edit::AddTimed("30ms.crash.C".to_string()));
     author.note(4, "After");
     author.visit(before);
     assert_eq!(author.texts(), ["Before", "After"]);
-    author.apply(Action::Reset);
+    author.apply(Edit::Reset);
     assert_eq!(author.session.reading.notes().len(), 2);
 }
 

@@ -2,7 +2,7 @@
 
 use course::catalog::Catalog;
 use lesson::link::Link;
-use session::{Action, Guess, KeptAnswers, Session};
+use session::{Action, Guess, KeptAnswers, Move, Play, Read, Session};
 use test_catalog::catalog;
 use testing::page::{play_out, send};
 
@@ -17,11 +17,8 @@ fn answered(catalog: &Catalog, mut session: Session) -> Session {
 /// Returns the session at each stop of `link` that has an open question.
 fn at_questions(catalog: &Catalog, link: Link) -> Vec<Session> {
     let start = Session::open(catalog, link).expect("a known pattern");
-    let stops = start
-        .story()
-        .stops()
-        .into_iter()
-        .map(|stop| start.update(catalog, Action::GoToEvent(stop.event)));
+    let stops =
+        start.story().stops().into_iter().map(|stop| start.update(catalog, Move::To(stop.event)));
     stops.filter(|it| it.story().has_open_question()).collect()
 }
 
@@ -69,7 +66,7 @@ fn a_guess_alone_starts_no_playback() {
     let catalog = catalog();
     let asked = at_questions(&catalog, Link::of("quorum")).remove(0);
     let name = asked.story().question().expect("a question").0.name;
-    let guessed = asked.update(&catalog, Action::Guess(name, Guess::Chose(0)));
+    let guessed = asked.update(&catalog, Read::Guess(name, Guess::Chose(0)));
     assert_eq!((guessed.is_playing(), guessed.cursor()), (false, asked.cursor()));
 }
 
@@ -92,7 +89,7 @@ fn played(catalog: &Catalog, session: &Session, action: Action) -> Session {
 fn play_goes_on_after_each_answer_until_the_chapter_ends() {
     let catalog = catalog();
     for start in effort::thin(8, chapter_starts(&catalog)) {
-        let mut session = played(&catalog, &start, Action::TogglePlay);
+        let mut session = played(&catalog, &start, Action::Play(Play::Toggle));
         while session.story().question().is_some() {
             session = answered(&catalog, session);
         }
@@ -104,11 +101,11 @@ fn play_goes_on_after_each_answer_until_the_chapter_ends() {
 fn only_an_answer_to_the_question_at_which_play_has_stopped_plays_on() {
     let catalog = catalog();
     let start = opened(&catalog, "two-phase-commit?chapter=2");
-    let stopped = played(&catalog, &start, Action::TogglePlay);
+    let stopped = played(&catalog, &start, Action::Play(Play::Toggle));
     let skip = stopped.story().answer_actions(Guess::Skipped).into_iter();
     let skipped = skip.fold(stopped.clone(), |session, action| played(&catalog, &session, action));
-    let left = played(&catalog, &stopped, Action::Part(-1));
-    let returned = answered(&catalog, played(&catalog, &left, Action::NextPart));
+    let left = played(&catalog, &stopped, Action::Move(Move::Part(-1)));
+    let returned = answered(&catalog, played(&catalog, &left, Action::Play(Play::NextPart)));
     let part = |session: &Session| session.story().panel_content().stop_number;
     assert_eq!([part(&skipped), part(&returned)], [part(&stopped) + 1; 2]);
     assert!(part(&answered(&catalog, stopped.clone())) > part(&stopped) + 1);
@@ -140,11 +137,11 @@ fn every_answer_outlasts_two_reloads() {
     let mut graded = 0;
     for link in chapters.chain(adaptive) {
         for asked in at_questions(&catalog, link) {
-            let guess = Action::Guess(
+            let guess = Action::Read(Read::Guess(
                 asked.story().question().expect("a question").0.name,
                 Guess::Chose(1),
-            );
-            let session = asked.update(&catalog, guess).update(&catalog, Action::Part(1));
+            ));
+            let session = asked.update(&catalog, guess).update(&catalog, Move::Part(1));
             let again = reloaded(&catalog, &reloaded(&catalog, &session));
             assert_eq!(shown_answers(&again), shown_answers(&session), "{}", session.link);
             assert_eq!(again.story().answer_correctness(), session.story().answer_correctness());

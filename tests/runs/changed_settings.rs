@@ -5,7 +5,7 @@ use fault_search::{DEFAULT_RUNS, Search};
 use lesson::link::Link;
 use lesson::run::fault_kinds::FaultKind;
 use lesson::{Kind, Param, Value, Values};
-use session::{Action, Session};
+use session::{Action, Move, Session, Set, Show};
 use test_catalog::{catalog, trade_offs};
 
 fn open(link: Link) -> Session {
@@ -13,7 +13,7 @@ fn open(link: Link) -> Session {
 }
 
 fn set(session: &Session, name: &'static str, text: &str) -> Session {
-    session.update(&catalog(), Action::SetParam(name, Some(text.into())))
+    session.update(&catalog(), Set::Param(name, Some(text.into())))
 }
 
 /// Returns what the card says about the learner's run.
@@ -86,7 +86,7 @@ fn change_each_setting(session: &Session) {
 fn every_setting_above_the_scene_keeps_the_place_and_says_what_it_changed() {
     for lesson in catalog().iter() {
         let story = open(Link::of(lesson.about().name));
-        let story = story.update(&catalog(), Action::GoToEvent(story.trace.last() / 2));
+        let story = story.update(&catalog(), Move::To(story.trace.last() / 2));
         let (setup, mut live) = (lesson.play_setup(), lesson.free_play());
         if setup.traffic_interval_and_text.is_some() {
             live.interventions.push(format!("{}.traffic.on", setup.opens_at.exact()));
@@ -105,7 +105,7 @@ fn a_change_at_a_question_does_not_answer_it() {
         for start in [Link::of(pattern), Link::parse(&format!("{pattern}?seed=2"))].map(open) {
             let asked = start.trace.parts.iter().filter(|part| part.question.is_some());
             let Some(event) = asked.filter_map(|part| part.trigger_event).min() else { continue };
-            let session = start.update(&catalog(), Action::GoToEvent(event));
+            let session = start.update(&catalog(), Move::To(event));
             let (params, values) = (&session.declared.params, &session.declared.values);
             for (name, _) in
                 storyboard.shown_settings.iter().filter(|_| session.story().has_open_question())
@@ -127,7 +127,7 @@ fn a_change_at_a_question_does_not_answer_it() {
                     "{}",
                     next.link
                 );
-                assert!(!next.update(&catalog(), Action::End).settings().withholds_outcome());
+                assert!(!next.update(&catalog(), Move::End).settings().withholds_outcome());
             }
         }
     }
@@ -139,7 +139,7 @@ fn only_a_sentence_that_is_declared_spoiler_free_is_shown_at_a_question() {
         let start = open(Link::parse(link));
         let asked = start.trace.parts.iter().filter(|part| part.question.is_some());
         let event = asked.filter_map(|part| part.trigger_event).min().unwrap();
-        let next = set(&start.update(&catalog(), Action::GoToEvent(event)), name, text);
+        let next = set(&start.update(&catalog(), Move::To(event)), name, text);
         let claims = next
             .trade_offs()
             .latest_settings_change(trade_offs(&next.link.pattern))
@@ -171,7 +171,7 @@ fn a_change_keeps_the_part_although_its_time_moves() {
     for name in ["confirmed", "read", "answer"] {
         let event =
             start.trace.parts.iter().find(|part| part.name == name).unwrap().trigger_event.unwrap();
-        let session = start.update(&catalog(), Action::GoToEvent(event));
+        let session = start.update(&catalog(), Move::To(event));
         for (setting, text) in [("r", "1"), ("r", "5"), ("w", "4"), ("w", "2")] {
             let next = set(&session, setting, text);
             let mut here =
@@ -197,7 +197,7 @@ fn consecutive_steps_of_one_setting_are_one_change() {
     let other = set(&stepped, "r", "2").settings().settings_change().unwrap();
     assert_eq!((&*other.title, &*other.side_effects_text), ("You changed R from 3 to 2.", ""));
     assert_eq!(
-        stepped.update(&catalog(), Action::DiscardPreviousRun).settings().settings_change(),
+        stepped.update(&catalog(), Show::DiscardPreviousRun).settings().settings_change(),
         None
     );
 }
@@ -223,8 +223,7 @@ fn an_alert_that_only_comes_sooner_is_not_called_new() {
 fn check_news(earlier: &Session, next: &Session) {
     let declared = trade_offs(&next.link.pattern);
     let Some(run) = next.trade_offs().compare_own_run(declared) else { return };
-    let moments =
-        (0..=next.trace.last()).map(|event| next.update(&catalog(), Action::GoToEvent(event)));
+    let moments = (0..=next.trace.last()).map(|event| next.update(&catalog(), Move::To(event)));
     let told: Vec<String> = moments.filter_map(|moment| run.sentence(&moment)).collect();
     for happening in declared.happenings {
         let occurs =
@@ -263,7 +262,7 @@ fn a_change_lasts_while_the_run_plays_and_returns_with_redo() {
     for link in ["quorum?at=19", "quorum?workload=empty&live=on"] {
         let changed = set(&open(Link::parse(link)), "w", "4");
         assert!(
-            changed.update(&catalog(), Action::End).settings().has_same_change(&changed),
+            changed.update(&catalog(), Move::End).settings().has_same_change(&changed),
             "{link}"
         );
         let undone = visit(&changed, &changed.settings().settings_change().unwrap().undo);
@@ -280,9 +279,9 @@ fn a_change_lasts_while_the_run_plays_and_returns_with_redo() {
 fn the_own_run_is_mentioned_only_once_its_outcome_differs() {
     assert_eq!(own_run(&set(&open(Link::parse("quorum?skip=all")), "r", "4")), None);
     let failing = set(&open(Link::parse("quorum?at=end")), "w", "5");
-    let at_end = failing.update(&catalog(), Action::End);
+    let at_end = failing.update(&catalog(), Move::End);
     assert_eq!(own_run(&at_end).as_deref(), Some("now a write fails."));
-    assert_eq!(own_run(&failing.update(&catalog(), Action::Home)), None);
+    assert_eq!(own_run(&failing.update(&catalog(), Move::Home)), None);
 }
 
 #[test]
@@ -308,6 +307,6 @@ fn both_settings_are_compared_on_an_adapted_script() {
     let same_faults =
         open(Link { interventions: adapted.link.interventions.clone(), ..chapter.link.clone() });
     let fair = set(&same_faults, "protocol", "three-phase");
-    let at_end = |it: &Session| own_run(&it.update(&catalog(), Action::End));
+    let at_end = |it: &Session| own_run(&it.update(&catalog(), Move::End));
     assert_eq!(at_end(&adapted), at_end(&fair));
 }

@@ -7,7 +7,7 @@ use grading::{Grader, Ids, Plan, Repeats};
 use lesson::AnyLesson;
 use lesson::link::Link;
 use patternscope::patterns::catalog;
-use session::{Action, Session};
+use session::{Action, Edit, Session, Set};
 use test_catalog::chunks::with_only;
 use testing::page::send;
 
@@ -95,9 +95,12 @@ fn a_change_waits_for_the_outcomes_only_if_the_chapter_has_no_words_for_it() {
             chapter.update(&catalog, action).missing_chunks()
         })
     };
-    assert_eq!(missing_after(Action::SetParam("r", Some("2".into()))), [""; 0]);
-    assert_eq!(missing_after(Action::SetParam("loss", Some("10".into()))), ["quorum-adaptive"]);
-    assert_eq!(missing_after(Action::AddIntervention("crash.B".into())), ["quorum-adaptive"]);
+    assert_eq!(missing_after(Action::Set(Set::Param("r", Some("2".into())))), [""; 0]);
+    assert_eq!(
+        missing_after(Action::Set(Set::Param("loss", Some("10".into())))),
+        ["quorum-adaptive"]
+    );
+    assert_eq!(missing_after(Action::Edit(Edit::Add("crash.B".into()))), ["quorum-adaptive"]);
 }
 
 #[test]
@@ -149,7 +152,7 @@ fn a_fault_in_a_further_run_asks_for_its_narration() {
         let parts = lesson.storyboard().unwrap().chapters.iter().flat_map(|it| it.parts);
         for (link, _) in parts.filter_map(|part| part.further_run(name)) {
             let run = Session::open(&catalog, link).unwrap();
-            let pause = Action::AddIntervention(format!("pause.{}", run.trace.cast[0].code));
+            let pause = Action::Edit(Edit::Add(format!("pause.{}", run.trace.cast[0].code)));
             let faulty = send(&catalog, &run, pause).link;
             let chunks = || session::chunks::of_story(&catalog, &faulty);
             assert_eq!(with_only(vec![name.into()], chunks), [session::chunks::adaptive(name)]);

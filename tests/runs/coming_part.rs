@@ -3,7 +3,7 @@
 
 use crate::scenes::{Problems, scenes_on_the_way};
 use lesson::link::Link;
-use session::{Action, Guess, Session};
+use session::{Guess, Play, Read, Session};
 use test_catalog::catalog;
 use testing::page::{play_out, send};
 
@@ -18,9 +18,9 @@ fn texts(session: &Session) -> Vec<String> {
 /// Presses Next. Returns the session at its start and in each clip on the way, and then at rest.
 fn play(start: &Session) -> (Vec<Session>, Session) {
     let (catalog, mut frames) = (catalog(), Vec::new());
-    let mut session = start.update(&catalog, Action::NextPart);
+    let mut session = start.update(&catalog, Play::NextPart);
     while session.is_playing() {
-        let next = send(&catalog, &session, Action::Tick);
+        let next = send(&catalog, &session, Play::Tick);
         frames.push(std::mem::replace(&mut session, next));
     }
     (frames, play_out(&catalog, session))
@@ -36,7 +36,7 @@ fn a_part_is_shown_while_it_plays_unless_it_answers_a_question() {
             while !session.story().ends_chapter() && !session.story().has_next_part_elsewhere() {
                 let asking = session.story().question().map(|(part, _)| part.name);
                 if let Some(name) = asking {
-                    session = session.update(&catalog, Action::Guess(name, Guess::Chose(0)));
+                    session = session.update(&catalog, Read::Guess(name, Guess::Chose(0)));
                 }
                 let (frames, arrived) = play(&session);
                 for frame in &frames {
@@ -85,13 +85,13 @@ fn a_pause_shows_the_coming_part_and_so_does_a_step_unless_a_question_is_open() 
     {
         let start = testing::page::by_button(&catalog, Link::parse(link));
         let (frames, arrived) = play(&start);
-        let midway = frames[0].update(&catalog, Action::Step).update(&catalog, Action::NextPart);
-        let paused = midway.update(&catalog, Action::TogglePlay);
+        let midway = frames[0].update(&catalog, Play::Step).update(&catalog, Play::NextPart);
+        let paused = midway.update(&catalog, Play::Toggle);
         assert!(!paused.is_playing(), "{link}");
         assert_eq!(texts(&paused), texts(&arrived), "{link}");
         assert_ne!(texts(&start), texts(&arrived), "{link}");
         assert_eq!(start.story().question().is_some(), is_asking, "{link}");
         let shown = if is_asking { &start } else { &arrived };
-        assert_eq!(texts(&start.update(&catalog, Action::Step)), texts(shown), "{link}");
+        assert_eq!(texts(&start.update(&catalog, Play::Step)), texts(shown), "{link}");
     }
 }

@@ -9,7 +9,7 @@ use forms::{AROUND, Form, SHARED, WITHIN};
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::digest::DigestMatch;
-use session::{Action, Route, Session};
+use session::{Move, Route, Session};
 use sim::random::uniform_below;
 use std::collections::BTreeSet;
 use std::process::Command;
@@ -48,7 +48,7 @@ fn every_form_of_a_shared_link_is_its_run() {
         assert_eq!(session.report.digest_match(), Some(DigestMatch::Same), "{name}: {text}");
         assert_eq!((session.cursor(), complaints(&session)), (9, vec![]), "{name}: {text}");
         // After the first change, the link is written in its canonical form.
-        let next = session.update(&catalog(), Action::GoToEvent(3)).link.clone();
+        let next = session.update(&catalog(), Move::To(3)).link.clone();
         assert_eq!(
             Link { run: None, ..next }.to_url_safe(),
             SHARED.replace("at=9", "at=3"),
@@ -183,8 +183,7 @@ fn common_aliases_are_understood() {
         let (session, exact) = (open(text), open(canonical));
         assert_eq!(complaints(&session), Vec::<String>::new(), "{text}");
         assert_eq!(session.trace.digest(), exact.trace.digest(), "{text}");
-        let written =
-            session.update(&catalog(), Action::GoToEvent(session.cursor())).link.with_origin(None);
+        let written = session.update(&catalog(), Move::To(session.cursor())).link.with_origin(None);
         assert_eq!(written.to_url_safe(), format!("/{canonical}"), "{text}");
     }
 }

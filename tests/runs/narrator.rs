@@ -6,7 +6,7 @@ use export::narrator;
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::{FaultIntervalKind, Message, MessageOutcome, StoryPart, VerdictStatus};
-use session::{Action, Session};
+use session::{Edit, Move, Session};
 use sim::NodeId;
 use sim::simulation::LossReason;
 use test_catalog::{catalog, has_quotas, is_complete};
@@ -114,7 +114,7 @@ fn omissions_of_written_story(changed: &Session, (event, words): (u32, &[&str]))
         .iter()
         .any(|it| it.start_event == event && it.end_event.is_none())
     {
-        let end = changed.update(&catalog(), Action::End);
+        let end = changed.update(&catalog(), Move::End);
         let card = end.story().what_if().unwrap();
         if card.headings[0].repair.is_some() || end.story().repair_label().is_none() {
             omitted.push(format!("{}: the card does not show that the fault lasts", changed.link));
@@ -135,9 +135,9 @@ fn one_added_crash_cut_or_drop_is_told_in_every_chapter() {
             let sent: Vec<&Message> = letters.filter(|it| it.name.from != it.name.to).collect();
             let step = sent.len().div_ceil(effort::by_level(3, 4, 10)).max(1);
             for message in sent.into_iter().step_by(step) {
-                let at_sending = start.update(&catalog, Action::GoToEvent(message.send_event));
+                let at_sending = start.update(&catalog, Move::To(message.send_event));
                 for fault in faults_against(&start.trace, message) {
-                    let changed = at_sending.update(&catalog, Action::AddIntervention(fault));
+                    let changed = at_sending.update(&catalog, Edit::Add(fault));
                     assert_eq!(changed.trace.complaints, [], "{}", changed.link);
                     let Some(omitted) = omissions(&start, &changed) else { continue };
                     untold.extend(omitted);

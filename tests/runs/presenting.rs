@@ -3,19 +3,19 @@
 
 use lesson::link::Link;
 use lesson::live::AnyIntervention;
-use session::{Action, Session};
+use session::{Action, Edit, Live, Move, Pace, Play, Read, Session, Set};
 use sim::fault::MessageFault;
 use sim::{NodeId, Time};
 use test_catalog::{catalog, has_quotas};
 use view::Axis;
 use view::diagram::fit;
 
-fn after(session: &Session, action: Action) -> Session {
+fn after(session: &Session, action: impl Into<Action>) -> Session {
     session.update(&catalog(), action)
 }
 
 fn presented(link: Link) -> Session {
-    after(&Session::open(&catalog(), link).expect("a pattern"), Action::SetPresentationMode(true))
+    after(&Session::open(&catalog(), link).expect("a pattern"), Pace::Present(true))
 }
 
 fn acted(slide: &Session, intervention: &str) -> Session {
@@ -27,7 +27,7 @@ fn acted(slide: &Session, intervention: &str) -> Session {
 
 /// Lets a minute pass on the clock.
 fn waited(session: &Session) -> Session {
-    after(session, Action::AdvanceLiveClock(Time(session.intervention_time().0 + 60_000_000)))
+    after(session, Live::Advance(Time(session.intervention_time().0 + 60_000_000)))
 }
 
 /// Returns the interventions that crash the first and the last node, and that drop a message.
@@ -63,17 +63,17 @@ fn an_action_on_a_slide_stops_at_its_consequence_and_a_clicker_leads_on_and_back
                     (stop.intervention_time(), stop.acting().pause_summary())
                 );
 
-                let running = after(&stop, Action::NextPart);
+                let running = after(&stop, Play::NextPart);
                 let next = waited(&running);
                 assert!(running.is_playing() && !next.is_playing(), "{link}");
                 assert!(next.intervention_time() > stop.intervention_time(), "{link}");
                 assert_eq!(
-                    after(&running, Action::NextPart).intervention_time(),
+                    after(&running, Play::NextPart).intervention_time(),
                     next.intervention_time(),
                     "{link}"
                 );
 
-                let mut back = after(&next, Action::Part(1));
+                let mut back = after(&next, Move::Part(1));
                 let mut times = vec![
                     start,
                     stop.intervention_time(),
@@ -83,16 +83,16 @@ fn an_action_on_a_slide_stops_at_its_consequence_and_a_clicker_leads_on_and_back
                 times.dedup();
                 for time in times.iter().rev().skip(1) {
                     assert_eq!(back.acting().previous_stop(), Some(*time), "{link}");
-                    back = after(&back, Action::Part(-1));
+                    back = after(&back, Move::Part(-1));
                     assert_eq!(back.intervention_time(), *time, "{link}");
                 }
                 assert_eq!(back.acting().previous_stop(), None, "{link}");
                 assert_eq!(
-                    waited(&after(&back, Action::NextPart)).intervention_time(),
+                    waited(&after(&back, Play::NextPart)).intervention_time(),
                     times[1],
                     "{link}"
                 );
-                assert_eq!(after(&back, Action::BackToStory).link, slide.link, "{link}");
+                assert_eq!(after(&back, Read::BackToStory).link, slide.link, "{link}");
             }
         }
         let name = lesson.about().name;
@@ -105,26 +105,27 @@ fn the_clock_runs_past_a_consequence_only_after_play_or_outside_a_presentation()
     let slide = presented(Link::parse("lease?at=7"));
     let stop = waited(&acted(&slide, "crash.L"));
     assert_eq!(stop.acting().pause_summary().as_deref(), Some("Node A stopped using the lease."));
-    let played = waited(&after(&stop, Action::TogglePlay));
+    let played = waited(&after(&stop, Play::Toggle));
     assert!(played.is_playing() && played.acting().runs_until_paused());
-    for action in
-        [Action::AddIntervention("restart.L".into()), Action::SetParam("seed", Some("2".into()))]
-    {
+    for action in [
+        Action::Edit(Edit::Add("restart.L".into())),
+        Action::Set(Set::Param("seed", Some("2".into()))),
+    ] {
         assert!(!waited(&after(&played, action)).is_playing(), "it stops again");
     }
-    let left = after(&after(&stop, Action::NextPart), Action::SetPresentationMode(false));
+    let left = after(&after(&stop, Play::NextPart), Pace::Present(false));
     assert!(waited(&left).is_playing());
 }
 
 #[test]
 fn a_clicker_passes_the_steps_of_the_protocol_that_the_feed_does_not_tell() {
     let first = waited(&acted(&presented(Link::parse("raft?at=106")), "crash.C"));
-    let next = waited(&after(&first, Action::NextPart));
+    let next = waited(&after(&first, Play::NextPart));
     let told = |session: &Session| format!("{:?}", session.acting().feed(usize::MAX));
     let skipped = first.cursor() + 1..next.cursor();
     assert!(skipped.filter(|at| !next.trace.record(*at).notes.is_empty()).count() > 1);
     assert_ne!(told(&next), told(&first));
-    let last = (0..4).fold(next, |session, _| after(&session, Action::Part(1)));
+    let last = (0..4).fold(next, |session, _| after(&session, Move::Part(1)));
     assert_eq!(
         last.acting().pause_summary().as_deref(),
         Some("There is no further consequence so far.")

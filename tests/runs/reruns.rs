@@ -4,7 +4,7 @@ use lesson::Plot;
 use lesson::link::Link;
 use measure::survey::Survey;
 use measure::variants::{ComparisonLine, VariantComparison};
-use session::{Action, Session};
+use session::{Session, Set};
 use test_catalog::catalog;
 
 fn open(text: &str) -> Session {
@@ -30,7 +30,7 @@ fn texts(line: &ComparisonLine) -> Vec<&str> {
 }
 
 fn chapter_2(w: &str) -> Session {
-    open("quorum?note=chapter.2").update(&catalog(), Action::SetParam("w", Some(w.to_string())))
+    open("quorum?note=chapter.2").update(&catalog(), Set::Param("w", Some(w.to_string())))
 }
 
 fn surveyed(session: &Session) -> Survey {
@@ -81,7 +81,7 @@ fn each_value_has_the_run_that_choosing_it_opens() {
 #[test]
 fn the_readers_own_faults_stay_in_every_row() {
     let session = open("quorum?note=chapter.2&do=0.delay.A-B.1.40ms")
-        .update(&catalog(), Action::SetParam("w", Some("2".to_string())));
+        .update(&catalog(), Set::Param("w", Some("2".to_string())));
     let row = session.settings().survey_row("w", "1").expect("a run");
     assert_eq!(row.interventions, ["0.delay.A-B.1.40ms"]);
 }

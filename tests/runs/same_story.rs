@@ -6,7 +6,7 @@ use lesson::AnyLesson;
 use lesson::link::Link;
 use patternscope::patterns::catalog;
 use session::found_run::story_link;
-use session::{Action, Session};
+use session::{Action, Move, Session};
 use testing::page::send;
 
 /// More presses than any story has parts.
@@ -30,7 +30,7 @@ fn shown_parts(link: &Link) -> Parts {
     let catalog = catalog();
     let open = Session::open(&catalog, Link::of(&link.pattern)).unwrap();
     let start = send(&catalog, &open, Action::Visit(link.clone().into()));
-    let mut session = send(&catalog, &send(&catalog, &start, Action::Home), Action::Part(-1));
+    let mut session = send(&catalog, &send(&catalog, &start, Move::Home), Move::Part(-1));
     let mut parts = Parts::new();
     for _ in 0..PRESSES_MAX {
         if session.link.same_run(&start.link) {
@@ -39,7 +39,7 @@ fn shown_parts(link: &Link) -> Parts {
                 parts.extend(shown.filter(|it| !parts.contains(it)));
             }
         }
-        let next = send(&catalog, &session, Action::Part(1));
+        let next = send(&catalog, &session, Move::Part(1));
         if next.link == session.link {
             break;
         }

@@ -2,7 +2,7 @@
 
 use lesson::draw::Room;
 use lesson::link::Link;
-use session::{Action, Announcements, Session};
+use session::{Action, Announcements, Edit, Live, Move, Play, Session, Set};
 use sim::{NodeId, Time};
 use test_catalog::{catalog, is_complete};
 use view::{TopologyOptions, labels, topology};
@@ -40,7 +40,7 @@ fn every_picture_names_partitions_and_stopped_nodes() {
         let faults = format!("do=1ms.split.{0}~1ms.crash.{0}~1ms.pause.{1}", first.code, last.code);
         let recorded = open(&format!("{pattern}?{faults}"));
         let event = recorded.trace.event_at(Time(1_000));
-        let mut sessions = vec![recorded.update(&catalog(), Action::GoToEvent(event))];
+        let mut sessions = vec![recorded.update(&catalog(), Move::To(event))];
         if is_complete(pattern) {
             sessions.push(open(&format!("{pattern}?live=on&{faults}&at=2ms")));
         }
@@ -102,18 +102,18 @@ impl Listener {
         Listener { announcements: Announcements::new(&session), session }
     }
 
-    fn send(&mut self, action: Action) -> Option<String> {
+    fn send(&mut self, action: impl Into<Action>) -> Option<String> {
         self.session = self.session.update(&catalog(), action);
         self.announcements.poll(&self.session, 1_000)
     }
 
     fn act(&mut self, intervention: &str) -> String {
-        self.send(Action::AddIntervention(intervention.into())).expect("an announcement")
+        self.send(Edit::Add(intervention.into())).expect("an announcement")
     }
 
     fn start_clock(&mut self) {
         if !self.session.is_playing() {
-            self.session = self.session.update(&catalog(), Action::TogglePlay);
+            self.session = self.session.update(&catalog(), Play::Toggle);
         }
     }
 
@@ -123,7 +123,7 @@ impl Listener {
         self.start_clock();
         let advance = |second| {
             let time = self.session.intervention_time().after(step);
-            Some((second, self.send(Action::AdvanceLiveClock(time))?))
+            Some((second, self.send(Live::Advance(time))?))
         };
         (0..seconds).filter_map(advance).collect()
     }
@@ -137,12 +137,12 @@ fn an_action_is_announced_once_with_its_title_and_its_outcome() {
     assert_says(&crash, "You crashed Clinic B. ");
     assert_says(&crash, "reaches 4");
     assert_eq!(listener.listen(20), []);
-    assert_eq!(listener.send(Action::SetParam("w", Some("5".into()))), None);
+    assert_eq!(listener.send(Set::Param("w", Some("5".into()))), None);
     listener.start_clock();
     let title = listener.act("write.A.latex");
     let (_, outcome) = listener.listen(60).pop().expect("an outcome");
     assert!(outcome.starts_with(&title) && outcome.len() > title.len(), "{title} {outcome}");
-    assert_eq!(listener.send(Action::Home), None);
+    assert_eq!(listener.send(Move::Home), None);
     assert_says(&listener.act("read.A"), "The clock is paused");
 }
 

@@ -3,7 +3,7 @@
 
 use lesson::link::{Link, PREVIOUS_SETTINGS_PARAM, TAB_PARAM};
 use lesson::{Kind, Value};
-use session::{Action, Session, SharedView};
+use session::{Session, Set, SharedView};
 use test_catalog::catalog;
 
 fn open(text: &str) -> Session {
@@ -11,7 +11,7 @@ fn open(text: &str) -> Session {
 }
 
 fn changed(session: &Session, name: &'static str, value: &str) -> Session {
-    session.update(&catalog(), Action::SetParam(name, Some(value.to_string())))
+    session.update(&catalog(), Set::Param(name, Some(value.to_string())))
 }
 
 /// Shares `session`, opens the address as the page does, and checks that the change is the same.

@@ -63,7 +63,9 @@ pub use opening::canonical_link::canonical_link;
 pub use opening::embed::Embed;
 pub use opening::open::Route;
 pub use playback::SPEEDS;
-pub use reducer::action::{Action, Guess, SelectionKind};
+pub use reducer::action::{
+    Action, Edit, Guess, Inspect, Live, Move, Pace, Play, Read, Select, SelectionKind, Set, Show,
+};
 pub use story::{experiments::link_to as experiment_link, passages::Passage, stops, what_if};
 
 pub use acting::tasks::{AuthorBoundaries, AuthorshipTracker};

@@ -18,8 +18,8 @@ pub fn by_button(catalog: &Catalog, link: Link) -> Session {
 
 /// Returns the session that the page shows on a [`LAPTOP`] right after `action`. Any playback that
 /// the action starts has yet to run.
-pub fn send(catalog: &Catalog, session: &Session, action: Action) -> Session {
-    send_in(LAPTOP, catalog, session, action)
+pub fn send(catalog: &Catalog, session: &Session, action: impl Into<Action>) -> Session {
+    send_in(LAPTOP, catalog, session, action.into())
 }
 
 /// Like [`send`], in another window.

@@ -8,7 +8,7 @@ use super::optional_rules::{is_hidden, is_optional};
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use lesson::algorithm::{Highlights, Line, Row, Token};
-use session::{Action, Session};
+use session::{Action, Edit, Session};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -173,7 +173,7 @@ fn token(panel: &Panel, token: Token<'_>) -> Html {
 
 fn toggle(panel: &Panel, line: &'static str, on: bool) -> Callback<Event> {
     let send = panel.send.clone();
-    Callback::from(move |_| send.emit(Action::SwitchLine(line, on)))
+    Callback::from(move |_| send.emit(Action::Edit(Edit::SwitchLine(line, on))))
 }
 
 /// The value of a parameter.

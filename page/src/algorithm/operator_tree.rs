@@ -15,7 +15,7 @@ use lesson::link::Link;
 use lesson::tree::{Alternative, Operator, OperatorDetail, OperatorStatistic, Table, Tree};
 use measure::alternatives;
 use session::jobs::{Report, Request};
-use session::{Action, Session};
+use session::{Action, Select, Session};
 use view::{Target, tree};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -115,7 +115,7 @@ impl TreePanel {
         let node = tree.operators.get(at).and_then(|it| it.node);
         if let Some(node) = node {
             let target = self.chosen.map(|_| Target::Node(node));
-            ctx.props().panel.send.emit(Action::Select(target));
+            ctx.props().panel.send.emit(Action::Select(Select::Target(target)));
         }
     }
 

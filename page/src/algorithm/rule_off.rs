@@ -23,7 +23,7 @@ use patternscope::patterns::catalog;
 use session::blame::{BlameTrials, Cause};
 use session::jobs::{Report, Request};
 use session::verdict::broken_so_far;
-use session::{Action, Session};
+use session::{Action, Move, Session};
 use yew::prelude::*;
 
 /// Maximum number of changed metrics to show.
@@ -274,7 +274,7 @@ fn nothing_broken(panel: &Panel) -> Html {
             <b>{ format!("No guarantee is broken {extent}, even with {rules} off.") }</b>
             if has_more {
                 { " " }<button class="inline" data-test="to-run-end"
-                    onclick={panel.on(Action::End)}>{ "Go to the end" }</button>
+                    onclick={panel.on(Move::End)}>{ "Go to the end" }</button>
             }
         </p>
     }

@@ -12,7 +12,7 @@ use course::catalog::Catalog;
 use gloo_timers::callback::Timeout;
 use lesson::link::Link;
 use lesson::run::{IncrementalRun, Trace};
-use session::{Action, LongRuns, Route};
+use session::{Action, LongRuns, Route, Set};
 use view::format_length;
 use yew::prelude::*;
 
@@ -144,8 +144,8 @@ impl App {
 /// Whether both actions set the same parameter.
 fn is_same_param(one: &Action, other: &Action) -> bool {
     match (one, other) {
-        (Action::SetParam(one, _), Action::SetParam(other, _)) => one == other,
-        (Action::SetParams(_), Action::SetParams(_)) => true,
+        (Action::Set(Set::Param(one, _)), Action::Set(Set::Param(other, _))) => one == other,
+        (Action::Set(Set::Params(_)), Action::Set(Set::Params(_))) => true,
         _ => false,
     }
 }

@@ -12,7 +12,8 @@ use crate::widgets::player::reduced_motion;
 use crate::widgets::undo::History;
 use lesson::link::Link;
 use session::{
-    Action, AuthorshipTracker, KeptAnswers, LongRuns, Route, Session, SharedView, UndoHistory,
+    Action, AuthorshipTracker, Edit, KeptAnswers, Live, LongRuns, Play, Read, Route, Select,
+    Session, SharedView, Show, UndoHistory,
 };
 use std::cell::Cell;
 use std::rc::Rc;
@@ -101,7 +102,7 @@ impl App {
         let Some(session) = session else { return };
         let undo = &mut self.memory.borrow_mut().undo;
         if by < 0 && undo.returns_to_story(&session) {
-            return self.send.emit(Action::BackToStory);
+            return self.send.emit(Action::Read(Read::BackToStory));
         }
         if let Some(link) = if by < 0 { undo.undo(&session) } else { undo.redo(&session) } {
             ctx.link().send_message(Msg::Open(link.into()));
@@ -127,7 +128,7 @@ impl App {
         let mut next = speed::applied_to(next, &self.catalog);
         if !are_loaded(&next.missing_chunks()) {
             // Playing on would leave the action's moment, and so cancel it.
-            self.route = Route::Lesson(before.update(&self.catalog, Action::Pause).into());
+            self.route = Route::Lesson(before.update(&self.catalog, Play::Pause).into());
             self.postpone(next.missing_chunks(), action);
             return true;
         }
@@ -141,14 +142,19 @@ impl App {
             return true;
         }
         let is_acting =
-            matches!(action, Action::AddIntervention(_)) && !next.transport.is_presented();
+            matches!(action, Action::Edit(Edit::Add(_))) && !next.transport.is_presented();
         if self.play.is_waiting && is_acting && !reduced_motion() {
             next = self.with_clock_running(next);
         }
         self.play.is_waiting &= !next.is_playing() && next.live().is_some();
         let (has_changed, next) = (next != *before, Rc::new(next));
         self.route = Route::Lesson(next.clone());
-        if matches!(action, Action::Tick | Action::AdvanceLiveClock(_) | Action::Hover(_)) {
+        if matches!(
+            action,
+            Action::Play(Play::Tick)
+                | Action::Live(Live::Advance(_))
+                | Action::Select(Select::Hover(_))
+        ) {
             address::follow(&next);
             if before.is_playing() && !next.is_playing() {
                 address::write_soon();
@@ -188,7 +194,8 @@ impl App {
         }
         address::follow(next);
         let is_setting = super::changes_setting(action);
-        let is_pause = next.live().is_some() && *action == Action::TogglePlay && !next.is_playing();
+        let is_pause =
+            next.live().is_some() && *action == Action::Play(Play::Toggle) && !next.is_playing();
         if is_other_run && is_setting && !memory.undo.is_dragging() {
             after_paint(Box::new(address::write));
         } else if is_other_run && !is_setting || is_pause {
@@ -204,7 +211,7 @@ impl App {
         let mut session = self.session().filter(|_| self.arrival.is_none())?;
         let mode = self.memory.borrow().undo.mode().clone();
         let run = match session.settings().demonstration_spec() {
-            Some(_) => Rc::new(session.update(&self.catalog, Action::ShowDemonstration(None))),
+            Some(_) => Rc::new(session.update(&self.catalog, Show::Demonstration(None))),
             None => session.clone(),
         };
         address::enter();
@@ -226,11 +233,7 @@ impl App {
 
     /// Starts the clock of a live run, unless that has reached a limit.
     fn with_clock_running(&self, session: Session) -> Session {
-        if session.is_playing() {
-            session
-        } else {
-            session.update(&self.catalog, Action::TogglePlay)
-        }
+        if session.is_playing() { session } else { session.update(&self.catalog, Play::Toggle) }
     }
 
     /// Returns the session that `typed` has `opened`, with the card that its `view` names. If the
@@ -285,7 +288,7 @@ impl App {
             next = if plays && !self.play.is_waiting {
                 self.with_clock_running(next)
             } else {
-                next.update(&self.catalog, Action::Pause)
+                next.update(&self.catalog, Play::Pause)
             };
         }
         let (next, memory) = (Rc::new(next), &mut *self.memory.borrow_mut());

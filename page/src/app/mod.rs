@@ -22,7 +22,7 @@ use crate::{breakdown, code, guide_pages, home, page, saved_progress, shortcuts,
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::run::Trace;
-use session::{Action, LongRuns, Route};
+use session::{Action, Live, LongRuns, Route, Set};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -112,7 +112,7 @@ impl App {
 }
 
 fn changes_setting(action: &Action) -> bool {
-    matches!(action, Action::SetParam(..) | Action::SetParams(_))
+    matches!(action, Action::Set(Set::Param(..)) | Action::Set(Set::Params(_)))
 }
 
 impl Component for App {
@@ -158,7 +158,7 @@ impl Component for App {
             // already holds that link.
             Msg::Do(_) if self.loading.is_some() => false,
             // Free play's clock waits while a changed run is computed.
-            Msg::Do(Action::AdvanceLiveClock(_))
+            Msg::Do(Action::Live(Live::Advance(_)))
                 if self.pending.is_some() || self.is_clock_stale =>
             {
                 false

@@ -13,7 +13,7 @@ use crate::widgets::scroll::scroll_into_view;
 use lesson::link::Link;
 use patternscope::patterns::catalog;
 use session::found_run::story_link;
-use session::{Action, Session};
+use session::{Action, Move, Play, Session};
 use sim::Time;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -100,9 +100,9 @@ fn use_start(panel: &Panel, experiment: Rc<Link>) {
         }
         if let Some(last) = session.story().stops().last().filter(|_| starts) {
             send.emit(if reduced_motion() {
-                Action::GoToEvent(last.event)
+                Action::Move(Move::To(last.event))
             } else {
-                Action::TogglePlay
+                Action::Play(Play::Toggle)
             });
         }
     });

@@ -10,7 +10,7 @@ use crate::free_play::icons::{glyph, tone};
 use crate::widgets::scroll::scroll_into_view;
 use challenges::run_list::{Detail, RunEntries};
 use lesson::live::duration;
-use session::Action;
+use session::{Action, Move, Play};
 use sim::Span;
 use std::cmp::Ordering;
 use std::ops::Range;
@@ -73,7 +73,7 @@ pub fn Feed(Props { view }: &Props) -> Html {
         Callback::from(move |_: MouseEvent| {
             browsed.set(Some((panel.session.cursor(), index)));
             if panel.session.is_playing() {
-                panel.send.emit(Action::TogglePlay);
+                panel.send.emit(Action::Play(Play::Toggle));
             }
         })
     };
@@ -168,7 +168,7 @@ fn Entry(EntryProps { list, index, place, is_anchor, send }: &EntryProps) -> Htm
             <i>{ glyph(row.style) }</i>
             <b>{ before }if !code.is_empty() { <code>{ short(code) }</code> }{ after }</b>
             <button title="Go to this step"
-                onclick={send.reform(move |_| Action::GoToEvent(event))}>
+                onclick={send.reform(move |_| Action::Move(Move::To(event)))}>
                 { duration(Span(row.time.0)) }</button>
             <div>
                 { for kept.into_iter().map(|(_, it)| detail(it)) }

@@ -15,7 +15,7 @@ use lesson::link::Link;
 use lesson::link::intervention::split_time;
 use lesson::live::shown_time;
 use lesson::run::Trace;
-use session::{Action, SPEEDS, Session};
+use session::{Action, Edit, Live, Move, Pace, Play, SPEEDS, Session};
 use sim::{Span, Time};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
@@ -123,26 +123,26 @@ impl Latest {
         let (trace, cursor) = (&self.session.trace, self.session.cursor());
         let Some(stop) = self.stop().filter(|stop| *stop > cursor && self.session.is_playing())
         else {
-            return Action::AdvanceLiveClock(time);
+            return Action::Live(Live::Advance(time));
         };
         let rest = self.cause.filter(|it| !self.has_acted && cursor < *it && *it < stop);
         let stop = rest.unwrap_or(stop);
         if trace.record(stop).time <= time {
-            return Action::GoToEvent(stop);
+            return Action::Move(Move::To(stop));
         }
         let (past, ahead) = self.notable.split_at(self.notable.partition_point(|it| *it <= cursor));
         let is_idle = past.last().is_some_and(|it| time.since(trace.record(*it).time).0 > LEAD_US);
         let skips = is_idle && !self.has_acted;
         let next = ahead.first().map_or(stop, |event| stop.min(*event));
         let before_next = Time(trace.record(next).time.0.saturating_sub(LEAD_US));
-        Action::AdvanceLiveClock(if skips { time.max(before_next) } else { time })
+        Action::Live(Live::Advance(if skips { time.max(before_next) } else { time }))
     }
 
     /// Returns the actions that replay the run up to its stop.
     fn replay(&self) -> Vec<Action> {
         let (trace, stop) = (&self.session.trace, self.stop().unwrap_or(self.session.cursor()));
         let Some(run) = trace.live().filter(|_| stop > 0) else {
-            return vec![Action::GoToEvent(0)];
+            return vec![Action::Move(Move::To(0))];
         };
         let mut shown: Vec<u32> = (0..stop).collect();
         shown.retain(|event| self.notable.is_empty() || self.notable.binary_search(event).is_ok());
@@ -152,7 +152,11 @@ impl Latest {
         let percent = (shown_us * 100 / run.setup.span_of_screen_ms(REPLAY_MS).0).max(100);
         let speed = SPEEDS.into_iter().find(|speed| u64::from(*speed) >= percent);
         let speed = speed.unwrap_or(SPEEDS[SPEEDS.len() - 1]);
-        vec![Action::GoToEvent(0), Action::Speed(speed), Action::TogglePlay]
+        vec![
+            Action::Move(Move::To(0)),
+            Action::Pace(Pace::Speed(speed)),
+            Action::Play(Play::Toggle),
+        ]
     }
 
     /// Returns the actions with which a run starts when it opens or changes.
@@ -164,17 +168,19 @@ impl Latest {
             let found = (*self.failure).as_ref().map(|failure| failure.violation.time);
             let cursor_event = Some(time_text(found.unwrap_or(session.trace.record(stop).time)));
             let trim = Action::Open(Box::new(Link { cursor_event, ..session.link.clone() }));
-            let rest = if reduced_motion() { vec![Action::GoToEvent(stop)] } else { self.replay() };
+            let rest =
+                if reduced_motion() { vec![Action::Move(Move::To(stop))] } else { self.replay() };
             return [trim].into_iter().chain(rest).collect();
         }
         if self.stop() == Some(0) {
-            return vec![Action::GoToEvent(0)];
+            return vec![Action::Move(Move::To(0))];
         }
         // Servers without clients act only every few hundred ms.
         let speed = if challenge_of(&session.link).is_judged_by_state() { 400 } else { 100 };
-        let speed = session.link.interventions.is_empty().then_some(Action::Speed(speed));
+        let speed =
+            session.link.interventions.is_empty().then_some(Action::Pace(Pace::Speed(speed)));
         let stays = session.is_playing() || context.is_waiting || reduced_motion();
-        let play = (!stays).then_some(Action::TogglePlay);
+        let play = (!stays).then_some(Action::Play(Play::Toggle));
         speed.into_iter().chain(play).collect()
     }
 }
@@ -187,7 +193,7 @@ async fn resume_after_rest(latest: Weak<RefCell<Latest>>, send: Callback<Action>
         !session.is_playing() && Some(session.cursor()) == *cause && session.selected().is_none()
     });
     if is_resting {
-        send.emit(Action::TogglePlay);
+        send.emit(Action::Play(Play::Toggle));
     }
 }
 
@@ -211,12 +217,13 @@ pub fn use_playback(
     let send = use_callback((run.send.clone(), clock.clone()), {
         let (latest, is_acting) = (latest.clone(), is_acting.clone());
         move |action, (send, clock)| {
-            *is_acting.borrow_mut() |= matches!(action, Action::AddIntervention(_));
+            *is_acting.borrow_mut() |= matches!(action, Action::Edit(Edit::Add(_)));
             let action = match action {
-                Action::AdvanceLiveClock(time) => latest.borrow().advance(time),
+                Action::Live(Live::Advance(time)) => latest.borrow().advance(time),
                 action => return clock.send_in_time(send, action),
             };
-            if matches!(action, Action::GoToEvent(event) if Some(event) != latest.borrow().stop()) {
+            if matches!(action, Action::Move(Move::To(event)) if Some(event) != latest.borrow().stop())
+            {
                 spawn_local(resume_after_rest(Rc::downgrade(&latest), send.clone()));
             }
             clock.send_in_time(send, action);

@@ -23,7 +23,7 @@ use challenges::{
 use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Rect, Room, Scene};
 use lesson::live::{ActionStyle, duration};
-use session::{Action, Session};
+use session::{Action, Move, Session};
 use sim::Span;
 use std::rc::Rc;
 use view::Target;
@@ -190,7 +190,7 @@ fn strip(view: &View) -> Html {
         html! {
             <button class="button square" aria-label={label} data-test={test}
                 aria-disabled={event.is_none().to_string()}
-                onclick={event.map(|event| view.panel.on(Action::GoToEvent(event)))}>
+                onclick={event.map(|event| view.panel.on(Move::To(event)))}>
                 { outline(icon) }</button>
         }
     };

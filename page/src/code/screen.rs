@@ -27,7 +27,7 @@ use challenges::{
 use lesson::link::Link;
 use saved_work::ownership::Change;
 use script::Warning;
-use session::{Action, Session};
+use session::{Action, Edit, Move, Session};
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -147,7 +147,7 @@ impl Controls {
             }
             Command::GoToStep(event) => {
                 self.show(Tab::Result);
-                view.panel.send.emit(Action::GoToEvent(event));
+                view.panel.send.emit(Action::Move(Move::To(event)));
             }
             Command::Fold => self.is_folded.set(!view.is_folded),
             Command::Cancel => self.tester.cancel(),
@@ -223,7 +223,7 @@ pub fn Screen(run: &Run) -> Html {
         use_callback(
             (playback.send, command.clone()),
             move |action, (send, command)| match action {
-                Action::AddIntervention(text) if current().is_some_and(|view| view.is_edited()) => {
+                Action::Edit(Edit::Add(text)) if current().is_some_and(|view| view.is_edited()) => {
                     command.emit(Command::NewRun(Some(text)));
                 }
                 action => send.emit(action),

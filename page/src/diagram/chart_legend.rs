@@ -6,7 +6,7 @@ use crate::panel::Panel;
 use crate::widgets::svg::picture;
 use lesson::chart::{Chart, ChartSeries};
 use lesson::draw::{Room, Subject};
-use session::{Action, Session};
+use session::{Action, Select, Session};
 use view::chart::{self, histogram};
 use view::{ChartOptions, Target, YAxis};
 use web_sys::HtmlSelectElement;
@@ -76,7 +76,7 @@ fn entry(panel: &Panel, at: usize, line: &ChartSeries, value: String) -> Html {
         <li>
             if line.node.is_some() {
                 <button class="plain" aria-pressed={pressed.to_string()}
-                    onclick={panel.on(Action::Select(select))}>{ label }</button>
+                    onclick={panel.on(Select::Target(select))}>{ label }</button>
             } else {
                 <p>{ label }</p>
             }

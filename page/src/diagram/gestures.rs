@@ -7,7 +7,7 @@ use super::Render;
 use crate::widgets::gesture::{Drag, Gestures, Phase, Pick, Pinch};
 use crate::widgets::wheel::WheelGesture;
 use lesson::run::trace::RecordKind;
-use session::Action;
+use session::{Action, Edit, Inspect, Move, Select};
 use view::{
     DragHandle, Target, axis_fraction_at, event_near, last_node_event_at, time_at, window_edges,
 };
@@ -32,15 +32,17 @@ impl Render {
         // Pin the viewport so that it does not move under the pointer.
         self.set_viewport.emit(self.viewport);
         match target {
-            Some(Target::Event(event)) if extends => send.emit(Action::CompareEvents(Some(event))),
+            Some(Target::Event(event)) if extends => {
+                send.emit(Action::Inspect(Inspect::CompareEvents(Some(event))))
+            }
             Some(target) => {
                 if let Target::Event(event) = target {
-                    send.emit(Action::GoToEvent(event));
+                    send.emit(Action::Move(Move::To(event)));
                 }
                 let was_selected = self.props.session.selected() == Some(target);
-                send.emit(Action::Select((!was_selected).then_some(target)));
+                send.emit(Action::Select(Select::Target((!was_selected).then_some(target))));
             }
-            None => send.emit(Action::GoToEvent(event_near(self.trace(), &self.options, at))),
+            None => send.emit(Action::Move(Move::To(event_near(self.trace(), &self.options, at)))),
         }
     }
 
@@ -61,7 +63,7 @@ impl Render {
                 let time = time_at(trace, options, to.x);
                 self.dragged.set((phase == Phase::Moving).then_some((message, time)));
                 if phase == Phase::Dropped {
-                    send.emit(Action::DeliverAt(message, time));
+                    send.emit(Action::Edit(Edit::DeliverAt(message, time)));
                 }
             }
             Some(DragHandle::CutPoint(node)) => {
@@ -69,17 +71,19 @@ impl Render {
                 let cut = cut.map(|cut| {
                     cut.with_frontier(node, last_node_event_at(trace, options, node, to.x))
                 });
-                send.emit(Action::Cut(cut));
+                send.emit(Action::Inspect(Inspect::Cut(cut)));
             }
             Some(DragHandle::WholeCut) => {
                 let event = event_near(trace, options, to);
-                send.emit(Action::Cut(Some(lesson::run::cut::Cut::at(trace, event))));
+                send.emit(Action::Inspect(Inspect::Cut(Some(lesson::run::cut::Cut::at(
+                    trace, event,
+                )))));
             }
             Some(DragHandle::Playhead) => {
-                send.emit(Action::GoToEvent(event_near(trace, options, to)))
+                send.emit(Action::Move(Move::To(event_near(trace, options, to))))
             }
             None if from.y < AXIS_HEIGHT => {
-                send.emit(Action::GoToEvent(event_near(trace, options, to)))
+                send.emit(Action::Move(Move::To(event_near(trace, options, to))))
             }
             None => self.pan(last.x - to.x),
         }

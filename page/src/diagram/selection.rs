@@ -8,7 +8,7 @@
 use crate::panel::{Panel, event_button};
 use crate::widgets::cells::columns;
 use crate::widgets::icon::icon;
-use session::{Action, Agreement, ClockComparison, EventRelation};
+use session::{Action, Agreement, ClockComparison, Edit, EventRelation, Inspect, Select};
 use view::Target;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -51,7 +51,7 @@ fn selected_event(panel: &Panel) -> Html {
             data-test="selected">
             { body }
             <button class="button square small bare" aria-label="Select nothing" title="Esc"
-                onclick={panel.on(Action::Select(None))}>{ icon("cross") }</button>
+                onclick={panel.on(Select::Target(None))}>{ icon("cross") }</button>
         </div>
     }
 }
@@ -109,7 +109,7 @@ fn single_event(panel: &Panel, event: u32) -> Html {
     let session = &panel.session;
     let record = session.trace.record(event);
     let message = record.message.filter(|_| !session.trace.is_imported()).map(|message| {
-        let select = Action::Select(Some(Target::Message(message)));
+        let select = Action::Select(Select::Target(Some(Target::Message(message))));
         html! {
             <button class="button small" onclick={panel.on(select)}>{ "Its message" }</button>
         }
@@ -124,7 +124,7 @@ fn single_event(panel: &Panel, event: u32) -> Html {
             </span>
             if session.cursor() != event {
                 <button class="button small" data-test="compare"
-                    onclick={panel.on(Action::CompareEvents(Some(session.cursor())))}>
+                    onclick={panel.on(Inspect::CompareEvents(Some(session.cursor())))}>
                     { format!("Compare with event {}", session.cursor()) }
                 </button>
             }
@@ -144,7 +144,7 @@ fn crash_menu(panel: &Panel, event: u32) -> Html {
     let name = session.trace.name_in_fault_text(node);
     let onchange = panel.send.reform(move |event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
-        Action::AddTimedIntervention(select.value())
+        Action::Edit(Edit::AddTimed(select.value()))
     });
     html! {
         <select class="small" aria-label={format!("Crash {name} in event {event}")}

@@ -9,7 +9,7 @@ use super::shortcuts::ZOOM_STEP;
 use super::viewport::{Viewport, is_studied};
 use crate::panel::{Memo, Panel};
 use crate::widgets::icon::icon;
-use session::Action;
+use session::{Action, Inspect, Select, Show};
 use view::Axis;
 use yew::prelude::*;
 
@@ -81,7 +81,7 @@ impl Render {
                     <button class="button small" data-test="ghost"
                         aria-pressed={session.changes.shows_previous_run().to_string()}
                         title="Show what the run before did, behind this one"
-                        onclick={panel.on(Action::ShowPreviousRun(
+                        onclick={panel.on(Show::PreviousRun(
                             !session.changes.shows_previous_run()))}>
                         { "Previous run" }</button>
                 }
@@ -90,13 +90,13 @@ impl Render {
                     <button class="button small" data-test="clocks"
                         aria-pressed={session.inspector().shows_clocks().to_string()}
                         title="Write beside every event its logical clock: what its node knew of"
-                        onclick={panel.on(Action::ToggleClocks)}>{ "Clocks" }</button>
+                        onclick={panel.on(Select::ToggleClocks)}>{ "Clocks" }</button>
                 }
                 <button class="button small" data-test="cut"
                     aria-pressed={session.selection.cut().is_some().to_string()}
                     title="Drag a line through all lanes, and see whether the nodes could \
                         have been in those states at one moment (a consistent cut)"
-                    onclick={panel.on(Action::ToggleCut)}>{ "Check a snapshot" }</button>
+                    onclick={panel.on(Inspect::ToggleCut)}>{ "Check a snapshot" }</button>
                 if self.trace().is_timed() {
                     <button class="button small" data-test="axis"
                         title="The distance between events: the time between them, or the same \

@@ -1,7 +1,7 @@
 //! The time on the screen. It moves with every animation frame, but the session learns of it only
 //! at each event, a few times per second, and just before an action.
 
-use session::{Action, LivePicture, Session};
+use session::{Action, Live, LivePicture, Select, Session};
 use sim::Time;
 use std::cell::Cell;
 use yew::Callback;
@@ -53,13 +53,13 @@ impl Clock {
     /// Tells the session that it is `now`.
     pub fn report(&self, send: &Callback<Action>, now: Time) {
         if self.sent.replace(now) != now {
-            send.emit(Action::AdvanceLiveClock(now));
+            send.emit(Action::Live(Live::Advance(now)));
         }
     }
 
     /// Sends `action`, so that it happens at the time on the screen.
     pub fn send_in_time(&self, send: &Callback<Action>, action: Action) {
-        if !matches!(action, Action::AdvanceLiveClock(_) | Action::Hover(_)) {
+        if !matches!(action, Action::Live(Live::Advance(_)) | Action::Select(Select::Hover(_))) {
             self.report(send, self.rounded());
         }
         send.emit(action);

@@ -12,7 +12,7 @@ use crate::story::experiments::ExperimentsFold;
 use crate::story::notices::notices;
 use crate::text::prose;
 use lesson::live::{FeedItem, Outcome, duration};
-use session::{Action, Session};
+use session::{Action, Live, Session};
 use sim::{Span, Time};
 use yew::prelude::*;
 
@@ -142,7 +142,7 @@ fn Entry(EntryProps { item, now, send }: &EntryProps) -> Html {
             <i>{ glyph(item.style) }</i>
             <b>{ &*item.title }</b>
             <button title="Rewind to this moment"
-                onclick={send.reform(move |_| Action::Seek(time))}>
+                onclick={send.reform(move |_| Action::Live(Live::Seek(time)))}>
                 <span class="when">{ duration(Span(time.0)) }</span>
                 <span class="rewind">{ "Rewind" }</span>
             </button>

@@ -9,7 +9,7 @@ use crate::panel::{Memo, Panel};
 use crate::presenter::{Clicker, Presenter};
 use crate::stage::{Props as Run, lanes_style};
 use crate::widgets::node_picker::node_lists;
-use session::Action;
+use session::{Action, Read};
 use yew::prelude::*;
 
 /// Lays out `scene`, which is the stage with its settings and its action bar.
@@ -49,7 +49,7 @@ fn top_bar(panel: &Panel, leave: &Callback<()>) -> Html {
     html! {
         <header class="top">
             <button class="button primary" data-test="presenter-back"
-                onclick={panel.on(Action::BackToStory)}>{ "Back to the story" }</button>
+                onclick={panel.on(Read::BackToStory)}>{ "Back to the story" }</button>
             { feed::headline(&panel.session) }
             <span class="space"></span>
             <button class="button" data-test="leave" onclick={leave.reform(|_: MouseEvent| ())}>

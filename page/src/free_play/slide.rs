@@ -5,7 +5,7 @@ use crate::stage::clicks::item_key;
 use crate::stage::scene::Fitted;
 use crate::widgets::gesture::{Drag, Phase};
 use lesson::live::ClickEffect;
-use session::Action;
+use session::{Action, Set};
 use yew::prelude::*;
 
 /// The mark that the pointer holds.
@@ -46,7 +46,7 @@ pub fn use_slide(
         });
         held.replace(Some(Held { setting, value: value.clone() }));
         if value.is_some() && value != last {
-            panel.send.emit(Action::SetParam(setting, value));
+            panel.send.emit(Action::Set(Set::Param(setting, value)));
         }
     };
     (press.into(), drag.into())

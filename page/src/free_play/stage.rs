@@ -21,7 +21,7 @@ use crate::widgets::size::use_stage_sizes;
 use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Room, Scene};
 use lesson::run::Trace;
-use session::{Action, Session};
+use session::{Action, Select, Session};
 use sim::NodeId;
 use std::rc::Rc;
 use view::ring::overlay::PanelPosition;
@@ -111,7 +111,7 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
         Callback::from(move |Pick { target, .. }| {
             line.set(None);
             // A second click deselects.
-            send.emit(Action::Select(target.filter(|_| target != selected)));
+            send.emit(Action::Select(Select::Target(target.filter(|_| target != selected))));
         })
     };
     let options = TopologyOptions::default();

@@ -9,7 +9,7 @@ use crate::widgets::live_region::timeline_speech;
 use crate::widgets::size::use_size;
 use lesson::live::{ActionStyle, LiveRun, duration};
 use lesson::run::trace::RecordKind;
-use session::{Action, CRAWL_SPEED_PERCENT, LiveClock, SPEEDS, Session};
+use session::{Action, CRAWL_SPEED_PERCENT, Live, LiveClock, Move, Pace, Play, SPEEDS, Session};
 use sim::{Span, Time};
 use view::format_length;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -106,9 +106,9 @@ fn clock_controls(panel: &Panel, special: Option<State>, sentence: Html) -> Html
 fn state(panel: &Panel, clock: LiveClock, special: Option<State>) -> Html {
     let (send, is_playing) = (panel.send.clone(), panel.session.is_playing());
     let back_to_live = move |_: MouseEvent| {
-        send.emit(Action::End);
+        send.emit(Action::Move(Move::End));
         if !is_playing {
-            send.emit(Action::TogglePlay);
+            send.emit(Action::Play(Play::Toggle));
         }
     };
     let (label, color) = match special {
@@ -149,7 +149,7 @@ struct SpeedProps {
 fn Speed(SpeedProps { slowdown_tenths, percent, send, test }: &SpeedProps) -> Html {
     let onchange = send.reform(|event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
-        Action::Speed(select.value().parse().unwrap_or(100))
+        Action::Pace(Pace::Speed(select.value().parse().unwrap_or(100)))
     });
     let option = |speed: u16| {
         let slowdown = *slowdown_tenths as f64 * 10.0 / f64::from(speed);
@@ -174,7 +174,7 @@ fn scrubber(panel: &Panel, run: &LiveRun, clock: LiveClock) -> Html {
     let oninput = panel.send.reform(move |event: InputEvent| {
         let step: u64 =
             event.target_unchecked_into::<HtmlInputElement>().value().parse().unwrap_or(0);
-        Action::Seek(Time(start.0 + length * step / STEPS))
+        Action::Live(Live::Seek(Time(start.0 + length * step / STEPS)))
     });
     let marks = run.journal.timeline_marks(clock.latest_reached).rev().take(MARKS_MAX);
     let marks: Vec<_> = marks.map(|(time, style)| (step_of(time), style)).collect();

@@ -5,7 +5,7 @@ use super::LogViewer;
 use crate::browser::find;
 use gloo_timers::callback::Timeout;
 use logs::LogFile;
-use session::Action;
+use session::{Action, Move, Select};
 use yew::prelude::*;
 
 const NAME: &str = "Example of logical clocks";
@@ -43,9 +43,9 @@ impl LogViewer {
     /// Writes the vector clocks beside the events of the log that has just opened, and scrolls to
     /// its diagram.
     pub(super) fn show_clocks(&mut self) {
-        self.dispatch(0, Action::ToggleClocks);
+        self.dispatch(0, Action::Select(Select::ToggleClocks));
         if self.logs.last().is_some_and(|log| log.name.starts_with(NAME)) {
-            self.dispatch(0, Action::GoToEvent(FIRST_RECEIPT));
+            self.dispatch(0, Action::Move(Move::To(FIRST_RECEIPT)));
         }
         let scroll =
             || find(".logged").into_iter().for_each(|it| it.scroll_into_view_with_bool(true));

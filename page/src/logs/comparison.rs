@@ -9,7 +9,7 @@ use super::pane::Pane;
 use logs::Execution;
 use logs::compare::{ExecutionDiff, compare, trace_with_flagged_events};
 use logs::timestamps::with_vector_clocks;
-use session::{Action, Session};
+use session::{Action, Move, Session};
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -84,7 +84,7 @@ impl LogViewer {
         }
         // Move both panes to their first difference.
         for (pane, event) in first.into_iter().flatten().enumerate() {
-            event.map(|event| self.dispatch(pane, Action::GoToEvent(event)));
+            event.map(|event| self.dispatch(pane, Action::Move(Move::To(event))));
         }
     }
 

@@ -49,7 +49,7 @@ use pasted::Pasted;
 use patternscope::guide::Page;
 use patternscope::guide::reasons::is_clock_example;
 use saved_work::ownership::Work;
-use session::Action;
+use session::{Action, Move, Select};
 use std::collections::VecDeque;
 use std::rc::Rc;
 use view::Target;
@@ -191,8 +191,8 @@ impl Component for LogViewer {
             Msg::Show(pane, place) => self.set_pane(pane, place),
             Msg::Do(pane, action) => return self.dispatch(pane, action),
             Msg::Reveal(pane, event) => {
-                self.dispatch(pane, Action::GoToEvent(event));
-                self.dispatch(pane, Action::Select(Some(Target::Event(event))));
+                self.dispatch(pane, Action::Move(Move::To(event)));
+                self.dispatch(pane, Action::Select(Select::Target(Some(Target::Event(event)))));
                 // Scroll to the pane only after the next render. Until the lists below the diagram
                 // are rendered, the page may be too short to scroll that far.
                 Timeout::new(0, move || pane::reveal(pane)).forget();
@@ -200,12 +200,12 @@ impl Component for LogViewer {
             Msg::Search(pane, query) => {
                 if let Some(event) = self.panes.get_mut(pane).and_then(|pane| pane.set_query(query))
                 {
-                    self.dispatch(pane, Action::GoToEvent(event));
+                    self.dispatch(pane, Action::Move(Move::To(event)));
                 }
             }
             Msg::Next(pane, direction) => {
                 if let Some(event) = self.panes.get(pane).and_then(|pane| pane.next(direction)) {
-                    self.dispatch(pane, Action::GoToEvent(event));
+                    self.dispatch(pane, Action::Move(Move::To(event)));
                 }
             }
             Msg::ToggleHost(pane, node) => {
@@ -302,7 +302,7 @@ impl LogViewer {
         let Some(shown) = self.panes.get_mut(pane).filter(|_| action.is_read_only()) else {
             return false;
         };
-        if !matches!(action, Action::Hover(_)) {
+        if !matches!(action, Action::Select(Select::Hover(_))) {
             self.active_pane = pane;
         }
         let next = shown.session.update(&self.catalog, action);

@@ -19,7 +19,7 @@ use lesson::link::Link;
 use measure::variants::{Cell, ComparisonLine, Outcome, Variant, VariantComparison};
 use patternscope::patterns::catalog;
 use session::charts::comparison::{describe, handout, lines, tone};
-use session::{Action, Session};
+use session::{Action, Session, Set};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -271,7 +271,7 @@ fn settings(Props { panel, name: chosen, choose }: &Props) -> Html {
 fn head(panel: &Panel, variants: &VariantComparison, variant: &Variant) -> Html {
     let send = panel.send.clone();
     let typed = variant.link.param(variants.param_name).map(str::to_string);
-    let action = Action::SetParam(variants.param_name, typed);
+    let action = Action::Set(Set::Param(variants.param_name, typed));
     let onclick = Callback::from(move |event: MouseEvent| {
         // Leave clicks that open a new tab or window to the browser.
         if event.button() == 0 && !(event.ctrl_key() || event.meta_key() || event.shift_key()) {

@@ -26,8 +26,8 @@ use chart::Chart;
 use compare::Compare;
 use gloo_timers::callback::Timeout;
 use kept::with_kept;
-use session::Action;
 use session::trade_offs::split_assumptions;
+use session::{Action, Show};
 use survey::SurveyChart;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -83,7 +83,7 @@ pub fn Measure(panel: &Panel) -> Html {
 #[component]
 pub fn Presented(panel: &Panel) -> Html {
     let session = &panel.session;
-    use_back(panel.send.reform(|()| Action::ShowAllValues(None)));
+    use_back(panel.send.reform(|()| Action::Show(Show::AllValues(None))));
     let charts = chart::of_settings(session);
     let wanted = session.changes.setting_in_all_values().map(place::values_id).unwrap_or_default();
     let Some(shown) = charts.iter().find(|it| it.has_id(&wanted)).or(charts.first()) else {
@@ -93,12 +93,12 @@ pub fn Presented(panel: &Panel) -> Html {
     let choose = Callback::from(move |id: String| {
         let chosen = all.iter().find(|chart| chart.has_id(&id));
         if let Some(Chart::Values(entry)) = chosen {
-            send.emit(Action::ShowAllValues(Some(entry.names[0])));
+            send.emit(Action::Show(Show::AllValues(Some(entry.names[0]))));
         }
     });
     let onclick = panel.send.reform(|_: MouseEvent| {
         return_focus();
-        Action::ShowAllValues(None)
+        Action::Show(Show::AllValues(None))
     });
     html! {
         <div class="measure-cover">
@@ -154,7 +154,7 @@ fn use_escape(close: Option<Callback<()>>) {
     use_effect_with(close, |close| {
         let listener = close.clone().map(|close| {
             intercept(Callback::from(move |action| {
-                let is_escape = matches!(action, Action::ClearSelectionOrCut);
+                let is_escape = matches!(action, Action::Escape);
                 if is_escape {
                     close.emit(());
                 }

@@ -5,7 +5,7 @@ use crate::drawer::{Change, Drawer, Place, Tab};
 use crate::lazy::trade_off;
 use crate::panel::Panel;
 use crate::trade_offs::Part;
-use session::Action;
+use session::{Action, Move, Play, Show};
 use yew::prelude::*;
 
 /// The start of the id of **With each value of a setting**. The setting's name follows.
@@ -26,7 +26,7 @@ pub fn of(id: String) -> Place {
     Place { tab: Tab::Measure, section: Some(id.into()) }
 }
 
-/// Hands the chart that `Action::ShowAllValues` asks for over to the drawer. It stays with the
+/// Hands the chart that `Show::AllValues` asks for over to the drawer. It stays with the
 /// session during a presentation, and until a demonstration ends.
 #[hook]
 pub fn use_requested_values(panel: &Panel, drawer: &Drawer) {
@@ -37,7 +37,7 @@ pub fn use_requested_values(panel: &Panel, drawer: &Drawer) {
     use_effect_with(session.changes.setting_in_all_values().filter(|_| has_drawer), move |name| {
         if let Some(name) = name {
             drawer.dispatch(Change::Show(of(values_id(name))));
-            send.emit(Action::ShowAllValues(None));
+            send.emit(Action::Show(Show::AllValues(None)));
         }
     });
 }
@@ -57,8 +57,8 @@ pub fn uncovering(Panel { session, send }: &Panel) -> Callback<Action> {
         return send;
     }
     Callback::from(move |action| {
-        if matches!(action, Action::NextPart | Action::Part(_)) {
-            send.emit(Action::ShowAllValues(None));
+        if matches!(action, Action::Play(Play::NextPart) | Action::Move(Move::Part(_))) {
+            send.emit(Action::Show(Show::AllValues(None)));
         }
         send.emit(action);
     })

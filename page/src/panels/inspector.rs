@@ -9,7 +9,7 @@ use crate::widgets::cells::{Cells, columns, tone};
 use crate::widgets::node_picker::{has_many_nodes, node_field, nodes};
 use lesson::inspect::changed_row_names;
 use lesson::{Card, Durability, Row};
-use session::{Action, Session};
+use session::{Action, Inspect, Select, Session};
 use sim::{NodeId, Status};
 use view::Target;
 use web_sys::HtmlSelectElement;
@@ -63,7 +63,9 @@ fn node_picker(panel: &Panel) -> Html {
         Some(Target::Node(node)) => Some(node),
         _ => None,
     };
-    let select = panel.send.reform(|node: Option<NodeId>| Action::Select(node.map(Target::Node)));
+    let select = panel
+        .send
+        .reform(|node: Option<NodeId>| Action::Select(Select::Target(node.map(Target::Node))));
     if has_many_nodes(trace) {
         return node_field(trace, &[""], chosen, ("Node", "Follow the run"), select);
     }
@@ -149,14 +151,15 @@ fn comparison(panel: &Panel, node: NodeId) -> Html {
         .filter(|_| session.selected() == Some(Target::Node(node)));
     let onchange = panel.send.reform(move |event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
-        Action::CompareNodes(node, select.value().parse().ok().map(NodeId))
+        Action::Inspect(Inspect::CompareNodes(node, select.value().parse().ok().map(NodeId)))
     });
     let option = |other: &NodeId| {
         html! { <option value={other.0.to_string()} selected={chosen == Some(*other)}>
         { trace.name(*other) }</option> }
     };
     if has_many_nodes(trace) && pair.is_none() {
-        let compare = panel.send.reform(move |other| Action::CompareNodes(node, other));
+        let compare =
+            panel.send.reform(move |other| Action::Inspect(Inspect::CompareNodes(node, other)));
         let field = node_field(trace, &[""], None, ("Compare with", "compare with"), compare);
         return html! { <div class="pair">{ field }</div> };
     }
@@ -203,7 +206,7 @@ fn state_row(
             let old = old_row.cloned();
             let label = format!("{}: {}", row.name, row.value);
             let name = row.name.clone();
-            let origin = move |cell| Action::SelectCellOrigin(node, name.clone(), cell);
+            let origin = move |cell| Action::Inspect(Inspect::CellOrigin(node, name.clone(), cell));
             let show_origin = panel.send.reform(origin);
             html! { <Cells {node} {label} row={row.clone()} {old} on_click={show_origin} /> }
         }

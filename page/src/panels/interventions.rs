@@ -8,7 +8,7 @@ use crate::widgets::icon::icon;
 use lesson::link::intervention::split_time;
 use lesson::run::trace::{InterventionSource, PlannedIntervention};
 use lesson::sort_by_key;
-use session::Action;
+use session::{Action, Edit, Move, Show};
 use view::Target;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -47,7 +47,7 @@ pub fn Interventions(panel: &Panel) -> Html {
             }
             if is_scripted && session.exercise().is_none() {
                 <button class="button small" data-test="skip-script"
-                    onclick={panel.on(Action::SkipScript)}>
+                    onclick={panel.on(Edit::SkipScript)}>
                     { "Remove the story's requests and faults" }</button>
             }
         </>
@@ -66,15 +66,17 @@ fn item(
 ) -> Html {
     let (class, change, verb, icon_name) = match planned.source {
         InterventionSource::Script(line) if planned.skipped => {
-            ("act skipped", Action::UnskipScriptLine(line), "Restore", "undo")
+            ("act skipped", Action::Edit(Edit::UnskipScriptLine(line)), "Restore", "undo")
         }
         InterventionSource::Script(line) => {
-            ("act script", Action::SkipScriptLine(line), "Remove", "cross")
+            ("act script", Action::Edit(Edit::SkipScriptLine(line)), "Remove", "cross")
         }
         InterventionSource::Link(index) => {
-            ("act own", Action::RemoveIntervention(index), "Remove", "cross")
+            ("act own", Action::Edit(Edit::Remove(index)), "Remove", "cross")
         }
-        InterventionSource::Given(_) => ("act given", Action::DiscardPreviousRun, "", ""),
+        InterventionSource::Given(_) => {
+            ("act given", Action::Show(Show::DiscardPreviousRun), "", "")
+        }
     };
     let is_given = matches!(planned.source, InterventionSource::Given(_));
     let test = if planned.skipped { "unskip" } else { "remove-act" };
@@ -87,7 +89,7 @@ fn item(
     let text = match planned.event {
         Some(event) => html! {
             <button class="plain"
-                onclick={panel.on(Action::GoToEvent(event))}>{ &description }</button>
+                onclick={panel.on(Move::To(event))}>{ &description }</button>
         },
         None => html! { <span>{ &description }</span> },
     };
@@ -179,7 +181,7 @@ fn Editor(props: &EditorProps) -> Html {
             let (time, what) = (value(&time), value(&what));
             let parts = [time.trim(), what.trim()];
             let parts: Vec<&str> = parts.into_iter().filter(|part| !part.is_empty()).collect();
-            props.panel.send.emit(Action::EditIntervention(props.index, parts.join(".")));
+            props.panel.send.emit(Action::Edit(Edit::Replace(props.index, parts.join("."))));
             props.close.emit(());
         })
     };

@@ -20,7 +20,7 @@ use crate::widgets::undo::History;
 use lesson::Param;
 use lesson::link::Link;
 use patternscope::guide::settings::{Places, places};
-use session::Action;
+use session::{Action, Edit};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -125,7 +125,7 @@ fn Changes(panel: &Panel) -> Html {
                 aria-disabled={(!history.forward).then_some("true")}
                 onclick={history.forward.then(|| go(1))}>{ "Redo" }</button>
             <button class="quiet" data-test="reset" aria-disabled={is_default.then_some("true")}
-                onclick={(!is_default).then(|| panel.on(Action::Reset))}>
+                onclick={(!is_default).then(|| panel.on(Edit::Reset))}>
                 { "Reset everything" }</button>
         </p>
     }

@@ -12,7 +12,7 @@ use crate::widgets::player::reduced_motion;
 use patternscope::guide::Page;
 use patternscope::guide::reasons::{Explanation, explanation};
 use patternscope::guide::write::UrlContext;
-use session::{Action, Session};
+use session::{Action, Edit, Move, Play, Session};
 use yew::prelude::*;
 
 /// The banner and the list. Closing the banner brings the story back.
@@ -28,11 +28,11 @@ pub fn Reason(panel: &Panel) -> Html {
             (panel.send.clone(), session.cursor() == 0 && !session.is_playing());
         move |_| {
             if is_waiting && event > 0 && !reduced_motion() {
-                send.emit(Action::TogglePlay);
+                send.emit(Action::Play(Play::Toggle));
             }
         }
     });
-    let close = panel.on(Action::SetNotes(session.reading.notes().to_vec()));
+    let close = panel.on(Edit::SetNotes(session.reading.notes().to_vec()));
     html! {
         <>
             <section class="why" aria-label="Why this run" data-test="reason">
@@ -93,7 +93,7 @@ fn moment(panel: &Panel, event: u32) -> Html {
                 } else {
                     { before }
                     <span class="inline" role="button" tabindex="0"
-                        onclick={panel.on(Action::GoToEvent(event))}>{ at }</span>
+                        onclick={panel.on(Move::To(event))}>{ at }</span>
                     { after }
                 }
             </p>

@@ -18,9 +18,9 @@ use crate::shortcuts::intercept;
 use crate::speed::use_speed;
 use clock::use_clock;
 use lesson::link::Link;
-use session::Action;
 use session::trade_offs::playhead::Msg;
 use session::trade_offs::{Excerpt, FirstPlayPhase, Playback};
+use session::{Action, Move, Play};
 use sides::Sides;
 use staging::use_staged;
 use yew::prelude::*;
@@ -102,11 +102,11 @@ fn Loaded(LoadedProps { playback, phase, on_phase, view }: &LoadedProps) -> Html
 /// Translates the shortcut of a story's playback.
 fn message(shortcut: &Action) -> Option<Msg> {
     match shortcut {
-        Action::TogglePlay => Some(Msg::Toggle),
-        Action::Step => Some(Msg::Next),
-        Action::StepBack => Some(Msg::Previous),
-        Action::Home => Some(Msg::Seek(0.0)),
-        Action::End => Some(Msg::Seek(f64::MAX)),
+        Action::Play(Play::Toggle) => Some(Msg::Toggle),
+        Action::Play(Play::Step) => Some(Msg::Next),
+        Action::Play(Play::StepBack) => Some(Msg::Previous),
+        Action::Move(Move::Home) => Some(Msg::Seek(0.0)),
+        Action::Move(Move::End) => Some(Msg::Seek(f64::MAX)),
         _ => None,
     }
 }

@@ -13,7 +13,7 @@ use crate::widgets::live_region::LiveRegion;
 use lesson::link::Link;
 use lesson::run::trace::{Verdict, VerdictStatus};
 use session::blame::BlameTrials;
-use session::{Action, Session};
+use session::{Action, Edit, Move, Session};
 use yew::prelude::*;
 
 /// Windows whose column has room for the banner's details beside the story.
@@ -102,7 +102,7 @@ fn banner(panel: &Panel, blame: &BlameTrials) -> Html {
                 <p>{ prose(&violation.reason) }</p>
                 <p class="verdict-notes">
                     <button class="quiet" data-test="to-violation"
-                        onclick={panel.on(Action::GoToEvent(violation.event))}>
+                        onclick={panel.on(Move::To(violation.event))}>
                         { format!("Go to event {}", violation.event) }</button>
                     if let Some(why) = &violation.why_not_promised {
                         <span title={capitalize(why)}>{ "Not guaranteed here" }</span>
@@ -111,7 +111,7 @@ fn banner(panel: &Panel, blame: &BlameTrials) -> Html {
             </details>
             if let Some(line) = violation.blamed_line_id {
                 <button class="quiet" data-test="switch-back"
-                    onclick={panel.on(Action::SwitchLine(line, true))}>
+                    onclick={panel.on(Edit::SwitchLine(line, true))}>
                     { "Switch the rule back on" }</button>
             }
         </section>

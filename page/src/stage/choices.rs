@@ -7,7 +7,7 @@ use lesson::CommandSpec;
 use lesson::live::{ActionStyle, AnyIntervention, duration};
 use lesson::run::trace::Message;
 use session::controls::can_affect;
-use session::{Action, Session};
+use session::{Action, Edit, Select, Session};
 use sim::fault::MessageFault;
 use sim::{NodeId, Span, Status, Time};
 use yew::prelude::*;
@@ -69,7 +69,7 @@ impl Choice {
 /// Returns the action that adds `intervention` to the run, at `time` or else at the current moment.
 pub fn action(session: &Session, intervention: &AnyIntervention, time: Option<Time>) -> Action {
     match time {
-        Some(time) => Action::AddTimedIntervention(intervention.text_at(time, &session.trace.cast)),
+        Some(time) => Action::Edit(Edit::AddTimed(intervention.text_at(time, &session.trace.cast))),
         None => session.acting().action_to_add(intervention),
     }
 }
@@ -95,7 +95,7 @@ pub fn perform(panel: &Panel, effect: Effect, intervention: &AnyIntervention, ti
     let session = &panel.session;
     // Closing the menu resumes the playback, which must not move an exercise's intervention.
     let time = time.or_else(|| session.exercise().map(|_| session.intervention_time()));
-    panel.send.emit(Action::Select(None));
+    panel.send.emit(Action::Select(Select::Target(None)));
     match effect.of(session, intervention) {
         Effect::InPlace => panel.send.emit(action(session, intervention, time)),
         Effect::Branch => {

@@ -20,7 +20,7 @@ use lesson::live::{AnyIntervention, ClickEffect, Target as Aim};
 use lesson::run::Trace;
 use lesson::run::trace::InterventionSource;
 use patternscope::patterns::catalog;
-use session::{Action, Session};
+use session::{Action, Inspect, Live, Play, Select, Session, Set};
 use std::cell::Cell;
 use std::rc::Rc;
 use view::Target;
@@ -129,8 +129,8 @@ fn with_wires(
         let Some((_, wire)) = wires.iter().find(|(item, _)| *item == key) else {
             return others.intervene.emit(key);
         };
-        send.emit(Action::Select(None));
-        send.emit(Action::Pause);
+        send.emit(Action::Select(Select::Target(None)));
+        send.emit(Action::Play(Play::Pause));
         set_wire.set(Some(wire.clone()));
         true
     });
@@ -172,7 +172,8 @@ pub fn acting(
 
 /// Carries out `click`.
 pub fn apply(panel: &Panel, effect: Effect, click: &ClickEffect) {
-    let open_menu = |node| panel.send.emit(Action::Select(Some(Target::Node(node))));
+    let open_menu =
+        |node| panel.send.emit(Action::Select(Select::Target(Some(Target::Node(node)))));
     let session = &panel.session;
     match click {
         ClickEffect::Intervention(_, intervention)
@@ -193,17 +194,17 @@ pub fn apply(panel: &Panel, effect: Effect, click: &ClickEffect) {
             }
         }
         ClickEffect::ChangeSetting(_, name, value) => {
-            panel.send.emit(Action::Select(None));
-            panel.send.emit(Action::SetParam(name, Some(value.to_string())));
+            panel.send.emit(Action::Select(Select::Target(None)));
+            panel.send.emit(Action::Set(Set::Param(name, Some(value.to_string()))));
         }
         ClickEffect::Menu(node) => open_menu(*node),
         ClickEffect::Rewind(_, event) => {
-            panel.send.emit(Action::Select(None));
-            panel.send.emit(Action::Seek(session.trace.record(*event).time));
+            panel.send.emit(Action::Select(Select::Target(None)));
+            panel.send.emit(Action::Live(Live::Seek(session.trace.record(*event).time)));
         }
-        ClickEffect::SetSceneCue(_, cue) => panel.send.emit(Action::Cue(cue)),
+        ClickEffect::SetSceneCue(_, cue) => panel.send.emit(Action::Live(Live::Cue(cue))),
         ClickEffect::ShowOperatorRows(_, node, operator) => {
-            panel.send.emit(Action::ShowOperatorRows(*node, *operator))
+            panel.send.emit(Action::Inspect(Inspect::OperatorRows(*node, *operator)))
         }
         ClickEffect::DragSetting(_, setting) => focus_setting(setting),
     }

@@ -41,7 +41,7 @@ use menu::wire::{Wire, WireMenu};
 use partition_gesture::{CutLine, draw_line, on_drag};
 use ring::Ring;
 use scene::{Fitted, SceneView};
-use session::{Action, NarrationSource, Session};
+use session::{Action, Inspect, NarrationSource, Select, Session};
 use setting_lines::use_setting_lines;
 use sim::NodeId;
 use std::rc::Rc;
@@ -83,7 +83,7 @@ impl Props {
         let (send, hovered) = (self.send.clone(), self.session.selection.hovered());
         Callback::from(move |target| {
             if target != hovered {
-                send.emit(Action::Hover(target));
+                send.emit(Action::Select(Select::Hover(target)));
             }
         })
     }
@@ -143,10 +143,14 @@ pub fn Stage(props: &Props) -> Html {
             if let (true, Some(Target::Node(node)), Some(Target::Node(other))) =
                 (extends, selected, target)
             {
-                return send.emit(Action::CompareNodes(node, Some(other)));
+                return send.emit(Action::Inspect(Inspect::CompareNodes(node, Some(other))));
             }
             // A second click deselects.
-            send.emit(Action::Select(if target == selected { None } else { target }));
+            send.emit(Action::Select(Select::Target(if target == selected {
+                None
+            } else {
+                target
+            })));
         })
     };
     let drag = if session.inspector().offers_split() {

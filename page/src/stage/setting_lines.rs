@@ -10,7 +10,7 @@ use crate::widgets::dom;
 use crate::widgets::gesture::position_in;
 use crate::widgets::svg::number;
 use lesson::draw::{DraggableSettingLine, Scene};
-use session::Action;
+use session::{Action, Set};
 use std::rc::Rc;
 use view::stage::foot_and_opacity;
 use web_sys::Element;
@@ -127,7 +127,8 @@ impl Drag {
         let (least, most) = param.range_for(&declared.values);
         let value = (self.line.value_at_x)(self.line.lower_end.x + moved).clamp(least, most);
         let is_new = self.sent.replace(value) != Some(value);
-        is_new
-            .then(|| Action::SetParam(param.name, Some(param.text(param.value_from_amount(value)))))
+        is_new.then(|| {
+            Action::Set(Set::Param(param.name, Some(param.text(param.value_from_amount(value)))))
+        })
     }
 }

@@ -3,7 +3,7 @@
 
 use crate::panel::Panel;
 use lesson::text::pluralize;
-use session::Action;
+use session::{Action, Move};
 use yew::prelude::*;
 
 /// Says that the link has notes, until the reader reaches the first one.
@@ -19,7 +19,7 @@ pub fn announcement(panel: &Panel) -> Html {
         <div class="notice info has-notes" data-test="has-notes">
             <span>{ format!("This link comes with {count}. ") }
                 <button class="inline" data-test="first-note"
-                    onclick={panel.on(Action::GoToEvent(first.event))}>{ "Go to note 1" }</button>
+                    onclick={panel.on(Move::To(first.event))}>{ "Go to note 1" }</button>
             </span>
         </div>
     }

@@ -9,7 +9,7 @@ use lesson::chunk;
 use lesson::link::Link;
 use lesson::run::digest::DigestMatch;
 use lesson::split::Chunk;
-use session::Action;
+use session::{Action, Show};
 use sim::RunEndReason;
 use yew::prelude::*;
 
@@ -54,7 +54,7 @@ fn notice(panel: &Panel, class: &'static str, test: &'static str, body: Html) ->
         <p class={classes!("notice", class)} data-test={test}>
             <span>{ body }</span>
             <button class="button square small bare" aria-label="Dismiss"
-                onclick={panel.on(Action::DiscardPreviousRun)}>{ icon("cross") }</button>
+                onclick={panel.on(Show::DiscardPreviousRun)}>{ icon("cross") }</button>
         </p>
     }
 }

@@ -6,7 +6,7 @@ use crate::panel::{Highlight, Panel};
 use crate::widgets::icon::icon;
 use lesson::pluralize;
 use session::tour::{PanelContent, Stop};
-use session::{Action, NarrationSource, Session};
+use session::{Action, Move, NarrationSource, Session};
 use view::Target;
 use yew::prelude::*;
 
@@ -56,7 +56,7 @@ pub fn progress(panel: &Panel, page: &PanelContent) -> Html {
 fn go_to_stop(panel: &Panel, stop: &Stop) -> Action {
     match panel.session.story().link_to_part(stop.parts[0].name) {
         Some(link) => Action::Open(Box::new(link)),
-        None => Action::GoToEvent(stop.event),
+        None => Action::Move(Move::To(stop.event)),
     }
 }
 

@@ -8,7 +8,7 @@ use crate::owner::tab;
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use lesson::telling::Offer;
-use session::{Action, Guess, Session};
+use session::{Action, Edit, Guess, Move, Play, Session};
 use yew::prelude::*;
 
 /// The label after the last part. An embedded story has no summary.
@@ -32,7 +32,7 @@ pub fn StepButtons(Props { panel, show_question }: &Props) -> Html {
     let is_first = session.story().is_at_start() && previous.is_none();
     let back = match previous {
         Some(link) => Callback::from(move |_: MouseEvent| navigate(&link)),
-        None => panel.on(Action::Part(-1)),
+        None => panel.on(Move::Part(-1)),
     };
     let onclick = move |_: MouseEvent| drawer.iter().for_each(|it| it.dispatch(Change::MoveOn));
     let next = match show_question {
@@ -104,9 +104,9 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
             let panel = panel.clone();
             Callback::from(move |_| answer(&panel, Guess::Skipped))
         }
-        _ if offer.is_some() && !is_under_way => panel.on(Action::TakeOffer),
-        _ if plays_again => panel.on(Action::TogglePlay),
-        _ => panel.on(Action::NextPart),
+        _ if offer.is_some() && !is_under_way => panel.on(Edit::TakeOffer),
+        _ if plays_again => panel.on(Play::Toggle),
+        _ => panel.on(Play::NextPart),
     };
     // After a found run, its remedy is the way on.
     let is_primary =

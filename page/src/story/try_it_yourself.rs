@@ -5,7 +5,7 @@ use super::{about, experiments};
 use crate::header::{Browse, ListKind};
 use crate::panel::{Memo, Panel};
 use crate::widgets::icon::icon;
-use session::{Action, Session};
+use session::{Action, Move, Session};
 use yew::prelude::*;
 
 /// The ways on from a chapter's text: a hint that a phone has no other room for, and in the
@@ -42,7 +42,7 @@ pub fn end(panel: &Panel) -> Html {
         <section class="end" aria-labelledby="end-title" data-test="end">
             <h2 id="end-title">{ "Try it yourself" }</h2>
             <Memo panel={panel.clone()} view={experiments::suggestions as fn(&Panel) -> Html} />
-            <p><button class="inline" data-test="again" onclick={panel.on(Action::Home)}>
+            <p><button class="inline" data-test="again" onclick={panel.on(Move::Home)}>
                 { "Play the story again" }</button></p>
             <Memo panel={panel.clone()} view={about::about as fn(&Panel) -> Html} />
         </section>

@@ -10,7 +10,7 @@ use patternscope::guide::text_lessons::reading::Reading;
 use patternscope::guide::text_lessons::worksheet::Position;
 use patternscope::guide::text_lessons::{Part, TextLesson};
 use session::trade_offs::FirstPlayPhase;
-use session::{Action, Guess};
+use session::{Action, Guess, Move};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq)]
@@ -35,8 +35,8 @@ pub(super) fn use_reader(lesson: &'static TextLesson, number: usize) -> Reader {
         let reader = reader.clone();
         let listener = intercept(Callback::from(move |shortcut| {
             match shortcut {
-                Action::Part(1) => reader.next(),
-                Action::Part(_) => reader.back(),
+                Action::Move(Move::Part(1)) => reader.next(),
+                Action::Move(Move::Part(_)) => reader.back(),
                 _ => return false,
             }
             true

@@ -20,7 +20,7 @@ use gloo_timers::callback::Timeout;
 use session::change::{Change, ChangedSetting};
 use session::showing::Subject;
 use session::trade_offs::{Claim, OwnRunComparison, Role, SettingsChange};
-use session::{Action, Session};
+use session::{Action, Session, Show};
 use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::HtmlElement;
@@ -287,9 +287,9 @@ fn show_me(panel: &Panel, subject: Subject, label: &str) -> Html {
     let (is_open, is_own) = (is_showing(&panel.session, &subject), subject == Subject::OwnRun);
     let Panel { session, send } = panel.clone();
     let onclick = move |_: MouseEvent| {
-        send.emit(Action::ShowDemonstration(
+        send.emit(Action::Show(Show::Demonstration(
             session.settings().demonstration_spec_for(subject.clone()).filter(|_| !is_open),
-        ));
+        )));
     };
     html! {
         <button class="quiet" data-test="show-me" {onclick}
@@ -323,7 +323,7 @@ fn last_row(panel: &Panel, Content { risk, pictured, .. }: &Content) -> Html {
 fn on_all_values(panel: &Panel, name: &'static str) -> Callback<MouseEvent> {
     panel.send.reform(move |_| {
         cover::push();
-        Action::ShowAllValues(Some(name))
+        Action::Show(Show::AllValues(Some(name)))
     })
 }
 

@@ -17,7 +17,7 @@ use lesson::link::Link;
 use lesson::live::ActionStyle;
 use patternscope::patterns::catalog;
 use session::what_if::{Remark, WhatIfCard};
-use session::{Action, Session};
+use session::{Action, Edit, Play, Session};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -171,13 +171,13 @@ fn buttons(panel: &Panel, open: Option<&Rc<WhatIfCard>>) -> Html {
             None
         }
         Some(offer) => Some(html! {
-            <button class="quiet" data-test="skip-offer" onclick={panel.on(Action::NextPart)}>
+            <button class="quiet" data-test="skip-offer" onclick={panel.on(Play::NextPart)}>
                 { offer.skip_label }</button>
         }),
         None => session.story().repair_label().map(|label| {
             html! {
                 <button class="quiet repair" data-test="repair-fault"
-                    onclick={panel.on(Action::TakeOffer)}
+                    onclick={panel.on(Edit::TakeOffer)}
                     title="End your faults at this moment. What has happened so far stays.">
                     { glyph(ActionStyle::Repair) }{ label }</button>
             }

@@ -8,8 +8,8 @@ use crate::text::capitalize;
 use crate::widgets::icon::icon;
 use crate::widgets::typed_setting::TypedSetting;
 use lesson::{Choice, Kind, Param, Switch, Value, Values};
-use session::Action;
 use session::change::{setting_label, value_name};
+use session::{Action, Set};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -45,7 +45,7 @@ impl Editor {
 
     /// Sets the parameter to the valid value that is nearest to `text`, if there is one.
     pub fn set_text(&self, text: String) {
-        self.panel.send.emit(Action::SetParam(self.param.name, Some(text)));
+        self.panel.send.emit(Action::Set(Set::Param(self.param.name, Some(text))));
     }
 
     /// Sets the parameter to the text of `input`, and makes `input` show the resulting value. A

@@ -9,7 +9,7 @@ use lesson::run::trace::MessageOutcome;
 use lesson::storyboard::Chapter;
 use session::clip::{Kind, reading_ms};
 use session::footage::{FilmExtent, Segment};
-use session::{Action, Session};
+use session::{Action, Move, Pace, Read, Session};
 use test_catalog::catalog;
 use view::axis_fraction_of;
 
@@ -120,8 +120,8 @@ fn the_default_film_of_any_other_run_is_fit_for_a_slide() {
     for lesson in catalog().iter() {
         let name = lesson.about().name;
         let adaptive = open(&format!("{name}?seed=1"));
-        let middle = adaptive.update(&catalog(), Action::GoToEvent(adaptive.trace.last() / 2));
-        sessions.extend([middle.update(&catalog(), Action::LeaveStory), middle, adaptive]);
+        let middle = adaptive.update(&catalog(), Move::To(adaptive.trace.last() / 2));
+        sessions.extend([middle.update(&catalog(), Read::LeaveStory), middle, adaptive]);
         let experiment = lesson.tables().experiments.last().map(|it| it.opening_link(name));
         sessions.extend(experiment.map(|link| open(&link.to_string())));
     }
@@ -239,7 +239,7 @@ fn the_story_is_told_at_a_readable_pace() {
 fn the_readers_speed_sets_the_length() {
     let session = open("two-phase-commit?chapter=2");
     for extent in [FilmExtent::Loop, FilmExtent::Whole] {
-        let ms = |speed| film(&session.update(&catalog(), Action::Speed(speed)), extent).ms();
+        let ms = |speed| film(&session.update(&catalog(), Pace::Speed(speed)), extent).ms();
         let ratios = [50, 200].map(|speed| f64::from(ms(speed)) / f64::from(ms(100)));
         assert!((1.9..=2.0).contains(&ratios[0]) && (0.5..0.56).contains(&ratios[1]), "{ratios:?}");
     }
@@ -333,7 +333,7 @@ fn a_part_leads_to_its_stop() {
     let raft = by_button("state-machine-replication?seed=1");
     let elected = raft.trace.parts.iter().find(|part| part.name == "leads");
     let elected = elected.and_then(|part| part.trigger_event).expect("an election");
-    let film = film(&raft.update(&catalog(), Action::GoToEvent(elected)), FilmExtent::Loop);
+    let film = film(&raft.update(&catalog(), Move::To(elected)), FilmExtent::Loop);
     let (from, to) = film.events_of(&raft);
     assert!(from < elected && to == elected, "{from} to {to}");
     assert_eq!(film.footage[film.footage.len() - 1].title, "A leader is elected");
@@ -343,7 +343,7 @@ fn a_part_leads_to_its_stop() {
 /// In free play, texts describe events and have no story titles.
 #[test]
 fn without_a_story_captions_describe_events() {
-    let free = open("quorum").update(&catalog(), Action::LeaveStory);
+    let free = open("quorum").update(&catalog(), Read::LeaveStory);
     let film = film(&free, FilmExtent::Whole);
     assert!(rests(&film).count() > 5 && rests(&film).all(|rest| rest.title.is_empty()));
     assert_eq!(film.events_of(&free), (free.trace.opening_event, free.trace.last()));

@@ -4,7 +4,7 @@ use lesson::AnyLesson;
 use lesson::draw::{Capsule, CapsuleDetail, Item, Rect, Room, Scene};
 use lesson::link::Link;
 use lesson::run::trace::{Message, MessageOutcome};
-use session::{Action, LivePicture, Session};
+use session::{Action, Edit, Live, LivePicture, Pace, Play, Session};
 use sim::Time;
 use test_catalog::catalog;
 use testing::page::{LAPTOP, send};
@@ -32,11 +32,11 @@ impl Screen {
         let now_us = session.intervention_time().0 as f64;
         let mut screen =
             Screen { session, picture: LivePicture::default(), now_us, frames: vec![] };
-        screen.send(Action::TogglePlay);
+        screen.send(Play::Toggle);
         screen
     }
 
-    fn send(&mut self, action: Action) {
+    fn send(&mut self, action: impl Into<Action>) {
         self.session = send(&catalog(), &self.session, action);
         self.picture.transition_to(&self.session, LAPTOP);
         self.draw();
@@ -55,7 +55,7 @@ impl Screen {
             self.now_us = self.picture.advance(&self.session, self.now_us, FRAME_MS);
             let now = Time(self.now_us as u64);
             if self.session.trace.event_at(now) > self.session.cursor() {
-                self.send(Action::AdvanceLiveClock(now));
+                self.send(Live::Advance(now));
             } else {
                 self.draw();
             }
@@ -68,7 +68,7 @@ impl Screen {
         let (trace, cursor) = (&screen.session.trace, screen.session.cursor());
         let intervention = trace.live_buttons(cursor).into_iter().find_map(|it| it.action);
         let text = intervention.expect("a button").text(&trace.cast);
-        screen.send(Action::AddIntervention(text));
+        screen.send(Edit::Add(text));
         screen.play(9.0);
         screen
     }
@@ -179,7 +179,7 @@ fn an_election_and_very_short_flights_can_be_followed() {
     let quorum = Link::parse("quorum?live=on&skip=all&delay=100us&latency=exponential");
     for (link, intervention) in [(raft, "crash.@leader"), (quorum, "write.A.latex")] {
         let mut screen = Screen::open(link);
-        screen.send(Action::AddIntervention(intervention.to_string()));
+        screen.send(Edit::Add(intervention.to_string()));
         screen.play(12.0);
         assert!(screen.messages().count() >= 6, "{}", screen.session.link);
         check_flights(&screen);
@@ -209,11 +209,11 @@ fn heartbeats_get_no_halo_and_do_not_slow_the_clock() {
 fn under_traffic_and_at_higher_speeds_the_clock_keeps_its_pace() {
     let quorum = catalog().get("quorum").expect("a pattern");
     for (action, times) in
-        [(Action::AddIntervention("traffic.on".into()), 1), (Action::Speed(200), 2)]
+        [(Action::Edit(Edit::Add("traffic.on".into())), 1), (Action::Pace(Pace::Speed(200)), 2)]
     {
         let mut screen = Screen::open(quorum.free_play());
         screen.send(action);
-        screen.send(Action::AddIntervention("write.A.latex".into()));
+        screen.send(Edit::Add("write.A.latex".into()));
         screen.play(4.0);
         assert_eq!(screen.now_us, quorum.play_setup().span_of_screen_ms(4_000 * times).0 as f64);
     }

@@ -2,7 +2,7 @@
 
 use lesson::draw::{CapsuleDetail, Room, Scene};
 use lesson::link::Link;
-use session::{Action, Session, Subtitle, ViewOptions};
+use session::{Action, Move, Pace, Play, Session, Subtitle, ViewOptions};
 use test_catalog::catalog;
 use testing::page::{LAPTOP, send, send_in};
 
@@ -10,7 +10,7 @@ fn open(link: Link) -> Session {
     Session::open(&catalog(), link).expect("a pattern")
 }
 
-fn after(session: &Session, action: Action) -> Session {
+fn after(session: &Session, action: impl Into<Action>) -> Session {
     send(&catalog(), session, action)
 }
 
@@ -35,7 +35,7 @@ fn beside_the_diagram_steps_visit_each_event_and_lead_back_to_the_start() {
     for lesson in catalog().iter() {
         let mut session = pressed(&open(lesson.free_play())).next().expect("a button");
         for _ in 0..20 {
-            let next = after(&session, Action::Step);
+            let next = after(&session, Action::Play(Play::Step));
             assert!(!next.is_playing() && next.cursor() <= session.cursor() + 1, "{}", next.link);
             assert!(
                 (next.intervention_time(), next.cursor())
@@ -43,7 +43,8 @@ fn beside_the_diagram_steps_visit_each_event_and_lead_back_to_the_start() {
             );
             session = next;
         }
-        let start = (0..40).fold(session, |session, _| after(&session, Action::StepBack));
+        let start =
+            (0..40).fold(session, |session, _| after(&session, Action::Play(Play::StepBack)));
         assert_eq!(start.intervention_time(), lesson.play_setup().opens_at, "{}", start.link);
         assert!(!start.acting().can_step_back() && start.acting().can_step_forward());
     }
@@ -55,7 +56,7 @@ fn a_step_is_a_move_with_a_halo_and_a_subtitle_and_can_be_taken_back() {
         let mut session = pressed(&open(lesson.free_play())).next().expect("a button");
         let mut events = Vec::new();
         for _ in 0..8 {
-            let next = after(&session, Action::Step);
+            let next = after(&session, Action::Play(Play::Step));
             assert!(
                 (next.intervention_time(), next.cursor())
                     > (session.intervention_time(), session.cursor())
@@ -77,14 +78,15 @@ fn a_step_is_a_move_with_a_halo_and_a_subtitle_and_can_be_taken_back() {
             events.push(session.cursor());
         }
         assert!(!events.is_empty(), "{}", session.link);
-        assert!(after(&session, Action::Speed(50)).playback().is_live_after_step());
-        assert!(!after(&session, Action::TogglePlay).playback().is_live_after_step());
-        assert!(!after(&session, Action::Home).playback().is_live_after_step());
+        assert!(after(&session, Action::Pace(Pace::Speed(50))).playback().is_live_after_step());
+        assert!(!after(&session, Action::Play(Play::Toggle)).playback().is_live_after_step());
+        assert!(!after(&session, Action::Move(Move::Home)).playback().is_live_after_step());
         for event in events.into_iter().rev() {
             assert_eq!(session.cursor(), event, "{}", session.link);
-            session = after(&session, Action::StepBack);
+            session = after(&session, Action::Play(Play::StepBack));
         }
-        let start = (0..3).fold(session, |session, _| after(&session, Action::StepBack));
+        let start =
+            (0..3).fold(session, |session, _| after(&session, Action::Play(Play::StepBack)));
         assert!(!start.acting().can_step_back(), "{}", start.link);
     }
 }
@@ -95,7 +97,7 @@ fn like_steps_are_one_step() {
         open(Link::parse("quorum?live=on&skip=all&latency=constant&do=0.write.A.latex"));
     let mut subtitles = Vec::new();
     for _ in 0..4 {
-        session = after(&session, Action::Step);
+        session = after(&session, Action::Play(Play::Step));
         subtitles.push(format!("{:?}", session.playback().subtitle(LAPTOP)));
     }
     let joined = "(The same goes for Clinics B, C and D.)";
@@ -110,8 +112,8 @@ fn a_pause_labels_messages_and_covers_nothing() {
             let (mut labeled, mut named) = (0, 0);
             for _ in 0..12 {
                 // Right after a step, the picture is that step's, with the message that arrived.
-                let playing = after(&session, Action::TogglePlay);
-                let [paused, running] = [&after(&playing, Action::TogglePlay), &playing]
+                let playing = after(&session, Action::Play(Play::Toggle));
+                let [paused, running] = [&after(&playing, Action::Play(Play::Toggle)), &playing]
                     .map(|it| it.inspector().scene(room).expect("a scene"));
                 assert_eq!(paused.capsules.len(), running.capsules.len());
                 let problems = paused.layout_problems();
@@ -119,7 +121,7 @@ fn a_pause_labels_messages_and_covers_nothing() {
                 labeled += labels(&paused);
                 named +=
                     paused.visible_capsules().filter(|it| !it.content.label.is_empty()).count();
-                session = session.update(&catalog(), Action::Step);
+                session = session.update(&catalog(), Play::Step);
             }
             assert!(3 * labeled >= 2 * named, "{labeled} of {named}: {}", session.link);
         }
@@ -131,7 +133,7 @@ fn a_run_that_began_in_free_play_never_mentions_the_story() {
     for pattern in ["isolation", "message-queue", "paxos", "quorum"] {
         let lesson = catalog().get(pattern).expect("a pattern");
         for chapter in lesson.storyboard().expect("a story").chapters {
-            let story = after(&open(chapter.link(pattern)), Action::End);
+            let story = after(&open(chapter.link(pattern)), Action::Move(Move::End));
             let mut link = Link::parse(&format!("{pattern}?live=on&skip=all"));
             link.params.extend(story.link.params.clone());
             for reopened in pressed(&open(link)).take(2) {
@@ -160,13 +162,13 @@ fn free_play_warns_only_of_guarantees_that_its_opening_settings_promise() {
 fn a_branch_says_that_it_left_the_story() {
     for lesson in catalog().iter() {
         let start = open(Link::of(lesson.about().name));
-        for story in [after(&start, Action::End), start] {
+        for story in [after(&start, Action::Move(Move::End)), start] {
             let crash = format!("crash.{}", story.trace.cast[0].code);
             let branch = after(
                 &story,
                 Action::Open(story.acting().branch_link(story.intervention_time(), &crash).into()),
             );
-            let feed = after(&branch, Action::Step).acting().feed(99);
+            let feed = after(&branch, Action::Play(Play::Step)).acting().feed(99);
             assert!(feed.iter().any(|it| it.title.contains("took over from")), "{}", branch.link);
         }
     }

@@ -4,7 +4,7 @@ use super::walk::any_text;
 use lesson::link::Link;
 use lesson::live::Dice;
 use lesson::{Kind, Param, setting_change};
-use session::{Action, Session};
+use session::{Action, Edit, Read, Session, Set};
 use test_catalog::catalog;
 use testing::page::send;
 
@@ -14,7 +14,7 @@ fn open(link: &str) -> Session {
 
 fn set(session: Session, changes: &[(&'static str, &str)]) -> Session {
     changes.iter().fold(session, |session, (name, text)| {
-        let next = session.update(&catalog(), Action::SetParam(name, Some(text.to_string())));
+        let next = session.update(&catalog(), Set::Param(name, Some(text.to_string())));
         assert_eq!(next.complaints().count(), 0, "{}", next.link);
         next
     })
@@ -24,7 +24,7 @@ fn switch(session: &Session) -> Session {
     let free_play = || Action::Open(session.settings().free_play_link().expect("a link").into());
     session.update(
         &catalog(),
-        if session.live().is_some() { Action::BackToStory } else { free_play() },
+        if session.live().is_some() { Action::Read(Read::BackToStory) } else { free_play() },
     )
 }
 
@@ -105,7 +105,7 @@ fn actions_on_a_removed_node_are_dropped_and_named() {
 
 #[test]
 fn a_mistyped_link_keeps_its_text_when_another_setting_changes() {
-    let change = Action::SetParam("w", Some("2".to_string()));
+    let change = Action::Set(Set::Param("w", Some("2".to_string())));
     let link = open("quorum?r=99&do=1ms.crash.Z").update(&catalog(), change).link;
     assert_eq!(link.param("r"), Some("99"));
     assert!(link.interventions.contains(&"1ms.crash.Z".to_string()), "{link}");
@@ -145,9 +145,7 @@ fn a_setting_that_was_put_back_does_not_follow() {
 
 #[test]
 fn a_switch_names_the_actions_that_it_removes() {
-    let story = switch(
-        &switch(&open("quorum")).update(&catalog(), Action::AddIntervention("crash.E".into())),
-    );
+    let story = switch(&switch(&open("quorum")).update(&catalog(), Edit::Add("crash.E".into())));
     let live = switch(&set(story, &[("n", "3")]));
     assert!(live.link.interventions.is_empty());
     assert!(live.settings().settings_change().expect("a change").title.contains("Clinic E"));
@@ -170,7 +168,7 @@ fn moved(before: &Session, after: &Session) -> Vec<String> {
 }
 
 fn set_in_page(session: &Session, name: &'static str, text: &str) -> Session {
-    send(&catalog(), session, Action::SetParam(name, Some(text.to_string())))
+    send(&catalog(), session, Set::Param(name, Some(text.to_string())))
 }
 
 #[test]

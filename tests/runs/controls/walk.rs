@@ -5,7 +5,7 @@ use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::live::{AnyIntervention, Dice};
 use lesson::{AnyLesson, Kind, Param, Value};
-use session::{Action, Session};
+use session::{Action, Live, Move, Play, Read, Select, Session, Set};
 use sim::NodeId;
 use sim::fault::MessageFault;
 use test_catalog::catalog;
@@ -54,7 +54,8 @@ pub(super) fn walk(lesson: &'static dyn AnyLesson, seed: u64, check: fn(&Board<'
 }
 
 impl Walk {
-    fn apply(&mut self, action: Action) {
+    fn apply(&mut self, action: impl Into<Action>) {
+        let action = action.into();
         self.log.push(match &action {
             Action::Open(link) => format!("Open({link})"),
             other => format!("{other:?}"),
@@ -127,7 +128,7 @@ impl Walk {
                 self.act(&AnyIntervention::MessageFault(message.name, MessageFault::Hold))
             }
             (1, _) => self.act(&AnyIntervention::crash(node)),
-            _ => self.apply(Action::Select(Some(Target::Node(node)))),
+            _ => self.apply(Select::Target(Some(Target::Node(node)))),
         }
     }
 
@@ -138,13 +139,13 @@ impl Walk {
         let shown: Vec<&Param> = shown.filter(|it| it.applies(&declared.values)).collect();
         let Some(param) = self.dice.pick(&shown) else { return };
         let text = any_text(param, param.range_for(&declared.values), &mut self.dice);
-        self.edit(Action::SetParam(param.name, text));
+        self.edit(Action::Set(Set::Param(param.name, text)));
     }
 
     fn switch_mode(&mut self) {
         self.earlier.clear();
         self.apply(match self.session.live() {
-            Some(_) => Action::BackToStory,
+            Some(_) => Action::Read(Read::BackToStory),
             None => Action::Open(self.session.settings().free_play_link().unwrap().into()),
         });
     }
@@ -152,16 +153,16 @@ impl Walk {
     fn wait(&mut self) {
         let Some(run) = self.session.trace.live() else {
             let event = self.dice.between(0, self.session.trace.last().into());
-            return self.apply(Action::GoToEvent(event as u32));
+            return self.apply(Move::To(event as u32));
         };
         let time = self
             .session
             .intervention_time()
             .after(run.setup.span_of_screen_ms(self.dice.between(0, 4_000)));
         if !self.session.is_playing() {
-            self.apply(Action::TogglePlay);
+            self.apply(Play::Toggle);
         }
-        self.apply(Action::AdvanceLiveClock(time));
+        self.apply(Live::Advance(time));
     }
 
     fn reopen(&self) {

@@ -2,7 +2,7 @@
 
 use lesson::link::Link;
 use lesson::{AnyLesson, Experiment};
-use session::{Action, Session, experiment_link, stops};
+use session::{Action, Edit, Move, Play, Session, experiment_link, stops};
 use test_catalog::{catalog, is_example};
 
 const PARTS_MAX: usize = 8;
@@ -22,9 +22,9 @@ fn opened(pattern: &str, id: &str) -> Session {
 
 /// Presses **Next part**, and skips the wait.
 fn next(session: &Session) -> Session {
-    let pressed = session.update(&catalog(), Action::NextPart);
+    let pressed = session.update(&catalog(), Play::NextPart);
     let is_moving = pressed.transport.can_pause();
-    if is_moving { pressed.update(&catalog(), Action::NextPart) } else { pressed }
+    if is_moving { pressed.update(&catalog(), Play::NextPart) } else { pressed }
 }
 
 fn faults(lesson: &dyn AnyLesson, experiment: &Experiment) -> Vec<String> {
@@ -152,7 +152,7 @@ fn the_last_stop_ends_an_experiment_and_a_change_brings_back_the_adaptive_story(
         assert_eq!(session.cursor(), stop.event);
     }
     assert!(session.story().is_at_story_end() && next(&session).story().shows_closing_page());
-    let changed = start.update(&catalog(), Action::AddIntervention("crash.A".to_string()));
+    let changed = start.update(&catalog(), Edit::Add("crash.A".to_string()));
     assert!(changed.trace.parts.iter().all(|part| !part.name.starts_with("stop-")));
 }
 
@@ -177,8 +177,7 @@ fn a_run_that_a_part_opens_leads_back_to_that_part_from_both_ends() {
             continue;
         }
         detours += 1;
-        let back =
-            away.update(&catalog, Action::Home).story().previous_chapter_link().expect(query);
+        let back = away.update(&catalog, Move::Home).story().previous_chapter_link().expect(query);
         assert_eq!(open(back).story().part(), from.story().part(), "{query}");
         while !away.story().is_at_story_end() {
             away = next(&away);

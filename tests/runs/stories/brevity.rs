@@ -5,7 +5,7 @@ use super::changes::{at, ids, text};
 use super::open;
 use lesson::draw::{Capsule, CapsuleDetail, DeliveryProgress, Room};
 use lesson::telling::ToldPart;
-use session::{Action, Session};
+use session::{Action, Edit, Move, Session};
 use test_catalog::{catalog, has_quotas};
 use testing::page::send;
 
@@ -33,11 +33,10 @@ fn median(mut values: Vec<usize>) -> usize {
 /// Crashes a running node at the chapter's middle part, preferably the one that acts there.
 fn crashed_halfway(start: &Session) -> Session {
     let stops = start.story().stops();
-    let before = start.update(&catalog(), Action::GoToEvent(stops[(stops.len() - 1) / 2].event));
+    let before = start.update(&catalog(), Move::To(stops[(stops.len() - 1) / 2].event));
     let cast = &start.trace.cast;
     let acting = start.trace.record(before.cursor()).node.map(|node| &cast[node.index()]);
-    let crash =
-        |code: &str| send(&catalog(), &before, Action::AddIntervention(format!("crash.{code}")));
+    let crash = |code: &str| send(&catalog(), &before, Edit::Add(format!("crash.{code}")));
     let mut all = acting.into_iter().chain(cast).map(|info| crash(&info.code));
     all.find(|it| it.story().has_what_if()).unwrap()
 }
@@ -60,7 +59,7 @@ fn after_a_crash_in_each_chapter_the_story_is_short_and_each_cause_is_told_once(
             }
             assert!(parts.iter().filter(|part| is_added(part)).count() <= 3, "{story}");
             let card = crashed.story().what_if().unwrap();
-            let end = crashed.update(&catalog(), Action::GoToEvent(parts.last().unwrap().event));
+            let end = crashed.update(&catalog(), Move::To(parts.last().unwrap().event));
             for row in card.rows.iter().filter(|row| row.is_changed) {
                 changed_rows += 1;
                 let is_on_card = card.explained_rows(&end).contains(&row);
@@ -108,7 +107,7 @@ fn a_chapters_part_about_the_crash_replaces_the_general_one() {
 
 #[test]
 fn a_chapter_that_stops_early_keeps_the_request_with_its_lesson() {
-    let end = at("isolation?chapter=1&do=220ms.crash.A").update(&catalog(), Action::End);
+    let end = at("isolation?chapter=1&do=220ms.crash.A").update(&catalog(), Move::End);
     let card = end.story().what_if().unwrap();
     let lesson = card.rows.iter().find(|it| it.cause.contains("dirty read"));
     assert!(
@@ -178,13 +177,12 @@ fn after_any_crash_no_part_shows_a_lost_message_twice() {
         for chapter in lesson.storyboard().unwrap().chapters {
             let start = open(chapter.link(lesson.about().name));
             let stops = start.story().stops();
-            let before =
-                start.update(&catalog(), Action::GoToEvent(stops[(stops.len() - 1) / 2].event));
+            let before = start.update(&catalog(), Move::To(stops[(stops.len() - 1) / 2].event));
             for info in &start.trace.cast {
-                let crash = Action::AddIntervention(format!("crash.{}", info.code));
+                let crash = Action::Edit(Edit::Add(format!("crash.{}", info.code)));
                 let crashed = send(&catalog(), &before, crash);
                 for stop in crashed.story().stops().iter().filter(|it| it.event > before.cursor()) {
-                    let session = crashed.update(&catalog(), Action::GoToEvent(stop.event));
+                    let session = crashed.update(&catalog(), Move::To(stop.event));
                     let mut lost = lost_labels(&session);
                     losses += lost.len();
                     lost.sort();

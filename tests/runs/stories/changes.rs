@@ -5,7 +5,7 @@ use super::open;
 use super::walk::{set, values_to_try};
 use lesson::link::Link;
 use lesson::run::trace::FaultIntervalKind;
-use session::{Action, Session};
+use session::{Action, Edit, Session, Set};
 use test_catalog::catalog;
 
 pub(super) fn at(link: &str) -> Session {
@@ -197,7 +197,7 @@ fn every_setting_adapts_the_script_as_it_does_without_a_fault() {
             let mut actions = Vec::new();
             for param in plain.declared.params.applicable(values) {
                 let texts = values_to_try(param, values).into_iter();
-                actions.extend(texts.map(|text| Action::SetParam(param.name, Some(text))));
+                actions.extend(texts.map(|text| Action::Set(Set::Param(param.name, Some(text)))));
             }
             for action in effort::sample(200, actions) {
                 let expected = plain.rerun_link(&action).unwrap();
@@ -228,7 +228,10 @@ fn a_rule_that_the_chapter_had_off_counts_as_a_setting_when_it_is_switched_on() 
     let changed = set(&own, "off", "wait-for-cart");
     let card = changed.story().what_if().unwrap();
     assert_eq!((card.headings.len(), card.usual_column_label), (1, "With the rule"));
-    assert_eq!(card.undo_action(&changed), Some(Action::SwitchLine("wait-for-cart", true)));
+    assert_eq!(
+        card.undo_action(&changed),
+        Some(Action::Edit(Edit::SwitchLine("wait-for-cart", true)))
+    );
 }
 
 #[test]

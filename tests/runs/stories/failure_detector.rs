@@ -4,7 +4,7 @@ use super::oracle::{Asked, Oracle};
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::{FaultIntervalKind, Message, MessageOutcome, StoryPart};
-use session::{Action, Session};
+use session::{Session, Set};
 use sim::NodeId;
 use test_catalog::catalog;
 
@@ -253,7 +253,7 @@ fn the_first_and_last_chapter_make_their_point_with_swim() {
     for (chapter, point) in [(&chapters[0], "refutes"), (&chapters[2], "false-death")] {
         for members in ["3", "4", "8"] {
             let set = |session: Session, name, value: &str| {
-                session.update(&catalog(), Action::SetParam(name, Some(value.to_string())))
+                session.update(&catalog(), Set::Param(name, Some(value.to_string())))
             };
             let swim = set(set(open(chapter.query), "detector", "swim"), "members", members);
             assert!(swim.trace.complaints.is_empty(), "{}", swim.link);

@@ -6,7 +6,7 @@ use super::walk::set;
 use lesson::link::Link;
 use lesson::storyboard::Chapter;
 use saved_work::progress::Progress;
-use session::{Action, Session};
+use session::{Action, Move, Play, Session};
 use test_catalog::catalog;
 
 /// The event and the id of each released part of a chapter.
@@ -142,8 +142,11 @@ fn a_bookmark_keeps_its_part_and_advances_with_the_next() {
                 let mut progress = Progress::read(&saved.to_string()).unwrap();
                 let resumed = open(Link::parse(&progress.bookmark(pattern).unwrap().link));
                 assert_eq!(place(&resumed), (event, id));
-                let forward =
-                    if resumed.story().ends_chapter() { Action::NextPart } else { Action::Part(1) };
+                let forward = if resumed.story().ends_chapter() {
+                    Action::Play(Play::NextPart)
+                } else {
+                    Action::Move(Move::Part(1))
+                };
                 let next = resumed.update(&catalog(), forward);
                 for session in [resumed, next] {
                     session.story().record_position(&mut progress);
@@ -172,7 +175,7 @@ fn a_change_keeps_the_part_of_a_further_run_and_corrects_its_answer() {
     let restored = set(&weaker, "level", "snapshot");
     assert_eq!([&asking, &weaker, &restored].map(place), [(12, "between-reads"); 3]);
     assert_eq!([&asking, &weaker, &restored].map(answer), ["1 kid", "3 kids", "1 kid"]);
-    let answered = asking.update(&catalog(), Action::Part(1));
+    let answered = asking.update(&catalog(), Move::Part(1));
     assert_eq!(place(&set(&answered, "level", "read-committed")), (15, "one-moment"));
     assert_eq!(place(&set(&asking, "for_update", "on")).1, "one-moment");
 }

@@ -3,7 +3,7 @@
 use super::walk::set;
 use lesson::link::Link;
 use lesson::run::fault_kinds::FaultKind;
-use session::{Action, Session};
+use session::{Action, Edit, Move, Play, Session};
 use test_catalog::{catalog, trade_offs};
 use testing::page::send;
 
@@ -11,12 +11,12 @@ fn at(link: &str) -> Session {
     super::open(Link::parse(link))
 }
 
-fn after(session: &Session, action: Action) -> Session {
+fn after(session: &Session, action: impl Into<Action>) -> Session {
     send(&catalog(), session, action)
 }
 
 fn with(session: &Session, fault: &str) -> Session {
-    after(session, Action::AddIntervention(fault.to_string()))
+    after(session, Edit::Add(fault.to_string()))
 }
 
 fn closing_parts(session: &Session) -> Vec<&'static str> {
@@ -33,16 +33,16 @@ fn crashes(session: &Session) -> Vec<&str> {
 
 /// Returns what the card about a changed setting says about the whole run.
 fn credit(session: &Session) -> Option<String> {
-    let end = after(session, Action::End);
+    let end = after(session, Move::End);
     end.trade_offs().compare_own_run(trade_offs(&end.link.pattern))?.sentence(&end)
 }
 
 /// Reads on to the end of the chapter, and returns the parts that follow the run of `changed`.
 fn read_on(changed: &Session) -> Vec<&'static str> {
-    let mut session = after(changed, Action::End);
+    let mut session = after(changed, Move::End);
     let mut parts = Vec::new();
     while !session.story().ends_chapter() && parts.len() < 20 {
-        session = after(&session, Action::Part(1));
+        session = after(&session, Move::Part(1));
         parts.push(session.story().part().unwrap().id);
         let earlier = session.story().earlier_what_if_at_end(&catalog()).expect("the reader's run");
         assert!(earlier.link.same_run(&changed.link) && earlier.story().has_what_if());
@@ -87,9 +87,9 @@ fn a_fault_brings_back_no_remedy_that_a_setting_has_made_needless() {
 #[test]
 fn the_result_outlasts_a_setting_and_a_visit_to_the_next_chapter() {
     let crashed = with(&at("quorum?at=10"), "crash.B");
-    let closing = after(&after(&crashed, Action::End), Action::Part(1));
+    let closing = after(&after(&crashed, Move::End), Move::Part(1));
     assert!(set(&closing, "r", "2").story().has_earlier_what_if());
-    let next = after(&closing, Action::NextPart);
+    let next = after(&closing, Play::NextPart);
     assert!(!next.story().has_earlier_what_if());
     let back = after(&next, Action::Open(next.story().previous_chapter_link().unwrap().into()));
     assert!(back.story().has_earlier_what_if());

@@ -7,7 +7,7 @@ use lesson::link::Link;
 use lesson::storyboard::Part;
 use lesson::telling::ToldPart;
 use lesson::{AnyLesson, Kind, Param, Value, Values};
-use session::{Action, Session, UndoHistory};
+use session::{Move, Play, Session, UndoHistory};
 use test_catalog::{catalog, has_quotas};
 
 /// The percentage of each pattern's steps that must keep the part.
@@ -189,7 +189,7 @@ fn a_changed_chapter_leads_on_to_the_next_which_has_its_own_settings() {
         let mut session = set(&start, name, &text);
         for _ in 0..80 {
             if session.chapter().unwrap().0 == 1 {
-                session = session.update(&catalog, Action::NextPart);
+                session = session.update(&catalog, Play::NextPart);
             }
         }
         assert!(session.link.same_run(&next.link(&start.link.pattern)));
@@ -205,10 +205,10 @@ fn a_changed_chapter_leads_on_to_the_next_which_has_its_own_settings() {
 #[test]
 fn back_from_a_further_run_returns_to_the_readers_run() {
     let changed = set(&open(Link::parse("quorum?at=24")), "read_repair", "off");
-    let changed = changed.update(&catalog(), Action::End);
-    let (last, mut further) = (id(&changed), changed.update(&catalog(), Action::Part(1)));
+    let changed = changed.update(&catalog(), Move::End);
+    let (last, mut further) = (id(&changed), changed.update(&catalog(), Move::Part(1)));
     assert_eq!((id(&further), further.link.param("r")), ("choose-quorums", Some("1")));
-    further = further.update(&catalog(), Action::Part(-1));
+    further = further.update(&catalog(), Move::Part(-1));
     assert_eq!((id(&further), further.link.param("read_repair")), (last, Some("off")));
 }
 

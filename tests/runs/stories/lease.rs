@@ -4,7 +4,7 @@ use super::oracle::{Asked, Oracle};
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::{EventNote, VerdictStatus};
-use session::{Action, Session};
+use session::{Action, Session, Set};
 use test_catalog::catalog;
 
 pub const ORACLE: Oracle = Oracle {
@@ -169,7 +169,7 @@ fn the_pause_outlasts_any_lease() {
     let chapter = "lease?latency=constant&skip=all&do=1s.update.A.95~1.01s.pause.A~6s.update.B.96~\
                    6.5s.read.T2.B~8s.resume.A~8.5s.read.T1.A~8.7s.read.T2.B";
     for (name, value) in [("lease", "500ms"), ("lease", "60s"), ("deadline", "100ms")] {
-        let change = Action::SetParam(name, Some(value.to_string()));
+        let change = Action::Set(Set::Param(name, Some(value.to_string())));
         let session = super::without_chapter(open(chapter).update(&catalog(), change));
         assert!(told(&session, "late-write").contains("rejects"), "{}", session.link);
     }

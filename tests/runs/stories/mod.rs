@@ -39,7 +39,7 @@ use lesson::AnyLesson;
 use lesson::draw::Room;
 use lesson::link::Link;
 use oracle::Oracle;
-use session::{Action, Session};
+use session::{Session, Set};
 use test_catalog::{catalog, has_quotas, is_complete};
 use view::stage;
 
@@ -128,7 +128,7 @@ fn setting_an_option_back_leads_back_to_the_chapter() {
             for param in storyboard.shown_settings.iter().filter_map(|(name, _)| params.get(name)) {
                 let lesson::Kind::Choice(options) = param.kind else { continue };
                 let set = |session: &Session, text: String| {
-                    session.update(&catalog, Action::SetParam(param.name, Some(text)))
+                    session.update(&catalog, Set::Param(param.name, Some(text)))
                 };
                 for (option, _) in options.iter().filter(|_| param.applies(values)) {
                     let changed = set(&start, option.to_string());

@@ -5,7 +5,7 @@ use super::open;
 use super::walk::{changed_links, set};
 use lesson::link::Link;
 use saved_work::progress::Progress;
-use session::{Action, Guess, Session};
+use session::{Action, Guess, Move, Play, Read, Session};
 use test_catalog::{catalog, has_quotas};
 use testing::page::{play_out, send};
 
@@ -13,7 +13,7 @@ fn at(link: &str) -> Session {
     open(Link::parse(link))
 }
 
-fn after(session: &Session, action: Action) -> Session {
+fn after(session: &Session, action: impl Into<Action>) -> Session {
     session.update(&catalog(), action)
 }
 
@@ -26,7 +26,7 @@ fn arrived(session: Session) -> Session {
 }
 
 fn next_part(session: &Session) -> Session {
-    arrived(after(session, Action::NextPart))
+    arrived(after(session, Play::NextPart))
 }
 
 fn last_part(mut session: Session) -> Session {
@@ -64,7 +64,7 @@ fn next_and_back_visit_consecutive_numbers_in_every_changed_chapter() {
             }
             assert!(session.story().ends_chapter(), "{link}");
             for number in (1..count).rev() {
-                session = after(&session, Action::Part(-1));
+                session = after(&session, Move::Part(-1));
                 assert_eq!(
                     (
                         session.story().panel_content().stop_number,
@@ -82,7 +82,7 @@ fn next_and_back_visit_consecutive_numbers_in_every_changed_chapter() {
 fn going_back_from_the_next_chapter_returns_to_the_changed_run() {
     for (name, value) in [("w", "5"), ("r", "4"), ("r", "1")] {
         let end = last_part(set(&at("quorum"), name, value));
-        let next = after(&end, Action::NextPart);
+        let next = after(&end, Play::NextPart);
         assert_eq!((next.chapter().unwrap().0, next.story().is_changed()), (2, false));
         let back =
             after(&next, Action::Open(Box::new(next.story().previous_chapter_link().unwrap())));
@@ -91,7 +91,7 @@ fn going_back_from_the_next_chapter_returns_to_the_changed_run() {
             (id(&end), end.story().panel_content().total_stops),
             "{name}={value}"
         );
-        let earlier = after(&back, Action::Part(-1));
+        let earlier = after(&back, Move::Part(-1));
         assert_eq!(earlier.link.param(name), Some(value));
     }
 }
@@ -100,9 +100,9 @@ fn going_back_from_the_next_chapter_returns_to_the_changed_run() {
 fn a_change_in_mid_animation_keeps_the_part_and_plays_on() {
     let catalog = catalog();
     for lesson in catalog.iter().filter(|lesson| has_quotas(lesson.about().name)) {
-        let mut playing = after(&open(Link::of(lesson.about().name)), Action::NextPart);
+        let mut playing = after(&open(Link::of(lesson.about().name)), Play::NextPart);
         while !playing.is_playing() {
-            playing = after(&playing, Action::NextPart);
+            playing = after(&playing, Play::NextPart);
         }
         let (number, part) = (
             playing.story().panel_content().stop_number,
@@ -119,7 +119,7 @@ fn a_change_in_mid_animation_keeps_the_part_and_plays_on() {
         );
         assert_eq!(end.story().written_part_index(number - 1), part, "{}", end.link);
     }
-    let playing = after(&after(&at("failure-detector"), Action::Step), Action::NextPart);
+    let playing = after(&after(&at("failure-detector"), Play::Step), Play::NextPart);
     for phi in ["0.5", "3", "16"] {
         let changed = set(&playing, "phi", phi);
         assert_eq!(
@@ -133,13 +133,13 @@ fn a_change_in_mid_animation_keeps_the_part_and_plays_on() {
 #[test]
 fn a_link_that_is_shared_in_mid_animation_opens_the_part_and_the_event_that_were_shown() {
     for start in ["quorum?at=2", "failure-detector", "quorum?r=4&note=chapter.2&at=2"] {
-        let mut playing = after(&at(start), Action::NextPart);
+        let mut playing = after(&at(start), Play::NextPart);
         while playing.is_playing() {
             let opened = at(&playing.share().to_url_safe());
             assert_eq!((id(&opened), opened.cursor()), (id(&playing), playing.cursor()), "{start}");
             assert_eq!((opened.complaints().count(), opened.is_playing()), (0, false), "{start}");
             assert_eq!(id(&next_part(&opened)), id(&playing), "{start}");
-            playing = send(&catalog(), &playing, Action::Tick);
+            playing = send(&catalog(), &playing, Play::Tick);
         }
     }
 }
@@ -156,7 +156,7 @@ fn answered(session: &Session) -> Session {
     let (part, question) = session.story().question().unwrap();
     next_part(&after(
         session,
-        Action::Guess(part.name, Guess::Chose(question.revealed_answer.unwrap().0)),
+        Read::Guess(part.name, Guess::Chose(question.revealed_answer.unwrap().0)),
     ))
 }
 
@@ -199,7 +199,7 @@ fn reading_the_last_part_finishes_a_story() {
         session.story().record_position(&mut progress);
         for _ in 1..chapter.parts.len() {
             assert!(!progress.has_finished(pattern), "{}", session.link);
-            session = after(&session, Action::Part(1));
+            session = after(&session, Move::Part(1));
             session.story().record_position(&mut progress);
         }
         assert!(progress.story(pattern).is_some_and(|story| story.done), "{}", session.link);

@@ -4,7 +4,7 @@ use super::oracle::{Asked, Oracle};
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::{Message, MessageOutcome, RecordKind, StoryPart};
-use session::{Action, Session};
+use session::{Session, Set};
 use sim::{NodeId, Status};
 use test_catalog::catalog;
 
@@ -144,7 +144,7 @@ fn open(link: &str) -> Session {
 fn last_chapter_with(name: &'static str, value: u16) -> Session {
     let chapter = open("quorum").storyboard().unwrap().chapters[2].link("quorum");
     let session = Session::open(&catalog(), chapter).unwrap();
-    session.update(&catalog(), Action::SetParam(name, Some(value.to_string())))
+    session.update(&catalog(), Set::Param(name, Some(value.to_string())))
 }
 
 fn told<'s>(session: &'s Session, name: &str) -> Vec<&'s StoryPart> {

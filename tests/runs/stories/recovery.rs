@@ -5,7 +5,7 @@ use super::changes::{at, ids};
 use super::open;
 use lesson::draw::Room;
 use session::what_if::Trend;
-use session::{Action, Session};
+use session::{Action, Edit, Move, Session};
 use test_catalog::{catalog, is_example};
 use testing::page::{play_out, send};
 
@@ -14,7 +14,7 @@ const STALE_CLINIC: &str = "quorum?chapter=2&do=0.crash.B";
 
 fn last_part(session: &Session) -> Session {
     let last = session.trace.parts.iter().filter_map(|part| part.trigger_event).max().unwrap();
-    session.update(&catalog(), Action::GoToEvent(last))
+    session.update(&catalog(), Move::To(last))
 }
 
 fn label(session: &Session) -> Option<&'static str> {
@@ -23,7 +23,7 @@ fn label(session: &Session) -> Option<&'static str> {
 
 /// Presses the main button at the last part, and reads on to the new run's last part.
 fn taken(session: &Session) -> Session {
-    last_part(&open(last_part(session).update(&catalog(), Action::TakeOffer).link))
+    last_part(&open(last_part(session).update(&catalog(), Edit::TakeOffer).link))
 }
 
 #[test]
@@ -45,7 +45,7 @@ fn the_main_button_names_the_repair_at_the_last_part_in_any_pattern() {
 #[test]
 fn a_press_plays_on_to_the_restart() {
     let stuck = last_part(&at(STUCK_BANK));
-    let restarted = play_out(&catalog(), send(&catalog(), &stuck, Action::TakeOffer));
+    let restarted = play_out(&catalog(), send(&catalog(), &stuck, Edit::TakeOffer));
     assert_eq!(restarted.story().part().unwrap().title, "The coordinator restarts");
     assert!(restarted.link.interventions[1].ends_with(".restart.C"), "{}", restarted.link);
 }
@@ -77,7 +77,7 @@ fn a_result_that_only_comes_later_is_not_worse() {
 #[test]
 fn the_card_offers_no_repair_in_the_instant_of_the_fault() {
     let before = at("2pc?chapter=2&at=6");
-    let crashed = send(&catalog(), &before, Action::AddIntervention("crash.C".into()));
+    let crashed = send(&catalog(), &before, Edit::Add("crash.C".into()));
     assert_eq!(crashed.story().repair_label(), None);
     assert_eq!(last_part(&crashed).story().repair_label().unwrap(), "Restart the coordinator");
 }
@@ -116,7 +116,7 @@ fn every_wire_of_every_chapter_can_be_cut_and_reconnected_in_the_story() {
                 let toggled = |from: &Session| {
                     let texts = from.acting().wire_toggle(ends).into_iter();
                     texts.fold(from.clone(), |it, fault| {
-                        let action = Action::AddIntervention(fault.text(&it.trace.cast));
+                        let action = Action::Edit(Edit::Add(fault.text(&it.trace.cast)));
                         send(&catalog(), &it, action)
                     })
                 };

@@ -3,7 +3,7 @@
 use super::oracle::{Asked, Oracle};
 use lesson::link::Link;
 use lesson::run::Trace;
-use session::{Action, Session};
+use session::{Action, Session, Set};
 use test_catalog::catalog;
 
 pub const ORACLE: Oracle = Oracle {
@@ -81,7 +81,7 @@ fn every_chapter_adds_a_node_and_follows_a_moving_cart_with_any_number_of_nodes(
     for (chapter, fact) in chapters.iter().zip(["answered", "waits", "move-done"]) {
         let start = Session::open(&catalog(), chapter.link("sharding")).unwrap();
         for nodes in 2..=7 {
-            let changed = Action::SetParam("nodes", Some(nodes.to_string()));
+            let changed = Action::Set(Set::Param("nodes", Some(nodes.to_string())));
             let Session { trace, link, .. } = &start.update(&catalog(), changed);
             assert!(trace.complaints.is_empty() && count(trace, "new-map") == 1, "{link}");
             assert!(count(trace, fact) > 0, "{link}");

@@ -4,7 +4,7 @@
 use super::open;
 use lesson::link::Link;
 use saved_work::progress::Progress;
-use session::{Action, Session};
+use session::{Move, Session};
 use test_catalog::catalog;
 
 const PAUSE: &str = "skip=all&do=100ms.order.S.Ana~200ms.order.S.Ana~600ms.pause.P1~5s.resume.P1";
@@ -70,7 +70,7 @@ fn bookmarks_keep_their_numbers_and_lead_on_to_the_added_parts() {
     }
     let mut session = chapter_3("106");
     for added in [(18, "at-least-once"), (19, "at-most-once")] {
-        session = session.update(&catalog(), Action::Part(1));
+        session = session.update(&catalog(), Move::Part(1));
         assert_eq!(bookmark(&session), added);
     }
     assert!(session.story().ends_chapter());

@@ -4,7 +4,7 @@ use super::oracle::{Asked, Oracle};
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::{FaultIntervalKind, Message, MessageOutcome, StoryPart, VerdictStatus};
-use session::{Action, Session};
+use session::{Action, Session, Set};
 use sim::NodeId;
 use test_catalog::catalog;
 
@@ -152,7 +152,7 @@ fn open(query: &str) -> Session {
 
 /// Returns the adaptive story of the chapter with this query, after a change of the protocol.
 fn changed(query: &str, protocol: &str) -> Session {
-    let action = Action::SetParam("protocol", Some(protocol.to_string()));
+    let action = Action::Set(Set::Param("protocol", Some(protocol.to_string())));
     super::without_chapter(open(query).update(&catalog(), action))
 }
 

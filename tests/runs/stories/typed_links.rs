@@ -8,7 +8,7 @@ use patternscope::guide::text_lessons::worksheet::item_from_link;
 use saved_work::progress::Progress;
 use session::change::value_name;
 use session::shortcut::SettingsShortcut;
-use session::{Action, Session};
+use session::{Action, Edit, Play, Session};
 use test_catalog::{catalog, is_complete};
 use testing::page::send;
 use what_if::first_difference;
@@ -94,7 +94,7 @@ fn seven_clinics_miss_the_allergy_and_undo_leads_to_the_chapter() {
 
 #[test]
 fn a_short_link_keeps_its_faults_its_notes_and_its_view() {
-    let action = Action::AddTimedIntervention("0.crash.A".into());
+    let action = Action::Edit(Edit::AddTimed("0.crash.A".into()));
     let clicked = send(&catalog(), &open("quorum"), action);
     assert_same_lesson("quorum?chapter=2&do=0.crash.A", &clicked);
 
@@ -387,7 +387,7 @@ fn only_a_reader_who_begins_with_chapter_2_is_sent_to_the_problem() {
     }
     let mut reader = first;
     while reader.chapter().unwrap().0 == 0 {
-        reader = reader.update(&catalog(), Action::NextPart);
+        reader = reader.update(&catalog(), Play::NextPart);
     }
     assert_eq!(reader.story().first_chapter_link(), None);
 }

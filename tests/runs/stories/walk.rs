@@ -5,7 +5,7 @@ use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::{RecordKind, StoryPart, VerdictStatus};
 use lesson::{AnyLesson, Kind, Param, Value, Values};
-use session::{Action, Guess, Session};
+use session::{Guess, Move, Read, Session, Set};
 use test_catalog::catalog;
 
 /// Returns every option of a choice, or the ends and the middle of a number's range. For a count of
@@ -28,7 +28,7 @@ pub fn values_to_try(param: &Param, values: &Values) -> Vec<String> {
 }
 
 pub fn set(session: &Session, name: &'static str, text: &str) -> Session {
-    session.update(&catalog(), Action::SetParam(name, Some(text.to_string())))
+    session.update(&catalog(), Set::Param(name, Some(text.to_string())))
 }
 
 /// Returns the links that one change in a chapter leads to. For quorums, also returns every R and W
@@ -137,9 +137,9 @@ pub fn page_faults(oracle: &Oracle, link: &Link) -> Vec<String> {
             continue;
         };
         let answered = session
-            .update(&catalog, Action::GoToEvent(part.trigger_event.unwrap()))
-            .update(&catalog, Action::Guess(part.name, Guess::Chose(0)))
-            .update(&catalog, Action::GoToEvent(event));
+            .update(&catalog, Move::To(part.trigger_event.unwrap()))
+            .update(&catalog, Read::Guess(part.name, Guess::Chose(0)))
+            .update(&catalog, Move::To(event));
         let page = answered.story().panel_content();
         let graded = page.recent_answers.iter().find(|it| it.question.part.name == part.name);
         let shown = graded.and_then(|it| it.reason.as_deref().or(Some(&page.parts.first()?.text)));

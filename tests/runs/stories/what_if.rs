@@ -5,7 +5,7 @@ use super::open;
 use super::walk::set;
 use lesson::link::Link;
 use session::what_if::Trend;
-use session::{Action, Session};
+use session::{Action, Edit, Move, Session};
 use test_catalog::catalog;
 use testing::page::send;
 use what_if::first_difference;
@@ -19,7 +19,7 @@ fn at(link: &str) -> Session {
 /// Adds a fault as the page does.
 fn with(session: &Session, fault: &str) -> Session {
     let link =
-        session.story().link_with_fault(&catalog(), &Action::AddIntervention(fault.to_string()));
+        session.story().link_with_fault(&catalog(), &Action::Edit(Edit::Add(fault.to_string())));
     session.update(&catalog(), Action::Open(Box::new(link.unwrap())))
 }
 
@@ -28,7 +28,7 @@ fn undone(session: &Session) -> Session {
 }
 
 fn repaired_at_the_end(session: &Session) -> Session {
-    open(session.update(&catalog(), Action::End).update(&catalog(), Action::TakeOffer).link)
+    open(session.update(&catalog(), Move::End).update(&catalog(), Edit::TakeOffer).link)
 }
 
 fn cells(session: &Session, subject: &str) -> [String; 2] {
@@ -44,7 +44,7 @@ fn a_fault_opens_at_its_part_and_gives_no_result_away() {
     assert_eq!(crashed.story().part().unwrap().title, "Clinic B crashes");
     let card = crashed.story().what_if().unwrap();
     assert!(!crashed.story().opens_what_if());
-    let read = crashed.update(&catalog(), Action::GoToEvent(card.rows[0].event));
+    let read = crashed.update(&catalog(), Move::To(card.rows[0].event));
     assert!(card.rows[0].cause.contains("Clinics A, C, and D"));
     assert_eq!(undone(&read).link, at("quorum?at=10").link);
 }
@@ -122,7 +122,7 @@ fn the_blocked_bank_recovers_after_a_repair() {
     assert!(
         blocked.story().what_if().unwrap().broken_guarantee.unwrap().title.contains("termination")
     );
-    let repaired = repaired_at_the_end(&blocked).update(&catalog(), Action::End);
+    let repaired = repaired_at_the_end(&blocked).update(&catalog(), Move::End);
     assert_eq!(cells(&repaired, "The transfer")[1], "Canceled");
     let card = repaired.story().what_if().unwrap();
     assert!(card.broken_guarantee.is_none() && repaired.story().repair_label().is_none());
@@ -133,7 +133,7 @@ fn the_rows_of_one_event_share_one_part() {
     let blocked = at("2pc?do=29.544ms.pause.C&note=chapter.2");
     let rows = blocked.story().what_if().unwrap().rows;
     assert_eq!(rows[0].event, rows[1].event);
-    let shown = blocked.update(&catalog(), Action::GoToEvent(rows[1].event));
+    let shown = blocked.update(&catalog(), Move::To(rows[1].event));
     assert_eq!(shown.story().part().unwrap().title, rows[0].subject);
     assert!(rows[0].is_told_now(&shown) && shown.story().opens_what_if());
 }
@@ -183,7 +183,7 @@ fn a_fault_in_a_further_run_keeps_its_part_and_gets_its_own() {
     let crashed = with(&further, "crash.A");
     assert!(crashed.story().is_further_run() && crashed.story().has_what_if());
     assert_eq!(crashed.story().part().unwrap().title, "Clinic A crashes");
-    let back = crashed.update(&catalog(), Action::Part(-1));
+    let back = crashed.update(&catalog(), Move::Part(-1));
     assert_eq!(
         (back.story().part().unwrap().id, &back.link.interventions),
         ("choose-quorums", &crashed.link.interventions)
@@ -192,8 +192,7 @@ fn a_fault_in_a_further_run_keeps_its_part_and_gets_its_own() {
 
 #[test]
 fn a_late_second_fault_says_so_and_moves_by_itself() {
-    let late =
-        with(&with(&at("quorum?at=10"), "crash.B").update(&catalog(), Action::End), "crash.C");
+    let late = with(&with(&at("quorum?at=10"), "crash.B").update(&catalog(), Move::End), "crash.C");
     let card = late.story().what_if().unwrap();
     assert!(card.is_fault_late);
     let moved = open(card.link_with_earlier_fault(&catalog(), &late).unwrap());
@@ -265,8 +264,8 @@ fn undoing_a_setting_after_a_fault_opens_the_same_time_without_a_warning() {
     let larger = set(&at("two-phase-commit"), "participants", "6");
     for event in 1..=larger.trace.last() {
         for fault in ["crash.N1", "crash.N3"] {
-            let moment = larger.update(&catalog(), Action::GoToEvent(event));
-            let crashed = send(&catalog(), &moment, Action::AddIntervention(fault.into()));
+            let moment = larger.update(&catalog(), Move::To(event));
+            let crashed = send(&catalog(), &moment, Edit::Add(fault.into()));
             let change = crashed.settings().settings_change().unwrap();
             assert_eq!(change.side_effects_text, "", "{}", crashed.link);
             let smaller = open(change.undo);
@@ -295,7 +294,7 @@ fn a_crash_says_when_the_write_under_way_survives() {
 }
 
 fn at_end(link: &str) -> Session {
-    at(link).update(&catalog(), Action::End)
+    at(link).update(&catalog(), Move::End)
 }
 
 #[test]

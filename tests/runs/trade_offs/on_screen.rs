@@ -2,11 +2,11 @@
 
 use lesson::draw::Room;
 use lesson::link::Link;
-use session::{Action, Session};
+use session::{Action, Edit, Live, Move, Play, Session, Set};
 use sim::Time;
 use test_catalog::{catalog, trade_offs};
 
-fn after(session: &Session, action: Action) -> Session {
+fn after(session: &Session, action: impl Into<Action>) -> Session {
     session.update(&catalog(), action)
 }
 
@@ -15,15 +15,15 @@ fn open(link: Link) -> Session {
 }
 
 fn set(session: &Session, name: &'static str, value: &str) -> Session {
-    after(session, Action::SetParam(name, Some(value.to_string())))
+    after(session, Set::Param(name, Some(value.to_string())))
 }
 
 /// Returns free play after these actions, with a second after each.
 fn played(pattern: &str, actions: &[&str]) -> Session {
     let link = catalog().get(pattern).expect("a pattern").free_play();
-    actions.iter().fold(after(&open(link), Action::TogglePlay), |session, action| {
-        let acted = after(&session, Action::AddIntervention(action.to_string()));
-        after(&acted, Action::AdvanceLiveClock(Time(acted.intervention_time().0 + 1_000_000)))
+    actions.iter().fold(after(&open(link), Play::Toggle), |session, action| {
+        let acted = after(&session, Edit::Add(action.to_string()));
+        after(&acted, Live::Advance(Time(acted.intervention_time().0 + 1_000_000)))
     })
 }
 
@@ -42,7 +42,7 @@ fn notice(session: &Session) -> Option<String> {
 #[test]
 fn the_card_quotes_the_limit_that_the_scene_shows() {
     let story = open(Link::parse("failure-detector"));
-    let starts = [0, 40, 80].map(|event| after(&story, Action::GoToEvent(event)));
+    let starts = [0, 40, 80].map(|event| after(&story, Move::To(event)));
     for start in starts.into_iter().chain([played("failure-detector", &["jitter.S3"])]) {
         for (phi, row) in [("0.5", 0), ("3", 0), ("16", 1)] {
             let session = set(&start, "phi", phi);
@@ -115,10 +115,7 @@ fn only_free_play_with_a_past_announces_a_replay() {
     let replayed = notice(&set(&sent, "amount", "2000"));
     assert_eq!(replayed.as_deref(), Some("Your action was replayed, with the same result."));
     let fresh = played("failure-detector", &[]);
-    assert!(
-        notice(&set(&after(&fresh, Action::AdvanceLiveClock(Time(20_000_000))), "phi", "1"))
-            .is_some()
-    );
+    assert!(notice(&set(&after(&fresh, Live::Advance(Time(20_000_000))), "phi", "1")).is_some());
     for session in [fresh, open(Link::parse("failure-detector?at=40"))] {
         assert_eq!(notice(&set(&session, "phi", "1")), None);
     }

@@ -4,7 +4,7 @@
 use super::subject;
 use lesson::link::Link;
 use session::trade_offs::{Measurements, SettingChart, split_assumptions};
-use session::{Action, Session};
+use session::{Session, Set};
 use test_catalog::{catalog, trade_offs};
 
 type Measured = (SettingChart, Measurements);
@@ -200,7 +200,7 @@ fn no_need_is_refuted_by_the_pause_of_the_run_beside_it() {
             let session = open(&link);
             // Assuming no pause does not bring back the needs that this run refutes.
             for need in picture(&session, &format!("{name}~gc:0")).use_case_options {
-                let met = session.update(&catalog(), Action::SetParams(need.settings));
+                let met = session.update(&catalog(), Set::Params(need.settings));
                 let alarms = met.trace.metrics.iter().find(|it| it.name == "false_alarms");
                 assert_eq!(alarms.and_then(|it| it.value), Some(0.0), "{}", met.link);
                 checked += 1;

@@ -5,7 +5,7 @@ use lesson::link::Link;
 use lesson::run::fault_kinds::FaultKind;
 use lesson::run::trace::InterventionSource;
 use session::trade_offs::{Demonstration, DemonstrationRun, Playback, Role};
-use session::{Action, Session};
+use session::{Session, Set};
 use test_catalog::catalog;
 use testing::page::send;
 
@@ -13,7 +13,7 @@ use testing::page::send;
 fn changed(link: &str, changes: &[(&'static str, &str)]) -> Session {
     let start = Session::open(&catalog(), Link::parse(link)).expect("a pattern");
     changes.iter().fold(start, |session, (name, text)| {
-        send(&catalog(), &session, Action::SetParam(name, Some(text.to_string())))
+        send(&catalog(), &session, Set::Param(name, Some(text.to_string())))
     })
 }
 

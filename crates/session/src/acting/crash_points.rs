@@ -69,7 +69,7 @@ impl ActingView<'_> {
 mod tests {
 
     use crate::patterns::catalog;
-    use crate::{Action, Route, Session};
+    use crate::{Edit, Route, Session};
     use lesson::link::Link;
     use lesson::run::trace::{FaultIntervalKind, RecordKind};
 
@@ -95,8 +95,8 @@ mod tests {
                 let letters = record.sent.iter().map(|id| &session.trace.messages[*id as usize]);
                 let sent = letters.filter(|message| message.copy_of.is_none()).count();
                 for (at, point) in points.iter().enumerate() {
-                    let after = session
-                        .update(&catalog, Action::AddTimedIntervention(point.intervention.clone()));
+                    let after =
+                        session.update(&catalog, Edit::AddTimed(point.intervention.clone()));
                     let context = format!("{}: event {event}, {}", after.link, point.description);
                     let node = record.node.expect("points are of a node");
                     let down = after.trace.fault_intervals.iter().find(|interval| {

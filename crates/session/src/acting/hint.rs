@@ -90,7 +90,7 @@ impl ActingView<'_> {
 mod tests {
     use super::*;
     use crate::patterns::catalog;
-    use crate::{Action, Session};
+    use crate::{Action, Inspect, Select, Session};
     use lesson::link::Link;
 
     #[test]
@@ -115,16 +115,20 @@ mod tests {
     #[test]
     fn the_hint_depends_on_hover_and_selection() {
         let catalog = catalog();
-        let event = |at| Action::Hover(Some(Target::Event(at)));
+        let event = |at| Action::Select(Select::Hover(Some(Target::Event(at))));
         for (query, action, expected) in [
             ("quorum", None, "Click anything"),
             ("quorum?at=26&select=event.9", None, "shift-click another"),
             ("quorum?at=26&select=event.9", Some(event(9)), "shift-click another"),
             ("quorum?at=26&select=event.9", Some(event(12)), "Shift-click it"),
-            ("quorum?at=26&select=event.9", Some(Action::Hover(Some(Target::Message(0)))), "head"),
+            (
+                "quorum?at=26&select=event.9",
+                Some(Action::Select(Select::Hover(Some(Target::Message(0))))),
+                "head",
+            ),
             ("quorum?select=B", None, "crash"),
             ("quorum?select=B", Some(event(3)), "Click an event"),
-            ("quorum?at=26", Some(Action::ToggleCut), "knob"),
+            ("quorum?at=26", Some(Action::Inspect(Inspect::ToggleCut)), "knob"),
             ("quorum?at=26&select=A-B.1", None, "head"),
             ("quorum?embed=1&select=B", None, ""),
             ("quorum?seed=1&at=2", None, "choose an answer"),

@@ -6,7 +6,7 @@
 //! Dragging the same arrowhead again replaces the earlier intervention. So does setting the same
 //! clock again at the same moment.
 
-use crate::{ActingView, Action};
+use crate::{ActingView, Action, Edit};
 use lesson::link::Link;
 use lesson::link::intervention::AnyIntervention;
 use lesson::run::trace::{InterventionSource, Message, PlannedIntervention};
@@ -17,7 +17,7 @@ use sim::time::{NodeId, Span, Time};
 impl ActingView<'_> {
     /// Returns the action that makes the intervention `intervention` at the current moment.
     pub fn action_to_add(self, intervention: &AnyIntervention) -> Action {
-        Action::AddIntervention(intervention.text(&self.trace.cast))
+        Action::Edit(Edit::Add(intervention.text(&self.trace.cast)))
     }
 
     pub(crate) fn link_skipping(self, line: u32) -> Link {
@@ -111,12 +111,12 @@ impl ActingView<'_> {
     }
 
     /// Returns the actions that make the message with index `message` take `span`. Unlike
-    /// `Action::DeliverAt`, they play the result in an exercise.
+    /// `Edit::DeliverAt`, they play the result in an exercise.
     pub fn delay_actions(self, message: u32, span: Span) -> Vec<Action> {
         let (index, text) = self.delay_intervention(message, span);
         let earlier = (index < self.link.interventions.len())
-            .then_some(Action::RemoveIntervention(index as u32));
-        earlier.into_iter().chain([Action::AddTimedIntervention(text)]).collect()
+            .then_some(Action::Edit(Edit::Remove(index as u32)));
+        earlier.into_iter().chain([Action::Edit(Edit::AddTimed(text))]).collect()
     }
 
     /// Prepares the delay of a message. Returns its index in `link.interventions` and its text.

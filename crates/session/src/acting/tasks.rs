@@ -1,7 +1,7 @@
 //! Decides who completed a task of free play. A task is ticked unless the story or **Break it**
 //! completed it. It is saved only if the learner did, and not the author of a link.
 
-use crate::{ActingView, Action, Session};
+use crate::{ActingView, Action, Edit, Session};
 use lesson::link::Link;
 use lesson::live::TryThisTask;
 use lesson::run::trace::InterventionSource;
@@ -46,7 +46,7 @@ impl AuthorshipTracker {
             None | Some(Action::Open(_)) => {
                 next.before_branch_from(before).and(link.interventions.last().cloned())
             }
-            Some(Action::AddIntervention(_) | Action::AddTimedIntervention(_)) => {
+            Some(Action::Edit(Edit::Add(_)) | Action::Edit(Edit::AddTimed(_))) => {
                 link.interventions.last().cloned()
             }
             Some(_) if link.interventions.is_empty() => Some(link.run_inputs().to_string()),

@@ -39,7 +39,7 @@ impl InspectorView<'_> {
 mod tests {
     use super::*;
     use crate::patterns::catalog;
-    use crate::{Action, Route, Session};
+    use crate::{Action, Inspect, Route, Session};
     use lesson::link::Link;
 
     fn open(link: &str) -> Session {
@@ -63,7 +63,11 @@ mod tests {
         }
         assert_eq!(session.inspector().last_cell_change(node, "version vector", "S9"), None);
         assert_eq!(session.inspector().last_cell_change(node, "no such row", "S1"), None);
-        let asked = Action::SelectCellOrigin(node, "version vector".to_string(), "S1".to_string());
+        let asked = Action::Inspect(Inspect::CellOrigin(
+            node,
+            "version vector".to_string(),
+            "S1".to_string(),
+        ));
         let session = session.update(&catalog(), asked);
         assert_eq!(session.selected(), Some(view::Target::Event(4)));
     }

@@ -2,7 +2,7 @@
 //! event, and allows only actions that change the view.
 
 use crate::story::place::StoryPlace;
-use crate::{Action, Declarations, Reading, Session};
+use crate::{Action, Declarations, Reading, Select, Session};
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::imported::IMPORTED_PATTERN_NAME;
@@ -49,27 +49,15 @@ impl Session {
 impl Action {
     /// Whether the action only changes the view, and neither plays nor changes the run.
     pub fn is_read_only(&self) -> bool {
-        use Action::{
-            ClearSelectionOrCut, CompareEvents, CompareWithCurrentEvent, Cut, End, GoToEvent, Home,
-            Hover, MoveBy, Select, SelectCurrentEvent, SelectNext, Step, StepBack, ToggleClocks,
-            ToggleCut,
-        };
-        let navigates = matches!(
+        use crate::{Inspect::*, Move::*, Play::*};
+        matches!(
             self,
-            GoToEvent(_)
-                | MoveBy(_)
-                | Step
-                | StepBack
-                | Home
-                | End
-                | Select(_)
-                | Hover(_)
-                | SelectNext(_)
-        );
-        let compares = matches!(
-            self,
-            CompareEvents(_) | CompareWithCurrentEvent | SelectCurrentEvent | ClearSelectionOrCut
-        );
-        navigates || compares || matches!(self, Cut(_) | ToggleCut | ToggleClocks)
+            Action::Move(To(_) | By(_) | Home | End)
+                | Action::Play(Step | StepBack)
+                | Action::Select(Select::Target(_))
+                | Action::Inspect(CurrentEvent | Next(_) | Cut(_) | ToggleCut)
+                | Action::Inspect(CompareEvents(_) | CompareWithCurrentEvent)
+                | Action::Escape
+        )
     }
 }

@@ -6,7 +6,7 @@ use super::clip::Kind;
 use super::displayed_run::ViewOptions;
 use super::transport::Drive;
 use crate::tour::{PanelContent, Stop};
-use crate::{Action, PlaybackView};
+use crate::{Action, Move, Play, PlaybackView};
 use lesson::run::trace::StoryPart;
 use view::narration::describe_event;
 
@@ -168,10 +168,12 @@ impl<'s> PlaybackView<'s> {
             .further_run()
             .filter(|run| run.first_part_index == part.declared_index as usize)
         {
-            Some(run) if run.start < self.cursor() => Action::GoToEvent(run.start),
-            _ if self.story().part_elsewhere(&Action::Part(-1)).is_some() => return None,
-            _ => Action::Part(-1),
+            Some(run) if run.start < self.cursor() => Action::Move(Move::To(run.start)),
+            _ if self.story().part_elsewhere(&Action::Move(Move::Part(-1))).is_some() => {
+                return None;
+            }
+            _ => Action::Move(Move::Part(-1)),
         };
-        Some([back, Action::NextPart])
+        Some([back, Action::Play(Play::NextPart)])
     }
 }

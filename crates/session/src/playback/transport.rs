@@ -91,7 +91,11 @@ impl Transport {
 
     /// Returns the action to send when the clip has ended.
     pub fn action_after_clip(&self) -> Action {
-        if self.is_in_reading_pause() { Action::NextPart } else { Action::Tick }
+        if self.is_in_reading_pause() {
+            Action::Play(crate::Play::NextPart)
+        } else {
+            Action::Play(crate::Play::Tick)
+        }
     }
 
     /// Whether **Play** rests at a part.

@@ -26,87 +26,181 @@ pub enum Guess {
     Skipped,
 }
 
-/// A change to a session, requested by the user or by automatic playback.
+/// A change to a session, requested by the user or by automatic playback. Each group has one
+/// handler, in the file that is named here.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
+    /// Moves the playhead, in `cursor.rs`.
+    Move(Move),
+    /// Starts or ends clips, in `play.rs`.
+    Play(Play),
+    /// Changes the transport's settings, in `play.rs`.
+    Pace(Pace),
+    /// Changes the clock or the scene of free play, in `free_play.rs`.
+    Live(Live),
+    /// Changes the selection, in `inspection/state.rs`.
+    Select(Select),
+    /// Changes the selection with code that reading a story does not need, in the same file.
+    Inspect(Inspect),
+    /// Opens or closes a picture of the learner's changes, in `showing.rs`.
+    Show(Show),
+    /// Changes the reader's answers or place in the story, in `reading.rs`.
+    Read(Read),
+    /// Changes the link's settings, in `settings.rs`.
+    Set(Set),
+    /// Changes the rest of the link's input, in `edit.rs`.
+    Edit(Edit),
+    /// Open another link of this pattern exactly as it is, as a button or **Undo** does.
+    Open(Box<Link>),
+    /// Follow the address bar to another link of this pattern. It is read as
+    /// [`Session::open`](crate::Session::open) reads it.
+    Visit(Box<Link>),
+    /// Close the first that is open of **Show me**, the selection, **All values** and the cut.
+    Escape,
+}
+
+/// A jump of the playhead.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Move {
     /// Go to this event, or to the last one if the run is shorter.
-    GoToEvent(u32),
+    To(u32),
     /// Move this many events forward, or back if negative.
-    MoveBy(i32),
-    /// Press **Step**, which plays the next change of the picture.
-    Step,
-    /// Press **Step back**.
-    StepBack,
+    By(i32),
     /// Go to the next story part (1) or the previous one (−1).
     Part(i32),
     /// Go to the start.
     Home,
     /// Go to the end.
     End,
+}
+
+/// A button of the player, or the end of a clip.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Play {
+    /// Press **Step**, which plays the next change of the picture.
+    Step,
+    /// Press **Step back**.
+    StepBack,
     /// Play, or stop playing.
-    TogglePlay,
-    /// Play until the next story part. If already playing, jump there.
+    Toggle,
+    /// Press **Next part**. `next_part.rs` says what that does.
     NextPart,
     /// Stop all playback at once, also that of a step.
     Pause,
     /// End the clip that is playing, and start the next.
     Tick,
+}
+
+/// A setting of the playback.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Pace {
     /// Play at this speed, in percent.
     Speed(u16),
+    /// Enter presentation mode (true), or leave it (false).
+    Present(bool),
+}
+
+/// An action that only free play has.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Live {
+    /// Move the running clock on to this time.
+    Advance(Time),
+    /// Pause at this time, which the clock has already reached.
+    Seek(Time),
+    /// Give the scene this cue, until the next action.
+    Cue(&'static str),
+}
+
+/// A change of what the scene and the diagram single out.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Select {
     /// Set or clear the selection.
-    Select(Option<Target>),
+    Target(Option<Target>),
     /// Set or clear the hovered target.
     Hover(Option<Target>),
+    /// Show or hide the logical clock beside each event.
+    ToggleClocks,
+}
+
+/// A comparison, a cut, or a selection that has to be searched for.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Inspect {
+    /// Select the current event.
+    CurrentEvent,
+    /// Select the next message in flight, or the next node.
+    Next(SelectionKind),
+    /// Select the event that gave a cell on a node's card its current value. The fields are the
+    /// node, the row's name and the cell's label.
+    CellOrigin(NodeId, String, String),
+    /// Select this node, and show the rows of the operator with this index in place of its menu.
+    OperatorRows(NodeId, usize),
     /// Compare the selected event with this one, or stop comparing. If no event is selected, the
     /// current event is selected first.
     CompareEvents(Option<u32>),
-    /// Select a node, and set or clear the node to compare it with.
-    CompareNodes(NodeId, Option<NodeId>),
-    /// Select the event that gave a cell on a node's card its current value. The fields are the
-    /// node, the row's name and the cell's label.
-    SelectCellOrigin(NodeId, String, String),
-    /// Show or hide the logical clock beside each event.
-    ToggleClocks,
-    /// Select the current event.
-    SelectCurrentEvent,
     /// Compare the selected event with the current event.
     CompareWithCurrentEvent,
-    /// Clear the selection or, if nothing is selected, remove the cut.
-    ClearSelectionOrCut,
-    /// Select the next message in flight, or the next node.
-    SelectNext(SelectionKind),
+    /// Select a node, and set or clear the node to compare it with.
+    CompareNodes(NodeId, Option<NodeId>),
     /// Set or remove the cut: a line across the diagram's lanes that selects a global state.
     Cut(Option<Cut>),
     /// Place a cut right after the current event, or remove the cut.
     ToggleCut,
+}
+
+/// A change of what is shown about the learner's changes.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Show {
     /// Show or hide the run from before the last edit, behind the current one.
-    ShowPreviousRun(bool),
+    PreviousRun(bool),
+    /// Discard the previous run, which ends the comparison with it.
+    DiscardPreviousRun,
+    /// Open a demonstration over the run, or close it.
+    Demonstration(Option<DemonstrationSpec>),
+    /// Open **All values** for the setting with this name, or close it.
+    AllValues(Option<&'static str>),
+}
+
+/// An answer, or a way out of the story and back.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Read {
+    /// Answer the question of the story part with this name.
+    Guess(&'static str, Guess),
     /// Show the current run without its story.
     LeaveStory,
     /// Return to the story's run, at the point where the user left it.
     BackToStory,
-    /// Answer the question of the story part with this name.
-    Guess(&'static str, Guess),
+}
+
+/// A change of settings.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Set {
     /// Set a parameter, or reset it to its default.
-    SetParam(&'static str, Option<String>),
-    /// Switch the pseudocode line with this id on (true) or off (false).
-    SwitchLine(&'static str, bool),
+    Param(&'static str, Option<String>),
+    /// Set several parameters as one change. The fields are (name, value) pairs.
+    Params(Vec<(&'static str, String)>),
+}
+
+/// An edit of the run's interventions, script, rules or notes.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Edit {
     /// Add an intervention at the current time. The text has no time prefix: `crash.E`.
-    AddIntervention(String),
+    Add(String),
+    /// Add an intervention at the time given in the text: `12ms.crash.E`.
+    AddTimed(String),
     /// Set a node's clock at the current moment. The fields are the node, the offset in
     /// microseconds, and the rate in parts per million. Setting it again at the same moment
     /// replaces the earlier setting.
     SetClock(NodeId, i64, u32),
-    /// Repair the reader's faults in a story, or else make the request that it offers, and play on.
-    TakeOffer,
-    /// Add an intervention at the time given in the text: `12ms.crash.E`.
-    AddTimedIntervention(String),
-    /// Deliver a message (an index into the trace's `letters`) at this time.
+    /// Deliver a message (an index into the trace's `messages`) at this time.
     DeliverAt(u32, Time),
     /// Replace the link's intervention at this index with this text, which includes the time.
-    EditIntervention(u32, String),
+    Replace(u32, String),
     /// Remove the link's intervention at this index.
-    RemoveIntervention(u32),
+    Remove(u32),
+    /// Repair the reader's faults in a story, or else make the request that it offers, and play on.
+    TakeOffer,
+    /// Switch the pseudocode line with this id on (true) or off (false).
+    SwitchLine(&'static str, bool),
     /// Leave out the line of the story's script with this number, from 1.
     SkipScriptLine(u32),
     /// Restore the skipped script line with this number.
@@ -117,37 +211,26 @@ pub enum Action {
     SetNotes(Vec<Note>),
     /// Reset all parameters and interventions to the defaults, or to the exercise's starting state.
     Reset,
-    /// Discard the previous run, which ends the comparison with it.
-    DiscardPreviousRun,
-    /// Open another link of this pattern exactly as it is, as a button or **Undo** does.
-    Open(Box<Link>),
-    /// Follow the address bar to another link of this pattern. It is read as
-    /// [`Session::open`](crate::Session::open) reads it.
-    Visit(Box<Link>),
-    /// Move the running clock of free play on to this time.
-    AdvanceLiveClock(Time),
-    /// Pause free play at this time, which it has already reached.
-    Seek(Time),
-    /// Give the scene of free play this cue, until the next action.
-    Cue(&'static str),
-    /// Select this node, and show the rows of the operator with this index in place of its menu.
-    ShowOperatorRows(NodeId, usize),
-    /// Set several parameters as one change. The fields are (name, value) pairs.
-    SetParams(Vec<(&'static str, String)>),
-    /// Open a demonstration over the run, or close it.
-    ShowDemonstration(Option<DemonstrationSpec>),
-    /// Open **All values** for the setting with this name, or close it.
-    ShowAllValues(Option<&'static str>),
-    /// Enter presentation mode (true), or leave it (false).
-    SetPresentationMode(bool),
 }
+
+macro_rules! groups {
+    ($($group:ident),*) => {$(
+        impl From<$group> for Action {
+            fn from(action: $group) -> Action {
+                Action::$group(action)
+            }
+        }
+    )*};
+}
+
+groups!(Move, Play, Pace, Live, Select, Inspect, Show, Read, Set, Edit);
 
 impl Action {
     /// Replaces a step by a move of one event, for the runs that have no picture to follow.
     pub(crate) fn by_event(self) -> Action {
         match self {
-            Action::Step => Action::MoveBy(1),
-            Action::StepBack => Action::MoveBy(-1),
+            Action::Play(Play::Step) => Move::By(1).into(),
+            Action::Play(Play::StepBack) => Move::By(-1).into(),
             other => other,
         }
     }

@@ -4,7 +4,7 @@
 
 use crate::reducer::on_demand;
 use crate::teaching::exercise::solving::repair_of;
-use crate::{Action, Session};
+use crate::{Action, Edit, Move, Session};
 use course::catalog::Catalog;
 use lesson::link::intervention::AnyIntervention;
 use lesson::run::trace::{InterventionSource, RecordKind};
@@ -30,7 +30,7 @@ impl Session {
     /// Opens the [link with a fault](crate::StoryView::link_with_fault) in place of an edit. In
     /// free play, a move can also let time pass.
     pub(crate) fn edit_run(&self, catalog: &Catalog, action: Action) -> Session {
-        if let Action::MoveBy(by) = action
+        if let Action::Move(Move::By(by)) = action
             && let Some(next) = self.stepped_live(catalog, by)
         {
             return next;
@@ -38,7 +38,7 @@ impl Session {
         if self.exercise().is_some() {
             return self.update_solving(catalog, action);
         }
-        if action == Action::TakeOffer {
+        if action == Action::Edit(Edit::TakeOffer) {
             return self.story().with_offer_taken(catalog).unwrap_or_else(|| self.clone());
         }
         match self.story().link_with_fault(catalog, &action) {
@@ -68,15 +68,15 @@ impl Session {
 
     pub(crate) fn update_solving(&self, catalog: &Catalog, action: Action) -> Session {
         match action {
-            Action::AddIntervention(_) | Action::AddTimedIntervention(_) => {
+            Action::Edit(Edit::Add(_)) | Action::Edit(Edit::AddTimed(_)) => {
                 let next = self.apply(catalog, action.clone()).with_messages_of(self, catalog);
                 next.with_playback_after(self, &action).added_to(self)
             }
-            Action::RemoveIntervention(index) => {
+            Action::Edit(Edit::Remove(index)) => {
                 let next = self.taken_back(catalog, index).with_messages_of(self, catalog);
                 next.with_playback_after(self, &action)
             }
-            Action::SetClock(node, offset_us, rate_ppm)
+            Action::Edit(Edit::SetClock(node, offset_us, rate_ppm))
                 if !self.teaching().budget_allows_verb("clock") =>
             {
                 let adjustment = self.teaching().clock_adjustment(&AnyIntervention::SetClock(
@@ -156,11 +156,11 @@ impl Session {
             self.acting().position_of(&|_, intervention| Some(intervention) == repair.as_ref())
                 as u32;
         if faults == 1 && (position as usize) < self.link.interventions.len() {
-            let next = self.apply(catalog, Action::RemoveIntervention(position));
+            let next = self.apply(catalog, Action::Edit(Edit::Remove(position)));
             if next.link.interventions.len() < self.link.interventions.len() {
                 return next.taken_back(catalog, index - u32::from(position < index));
             }
         }
-        self.apply(catalog, Action::RemoveIntervention(index))
+        self.apply(catalog, Action::Edit(Edit::Remove(index)))
     }
 }

@@ -6,7 +6,7 @@
 
 use crate::acting::free_play::{IDLE_STEP_MS, LiveClock, time_text};
 use crate::reducer::on_demand;
-use crate::{Action, Session};
+use crate::{Action, Edit, Live, Move, Play, Session};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::live;
@@ -26,17 +26,19 @@ impl Session {
         }
         let paused = || self.clone().playing_if(false);
         Some(match action {
-            Action::AdvanceLiveClock(time) if self.is_playing() => {
+            Action::Live(Live::Advance(time)) if self.is_playing() => {
                 self.clone().at_time((*time).max(clock.now))
             }
-            Action::Seek(time) => paused().at_time((*time).min(clock.latest_reached)),
-            Action::Home => paused().at_time(self.acting().live_start()),
-            Action::End => self.clone().at_time(clock.latest_reached),
-            Action::TogglePlay | Action::NextPart => {
+            Action::Live(Live::Seek(time)) => paused().at_time((*time).min(clock.latest_reached)),
+            Action::Move(Move::Home) => paused().at_time(self.acting().live_start()),
+            Action::Move(Move::End) => self.clone().at_time(clock.latest_reached),
+            Action::Play(Play::Toggle) | Action::Play(Play::NextPart) => {
                 self.clone().playing_if(!self.is_playing() && !self.acting().has_reached_limit())
             }
-            Action::Part(by) => paused().at_time(self.acting().adjacent_entry(clock, *by)?),
-            Action::AddIntervention(text) => {
+            Action::Move(Move::Part(by)) => {
+                paused().at_time(self.acting().adjacent_entry(clock, *by)?)
+            }
+            Action::Edit(Edit::Add(text)) => {
                 let mut next = self.acted(catalog, clock, text);
                 next.free_play.set_cue(None);
                 next
@@ -45,7 +47,7 @@ impl Session {
         })
     }
 
-    /// Steps through the events of a live run. Unlike [`Action::Step`] alone, it lets time pass
+    /// Steps through the events of a live run. Unlike [`Play::Step`] alone, it lets time pass
     /// if no event is ahead, and never enters the warm-up before free play's start.
     pub(crate) fn stepped_live(&self, catalog: &Catalog, by: i32) -> Option<Session> {
         self.live()?;
@@ -55,14 +57,15 @@ impl Session {
         let start = self.acting().live_start();
         let warm_up = self.trace.records.partition_point(|record| record.time < start) as u32;
         let event = self.cursor().saturating_add_signed(by).max(warm_up.saturating_sub(1));
-        let next = self.apply(catalog, Action::MoveBy(event.wrapping_sub(self.cursor()) as i32));
+        let next =
+            self.apply(catalog, Action::Move(Move::By(event.wrapping_sub(self.cursor()) as i32)));
         let now = next.intervention_time().max(start);
         Some(next.with_clock(now))
     }
 
     /// Pauses, and lets a moment pass. A timer may be due beyond the end of the trace.
     pub(crate) fn after_idle_step(&self, catalog: &Catalog) -> Session {
-        let paused = self.apply(catalog, Action::Seek(self.intervention_time()));
+        let paused = self.apply(catalog, Action::Live(Live::Seek(self.intervention_time())));
         let Some(run) = self.trace.live() else { return paused };
         paused.at_time(self.intervention_time().after(run.setup.span_of_screen_ms(IDLE_STEP_MS)))
     }

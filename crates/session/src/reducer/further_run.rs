@@ -2,7 +2,7 @@
 
 use crate::story::further_run::FurtherRun;
 use crate::story::place::{StoryPlace, ToldChapter};
-use crate::{Action, Session};
+use crate::{Action, Play, Session};
 use course::catalog::Catalog;
 use std::rc::Rc;
 
@@ -16,7 +16,10 @@ impl Session {
                 let is_button = !self.story().is_further_run() && own == **link;
                 (is_button.then_some(own)?, true)
             }
-            _ => (self.story().part_elsewhere(action)?, matches!(action, Action::NextPart)),
+            _ => (
+                self.story().part_elsewhere(action)?,
+                matches!(action, Action::Play(Play::NextPart)),
+            ),
         };
         let next = self.opened(catalog, link);
         Some(

@@ -5,7 +5,7 @@
 //! The session's methods cannot report a missing chunk, so [`later`] panics then. Call it only with
 //! an exercise, a live run or such an action at hand. `tests/any_action/` checks that.
 
-use crate::{Action, Session};
+use crate::{Action, Live, Move, Pace, Play, Read, Select, Session, Set, Show};
 use course::catalog::Catalog;
 use course::exercise::{Attempt, Exercise};
 use lesson::chunk;
@@ -39,34 +39,34 @@ impl Action {
     pub fn needs_deferred_chunk(&self) -> bool {
         !matches!(
             self,
-            Action::GoToEvent(_)
-                | Action::MoveBy(_)
-                | Action::Step
-                | Action::StepBack
-                | Action::Pause
+            Action::Move(Move::To(_))
+                | Action::Move(Move::By(_))
+                | Action::Play(Play::Step)
+                | Action::Play(Play::StepBack)
+                | Action::Play(Play::Pause)
                 | Action::Visit(_)
-                | Action::Part(_)
-                | Action::Home
-                | Action::End
-                | Action::TogglePlay
-                | Action::NextPart
-                | Action::Tick
-                | Action::Speed(_)
-                | Action::Select(_)
-                | Action::Hover(_)
-                | Action::ToggleClocks
-                | Action::ClearSelectionOrCut
-                | Action::ShowPreviousRun(_)
-                | Action::BackToStory
-                | Action::Guess(..)
-                | Action::SetParam(..)
-                | Action::SetParams(_)
-                | Action::ShowDemonstration(_)
-                | Action::ShowAllValues(_)
-                | Action::AdvanceLiveClock(_)
-                | Action::Seek(_)
-                | Action::SetPresentationMode(_)
-                | Action::Cue(_)
+                | Action::Move(Move::Part(_))
+                | Action::Move(Move::Home)
+                | Action::Move(Move::End)
+                | Action::Play(Play::Toggle)
+                | Action::Play(Play::NextPart)
+                | Action::Play(Play::Tick)
+                | Action::Pace(Pace::Speed(_))
+                | Action::Select(Select::Target(_))
+                | Action::Select(Select::Hover(_))
+                | Action::Select(Select::ToggleClocks)
+                | Action::Escape
+                | Action::Show(Show::PreviousRun(_))
+                | Action::Read(Read::BackToStory)
+                | Action::Read(Read::Guess(..))
+                | Action::Set(Set::Param(..))
+                | Action::Set(Set::Params(_))
+                | Action::Show(Show::Demonstration(_))
+                | Action::Show(Show::AllValues(_))
+                | Action::Live(Live::Advance(_))
+                | Action::Live(Live::Seek(_))
+                | Action::Pace(Pace::Present(_))
+                | Action::Live(Live::Cue(_))
                 | Action::Open(_)
         )
     }

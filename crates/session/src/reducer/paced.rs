@@ -7,7 +7,7 @@ use crate::playback::clip::{Clip, Kind};
 use crate::playback::displayed_run::ViewOptions;
 use crate::playback::on_demand::motion;
 use crate::playback::transport::{Drive, resting_ms};
-use crate::{Action, Guess, Session};
+use crate::{Action, Edit, Guess, Inspect, Move, Pace, Play, Read, Select, Session};
 use course::catalog::Catalog;
 use lesson::draw::Room;
 use std::rc::Rc;
@@ -17,20 +17,24 @@ impl Session {
     pub(crate) fn paced(&self, catalog: &Catalog, action: Action) -> Session {
         let now = || self.clone();
         match action {
-            Action::Tick => now().after_clip().with_playback_after(self, &action),
-            Action::Step => now().stepped_forward(catalog),
-            Action::StepBack => now().without_playback().stepped_back(catalog),
-            Action::NextPart | Action::Part(1..) if self.playback().is_part_still_moving() => {
+            Action::Play(Play::Tick) => now().after_clip().with_playback_after(self, &action),
+            Action::Play(Play::Step) => now().stepped_forward(catalog),
+            Action::Play(Play::StepBack) => now().without_playback().stepped_back(catalog),
+            Action::Play(Play::NextPart) | Action::Move(Move::Part(1..))
+                if self.playback().is_part_still_moving() =>
+            {
                 now().settled()
             }
-            Action::TogglePlay if self.transport.can_pause() => now().without_playback(),
-            Action::TogglePlay if self.playback().is_part_still_moving() => {
+            Action::Play(Play::Toggle) if self.transport.can_pause() => now().without_playback(),
+            Action::Play(Play::Toggle) if self.playback().is_part_still_moving() => {
                 now().driven_by(Drive::Play)
             }
-            Action::TogglePlay if self.story().has_next_part_elsewhere() => {
+            Action::Play(Play::Toggle) if self.story().has_next_part_elsewhere() => {
                 now().driven_by(Drive::Play).reading_for(0.0)
             }
-            Action::Guess(_, guess) if self.transport.drive() == Drive::PlayAfterAnswer => {
+            Action::Read(Read::Guess(_, guess))
+                if self.transport.drive() == Drive::PlayAfterAnswer =>
+            {
                 let drive = if guess == Guess::Skipped { Drive::NextPart } else { Drive::Play };
                 self.edit(catalog, action).driven_by(drive).settled()
             }
@@ -73,8 +77,12 @@ impl Session {
         let is_same_event = is_same_run && self.cursor() == before.cursor();
         let is_in_place =
             is_same_event && self.playhead.pending_parts() == before.playhead.pending_parts();
-        let is_aside =
-            matches!(action, Action::Hover(_) | Action::Speed(_) | Action::SetPresentationMode(_));
+        let is_aside = matches!(
+            action,
+            Action::Select(Select::Hover(_))
+                | Action::Pace(Pace::Speed(_))
+                | Action::Pace(Pace::Present(_))
+        );
         let is_unaffected = is_in_place && self.is_playing() == before.is_playing();
         if is_aside
             || is_unaffected
@@ -85,10 +93,10 @@ impl Session {
         }
         self.transport.set_view_options(before.transport.view_options());
         self.transport.drop_clips();
-        if *action == Action::TogglePlay || before.transport.drive() == Drive::Play {
+        if *action == Action::Play(Play::Toggle) || before.transport.drive() == Drive::Play {
             self.transport.set_drive(Drive::Play);
         }
-        let goes_on = matches!(action, Action::NextPart | Action::TogglePlay);
+        let goes_on = matches!(action, Action::Play(Play::NextPart) | Action::Play(Play::Toggle));
         if self.is_playing() && !is_same_event {
             let clip = (motion().plan_first_picture)(&self);
             self.with_clips(vec![clip])
@@ -184,12 +192,14 @@ impl Session {
         }
         let has_menu = self.selection.has_menu();
         match action {
-            Action::Select(_) | Action::SelectNext(_) | Action::ClearSelectionOrCut => {
+            Action::Select(Select::Target(_))
+            | Action::Inspect(Inspect::Next(_))
+            | Action::Escape => {
                 let runs = before.is_playing() || before.transport.is_held();
                 self.transport.set_playing(runs && !has_menu);
                 self.transport.set_held(runs && has_menu);
             }
-            Action::Hover(_) => {}
+            Action::Select(Select::Hover(_)) => {}
             _ => self.transport.set_held(false),
         }
         if self.exercise().is_none() {
@@ -199,7 +209,7 @@ impl Session {
             let is_own = !matches!(action, Action::Open(_)) && !self.link.interventions.is_empty();
             self.solving.set_awaits_result(is_own);
             let is_new =
-                matches!(action, Action::AddIntervention(_) | Action::AddTimedIntervention(_));
+                matches!(action, Action::Edit(Edit::Add(_)) | Action::Edit(Edit::AddTimed(_)));
             self.transport.set_playing(is_own && is_new && self.teaching().is_before_goal_result());
         }
         if self.solving.awaits_result() && !self.teaching().is_before_goal_result() {

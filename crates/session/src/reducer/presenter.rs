@@ -3,7 +3,7 @@
 use crate::acting::consequence::Stop;
 use crate::acting::free_play::time_text;
 use crate::reducer::on_demand;
-use crate::{Action, Session};
+use crate::{Action, Edit, Live, Move, Pace, Play, Session};
 use lesson::link::Link;
 use sim::time::Time;
 
@@ -12,23 +12,25 @@ impl Session {
     pub(crate) fn update_presented(&self, action: &Action) -> Option<Session> {
         let paused_at = |time| self.clone().playing_if(false).at_time(time);
         let next = match (action, self.free_play.clicker().next_stop()) {
-            (Action::AdvanceLiveClock(time), Some(stop)) if *time >= stop => {
+            (Action::Live(Live::Advance(time)), Some(stop)) if *time >= stop => {
                 return Some(paused_at(stop));
             }
-            (Action::Speed(speed), Some(_)) => {
+            (Action::Pace(Pace::Speed(speed)), Some(_)) => {
                 let mut next = self.clone();
                 next.transport.set_speed(*speed);
                 next.free_play.clicker_mut().set_speed(*speed);
                 return Some(next);
             }
-            (Action::NextPart | Action::Part(1..), Some(stop)) => paused_at(stop),
-            (Action::NextPart, None) => self.clone().running_to_next_stop(),
-            (Action::Part(1..), None) => {
+            (Action::Play(Play::NextPart) | Action::Move(Move::Part(1..)), Some(stop)) => {
+                paused_at(stop)
+            }
+            (Action::Play(Play::NextPart), None) => self.clone().running_to_next_stop(),
+            (Action::Move(Move::Part(1..)), None) => {
                 let next = self.clone().running_to_next_stop();
                 let time = next.free_play.clicker().next_stop().unwrap_or(next.intervention_time());
                 next.playing_if(false).at_time(time)
             }
-            (Action::Part(_), _) => {
+            (Action::Move(Move::Part(_)), _) => {
                 paused_at(self.acting().previous_stop().unwrap_or(self.intervention_time()))
             }
             _ => return None,
@@ -40,7 +42,7 @@ impl Session {
 
     /// Returns this session, which `action` made of `before`, with the stop that its clock runs to.
     pub(crate) fn with_stop_after(mut self, before: &Session, action: &Action) -> Session {
-        let is_presented = if let Action::SetPresentationMode(it) = action {
+        let is_presented = if let Action::Pace(Pace::Present(it)) = action {
             *it
         } else {
             before.transport.is_presented()
@@ -56,7 +58,7 @@ impl Session {
     pub(crate) fn with_live_stop(mut self, before: &Session, action: &Action) -> Session {
         if !self.link.same_run(&before.link) {
             // An action keeps the past, but any other change replays it.
-            let is_action = matches!(action, Action::AddIntervention(_));
+            let is_action = matches!(action, Action::Edit(Edit::Add(_)));
             let since = if is_action { self.intervention_time() } else { Time(0) };
             self.free_play.clicker_mut().forget_from(since);
         }
@@ -64,13 +66,13 @@ impl Session {
         let is_stepped = self.free_play.is_branch() || !before.acting().runs_until_paused();
         let is_same_moment = self.intervention_time() == before.intervention_time();
         match action {
-            Action::AddIntervention(text)
+            Action::Edit(Edit::Add(text))
                 if text.starts_with("traffic.") || text.starts_with("chaos.") =>
             {
                 let is_on = !text.ends_with(".off");
                 self.playing_if(is_on || before.acting().runs_until_paused()).without_stop()
             }
-            Action::AddIntervention(_) if is_stepped => self.running_to_consequence(),
+            Action::Edit(Edit::Add(_)) if is_stepped => self.running_to_consequence(),
             Action::Open(_)
                 if before.live().is_none() && self.free_play.is_branch() && is_same_moment =>
             {

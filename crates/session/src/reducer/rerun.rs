@@ -6,7 +6,7 @@ use super::on_demand;
 use crate::measure::found_run::told_finding;
 use crate::opening::target_text;
 use crate::settings::chosen;
-use crate::{Action, Session};
+use crate::{Action, Edit, Move, Play, Read, Session, Set};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::live;
@@ -17,22 +17,24 @@ impl Session {
     pub fn rerun_link(&self, action: &Action) -> Option<Link> {
         Some(match action {
             _ if self.is_stale(action) => return None,
-            Action::SetParam(name, text) => {
+            Action::Set(Set::Param(name, text)) => {
                 self.settings().applied(&[(name, text.as_deref())])?.link
             }
-            Action::SetParams(all) => self.settings().applied(&chosen(all))?.link,
-            Action::BackToStory => match (self.reading.return_link(), self.exercise()) {
-                (Some(link), _) => (**link).clone(),
-                (None, Some(_)) => self.story().story_link(),
-                (None, None) if self.live().is_some() => {
-                    self.settings().link_with_choices(self.acting().left_story())
+            Action::Set(Set::Params(all)) => self.settings().applied(&chosen(all))?.link,
+            Action::Read(Read::BackToStory) => {
+                match (self.reading.return_link(), self.exercise()) {
+                    (Some(link), _) => (**link).clone(),
+                    (None, Some(_)) => self.story().story_link(),
+                    (None, None) if self.live().is_some() => {
+                        self.settings().link_with_choices(self.acting().left_story())
+                    }
+                    (None, None) => return None,
                 }
-                (None, None) => return None,
-            },
-            Action::NextPart => {
+            }
+            Action::Play(Play::NextPart) => {
                 self.story().part_elsewhere(action).or_else(|| self.story().link_after_chapter())?
             }
-            Action::Part(_) => self.story().part_elsewhere(action)?,
+            Action::Move(Move::Part(_)) => self.story().part_elsewhere(action)?,
             Action::Open(link) if !link.same_run(&self.link) => (**link).clone(),
             _ if action.needs_deferred_chunk() => (on_demand::later().edited_link)(self, action)?,
             _ => return None,
@@ -42,41 +44,43 @@ impl Session {
     /// Returns the link with the rule or the intervention that `action` changes.
     pub(crate) fn edited_link(&self, action: &Action) -> Option<Link> {
         Some(match action {
-            Action::SwitchLine(line, on) => self.inspector().switched(line, *on),
-            Action::AddIntervention(text) => match self.live() {
+            Action::Edit(Edit::SwitchLine(line, on)) => self.inspector().switched(line, *on),
+            Action::Edit(Edit::Add(text)) => match self.live() {
                 None => self.acting().link_with(self.acting().intervention(text)),
                 Some(clock) if clock.is_rewound() => self.acting().live_link_with(clock, text),
                 // The run is continued, which is quick.
                 Some(_) => return None,
             },
-            Action::SetClock(node, offset_us, rate_ppm) => self
+            Action::Edit(Edit::SetClock(node, offset_us, rate_ppm)) => self
                 .acting()
                 .link_with(self.acting().clock_intervention(*node, *offset_us, *rate_ppm)),
-            Action::AddTimedIntervention(text) => {
+            Action::Edit(Edit::AddTimed(text)) => {
                 self.acting().link_with((self.link.interventions.len(), text.clone()))
             }
-            Action::DeliverAt(message, time) => {
+            Action::Edit(Edit::DeliverAt(message, time)) => {
                 let span = time.since(self.trace.messages[*message as usize].sent_at);
                 self.acting().link_with(self.acting().delay_intervention(*message, span))
             }
-            Action::EditIntervention(index, text) => {
+            Action::Edit(Edit::Replace(index, text)) => {
                 self.acting().link_with((*index as usize, text.clone()))
             }
-            Action::RemoveIntervention(index) => {
+            Action::Edit(Edit::Remove(index)) => {
                 let mut link = self.link.clone();
                 link.interventions.remove(*index as usize);
                 link
             }
-            Action::SkipScriptLine(line) => self.acting().link_skipping(*line),
-            Action::SkipScript => {
+            Action::Edit(Edit::SkipScriptLine(line)) => self.acting().link_skipping(*line),
+            Action::Edit(Edit::SkipScript) => {
                 Link { skipped_lines: vec!["all".to_string()], ..self.link.clone() }
             }
-            Action::UnskipScriptLine(line) => self.acting().link_unskipping(*line),
-            Action::Reset if self.exercise().is_some() => self.teaching().starting_link()?,
-            Action::Reset if self.live().is_some() => {
+            Action::Edit(Edit::UnskipScriptLine(line)) => self.acting().link_unskipping(*line),
+            Action::Edit(Edit::Reset) if self.exercise().is_some() => {
+                self.teaching().starting_link()?
+            }
+            Action::Edit(Edit::Reset) if self.live().is_some() => {
                 live::opening_link(&self.link.pattern, self.trace.live()?.setup.opening_query)
             }
-            Action::Reset => {
+            Action::Edit(Edit::Reset) => {
                 let (show_clocks, embed) = (self.link.show_clocks.clone(), self.link.embed.clone());
                 Link { show_clocks, embed, ..Link::of(&self.link.pattern) }
             }

@@ -3,7 +3,7 @@
 
 use crate::opening::target_text;
 use crate::teaching::notes::{NO_STORY, NOTES_MAX, Note, parse};
-use crate::{Action, SelectionKind, Session};
+use crate::{Action, Inspect, Select, SelectionKind, Session};
 use lesson::link::Link;
 use lesson::run::cut::Cut;
 use sim::time::NodeId;
@@ -113,13 +113,14 @@ impl Session {
     /// Returns this session, whose trace was replaced, without a selection, a comparison or a cut
     /// that the new trace lacks.
     pub(crate) fn without_stale_view(mut self) -> Session {
-        if self.is_stale(&Action::Select(self.selected())) {
+        if self.is_stale(&Action::Select(Select::Target(self.selected()))) {
             self = self.with_selection(None);
         }
-        if self.is_stale(&Action::CompareEvents(self.selection.compared_event())) {
+        if self.is_stale(&Action::Inspect(Inspect::CompareEvents(self.selection.compared_event())))
+        {
             self = self.with_compared(None);
         }
-        if self.is_stale(&Action::Cut(self.selection.cut().cloned())) {
+        if self.is_stale(&Action::Inspect(Inspect::Cut(self.selection.cut().cloned()))) {
             self = self.with_cut(None);
         }
         self

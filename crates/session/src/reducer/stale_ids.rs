@@ -1,7 +1,7 @@
 //! Checks ids against the current run. A click, a drag or a queued action may still carry a node, a
 //! message or an event of the run before, which the session then ignores.
 
-use crate::{Action, Guess, Session};
+use crate::{Action, Edit, Guess, Inspect, Read, Select, Session, Set, Show};
 use lesson::run::Trace;
 use lesson::run::cut::Cut;
 use lesson::run::trace::{InterventionSource, Question};
@@ -35,31 +35,34 @@ impl Session {
         let trace = &self.trace;
         let lacks = |target| !exists(trace, target);
         match action {
-            Action::Select(Some(target)) | Action::Hover(Some(target)) => lacks(*target),
-            Action::CompareEvents(Some(event)) => lacks(Target::Event(*event)),
-            Action::DeliverAt(message, _) => lacks(Target::Message(*message)),
-            Action::CompareNodes(node, other) => {
+            Action::Select(Select::Target(Some(target)))
+            | Action::Select(Select::Hover(Some(target))) => lacks(*target),
+            Action::Inspect(Inspect::CompareEvents(Some(event))) => lacks(Target::Event(*event)),
+            Action::Edit(Edit::DeliverAt(message, _)) => lacks(Target::Message(*message)),
+            Action::Inspect(Inspect::CompareNodes(node, other)) => {
                 !self.inspector().has_node(*node)
                     || other.is_some_and(|other| !self.inspector().has_node(other))
             }
-            Action::SelectCellOrigin(node, ..)
-            | Action::SetClock(node, ..)
-            | Action::ShowOperatorRows(node, _) => !self.inspector().has_node(*node),
-            Action::Cut(Some(cut)) => Cut::read(trace, &cut.text()).as_ref() != Some(cut),
-            Action::Guess(name, guess) => {
+            Action::Inspect(Inspect::CellOrigin(node, ..))
+            | Action::Edit(Edit::SetClock(node, ..))
+            | Action::Inspect(Inspect::OperatorRows(node, _)) => !self.inspector().has_node(*node),
+            Action::Inspect(Inspect::Cut(Some(cut))) => {
+                Cut::read(trace, &cut.text()).as_ref() != Some(cut)
+            }
+            Action::Read(Read::Guess(name, guess)) => {
                 let parts = trace.parts.iter().filter(|part| part.name == *name);
                 let mut questions = parts.filter_map(|part| part.question.as_ref());
                 !questions.any(|question| is_answer_to(question, *guess))
             }
-            Action::EditIntervention(index, _) | Action::RemoveIntervention(index) => {
+            Action::Edit(Edit::Replace(index, _)) | Action::Edit(Edit::Remove(index)) => {
                 *index as usize >= self.link.interventions.len()
             }
-            Action::SkipScriptLine(line) => {
+            Action::Edit(Edit::SkipScriptLine(line)) => {
                 trace.interventions.iter().all(|it| it.source != InterventionSource::Script(*line))
             }
-            Action::SetParam(name, _) => !self.has_setting(name),
-            Action::SetParams(all) => !all.iter().all(|(name, _)| self.has_setting(name)),
-            Action::ShowAllValues(Some(name)) => self.declared.params.get(name).is_none(),
+            Action::Set(Set::Param(name, _)) => !self.has_setting(name),
+            Action::Set(Set::Params(all)) => !all.iter().all(|(name, _)| self.has_setting(name)),
+            Action::Show(Show::AllValues(Some(name))) => self.declared.params.get(name).is_none(),
             _ => false,
         }
     }

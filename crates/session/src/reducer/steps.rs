@@ -5,7 +5,7 @@ use crate::playback::clip::Clip;
 use crate::playback::displayed_run::ViewOptions;
 use crate::playback::on_demand::motion;
 use crate::playback::transport::Drive;
-use crate::{Action, Session};
+use crate::{Action, Move, Play, Session};
 use course::catalog::Catalog;
 use std::rc::Rc;
 use view::narration::{first_caption_sentence, reading_ms};
@@ -20,10 +20,10 @@ impl Session {
             || self.playhead.has_pending_part()
             || !self.playback().steps_by_event(viewing);
         if leaves_run && self.story().has_next_part_elsewhere() {
-            return self.apply(catalog, Action::NextPart).without_playback();
+            return self.apply(catalog, Action::Play(Play::NextPart)).without_playback();
         }
         if self.playhead.has_pending_part() {
-            let next = self.apply(catalog, Action::Part(1));
+            let next = self.apply(catalog, Action::Move(Move::Part(1)));
             return next.driven_by(Drive::Step).with_move_in_place(&self);
         }
         if is_at_end {
@@ -31,19 +31,19 @@ impl Session {
         }
         let events = self.playback().steps_from(self.cursor(), viewing).after(self.cursor());
         let to = events[events.len() - 1];
-        let next = self.apply(catalog, Action::GoToEvent(to)).at_first_part().noting_midway();
+        let next = self.apply(catalog, Action::Move(Move::To(to))).at_first_part().noting_midway();
         let clips = (motion().plan_step)(&self, &next, &events);
         next.driven_by(Drive::Step).with_clips(clips)
     }
 
     pub(super) fn stepped_back(self, catalog: &Catalog) -> Session {
         if self.playback().steps_back_to_part() {
-            return self.apply(catalog, Action::Part(-1));
+            return self.apply(catalog, Action::Move(Move::Part(-1)));
         }
         let Some(previous) = self.cursor().checked_sub(1) else { return self };
         let steps = self.playback().steps_from(previous, self.transport.view_options());
         let first = steps.ending_at(self.cursor())[0];
-        self.apply(catalog, Action::GoToEvent(steps.before(first).unwrap_or(0)))
+        self.apply(catalog, Action::Move(Move::To(steps.before(first).unwrap_or(0))))
     }
 
     /// Like [`Session::paced`], for a live run. A challenge steps through single events,
@@ -51,27 +51,27 @@ impl Session {
     pub(crate) fn paced_live(&self, catalog: &Catalog, action: Action) -> Session {
         let viewing = self.transport.view_options();
         match action {
-            Action::TogglePlay | Action::NextPart
+            Action::Play(Play::Toggle) | Action::Play(Play::NextPart)
                 if self.embedded() && self.transport.can_pause() =>
             {
                 self.clone().without_playback()
             }
-            Action::TogglePlay | Action::NextPart if self.embedded() => {
+            Action::Play(Play::Toggle) | Action::Play(Play::NextPart) if self.embedded() => {
                 self.played_step(catalog, viewing)
             }
-            Action::Tick if self.clip().is_some() => {
+            Action::Play(Play::Tick) if self.clip().is_some() => {
                 let next = self.clone().after_clip();
                 let plays_on = self.transport.drive() == Drive::Play && next.clip().is_none();
                 if plays_on { next.played_step(catalog, viewing) } else { next }
             }
-            Action::Step if !self.playback().is_challenge() => {
+            Action::Play(Play::Step) if !self.playback().is_challenge() => {
                 let idle = || self.after_idle_step(catalog).unpaced();
                 let play =
                     |(next, clips): (Session, _)| next.driven_by(Drive::Step).with_clips(clips);
                 self.before_step(viewing).next_step(catalog).map_or_else(idle, play)
             }
-            Action::StepBack if !self.playback().is_challenge() => {
-                let start = || self.edit(catalog, Action::MoveBy(i32::MIN)).unpaced();
+            Action::Play(Play::StepBack) if !self.playback().is_challenge() => {
+                let start = || self.edit(catalog, Action::Move(Move::By(i32::MIN))).unpaced();
                 self.before_step(viewing).previous_step(catalog).unwrap_or_else(start)
             }
             _ => {
@@ -133,7 +133,7 @@ impl Session {
     }
 
     fn stepped_to(&self, catalog: &Catalog, event: u32) -> Session {
-        let mut next = self.apply(catalog, Action::GoToEvent(event));
+        let mut next = self.apply(catalog, Action::Move(Move::To(event)));
         next.free_play.set_follows_step(true);
         next
     }

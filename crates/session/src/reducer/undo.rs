@@ -3,7 +3,7 @@
 //! back the link's last action.
 
 use crate::acting::free_play::time_text;
-use crate::{Action, Mode, Session};
+use crate::{Action, Mode, Read, Session, Set};
 use lesson::link::Link;
 use lesson::link::intervention::split_time;
 
@@ -85,11 +85,11 @@ impl UndoHistory {
         let is_same = next.link.same_run(&before.link) && next.exercise() == before.exercise();
         let setting = match action {
             _ if is_same => return,
-            Action::Open(_) | Action::BackToStory | Action::LeaveStory => {
+            Action::Open(_) | Action::Read(Read::BackToStory) | Action::Read(Read::LeaveStory) => {
                 return self.record_visit(Some(before), next, None);
             }
-            Action::SetParam(name, _) => Some(*name),
-            Action::SetParams(all) => all.first().map(|(name, _)| *name),
+            Action::Set(Set::Param(name, _)) => Some(*name),
+            Action::Set(Set::Params(all)) => all.first().map(|(name, _)| *name),
             _ => None,
         };
         let continues = self.gesture.is_some_and(|(name, at)| {

@@ -10,7 +10,7 @@
 
 use super::on_demand;
 use crate::settings::chosen;
-use crate::{Action, Session};
+use crate::{Action, Edit, Inspect, Live, Move, Pace, Play, Read, Select, Session, Set, Show};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use std::rc::Rc;
@@ -22,13 +22,14 @@ impl Session {
     ///
     /// The action may start playback. Send `transport.action_after_clip()` whenever a clip has
     /// ended, until there is none.
-    pub fn update(&self, catalog: &Catalog, action: Action) -> Session {
+    pub fn update(&self, catalog: &Catalog, action: impl Into<Action>) -> Session {
+        let action = action.into();
         let next = match action {
             Action::Visit(typed) => {
                 let full = crate::full_link(catalog, Link::clone(&typed));
                 self.update(catalog, Action::Open(full.into())).arrived_by(catalog, &typed)
             }
-            Action::Pause => self.clone().without_playback(),
+            Action::Play(Play::Pause) => self.clone().without_playback(),
             _ if self.trace.is_imported() && action.is_read_only() => {
                 self.apply(catalog, action.by_event())
             }
@@ -49,7 +50,9 @@ impl Session {
     }
 
     fn reduce(&self, catalog: &Catalog, action: Action) -> Session {
-        if self.solving.refusal_reason().is_some() && !matches!(action, Action::Hover(_)) {
+        if self.solving.refusal_reason().is_some()
+            && !matches!(action, Action::Select(Select::Hover(_)))
+        {
             return self.clone().with_refusal(None).reduce(catalog, action);
         }
         if let Some(next) =
@@ -72,78 +75,92 @@ impl Session {
         // Several story parts can share one event. The first two arms step through them without
         // moving the cursor. `pending_parts` counts those that have not been shown yet.
         match action {
-            Action::NextPart | Action::TogglePlay | Action::Part(1..)
+            Action::Play(Play::NextPart)
+            | Action::Play(Play::Toggle)
+            | Action::Move(Move::Part(1..))
                 if self.playhead.pending_parts() > 0 =>
             {
                 self.clone().with_pending_parts(self.playhead.pending_parts() - 1)
             }
-            Action::Part(..=-1)
+            Action::Move(Move::Part(..=-1))
                 if self.playhead.pending_parts() + 1 < self.story().parts_at(self.cursor()) =>
             {
                 self.clone().with_pending_parts(self.playhead.pending_parts() + 1)
             }
-            Action::NextPart if self.story().link_after_chapter().is_some() => self
+            Action::Play(Play::NextPart) if self.story().link_after_chapter().is_some() => self
                 .story()
                 .link_after_chapter()
                 .map_or_else(|| self.clone(), |link| self.opened(catalog, link)),
-            Action::GoToEvent(at) => go_to(at),
-            Action::MoveBy(by) => go_to(self.cursor().saturating_add_signed(by)),
+            Action::Move(Move::To(at)) => go_to(at),
+            Action::Move(Move::By(by)) => go_to(self.cursor().saturating_add_signed(by)),
             // At either end of the run, seeking would start over with the parts of that event.
-            Action::Part(1..) if self.cursor() == self.trace.last() => {
+            Action::Move(Move::Part(1..)) if self.cursor() == self.trace.last() => {
                 self.clone().seek(self.cursor())
             }
-            Action::Part(..=-1) if self.cursor() == 0 => self.clone().seek(0).at_first_part(),
-            Action::Part(by @ 1..) => {
+            Action::Move(Move::Part(..=-1)) if self.cursor() == 0 => {
+                self.clone().seek(0).at_first_part()
+            }
+            Action::Move(Move::Part(by @ 1..)) => {
                 self.clone().seek(self.story().adjacent_part(by)).at_first_part()
             }
-            Action::Part(by) => self.clone().seek(self.story().adjacent_part(by)),
-            Action::Home => self.clone().seek(0),
-            Action::End => self.clone().seek(self.trace.last()),
-            Action::TogglePlay => self.clone().toggle_play(),
-            Action::NextPart if self.is_playing() => {
+            Action::Move(Move::Part(by)) => self.clone().seek(self.story().adjacent_part(by)),
+            Action::Move(Move::Home) => self.clone().seek(0),
+            Action::Move(Move::End) => self.clone().seek(self.trace.last()),
+            Action::Play(Play::Toggle) => self.clone().toggle_play(),
+            Action::Play(Play::NextPart) if self.is_playing() => {
                 self.clone().seek(self.story().next_stop()).at_first_part()
             }
-            Action::NextPart if self.story().is_at_story_end() => self.clone().closed(),
-            Action::NextPart => self.clone().toggle_play(),
-            Action::Speed(speed) => self.changed(|it| it.transport.set_speed(speed)),
-            Action::Select(target) => self.clone().with_selection(target).with_compared(None),
-            Action::Hover(hovered) => self.changed(|it| it.selection.hover(hovered)),
-            Action::ToggleClocks => self.clone().with_clocks(!self.inspector().shows_clocks()),
-            Action::ClearSelectionOrCut if self.settings().demonstration_spec().is_some() => {
+            Action::Play(Play::NextPart) if self.story().is_at_story_end() => self.clone().closed(),
+            Action::Play(Play::NextPart) => self.clone().toggle_play(),
+            Action::Pace(Pace::Speed(speed)) => self.changed(|it| it.transport.set_speed(speed)),
+            Action::Select(Select::Target(target)) => {
+                self.clone().with_selection(target).with_compared(None)
+            }
+            Action::Select(Select::Hover(hovered)) => {
+                self.changed(|it| it.selection.hover(hovered))
+            }
+            Action::Select(Select::ToggleClocks) => {
+                self.clone().with_clocks(!self.inspector().shows_clocks())
+            }
+            Action::Escape if self.settings().demonstration_spec().is_some() => {
                 self.clone().with_showing(None)
             }
-            Action::ClearSelectionOrCut if self.selected().is_some() => {
-                self.clone().with_selection(None)
-            }
-            Action::ClearSelectionOrCut if self.changes.setting_in_all_values().is_some() => {
+            Action::Escape if self.selected().is_some() => self.clone().with_selection(None),
+            Action::Escape if self.changes.setting_in_all_values().is_some() => {
                 self.changed(|it| it.changes.show_all_values(None))
             }
-            Action::ClearSelectionOrCut => self.clone().with_cut(None),
-            Action::ShowPreviousRun(shows_previous_run) => {
+            Action::Escape => self.clone().with_cut(None),
+            Action::Show(Show::PreviousRun(shows_previous_run)) => {
                 self.changed(|it| it.changes.set_shows_previous_run(shows_previous_run))
             }
-            Action::BackToStory
+            Action::Read(Read::BackToStory)
                 if self.live().is_some() && self.reading.return_link().is_none() =>
             {
                 self.switched_to(catalog, self.acting().left_story())
             }
-            Action::BackToStory => match self.rerun_link(&action) {
+            Action::Read(Read::BackToStory) => match self.rerun_link(&action) {
                 Some(link) => self.opened_with_story(catalog, link),
                 None if self.settings().demonstration_spec().is_some() => {
                     self.clone().with_showing(None)
                 }
                 None => self.clone(),
             },
-            Action::Guess(part, guess) => self.changed(|it| it.reading.answer(part, guess)),
-            Action::SetParam(name, text) => self.with_setting(catalog, name, text.as_deref()),
-            Action::SetParams(all) => {
+            Action::Read(Read::Guess(part, guess)) => {
+                self.changed(|it| it.reading.answer(part, guess))
+            }
+            Action::Set(Set::Param(name, text)) => {
+                self.with_setting(catalog, name, text.as_deref())
+            }
+            Action::Set(Set::Params(all)) => {
                 let mut next = self.with_settings(catalog, &chosen(&all));
                 next.changes.forget_rejection();
                 next
             }
-            Action::ShowDemonstration(showing) => self.clone().with_showing(showing.as_ref()),
-            Action::ShowAllValues(_) if self.exercise().is_some() => self.clone(),
-            Action::ShowAllValues(setting) => {
+            Action::Show(Show::Demonstration(showing)) => {
+                self.clone().with_showing(showing.as_ref())
+            }
+            Action::Show(Show::AllValues(_)) if self.exercise().is_some() => self.clone(),
+            Action::Show(Show::AllValues(setting)) => {
                 let next = self.changed(|it| it.changes.show_all_values(setting));
                 if self.settings().demonstration_spec().is_some() {
                     next.with_showing(None)
@@ -151,15 +168,15 @@ impl Session {
                     next
                 }
             }
-            Action::Step
-            | Action::StepBack
-            | Action::Pause
-            | Action::Tick
+            Action::Play(Play::Step)
+            | Action::Play(Play::StepBack)
+            | Action::Play(Play::Pause)
+            | Action::Play(Play::Tick)
             | Action::Visit(_)
-            | Action::AdvanceLiveClock(_)
-            | Action::Seek(_)
-            | Action::SetPresentationMode(_) => self.clone(),
-            Action::Cue(cue) => {
+            | Action::Live(Live::Advance(_))
+            | Action::Live(Live::Seek(_))
+            | Action::Pace(Pace::Present(_)) => self.clone(),
+            Action::Live(Live::Cue(cue)) => {
                 self.changed(|it| it.free_play.set_cue(Some(cue))).with_selection(None)
             }
             Action::Open(link) => self.visited(catalog, catalog.normalize(*link)),
@@ -171,26 +188,30 @@ impl Session {
     pub(crate) fn explore(&self, catalog: &Catalog, action: &Action) -> Session {
         assert!(action.needs_deferred_chunk(), "the page would not have loaded this code");
         match action.clone() {
-            Action::CompareEvents(event) => self.clone().with_compared_event(event),
-            Action::SelectCurrentEvent => {
+            Action::Inspect(Inspect::CompareEvents(event)) => {
+                self.clone().with_compared_event(event)
+            }
+            Action::Inspect(Inspect::CurrentEvent) => {
                 let here = Target::Event(self.cursor());
                 self.clone().with_selection(Some(here)).with_compared(None)
             }
-            Action::CompareWithCurrentEvent => {
+            Action::Inspect(Inspect::CompareWithCurrentEvent) => {
                 self.clone().with_compared_event(Some(self.cursor()))
             }
-            Action::CompareNodes(node, other) => self.clone().with_compared_node(node, other),
-            Action::SelectCellOrigin(node, row, cell) => {
+            Action::Inspect(Inspect::CompareNodes(node, other)) => {
+                self.clone().with_compared_node(node, other)
+            }
+            Action::Inspect(Inspect::CellOrigin(node, row, cell)) => {
                 match self.inspector().last_cell_change(node, &row, &cell) {
                     Some(event) => self.clone().with_selection(Some(Target::Event(event))),
                     None => self.clone(),
                 }
             }
-            Action::ToggleCut => self.clone().with_cut_toggled(),
-            Action::SelectNext(kind) => self.clone().select_next(kind),
-            Action::Cut(cut) => self.clone().with_cut(cut),
-            Action::LeaveStory if self.reading.return_link().is_some() => self.clone(),
-            Action::LeaveStory => {
+            Action::Inspect(Inspect::ToggleCut) => self.clone().with_cut_toggled(),
+            Action::Inspect(Inspect::Next(kind)) => self.clone().select_next(kind),
+            Action::Inspect(Inspect::Cut(cut)) => self.clone().with_cut(cut),
+            Action::Read(Read::LeaveStory) if self.reading.return_link().is_some() => self.clone(),
+            Action::Read(Read::LeaveStory) => {
                 let mut free = match self.exercise() {
                     Some(_) => self.opened(catalog, self.teaching().without_exercise()),
                     None => self.clone(),
@@ -199,35 +220,37 @@ impl Session {
                 free.playhead.place_at(free.cursor(), 0);
                 free
             }
-            Action::SetNotes(notes) => self.clone().with_notes(&notes),
-            Action::AddIntervention(text) => {
+            Action::Edit(Edit::SetNotes(notes)) => self.clone().with_notes(&notes),
+            Action::Edit(Edit::Add(text)) => {
                 self.intervened(catalog, self.acting().intervention(&text))
             }
-            Action::AddTimedIntervention(text) if self.exercise().is_some() => {
+            Action::Edit(Edit::AddTimed(text)) if self.exercise().is_some() => {
                 self.intervened(catalog, (self.link.interventions.len(), text))
             }
-            Action::SetClock(node, offset_us, rate_ppm) => self
+            Action::Edit(Edit::SetClock(node, offset_us, rate_ppm)) => self
                 .intervened(catalog, self.acting().clock_intervention(node, offset_us, rate_ppm)),
-            Action::Reset if self.exercise().is_some() => self.restarted(catalog),
-            Action::SwitchLine(..)
-            | Action::AddTimedIntervention(_)
-            | Action::DeliverAt(..)
-            | Action::EditIntervention(..)
-            | Action::RemoveIntervention(_)
-            | Action::SkipScriptLine(_)
-            | Action::UnskipScriptLine(_)
-            | Action::SkipScript
-            | Action::Reset => match self.rerun_link(action) {
-                Some(link) if matches!(action, Action::Reset) => self.rerun_as_is(catalog, link),
+            Action::Edit(Edit::Reset) if self.exercise().is_some() => self.restarted(catalog),
+            Action::Edit(Edit::SwitchLine(..))
+            | Action::Edit(Edit::AddTimed(_))
+            | Action::Edit(Edit::DeliverAt(..))
+            | Action::Edit(Edit::Replace(..))
+            | Action::Edit(Edit::Remove(_))
+            | Action::Edit(Edit::SkipScriptLine(_))
+            | Action::Edit(Edit::UnskipScriptLine(_))
+            | Action::Edit(Edit::SkipScript)
+            | Action::Edit(Edit::Reset) => match self.rerun_link(action) {
+                Some(link) if matches!(action, Action::Edit(Edit::Reset)) => {
+                    self.rerun_as_is(catalog, link)
+                }
                 Some(link) => self.rerun(catalog, link),
                 None => self.clone(),
             },
-            Action::ShowOperatorRows(node, operator) => {
+            Action::Inspect(Inspect::OperatorRows(node, operator)) => {
                 let mut next = self.clone().with_selection(Some(Target::Node(node)));
                 next.selection.show_operator(operator);
                 next
             }
-            Action::DiscardPreviousRun => {
+            Action::Show(Show::DiscardPreviousRun) => {
                 let mut next = self.clone();
                 next.changes.set_previous_run(None);
                 next.changes.set_before(None);

@@ -11,8 +11,8 @@ pub(crate) mod state;
 
 use self::state::Choices;
 use super::{Action, Declarations, Session};
-use crate::SettingsView;
 use crate::story::origin::Origin;
+use crate::{Set, SettingsView};
 use lesson::Param;
 use lesson::link::Link;
 use lesson::live::is_live;
@@ -63,7 +63,7 @@ impl<'s> SettingsView<'s> {
             Some(value) => value != values.get(param.name),
             None => is_set,
         };
-        is_changed.then(|| Action::SetParam(param.name, prepared.map(|it| param.text(it))))
+        is_changed.then(|| Action::Set(Set::Param(param.name, prepared.map(|it| param.text(it)))))
     }
 
     /// Returns the prepared link that `link` is based on: the opening of free play, its chapter, or
@@ -227,7 +227,7 @@ pub(crate) fn borrowed<'t>(
     texts.iter().map(|(name, text)| (*name, text.as_deref())).collect()
 }
 
-/// Returns the changes of `Action::SetParams`.
+/// Returns the changes of `Set::Params`.
 pub(super) fn chosen<'t>(
     all: &'t [(&'static str, String)],
 ) -> Vec<(&'static str, Option<&'t str>)> {

@@ -167,7 +167,7 @@ impl<'s> StoryView<'s> {
 mod tests {
     use super::*;
     use crate::patterns::catalog;
-    use crate::{Action, Session};
+    use crate::{Action, Edit, Move, Session};
 
     fn open(link: Link) -> Session {
         Session::open(&catalog(), link).expect("a known pattern")
@@ -224,7 +224,7 @@ mod tests {
                 assert!(past.iter().all(|record| record.violated_guarantees.is_empty()), "{id}");
                 assert_eq!(session.story().experiment_result(), None, "{id}");
                 assert!(
-                    session.update(&catalog(), Action::End).story().experiment_result().is_some()
+                    session.update(&catalog(), Move::End).story().experiment_result().is_some()
                 );
                 assert_ne!(session.share().cursor_event.as_deref(), Some(INTRO), "{id}");
                 skipped += session.cursor();
@@ -276,7 +276,7 @@ mod tests {
             let Some(first) = links.first() else { continue };
             assert_eq!(open(first.clone()).story().story_link(), Link::of(name));
             for chapter in storyboard.chapters {
-                let left = open(chapter.link(name)).update(&catalog, Action::Part(1));
+                let left = open(chapter.link(name)).update(&catalog, Move::Part(1));
                 let away = links.iter().fold(left.clone(), |it, link| visit(&it, link.clone()));
                 let back = visit(&away, away.story().story_link());
                 assert_eq!(
@@ -292,11 +292,10 @@ mod tests {
     #[test]
     fn a_changed_chapter_is_remembered_until_the_run_is_reset() {
         let catalog = catalog();
-        let crash =
-            |session: &Session| session.update(&catalog, Action::AddIntervention("crash.B".into()));
+        let crash = |session: &Session| session.update(&catalog, Edit::Add("crash.B".into()));
         let changed = crash(&open(Link::parse("quorum?at=10")));
         assert_eq!(changed.chapter().map(|(index, _)| index), Some(1));
         assert_eq!(crash(&changed).link.origin(), Some("chapter.2"));
-        assert!(!changed.update(&catalog, Action::Reset).story().is_changed());
+        assert!(!changed.update(&catalog, Edit::Reset).story().is_changed());
     }
 }

@@ -6,7 +6,7 @@
 //! part that has a place in the chapter's own run offers its further run there as a button.
 
 use super::place::{StoryPlace, ToldChapter};
-use crate::{Action, StoryView};
+use crate::{Action, Move, Play, StoryView};
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::StoryPart;
@@ -117,7 +117,7 @@ impl StoryView<'_> {
 
     /// Returns whether **Next part** opens another run of this chapter.
     pub fn has_next_part_elsewhere(self) -> bool {
-        self.part_elsewhere(&Action::NextPart).is_some()
+        self.part_elsewhere(&Action::Play(Play::NextPart)).is_some()
     }
 
     /// Returns the runs that `part` offers as buttons, without the one that is open.
@@ -135,9 +135,13 @@ impl StoryView<'_> {
         let current = self.parts_shown().checked_sub(1)?;
         let event = self.trace.parts[current].trigger_event?;
         let index = match action {
-            Action::NextPart if self.is_playing() => return None,
-            Action::NextPart | Action::Part(1..) if self.cursor() >= event => current + 1,
-            Action::Part(..=-1) if self.cursor() <= event => current.checked_sub(1)?,
+            Action::Play(Play::NextPart) if self.is_playing() => return None,
+            Action::Play(Play::NextPart) | Action::Move(Move::Part(1..))
+                if self.cursor() >= event =>
+            {
+                current + 1
+            }
+            Action::Move(Move::Part(..=-1)) if self.cursor() <= event => current.checked_sub(1)?,
             _ => return None,
         };
         self.link_to_other_run(index)

@@ -169,8 +169,8 @@ impl<'s> StoryView<'s> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Action;
     use crate::patterns::catalog;
+    use crate::{Move, Play, Read};
 
     #[test]
     fn an_answer_is_judged_with_its_reason() {
@@ -180,12 +180,12 @@ mod tests {
             let (part, question) = session.story().question().expect("what will the doctor see?");
             let name = part.name;
             assert_eq!(question.options.len(), 4);
-            session = session.update(&catalog, Action::Guess(name, Guess::Chose(chosen)));
+            session = session.update(&catalog, Read::Guess(name, Guess::Chose(chosen)));
             let page = session.story().panel_content();
             assert!(page.recent_answers.is_empty(), "not before it is seen");
             assert_eq!(page.question.map(|it| it.part.name), Some(name), "it waits for the run");
             let event = session.story().next_stop();
-            session = session.update(&catalog, Action::GoToEvent(event));
+            session = session.update(&catalog, Move::To(event));
             let page = session.story().panel_content();
             let judged = page.recent_answers.last().expect("a verdict");
             assert_eq!(judged.question.is_correct(), Some(chosen == 0));
@@ -194,7 +194,7 @@ mod tests {
             assert!(page.parts.iter().all(|part| part.text != reason), "nothing is shown twice");
             assert_eq!(judged.alternate_run().is_some(), elsewhere);
             // Later it is one of the earlier answers.
-            let end = session.update(&catalog, Action::Step).update(&catalog, Action::End);
+            let end = session.update(&catalog, Play::Step).update(&catalog, Move::End);
             assert_eq!(end.story().panel_content().earlier_answers.len(), 1, "{chosen}");
         }
     }

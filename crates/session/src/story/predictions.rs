@@ -10,7 +10,7 @@
 //! also shown if the reader jumped over the deciding event.
 
 use crate::reducer::stale_ids::is_answer_to;
-use crate::{Action, Guess, StoryView};
+use crate::{Action, Guess, Play, Read, StoryView};
 use lesson::run::trace::{self, StoryPart};
 use sim::sorted::sort_by_key;
 
@@ -69,12 +69,12 @@ impl<'s> StoryView<'s> {
     /// another question is open at this event, because it would skip that one.
     pub fn answer_actions(self, guess: Guess) -> Vec<Action> {
         let Some((part, _)) = self.question() else { return Vec::new() };
-        let mut actions = vec![Action::Guess(part.name, guess)];
+        let mut actions = vec![Action::Read(Read::Guess(part.name, guess))];
         let mut answered = self.session.clone();
         answered.reading.answer(part.name, guess);
         let goes_on = self.has_open_question() || guess == Guess::Skipped;
         if goes_on && !self.is_playing() && answered.story().question().is_none() {
-            actions.push(Action::NextPart);
+            actions.push(Action::Play(Play::NextPart));
         }
         actions
     }
@@ -157,8 +157,8 @@ impl<'s> StoryView<'s> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Session;
     use crate::patterns::catalog;
+    use crate::{Move, Play, Read, Session};
     use course::catalog::Catalog;
 
     /// Calls `each` with the default story and the experiments of every pattern.
@@ -186,7 +186,7 @@ mod tests {
                 .name;
             assert_eq!(shown, part.name, "{}: another question is shown", session.link);
             let chosen = session.reading.guesses().iter().count() % question.options.len();
-            let guess = Action::Guess(part.name, Guess::Chose(chosen));
+            let guess = Action::Read(Read::Guess(part.name, Guess::Chose(chosen)));
             session = session.update(catalog, guess);
         }
         session
@@ -194,7 +194,7 @@ mod tests {
 
     /// Applies `action`. A tick ends a clip as in the page, and at a stop the picture settles.
     fn navigated(catalog: &Catalog, session: &Session, action: Action) -> Session {
-        if action != Action::Tick {
+        if action != Action::Play(Play::Tick) {
             return session.update(catalog, action);
         }
         let next = crate::tests::send(session, action);
@@ -213,15 +213,19 @@ mod tests {
     #[test]
     fn every_answer_gets_its_verdict() {
         let ways: [Navigation; 4] = [
-            ("by events", |_| Action::MoveBy(1)),
+            ("by events", |_| Action::Move(Move::By(1))),
             ("playing", |session| match session.is_playing() {
-                true => Action::Tick,
-                false if session.story().has_next_part_elsewhere() => Action::NextPart,
-                false => Action::TogglePlay,
+                true => Action::Play(Play::Tick),
+                false if session.story().has_next_part_elsewhere() => Action::Play(Play::NextPart),
+                false => Action::Play(Play::Toggle),
             }),
-            ("by parts of the story", |_| Action::Part(1)),
+            ("by parts of the story", |_| Action::Move(Move::Part(1))),
             ("by jumps", |session| {
-                if session.cursor().is_multiple_of(7) { Action::MoveBy(5) } else { Action::Part(1) }
+                if session.cursor().is_multiple_of(7) {
+                    Action::Move(Move::By(5))
+                } else {
+                    Action::Move(Move::Part(1))
+                }
             }),
         ];
         stories(|catalog, link| {
@@ -286,10 +290,10 @@ mod tests {
             };
             while session.cursor() < session.trace.last() {
                 assert_eq!(verdict(&session), session.cursor() >= event, "{link}");
-                session = session.update(&catalog, Action::MoveBy(1));
+                session = session.update(&catalog, Move::By(1));
             }
             assert!(verdict(&session), "{link}: at the end");
-            let before = session.update(&catalog, Action::GoToEvent(event - 1));
+            let before = session.update(&catalog, Move::To(event - 1));
             assert!(!verdict(&before), "{link}: nothing is shown before it is seen");
         }
     }

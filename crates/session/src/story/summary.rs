@@ -20,7 +20,7 @@ impl StoryView<'_> {
 mod tests {
     use super::*;
     use crate::patterns::catalog;
-    use crate::{Action, Session};
+    use crate::{Action, Read, Session, Set};
 
     fn open(link: &str) -> Session {
         Session::open(&catalog(), Link::parse(link)).expect("a known pattern")
@@ -66,10 +66,10 @@ mod tests {
 
     #[test]
     fn free_play_in_between_keeps_the_settings() {
-        let story = open("quorum").update(&catalog(), Action::SetParam("r", Some("2".into())));
+        let story = open("quorum").update(&catalog(), Set::Param("r", Some("2".into())));
         let summary = summary_after(&story);
         let free = visit(&summary, summary.settings().free_play_link().expect("free play"));
-        let back = free.update(&catalog(), Action::BackToStory);
+        let back = free.update(&catalog(), Read::BackToStory);
         assert_eq!(back.link.param("r"), Some("2"));
     }
 

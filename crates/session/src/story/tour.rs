@@ -168,7 +168,7 @@ mod tests {
     use super::*;
     use crate::patterns::catalog;
     use crate::tests::by_button;
-    use crate::{Action, Session};
+    use crate::{Edit, Move, Play, Read, Session};
     use lesson::link::Link;
 
     fn open(link: &str) -> Session {
@@ -208,16 +208,16 @@ mod tests {
             let mut number = check_page(&session);
             while session.cursor() < session.trace.last() {
                 // The first press starts playback, and the second jumps to the next stop.
-                session = session.update(&catalog, Action::NextPart);
+                session = session.update(&catalog, Play::NextPart);
                 assert!(session.clip().is_some(), "{name} at {}", session.cursor());
-                session = session.update(&catalog, Action::NextPart);
+                session = session.update(&catalog, Play::NextPart);
                 assert!(session.clip().is_none(), "{name} at {}", session.cursor());
                 let now = check_page(&session);
                 assert!(now == number || now == number + 1, "{name}: {number}, then {now}");
                 number = now;
             }
             assert_eq!(number, stops, "{name}");
-            let end = session.update(&catalog, Action::NextPart);
+            let end = session.update(&catalog, Play::NextPart);
             assert_eq!(
                 (end.cursor(), end.is_playing()),
                 (session.cursor(), false),
@@ -231,23 +231,23 @@ mod tests {
         let catalog = catalog();
         let first = open("quorum");
         assert_eq!(first.story().last_revealed_event(), Some(0));
-        let later = first.update(&catalog, Action::GoToEvent(9));
-        let back = later.update(&catalog, Action::GoToEvent(3));
+        let later = first.update(&catalog, Move::To(9));
+        let back = later.update(&catalog, Move::To(3));
         assert_eq!(back.story().last_revealed_event(), Some(9), "what was seen is known");
         assert_eq!(
-            back.update(&catalog, Action::LeaveStory).story().last_revealed_event(),
+            back.update(&catalog, Read::LeaveStory).story().last_revealed_event(),
             None,
             "free play"
         );
         let adaptive = by_button("quorum?seed=1&at=3");
-        let changed = adaptive.update(&catalog, Action::AddIntervention("crash.C".to_string()));
+        let changed = adaptive.update(&catalog, Edit::Add("crash.C".to_string()));
         let (asking, _) = changed.story().question().expect("the changed run asks a question");
         assert_eq!(
             changed.story().last_revealed_event(),
             Some(changed.cursor()),
             "nothing ahead of an open question"
         );
-        let skipped = changed.update(&catalog, Action::Guess(asking.name, Guess::Skipped));
+        let skipped = changed.update(&catalog, Read::Guess(asking.name, Guess::Skipped));
         assert_eq!(
             skipped.story().last_revealed_event(),
             None,

@@ -22,7 +22,7 @@ fn choosing_a_value_keeps_the_runs_of_its_picture() {
         for cell in [0, first.cells.len() - 1] {
             let texts = first.cells[cell].settings.iter().map(|(_, text)| text.clone());
             let settings = first.setting_names.iter().copied().zip(texts).collect();
-            session = session.update(&catalog, Action::SetParams(settings));
+            session = session.update(&catalog, Set::Params(settings));
             let next = sheet(&session, name, &[]);
             assert_eq!(
                 (next.current_cell, next.previous_cell),
@@ -70,6 +70,6 @@ fn the_rounds_run_each_seed_once() {
 fn opening_the_picture_does_not_pause_free_play() {
     let catalog = catalog();
     let playing = open("quorum?live=on&skip=all").playing_if(true);
-    let next = playing.update(&catalog, Action::ShowAllValues(Some("w")));
+    let next = playing.update(&catalog, Show::AllValues(Some("w")));
     assert!(next.is_playing() && next.changes.setting_in_all_values() == Some("w"));
 }

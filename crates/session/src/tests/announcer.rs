@@ -2,7 +2,7 @@
 
 use super::{open, send};
 use crate::announcer::{Focus, Heard, Surroundings};
-use crate::{Action, Guess, Session};
+use crate::{Action, Guess, Play, Read, Session, Set};
 
 /// A session, and the live region that follows it.
 struct Listener {
@@ -27,7 +27,7 @@ impl Listener {
     }
 
     /// Applies `action` and lets its clips play. Returns all that is spoken meanwhile.
-    fn press(&mut self, action: Action) -> Vec<String> {
+    fn press(&mut self, action: impl Into<Action>) -> Vec<String> {
         let mut spoken = Vec::from_iter(self.show(send(&self.session, action)));
         while self.session.clip().is_some() {
             spoken
@@ -39,7 +39,7 @@ impl Listener {
     /// Goes on to the next question, and returns the announcement that asks it.
     fn reach_question(&mut self) -> String {
         for _ in 0..self.session.story().stops().len() {
-            let spoken = self.press(Action::NextPart);
+            let spoken = self.press(Play::NextPart);
             if self.session.story().question().is_some() {
                 return spoken.last().expect("an announcement").clone();
             }
@@ -56,7 +56,7 @@ impl Listener {
 #[test]
 fn playback_is_confirmed_and_only_the_part_at_its_end_is_read() {
     let mut listener = Listener::at("quorum?at=13");
-    let spoken = listener.press(Action::NextPart);
+    let spoken = listener.press(Play::NextPart);
     assert!(spoken.len() == 2 && spoken[0] == "Playing.", "{spoken:#?}");
     assert!(spoken[1].starts_with(&listener.heading()), "{spoken:#?}");
     assert_eq!(listener.show(listener.session.clone()), None, "a part is read once");
@@ -67,7 +67,7 @@ fn a_step_reads_its_event_and_its_line_only_beside_the_algorithm() {
     for shows_code in [false, true] {
         let mut listener = Listener::at("quorum?at=12");
         listener.surroundings.shows_code = shows_code;
-        let spoken = listener.press(Action::Step).concat();
+        let spoken = listener.press(Play::Step).concat();
         let line = &listener.session.inspector().highlighted_line().expect("a line runs").number;
         assert!(spoken.contains(&listener.session.playback().event_sentence()), "{spoken}");
         assert_eq!(spoken.contains(&format!("Line {line} runs")), shows_code, "{spoken}");
@@ -97,7 +97,8 @@ fn an_answer_is_confirmed_at_once() {
     listener.surroundings.focus = Focus::NextButton;
     listener.reach_question();
     let (part, question) = listener.session.story().question().expect("a question");
-    let (answer, option) = (Action::Guess(part.name, Guess::Chose(1)), question.options[1]);
+    let (answer, option) =
+        (Action::Read(Read::Guess(part.name, Guess::Chose(1))), question.options[1]);
     let spoken = listener.press(answer);
     assert!(spoken[0].contains(&format!("You chose “{option}”.")), "{spoken:#?}");
     assert!(!spoken[0].contains("Shift+Tab"), "{spoken:#?}");
@@ -105,7 +106,7 @@ fn an_answer_is_confirmed_at_once() {
 
 #[test]
 fn a_changed_setting_is_left_to_its_card() {
-    let spoken = Listener::at("quorum?at=20").press(Action::SetParam("r", Some("4".into())));
+    let spoken = Listener::at("quorum?at=20").press(Set::Param("r", Some("4".into())));
     assert_eq!(spoken, [""; 0]);
 }
 
@@ -113,7 +114,7 @@ fn a_changed_setting_is_left_to_its_card() {
 fn another_pattern_or_an_exercise_empties_the_region() {
     for link in ["paxos", "quorum?exercise=stale-read"] {
         let mut listener = Listener::at("quorum");
-        listener.press(Action::NextPart);
+        listener.press(Play::NextPart);
         assert_ne!(listener.heard.text(), "");
         listener.show(open(link));
         assert_eq!(listener.heard.text(), "", "{link}");

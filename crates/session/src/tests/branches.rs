@@ -3,7 +3,7 @@
 
 use super::{after, open, play_out};
 use crate::patterns::catalog;
-use crate::{Action, Session};
+use crate::{Action, Edit, Move, Play, Read, Select, Session};
 use lesson::link::Link;
 use sim::{NodeId, Time};
 use view::Target;
@@ -46,7 +46,7 @@ fn each_side_of_a_branch_remembers_the_other() {
         branch.acting().restart_link(),
         catalog.get("quorum").expect("a pattern").free_play()
     );
-    let back = branch.update(&catalog, Action::BackToStory);
+    let back = branch.update(&catalog, Read::BackToStory);
     assert_eq!((&back.link, back.follows_story()), (&story.link, true));
     assert_eq!(back.acting().last_free_play_link(), Some(&branch.link));
 }
@@ -54,7 +54,7 @@ fn each_side_of_a_branch_remembers_the_other() {
 #[test]
 fn the_feed_of_a_reopened_branch_credits_the_learner_with_one_action() {
     let story = open("two-phase-commit?latency=constant&do=30ms.crash.C~400ms.restart.C");
-    let story = story.update(&catalog(), Action::GoToEvent(story.trace.event_at(Time(30_000))));
+    let story = story.update(&catalog(), Move::To(story.trace.event_at(Time(30_000))));
     let link: Link = branched(&story, "pause.N1").share();
     assert_eq!(link.interventions, ["30ms.crash.C", "30ms.pause.N1"]);
     let feed = Session::open(&catalog(), link).expect("a session").acting().feed(10);
@@ -96,7 +96,7 @@ fn repairing_everything_resets_clocks_and_disks() {
         [has_button, has_offset, trace.state_queries().fsync_latencies(cursor)[2].is_some()]
     };
     assert_eq!(is_changed(&open(link)), [true; 3]);
-    let pressed = after(link, &[Action::AddIntervention("repair".to_string())]);
+    let pressed = after(link, &[Action::Edit(Edit::Add("repair".to_string()))]);
     for repaired in [pressed, open(&format!("{link}~3ms.repair"))] {
         assert_eq!((is_changed(&repaired), repaired.complaints().count()), ([false; 3], 0));
     }
@@ -104,17 +104,15 @@ fn repairing_everything_resets_clocks_and_disks() {
 
 #[test]
 fn a_menu_holds_the_playback_of_a_story() {
-    let select = Action::Select(Some(Target::Node(NodeId(1))));
-    let held = after("quorum?at=3", &[Action::TogglePlay, select.clone()]);
-    assert!(
-        !held.is_playing() && held.update(&catalog(), Action::ClearSelectionOrCut).is_playing()
-    );
-    assert!(!after("quorum", &[select, Action::ClearSelectionOrCut]).is_playing());
+    let select = Action::Select(Select::Target(Some(Target::Node(NodeId(1)))));
+    let held = after("quorum?at=3", &[Action::Play(Play::Toggle), select.clone()]);
+    assert!(!held.is_playing() && held.update(&catalog(), Action::Escape).is_playing());
+    assert!(!after("quorum", &[select, Action::Escape]).is_playing());
 }
 
 #[test]
 fn an_exercise_plays_an_intervention_until_its_result() {
-    let session = after("quorum?exercise=stale-read", &[Action::AddIntervention("read.B".into())]);
+    let session = after("quorum?exercise=stale-read", &[Action::Edit(Edit::Add("read.B".into()))]);
     assert!(session.is_playing() && session.solving.awaits_result());
     let session = play_out(session);
     assert!(!session.solving.awaits_result() && !session.teaching().is_before_goal_result());

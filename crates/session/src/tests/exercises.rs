@@ -19,25 +19,25 @@ fn an_exercise_allows_only_its_declared_interventions() {
             && start.story().last_revealed_event().is_none()
     );
     for action in [
-        Action::SetParam("r", Some("2".to_string())),
-        Action::AddIntervention("crash.B".to_string()),
-        Action::AddTimedIntervention("2ms.heal".to_string()),
-        Action::SwitchLine("read-repair", false),
+        Action::Set(Set::Param("r", Some("2".to_string()))),
+        Action::Edit(Edit::Add("crash.B".to_string())),
+        Action::Edit(Edit::AddTimed("2ms.heal".to_string())),
+        Action::Edit(Edit::SwitchLine("read-repair", false)),
     ] {
         let after = start.update(&catalog, action.clone());
         assert!(refused(&after).is_some(), "{action:?}");
         assert_eq!(after.link, start.link, "{action:?}");
-        assert_eq!(refused(&after.update(&catalog, Action::MoveBy(1))), None);
+        assert_eq!(refused(&after.update(&catalog, Move::By(1))), None);
     }
-    let solved = start.update(&catalog, Action::AddTimedIntervention("40ms.read.B".to_string()));
+    let solved = start.update(&catalog, Edit::AddTimed("40ms.read.B".to_string()));
     assert!(solved.teaching().attempt().expect("an exercise").is_solved());
     assert_eq!(
         solved.teaching().hand_in_link().to_string(),
         "/quorum?exercise=stale-read&do=40ms.read.B"
     );
-    let twice = solved.update(&catalog, Action::AddTimedIntervention("50ms.read.C".to_string()));
+    let twice = solved.update(&catalog, Edit::AddTimed("50ms.read.C".to_string()));
     assert_eq!(refused(&twice), Some("this run has 2 × Read, but the task allows 1 × Read"));
-    let again = solved.update(&catalog, Action::Reset);
+    let again = solved.update(&catalog, Edit::Reset);
     assert_eq!(again.address().to_string(), "/quorum?exercise=stale-read");
 }
 
@@ -56,7 +56,7 @@ fn an_intervention_is_accepted_only_on_an_allowed_target_and_within_the_budget()
     assert_eq!(accepted(&start), ["crash.B", "dup.A-B.1", "clock.A.0,90%", "clock.B.0,90%"]);
     let interventions = ["1ms.crash.B", "1ms.dup.A-C.1", "1ms.clock.A.5ms,100%"];
     let spent = interventions.iter().fold(start, |it, intervention| {
-        it.update(&catalog(), Action::AddTimedIntervention(intervention.to_string()))
+        it.update(&catalog(), Edit::AddTimed(intervention.to_string()))
     });
     assert_eq!(accepted(&spent), ["restart.B", "clock.A.0,90%"]);
     assert_eq!(accepted(&open("quorum")).len(), 7);
@@ -67,12 +67,8 @@ fn the_result_of_a_solution_is_ahead_until_the_guarantee_breaks() {
     let solved = open("quorum?exercise=stale-read&do=40ms.read.B");
     let breaks = |at: &u32| !solved.trace.record(*at).violated_guarantees.is_empty();
     let event = (0..=solved.trace.last()).find(breaks).expect("a stale read");
-    assert!(
-        solved.update(&catalog(), Action::GoToEvent(event - 1)).teaching().is_before_goal_result()
-    );
-    assert!(
-        !solved.update(&catalog(), Action::GoToEvent(event)).teaching().is_before_goal_result()
-    );
+    assert!(solved.update(&catalog(), Move::To(event - 1)).teaching().is_before_goal_result());
+    assert!(!solved.update(&catalog(), Move::To(event)).teaching().is_before_goal_result());
 }
 
 /// Choosing a setting's default normally removes it from the link. In an exercise, that would bring
@@ -86,7 +82,7 @@ fn the_default_of_a_setting_can_solve_an_exercise() {
         let mut session = open(text);
         assert!(!session.teaching().attempt().expect("an exercise").is_solved(), "{text}");
         for name in ["r", "w"] {
-            session = session.update(&catalog, Action::SetParam(name, None));
+            session = session.update(&catalog, Set::Param(name, None));
             assert_eq!(session.link.param(name), Some("3"), "{text}");
         }
         assert!(session.teaching().attempt().expect("an exercise").is_solved(), "{text}");
@@ -101,14 +97,14 @@ fn the_default_of_a_setting_can_solve_an_exercise() {
 fn free_play_returns_to_the_exercise() {
     let catalog = catalog();
     let start = open("quorum?exercise=stale-read");
-    let free = start.update(&catalog, Action::LeaveStory);
+    let free = start.update(&catalog, Read::LeaveStory);
     assert!(free.exercise().is_none() && free.reading.return_link().is_some());
     assert_eq!(free.trace.digest(), start.trace.digest(), "the same run");
-    let broken = free.update(&catalog, Action::AddIntervention("crash.B".to_string()));
+    let broken = free.update(&catalog, Edit::Add("crash.B".to_string()));
     assert_eq!(refused(&broken), None);
-    let back = broken.update(&catalog, Action::BackToStory);
+    let back = broken.update(&catalog, Read::BackToStory);
     assert_eq!(back.address(), start.address());
-    let story = back.update(&catalog, Action::BackToStory);
+    let story = back.update(&catalog, Read::BackToStory);
     assert_eq!(story.link, Link::of("quorum"));
 }
 
@@ -127,14 +123,13 @@ fn notes_appear_at_their_events() {
     assert_eq!(session.complaints().count(), 2);
     let texts: Vec<&str> = session.reading.notes().iter().map(|note| note.text.as_str()).collect();
     assert_eq!(texts, ["Look", "Why? +1"]);
-    let at =
-        |event| session.update(&catalog, Action::GoToEvent(event)).story().current_notes().to_vec();
+    let at = |event| session.update(&catalog, Move::To(event)).story().current_notes().to_vec();
     assert_eq!((at(3).len(), at(9)[0].text.as_str()), (0, "Why? +1"));
     // Playback stops at event 9, but not at the non-stopping note at event 4.
-    let playing = send(&send(&session, Action::LeaveStory), Action::TogglePlay);
+    let playing = send(&send(&session, Read::LeaveStory), Play::Toggle);
     assert_eq!(play_out(playing).cursor(), 9);
     let many = vec![Note { event: 1, text: "x".repeat(999), stops_playback: true }; 99];
-    let written = session.update(&catalog, Action::SetNotes(many));
+    let written = session.update(&catalog, Edit::SetNotes(many));
     assert_eq!(written.reading.notes().len(), NOTES_MAX);
     assert!(written.link.to_url_safe().len() < 7_000);
 }
@@ -146,7 +141,7 @@ fn an_exercise_opens_after_its_setup() {
     for text in ["quorum?exercise=stale-read", "quorum?exercise=stale-read.1", own] {
         let start = open(text);
         assert!(start.cursor() > 0 && start.link.cursor_event.is_none(), "{text}");
-        let read = start.update(&catalog(), Action::AddIntervention("read.C".to_string()));
+        let read = start.update(&catalog(), Edit::Add("read.C".to_string()));
         assert!(read.teaching().attempt().expect("an exercise").is_solved(), "{text}");
     }
 }
@@ -189,27 +184,28 @@ fn the_address_of_an_exercise_keeps_every_moment() {
     for text in ["quorum?exercise=stale-read", "quorum?exercise=stale-read&do=40ms.read.B"] {
         let start = open(text);
         for event in 0..=start.trace.last() {
-            let session = start.update(&catalog, Action::GoToEvent(event));
+            let session = start.update(&catalog, Move::To(event));
             for link in [session.address(), session.share()] {
                 assert_eq!(open(&link.to_string()).cursor(), event, "{link}");
             }
-            assert_eq!(session.update(&catalog, Action::LeaveStory).cursor(), event, "{text}");
+            assert_eq!(session.update(&catalog, Read::LeaveStory).cursor(), event, "{text}");
         }
     }
 }
 
 #[test]
 fn start_again_rewinds_to_the_opening() {
-    let read = Action::AddTimedIntervention("40ms.read.B".to_string());
-    let set = Action::SetParam("r", Some("3".to_string()));
+    let read = Action::Edit(Edit::AddTimed("40ms.read.B".to_string()));
+    let set = Action::Set(Set::Param("r", Some("3".to_string())));
     for (text, action) in [
         ("quorum?exercise=stale-read", read),
-        ("quorum?exercise=stale-read", Action::TogglePlay),
+        ("quorum?exercise=stale-read", Action::Play(Play::Toggle)),
         ("quorum?exercise=choose-quorum", set),
-        ("2pc?exercise=blocked", Action::AddTimedIntervention("30ms.crash.C".to_string())),
+        ("2pc?exercise=blocked", Action::Edit(Edit::AddTimed("30ms.crash.C".to_string()))),
     ] {
-        for moved in [Action::Home, Action::End] {
-            let (start, again) = (open(text), after(text, &[moved, action.clone(), Action::Reset]));
+        for moved in [Action::Move(Move::Home), Action::Move(Move::End)] {
+            let (start, again) =
+                (open(text), after(text, &[moved, action.clone(), Action::Edit(Edit::Reset)]));
             assert_eq!((again.cursor(), again.is_playing()), (start.cursor(), false), "{text}");
             assert_eq!(again.address(), start.address());
         }
@@ -218,9 +214,7 @@ fn start_again_rewinds_to_the_opening() {
 
 #[test]
 fn the_last_allowed_intervention_ends_the_selection() {
-    let read = |session: &Session| {
-        session.update(&catalog(), Action::AddIntervention("read.B".to_string()))
-    };
+    let read = |session: &Session| session.update(&catalog(), Edit::Add("read.B".to_string()));
     let once = read(&open("quorum?goal=break.fresh&may=read.2&select=B"));
     assert!(once.selected().is_some() && !once.teaching().is_budget_spent());
     let twice = read(&once);

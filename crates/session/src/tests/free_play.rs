@@ -1,7 +1,7 @@
 //! Tests of the clock of free play: acting, rewinding, changing a setting and reopening a link.
 
 use crate::patterns::catalog;
-use crate::{Action, Session};
+use crate::{Action, Edit, Live, Move, Play, Read, Session, Set};
 use lesson::link::Link;
 use lesson::run::Trace;
 use sim::Time;
@@ -9,7 +9,7 @@ use sim::Time;
 fn open(pattern: &str) -> Session {
     let catalog = catalog();
     let link = catalog.get(pattern).expect("a known pattern").free_play();
-    apply(&Session::open(&catalog, link).expect("a session"), [Action::TogglePlay])
+    apply(&Session::open(&catalog, link).expect("a session"), [Action::Play(Play::Toggle)])
 }
 
 fn apply(session: &Session, actions: impl IntoIterator<Item = Action>) -> Session {
@@ -18,11 +18,11 @@ fn apply(session: &Session, actions: impl IntoIterator<Item = Action>) -> Sessio
 }
 
 fn until(ms: u64) -> Action {
-    Action::AdvanceLiveClock(Time(ms * 1_000))
+    Action::Live(Live::Advance(Time(ms * 1_000)))
 }
 
 fn act(text: &str) -> Action {
-    Action::AddIntervention(text.to_string())
+    Action::Edit(Edit::Add(text.to_string()))
 }
 
 fn now_ms(session: &Session) -> u64 {
@@ -60,7 +60,7 @@ fn a_continued_run_equals_the_run_of_its_link() {
 #[test]
 fn a_trace_that_reuses_an_earlier_one_equals_a_fresh_trace() {
     let catalog = catalog();
-    let mut session = apply(&open("quorum"), [Action::SetParam("w", Some("1".to_string()))]);
+    let mut session = apply(&open("quorum"), [Action::Set(Set::Param("w", Some("1".to_string())))]);
     let actions = ["traffic.on", "chaos.on", "pause.B", "crash.A", "repair", "crash.C", "repair"];
     for (step, action) in (1..).zip(actions) {
         // Each session is dropped, so its trace is free to be reused.
@@ -79,9 +79,9 @@ fn a_trace_that_reuses_an_earlier_one_equals_a_fresh_trace() {
 #[test]
 fn acting_after_a_rewind_discards_the_later_actions() {
     let played = apply(&open("raft"), [until(500), act("crash.A"), until(900), act("crash.B")]);
-    let rewound = apply(&played, [until(2_000), Action::Seek(Time(700_000))]);
+    let rewound = apply(&played, [until(2_000), Action::Live(Live::Seek(Time(700_000)))]);
     assert!(rewound.live().unwrap().is_rewound() && !rewound.is_playing());
-    assert_eq!(now_ms(&apply(&rewound, [Action::End])), 2_000);
+    assert_eq!(now_ms(&apply(&rewound, [Action::Move(Move::End)])), 2_000);
     let acted = apply(&rewound, [act("pause.D")]);
     assert_eq!(acted.link.interventions, ["500ms.crash.A", "700ms.pause.D"]);
     assert!(!acted.live().unwrap().is_rewound());
@@ -90,7 +90,7 @@ fn acting_after_a_rewind_discards_the_later_actions() {
 #[test]
 fn a_changed_setting_keeps_the_time_and_the_actions() {
     let played = apply(&open("quorum"), [until(100), act("traffic.on"), until(1_000)]);
-    let changed = apply(&played, [Action::SetParam("w", Some("1".to_string()))]);
+    let changed = apply(&played, [Action::Set(Set::Param("w", Some("1".to_string())))]);
     assert_eq!((changed.live(), changed.is_playing()), (played.live(), true));
     assert_eq!(changed.link.interventions, played.link.interventions);
     assert_ne!(changed.trace.digest(), played.trace.digest());
@@ -100,14 +100,14 @@ fn a_changed_setting_keeps_the_time_and_the_actions() {
 fn a_reopened_link_goes_on_as_it_was_typed() {
     let link = Link::parse("quorum?Nodes=4&delay=0.02s&live=on&do=5ms.crash.B~9ms.repair&at=9ms");
     let opened = Session::open(&catalog(), link.clone()).unwrap();
-    let later = apply(&opened, [Action::TogglePlay, until(5_000)]);
+    let later = apply(&opened, [Action::Play(Play::Toggle), until(5_000)]);
     assert_eq!((now_ms(&later), &later.link.interventions), (5_000, &link.interventions));
 }
 
 #[test]
 fn the_clock_stops_at_the_event_limit() {
     let link = Link::parse("raft?workload=idle&heartbeat=10ms&live=on&at=3600s");
-    let session = apply(&Session::open(&catalog(), link).unwrap(), [Action::TogglePlay]);
+    let session = apply(&Session::open(&catalog(), link).unwrap(), [Action::Play(Play::Toggle)]);
     assert!(
         session.acting().has_reached_limit()
             && !session.is_playing()
@@ -127,6 +127,9 @@ fn bad_parts_of_a_live_link_get_complaints() {
 fn the_way_back_leads_to_the_part_of_the_story_that_was_left() {
     let story = Session::open(&catalog(), Link::parse("quorum?at=19")).unwrap();
     let live = apply(&story, [Action::Open(Box::new(open("quorum").link))]);
-    let back = apply(&live, [Action::TogglePlay, until(50), act("crash.A"), Action::BackToStory]);
+    let back = apply(
+        &live,
+        [Action::Play(Play::Toggle), until(50), act("crash.A"), Action::Read(Read::BackToStory)],
+    );
     assert_eq!((&back.link, back.live(), back.is_playing()), (&story.link, None, false));
 }

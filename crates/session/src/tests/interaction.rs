@@ -9,13 +9,13 @@ use super::*;
 #[test]
 fn releasing_a_message_moves_to_its_arrival() {
     let catalog = catalog();
-    let intervention = |text: &str| Action::AddIntervention(text.to_string());
+    let intervention = |text: &str| Action::Edit(Edit::Add(text.to_string()));
     let session = after(
         "quorum?skip=all&do=6ms.write.A.penicillin",
         &[
-            Action::GoToEvent(1),
+            Action::Move(Move::To(1)),
             intervention("hold.A-B.1"),
-            Action::End,
+            Action::Move(Move::End),
             intervention("deliver.A-B.1"),
         ],
     );
@@ -23,7 +23,7 @@ fn releasing_a_message_moves_to_its_arrival() {
     assert_eq!(record.kind, lesson::run::trace::RecordKind::Deliver);
     let name = target_text::read(&session.trace, "A-B.1").expect("the message");
     assert_eq!(record.message.map(Target::Message), Some(name));
-    let back = session.update(&catalog, Action::RemoveIntervention(2));
+    let back = session.update(&catalog, Edit::Remove(2));
     assert_eq!(back.link.interventions.len(), 2);
 }
 
@@ -43,7 +43,7 @@ fn dragging_an_arrow_again_replaces_its_delay() {
         [(Time(50_000), Time(50_000)), (Time(7_500), Time(7_500)), (Time(0), sent.after(Span(1)))]
     {
         let (message, _) = arrival(&session);
-        session = session.update(&catalog, Action::DeliverAt(message, requested));
+        session = session.update(&catalog, Edit::DeliverAt(message, requested));
         assert_eq!(arrival(&session).1, got);
         assert_eq!(session.link.interventions.len(), 2, "one order, replaced: {}", session.link);
     }
@@ -52,14 +52,15 @@ fn dragging_an_arrow_again_replaces_its_delay() {
 #[test]
 fn setting_a_clock_again_at_one_moment_replaces_the_setting() {
     let catalog = catalog();
-    let mut session = after("quorum?skip=all&do=6ms.write.A.penicillin", &[Action::GoToEvent(3)]);
+    let mut session =
+        after("quorum?skip=all&do=6ms.write.A.penicillin", &[Action::Move(Move::To(3))]);
     let (node, time) = (sim::time::NodeId(1), session.intervention_time());
     for (offset_us, rate_ppm, intervention) in [
         (1_500_000, 1_000_000, "1.5s,100%"),
         (-2_000, 1_250_000, "-2ms,125%"),
         (0, 333_333, "0,33.3333%"),
     ] {
-        session = session.update(&catalog, Action::SetClock(node, offset_us, rate_ppm));
+        session = session.update(&catalog, Edit::SetClock(node, offset_us, rate_ppm));
         assert_eq!(
             session.link.interventions[1..],
             [format!("{}.clock.B.{intervention}", time.exact())]
@@ -70,22 +71,25 @@ fn setting_a_clock_again_at_one_moment_replaces_the_setting() {
         assert_eq!(session.trace.record(session.cursor()).time, time);
     }
     // Setting the clock at another moment, or on another node, adds a separate intervention.
-    session = session.update(&catalog, Action::End);
-    session = session.update(&catalog, Action::SetClock(node, 0, 1_000_000));
-    session = session.update(&catalog, Action::SetClock(sim::time::NodeId(2), 7, 500_000));
+    session = session.update(&catalog, Move::End);
+    session = session.update(&catalog, Edit::SetClock(node, 0, 1_000_000));
+    session = session.update(&catalog, Edit::SetClock(sim::time::NodeId(2), 7, 500_000));
     assert_eq!(session.link.interventions.len(), 4);
 }
 
 #[test]
 fn editing_a_past_intervention_keeps_the_current_moment() {
     let catalog = catalog();
-    let before = after("quorum?do=2ms.pause.B~9ms.resume.B", &[Action::End, Action::MoveBy(-3)]);
+    let before = after(
+        "quorum?do=2ms.pause.B~9ms.resume.B",
+        &[Action::Move(Move::End), Action::Move(Move::By(-3))],
+    );
     let now = before.trace.record(before.cursor()).time;
     for action in [
-        Action::EditIntervention(0, "3ms.pause.C".to_string()),
-        Action::EditIntervention(1, "11ms.resume.B".to_string()),
-        Action::RemoveIntervention(0),
-        Action::AddTimedIntervention("1ms.crash.D".to_string()),
+        Action::Edit(Edit::Replace(0, "3ms.pause.C".to_string())),
+        Action::Edit(Edit::Replace(1, "11ms.resume.B".to_string())),
+        Action::Edit(Edit::Remove(0)),
+        Action::Edit(Edit::AddTimed("1ms.crash.D".to_string())),
     ] {
         let next = before.update(&catalog, action.clone());
         let (_, differs) = next.changes.previous_run().cloned().expect("a run before");
@@ -108,9 +112,9 @@ fn an_invalid_intervention_is_listed_and_can_be_fixed() {
         .find(|intervention| intervention.parse_error.is_some())
         .expect("listed");
     assert_eq!(unread.text, "12ms.crash.Z");
-    let fixed = session.update(&catalog, Action::EditIntervention(0, "12ms.crash.E".to_string()));
+    let fixed = session.update(&catalog, Edit::Replace(0, "12ms.crash.E".to_string()));
     assert_eq!(fixed.complaints().count(), 0);
-    let removed = session.update(&catalog, Action::RemoveIntervention(0));
+    let removed = session.update(&catalog, Edit::Remove(0));
     assert_eq!(removed.link.interventions, ["40ms.restart.E"]);
 }
 
@@ -122,8 +126,8 @@ fn comparing_two_events_reports_their_relation() {
     let last = session.trace.last();
     let mut seen = Vec::new();
     for (a, b) in (0..=last).flat_map(|a| (0..=last).map(move |b| (a, b))) {
-        let session = session.update(&catalog, Action::Select(Some(Target::Event(a))));
-        let session = session.update(&catalog, Action::CompareEvents(Some(b)));
+        let session = session.update(&catalog, Select::Target(Some(Target::Event(a))));
+        let session = session.update(&catalog, Inspect::CompareEvents(Some(b)));
         let related = session.inspector().event_relation().expect("two events");
         assert_eq!(related.relation, session.trace.causal_relation(a, b));
         let ordered = matches!(related.relation, Relation::Before | Relation::After);
@@ -143,7 +147,7 @@ fn comparing_two_events_reports_their_relation() {
     for (relation, wording) in &seen {
         assert_eq!(wording == concurrent, *relation == Relation::Concurrent, "{wording}");
     }
-    let none = session.update(&catalog, Action::CompareEvents(Some(3)));
+    let none = session.update(&catalog, Inspect::CompareEvents(Some(3)));
     assert_eq!(
         (none.selected(), none.selection.compared_event()),
         (Some(Target::Event(0)), Some(3))
@@ -153,15 +157,16 @@ fn comparing_two_events_reports_their_relation() {
 #[test]
 fn a_cut_is_stored_in_the_link() {
     let catalog = catalog();
-    let session = after("quorum", &[Action::GoToEvent(9), Action::ToggleCut]);
+    let session =
+        after("quorum", &[Action::Move(Move::To(9)), Action::Inspect(Inspect::ToggleCut)]);
     assert_eq!(session.link.to_string(), "/quorum?at=9&cut=9");
     let cut = session.selection.cut().cloned().expect("a cut");
-    let session = session.update(&catalog, Action::Cut(Some(cut.with_frontier(NodeId(0), 3))));
+    let session = session.update(&catalog, Inspect::Cut(Some(cut.with_frontier(NodeId(0), 3))));
     assert_eq!(session.link.to_string(), "/quorum?at=9&cut=3,9,9,9,9");
     let reopened = Session::open(&catalog, session.link.clone()).expect("the same page");
     assert_eq!(reopened.selection.cut(), session.selection.cut());
     assert_eq!(reopened.complaints().count(), 0);
-    assert_eq!(session.update(&catalog, Action::ClearSelectionOrCut).selection.cut(), None);
+    assert_eq!(session.update(&catalog, Action::Escape).selection.cut(), None);
     assert_eq!(open("quorum?cut=1,2&with=x&embed=yes").complaints().count(), 3);
 }
 
@@ -182,35 +187,35 @@ fn a_question_is_asked_only_if_its_premise_holds() {
 #[test]
 fn free_play_asks_nothing_and_leads_back() {
     let catalog = catalog();
-    let tour = after("quorum", &[Action::Part(1)]);
-    let crash = Action::AddIntervention("crash.B".to_string());
-    let mut free = [Action::LeaveStory, crash, Action::TogglePlay]
+    let tour = after("quorum", &[Action::Move(Move::Part(1))]);
+    let crash = Action::Edit(Edit::Add("crash.B".to_string()));
+    let mut free = [Action::Read(Read::LeaveStory), crash, Action::Play(Play::Toggle)]
         .into_iter()
         .fold(tour.clone(), |session, action| session.update(&catalog, action));
     while free.transport.can_pause() {
         assert!(free.story().question().is_none());
-        free = send(&free, Action::Tick);
+        free = send(&free, Play::Tick);
     }
     assert_eq!(free.cursor(), free.trace.last(), "nothing stopped it");
-    let back = free.update(&catalog, Action::BackToStory);
+    let back = free.update(&catalog, Read::BackToStory);
     assert_eq!(back.link, tour.link);
     assert_eq!((back.cursor(), back.reading.return_link()), (tour.cursor(), None));
 }
 
 #[test]
 fn keys_go_through_nodes_and_messages() {
-    let session = after("quorum?skip=all&do=6ms.write.A.penicillin", &[Action::GoToEvent(1)]);
+    let session = after("quorum?skip=all&do=6ms.write.A.penicillin", &[Action::Move(Move::To(1))]);
     let nodes = session.trace.cast.len();
     let mut now = session.clone();
     for turn in 0..2 * nodes {
-        now = now.update(&catalog(), Action::SelectNext(SelectionKind::Node));
+        now = now.update(&catalog(), Inspect::Next(SelectionKind::Node));
         let expected = NodeId((turn % nodes) as u16);
         assert_eq!(now.selected(), Some(Target::Node(expected)));
     }
     let flying: Vec<u32> = session.trace.in_flight(1).map(|(id, _)| id).collect();
     assert!(flying.len() > 1);
     for message in flying.iter().chain(&flying) {
-        now = now.update(&catalog(), Action::SelectNext(SelectionKind::Message));
+        now = now.update(&catalog(), Inspect::Next(SelectionKind::Message));
         assert_eq!(now.selected(), Some(Target::Message(*message)));
     }
 }

@@ -49,7 +49,7 @@ fn after(text: &str, actions: &[Action]) -> Session {
 }
 
 /// Applies `action` in a wide window. The crate `testing` has another build of `Session`.
-pub(crate) fn send(session: &Session, action: Action) -> Session {
+pub(crate) fn send(session: &Session, action: impl Into<Action>) -> Session {
     session.clone().seen_as(WIDE).update(&catalog(), action)
 }
 
@@ -101,21 +101,21 @@ fn view_changes_update_the_link_without_a_rerun() {
     let first = by_button("quorum?n=4");
     let catalog = catalog();
     for (action, link) in [
-        (Action::GoToEvent(3), "/quorum?n=4&at=3"),
-        (Action::Step, "/quorum?n=4&at=1"),
-        (Action::StepBack, "/quorum?n=4"),
-        (Action::Select(Some(Target::Node(NodeId(2)))), "/quorum?n=4&select=C"),
-        (Action::Select(Some(Target::Event(2))), "/quorum?n=4&select=event.2"),
-        (Action::Hover(Some(Target::Node(NodeId(2)))), "/quorum?n=4"),
-        (Action::Speed(400), "/quorum?n=4"),
+        (Action::Move(Move::To(3)), "/quorum?n=4&at=3"),
+        (Action::Play(Play::Step), "/quorum?n=4&at=1"),
+        (Action::Play(Play::StepBack), "/quorum?n=4"),
+        (Action::Select(Select::Target(Some(Target::Node(NodeId(2))))), "/quorum?n=4&select=C"),
+        (Action::Select(Select::Target(Some(Target::Event(2)))), "/quorum?n=4&select=event.2"),
+        (Action::Select(Select::Hover(Some(Target::Node(NodeId(2))))), "/quorum?n=4"),
+        (Action::Pace(Pace::Speed(400)), "/quorum?n=4"),
     ] {
         let next = first.update(&catalog, action.clone());
         assert_eq!(next.link.to_string(), link, "{action:?}");
         assert!(Rc::ptr_eq(&next.trace, &first.trace), "{action:?}");
     }
-    let end = first.update(&catalog, Action::End);
+    let end = first.update(&catalog, Move::End);
     assert_eq!(end.cursor(), first.trace.last());
-    assert_eq!(end.update(&catalog, Action::Step).cursor(), end.cursor());
+    assert_eq!(end.update(&catalog, Play::Step).cursor(), end.cursor());
 }
 
 #[test]
@@ -130,15 +130,15 @@ fn message_names_round_trip() {
 
 #[test]
 fn a_change_keeps_the_moment_and_finds_the_first_difference() {
-    let before = after("quorum", &[Action::GoToEvent(9)]);
+    let before = after("quorum", &[Action::Move(Move::To(9))]);
     let now = before.trace.record(9).time;
-    let changed = before.update(&catalog(), Action::SetParam("w", Some("5".to_string())));
+    let changed = before.update(&catalog(), Set::Param("w", Some("5".to_string())));
     assert_eq!(changed.link.param("w"), Some("5"));
     let (_, differs) = changed.changes.previous_run().cloned().expect("there was a run before");
     let differs = differs.expect("waiting for five is not waiting for three");
     assert_eq!(Some(differs), first_difference(&before.trace, &changed.trace));
     assert!(changed.trace.record(changed.cursor()).time <= now);
-    let same = changed.update(&catalog(), Action::SetParam("w", Some("5".to_string())));
+    let same = changed.update(&catalog(), Set::Param("w", Some("5".to_string())));
     assert_eq!(same.changes.previous_run().map(|(_, differs)| *differs), Some(None));
 }
 
@@ -148,11 +148,11 @@ fn undoing_a_change_restores_earlier_answers() {
     let asked = by_button("quorum?seed=1&at=2");
     let (part, _) = asked.story().question().expect("a question");
     let part = part.name;
-    let answered = asked.update(&catalog, Action::Guess(part, Guess::Chose(1)));
+    let answered = asked.update(&catalog, Read::Guess(part, Guess::Chose(1)));
     assert_eq!(answered.reading.guesses().get(part), Some(&Guess::Chose(1)));
-    let other = answered.update(&catalog, Action::SetParam("n", Some("4".to_string())));
+    let other = answered.update(&catalog, Set::Param("n", Some("4".to_string())));
     assert_eq!(other.reading.guesses().get(part), None, "another run asks anew");
-    let back = other.update(&catalog, Action::SetParam("n", None));
+    let back = other.update(&catalog, Set::Param("n", None));
     assert_eq!(back.reading.guesses().get(part), Some(&Guess::Chose(1)));
 }
 
@@ -161,15 +161,15 @@ fn an_intervention_is_made_now_and_changes_nothing_before() {
     let catalog = catalog();
     let first = open("quorum?skip=all&do=6ms.write.A.penicillin");
     for at in 0..=first.trace.last() {
-        let before = first.update(&catalog, Action::GoToEvent(at));
-        let intervention = Action::AddIntervention("crash.C".to_string());
+        let before = first.update(&catalog, Move::To(at));
+        let intervention = Action::Edit(Edit::Add("crash.C".to_string()));
         let after = before.update(&catalog, intervention);
         let diverges = first_difference(&before.trace, &after.trace).expect("C crashes");
         assert!(diverges > at, "at event {at} the past changed from {diverges} on");
         assert_eq!(after.link.interventions.len(), 2);
         let record = after.trace.record(after.cursor());
         assert_eq!(record.node, after.trace.node_by_code("C"), "the crash itself is shown");
-        let back = after.update(&catalog, Action::RemoveIntervention(1));
+        let back = after.update(&catalog, Edit::Remove(1));
         assert_eq!(first_difference(&before.trace, &back.trace), None);
     }
 }
@@ -179,8 +179,8 @@ fn an_intervention_at_a_script_line_comes_after_it() {
     let catalog = catalog();
     let first = open("quorum");
     for at in 0..=first.trace.last() {
-        let before = first.update(&catalog, Action::GoToEvent(at));
-        let after = before.update(&catalog, Action::AddIntervention("pause.B".to_string()));
+        let before = first.update(&catalog, Move::To(at));
+        let after = before.update(&catalog, Edit::Add("pause.B".to_string()));
         let diverges = first_difference(&before.trace, &after.trace);
         assert!(diverges.is_some_and(|diverges| diverges > at), "event {at}: {diverges:?}");
     }
@@ -188,24 +188,27 @@ fn an_intervention_at_a_script_line_comes_after_it() {
 
 #[test]
 fn script_lines_are_left_out_and_put_back() {
-    let session = after("quorum", &[Action::SkipScriptLine(2), Action::SkipScriptLine(1)]);
+    let session = after(
+        "quorum",
+        &[Action::Edit(Edit::SkipScriptLine(2)), Action::Edit(Edit::SkipScriptLine(1))],
+    );
     assert_eq!(session.link.to_string(), "/quorum?skip=2~1&note=chapter.2");
-    let session = session.update(&catalog(), Action::UnskipScriptLine(2));
+    let session = session.update(&catalog(), Edit::UnskipScriptLine(2));
     assert_eq!(session.link.to_string(), "/quorum?skip=1&note=chapter.2");
     let none = open("quorum?skip=all");
     assert_eq!(
         none.trace.interventions.iter().filter(|intervention| intervention.skipped).count(),
         5
     );
-    let one = none.update(&catalog(), Action::UnskipScriptLine(3));
+    let one = none.update(&catalog(), Edit::UnskipScriptLine(3));
     assert_eq!(one.link.to_string(), "/quorum?skip=1~2~4~5");
-    assert_eq!(session.update(&catalog(), Action::Reset).link, Link::of("quorum"));
+    assert_eq!(session.update(&catalog(), Edit::Reset).link, Link::of("quorum"));
 }
 
 #[test]
 fn the_player_stops_at_story_parts_and_at_the_end() {
     let catalog = catalog();
-    let mut session = send(&by_button("quorum?seed=1"), Action::NextPart);
+    let mut session = send(&by_button("quorum?seed=1"), Play::NextPart);
     let last = session.trace.last();
     let expected =
         session.story().stops().iter().filter(|stop| (1..last).contains(&stop.event)).count();
@@ -217,18 +220,18 @@ fn the_player_stops_at_story_parts_and_at_the_end() {
                 session.trace.parts.iter().any(|part| part.trigger_event == Some(session.cursor()))
             );
             stops += 1;
-            session = send(&session, Action::NextPart);
+            session = send(&session, Play::NextPart);
         }
     }
     assert!(expected >= 5 && stops == expected, "{stops} stops where {expected} are expected");
     assert_eq!((session.cursor(), session.is_playing()), (session.trace.last(), false));
-    let again = session.update(&catalog, Action::TogglePlay);
+    let again = session.update(&catalog, Play::Toggle);
     assert_eq!((again.cursor(), again.is_playing()), (0, true));
 }
 
 #[test]
 fn a_shared_link_reports_whether_its_run_is_reproduced() {
-    let session = after("quorum?seed=7", &[Action::GoToEvent(5)]);
+    let session = after("quorum?seed=7", &[Action::Move(Move::To(5))]);
     let shared = session.share();
     let opened = open(&shared.to_string());
     assert_eq!(opened.report.digest_match(), Some(DigestMatch::Same));
@@ -244,7 +247,7 @@ fn a_shared_link_reports_whether_its_run_is_reproduced() {
 #[test]
 fn back_and_forward_change_only_what_they_must() {
     let catalog = catalog();
-    let before = after("quorum", &[Action::GoToEvent(9)]);
+    let before = after("quorum", &[Action::Move(Move::To(9))]);
     let looked = before.update(&catalog, Action::Open(Box::new(Link::parse("quorum?at=3"))));
     assert!(Rc::ptr_eq(&before.trace, &looked.trace));
     assert_eq!(looked.cursor(), 3);
@@ -262,7 +265,7 @@ fn a_guarantee_does_not_reveal_its_final_verdict_early() {
         &read_repair=off&seed=2",
         &[],
     );
-    let end = session.update(&catalog, Action::End);
+    let end = session.update(&catalog, Move::End);
     for verdict in &session.trace.verdicts {
         assert_ne!(
             session.inspector().guarantee_status(verdict).icon,

@@ -7,7 +7,7 @@ fn step_to_the_end(mut session: Session, by: i32) -> Session {
     let catalog = catalog();
     let mut seen = Vec::new();
     loop {
-        let next = session.update(&catalog, Action::Part(by));
+        let next = session.update(&catalog, Move::Part(by));
         if next.link == session.link {
             return next;
         }
@@ -34,7 +34,7 @@ fn stepping_stops_at_both_ends_of_every_chapter() {
             let link = chapter.link(pattern).to_string();
             assert_stops_at_both_ends(open(&link));
             // Without the script, several parts share the first or the last event.
-            assert_stops_at_both_ends(after(&link, &[Action::SkipScript]));
+            assert_stops_at_both_ends(after(&link, &[Action::Edit(Edit::SkipScript)]));
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::*;
 
 fn after_setting(start: &str, name: &'static str, text: &str) -> Link {
-    let session = after(start, &[Action::SetParam(name, Some(text.to_string()))]);
+    let session = after(start, &[Action::Set(Set::Param(name, Some(text.to_string())))]);
     assert!(session.trace.complaints.is_empty(), "{start}: {name}={text}");
     session.link
 }

@@ -1,7 +1,7 @@
 //! Counts how often the edits of a chapter simulate its baseline.
 
 use crate::patterns::quorum::Quorum;
-use crate::{Action, Session};
+use crate::{Action, Edit, Session};
 use course::catalog::{Catalog, CatalogEntry};
 use lesson::check::{AnyRunningCheck, Check};
 use lesson::link::Link;
@@ -99,12 +99,12 @@ fn the_first_fault_simulates_the_baseline_once_and_later_edits_reuse_it() {
     let mut session = Session::open(&catalog, Link::of("quorum")).unwrap();
     BASELINES.set(0);
     for (fault, expected) in [("crash.A", 1), ("pause.C", 0)] {
-        session = session.update(&catalog, Action::AddIntervention(fault.into()));
+        session = session.update(&catalog, Edit::Add(fault.into()));
         assert!(session.story().what_if().is_some());
         assert_eq!(BASELINES.take(), expected, "{fault}");
     }
     let card = session.story().what_if().unwrap();
-    for action in [Action::TakeOffer, card.undo_action(&session).unwrap()] {
+    for action in [Action::Edit(Edit::TakeOffer), card.undo_action(&session).unwrap()] {
         assert!(session.update(&catalog, action).story().what_if().is_some());
     }
     assert_eq!(BASELINES.take(), 0);

@@ -2,7 +2,7 @@
 
 use super::open;
 use crate::patterns::catalog;
-use crate::{Action, AuthorshipTracker, Session, UndoHistory};
+use crate::{Action, AuthorshipTracker, Edit, Live, Move, Read, Session, Set, UndoHistory};
 use lesson::link::Link;
 use sim::Span;
 
@@ -35,7 +35,8 @@ impl Tab {
         Tab::reopen(open(&self.session.address().to_string()), undo, credit)
     }
 
-    fn apply(&mut self, action: Action) {
+    fn apply(&mut self, action: impl Into<Action>) {
+        let action = action.into();
         let next = self.session.update(&catalog(), action.clone());
         self.now_ms += 100.0;
         self.undo.record_action((&self.session, &next), &action, self.now_ms);
@@ -50,18 +51,16 @@ impl Tab {
     }
 
     fn act(&mut self, text: &str) {
-        self.apply(Action::AddIntervention(text.to_string()));
+        self.apply(Edit::Add(text.to_string()));
     }
 
     fn set(&mut self, name: &'static str, text: &str) {
-        self.apply(Action::SetParam(name, Some(text.to_string())));
+        self.apply(Set::Param(name, Some(text.to_string())));
     }
 
     fn wait(&mut self, ms: u64) {
         self.session.transport.set_playing(true);
-        self.apply(Action::AdvanceLiveClock(
-            self.session.intervention_time().after(Span(ms * 1_000)),
-        ));
+        self.apply(Live::Advance(self.session.intervention_time().after(Span(ms * 1_000))));
     }
 
     fn undo(&mut self) {
@@ -129,12 +128,12 @@ fn each_mode_keeps_its_steps_across_switches_and_reloads() {
     assert!(!tab.can_undo());
     tab.act("crash.C");
     tab.go(Some(tab.session.acting().restart_link()));
-    tab.apply(Action::BackToStory);
+    tab.apply(Read::BackToStory);
     tab.go(tab.session.settings().free_play_link());
     let mut tab = tab.reloaded();
     tab.undo();
     assert!(tab.session.link.interventions[0].ends_with("crash.C"), "Start over is undone");
-    tab.apply(Action::BackToStory);
+    tab.apply(Read::BackToStory);
     tab.undo();
     assert!(tab.session.live().is_none() && tab.session.link.interventions[0].ends_with("crash.B"));
 }
@@ -149,7 +148,7 @@ fn a_reset_stays_in_its_experiment_or_exercise_and_can_be_undone() {
         let mut tab = Tab::open(link);
         let (mode, start) = (tab.undo.mode().clone(), tab.session.link.run_inputs());
         assert_ne!(mode, *Tab::open("quorum").undo.mode());
-        tab.apply(Action::Reset);
+        tab.apply(Edit::Reset);
         tab.undo();
         assert_eq!(tab.session.link.run_inputs(), start);
         tab.redo();
@@ -212,7 +211,7 @@ fn what_a_story_did_before_a_branch_completes_no_task() {
     let story = open("state-machine-replication");
     for chapter in story.storyboard().expect("a storyboard").chapters {
         let mut tab = Tab::open(&chapter.link(&story.link.pattern).to_string());
-        tab.apply(Action::End);
+        tab.apply(Move::End);
         tab.go(Some(
             tab.session.acting().branch_link(tab.session.intervention_time(), "traffic.off"),
         ));

@@ -14,7 +14,7 @@ const STALE: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all\
 /// Runs the link `text` to its end and returns the violation in the banner. `off` lists the
 /// pseudocode lines that are switched off. Each is switched on in turn to find the one to blame.
 fn banner(text: &str, off: &[&str]) -> Option<Violation> {
-    let session = after(text, &[Action::End]);
+    let session = after(text, &[Action::Move(Move::End)]);
     let lesson = catalog().get(session.trace.pattern).expect("a known pattern");
     let off: Vec<_> = off.iter().map(|id| session.trace.algorithm.line(id).expect(id)).collect();
     let mut blame = BlameTrials::new(lesson, &session, &off);
@@ -38,7 +38,7 @@ fn a_violation_is_reported_from_its_event_on() {
         capitalize(statements.happened_text("fresh").expect("a statement"))
     );
     assert!(violation.why_not_promised.is_some() && violation.blamed_line_id.is_none());
-    let at = |event| after(STALE, &[Action::GoToEvent(event)]);
+    let at = |event| after(STALE, &[Action::Move(Move::To(event))]);
     assert_eq!(
         at(violation.event).inspector().violation(&BlameTrials::default()).as_ref(),
         Some(&violation)
@@ -57,7 +57,7 @@ fn exercises_and_chapters_have_no_banner() {
     for lesson in catalog.iter() {
         for chapter in lesson.storyboard().iter().flat_map(|it| it.chapters) {
             let session = Session::open(&catalog, chapter.link(lesson.about().name));
-            let end = session.expect("a known pattern").update(&catalog, Action::End);
+            let end = session.expect("a known pattern").update(&catalog, Move::End);
             assert_eq!(end.inspector().violation(&BlameTrials::default()), None, "{}", end.link);
         }
     }
@@ -68,7 +68,14 @@ fn the_banner_offers_only_a_rule_that_cures_the_run() {
     let text = "2pc?amount=3000&off=check-money~only-once";
     let culprit = banner(text, &["check-money", "only-once"]).and_then(|it| it.blamed_line_id);
     assert_eq!(culprit, Some("check-money"));
-    let cured = after(text, &[Action::End, Action::SwitchLine("check-money", true), Action::End]);
+    let cured = after(
+        text,
+        &[
+            Action::Move(Move::End),
+            Action::Edit(Edit::SwitchLine("check-money", true)),
+            Action::Move(Move::End),
+        ],
+    );
     assert_eq!(cured.inspector().violation(&BlameTrials::default()), None);
     let innocent = banner(&format!("{STALE}&off=count-once"), &["count-once"]);
     assert_eq!(innocent.map(|it| it.blamed_line_id), Some(None));
@@ -136,7 +143,7 @@ fn a_violation_counts_only_from_its_event_on_also_in_free_play() {
     let is_broken = |event: &u32| !story.trace.record(*event).violated_guarantees.is_empty();
     let event = (0..=story.trace.last()).find(is_broken).expect("a stale read");
     let count = |session: &Session| broken_so_far(session).len().min(1);
-    let at = |event| count(&after(STALE, &[Action::GoToEvent(event)]));
+    let at = |event| count(&after(STALE, &[Action::Move(Move::To(event))]));
     assert_eq!([event - 1, event, event - 1].map(at), [0, 1, 0]);
 
     let [early, late] = ["39ms", "80ms"].map(|time| open(&format!("{STALE}&live=on&at={time}")));

@@ -5,7 +5,7 @@ use super::Subject;
 use lesson::link::Link;
 use lesson::run::trace::Message;
 use lesson::{Kind, Param, Value, Values};
-use session::{Action, Session};
+use session::{Action, Session, Set};
 use sim::{Span, Time};
 
 /// A count with at most this many values takes them all.
@@ -32,7 +32,7 @@ impl Subject {
 
     /// Returns `start` after these changes.
     pub(super) fn changed(&self, start: &Session, changes: Changes) -> Session {
-        start.update(&self.catalog(), Action::SetParams(changes))
+        start.update(&self.catalog(), Set::Params(changes))
     }
 
     /// Returns `start` with each end, or each option, of each setting that it does not show.
@@ -42,7 +42,7 @@ impl Subject {
         let mut all = Vec::new();
         for param in params.applicable(values) {
             if shown.iter().all(|(name, _)| *name != param.name) {
-                let set = |text: String| Action::SetParam(param.name, Some(text));
+                let set = |text: String| Action::Set(Set::Param(param.name, Some(text)));
                 all.extend(texts(param, values, 3).into_iter().map(set));
             }
         }
@@ -113,7 +113,7 @@ fn origin_note(start: &Session) -> String {
 fn combine(start: &Session, names: &[&str], points: u32, chosen: Changes, grid: &mut Vec<Changes>) {
     let Some((name, rest)) = names.split_first() else { return grid.push(chosen) };
     let params = &start.declared.params;
-    let link = start.rerun_link(&Action::SetParams(chosen.clone())).expect("valid values");
+    let link = start.rerun_link(&Action::Set(Set::Params(chosen.clone()))).expect("valid values");
     let values = params.resolve(&link.params).0;
     let param = params.get(name).expect("a setting");
     combine(start, rest, points, chosen.clone(), grid);

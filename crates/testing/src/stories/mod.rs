@@ -31,7 +31,7 @@ use course::catalog::Catalog;
 use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::run::Trace;
-use session::{Action, Session};
+use session::{Edit, Session};
 use std::path::PathBuf;
 
 pub use course::catalog::CatalogEntry;
@@ -88,7 +88,7 @@ impl Subject {
 
     /// Returns the run after the repair or the request that `session` can make at its cursor.
     fn with_offer_taken(&self, session: &Session) -> Option<Session> {
-        let next = session.update(&self.catalog(), Action::TakeOffer);
+        let next = session.update(&self.catalog(), Edit::TakeOffer);
         (!next.link.same_run(&session.link)).then(|| self.open(next.link))
     }
 

@@ -9,7 +9,7 @@ use super::{Subject, assert_none};
 use lesson::link::Link;
 use lesson::telling::ToldPart;
 use session::what_if::is_outcome_only;
-use session::{Action, Session};
+use session::{Edit, Move, Session};
 
 const FILE: &str = "tests/outages.txt";
 const COMMAND: &str = "$ patternscope --story ";
@@ -24,7 +24,7 @@ fn wording(&(event, part): &(u32, &ToldPart)) -> (u32, &'static str, &'static st
 impl Subject {
     fn at_last_part(&self, session: &Session) -> Session {
         let last = shown_parts(session).last().map_or(0, |(event, _)| *event);
-        session.update(&self.catalog(), Action::GoToEvent(last))
+        session.update(&self.catalog(), Move::To(last))
     }
 
     /// Returns `session` and each run that the main button leads to, all at their last parts.
@@ -43,8 +43,8 @@ impl Subject {
             let mut all = faults_at_parts(start);
             all.retain(|(_, fault)| fault.starts_with("crash.") || fault.starts_with("split."));
             for (event, fault) in effort::thin(10, all) {
-                let before = start.update(&catalog, Action::GoToEvent(event));
-                let broken = before.update(&catalog, Action::AddIntervention(fault));
+                let before = start.update(&catalog, Move::To(event));
+                let broken = before.update(&catalog, Edit::Add(fault));
                 if has_ineffective_addition(&before, &broken) {
                     continue;
                 }
@@ -53,7 +53,7 @@ impl Subject {
                 let mut later: Vec<u32> = shown_parts(&broken).iter().map(|(at, _)| *at).collect();
                 later.retain(|at| *at >= broken.cursor());
                 for event in effort::thin(1, later) {
-                    let read = broken.update(&catalog, Action::GoToEvent(event));
+                    let read = broken.update(&catalog, Move::To(event));
                     let Some(repaired) = self.with_offer_taken(&read) else { continue };
                     faults.extend(rewritten_parts(&read, &repaired));
                     faults.extend(self.loop_faults(&repaired));

@@ -4,7 +4,7 @@ use super::Subject;
 use super::checks::shown_parts;
 use super::what_if::has_ineffective_addition;
 use rand_pcg::Pcg32;
-use session::{Action, Session};
+use session::{Action, Edit, Move, Session};
 use sim::random::uniform_below;
 
 /// The verbs of the faults, in the order in which the cases take them.
@@ -52,7 +52,7 @@ impl Subject {
         };
         let link = before
             .story()
-            .link_with_fault(&self.catalog(), &Action::AddIntervention(fault.clone()))?;
+            .link_with_fault(&self.catalog(), &Action::Edit(Edit::Add(fault.clone())))?;
         case.session = self.open(link);
         case.faults.push(fault);
         let has_effect =
@@ -68,7 +68,7 @@ impl Subject {
         let mut events: Vec<u32> = shown_parts(session).iter().map(|(event, _)| *event).collect();
         events.retain(|event| *event >= session.cursor());
         let event = pick(rng, &events).copied().unwrap_or(session.cursor());
-        session.update(&self.catalog(), Action::GoToEvent(event))
+        session.update(&self.catalog(), Move::To(event))
     }
 }
 

@@ -6,7 +6,7 @@ use lesson::algorithm::Rule;
 use lesson::link::Link;
 use lesson::run::trace::InterventionSource;
 use lesson::telling::{FAULT_PART_PREFIX, Row};
-use session::{Action, Session};
+use session::{Action, Edit, Move, Session};
 
 /// The most characters in a cell.
 const CELL_MAX: usize = 20;
@@ -26,9 +26,9 @@ impl Subject {
             let quick = if start.story().is_further_run() { 2 } else { 8 };
             for (event, fault) in effort::thin(quick, faults_at_parts(&start)) {
                 drawn += 1;
-                let before = start.update(&catalog, Action::GoToEvent(event));
+                let before = start.update(&catalog, Move::To(event));
                 let link =
-                    before.story().link_with_fault(&catalog, &Action::AddIntervention(fault));
+                    before.story().link_with_fault(&catalog, &Action::Edit(Edit::Add(fault)));
                 let changed = self.open(link.expect("a link in the chapter"));
                 if has_ineffective_addition(&before, &changed) {
                     continue;
@@ -53,7 +53,7 @@ impl Subject {
                 algorithm.lines().filter(|it| !algorithm.is_off(it)).filter_map(|it| it.rule);
             // Switching off an optional rule only restores the default of its setting.
             for rule in effort::thin(3, rules.filter(|rule| rule.enabling_setting.is_none())) {
-                let changed = start.update(&self.catalog(), Action::SwitchLine(rule.line, false));
+                let changed = start.update(&self.catalog(), Edit::SwitchLine(rule.line, false));
                 let card = changed.story().what_if().unwrap_or_else(|| panic!("{}", changed.link));
                 assert_ne!(
                     card.broken_guarantee.is_some(),
@@ -155,7 +155,7 @@ impl Subject {
     /// Repairs the fault of `changed` at its last part, and returns what is wrong afterwards.
     fn repair_faults(&self, before: &Session, changed: &Session) -> Vec<String> {
         let last = shown_parts(changed).last().map_or(0, |(event, _)| *event);
-        let end = changed.update(&self.catalog(), Action::GoToEvent(last));
+        let end = changed.update(&self.catalog(), Move::To(last));
         let Some(repaired) = self.with_offer_taken(&end) else { return Vec::new() };
         let mut faults = Vec::new();
         if self.keys(&repaired) != self.keys(before) {

@@ -9,8 +9,8 @@ use super::controls::remove_button;
 use super::drafts::Form;
 use crate::text::{capitalize, time};
 use lesson::run::trace::{InterventionSource, PlannedIntervention};
-use session::Action;
 use session::draft::Role;
+use session::{Action, Edit};
 use yew::prelude::*;
 
 const ROLES: [(Role, &str, &str); 2] =
@@ -53,7 +53,7 @@ pub(super) fn roles(form: &Form) -> Html {
             if is_scripted {
                 <p class="hint">{ "The story's own requests and faults are also given. " }
                     <button class="inline" data-test="make-skip-script"
-                        onclick={form.panel.on(Action::SkipScript)}>{ "Remove them" }</button></p>
+                        onclick={form.panel.on(Edit::SkipScript)}>{ "Remove them" }</button></p>
             }
         </>
     }
@@ -70,7 +70,7 @@ fn item(form: &Form, index: u32, planned: &PlannedIntervention, current_role: Ro
                 data-test={format!("role-{test}-{index}")} {onclick}>{ label }</button>
         }
     };
-    let remove = form.panel.send.reform(move |()| Action::RemoveIntervention(index));
+    let remove = form.panel.send.reform(move |()| Action::Edit(Edit::Remove(index)));
     html! {
         <li>
             <span class="grow">

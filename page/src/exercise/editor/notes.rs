@@ -7,9 +7,9 @@ use super::drafts::Form;
 use crate::browser::focus;
 use crate::text::time;
 use crate::widgets::icon::icon;
-use session::Action;
 use session::draft::DraftNote;
 use session::notes::NOTES_MAX;
+use session::{Action, Move};
 use yew::prelude::*;
 
 const NEW_NOTE: &str = "#make-note";
@@ -73,7 +73,7 @@ fn new_note(form: &Form) -> Html {
         html! {
             <button class="button square small" aria-label={label} title={label}
                 data-test={format!("note-{icon_name}")}
-                    onclick={form.panel.on(Action::GoToEvent(event))}>
+                    onclick={form.panel.on(Move::To(event))}>
                 { icon(icon_name) }</button>
         }
     };
@@ -126,7 +126,7 @@ fn note(form: &Form, number: usize, note: &DraftNote) -> Html {
         <li key={id} class={classes!((event == session.cursor()).then_some("here"))}>
             <div class="row">
                 <button class="inline" data-test="note-go"
-                    onclick={form.panel.on(Action::GoToEvent(event))}>
+                    onclick={form.panel.on(Move::To(event))}>
                     { format!("Note {number} at {}", moment(form, event)) }</button>
                 <span class="grow"></span>
                 { remove_button(format!("Remove note {number}"), NEW_NOTE, remove) }

@@ -7,8 +7,8 @@ use crate::widgets::field::field;
 use crate::widgets::stop_slider::duration_slider;
 use course::exercise::{Attempt, BudgetEntry, Exercise, counted_noun, plural_noun};
 use lesson::{Param, Value};
-use session::Action;
 use session::controls::slider_stops;
+use session::{Action, Set};
 use yew::prelude::*;
 
 /// The allowed interventions and the remaining budget.
@@ -85,7 +85,8 @@ fn fine_slider(panel: &Panel, param: &Param) -> Html {
     let Value::Span(span) = values.get(param.name) else { return html! {} };
     let (least, most) = param.range_for(values);
     let name = param.name;
-    let set = panel.send.reform(move |ms: i64| Action::SetParam(name, Some(format!("{ms}ms"))));
+    let set =
+        panel.send.reform(move |ms: i64| Action::Set(Set::Param(name, Some(format!("{ms}ms")))));
     let stops = slider_stops(least / 1_000, most / 1_000);
     duration_slider(param.label, stops, (span.0 / 1_000) as i64, &set)
 }

@@ -11,7 +11,7 @@ use course::exercise::Exercise;
 use course::exercise::assignment::{base_name, student_of};
 use lesson::link::Link;
 use patternscope::guide::{Page, offered_links};
-use session::Action;
+use session::{Action, Edit};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -33,7 +33,7 @@ pub fn Buttons(Props { panel, solved }: &Props) -> Html {
         <>
             // This row is sticky, so Next is in view however long the explanation is.
             <div class={classes!("steps", solved.then_some("solved"))}>
-                <button class="button" data-test="start-again" onclick={panel.on(Action::Reset)}>
+                <button class="button" data-test="start-again" onclick={panel.on(Edit::Reset)}>
                     { "Start again" }</button>
                 if is_coursework {
                     <HandIn panel={panel.clone()} solved={*solved} />

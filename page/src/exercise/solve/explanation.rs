@@ -12,7 +12,7 @@ use crate::text::{capitalize, prose};
 use course::exercise::assignment::base_name;
 use course::exercise::{self, Exercise, Par};
 use lesson::link::Link;
-use session::Action;
+use session::{Action, Move};
 use yew::prelude::*;
 
 /// Explains why the solution works, and offers another variant. `used` is the solution's number of
@@ -82,7 +82,7 @@ fn violations(panel: &Panel) -> Html {
             <>
                 <p class="reason"><b>{ headline }{ ". " }</b>{ prose(&capitalize(&why)) }{ "." }</p>
                 <button class="button" data-test="where"
-                    onclick={panel.on(Action::GoToEvent(event))}>
+                    onclick={panel.on(Move::To(event))}>
                     { "See where it breaks" }</button>
             </>
         }

@@ -27,7 +27,7 @@ use lesson::link::Link;
 use lesson::run::trace::PlannedIntervention;
 use outcomes::use_outcomes;
 use own_interventions::{item, own_intervention};
-use session::{Action, Session};
+use session::{Action, Move, Session};
 use sim::Time;
 use std::rc::Rc;
 use verdict::{has_failed, verdict};
@@ -165,7 +165,7 @@ fn task_times(panel: &Panel) -> Html {
     let button = |at: &Time| {
         let event = panel.session.trace.event_at(*at);
         html! {
-            <button class="chip" onclick={panel.on(Action::GoToEvent(event))}>
+            <button class="chip" onclick={panel.on(Move::To(event))}>
                 { format!("{} (event {event})", time(*at)) }</button>
         }
     };

@@ -6,7 +6,7 @@ use crate::panel::Panel;
 use crate::text::{capitalize, time};
 use crate::widgets::icon::icon;
 use lesson::run::trace::{InterventionSource, PlannedIntervention};
-use session::Action;
+use session::{Action, Edit, Move};
 use yew::prelude::*;
 
 /// Returns `planned` with its index in the link if the learner added it, or `None` if it comes from
@@ -30,7 +30,7 @@ pub(super) fn item(panel: &Panel, index: u32, planned: &PlannedIntervention) -> 
     let text = match planned.event {
         Some(event) => html! {
             <button class="plain"
-                onclick={panel.on(Action::GoToEvent(event))}>{ label_text }</button>
+                onclick={panel.on(Move::To(event))}>{ label_text }</button>
         },
         None => html! { <span>{ label_text }</span> },
     };
@@ -41,7 +41,7 @@ pub(super) fn item(panel: &Panel, index: u32, planned: &PlannedIntervention) -> 
                 if let Some(why) = why { <small>{ format!(" No effect: {why}.") }</small> }
             </span>
             <button class="button square small bare" aria-label={label.clone()} title={label}
-                data-test="take-back" onclick={panel.on(Action::RemoveIntervention(index))}>
+                data-test="take-back" onclick={panel.on(Edit::Remove(index))}>
                 { icon("cross") }</button>
         </li>
     }

@@ -9,7 +9,7 @@ use super::own_interventions::own_intervention;
 use crate::panel::Panel;
 use crate::text::{capitalize, prose};
 use course::exercise::Attempt;
-use session::{Action, Session};
+use session::{Action, Move, Session};
 use yew::prelude::*;
 
 /// Whether the exercise is solved, and if not, what happened instead. Empty until the first try.
@@ -70,7 +70,7 @@ pub(in crate::exercise) fn waiting(panel: &Panel) -> Html {
     html! {
         <>
             <b>{ text }</b>
-            <button class="inline" data-test="skip-to-result" onclick={panel.on(Action::End)}>
+            <button class="inline" data-test="skip-to-result" onclick={panel.on(Move::End)}>
                 { "Skip to the end" }</button>
         </>
     }

@@ -13,8 +13,8 @@ use lesson::live::AnyIntervention;
 use offers::{Offer, offers};
 use patternscope::patterns::catalog;
 use pick_list::PickList;
-use session::Action;
 use session::controls::InterventionControl;
+use session::{Action, Play, Select};
 use sides::{CutForm, SplitForm};
 use sim::Time;
 use std::rc::Rc;
@@ -88,7 +88,7 @@ fn offer(panel: &Panel, offer: &Offer, open: &UseStateHandle<Option<Intervention
         let panel = panel.clone();
         set_open.reform(move |_: MouseEvent| {
             if panel.session.is_playing() {
-                panel.send.emit(Action::TogglePlay);
+                panel.send.emit(Action::Play(Play::Toggle));
             }
             (!is_open).then_some(control)
         })
@@ -126,12 +126,12 @@ fn choose(
 ) -> Callback<MouseEvent> {
     let panel = panel.clone();
     close.reform(move |_| {
-        panel.send.emit(Action::Hover(None));
+        panel.send.emit(Action::Select(Select::Hover(None)));
         match &intervention {
             Some((time, intervention)) => {
                 perform(&panel, Effect::InPlace, intervention, Some(*time))
             }
-            None => panel.send.emit(Action::Select(target)),
+            None => panel.send.emit(Action::Select(Select::Target(target))),
         }
     })
 }

@@ -20,7 +20,7 @@ use crate::widgets::player::Player;
 use host_filter::BUTTONS_MAX;
 use lesson::pluralize;
 use logs::Execution;
-use session::{Action, Session};
+use session::{Action, Move, Session};
 use sim::NodeId;
 use std::rc::Rc;
 use view::Target;
@@ -103,7 +103,7 @@ impl Pane {
                     <EventList execution={self.execution.clone()} cursor={self.session.cursor()}
                         matches={(!self.query.trim().is_empty()).then(|| self.matches.clone())}
                         on_select={send.reform(move |event| {
-                            Msg::Do(at, Action::GoToEvent(event))
+                            Msg::Do(at, Action::Move(Move::To(event)))
                         })} />
                 </div>
                 if let Some(Target::Event(event)) = self.session.selected() {

@@ -3,9 +3,9 @@
 
 use crate::browser::focus;
 use crate::widgets::icon::icon;
-use session::Action;
 use session::charts::figures::ChartFigures;
 use session::showing::{DemonstrationSpec, Subject};
+use session::{Action, Set, Show};
 use std::cell::Cell;
 use std::ops::Deref;
 use std::rc::Rc;
@@ -104,8 +104,8 @@ impl Figures {
         let texts = self.sheet.cells[cell].settings.iter().map(|(_, text)| text.clone());
         let mut all: Vec<_> = self.sheet.setting_names.iter().copied().zip(texts).collect();
         self.send.emit(match all.pop_if(|_| self.sheet.setting_names.len() == 1) {
-            Some((name, text)) => Action::SetParam(name, Some(text)),
-            None => Action::SetParams(all),
+            Some((name, text)) => Action::Set(Set::Param(name, Some(text))),
+            None => Action::Set(Set::Params(all)),
         });
     }
 
@@ -133,7 +133,7 @@ impl Figures {
         let onclick = self.send.reform(move |event: MouseEvent| {
             // A click on a row would also set its value.
             event.stop_propagation();
-            Action::ShowDemonstration(Some(showing.clone()))
+            Action::Show(Show::Demonstration(Some(showing.clone())))
         });
         Some(html! {
             <button class="show-one" data-test={format!("show-one-{id}")} {title} {onclick}>

@@ -22,11 +22,11 @@ use figures::{Figures, Shared, badge};
 use linked::{use_assumptions_in_section, use_linked_assumptions};
 use measurements::{use_measuring, with_results};
 use patternscope::patterns::trade_offs;
-use session::Action;
 use session::charts::Description;
 use session::charts::figures::ChartFigures;
 use session::charts::values::{Entry, describe, handout};
 use session::trade_offs::{AssumptionControl, SettingChart, UseCaseOption};
+use session::{Action, Set};
 use std::rc::Rc;
 use view::handout::{Block, Handout};
 use yew::prelude::*;
@@ -187,7 +187,7 @@ fn control(
 
 fn offer(index: usize, offer: &UseCaseOption, send: &Callback<Action>) -> Html {
     let settings = offer.settings.clone();
-    let onclick = send.reform(move |_: MouseEvent| Action::SetParams(settings.clone()));
+    let onclick = send.reform(move |_: MouseEvent| Action::Set(Set::Params(settings.clone())));
     html! {
         <button data-test="need" aria-pressed={offer.is_met.to_string()} {onclick}>
             { badge(index) }

@@ -5,7 +5,7 @@ use super::clock_dial::{DraggableDial, Setting, format_offset};
 use super::duration_form::{DURATION, parse_duration};
 use crate::text;
 use lesson::live::AnyIntervention;
-use session::{Action, Session};
+use session::{Action, Edit, Session};
 use sim::time::parse_us;
 use sim::{LocalTime, NodeId};
 use std::rc::Rc;
@@ -44,8 +44,9 @@ pub fn Clock(props: &Props) -> Html {
         let preview_state = preview_state.setter();
         Callback::from(move |setting| preview_state.set(Some(setting)))
     };
-    let set =
-        props.send.reform(move |(offset, rate): Setting| Action::SetClock(node, offset, rate));
+    let set = props
+        .send
+        .reform(move |(offset, rate): Setting| Action::Edit(Edit::SetClock(node, offset, rate)));
     let raw_time = clock.monotonic(now);
     let reading = LocalTime(raw_time.0.saturating_add(preview.0));
     let true_time = LocalTime(i64::try_from(now.0).unwrap_or(i64::MAX));

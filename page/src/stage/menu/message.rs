@@ -10,7 +10,7 @@ use crate::stage::choices::{
 use crate::text::time;
 use lesson::live::AnyIntervention;
 use lesson::run::trace::Message;
-use session::{Action, Session};
+use session::{Action, Select, Session};
 use sim::fault::MessageFault;
 use sim::{Span, Status};
 use view::labels;
@@ -120,7 +120,7 @@ fn doubled(flight: Span) -> Span {
 fn on_flight_time(panel: &Panel, id: u32) -> Callback<Span> {
     let Panel { session, send } = panel.clone();
     Callback::from(move |span| {
-        send.emit(Action::Select(None));
+        send.emit(Action::Select(Select::Target(None)));
         for action in session.acting().delay_actions(id, span) {
             send.emit(action);
         }

@@ -20,7 +20,7 @@ use crate::chunks::{self, Urgency, use_chunks};
 use crate::panel::Panel;
 use lesson::CommandSpec;
 use menu_box::MenuBox;
-use session::{Action, Session};
+use session::{Action, Select, Session};
 use view::Target;
 use view::ring::overlay::PanelPosition;
 use yew::prelude::*;
@@ -138,7 +138,7 @@ fn SelectionMenu(Props { panel, target, effect, place, side, inspect }: &Props) 
         <MenuBox place={place.clone()} side={*side} {title} {subtitle} {label} test_id="selected"
             class={classes!(session.selection.operator().map(|_| "with-rows"))}
             back={form.map(|_| menu.open.reform(|_: MouseEvent| None))}
-            close={panel.send.reform(|()| Action::Select(None))}>
+            close={panel.send.reform(|()| Action::Select(Select::Target(None)))}>
             { body }
         </MenuBox>
     }

@@ -3,7 +3,7 @@
 use crate::algorithm::operator_tree::operator_details;
 use crate::panel::Panel;
 use lesson::tree::Operator;
-use session::Action;
+use session::{Action, Inspect};
 use sim::NodeId;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -14,7 +14,7 @@ pub fn operator_rows(panel: &Panel, node: NodeId, shown: usize) -> Html {
     let operators = trace.tree(event).operators;
     let onchange = panel.send.reform(move |event: Event| {
         let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-        Action::ShowOperatorRows(node, index.max(0) as usize)
+        Action::Inspect(Inspect::OperatorRows(node, index.max(0) as usize))
     });
     let option = |(index, it): (usize, &Operator)| {
         let indent = "\u{a0}\u{a0}".repeat(it.depth.into());

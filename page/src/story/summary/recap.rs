@@ -9,7 +9,7 @@ use lesson::link::Link;
 use lesson::pluralize;
 use patternscope::guide::closing::{KeyMoment, key_moments};
 use patternscope::guide::{pictures, recap};
-use session::{Action, Session};
+use session::{Action, Move, Session};
 use yew::prelude::*;
 
 /// Number of story parts in the recap.
@@ -46,7 +46,7 @@ fn replay(panel: &Panel) -> Html {
             html! { <a class="button" data-test="again" href={href(&link)}>{ label }</a> }
         }
         None => html! {
-            <button class="button" data-test="again" onclick={panel.on(Action::Home)}>
+            <button class="button" data-test="again" onclick={panel.on(Move::Home)}>
                 { label }</button>
         },
     }
@@ -74,7 +74,7 @@ pub(super) fn Recap(panel: &Panel) -> Html {
         let direction = session.story().scene_options_at(moment.at, "");
         html! {
             <button class="card seen" data-test="seen"
-                onclick={panel.on(Action::GoToEvent(moment.at))}>
+                onclick={panel.on(Move::To(moment.at))}>
                 { raw(pictures::still(&session.trace, moment.at, &direction).into_string()) }
                 <span class="lesson">
                     <strong>{ moment.title }</strong>

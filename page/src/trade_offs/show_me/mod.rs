@@ -19,7 +19,7 @@ use lesson::draw::{Color, Room};
 use player::Player;
 use session::showing::Subject;
 use session::trade_offs::Playback;
-use session::{Action, Session};
+use session::{Action, Session, Show};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -35,8 +35,9 @@ pub fn ShowMe(panel: &Panel) -> Html {
     let subject = session.settings().demonstration_spec().map(|showing| showing.subject);
     surroundings::use_focus(subject.clone().filter(|_| !session.embedded()));
     surroundings::use_inert_column();
-    let close =
-        use_callback(panel.send.clone(), |(), send| send.emit(Action::ShowDemonstration(None)));
+    let close = use_callback(panel.send.clone(), |(), send| {
+        send.emit(Action::Show(Show::Demonstration(None)))
+    });
     let is_one = matches!(subject, Some(Subject::CountedRun(..)));
     let way_back = match session.live() {
         _ if is_one && !session.embedded() => "Back to all values",

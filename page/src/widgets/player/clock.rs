@@ -6,7 +6,7 @@ use crate::schedule::frames::Frame;
 use crate::widgets::elapsed::Elapsed;
 use lesson::run::Trace;
 use session::clip::Clip;
-use session::{Action, Session};
+use session::{Action, Play, Session};
 use sim::Time;
 use std::rc::Rc;
 
@@ -82,7 +82,7 @@ impl Clock {
             );
         } else if session.is_playing() && session.live().is_none() {
             // A link has opened playing, and its way is not planned yet.
-            self.start(here_us, here_us, 0.0, Some(Action::Tick));
+            self.start(here_us, here_us, 0.0, Some(Action::Play(Play::Tick)));
         } else if is_same_event {
             if self.tween.take_if(|tween| tween.advance.is_some()).is_some() {
                 self.now_us = here_us;

@@ -6,20 +6,26 @@ use super::ways::{frames, words};
 use super::*;
 use lesson::draw::Geometry;
 use lesson::run::trace::RecordKind;
+use session::Play;
 use session::clip::Kind;
 use view::narration::Table;
 
 /// Returns the frames of the way that starts at `link`.
 fn film(link: &str, viewing: ViewOptions) -> Vec<Frame> {
     let start = at(link);
-    frames(&start, &watch_in(viewing, &start, Action::NextPart).0, viewing.room.unwrap()).unwrap()
+    frames(
+        &start,
+        &watch_in(viewing, &start, Action::Play(Play::NextPart)).0,
+        viewing.room.unwrap(),
+    )
+    .unwrap()
 }
 
 /// Plays the chapter's own run. Returns its subtitles, and the session at its last part.
 fn subtitles(link: &str) -> (Vec<String>, Session) {
     let (mut session, mut all) = (at(link), Vec::new());
     while !is_over(&session) && !session.story().has_next_part_elsewhere() {
-        let (clips, arrived) = watch(&session, Action::NextPart);
+        let (clips, arrived) = watch(&session, Action::Play(Play::NextPart));
         all.extend(clips.iter().filter_map(words));
         session = arrived;
     }
@@ -122,7 +128,7 @@ fn the_timeout_drains_to_zero_before_the_write_fails() {
 #[test]
 fn the_overlap_has_a_sentence_of_its_own() {
     let start = at("quorum?chapter=2&part=6");
-    let (clips, end) = watch(&start, Action::NextPart);
+    let (clips, end) = watch(&start, Action::Play(Play::NextPart));
     assert_eq!(end.story().part().unwrap().id, "quorums-overlap");
     assert!(clips.iter().all(|it| words(it).is_some_and(|it| it.contains("share a clinic"))));
 }
@@ -156,7 +162,7 @@ fn a_closing_run_starts_with_its_words_and_then_plays_its_difference() {
         ("2pc?chapter=3&part=7", RecordKind::Deliver),
         ("quorum?chapter=2&part=8", RecordKind::Lost),
     ] {
-        let (clips, end) = watch(&at(link), Action::NextPart);
+        let (clips, end) = watch(&at(link), Action::Play(Play::NextPart));
         assert!(end.story().is_further_run() && words(&clips[0]).is_some(), "{link}");
         let mut all = clips.iter().filter_map(Session::clip).skip(1);
         let first = all.find(|clip| clip.kind != Kind::Wait).unwrap();

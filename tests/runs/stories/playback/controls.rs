@@ -2,7 +2,7 @@
 
 use super::*;
 use lesson::split::set_is_loaded_hook;
-use session::{Guess, NarrationSource};
+use session::{Edit, Guess, NarrationSource, Pace, Play, Read, Select, Set};
 use sim::NodeId;
 use view::Target;
 
@@ -13,7 +13,7 @@ fn play_rests_at_every_part_and_stops_only_at_questions_and_at_the_end() {
             let mut session = open(link.clone());
             let mut told = vec![session.story().panel_content().stop_number];
             while !session.story().ends_chapter() {
-                let (clips, stopped) = watch(&session, Action::TogglePlay);
+                let (clips, stopped) = watch(&session, Action::Play(Play::Toggle));
                 let read = clips.iter().filter(|it| {
                     it.transport.is_in_reading_pause() && it.transport.clip_ms() > 2_000.0
                 });
@@ -38,20 +38,20 @@ fn play_rests_at_every_part_and_stops_only_at_questions_and_at_the_end() {
 
 #[test]
 fn play_stops_at_the_note_of_a_teacher() {
-    assert_eq!(watch(&at("quorum?note=6.Look"), Action::TogglePlay).1.cursor(), 6);
+    assert_eq!(watch(&at("quorum?note=6.Look"), Action::Play(Play::Toggle)).1.cursor(), 6);
 }
 
 #[test]
 fn next_part_shows_the_text_at_once_and_pause_stops_during_any_clip() {
     for link in ["quorum?at=2", "failure-detector?at=74", "vector-clock?at=4.1"] {
-        let (clips, end) = watch(&at(link), Action::NextPart);
+        let (clips, end) = watch(&at(link), Action::Play(Play::NextPart));
         for session in clips {
-            let skipped = press(&session, Action::NextPart);
+            let skipped = press(&session, Play::NextPart);
             assert_eq!(
                 (skipped.playback().narration_source(), &skipped.link),
                 (NarrationSource::Part, &end.link)
             );
-            let paused = press(&session, Action::TogglePlay);
+            let paused = press(&session, Play::Toggle);
             assert!(!paused.transport.can_pause() && paused.cursor() == session.cursor(), "{link}");
             assert_ne!(paused.playback().narration_source(), NarrationSource::Title, "{link}");
         }
@@ -64,7 +64,7 @@ fn replay_plays_the_same_way_again() {
         let mut session = open(link);
         assert_eq!(session.playback().replay_actions(), None);
         while !session.story().ends_chapter() {
-            let (first, arrived) = watch(&session, Action::NextPart);
+            let (first, arrived) = watch(&session, Action::Play(Play::NextPart));
             if let Some([back, onward]) = arrived.playback().replay_actions() {
                 let (again, end) = watch(&press(&arrived, back), onward);
                 assert!(
@@ -84,8 +84,9 @@ fn replay_plays_the_same_way_again() {
 #[test]
 fn an_answer_gets_its_verdict_and_its_title_after_the_last_frame() {
     let asking = at("two-phase-commit?at=7");
-    let guess = Action::Guess(asking.story().question().unwrap().0.name, Guess::Chose(0));
-    let (clips, end) = watch(&press(&asking, guess), Action::NextPart);
+    let guess =
+        Action::Read(Read::Guess(asking.story().question().unwrap().0.name, Guess::Chose(0)));
+    let (clips, end) = watch(&press(&asking, guess), Action::Play(Play::NextPart));
     for page in clips.iter().map(|it| it.story().panel_content()) {
         assert!(
             page.recent_answers.is_empty()
@@ -98,18 +99,18 @@ fn an_answer_gets_its_verdict_and_its_title_after_the_last_frame() {
 
 #[test]
 fn play_goes_on_after_a_menu_a_hover_and_a_changed_setting() {
-    let playing = press(&at("quorum?at=2"), Action::TogglePlay);
+    let playing = press(&at("quorum?at=2"), Play::Toggle);
     let node = Some(Target::Node(NodeId(1)));
-    assert_eq!(press(&playing, Action::Hover(node)).clip(), playing.clip());
-    let held = press(&playing, Action::Select(node));
+    assert_eq!(press(&playing, Select::Hover(node)).clip(), playing.clip());
+    let held = press(&playing, Select::Target(node));
     assert!(held.clip().is_none());
-    assert!(watch(&held, Action::ClearSelectionOrCut).1.story().question().is_some());
-    assert!(watch(&playing, Action::SetParam("n", Some("7".into()))).1.cursor() > 10);
+    assert!(watch(&held, Action::Escape).1.story().question().is_some());
+    assert!(watch(&playing, Action::Set(Set::Param("n", Some("7".into())))).1.cursor() > 10);
 }
 
 #[test]
 fn an_exercise_is_never_fast_forwarded() {
-    let (clips, end) = watch(&at("raft?exercise=deposed"), Action::TogglePlay);
+    let (clips, end) = watch(&at("raft?exercise=deposed"), Action::Play(Play::Toggle));
     assert!(
         end.cursor() == end.trace.last()
             && !clips.iter().any(|it| it.transport.fast_forward_label().is_some())
@@ -120,9 +121,9 @@ fn an_exercise_is_never_fast_forwarded() {
 fn the_result_of_an_exercise_shows_a_retry_twice_and_then_fast_forwards() {
     let mut session = at("two-phase-commit?exercise=blocked");
     for _ in 0..5 {
-        session = watch(&session, Action::Step).1;
+        session = watch(&session, Action::Play(Play::Step)).1;
     }
-    let (clips, end) = watch(&session, Action::AddIntervention("crash.N2".to_string()));
+    let (clips, end) = watch(&session, Action::Edit(Edit::Add("crash.N2".to_string())));
     assert!(clips[0].solving.awaits_result() && !end.solving.awaits_result());
     assert!(
         clips.iter().any(|it| it.transport.fast_forward_label().is_some())
@@ -139,20 +140,22 @@ fn the_controls_lead_to_the_same_places_before_the_code_for_motion_has_loaded() 
         }
         all.into_iter().map(|it| it.link).collect::<Vec<_>>()
     };
-    for action in [Action::NextPart, Action::Step, Action::TogglePlay] {
+    for action in
+        [Action::Play(Play::NextPart), Action::Play(Play::Step), Action::Play(Play::Toggle)]
+    {
         set_is_loaded_hook(|_| true);
         let expected = places(&action);
         set_is_loaded_hook(|chunk| chunk != session::chunks::motion());
         assert_eq!(places(&action), expected, "{action:?}");
-        assert_eq!(watch(&at("quorum?at=2"), Action::NextPart).0.len(), 1);
+        assert_eq!(watch(&at("quorum?at=2"), Action::Play(Play::NextPart)).0.len(), 1);
     }
 }
 
 #[test]
 fn a_story_opens_at_normal_speed_and_keeps_a_chosen_one() {
-    let swim = Action::SetParam("detector", Some("swim".to_string()));
+    let swim = Action::Set(Set::Param("detector", Some("swim".to_string())));
     assert_eq!(at("failure-detector?detector=swim").transport.speed(), 100);
     let start = at("failure-detector");
     assert_eq!(press(&start, swim.clone()).transport.speed(), 100);
-    assert_eq!(press(&press(&start, Action::Speed(50)), swim).transport.speed(), 50);
+    assert_eq!(press(&press(&start, Pace::Speed(50)), swim).transport.speed(), 50);
 }

@@ -3,6 +3,7 @@
 use super::*;
 use lesson::live::{ActionStyle, Button};
 use lesson::run::fault_kinds::FaultKind;
+use session::Move;
 use session::footage::{FilmExtent, Segment};
 use testing::free_play::Game;
 
@@ -43,7 +44,7 @@ fn the_film_of_the_bank_runs_from_prepare_until_the_money_has_moved() {
 fn a_slide_has_the_heading_of_the_page() {
     let crashed = open(Link::parse("2pc?chapter=2&do=37919us.pause.C"));
     let next =
-        |it: &Session| (!it.story().ends_chapter()).then(|| it.update(&catalog(), Action::Part(1)));
+        |it: &Session| (!it.story().ends_chapter()).then(|| it.update(&catalog(), Move::Part(1)));
     let mut results = 0;
     for session in std::iter::successors(Some(crashed), next).take(30) {
         let part = *session.story().panel_content().parts.last().unwrap();

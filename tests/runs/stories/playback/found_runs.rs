@@ -4,6 +4,7 @@ use super::*;
 use crate::runs::fault_search::without_each_rule;
 use fault_search::Search;
 use lesson::run::trace::{RecordKind, VerdictStatus};
+use session::Play;
 use session::found_run::story_link;
 
 /// Number of random runs in a search. It is enough for most rules and guarantees.
@@ -27,7 +28,7 @@ fn findings(lesson: &dyn AnyLesson) -> Vec<Link> {
 
 fn check_story(lesson: &dyn AnyLesson, found: Link) -> Vec<String> {
     let start = open(story_link(lesson, &found).unwrap_or_else(|| panic!("{found} has no story")));
-    let (clips, end) = watch(&start, Action::TogglePlay);
+    let (clips, end) = watch(&start, Action::Play(Play::Toggle));
     let VerdictStatus::Broken(failure, _) = end.story().found_verdict().unwrap().status else {
         panic!("{} holds", start.link)
     };
@@ -62,12 +63,12 @@ fn the_story_has_a_sentence_at_the_fault_each_request_and_the_failure() {
     assert_eq!(titles, ["The network splits", write, read, "The failure"]);
     assert!(parts[1].text.contains("latex") && parts[1].text.contains("is saved"), "{parts:?}");
     assert_eq!(session.trace.record(parts[2].trigger_event.unwrap()).kind, RecordKind::Command);
-    let (_, end) = watch(&session, Action::TogglePlay);
-    assert_eq!(press(&end, Action::TogglePlay).cursor(), session.cursor(), "Play starts over");
+    let (_, end) = watch(&session, Action::Play(Play::Toggle));
+    assert_eq!(press(&end, Play::Toggle).cursor(), session.cursor(), "Play starts over");
     let (settings, remedy) =
         end.story().fix_by_resetting(catalog().get("quorum").unwrap()).unwrap_or_default();
     assert!(settings.contains("= 3"), "{settings}");
-    let (_, kept) = watch(&open(remedy), Action::TogglePlay);
+    let (_, kept) = watch(&open(remedy), Action::Play(Play::Toggle));
     assert!(
         kept.story().follows_found_run_story()
             && kept.story().is_at_story_end()
@@ -88,7 +89,7 @@ fn a_chapter_that_breaks_is_told_as_a_counterexample_and_again_as_the_chapter() 
 fn the_election_before_the_first_request_is_one_fast_forward() {
     let start = at("state-machine-replication?off=compare-logs&skip=all&note=breaks.complete\
                     &do=1.618s.remove.B.B~1.67s.remove.B.C");
-    let (clips, _) = watch(&start, Action::NextPart);
+    let (clips, _) = watch(&start, Action::Play(Play::NextPart));
     let request = start.trace.records.iter().position(|it| it.kind == RecordKind::Command).unwrap();
     let mut early =
         clips.iter().filter(|it| it.clip().is_some_and(|it| (it.to as usize) < request));

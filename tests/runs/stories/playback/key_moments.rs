@@ -3,13 +3,14 @@
 use super::super::walk::set;
 use super::ways::frames;
 use super::*;
+use session::Play;
 use session::clip::Kind;
 
 /// Plays a chapter. Returns the id of each part that has a key moment, with the groups that play.
 fn played(viewing: ViewOptions, mut session: Session) -> Vec<(&'static str, Vec<&'static str>)> {
     let mut all = Vec::new();
     while !session.story().ends_chapter() {
-        let (clips, arrived) = watch_in(viewing, &session, Action::NextPart);
+        let (clips, arrived) = watch_in(viewing, &session, Action::Play(Play::NextPart));
         for clip in clips.iter().filter_map(Session::clip) {
             if let Kind::KeyMoment(sequence) = &clip.kind {
                 assert!(sequence.duration_ms() - sequence.arrival_ms() <= 3_500.0);
@@ -73,7 +74,8 @@ fn the_four_main_ones_play_under_changed_settings() {
 #[test]
 fn the_merge_reaches_the_server_then_the_phone_and_only_then_the_ack_leaves() {
     let start = at("vector-clock?at=4.1");
-    let frames = frames(&start, &watch(&start, Action::NextPart).0, Room::Wide).unwrap();
+    let frames =
+        frames(&start, &watch(&start, Action::Play(Play::NextPart)).0, Room::Wide).unwrap();
     let first = |key: &str, text: &str| {
         let shows = |item: &Item| {
             item.key.starts_with(key) && item.texts().iter().any(|it| it.content == text)

@@ -2,6 +2,7 @@
 
 use super::*;
 use patternscope::guide::{home, text_lessons};
+use session::Play;
 
 /// The time that a reader takes for a question.
 const QUESTION_MS: f64 = 10_000.0;
@@ -26,7 +27,7 @@ fn chapter_ms(link: Link) -> f64 {
     let mut session = open(link);
     let mut ms = stop_ms(&session);
     while !session.story().ends_chapter() {
-        let (clips, stopped) = watch(&session, Action::TogglePlay);
+        let (clips, stopped) = watch(&session, Action::Play(Play::Toggle));
         ms += total_ms(&clips) + stop_ms(&stopped);
         session = stopped;
     }

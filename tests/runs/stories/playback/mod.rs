@@ -27,7 +27,7 @@ use super::walk::changed_links;
 use lesson::AnyLesson;
 use lesson::draw::{Item, Room, Scene};
 use lesson::link::Link;
-use session::{Action, Session, ViewOptions};
+use session::{Action, Play, Session, ViewOptions};
 use test_catalog::{catalog, is_example};
 use testing::page::{LAPTOP, send_in};
 use testing::support::{seeded_rng, with_random_interventions};
@@ -48,8 +48,8 @@ fn press_in(viewing: ViewOptions, session: &Session, action: Action) -> Session 
     send_in(viewing, &catalog(), session, action)
 }
 
-fn press(session: &Session, action: Action) -> Session {
-    press_in(LAPTOP, session, action)
+fn press(session: &Session, action: impl Into<Action>) -> Session {
+    press_in(LAPTOP, session, action.into())
 }
 
 /// Applies `action`, and lets all clips play. Returns the session during each, and at rest.
@@ -80,7 +80,7 @@ fn is_over(session: &Session) -> bool {
 fn steps(viewing: ViewOptions, link: &Link) -> Vec<Session> {
     let mut all = vec![open(link.clone())];
     while let Some(last) = all.last().filter(|it| !is_over(it) && all.len() < STEPS_MAX) {
-        all.push(watch_in(viewing, last, Action::Step).1);
+        all.push(watch_in(viewing, last, Action::Play(Play::Step)).1);
     }
     assert!(
         all.len() < STEPS_MAX || all[0].story().is_changed() || all[0].chapter().is_none(),

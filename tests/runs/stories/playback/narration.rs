@@ -8,6 +8,7 @@ use crate::golden;
 use lesson::run::Trace;
 use lesson::run::trace::RecordKind;
 use session::clip::{Clip, Kind};
+use session::{Move, Play};
 use std::fmt::Write;
 use view::narration::{Importance, Row, Table};
 use view::stage::SceneRenderer;
@@ -41,7 +42,7 @@ fn parts(viewing: ViewOptions, link: &Link) -> Vec<(Vec<Session>, Session)> {
     let mut all = Vec::new();
     let mut session = open(link.clone());
     while !is_over(&session) {
-        all.push(watch_in(viewing, &session, Action::NextPart));
+        all.push(watch_in(viewing, &session, Action::Play(Play::NextPart)));
         session = all[all.len() - 1].1.clone();
     }
     all
@@ -193,7 +194,7 @@ fn subtitle_faults(caption: &Caption, arrived: &Session, room: Room) -> Vec<Stri
     let row = table.row(trace, *first);
     let mut faults = Vec::new();
     if !is_always_told(trace, *first) {
-        let on_its_way = press(&press(arrived, Action::GoToEvent(first - 1)), Action::TogglePlay);
+        let on_its_way = press(&press(arrived, Move::To(first - 1)), Play::Toggle);
         if !is_drawn(session, *first, room) && !is_drawn(&on_its_way, *first, room) {
             faults.push(format!("“{words}” is about the hidden event {first}"));
         }
@@ -239,7 +240,7 @@ fn chapters_with_a_rule_off_keep_those_rules_too() {
 
 /// Returns the subtitles from the moment of `link` to the next part.
 fn subtitles(link: &str) -> Vec<String> {
-    let (clips, _) = watch(&at(link), Action::NextPart);
+    let (clips, _) = watch(&at(link), Action::Play(Play::NextPart));
     captions(&clips).into_iter().filter_map(|caption| caption.words).collect()
 }
 
@@ -265,7 +266,7 @@ fn the_causes_that_the_chapters_are_about_are_told() {
 #[test]
 fn a_crash_in_mid_step_and_a_fault_without_effect_are_told_in_any_pattern() {
     let embedded = |link: &str| {
-        let (clips, _) = watch(&at(&format!("{link}&embed=1&at=0")), Action::TogglePlay);
+        let (clips, _) = watch(&at(&format!("{link}&embed=1&at=0")), Action::Play(Play::Toggle));
         clips.iter().filter_map(words).collect::<Vec<_>>().join(" ")
     };
     let cut_short = embedded("quorum?skip=all&do=1ms.crash.B.0~5ms.write.A.latex");

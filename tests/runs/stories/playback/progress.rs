@@ -2,6 +2,7 @@
 
 use super::*;
 use saved_work::progress::Progress;
+use session::{Move, Play};
 
 /// Returns the action that a control sends.
 type Control = fn(&Session) -> Action;
@@ -22,18 +23,18 @@ fn is_read_by(link: &Link, control: Control) -> bool {
 /// Moves the event slider on by one, or else goes to a part that it cannot reach.
 fn slide(session: &Session) -> Action {
     if session.story().has_next_part_elsewhere() || session.cursor() == session.trace.last() {
-        return Action::Part(1);
+        return Action::Move(Move::Part(1));
     }
-    Action::GoToEvent(session.cursor() + 1)
+    Action::Move(Move::To(session.cursor() + 1))
 }
 
 #[test]
 fn a_chapter_counts_as_read_by_every_control() {
     let controls: [(&str, Control); 4] = [
-        ("Step", |_| Action::Step),
-        ("Next part", |_| Action::NextPart),
-        ("Play", |_| Action::TogglePlay),
-        ("the next part at once", |_| Action::Part(1)),
+        ("Step", |_| Action::Play(Play::Step)),
+        ("Next part", |_| Action::Play(Play::NextPart)),
+        ("Play", |_| Action::Play(Play::Toggle)),
+        ("the next part at once", |_| Action::Move(Move::Part(1))),
     ];
     check_patterns(|lesson| {
         let mut faults = Vec::new();

@@ -3,6 +3,7 @@
 use super::ways::words;
 use super::*;
 use session::footage::FilmExtent;
+use session::{Edit, Play};
 
 /// Presses the main button to the end of the outage. Returns the subtitles from the repair on.
 fn subtitles_of_recovery(link: &str) -> Vec<String> {
@@ -11,8 +12,10 @@ fn subtitles_of_recovery(link: &str) -> Vec<String> {
         let has_offer = session.story().offer().is_some();
         is_repaired |= has_offer;
         assert!(has_offer || !is_over(&session), "{} has no ending", session.link);
-        let (clips, arrived) =
-            watch(&session, if has_offer { Action::TakeOffer } else { Action::NextPart });
+        let (clips, arrived) = watch(
+            &session,
+            if has_offer { Action::Edit(Edit::TakeOffer) } else { Action::Play(Play::NextPart) },
+        );
         all.extend(clips.iter().filter(|_| is_repaired).filter_map(words));
         session = arrived;
     }
@@ -38,9 +41,10 @@ fn the_restart_and_the_catch_up_have_subtitles() {
 #[test]
 fn play_and_a_film_stop_at_the_offer() {
     for link in ["2pc?chapter=2&do=60ms.crash.N1", "quorum?chapter=2&do=0.crash.B"] {
-        let mut rest = watch(&at(link), Action::TogglePlay).1;
+        let mut rest = watch(&at(link), Action::Play(Play::Toggle)).1;
         while rest.story().question().is_some() {
-            rest = watch(&watch(&rest, Action::NextPart).1, Action::TogglePlay).1;
+            rest =
+                watch(&watch(&rest, Action::Play(Play::NextPart)).1, Action::Play(Play::Toggle)).1;
         }
         assert!(rest.story().offer().is_some(), "{}", rest.link);
         let film = at(link).playback().film_segments(&catalog(), FilmExtent::Whole, None);

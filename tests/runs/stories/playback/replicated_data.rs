@@ -3,12 +3,14 @@
 
 use super::ways::{frames, words};
 use super::*;
+use session::Play;
 use view::narration::Table;
 
 /// Returns the scenes from the part of `link` to the next part, each with its subtitle.
 fn film(link: &str, room: Room) -> Vec<(Scene, String)> {
     let start = at(link);
-    let (clips, _) = watch_in(ViewOptions { room: Some(room), ..LAPTOP }, &start, Action::NextPart);
+    let (clips, _) =
+        watch_in(ViewOptions { room: Some(room), ..LAPTOP }, &start, Action::Play(Play::NextPart));
     let all = frames(&start, &clips, room).unwrap().into_iter();
     all.map(|frame| (frame.scene, frame.words.unwrap_or_default())).collect()
 }
@@ -101,7 +103,7 @@ fn the_merged_stock_has_its_own_sentence_and_then_stays_in_view() {
 
 #[test]
 fn the_loss_and_the_repair_of_the_replica_are_spoken() {
-    let (clips, _) = watch(&at("sql?chapter=2&part=9"), Action::NextPart);
+    let (clips, _) = watch(&at("sql?chapter=2&part=9"), Action::Play(Play::NextPart));
     for phrase in ["less than the manager expected", "had missed"] {
         let speaks = |it: &Session| words(it).is_some_and(|words| words.contains(phrase));
         assert!(

@@ -3,13 +3,19 @@
 use super::rules::{Frame, labels};
 use super::ways::{frames, words};
 use super::*;
+use session::Play;
 use session::clip::Kind;
 use view::stage::foot_and_opacity;
 use view::stage::obstacles::{crosses, vertices};
 
 fn film(link: &str, viewing: ViewOptions) -> Vec<Frame> {
     let start = at(link);
-    frames(&start, &watch_in(viewing, &start, Action::NextPart).0, viewing.room.unwrap()).unwrap()
+    frames(
+        &start,
+        &watch_in(viewing, &start, Action::Play(Play::NextPart)).0,
+        viewing.room.unwrap(),
+    )
+    .unwrap()
 }
 
 fn first(frames: &[Frame], holds: impl Fn(&Scene) -> bool) -> usize {
@@ -43,7 +49,7 @@ fn the_heart_arrives_before_the_count_rises() {
 #[test]
 fn the_status_does_not_give_away_the_merge() {
     let start = at("vector-clock?at=4.1");
-    let (clips, end) = watch(&start, Action::NextPart);
+    let (clips, end) = watch(&start, Action::Play(Play::NextPart));
     let status = |it: &Session| {
         it.playback().status_line(&it.inspector().scene(Room::Wide).unwrap()).cloned()
     };
@@ -94,7 +100,7 @@ fn the_slow_write_stays_where_it_is_while_the_read_passes() {
 #[test]
 fn the_halo_is_on_the_clinic_that_crashes_and_returns_to_the_focus() {
     let start = at("quorum?chapter=2");
-    let (clips, end) = watch(&start, Action::NextPart);
+    let (clips, end) = watch(&start, Action::Play(Play::NextPart));
     let frames = frames(&start, &clips[..1], Room::Wide).unwrap();
     assert_eq!(halos(&frames[frames.len() / 2].scene), ["clinic-E"]);
     let focus = end.story().part().unwrap().focus;
@@ -126,7 +132,7 @@ fn the_monitor_keeps_its_curve_and_shows_no_threshold_before_it_is_introduced() 
 
 #[test]
 fn a_new_layout_is_a_move_of_its_own_with_words() {
-    for action in [Action::NextPart, Action::Step] {
+    for action in [Action::Play(Play::NextPart), Action::Play(Play::Step)] {
         let (clips, _) = watch(&at("failure-detector?chapter=2&at=42"), action);
         assert_eq!(clips[0].clip().unwrap().kind, Kind::LayoutChange);
         assert!(words(&clips[0]).unwrap().contains("Service 3"));
@@ -138,7 +144,7 @@ fn version_vectors_change_their_layout_once_in_chapter_2() {
     let mut session = at("version-vector?chapter=2");
     let mut count = 0;
     while !session.story().ends_chapter() {
-        let (clips, arrived) = watch(&session, Action::NextPart);
+        let (clips, arrived) = watch(&session, Action::Play(Play::NextPart));
         count += clips.iter().filter(|it| it.clip().unwrap().kind == Kind::LayoutChange).count();
         session = arrived;
     }
@@ -154,7 +160,7 @@ fn a_phone_does_not_call_the_money_complete_between_the_credit_and_the_debit() {
 #[test]
 fn the_knob_finds_its_line_all_the_way() {
     let start = at("failure-detector?chapter=2&at=41");
-    let (clips, end) = watch(&start, Action::NextPart);
+    let (clips, end) = watch(&start, Action::Play(Play::NextPart));
     let line = |it: &Session| {
         it.inspector().draggable_lines(&it.inspector().scene(Room::Wide).unwrap()).remove(0)
     };
@@ -177,7 +183,7 @@ fn a_message_that_has_ended_does_not_fly_again_after_a_fast_forward() {
     let mut session = at("idempotency?chapter=3");
     let mut count = 0;
     while !session.story().ends_chapter() {
-        let (clips, arrived) = watch(&session, Action::NextPart);
+        let (clips, arrived) = watch(&session, Action::Play(Play::NextPart));
         for pair in clips.windows(2).filter(|pair| pair[0].transport.fast_forward_label().is_some())
         {
             let [from, to] = [0, 1].map(|it| pair[it].inspector().scene(Room::Wide).unwrap());

@@ -3,7 +3,7 @@
 use super::*;
 use lesson::run::Trace;
 use lesson::run::trace::Record;
-use session::{NarrationSource, Subtitle};
+use session::{Move, NarrationSource, Play, Subtitle};
 use sim::NodeId;
 
 const WORDS_MAX: usize = 25;
@@ -67,7 +67,7 @@ fn a_burst_of_reports_is_cut_short_but_keeps_each_kind() {
     let start = at("failure-detector?workload=empty&do=5200ms.freeze.M.5000");
     let events = 0..=start.trace.last();
     let burst = events.max_by_key(|event| start.trace.record(*event).notes.len()).unwrap();
-    let session = press(&start, Action::GoToEvent(burst));
+    let session = press(&start, Move::To(burst));
     let all = &session.trace.record(burst).notes;
     let text = session.playback().event_sentence();
     let shown: Vec<_> = all.iter().filter(|note| text.contains(&note.text)).collect();
@@ -86,7 +86,7 @@ fn a_subtitle_sums_up_a_list_and_counts_what_it_names() {
     );
     let repairs = text("quorum?chapter=2&at=21");
     assert!(names(&repairs, "Clinic D") && names(&repairs, "Clinic E"), "{repairs}");
-    assert_ne!(press(&at("federated-query?chapter=2&replicas=1&at=48"), Action::Step).cursor(), 49);
+    assert_ne!(press(&at("federated-query?chapter=2&replicas=1&at=48"), Play::Step).cursor(), 49);
     assert!(text("sharding?chapter=2&nodes=5&at=8").contains("no cart to move"));
 }
 
@@ -94,6 +94,6 @@ fn a_subtitle_sums_up_a_list_and_counts_what_it_names() {
 fn the_line_below_the_scene_does_not_repeat_a_part() {
     let start = at("quorum");
     assert_eq!(start.playback().subtitle(LAPTOP), Subtitle::NotStarted);
-    let next = watch(&start, Action::NextPart).1;
+    let next = watch(&start, Action::Play(Play::NextPart)).1;
     assert_eq!(next.playback().subtitle(LAPTOP), Subtitle::Part);
 }

@@ -5,13 +5,19 @@ use super::rules::{Frame, labels};
 use super::ways::{frames, words};
 use super::*;
 use lesson::run::Trace;
+use session::Play;
 use session::clip::Kind;
 use testing::scenes::texts;
 use view::narration::Table;
 
 fn film(link: &str, viewing: ViewOptions) -> Vec<Frame> {
     let start = at(link);
-    frames(&start, &watch_in(viewing, &start, Action::NextPart).0, viewing.room.unwrap()).unwrap()
+    frames(
+        &start,
+        &watch_in(viewing, &start, Action::Play(Play::NextPart)).0,
+        viewing.room.unwrap(),
+    )
+    .unwrap()
 }
 
 fn shows(scene: &Scene, part: &str) -> bool {
@@ -64,7 +70,8 @@ fn no_subtitle_judges_a_service_under_the_curve_of_another() {
 #[test]
 fn the_first_timeout_expires_in_a_steady_picture() {
     for viewing in [LAPTOP, PHONE] {
-        let (clips, _) = watch_in(viewing, &at("phi?chapter=1&part=3"), Action::NextPart);
+        let (clips, _) =
+            watch_in(viewing, &at("phi?chapter=1&part=3"), Action::Play(Play::NextPart));
         assert!(clips.iter().all(|it| it.clip().unwrap().kind != Kind::LayoutChange));
         assert!(words(clips.last().unwrap()).unwrap().contains("timeout expires"));
     }
@@ -73,7 +80,7 @@ fn the_first_timeout_expires_in_a_steady_picture() {
 #[test]
 fn swim_shows_the_unanswered_ping_and_then_the_suspicion() {
     let start = at("phi?chapter=3&part=4");
-    let (clips, end) = watch(&start, Action::NextPart);
+    let (clips, end) = watch(&start, Action::Play(Play::NextPart));
     let paused = end.trace.node_by_code("M3").unwrap();
     let frames = frames(&start, &clips, Room::Wide).unwrap();
     let is_pinged = |frame: &&Frame| {

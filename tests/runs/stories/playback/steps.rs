@@ -1,7 +1,7 @@
 //! Checks where **Step** and **Step back** stop, and where the halo goes.
 
 use super::*;
-use session::NarrationSource;
+use session::{NarrationSource, Play};
 
 fn place(session: &Session) -> (u64, u32, usize) {
     (session.trace.digest(), session.cursor(), session.story().panel_content().stop_number)
@@ -48,7 +48,7 @@ fn faults(viewing: ViewOptions, link: &Link) -> Vec<String> {
                 ));
             }
         }
-        let back = press_in(viewing, next, Action::StepBack);
+        let back = press_in(viewing, next, Action::Play(Play::StepBack));
         if place(&back) != place(&all[index - 1]) {
             faults.push(format!("{}: goes back to {}", next.link, back.link));
         }
@@ -67,7 +67,7 @@ fn a_press_during_an_animation_ends_it_and_takes_the_next_step() {
         let patient = steps(LAPTOP, &Link::of(pattern));
         let mut hasty = patient[0].clone().seen_as(LAPTOP);
         for expected in &patient[1..] {
-            hasty = hasty.update(&test_catalog::catalog(), Action::Step);
+            hasty = hasty.update(&test_catalog::catalog(), Play::Step);
             assert_eq!(place(&hasty), place(expected), "{}", expected.link);
         }
     }
@@ -92,7 +92,7 @@ fn preparing_playback_changes_no_step() {
         for session in effort::thin(2, steps(viewing, link)).iter().take(12) {
             let [prepared, fresh] = [(); 2].map(|()| open(session.share()));
             assert!(prepared.playback().prepare_playback(viewing, &|| true));
-            let clip = |it| press_in(viewing, it, Action::Step).clip().cloned();
+            let clip = |it| press_in(viewing, it, Action::Play(Play::Step)).clip().cloned();
             if clip(&prepared) != clip(&fresh) {
                 faults.push(session.link.to_string());
             }
@@ -105,14 +105,14 @@ fn preparing_playback_changes_no_step() {
 fn an_undrawn_event_is_a_step_only_where_events_are_shown() {
     // Event 3 only slows a message down.
     let start = at("quorum?at=2");
-    assert_eq!(press(&start, Action::Step).cursor(), 4);
+    assert_eq!(press(&start, Play::Step).cursor(), 4);
     for viewing in
         [ViewOptions { shows_events: true, ..LAPTOP }, ViewOptions { room: None, ..LAPTOP }]
     {
-        assert_eq!(press_in(viewing, &start, Action::Step).cursor(), 3);
+        assert_eq!(press_in(viewing, &start, Action::Play(Play::Step)).cursor(), 3);
     }
-    assert_eq!(press(&at("quorum?at=2&note=3.Look"), Action::Step).cursor(), 3);
-    assert_eq!(start.update(&catalog(), Action::Step).cursor(), 3);
+    assert_eq!(press(&at("quorum?at=2&note=3.Look"), Play::Step).cursor(), 3);
+    assert_eq!(start.update(&catalog(), Play::Step).cursor(), 3);
 }
 
 #[test]
@@ -120,7 +120,7 @@ fn in_an_exercise_every_event_is_a_step() {
     let mut session = at("raft?exercise=deposed");
     assert!(session.exercise().is_some());
     for event in session.cursor() + 1..session.cursor() + 20 {
-        session = press(&session, Action::Step);
+        session = press(&session, Play::Step);
         assert_eq!(session.cursor(), event);
     }
 }
@@ -139,8 +139,8 @@ fn the_halo_is_on_the_item_that_changed() {
 #[test]
 fn like_steps_after_the_first_are_one_step_that_names_their_nodes() {
     // Three clinics store the write at events 5 to 7.
-    let first = watch(&at("quorum?at=4"), Action::Step).1;
-    let rest = watch(&first, Action::Step).1;
+    let first = watch(&at("quorum?at=4"), Action::Play(Play::Step)).1;
+    let rest = watch(&first, Action::Play(Play::Step)).1;
     assert_eq!((first.cursor(), rest.cursor()), (5, 7));
     let words = super::ways::words(&rest).unwrap();
     assert!(words.starts_with("Clinic C ") && words.ends_with("for Clinic A.)"), "{words}");
@@ -148,7 +148,8 @@ fn like_steps_after_the_first_are_one_step_that_names_their_nodes() {
     assert_eq!(shared.playback().subtitle(LAPTOP), rest.playback().subtitle(LAPTOP));
     assert_eq!(shared.inspector().scene(Room::Wide), rest.inspector().scene(Room::Wide));
     assert_eq!(
-        press_in(ViewOptions { shows_events: true, ..LAPTOP }, &first, Action::Step).cursor(),
+        press_in(ViewOptions { shows_events: true, ..LAPTOP }, &first, Action::Play(Play::Step))
+            .cursor(),
         6
     );
 }
@@ -159,7 +160,7 @@ fn replies_that_differ_are_never_one_step() {
         // Five clinics reply to the read at events 13 to 17.
         let mut session = at(link);
         while session.cursor() < 17 {
-            let next = watch(&session, Action::Step).1;
+            let next = watch(&session, Action::Play(Play::Step)).1;
             let has_allergy = |event| next.trace.record(event).text.contains("penicillin");
             let mut events = session.cursor() + 1..=next.cursor();
             assert!(
@@ -175,7 +176,7 @@ fn replies_that_differ_are_never_one_step() {
 #[test]
 fn a_repeated_heartbeat_leaves_and_arrives_in_one_step() {
     // Service 2 sends its second heartbeat at event 11.
-    let (clips, arrived) = watch(&at("failure-detector?chapter=2&at=4"), Action::Step);
+    let (clips, arrived) = watch(&at("failure-detector?chapter=2&at=4"), Action::Play(Play::Step));
     assert_eq!((clips.len(), arrived.cursor()), (2, 12));
     let sent = arrived.trace.record(12).message.unwrap();
     let leaving = clips[0].clip().unwrap().end_scene().unwrap();

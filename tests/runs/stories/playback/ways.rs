@@ -5,7 +5,7 @@ use super::rules::{FRAME_MS, Frame, broken_rules, labels};
 use super::*;
 use lesson::draw::{Capsule, DeliveryProgress};
 use session::clip::Kind;
-use session::{NarrationSource, Subtitle};
+use session::{NarrationSource, Play, Subtitle};
 use view::narration::{Importance, Table};
 
 /// The limit for any way that has subtitles to spare.
@@ -111,7 +111,7 @@ pub fn faults(viewing: ViewOptions, link: &Link) -> Vec<String> {
     let mut session = open(link.clone());
     let mut faults = Vec::new();
     while !is_over(&session) {
-        let (clips, arrived) = watch_in(viewing, &session, Action::NextPart);
+        let (clips, arrived) = watch_in(viewing, &session, Action::Play(Play::NextPart));
         let mut report = |fault: String| faults.push(format!("{}: {fault}", session.link));
         let ms = total_ms(&clips);
         let is_overlong = session.chapter().is_some() && ms > CHANGED_WAY_MAX_MS;
@@ -148,7 +148,7 @@ fn no_way_of_the_main_chapters_takes_over_15_seconds() {
         for link in chapters(catalog.get(name).unwrap()) {
             let mut session = open(link);
             while !session.story().ends_chapter() {
-                let (clips, arrived) = watch(&session, Action::NextPart);
+                let (clips, arrived) = watch(&session, Action::Play(Play::NextPart));
                 if total_ms(&clips) > MAIN_WAY_MAX_MS {
                     long.push(format!("{}: {:.0} ms", session.link, total_ms(&clips)));
                 }
@@ -194,7 +194,7 @@ fn a_fault_that_changes_nothing_lights_the_nodes_that_it_is_about() {
         (late_delay, 46, &["focus-packer-2"][..]),
         (second_cut, 2, &["focus-member-1", "focus-member-2"]),
     ] {
-        let (clips, _) = watch(&at(link), Action::NextPart);
+        let (clips, _) = watch(&at(link), Action::Play(Play::NextPart));
         let session = clips.iter().find(|it| it.cursor() == event).unwrap();
         let end = session.inspector().scene(Room::Wide).unwrap();
         let midway = session.playback().clip_frame(&end, &end, 0.5);
@@ -209,7 +209,7 @@ fn a_fault_that_changes_nothing_lights_the_nodes_that_it_is_about() {
 #[test]
 fn like_events_play_together_under_a_subtitle_that_names_their_nodes() {
     // Three clinics store the write at events 5 to 7.
-    let (clips, _) = watch(&at("quorum?at=2"), Action::NextPart);
+    let (clips, _) = watch(&at("quorum?at=2"), Action::Play(Play::NextPart));
     let stores: Vec<_> = clips.iter().filter(|it| (5..=7).contains(&it.cursor())).collect();
     let [together] = stores[..] else { panic!("{} moves", stores.len()) };
     assert_eq!((together.clip().unwrap().from, together.cursor()), (4, 7));
@@ -218,7 +218,7 @@ fn like_events_play_together_under_a_subtitle_that_names_their_nodes() {
 
 #[test]
 fn a_way_with_a_single_move_takes_about_two_seconds() {
-    let (clips, _) = watch(&at("two-phase-commit?at=0"), Action::NextPart);
+    let (clips, _) = watch(&at("two-phase-commit?at=0"), Action::Play(Play::NextPart));
     assert!(clips.len() == 1 && (2_000.0..3_000.0).contains(&total_ms(&clips)));
 }
 
@@ -229,7 +229,7 @@ fn every_further_run_begins_with_a_statement_of_its_own() {
         for link in chapters(lesson) {
             let mut session = open(link);
             while !session.story().ends_chapter() {
-                let (clips, arrived) = watch(&session, Action::NextPart);
+                let (clips, arrived) = watch(&session, Action::Play(Play::NextPart));
                 if arrived.trace.digest() != session.trace.digest()
                     && arrived.story().is_further_run()
                 {
@@ -248,11 +248,11 @@ fn every_further_run_begins_with_a_statement_of_its_own() {
 
 #[test]
 fn routine_heartbeats_and_repeats_give_way_to_what_happens() {
-    let (clips, end) = watch(&at("failure-detector?chapter=2&at=42"), Action::NextPart);
+    let (clips, end) = watch(&at("failure-detector?chapter=2&at=42"), Action::Play(Play::NextPart));
     let moves = clips.iter().filter_map(Session::clip).filter(|clip| clip.kind == Kind::Move);
     assert!(moves.map(|clip| clip.to).eq([end.cursor()]));
     // The coordinator restarts amid the participants' retries.
-    let (clips, end) = watch(&at("2pc?chapter=3&at=12"), Action::NextPart);
+    let (clips, end) = watch(&at("2pc?chapter=3&at=12"), Action::Play(Play::NextPart));
     let restart = (13..end.cursor()).find(|at| end.trace.fault_kind(*at).is_some()).unwrap();
     assert!(
         clips
@@ -263,7 +263,7 @@ fn routine_heartbeats_and_repeats_give_way_to_what_happens() {
 
 #[test]
 fn the_silence_grows_at_one_speed() {
-    let (clips, end) = watch(&at("failure-detector?at=74"), Action::NextPart);
+    let (clips, end) = watch(&at("failure-detector?at=74"), Action::Play(Play::NextPart));
     assert_eq!(end.story().part().unwrap().id, "sure-enough");
     let time = |event: u32| end.trace.record(event).time.0 as f64;
     let waits = clips.iter().filter_map(Session::clip).filter(|clip| clip.kind == Kind::Wait);
@@ -281,7 +281,7 @@ fn only_an_unchanged_run_says_what_it_fast_forwards() {
         let mut session = at(&format!("{duel}{rest}"));
         let mut labels = Vec::new();
         while !session.story().ends_chapter() {
-            let (clips, arrived) = watch(&session, Action::NextPart);
+            let (clips, arrived) = watch(&session, Action::Play(Play::NextPart));
             // A further run is never a changed one.
             let own = clips.iter().filter(|it| !it.story().is_further_run());
             labels.extend(own.filter_map(|it| it.transport.fast_forward_label().map(String::from)));
@@ -296,7 +296,7 @@ fn only_an_unchanged_run_says_what_it_fast_forwards() {
 fn with_reduced_motion_each_move_is_a_still_picture() {
     let viewing = ViewOptions { reduces_motion: true, ..LAPTOP };
     let start = at("failure-detector");
-    let (clips, _) = watch_in(viewing, &start, Action::NextPart);
+    let (clips, _) = watch_in(viewing, &start, Action::Play(Play::NextPart));
     assert!(clips.len() > 1 && total_ms(&clips) <= WAY_MAX_MS);
     for session in clips {
         let target = session.inspector().scene(Room::Wide).unwrap();
@@ -319,7 +319,7 @@ fn words_about_an_arrival_wait_until_the_message_has_landed() {
         let (mut count, mut earlier) = (0, None);
         let mut session = at(link);
         for _ in 0..3 {
-            let (clips, arrived) = watch(&session, Action::NextPart);
+            let (clips, arrived) = watch(&session, Action::Play(Play::NextPart));
             for clip in clips.iter().filter_map(Session::clip) {
                 if let Some(approach) = &clip.approach {
                     count += 1;

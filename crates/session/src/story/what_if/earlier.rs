@@ -1,6 +1,6 @@
 //! Keeps the result of the **What if** card while the chapter's closing parts play their own runs.
 
-use crate::{Action, Session, StoryView};
+use crate::{Action, Move, Session, StoryView};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use std::rc::Rc;
@@ -14,7 +14,10 @@ impl StoryView<'_> {
     /// Opens that run at its end.
     pub fn earlier_what_if_at_end(self, catalog: &Catalog) -> Option<Session> {
         let link = self.left.last_what_if_link()?;
-        Some(Session::open_as_written(catalog, Link::clone(link))?.apply(catalog, Action::End))
+        Some(
+            Session::open_as_written(catalog, Link::clone(link))?
+                .apply(catalog, Action::Move(Move::End)),
+        )
     }
 
     /// Returns the earlier run with a card for `fresh`, which is opened after this session.

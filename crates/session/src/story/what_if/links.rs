@@ -3,7 +3,7 @@
 
 use super::WhatIfCard;
 use crate::story::origin::Origin;
-use crate::{Action, Session, StoryView};
+use crate::{Action, Edit, Session, StoryView};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::link::intervention::{AnyIntervention, split_time};
@@ -38,12 +38,12 @@ impl StoryView<'_> {
     /// Returns `None` if [`Session::update`] does all that is needed.
     pub fn link_with_fault(self, catalog: &Catalog, action: &Action) -> Option<Link> {
         let is_at_cursor = match action {
-            Action::AddIntervention(_) | Action::SetClock(..) => true,
-            Action::AddTimedIntervention(_)
-            | Action::DeliverAt(..)
-            | Action::EditIntervention(..)
-            | Action::RemoveIntervention(_)
-            | Action::SwitchLine(..) => false,
+            Action::Edit(Edit::Add(_)) | Action::Edit(Edit::SetClock(..)) => true,
+            Action::Edit(Edit::AddTimed(_))
+            | Action::Edit(Edit::DeliverAt(..))
+            | Action::Edit(Edit::Replace(..))
+            | Action::Edit(Edit::Remove(_))
+            | Action::Edit(Edit::SwitchLine(..)) => false,
             _ => return None,
         };
         let edited = self.rerun_link(action).filter(|_| self.keeps_faults_in_story())?;
@@ -106,7 +106,7 @@ impl WhatIfCard {
     /// Returns the action that takes back the latest change. One click counts as one change.
     pub fn undo_action(&self, session: &Session) -> Option<Action> {
         if let Some(rule) = self.edits.rules_off.last() {
-            return Some(Action::SwitchLine(rule.line, true));
+            return Some(Action::Edit(Edit::SwitchLine(rule.line, true)));
         }
         let time_of = |it: &AddedIntervention| session.trace.record(it.injection_event).time;
         let latest = self.edits.additions().max_by_key(|addition| addition.index)?;

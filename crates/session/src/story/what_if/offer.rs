@@ -1,7 +1,7 @@
 //! The repair or the request that a changed story offers, and the link that makes it. At a run's
 //! last part, the main button has it. Before that, the card offers the repair.
 
-use crate::{Action, Session, StoryView};
+use crate::{Action, Move, Play, Session, StoryView};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::telling::Offer;
@@ -57,9 +57,12 @@ impl StoryView<'_> {
         let change =
             additions.filter(|at| *at > cursor && next.trace.record(*at).time == time).min()?;
         if next.trace.parts.iter().all(|part| part.trigger_event < Some(change)) {
-            return Some(next.apply(catalog, Action::GoToEvent(next.trace.last())));
+            return Some(next.apply(catalog, Action::Move(Move::To(next.trace.last()))));
         }
-        Some(next.apply(catalog, Action::GoToEvent(change - 1)).apply(catalog, Action::NextPart))
+        Some(
+            next.apply(catalog, Action::Move(Move::To(change - 1)))
+                .apply(catalog, Action::Play(Play::NextPart)),
+        )
     }
 
     /// Returns the link that repairs the reader's faults after `event`, or else makes the offered

@@ -2,7 +2,7 @@
 //! further one. Grading does not depend on any of this.
 
 use super::controls::can_affect;
-use crate::{Action, Session, TeachingView};
+use crate::{Action, Edit, Session, TeachingView};
 use lesson::link::intervention::AnyIntervention;
 use lesson::run::trace::{FaultIntervalKind, InterventionSource, Message};
 use sim::Time;
@@ -96,7 +96,10 @@ impl TeachingView<'_> {
             &|_, it| matches!(it, AnyIntervention::SetClock(other, ..) if other == node),
         );
         let time = self.own_intervention(index)?.0.min(self.intervention_time());
-        Some(Action::EditIntervention(index as u32, intervention.text_at(time, &self.trace.cast)))
+        Some(Action::Edit(Edit::Replace(
+            index as u32,
+            intervention.text_at(time, &self.trace.cast),
+        )))
     }
 }
 

@@ -4,41 +4,31 @@
 use super::{Walk, failure};
 use crate::patterns::catalog;
 use crate::tests::WIDE;
-use crate::{Action, Session};
+use crate::{Action, Edit, Move, Session};
 use lesson::link::Link;
 use std::mem::{Discriminant, discriminant};
 
-/// Number of kinds of actions for which [`is_edit`] holds.
+/// Number of kinds of actions for which [`as_edit`] has a result.
 const KINDS: usize = 7;
 
-fn is_edit(action: &Action) -> bool {
-    use Action::{
-        AddIntervention, AddTimedIntervention, DeliverAt, EditIntervention, RemoveIntervention,
-        SetClock, SwitchLine,
-    };
-    matches!(
-        action,
-        AddIntervention(_)
-            | SetClock(..)
-            | AddTimedIntervention(_)
-            | DeliverAt(..)
-            | EditIntervention(..)
-            | RemoveIntervention(_)
-            | SwitchLine(..)
-    )
+fn as_edit(action: Action) -> Option<Edit> {
+    use Edit::{Add, AddTimed, DeliverAt, Remove, Replace, SetClock, SwitchLine};
+    let Action::Edit(edit) = action else { return None };
+    let is_fault = matches!(edit, Add(_) | AddTimed(_) | SetClock(..) | DeliverAt(..));
+    (is_fault || matches!(edit, Replace(..) | Remove(_) | SwitchLine(..))).then_some(edit)
 }
 
 impl Walk {
     /// Makes each kind of edit to the first session, and then a second step. Adds the kinds that
     /// get a link of their own to `reached`.
-    fn edit(&mut self, reached: &mut Vec<Discriminant<Action>>) {
+    fn edit(&mut self, reached: &mut Vec<Discriminant<Edit>>) {
         let start = self.session.link.clone();
         self.earlier = vec![self.session.clone()];
-        for action in self.input().actions().into_iter().filter(is_edit) {
+        for edit in self.input().actions().into_iter().filter_map(as_edit) {
             let event = self.input().event();
             self.apply(Action::Open(start.clone().into()));
-            self.apply(Action::GoToEvent(event));
-            let kind = discriminant(&action);
+            self.apply(Action::Move(Move::To(event)));
+            let (kind, action) = (discriminant(&edit), Action::Edit(edit));
             if !reached.contains(&kind) {
                 reached.extend(
                     self.session.story().link_with_fault(&self.catalog, &action).map(|_| kind),
@@ -53,10 +43,11 @@ impl Walk {
 
     /// Returns the actions of the card's buttons, a change of a setting, and a further fault.
     fn second_steps(&mut self) -> Vec<Action> {
-        let mut all = vec![self.input().setting(), Action::AddIntervention(self.input().act())];
+        let mut all =
+            vec![self.input().setting(), Action::Edit(crate::Edit::Add(self.input().act()))];
         let Walk { session, catalog, .. } = &*self;
         let Some(card) = session.story().what_if() else { return all };
-        all.push(Action::TakeOffer);
+        all.push(Action::Edit(crate::Edit::TakeOffer));
         all.extend(
             card.link_with_earlier_fault(catalog, session).map(|it| Action::Open(it.into())),
         );
@@ -75,10 +66,7 @@ fn crashed_chapters() -> Vec<Session> {
     }
     let crashed = |link: Link| {
         let start = Session::open(&catalog, link).expect("a session");
-        start.update(
-            &catalog,
-            Action::AddIntervention(format!("crash.{}", start.trace.cast[0].code)),
-        )
+        start.update(&catalog, crate::Edit::Add(format!("crash.{}", start.trace.cast[0].code)))
     };
     effort::thin(15, links).into_iter().map(crashed).collect()
 }

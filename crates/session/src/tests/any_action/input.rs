@@ -5,7 +5,10 @@ mod recording;
 
 use crate::settings::showing::{DemonstrationSpec, Subject};
 use crate::teaching::notes::Note;
-use crate::{Action, Guess, SelectionKind, Session};
+use crate::{
+    Action, Edit, Guess, Inspect, Live, Move, Pace, Play, Read, Select, SelectionKind, Session,
+    Set, Show,
+};
 use lesson::draw::Room;
 use lesson::link::Link;
 use lesson::live::{AnyIntervention, ClickEffect, Dice};
@@ -24,6 +27,21 @@ macro_rules! each_variant {
     }};
 }
 
+/// Like `each_variant!`, for each group of actions, and then for the actions without a group.
+macro_rules! each_action {
+    ($($group:ident: $($variant:ident $(($($field:expr),*))?),*;)*
+        => $($single:ident $(($($value:expr),*))?),*) => {{
+        let _is_complete = |action: Action| match action {
+            $(Action::$group(_) => (),)*
+            $(Action::$single { .. } => (),)*
+        };
+        let mut all = vec![$(Action::$single $(($($value),*))?),*];
+        $(all.extend(each_variant![$group: $($variant $(($($field),*))?),*]
+            .into_iter().map(Action::$group));)*
+        all
+    }};
+}
+
 pub(super) struct Input<'w> {
     /// The session that gets the input.
     pub session: &'w Session,
@@ -36,50 +54,42 @@ impl Input<'_> {
     /// Returns one action of each kind.
     pub fn actions(&mut self) -> Vec<Action> {
         let (setting, value) = self.setting_and_value();
-        each_variant![Action:
-            GoToEvent(self.event()),
-            MoveBy(self.offset()),
-            Part(self.offset()),
-            Step, StepBack, Home, End, TogglePlay, NextPart, Pause, Tick,
-            Speed(self.any(&[0, 25, 100, u16::MAX])),
-            Select(self.maybe(Self::target)),
-            Hover(self.maybe(Self::target)),
-            CompareEvents(self.maybe(Self::event)),
-            CompareNodes(self.node(), self.maybe(Self::node)),
-            SelectCellOrigin(self.node(), "log".to_string(), "1".to_string()),
-            ToggleClocks, SelectCurrentEvent, CompareWithCurrentEvent, ClearSelectionOrCut,
-            SelectNext(self.any(&each_variant![SelectionKind: Message, Node])),
-            Cut(self.maybe(Self::cut)),
-            ToggleCut,
-            ShowPreviousRun(!self.dice.one_in(4)),
-            LeaveStory, BackToStory,
-            Guess(self.part(), self.guess()),
-            SetParam(setting, self.maybe(|_| value.clone())),
-            SwitchLine(self.line(), self.dice.one_in(2)),
-            AddIntervention(self.act()),
-            SetClock(self.node(), self.any(&[i64::MIN, 5_000, i64::MAX]), self.rate()),
-            AddTimedIntervention(self.timed_intervention()),
-            DeliverAt(self.message(), self.time()),
-            EditIntervention(
-                self.below(self.source.link.interventions.len()),
-                self.timed_intervention()
-            ),
-            RemoveIntervention(self.below(self.source.link.interventions.len())),
-            SkipScriptLine(self.below(self.source.trace.interventions.len())),
-            UnskipScriptLine(self.below(self.source.trace.interventions.len())),
-            SkipScript,
-            SetNotes(vec![Note { event: self.event(), text: "Why?".into(), stops_playback: true }]),
-            Reset, DiscardPreviousRun, TakeOffer,
-            Open(self.link().into()),
-            Visit(self.link().into()),
-            AdvanceLiveClock(self.time()),
-            Seek(self.time()),
-            Cue(self.part()),
-            ShowOperatorRows(self.node(), self.any(&[0, 3, usize::MAX])),
-            SetParams(vec![self.setting_and_value(), self.setting_and_value()]),
-            ShowDemonstration(self.maybe(Self::showing)),
-            ShowAllValues(self.maybe(|_| setting)),
-            SetPresentationMode(!self.dice.one_in(4)),
+        let (interventions, event) = (self.source.link.interventions.len(), self.event());
+        each_action![
+            Move: To(self.event()), By(self.offset()), Part(self.offset()), Home, End;
+            Play: Step, StepBack, Toggle, NextPart, Pause, Tick;
+            Pace: Speed(self.any(&[0, 25, 100, u16::MAX])), Present(!self.dice.one_in(4));
+            Live: Advance(self.time()), Seek(self.time()), Cue(self.part());
+            Select: Target(self.maybe(Self::target)), Hover(self.maybe(Self::target)), ToggleClocks;
+            Inspect:
+                CurrentEvent, CompareWithCurrentEvent, ToggleCut,
+                Next(self.any(&each_variant![SelectionKind: Message, Node])),
+                CellOrigin(self.node(), "log".to_string(), "1".to_string()),
+                OperatorRows(self.node(), self.any(&[0, 3, usize::MAX])),
+                CompareEvents(self.maybe(Self::event)),
+                CompareNodes(self.node(), self.maybe(Self::node)),
+                Cut(self.maybe(Self::cut));
+            Show:
+                PreviousRun(!self.dice.one_in(4)), DiscardPreviousRun,
+                Demonstration(self.maybe(Self::showing)),
+                AllValues(self.maybe(|_| setting));
+            Read: Guess(self.part(), self.guess()), LeaveStory, BackToStory;
+            Set:
+                Param(setting, self.maybe(|_| value.clone())),
+                Params(vec![self.setting_and_value(), self.setting_and_value()]);
+            Edit:
+                Add(self.act()),
+                AddTimed(self.timed_intervention()),
+                SetClock(self.node(), self.any(&[i64::MIN, 5_000, i64::MAX]), self.rate()),
+                DeliverAt(self.message(), self.time()),
+                Replace(self.below(interventions), self.timed_intervention()),
+                Remove(self.below(interventions)),
+                SwitchLine(self.line(), self.dice.one_in(2)),
+                SkipScriptLine(self.below(self.source.trace.interventions.len())),
+                UnskipScriptLine(self.below(self.source.trace.interventions.len())),
+                SetNotes(vec![Note { event, text: "Why?".into(), stops_playback: true }]),
+                TakeOffer, SkipScript, Reset;
+            => Open(self.link().into()), Visit(self.link().into()), Escape
         ]
     }
 
@@ -96,31 +106,34 @@ impl Input<'_> {
                 self.session.acting().action_to_add(intervention)
             }
             ClickEffect::ChangeSetting(_, name, value) => {
-                Action::SetParam(name, Some(value.to_string()))
+                Action::Set(Set::Param(name, Some(value.to_string())))
             }
-            ClickEffect::Menu(node) => Action::Select(Some(Target::Node(*node))),
-            ClickEffect::Rewind(_, event) => Action::Seek(trace.record(*event).time),
-            ClickEffect::SetSceneCue(_, cue) => Action::Cue(cue),
+            ClickEffect::Menu(node) => Action::Select(Select::Target(Some(Target::Node(*node)))),
+            ClickEffect::Rewind(_, event) => Action::Live(Live::Seek(trace.record(*event).time)),
+            ClickEffect::SetSceneCue(_, cue) => Action::Live(Live::Cue(cue)),
             ClickEffect::ShowOperatorRows(_, node, operator) => {
-                Action::ShowOperatorRows(*node, *operator)
+                Action::Inspect(Inspect::OperatorRows(*node, *operator))
             }
             ClickEffect::DragSetting(_, name) => {
                 let to = lesson::draw::Point::new(self.coordinate(), self.coordinate());
-                Action::SetParam(name, self.session.trace.live_dragged_value(name, Room::Wide, to))
+                Action::Set(Set::Param(
+                    name,
+                    self.session.trace.live_dragged_value(name, Room::Wide, to),
+                ))
             }
         })
     }
 
     pub fn setting(&mut self) -> Action {
         let (name, value) = self.setting_and_value();
-        Action::SetParam(name, Some(value))
+        Action::Set(Set::Param(name, Some(value)))
     }
 
     /// Returns the action of **Show me** for the source's latest change.
     pub fn demonstration(&mut self) -> Option<Action> {
-        Some(Action::ShowDemonstration(Some(
+        Some(Action::Show(Show::Demonstration(Some(
             self.source.settings().demonstration_spec_for(self.subject())?,
-        )))
+        ))))
     }
 
     pub fn target(&mut self) -> Target {

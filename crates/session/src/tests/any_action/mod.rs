@@ -7,7 +7,7 @@ mod input;
 mod render;
 
 use crate::patterns::catalog;
-use crate::{Action, Session, UndoHistory, ViewOptions};
+use crate::{Action, Select, Session, UndoHistory, ViewOptions};
 use challenges::Challenge;
 use course::catalog::Catalog;
 use input::Input;
@@ -63,7 +63,7 @@ impl Walk {
                 1 => self.undo.redo(&self.session).map(|link| Action::Open(link.into())),
                 2 => Some(self.input().setting()),
                 3 | 4 => self.input().click(),
-                5 => Some(Action::Select(Some(self.input().target()))),
+                5 => Some(Action::Select(Select::Target(Some(self.input().target())))),
                 6 => self.input().demonstration(),
                 _ => None,
             };
@@ -77,7 +77,8 @@ impl Walk {
         Input { session: &self.session, source, dice: &mut self.dice }
     }
 
-    fn apply(&mut self, action: Action) {
+    fn apply(&mut self, action: impl Into<Action>) {
+        let action = action.into();
         self.log.push(match &action {
             Action::Open(link) => format!("Open({link})"),
             other => format!("{other:?}"),

@@ -3,7 +3,10 @@
 use super::Input;
 use crate::patterns::catalog;
 use crate::teaching::notes::Note;
-use crate::{Action, Guess, SelectionKind, Session, UndoHistory, ViewOptions};
+use crate::{
+    Action, Edit, Guess, Inspect, Live, Move, Pace, Play, Read, Select, SelectionKind, Session,
+    Set, Show, UndoHistory, ViewOptions,
+};
 use lesson::draw::Room;
 use lesson::link::Link;
 use lesson::live::Dice;
@@ -12,79 +15,92 @@ use std::fmt::Write;
 impl Input<'_> {
     fn kind(&mut self, kind: u64) -> Action {
         match kind {
-            0 => Action::GoToEvent(self.event()),
-            1 => Action::MoveBy(self.offset()),
-            2 => Action::Part(self.offset()),
-            3 => Action::Step,
-            4 => Action::StepBack,
-            5 => Action::Home,
-            6 => Action::End,
-            7 => Action::TogglePlay,
-            8 => Action::NextPart,
-            9 => Action::Pause,
-            10 => Action::Tick,
-            11 => Action::Speed(self.any(&[25, 100, 400])),
-            12 => Action::Select(self.maybe(Self::target)),
-            13 => Action::Hover(self.maybe(Self::target)),
-            14 => Action::CompareEvents(self.maybe(Self::event)),
-            15 => Action::CompareNodes(self.node(), self.maybe(Self::node)),
-            16 => Action::SelectCellOrigin(self.node(), "log".to_string(), "1".to_string()),
-            17 => Action::ToggleClocks,
-            18 => Action::SelectCurrentEvent,
-            19 => Action::CompareWithCurrentEvent,
-            20 => Action::ClearSelectionOrCut,
-            21 => Action::SelectNext(self.any(&[SelectionKind::Message, SelectionKind::Node])),
-            22 => Action::Cut(self.maybe(Self::cut)),
-            23 => Action::ToggleCut,
-            24 => Action::ShowPreviousRun(!self.dice.one_in(4)),
-            25 => Action::LeaveStory,
-            26 => Action::BackToStory,
-            27 => Action::Guess(self.part(), self.guess()),
+            0 => Action::Move(Move::To(self.event())),
+            1 => Action::Move(Move::By(self.offset())),
+            2 => Action::Move(Move::Part(self.offset())),
+            3 => Action::Play(Play::Step),
+            4 => Action::Play(Play::StepBack),
+            5 => Action::Move(Move::Home),
+            6 => Action::Move(Move::End),
+            7 => Action::Play(Play::Toggle),
+            8 => Action::Play(Play::NextPart),
+            9 => Action::Play(Play::Pause),
+            10 => Action::Play(Play::Tick),
+            11 => Action::Pace(Pace::Speed(self.any(&[25, 100, 400]))),
+            12 => Action::Select(Select::Target(self.maybe(Self::target))),
+            13 => Action::Select(Select::Hover(self.maybe(Self::target))),
+            14 => Action::Inspect(Inspect::CompareEvents(self.maybe(Self::event))),
+            15 => Action::Inspect(Inspect::CompareNodes(self.node(), self.maybe(Self::node))),
+            16 => Action::Inspect(Inspect::CellOrigin(
+                self.node(),
+                "log".to_string(),
+                "1".to_string(),
+            )),
+            17 => Action::Select(Select::ToggleClocks),
+            18 => Action::Inspect(Inspect::CurrentEvent),
+            19 => Action::Inspect(Inspect::CompareWithCurrentEvent),
+            20 => Action::Escape,
+            21 => Action::Inspect(Inspect::Next(
+                self.any(&[SelectionKind::Message, SelectionKind::Node]),
+            )),
+            22 => Action::Inspect(Inspect::Cut(self.maybe(Self::cut))),
+            23 => Action::Inspect(Inspect::ToggleCut),
+            24 => Action::Show(Show::PreviousRun(!self.dice.one_in(4))),
+            25 => Action::Read(Read::LeaveStory),
+            26 => Action::Read(Read::BackToStory),
+            27 => Action::Read(Read::Guess(self.part(), self.guess())),
             28 => self.setting(),
-            29 => Action::SwitchLine(self.line(), self.dice.one_in(2)),
-            30 => Action::AddIntervention(self.act()),
-            31 => Action::SetClock(self.node(), 5_000, 1_200_000),
-            32 => Action::AddTimedIntervention(self.timed_intervention()),
-            33 => Action::DeliverAt(self.message(), self.time()),
-            34 => Action::EditIntervention(self.below(2), self.timed_intervention()),
-            35 => Action::RemoveIntervention(self.below(self.source.link.interventions.len())),
-            36 => Action::SkipScriptLine(self.below(self.source.trace.interventions.len())),
-            37 => Action::UnskipScriptLine(self.below(self.source.trace.interventions.len())),
-            38 => Action::SkipScript,
+            29 => Action::Edit(Edit::SwitchLine(self.line(), self.dice.one_in(2))),
+            30 => Action::Edit(Edit::Add(self.act())),
+            31 => Action::Edit(Edit::SetClock(self.node(), 5_000, 1_200_000)),
+            32 => Action::Edit(Edit::AddTimed(self.timed_intervention())),
+            33 => Action::Edit(Edit::DeliverAt(self.message(), self.time())),
+            34 => Action::Edit(Edit::Replace(self.below(2), self.timed_intervention())),
+            35 => Action::Edit(Edit::Remove(self.below(self.source.link.interventions.len()))),
+            36 => Action::Edit(Edit::SkipScriptLine(
+                self.below(self.source.trace.interventions.len()),
+            )),
+            37 => Action::Edit(Edit::UnskipScriptLine(
+                self.below(self.source.trace.interventions.len()),
+            )),
+            38 => Action::Edit(Edit::SkipScript),
             39 => {
                 let note = Note { event: self.event(), text: "Why?".into(), stops_playback: true };
-                Action::SetNotes(vec![note])
+                Action::Edit(Edit::SetNotes(vec![note]))
             }
-            40 => Action::Reset,
-            41 => Action::DiscardPreviousRun,
-            42 => Action::TakeOffer,
+            40 => Action::Edit(Edit::Reset),
+            41 => Action::Show(Show::DiscardPreviousRun),
+            42 => Action::Edit(Edit::TakeOffer),
             43 => Action::Open(self.link().into()),
             44 => Action::Visit(self.link().into()),
-            45 => Action::AdvanceLiveClock(self.source.trace.record(self.event()).time),
-            46 => Action::Seek(self.time()),
-            47 => Action::Cue(self.part()),
-            48 => Action::ShowOperatorRows(self.node(), 0),
-            49 => Action::SetParams(vec![self.setting_and_value(), self.setting_and_value()]),
-            50 => Action::ShowDemonstration(self.maybe(Self::showing)),
-            51 => Action::ShowAllValues(self.maybe(|it| it.setting_and_value().0)),
-            52 => Action::SetPresentationMode(!self.dice.one_in(4)),
-            53 => self.demonstration().unwrap_or(Action::Tick),
-            54 => self.click().unwrap_or(Action::Tick),
-            55 => Action::SetParam(self.setting_and_value().0, None),
-            56 => Action::AddIntervention(format!(
+            45 => Action::Live(Live::Advance(self.source.trace.record(self.event()).time)),
+            46 => Action::Live(Live::Seek(self.time())),
+            47 => Action::Live(Live::Cue(self.part())),
+            48 => Action::Inspect(Inspect::OperatorRows(self.node(), 0)),
+            49 => {
+                Action::Set(Set::Params(vec![self.setting_and_value(), self.setting_and_value()]))
+            }
+            50 => Action::Show(Show::Demonstration(self.maybe(Self::showing))),
+            51 => Action::Show(Show::AllValues(self.maybe(|it| it.setting_and_value().0))),
+            52 => Action::Pace(Pace::Present(!self.dice.one_in(4))),
+            53 => self.demonstration().unwrap_or(Action::Play(Play::Tick)),
+            54 => self.click().unwrap_or(Action::Play(Play::Tick)),
+            55 => Action::Set(Set::Param(self.setting_and_value().0, None)),
+            56 => Action::Edit(Edit::Add(format!(
                 "crash.{}",
                 self.any(&[0, 1].map(|it| {
                     self.session.trace.cast.get(it).map_or(String::new(), |it| it.code.to_string())
                 }))
-            )),
+            ))),
             57 => match self.session.story().question() {
-                Some((part, _)) => {
-                    Action::Guess(part.name, self.any(&[Guess::Chose(0), Guess::Skipped]))
-                }
+                Some((part, _)) => Action::Read(Read::Guess(
+                    part.name,
+                    self.any(&[Guess::Chose(0), Guess::Skipped]),
+                )),
                 None => self.session.transport.action_after_clip(),
             },
-            58 => Action::Part(1),
-            59 => Action::Part(-1),
+            58 => Action::Move(Move::Part(1)),
+            59 => Action::Move(Move::Part(-1)),
             _ => self.session.transport.action_after_clip(),
         }
     }

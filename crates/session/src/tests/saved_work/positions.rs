@@ -3,7 +3,7 @@
 
 use super::Memory;
 use crate::patterns::catalog;
-use crate::{Action, Session};
+use crate::{Play, Session};
 use lesson::link::Link;
 use saved_work::ownership::Tab;
 use saved_work::progress::Progress;
@@ -12,7 +12,7 @@ use saved_work::progress::Progress;
 fn reading(link: &str) -> Vec<Session> {
     let catalog = catalog();
     let next = |it: &Session| {
-        (!it.story().shows_closing_page()).then(|| it.update(&catalog, Action::NextPart))
+        (!it.story().shows_closing_page()).then(|| it.update(&catalog, Play::NextPart))
     };
     let first = Session::open(&catalog, Link::parse(link)).expect("a known pattern");
     std::iter::successors(Some(first), next).take(200).collect()

@@ -4,7 +4,7 @@
 use super::Memory;
 use crate::patterns::catalog;
 use crate::tests::send;
-use crate::{Action, Session};
+use crate::{Action, Edit, Play, Session, Set};
 use course::worksheet::{Item, Kind, Worksheet};
 use lesson::link::Link;
 use saved_work::ownership::Tab;
@@ -45,7 +45,7 @@ impl Reader {
     }
 
     /// Applies `action`, checks that the item is still assigned, and saves any answer.
-    fn act(&mut self, action: Action) {
+    fn act(&mut self, action: impl Into<Action>) {
         self.session = send(&self.session, action);
         let Reader { tab, sheet, session, at } = &*self;
         let opened = tab.worksheet_position().and_then(|(_, item)| item);
@@ -70,9 +70,9 @@ impl Reader {
 
     /// Presses **Next part**, and lets the run play to its next stop.
     fn next_part(&mut self) {
-        self.act(Action::NextPart);
+        self.act(Play::NextPart);
         while self.session.transport.can_pause() {
-            self.act(Action::Tick);
+            self.act(Play::Tick);
         }
     }
 
@@ -120,9 +120,9 @@ fn every_chapter_stays_assigned_until_its_last_part_completes_it() {
 #[test]
 fn a_changed_chapter_is_completed_in_its_further_run() {
     let mut reader = Reader::new(&[Kind::Chapter(Link::of("quorum"))], 0);
-    reader.act(Action::SetParam("read_repair", Some("off".into())));
+    reader.act(Set::Param("read_repair", Some("off".into())));
     assert_eq!(reader.read().last(), Some(&"choose-quorums"));
-    reader.act(Action::SetParam("r", Some("2".into())));
+    reader.act(Set::Param("r", Some("2".into())));
 }
 
 #[test]
@@ -153,13 +153,13 @@ fn free_play_stays_assigned_when_the_student_acts_or_changes_a_setting() {
     for lesson in catalog().iter() {
         let kinds = [Kind::Chapter(Link::of(lesson.about().name)), Kind::Run(lesson.free_play())];
         let mut reader = Reader::new(&kinds, 1);
-        reader.act(Action::AddIntervention(format!("crash.{}", reader.session.trace.cast[0].code)));
+        reader.act(Edit::Add(format!("crash.{}", reader.session.trace.cast[0].code)));
         assert!(reader.is_done(), "{}", reader.session.link);
         // The browser's Back may return here from another item.
         assert_eq!(
             reader.session.teaching().worksheet_item_index(&reader.sheet, STUDENT, Some(0)),
             Some(1)
         );
-        reader.act(Action::SetParam("seed", Some("77".into())));
+        reader.act(Set::Param("seed", Some("77".into())));
     }
 }

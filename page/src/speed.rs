@@ -42,12 +42,10 @@ pub fn applied_to(session: Session, catalog: &Catalog) -> Session {
 
 /// Takes note of a speed that `action` chooses in `session`. An embedded run stores nothing.
 pub fn follow(session: &Session, action: &Action) {
-    match action {
-        Action::Pace(Pace::Speed(speed)) if is_planned(session) && session.embedded() => {
-            CHOSEN.set(*speed)
-        }
-        Action::Pace(Pace::Speed(speed)) if is_planned(session) => remember(*speed),
-        _ => {}
+    if let Action::Pace(Pace::Speed(speed)) = *action
+        && is_planned(session)
+    {
+        if session.embedded() { CHOSEN.set(speed) } else { remember(speed) }
     }
 }
 

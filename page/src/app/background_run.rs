@@ -143,9 +143,9 @@ impl App {
 
 /// Whether both actions set the same parameter.
 fn is_same_param(one: &Action, other: &Action) -> bool {
-    match (one, other) {
-        (Action::Set(Set::Param(one, _)), Action::Set(Set::Param(other, _))) => one == other,
-        (Action::Set(Set::Params(_)), Action::Set(Set::Params(_))) => true,
-        _ => false,
+    let (Action::Set(one), Action::Set(other)) = (one, other) else { return false };
+    match one {
+        Set::Param(one, _) => matches!(other, Set::Param(other, _) if one == other),
+        Set::Params(_) => matches!(other, Set::Params(_)),
     }
 }

@@ -134,10 +134,11 @@ impl App {
         }
         self.is_clock_stale |= matches!(action, Action::Open(_)) && next != *before;
         if self.arrival.is_some() {
-            match action {
-                Action::Open(_) => self.arrive(Route::Lesson(next.into())),
+            if let Action::Open(_) = action {
+                self.arrive(Route::Lesson(next.into()));
+            } else {
                 // The address already belongs to the next session.
-                _ => self.route = Route::Lesson(next.into()),
+                self.route = Route::Lesson(next.into());
             }
             return true;
         }
@@ -194,8 +195,9 @@ impl App {
         }
         address::follow(next);
         let is_setting = super::changes_setting(action);
-        let is_pause =
-            next.live().is_some() && *action == Action::Play(Play::Toggle) && !next.is_playing();
+        let is_pause = next.live().is_some()
+            && matches!(action, Action::Play(Play::Toggle))
+            && !next.is_playing();
         if is_other_run && is_setting && !memory.undo.is_dragging() {
             after_paint(Box::new(address::write));
         } else if is_other_run && !is_setting || is_pause {

@@ -100,8 +100,5 @@ pub fn of_session(catalog: &Catalog, link: &Link) -> Vec<String> {
 
 /// Returns the chunks that `action` needs, besides those of the open run.
 pub fn of_action(catalog: &Catalog, action: &Action) -> Vec<String> {
-    match action {
-        Action::Open(link) => of_session(catalog, link),
-        action => action.chunks(),
-    }
+    if let Action::Open(link) = action { of_session(catalog, link) } else { action.chunks() }
 }

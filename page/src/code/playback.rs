@@ -218,10 +218,10 @@ pub fn use_playback(
         let (latest, is_acting) = (latest.clone(), is_acting.clone());
         move |action, (send, clock)| {
             *is_acting.borrow_mut() |= matches!(action, Action::Edit(Edit::Add(_)));
-            let action = match action {
-                Action::Live(Live::Advance(time)) => latest.borrow().advance(time),
-                action => return clock.send_in_time(send, action),
+            let Action::Live(Live::Advance(time)) = action else {
+                return clock.send_in_time(send, action);
             };
+            let action = latest.borrow().advance(time);
             if matches!(action, Action::Move(Move::To(event)) if Some(event) != latest.borrow().stop())
             {
                 spawn_local(resume_after_rest(Rc::downgrade(&latest), send.clone()));

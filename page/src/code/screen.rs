@@ -219,16 +219,14 @@ pub fn Screen(run: &Run) -> Html {
             }
         }
     });
-    let send =
-        use_callback(
-            (playback.send, command.clone()),
-            move |action, (send, command)| match action {
-                Action::Edit(Edit::Add(text)) if current().is_some_and(|view| view.is_edited()) => {
-                    command.emit(Command::NewRun(Some(text)));
-                }
-                action => send.emit(action),
-            },
-        );
+    let send = use_callback((playback.send, command.clone()), move |action, (send, command)| {
+        if let Action::Edit(Edit::Add(text)) = &action
+            && current().is_some_and(|view| view.is_edited())
+        {
+            return command.emit(Command::NewRun(Some(text.clone())));
+        }
+        send.emit(action);
+    });
     let inspect = use_callback(command.clone(), |(), it| it.emit(Command::Show(Tab::Inspect)));
     let run = Run { send, inspect, ..run.clone() };
     let failure = revealed(session, (*failure).as_ref());

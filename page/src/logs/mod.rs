@@ -119,11 +119,11 @@ impl Component for LogViewer {
     fn create(ctx: &Context<Self>) -> LogViewer {
         let link = ctx.link().clone();
         let handler = Callback::from(move |action: Action| {
-            let is_read_only = action.is_read_only();
-            if is_read_only {
+            let is_allowed = action.is_allowed_in_logs();
+            if is_allowed {
                 link.send_message(Msg::Key(action));
             }
-            is_read_only
+            is_allowed
         });
         set_title(&format!("{} · patternscope", Page::Log.title()));
         let mut viewer = LogViewer {
@@ -299,7 +299,7 @@ impl LogViewer {
     }
 
     fn dispatch(&mut self, pane: usize, action: Action) -> bool {
-        let Some(shown) = self.panes.get_mut(pane).filter(|_| action.is_read_only()) else {
+        let Some(shown) = self.panes.get_mut(pane).filter(|_| action.is_allowed_in_logs()) else {
             return false;
         };
         if !matches!(action, Action::Select(Select::Hover(_))) {

@@ -101,12 +101,14 @@ fn Loaded(LoadedProps { playback, phase, on_phase, view }: &LoadedProps) -> Html
 
 /// Translates the shortcut of a story's playback.
 fn message(shortcut: &Action) -> Option<Msg> {
-    match shortcut {
-        Action::Play(Play::Toggle) => Some(Msg::Toggle),
-        Action::Play(Play::Step) => Some(Msg::Next),
-        Action::Play(Play::StepBack) => Some(Msg::Previous),
-        Action::Move(Move::Home) => Some(Msg::Seek(0.0)),
-        Action::Move(Move::End) => Some(Msg::Seek(f64::MAX)),
-        _ => None,
+    if let Action::Move(to @ (Move::Home | Move::End)) = shortcut {
+        return Some(Msg::Seek(if *to == Move::Home { 0.0 } else { f64::MAX }));
+    }
+    let Action::Play(play) = shortcut else { return None };
+    match play {
+        Play::Toggle => Some(Msg::Toggle),
+        Play::Step => Some(Msg::Next),
+        Play::StepBack => Some(Msg::Previous),
+        Play::NextPart | Play::Pause | Play::Tick => None,
     }
 }

@@ -34,10 +34,11 @@ pub(super) fn use_reader(lesson: &'static TextLesson, number: usize) -> Reader {
     use_effect_with(reader.clone(), |reader| {
         let reader = reader.clone();
         let listener = intercept(Callback::from(move |shortcut| {
-            match shortcut {
-                Action::Move(Move::Part(1)) => reader.next(),
-                Action::Move(Move::Part(_)) => reader.back(),
-                _ => return false,
+            let Action::Move(Move::Part(by)) = shortcut else { return false };
+            if by == 1 {
+                reader.next()
+            } else {
+                reader.back()
             }
             true
         }));

@@ -56,9 +56,10 @@ pub(super) fn walk(lesson: &'static dyn AnyLesson, seed: u64, check: fn(&Board<'
 impl Walk {
     fn apply(&mut self, action: impl Into<Action>) {
         let action = action.into();
-        self.log.push(match &action {
-            Action::Open(link) => format!("Open({link})"),
-            other => format!("{other:?}"),
+        self.log.push(if let Action::Open(link) = &action {
+            format!("Open({link})")
+        } else {
+            format!("{action:?}")
         });
         self.session = self.session.update(&self.catalog, action);
         let complaints: Vec<_> = self.session.complaints().collect();

@@ -18,8 +18,7 @@ fn at(link: &str) -> Session {
 
 /// Adds a fault as the page does.
 fn with(session: &Session, fault: &str) -> Session {
-    let link =
-        session.story().link_with_fault(&catalog(), &Action::Edit(Edit::Add(fault.to_string())));
+    let link = session.link_with_fault(&catalog(), &Edit::Add(fault.to_string()));
     session.update(&catalog(), Action::Open(Box::new(link.unwrap())))
 }
 

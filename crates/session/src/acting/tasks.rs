@@ -42,17 +42,14 @@ impl AuthorshipTracker {
             remember(&mut self.found, link, link.interventions.first().cloned());
         }
         let Some(before) = before.filter(|_| self.first_own(link).is_none()) else { return };
-        let mark = match action {
-            None | Some(Action::Open(_)) => {
-                next.before_branch_from(before).and(link.interventions.last().cloned())
-            }
-            Some(Action::Edit(Edit::Add(_)) | Action::Edit(Edit::AddTimed(_))) => {
-                link.interventions.last().cloned()
-            }
-            Some(_) if link.interventions.is_empty() => Some(link.run_inputs().to_string()),
-            Some(_) => {
-                self.first_own(&before.link).and_then(|it| link.interventions.get(it).cloned())
-            }
+        let mark = if let None | Some(Action::Open(_)) = action {
+            next.before_branch_from(before).and(link.interventions.last().cloned())
+        } else if let Some(Action::Edit(Edit::Add(_) | Edit::AddTimed(_))) = action {
+            link.interventions.last().cloned()
+        } else if link.interventions.is_empty() {
+            Some(link.run_inputs().to_string())
+        } else {
+            self.first_own(&before.link).and_then(|it| link.interventions.get(it).cloned())
         };
         remember(&mut self.own, link, mark);
     }

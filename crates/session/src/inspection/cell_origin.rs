@@ -3,36 +3,45 @@
 
 use crate::InspectorView;
 use lesson::Cell;
+use lesson::run::Trace;
 use sim::time::NodeId;
 
 impl InspectorView<'_> {
     /// Returns the last event up to the cursor that changed a cell on a node's card. The cell is
     /// identified by its row's name and its own label.
     pub fn last_cell_change(self, node: NodeId, row: &str, cell: &str) -> Option<u32> {
-        if !self.has_node(node) {
-            return None;
-        }
-        let stage = self.trace.state_queries();
-        let find = |at: u32| -> Option<Cell> {
-            let card = stage.card(at, node);
-            let row = card.rows.iter().find(|one| one.name == row)?;
-            row.cells.iter().find(|one| one.label == cell).cloned()
-        };
-        let current = find(self.cursor())?;
-        // A node's state changes only in its own events, so skip all others except the start.
-        let is_own = |at: &u32| {
-            let record = self.trace.record(*at);
-            record.node == Some(node) || *at == 0
-        };
-        let mut origin = None;
-        for at in (0..=self.cursor()).rev().filter(is_own) {
-            match find(at) {
-                Some(earlier) if earlier.has_same_content(&current) => origin = Some(at),
-                _ => break,
-            }
-        }
-        origin
+        self.has_node(node)
+            .then(|| last_cell_change(&self.trace, self.cursor(), node, row, cell))?
     }
+}
+
+pub(super) fn last_cell_change(
+    trace: &Trace,
+    cursor: u32,
+    node: NodeId,
+    row: &str,
+    cell: &str,
+) -> Option<u32> {
+    let stage = trace.state_queries();
+    let find = |at: u32| -> Option<Cell> {
+        let card = stage.card(at, node);
+        let row = card.rows.iter().find(|one| one.name == row)?;
+        row.cells.iter().find(|one| one.label == cell).cloned()
+    };
+    let current = find(cursor)?;
+    // A node's state changes only in its own events, so skip all others except the start.
+    let is_own = |at: &u32| {
+        let record = trace.record(*at);
+        record.node == Some(node) || *at == 0
+    };
+    let mut origin = None;
+    for at in (0..=cursor).rev().filter(is_own) {
+        match find(at) {
+            Some(earlier) if earlier.has_same_content(&current) => origin = Some(at),
+            _ => break,
+        }
+    }
+    origin
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 //! event, and allows only actions that change the view.
 
 use crate::story::place::StoryPlace;
-use crate::{Action, Declarations, Reading, Select, Session};
+use crate::{Declarations, Reading, Session};
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::imported::IMPORTED_PATTERN_NAME;
@@ -43,21 +43,5 @@ impl Session {
         session.playhead.move_to(session.trace.last());
         session.playhead.move_to(session.trace.last().min(1));
         session
-    }
-}
-
-impl Action {
-    /// Whether the action only changes the view, and neither plays nor changes the run.
-    pub fn is_read_only(&self) -> bool {
-        use crate::{Inspect::*, Move::*, Play::*};
-        matches!(
-            self,
-            Action::Move(To(_) | By(_) | Home | End)
-                | Action::Play(Step | StepBack)
-                | Action::Select(Select::Target(_))
-                | Action::Inspect(CurrentEvent | Next(_) | Cut(_) | ToggleCut)
-                | Action::Inspect(CompareEvents(_) | CompareWithCurrentEvent)
-                | Action::Escape
-        )
     }
 }

@@ -169,7 +169,7 @@ impl<'s> PlaybackView<'s> {
             .filter(|run| run.first_part_index == part.declared_index as usize)
         {
             Some(run) if run.start < self.cursor() => Action::Move(Move::To(run.start)),
-            _ if self.story().part_elsewhere(&Action::Move(Move::Part(-1))).is_some() => {
+            _ if self.story().part_elsewhere(-1).is_some() => {
                 return None;
             }
             _ => Action::Move(Move::Part(-1)),

@@ -7,7 +7,7 @@ use super::captions::WAIT_MIN_MS;
 use super::clip::{Approach, Clip};
 use super::displayed_run::{DisplayedRun, ViewOptions};
 use super::moves::Novelty;
-use crate::{Action, Move, PlaybackView, Session};
+use crate::{PlaybackView, Session};
 use lesson::draw::{Room, Scene};
 use lesson::run::trace::{InterventionSource, MessageOutcome, RecordKind};
 use std::hint::black_box;
@@ -112,7 +112,7 @@ impl<'s> PlaybackView<'s> {
         let by_event = self.steps_by_event(self.transport.view_options());
         let leaves_run = is_at_entrance && (self.cursor() == 0 || !by_event);
         self.playhead.pending_parts() + 1 < self.story().parts_at(self.cursor())
-            || leaves_run && self.story().part_elsewhere(&Action::Move(Move::Part(-1))).is_some()
+            || leaves_run && self.story().part_elsewhere(-1).is_some()
     }
 
     /// Whether this is the picture with which a further run begins to play.

@@ -1,6 +1,21 @@
-//! Lists the actions that change a session (the learner's state in the lab). Actions come from the
-//! user or from automatic playback. `update.rs` defines what each action does.
+//! Lists the actions that change a session, in groups by the state that they change, and declares
+//! the policy of each. `update.rs` hands each group to its handler.
+//!
+//! # Adding a button
+//!
+//! `Select::ToggleClocks` is an example to follow.
+//!
+//! 1. Here, add a variant to the group whose state it changes, and add it to `Action::policy`.
+//! 2. Add its arm to the group's handler. For the diagram, that is in `inspection/state.rs`, beside
+//!    the `Selection` that holds its state. Give a new field a getter.
+//! 3. In the page, give the button `onclick={panel.on(Select::ToggleClocks)}`, and read the state
+//!    from `session.selection`. The diagram's buttons are in `page/src/diagram/toolbar.rs`.
+//! 4. List the variant in `tests/any_action/input.rs`, which sends it to every kind of session.
+//!
+//! After the first edit, `cargo check --all-targets` names each place of steps 1, 2 and 4.
 
+use super::on_demand::LATER;
+use crate::playback::transport::Drive;
 use crate::settings::showing::DemonstrationSpec;
 use crate::teaching::notes::Note;
 use lesson::link::Link;
@@ -50,12 +65,14 @@ pub enum Action {
     Set(Set),
     /// Changes the rest of the link's input, in `edit.rs`.
     Edit(Edit),
-    /// Open another link of this pattern exactly as it is, as a button or **Undo** does.
+    /// Opens another link of this pattern exactly as it is, as a button or **Undo** does, in
+    /// `rerun.rs`.
     Open(Box<Link>),
-    /// Follow the address bar to another link of this pattern. It is read as
+    /// Follows the address bar to another link of this pattern. It is read as
     /// [`Session::open`](crate::Session::open) reads it.
     Visit(Box<Link>),
-    /// Close the first that is open of **Show me**, the selection, **All values** and the cut.
+    /// Closes the first that is open of **Show me**, the selection, **All values** and the cut, in
+    /// `selection.rs`.
     Escape,
 }
 
@@ -180,6 +197,15 @@ pub enum Set {
     Params(Vec<(&'static str, String)>),
 }
 
+impl Set {
+    pub(super) fn first_name(&self) -> Option<&'static str> {
+        match self {
+            Set::Param(name, _) => Some(name),
+            Set::Params(all) => all.first().map(|(name, _)| *name),
+        }
+    }
+}
+
 /// An edit of the run's interventions, script, rules or notes.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Edit {
@@ -225,13 +251,125 @@ macro_rules! groups {
 
 groups!(Move, Play, Pace, Live, Select, Inspect, Show, Read, Set, Edit);
 
+/// The rules for an action, besides its handler.
+pub(crate) struct Policy {
+    pub code: Code,
+    pub in_logs: InLogs,
+    pub pacing: Pacing,
+}
+
+/// The chunk that has an action's handler.
+#[derive(PartialEq)]
+pub(crate) enum Code {
+    /// The code of a first visit.
+    First,
+    /// The chunk `later`. The handler must be called through `on_demand.rs`.
+    Later,
+}
+
+/// Whether the viewer of an imported log takes an action.
+#[derive(PartialEq)]
+pub(crate) enum InLogs {
+    Allowed,
+    Refused,
+}
+
+/// The effect of an action on playback, which `paced.rs` carries out.
+#[derive(Copy, Clone, PartialEq)]
+pub(crate) enum Pacing {
+    /// The handler starts and ends the clips.
+    Own,
+    /// Nothing changes, and an exercise keeps showing its refusal.
+    Ignores,
+    /// The clips go on.
+    Continues,
+    /// The clips go on, unless the action has moved, paused or changed the run.
+    Follows,
+    /// Like `Follows`, and a menu holds the playback for as long as it is open.
+    HoldsForMenu,
+    /// Like `Follows`, and an exercise plays on to the action's result.
+    PlaysResult,
+    /// Like `Follows`, and an exercise shows its verdict at once.
+    ShowsResult,
+    /// Like `Follows`, but if **Play** waits for an answer, it goes on with this drive.
+    Resumes(Drive),
+}
+
 impl Action {
-    /// Replaces a step by a move of one event, for the runs that have no picture to follow.
-    pub(crate) fn by_event(self) -> Action {
-        match self {
-            Action::Play(Play::Step) => Move::By(1).into(),
-            Action::Play(Play::StepBack) => Move::By(-1).into(),
-            other => other,
-        }
+    pub(crate) fn policy(&self) -> Policy {
+        use {Code::*, InLogs::*, Pacing::*};
+        let (code, in_logs, pacing) = match self {
+            Action::Move(to) => match to {
+                Move::To(_) | Move::By(_) | Move::Home | Move::End => (First, Allowed, Follows),
+                Move::Part(_) => (First, Refused, Follows),
+            },
+            Action::Play(play) => match play {
+                Play::Step | Play::StepBack => (First, Allowed, Own),
+                Play::Toggle | Play::NextPart | Play::Pause | Play::Tick => (First, Refused, Own),
+            },
+            Action::Pace(Pace::Speed(_) | Pace::Present(_)) => (First, Refused, Continues),
+            Action::Live(Live::Advance(_) | Live::Seek(_) | Live::Cue(_)) => {
+                (Later, Refused, Follows)
+            }
+            Action::Select(select) => match select {
+                Select::Target(_) => (First, Allowed, HoldsForMenu),
+                Select::Hover(_) => (First, Allowed, Ignores),
+                Select::ToggleClocks => (First, Allowed, Follows),
+            },
+            Action::Inspect(inspect) => match inspect {
+                Inspect::Next(_) => (Later, Allowed, HoldsForMenu),
+                Inspect::CurrentEvent
+                | Inspect::CompareEvents(_)
+                | Inspect::CompareWithCurrentEvent
+                | Inspect::Cut(_)
+                | Inspect::ToggleCut => (Later, Allowed, Follows),
+                Inspect::CellOrigin(..) | Inspect::OperatorRows(..) | Inspect::CompareNodes(..) => {
+                    (Later, Refused, Follows)
+                }
+            },
+            Action::Show(
+                Show::PreviousRun(_)
+                | Show::DiscardPreviousRun
+                | Show::Demonstration(_)
+                | Show::AllValues(_),
+            ) => (First, Refused, Follows),
+            Action::Read(read) => match read {
+                Read::Guess(_, Guess::Chose(_)) => (First, Refused, Resumes(Drive::Play)),
+                Read::Guess(_, Guess::Skipped) => (First, Refused, Resumes(Drive::NextPart)),
+                Read::LeaveStory => (Later, Refused, Follows),
+                Read::BackToStory => (First, Refused, Follows),
+            },
+            Action::Set(Set::Param(..) | Set::Params(_)) => (First, Refused, Follows),
+            Action::Edit(edit) => match edit {
+                Edit::Add(_) | Edit::AddTimed(_) => (Later, Refused, PlaysResult),
+                Edit::SetClock(..)
+                | Edit::DeliverAt(..)
+                | Edit::Replace(..)
+                | Edit::Remove(_)
+                | Edit::TakeOffer
+                | Edit::SwitchLine(..)
+                | Edit::SkipScriptLine(_)
+                | Edit::UnskipScriptLine(_)
+                | Edit::SkipScript
+                | Edit::SetNotes(_)
+                | Edit::Reset => (Later, Refused, Follows),
+            },
+            Action::Open(_) => (First, Refused, ShowsResult),
+            Action::Visit(_) => (First, Refused, Own),
+            Action::Escape => (First, Allowed, HoldsForMenu),
+        };
+        Policy { code, in_logs, pacing }
+    }
+
+    /// Returns the names of the chunks that this action needs, besides those of the open run and
+    /// of a link that it opens.
+    pub fn chunks(&self) -> Vec<String> {
+        if self.policy().code == Code::Later { vec![LATER.name()] } else { Vec::new() }
+    }
+
+    /// Whether the viewer of an imported log, which can neither play nor change its run, takes this
+    /// action.
+    pub fn is_allowed_in_logs(&self) -> bool {
+        self.policy().in_logs == InLogs::Allowed
     }
 }

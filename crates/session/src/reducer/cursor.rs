@@ -1,9 +1,62 @@
-//! Moves the cursor, and starts or stops playback. Pressing Play skips an unanswered question.
-//! Pressing it at the end of a run starts over.
+//! Handles the jumps of the playhead, and keeps the link's `at=` in step with it.
 
-use crate::{END, Guess, Session};
+use super::on_demand::later;
+use crate::{Move, Session};
+use course::catalog::Catalog;
+use lesson::link::Link;
 
 impl Session {
+    pub(super) fn moved(self, catalog: &Catalog, to: Move) -> Session {
+        if let Some(next) = self.live().and_then(|_| (later().moved_live)(&self, catalog, to)) {
+            return next;
+        }
+        let (cursor, last) = (self.cursor(), self.trace.last());
+        match to {
+            Move::To(event) => self.at_event(event),
+            Move::By(by) => self.at_event(cursor.saturating_add_signed(by)),
+            Move::Part(by) => self.at_adjacent_part(catalog, by),
+            Move::Home => self.seek(0),
+            Move::End => self.seek(last),
+        }
+    }
+
+    pub(super) fn link_of_move(&self, to: Move) -> Option<Link> {
+        if let Move::Part(by) = to { self.story().part_elsewhere(by) } else { None }
+    }
+
+    /// Stays before a part that continues a further run, as a link to this event does. The reader
+    /// would otherwise skip the beginning of that run.
+    pub(super) fn at_event(self, event: u32) -> Session {
+        let next = self.seek(event);
+        match next.story().sequels_at(next.cursor()) {
+            0 => next,
+            sequels => next.with_pending_parts(sequels),
+        }
+    }
+
+    fn at_adjacent_part(self, catalog: &Catalog, by: i32) -> Session {
+        if by > 0 && self.playback().is_part_still_moving() {
+            return self.settled();
+        }
+        if let Some(link) = self.story().part_elsewhere(by) {
+            return self.opened(catalog, link);
+        }
+        let (cursor, pending) = (self.cursor(), self.playhead.pending_parts());
+        let adjacent = self.story().adjacent_part(by);
+        match by {
+            // Several parts can share one event, and are then shown without moving the cursor.
+            1.. if pending > 0 => self.with_pending_parts(pending - 1),
+            ..0 if pending + 1 < self.story().parts_at(cursor) => {
+                self.with_pending_parts(pending + 1)
+            }
+            // At either end of the run, seeking would start over with the parts of that event.
+            1.. if cursor == self.trace.last() => self.seek(cursor),
+            ..0 if cursor == 0 => self.seek(0).at_first_part(),
+            1.. => self.seek(adjacent).at_first_part(),
+            ..=0 => self.seek(adjacent),
+        }
+    }
+
     pub(super) fn seek(self, cursor: u32) -> Session {
         self.playing_if(false).with_cursor(cursor)
     }
@@ -49,36 +102,6 @@ impl Session {
             .count();
         let pending_parts = if self.place().is_in_chapter() { later } else { 0 };
         self.with_cursor(event).with_pending_parts(pending_parts)
-    }
-
-    /// Moves past the last event to the story's closing page, with its recap and next steps.
-    pub(super) fn closed(self) -> Session {
-        let last = self.trace.last();
-        let mut closed = self.seek(last);
-        if closed.follows_story() && closed.embed().is_none() {
-            closed.link.cursor_event = Some(END.to_string());
-        }
-        closed
-    }
-
-    pub(super) fn toggle_play(mut self) -> Session {
-        self.playhead.set_paused_midway(self.is_playing() && !self.story().stops_at(self.cursor()));
-        self.transport.set_playing(!self.is_playing());
-        if self.is_playing() {
-            // Resuming playback skips an open question.
-            if let Some((part, _)) = self.story().question() {
-                let part = part.name;
-                self.reading.answer(part, Guess::Skipped);
-            }
-            if self.story().follows_found_run_story() && self.story().is_at_story_end() {
-                let opening = self.teaching().opening();
-                return self.with_cursor(opening);
-            }
-            if self.cursor() == self.trace.last() {
-                return self.with_cursor(0);
-            }
-        }
-        self
     }
 
     pub(crate) fn played_to(mut self, next: u32) -> Session {

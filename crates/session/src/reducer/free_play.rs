@@ -1,4 +1,4 @@
-//! The actions that behave differently while the clock of free play runs.
+//! Handles the actions of free play, and the others that behave differently while its clock runs.
 //!
 //! The page decides how far the clock has moved. The trace always reaches a little further, and is
 //! continued when the clock gets near its end. An action happens at the time on the screen, and
@@ -6,7 +6,7 @@
 
 use crate::acting::free_play::{IDLE_STEP_MS, LiveClock, time_text};
 use crate::reducer::on_demand;
-use crate::{Action, Edit, Live, Move, Play, Session};
+use crate::{Live, Move, Session};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::live;
@@ -16,61 +16,65 @@ use sim::time::Time;
 use std::rc::Rc;
 
 impl Session {
-    /// Returns the session after `action`, or `None` if free play does not treat it specially.
-    pub(crate) fn update_live(&self, catalog: &Catalog, action: &Action) -> Option<Session> {
-        let clock = self.live()?;
-        if let Some(next) =
-            self.transport.is_presented().then(|| self.update_presented(action)).flatten()
-        {
-            return Some(next);
+    pub(super) fn apply_live(mut self, action: Live) -> Session {
+        match action {
+            Live::Advance(time) => match (self.live(), self.free_play.clicker().next_stop()) {
+                (Some(_), Some(stop)) if time >= stop => self.paused_at(stop),
+                (Some(clock), _) if self.is_playing() => self.at_time(time.max(clock.now)),
+                _ => self,
+            },
+            Live::Seek(time) => match self.live() {
+                Some(clock) => self.paused_at(time.min(clock.latest_reached)),
+                None => self,
+            },
+            Live::Cue(cue) => {
+                self.free_play.set_cue(Some(cue));
+                self.with_selection(None)
+            }
         }
-        let paused = || self.clone().playing_if(false);
-        Some(match action {
-            Action::Live(Live::Advance(time)) if self.is_playing() => {
-                self.clone().at_time((*time).max(clock.now))
-            }
-            Action::Live(Live::Seek(time)) => paused().at_time((*time).min(clock.latest_reached)),
-            Action::Move(Move::Home) => paused().at_time(self.acting().live_start()),
-            Action::Move(Move::End) => self.clone().at_time(clock.latest_reached),
-            Action::Play(Play::Toggle) | Action::Play(Play::NextPart) => {
-                self.clone().playing_if(!self.is_playing() && !self.acting().has_reached_limit())
-            }
-            Action::Move(Move::Part(by)) => {
-                paused().at_time(self.acting().adjacent_entry(clock, *by)?)
-            }
-            Action::Edit(Edit::Add(text)) => {
-                let mut next = self.acted(catalog, clock, text);
-                next.free_play.set_cue(None);
-                next
-            }
-            _ => return None,
+    }
+
+    /// Returns the live run after `to`, or `None` if it moves as a recorded run does.
+    pub(super) fn moved_live(&self, catalog: &Catalog, to: Move) -> Option<Session> {
+        let (clock, next) = (self.live()?, self.clone());
+        Some(match to {
+            Move::To(_) => return None,
+            Move::By(1..) if self.cursor() == self.trace.last() => self.after_idle_step(catalog),
+            Move::By(by) => next.moved_by_events(by),
+            Move::Part(by) if self.transport.is_presented() => next.at_adjacent_stop(by),
+            Move::Part(by) => next.paused_at(self.acting().adjacent_entry(clock, by)?),
+            Move::Home => next.paused_at(self.acting().live_start()),
+            Move::End => next.at_time(clock.latest_reached),
         })
     }
 
-    /// Steps through the events of a live run. Unlike [`Play::Step`] alone, it lets time pass
-    /// if no event is ahead, and never enters the warm-up before free play's start.
-    pub(crate) fn stepped_live(&self, catalog: &Catalog, by: i32) -> Option<Session> {
-        self.live()?;
-        if by > 0 && self.cursor() == self.trace.last() {
-            return Some(self.after_idle_step(catalog));
-        }
+    pub(super) fn with_clock_toggled(self) -> Session {
+        let plays = !self.is_playing() && !self.acting().has_reached_limit();
+        self.playing_if(plays)
+    }
+
+    pub(super) fn paused_at(self, time: Time) -> Session {
+        self.playing_if(false).at_time(time)
+    }
+
+    /// Moves through the events, but never into the warm-up before free play's start.
+    fn moved_by_events(self, by: i32) -> Session {
         let start = self.acting().live_start();
         let warm_up = self.trace.records.partition_point(|record| record.time < start) as u32;
         let event = self.cursor().saturating_add_signed(by).max(warm_up.saturating_sub(1));
-        let next =
-            self.apply(catalog, Action::Move(Move::By(event.wrapping_sub(self.cursor()) as i32)));
+        let next = self.at_event(event);
         let now = next.intervention_time().max(start);
-        Some(next.with_clock(now))
+        next.with_clock(now)
     }
 
     /// Pauses, and lets a moment pass. A timer may be due beyond the end of the trace.
     pub(crate) fn after_idle_step(&self, catalog: &Catalog) -> Session {
-        let paused = self.apply(catalog, Action::Live(Live::Seek(self.intervention_time())));
+        let paused = self.apply(catalog, &Live::Seek(self.intervention_time()).into());
         let Some(run) = self.trace.live() else { return paused };
         paused.at_time(self.intervention_time().after(run.setup.span_of_screen_ms(IDLE_STEP_MS)))
     }
 
-    fn acted(&self, catalog: &Catalog, clock: LiveClock, intervention: &str) -> Session {
+    pub(super) fn acted(&self, catalog: &Catalog, clock: LiveClock, intervention: &str) -> Session {
         let link = self.acting().live_link_with(clock, intervention);
         // After a rewind, the page has already derived the run, in slices.
         let continued = if clock.is_rewound() { None } else { self.trace.extend_live_run(&link) };
@@ -88,8 +92,8 @@ impl Session {
     pub(crate) fn with_trace(mut self, trace: Trace) -> Session {
         trace.keep_for_reuse(self.trace.clone());
         self.trace = Rc::new(trace);
-        self.selection.hover(None);
-        self.without_stale_view()
+        self.selecting().drop_stale();
+        self
     }
 
     /// Moves the clock to `time`, and the cursor to the last event before it.

@@ -1,39 +1,27 @@
 //! Changes between a chapter's own run and the further runs of its parts.
 
+use crate::Session;
 use crate::story::further_run::FurtherRun;
 use crate::story::place::{StoryPlace, ToldChapter};
-use crate::{Action, Play, Session};
-use course::catalog::Catalog;
+use lesson::link::Link;
 use std::rc::Rc;
 
 impl Session {
-    /// Applies `action` if it opens another run of this chapter. **Next part** and the part's own
-    /// button play a further run from its start. Other actions go straight to its picture.
-    pub(crate) fn update_further_run(&self, catalog: &Catalog, action: &Action) -> Option<Session> {
-        let (link, plays) = match action {
-            Action::Open(link) => {
-                let (own, _) = self.story().part()?.further_run(&self.link.pattern)?;
-                let is_button = !self.story().is_further_run() && own == **link;
-                (is_button.then_some(own)?, true)
-            }
-            _ => (
-                self.story().part_elsewhere(action)?,
-                matches!(action, Action::Play(Play::NextPart)),
-            ),
-        };
-        let next = self.opened(catalog, link);
-        Some(
-            match next.place().further_run().filter(|run| plays && run.start < run.first_part_event)
-            {
-                Some(FurtherRun { start, .. }) => {
-                    let mut rewound = next.with_cursor(start).playing_if(true);
-                    rewound.playhead.restart_at(start);
-                    rewound.playhead.reveal_only(start);
-                    rewound
-                }
-                None => next,
-            },
-        )
+    /// Whether `link` is the further run that the current part offers as a button.
+    pub(super) fn offers_further_run(&self, link: &Link) -> bool {
+        let own = self.story().part().and_then(|part| part.further_run(&self.link.pattern));
+        !self.story().is_further_run() && own.is_some_and(|(own, _)| own == *link)
+    }
+
+    /// Plays this newly opened further run from its start, as **Next part** and the part's own
+    /// button do. Other actions go straight to its picture.
+    pub(super) fn playing_further_run(self) -> Session {
+        let run = self.place().further_run().filter(|run| run.start < run.first_part_event);
+        let Some(FurtherRun { start, .. }) = run else { return self };
+        let mut rewound = self.with_cursor(start).playing_if(true);
+        rewound.playhead.restart_at(start);
+        rewound.playhead.reveal_only(start);
+        rewound
     }
 
     /// Returns this newly opened session. If it is a further run that follows a changed run of its

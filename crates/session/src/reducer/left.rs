@@ -65,9 +65,14 @@ impl Left {
 }
 
 impl Session {
+    /// Returns this session, which follows `before`, with every way back.
+    pub(super) fn with_ways_back(self, before: &Session) -> Session {
+        self.with_detour_from(before).with_other_mode_of(before).with_way_from_summary(before)
+    }
+
     /// Returns this session, which follows `before`, with the ways back to the story and to free
     /// play, and with a speed that suits its run.
-    pub(crate) fn with_ways_back(mut self, before: &Session) -> Session {
+    fn with_other_mode_of(mut self, before: &Session) -> Session {
         self.left.free_play_link_and_speed.clone_from(&before.left.free_play_link_and_speed);
         self.left.changed_story_link.clone_from(&before.left.changed_story_link);
         let has_actions = !self.link.interventions.is_empty();
@@ -107,7 +112,7 @@ impl Session {
     }
 
     /// Returns this session, which follows `before`, with the way back to the part that opened it.
-    pub(crate) fn with_detour_from(mut self, before: &Session) -> Session {
+    fn with_detour_from(mut self, before: &Session) -> Session {
         self.left.detour_origin = if self.place().is_in_chapter() || !self.follows_story() {
             None
         } else if before.story().has_button_for(&self.link) {
@@ -129,7 +134,7 @@ impl Session {
     }
 
     /// Remembers the reader's place in the story, if this session has left it for the summary.
-    pub(crate) fn with_way_from_summary(mut self, before: &Session) -> Session {
+    fn with_way_from_summary(mut self, before: &Session) -> Session {
         if !self.story().shows_closing_page() {
             return self;
         }

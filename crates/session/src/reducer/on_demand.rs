@@ -5,7 +5,8 @@
 //! The session's methods cannot report a missing chunk, so [`later`] panics then. Call it only with
 //! an exercise, a live run or such an action at hand. `tests/any_action/` checks that.
 
-use crate::{Action, Live, Move, Pace, Play, Read, Select, Session, Set, Show};
+use crate::inspection::state::Selecting;
+use crate::{Action, Edit, Inspect, Live, Move, Play, Session};
 use course::catalog::Catalog;
 use course::exercise::{Attempt, Exercise};
 use lesson::chunk;
@@ -28,63 +29,22 @@ impl Session {
     }
 }
 
-impl Action {
-    /// Returns the names of the chunks that this action needs, besides those of the open run and
-    /// of a link that it opens.
-    pub fn chunks(&self) -> Vec<String> {
-        if self.needs_deferred_chunk() { vec![LATER.name()] } else { Vec::new() }
-    }
-
-    /// Whether this action does more than read a story or change its settings.
-    pub fn needs_deferred_chunk(&self) -> bool {
-        !matches!(
-            self,
-            Action::Move(Move::To(_))
-                | Action::Move(Move::By(_))
-                | Action::Play(Play::Step)
-                | Action::Play(Play::StepBack)
-                | Action::Play(Play::Pause)
-                | Action::Visit(_)
-                | Action::Move(Move::Part(_))
-                | Action::Move(Move::Home)
-                | Action::Move(Move::End)
-                | Action::Play(Play::Toggle)
-                | Action::Play(Play::NextPart)
-                | Action::Play(Play::Tick)
-                | Action::Pace(Pace::Speed(_))
-                | Action::Select(Select::Target(_))
-                | Action::Select(Select::Hover(_))
-                | Action::Select(Select::ToggleClocks)
-                | Action::Escape
-                | Action::Show(Show::PreviousRun(_))
-                | Action::Read(Read::BackToStory)
-                | Action::Read(Read::Guess(..))
-                | Action::Set(Set::Param(..))
-                | Action::Set(Set::Params(_))
-                | Action::Show(Show::Demonstration(_))
-                | Action::Show(Show::AllValues(_))
-                | Action::Live(Live::Advance(_))
-                | Action::Live(Live::Seek(_))
-                | Action::Pace(Pace::Present(_))
-                | Action::Live(Live::Cue(_))
-                | Action::Open(_)
-        )
-    }
-}
-
 /// The session's functions in the chunk `later`.
 pub(crate) struct Later {
-    pub apply_deferred_action: fn(&Session, &Catalog, &Action) -> Session,
-    pub edited_link: fn(&Session, &Action) -> Option<Link>,
+    pub inspect: fn(&mut Selecting, &Inspect) -> Option<()>,
+    pub edit: fn(&Session, &Catalog, &Edit) -> Session,
+    pub edited_link: fn(&Session, &Edit) -> Option<Link>,
+    pub leave_story: fn(Session, &Catalog) -> Session,
     pub judge_exercise: fn(&Session, &Exercise) -> Attempt,
     pub refusal_reason: fn(&Session, &Session) -> Option<String>,
     pub setup_end: fn(&Session, &Exercise) -> Option<u32>,
     pub link_to_start: fn(&Session, &Exercise) -> Link,
     pub shortest_link: fn(&Exercise, &Link) -> Link,
     pub unknown_exercise_message: fn(&str) -> String,
-    pub update_live: fn(&Session, &Catalog, &Action) -> Option<Session>,
-    pub paced_live: fn(&Session, &Catalog, Action) -> Session,
-    pub edit_run: fn(&Session, &Catalog, Action) -> Session,
+    pub apply_live: fn(Session, Live) -> Session,
+    pub moved_live: fn(&Session, &Catalog, Move) -> Option<Session>,
+    pub played_live: fn(&Session, &Catalog, Play) -> Session,
+    pub paced_live: fn(Session, &Session) -> Session,
     pub with_live_stop: fn(Session, &Session, &Action) -> Session,
     pub with_clock: fn(Session, Time) -> Session,
     pub label_messages: fn(&mut Scene, &Trace, u32),
@@ -98,17 +58,20 @@ pub(crate) const LATER: Chunk<Later> = chunk!(
     "later__session",
     Later,
     Later {
-        apply_deferred_action: Session::explore,
+        inspect: |it, action| it.inspect(action),
+        edit: Session::edit,
         edited_link: Session::edited_link,
+        leave_story: Session::without_story,
         judge_exercise: |it, exercise| it.teaching().judge(exercise),
         refusal_reason: |it, next| it.teaching().refusal(next),
         setup_end: |it, exercise| it.teaching().setup_end(exercise),
         link_to_start: |it, exercise| it.teaching().link_to_start(exercise),
         shortest_link: Exercise::hand_in_link,
         unknown_exercise_message: crate::opening::view_state::unknown_exercise,
-        update_live: Session::update_live,
+        apply_live: Session::apply_live,
+        moved_live: Session::moved_live,
+        played_live: Session::played_live,
         paced_live: Session::paced_live,
-        edit_run: Session::edit_run,
         with_live_stop: Session::with_live_stop,
         with_clock: Session::with_live_clock,
         label_messages: view::stage::label_messages,

@@ -1,51 +1,40 @@
-//! The reducer's outer layer, in which playback follows the picture. It plays a range clip by clip,
-//! puts a key moment in place of its last move, and lets **Play** go on from part to part until a
-//! question, and on from its answer. A menu holds the playback while it is open. In an exercise, an
-//! intervention plays its result, and the verdict waits for that result.
+//! Paces the playback after an action, so that it follows the picture. It plays a range clip by
+//! clip, puts a key moment in place of its last move, and lets **Play** go on from part to part
+//! until a question, and on from its answer. A menu holds the playback while it is open. In an
+//! exercise, an intervention plays its result, and the verdict waits for that result.
 
+use super::action::Pacing;
+use super::on_demand::later;
+use crate::Session;
 use crate::playback::clip::{Clip, Kind};
 use crate::playback::displayed_run::ViewOptions;
 use crate::playback::on_demand::motion;
 use crate::playback::transport::{Drive, resting_ms};
-use crate::{Action, Edit, Guess, Inspect, Move, Pace, Play, Read, Select, Session};
-use course::catalog::Catalog;
 use lesson::draw::Room;
 use std::rc::Rc;
 
 impl Session {
-    /// Applies `action` to a recorded run, and starts, keeps or drops its clips.
-    pub(crate) fn paced(&self, catalog: &Catalog, action: Action) -> Session {
-        let now = || self.clone();
-        match action {
-            Action::Play(Play::Tick) => now().after_clip().with_playback_after(self, &action),
-            Action::Play(Play::Step) => now().stepped_forward(catalog),
-            Action::Play(Play::StepBack) => now().without_playback().stepped_back(catalog),
-            Action::Play(Play::NextPart) | Action::Move(Move::Part(1..))
-                if self.playback().is_part_still_moving() =>
-            {
-                now().settled()
+    /// Starts, keeps or drops the clips of this session, which an action made of `before`.
+    pub(super) fn paced(self, before: &Session, pacing: Pacing) -> Session {
+        match pacing {
+            Pacing::Own => self,
+            _ if before.live().is_some() => (later().paced_live)(self, before),
+            Pacing::Ignores | Pacing::Continues => self,
+            Pacing::Resumes(drive) if before.transport.drive() == Drive::PlayAfterAnswer => {
+                self.driven_by(drive).settled()
             }
-            Action::Play(Play::Toggle) if self.transport.can_pause() => now().without_playback(),
-            Action::Play(Play::Toggle) if self.playback().is_part_still_moving() => {
-                now().driven_by(Drive::Play)
-            }
-            Action::Play(Play::Toggle) if self.story().has_next_part_elsewhere() => {
-                now().driven_by(Drive::Play).reading_for(0.0)
-            }
-            Action::Read(Read::Guess(_, guess))
-                if self.transport.drive() == Drive::PlayAfterAnswer =>
-            {
-                let drive = if guess == Guess::Skipped { Drive::NextPart } else { Drive::Play };
-                self.edit(catalog, action).driven_by(drive).settled()
-            }
-            _ => self.edit(catalog, action.clone()).paced_after(self, &action),
+            Pacing::Follows
+            | Pacing::HoldsForMenu
+            | Pacing::PlaysResult
+            | Pacing::ShowsResult
+            | Pacing::Resumes(_) => self.with_clips_after(before, None),
         }
     }
 
     /// Returns this session in another window. Its later clips and steps are planned for that
     /// window. A session opens in one without a scene.
-    pub fn seen_as(mut self, viewing: ViewOptions) -> Session {
-        self.transport.set_view_options(viewing);
+    pub fn seen_as(mut self, options: ViewOptions) -> Session {
+        self.transport.set_view_options(options);
         self.noting_midway()
     }
 
@@ -68,8 +57,9 @@ impl Session {
         self
     }
 
-    /// Starts, keeps or drops the clips of this session, which `action` made of `before`.
-    fn paced_after(mut self, before: &Session, action: &Action) -> Session {
+    /// Plans the clips that lead here from `before`. `button` is the one that the reader pressed to
+    /// go on, if any.
+    pub(super) fn with_clips_after(mut self, before: &Session, button: Option<Drive>) -> Session {
         if self.live().is_some() {
             return self;
         }
@@ -77,26 +67,19 @@ impl Session {
         let is_same_event = is_same_run && self.cursor() == before.cursor();
         let is_in_place =
             is_same_event && self.playhead.pending_parts() == before.playhead.pending_parts();
-        let is_aside = matches!(
-            action,
-            Action::Select(Select::Hover(_))
-                | Action::Pace(Pace::Speed(_))
-                | Action::Pace(Pace::Present(_))
-        );
         let is_unaffected = is_in_place && self.is_playing() == before.is_playing();
-        if is_aside
-            || is_unaffected
-                && !before.transport.is_in_reading_pause()
-                && self.follows_story() == before.follows_story()
+        if is_unaffected
+            && !before.transport.is_in_reading_pause()
+            && self.follows_story() == before.follows_story()
         {
             return self;
         }
         self.transport.set_view_options(before.transport.view_options());
         self.transport.drop_clips();
-        if *action == Action::Play(Play::Toggle) || before.transport.drive() == Drive::Play {
+        if button == Some(Drive::Play) || before.transport.drive() == Drive::Play {
             self.transport.set_drive(Drive::Play);
         }
-        let goes_on = matches!(action, Action::Play(Play::NextPart) | Action::Play(Play::Toggle));
+        let goes_on = button.is_some();
         if self.is_playing() && !is_same_event {
             let clip = (motion().plan_first_picture)(&self);
             self.with_clips(vec![clip])
@@ -153,7 +136,7 @@ impl Session {
     }
 
     /// Comes to rest. **Play** only waits until the part has been read.
-    fn settled(mut self) -> Session {
+    pub(super) fn settled(mut self) -> Session {
         self.transport.queue(Vec::new());
         let has_more = self.playhead.has_pending_part()
             || self.story().has_next_part_elsewhere()
@@ -178,39 +161,33 @@ impl Session {
         self.reading_for(resting_ms(words))
     }
 
-    fn reading_for(mut self, move_ms: f64) -> Session {
+    pub(super) fn reading_for(mut self, move_ms: f64) -> Session {
         let mut clip = Clip::new(Kind::Reading, self.cursor(), self.cursor());
         clip.move_ms = move_ms;
         self.transport.queue(vec![clip]);
         self
     }
 
-    /// Returns this session, which `action` made of `before`, with its playback held or resumed.
-    pub(crate) fn with_playback_after(mut self, before: &Session, action: &Action) -> Session {
+    /// Holds or resumes the playback of this session, which an action made of `before`.
+    pub(super) fn with_hold_after(mut self, before: &Session, pacing: Pacing) -> Session {
         if self.live().is_some() {
             return self;
         }
-        let has_menu = self.selection.has_menu();
-        match action {
-            Action::Select(Select::Target(_))
-            | Action::Inspect(Inspect::Next(_))
-            | Action::Escape => {
-                let runs = before.is_playing() || before.transport.is_held();
-                self.transport.set_playing(runs && !has_menu);
-                self.transport.set_held(runs && has_menu);
-            }
-            Action::Select(Select::Hover(_)) => {}
-            _ => self.transport.set_held(false),
+        if pacing == Pacing::HoldsForMenu {
+            let runs = before.is_playing() || before.transport.is_held();
+            self.transport.set_playing(runs && !self.selection.has_menu());
+            self.transport.set_held(runs && self.selection.has_menu());
+        } else if pacing != Pacing::Ignores {
+            self.transport.set_held(false);
         }
         if self.exercise().is_none() {
             return self;
         }
         if self.link.interventions != before.link.interventions {
-            let is_own = !matches!(action, Action::Open(_)) && !self.link.interventions.is_empty();
+            let is_own = pacing != Pacing::ShowsResult && !self.link.interventions.is_empty();
             self.solving.set_awaits_result(is_own);
-            let is_new =
-                matches!(action, Action::Edit(Edit::Add(_)) | Action::Edit(Edit::AddTimed(_)));
-            self.transport.set_playing(is_own && is_new && self.teaching().is_before_goal_result());
+            let plays = is_own && pacing == Pacing::PlaysResult;
+            self.transport.set_playing(plays && self.teaching().is_before_goal_result());
         }
         if self.solving.awaits_result() && !self.teaching().is_before_goal_result() {
             self.solving.set_awaits_result(false);

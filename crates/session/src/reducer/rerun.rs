@@ -1,91 +1,35 @@
 //! Reruns the simulation after an intervention, a changed setting, a reset, or the browser's Back
-//! or Forward. Decides what a reset clears, and whether the current moment, the selection and the
-//! reader's answers carry over. Finds where the new run first differs from the previous one.
+//! or Forward. Decides whether the current moment, the selection and the reader's answers carry
+//! over. Finds where the new run first differs from the previous one.
 
 use super::on_demand;
+use crate::Session;
 use crate::measure::found_run::told_finding;
 use crate::opening::target_text;
-use crate::settings::chosen;
-use crate::{Action, Edit, Move, Play, Read, Session, Set};
 use course::catalog::Catalog;
 use lesson::link::Link;
-use lesson::live;
+use std::rc::Rc;
 use what_if::first_difference;
 
 impl Session {
-    /// Returns the link that `action` would run, or `None` if the action needs no new run.
-    pub fn rerun_link(&self, action: &Action) -> Option<Link> {
-        Some(match action {
-            _ if self.is_stale(action) => return None,
-            Action::Set(Set::Param(name, text)) => {
-                self.settings().applied(&[(name, text.as_deref())])?.link
-            }
-            Action::Set(Set::Params(all)) => self.settings().applied(&chosen(all))?.link,
-            Action::Read(Read::BackToStory) => {
-                match (self.reading.return_link(), self.exercise()) {
-                    (Some(link), _) => (**link).clone(),
-                    (None, Some(_)) => self.story().story_link(),
-                    (None, None) if self.live().is_some() => {
-                        self.settings().link_with_choices(self.acting().left_story())
-                    }
-                    (None, None) => return None,
-                }
-            }
-            Action::Play(Play::NextPart) => {
-                self.story().part_elsewhere(action).or_else(|| self.story().link_after_chapter())?
-            }
-            Action::Move(Move::Part(_)) => self.story().part_elsewhere(action)?,
-            Action::Open(link) if !link.same_run(&self.link) => (**link).clone(),
-            _ if action.needs_deferred_chunk() => (on_demand::later().edited_link)(self, action)?,
-            _ => return None,
-        })
+    /// Opens `link`, which a button, **Undo** or the address bar leads to.
+    pub(super) fn followed(&self, catalog: &Catalog, link: &Link) -> Session {
+        let next = if self.offers_further_run(link) {
+            self.opened(catalog, link.clone()).playing_further_run()
+        } else {
+            self.visited(catalog, catalog.normalize(link.clone()))
+        };
+        next.with_older_change_of(self)
     }
 
-    /// Returns the link with the rule or the intervention that `action` changes.
-    pub(crate) fn edited_link(&self, action: &Action) -> Option<Link> {
-        Some(match action {
-            Action::Edit(Edit::SwitchLine(line, on)) => self.inspector().switched(line, *on),
-            Action::Edit(Edit::Add(text)) => match self.live() {
-                None => self.acting().link_with(self.acting().intervention(text)),
-                Some(clock) if clock.is_rewound() => self.acting().live_link_with(clock, text),
-                // The run is continued, which is quick.
-                Some(_) => return None,
-            },
-            Action::Edit(Edit::SetClock(node, offset_us, rate_ppm)) => self
-                .acting()
-                .link_with(self.acting().clock_intervention(*node, *offset_us, *rate_ppm)),
-            Action::Edit(Edit::AddTimed(text)) => {
-                self.acting().link_with((self.link.interventions.len(), text.clone()))
-            }
-            Action::Edit(Edit::DeliverAt(message, time)) => {
-                let span = time.since(self.trace.messages[*message as usize].sent_at);
-                self.acting().link_with(self.acting().delay_intervention(*message, span))
-            }
-            Action::Edit(Edit::Replace(index, text)) => {
-                self.acting().link_with((*index as usize, text.clone()))
-            }
-            Action::Edit(Edit::Remove(index)) => {
-                let mut link = self.link.clone();
-                link.interventions.remove(*index as usize);
-                link
-            }
-            Action::Edit(Edit::SkipScriptLine(line)) => self.acting().link_skipping(*line),
-            Action::Edit(Edit::SkipScript) => {
-                Link { skipped_lines: vec!["all".to_string()], ..self.link.clone() }
-            }
-            Action::Edit(Edit::UnskipScriptLine(line)) => self.acting().link_unskipping(*line),
-            Action::Edit(Edit::Reset) if self.exercise().is_some() => {
-                self.teaching().starting_link()?
-            }
-            Action::Edit(Edit::Reset) if self.live().is_some() => {
-                live::opening_link(&self.link.pattern, self.trace.live()?.setup.opening_query)
-            }
-            Action::Edit(Edit::Reset) => {
-                let (show_clocks, embed) = (self.link.show_clocks.clone(), self.link.embed.clone());
-                Link { show_clocks, embed, ..Link::of(&self.link.pattern) }
-            }
-            _ => return None,
-        })
+    /// Keeps the card about a changed setting, if only the faults differ from `before`.
+    pub(super) fn with_older_change_of(mut self, before: &Session) -> Session {
+        if self.story().has_other_faults_than(before)
+            && let Some(change) = self.settings().older_change_of(before)
+        {
+            self.changes.set_before(Some(Rc::new(change)));
+        }
+        self
     }
 
     /// Runs `link`, an edit of this run that stays in its chapter or experiment.
@@ -141,6 +85,7 @@ impl Session {
         if self.live().is_some() == fresh.live().is_some() {
             fresh.transport.set_speed(self.transport.speed());
         }
+        fresh.transport.set_presented(self.transport.is_presented());
         fresh.transport.set_playing(self.is_playing() && self.live().and(fresh.live()).is_some());
         fresh.reading.set_answers(self.story().answers_for(&fresh.trace, until));
         fresh.reading.set_return_link(self.reading.return_link().cloned());

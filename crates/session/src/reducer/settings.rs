@@ -1,28 +1,43 @@
 //! Changes settings, and takes the learner's choices along between the story and free play.
 
-use crate::Session;
-use crate::settings::{NewValues, borrowed};
+use crate::settings::{NewValues, borrowed, chosen};
+use crate::{Session, Set};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::live::is_live;
 use std::rc::Rc;
 
 impl Session {
-    /// Returns the session with the setting `name` set to `text`, or to its default for `None`.
-    pub(super) fn with_setting(
-        &self,
-        catalog: &Catalog,
-        name: &'static str,
-        text: Option<&str>,
-    ) -> Session {
-        let mut next = self.with_settings(catalog, &[(name, text)]);
-        let typed = self.declared.params.get(name).zip(text);
-        next.changes
-            .reject(name, typed.and_then(|(param, text)| self.settings().note_about(param, text)));
-        next
+    pub(super) fn with_settings_set(&self, catalog: &Catalog, set: &Set) -> Option<Session> {
+        let mut next = self.with_settings(catalog, &self.new_values(set)?);
+        match set {
+            Set::Param(name, text) => {
+                let typed = self.declared.params.get(name).zip(text.as_deref());
+                let note = typed.and_then(|(param, text)| self.settings().note_about(param, text));
+                next.changes.reject(name, note);
+            }
+            Set::Params(_) => next.changes.forget_rejection(),
+        }
+        Some(next)
     }
 
-    pub(super) fn with_settings(&self, catalog: &Catalog, changes: &NewValues<'_>) -> Session {
+    pub(super) fn link_with_settings(&self, set: &Set) -> Option<Link> {
+        Some(self.settings().applied(&self.new_values(set)?)?.link)
+    }
+
+    /// Returns the values of `set`, or `None` if a name is neither a setting nor another value in
+    /// the link, such as a challenge's code.
+    fn new_values<'a>(&self, set: &'a Set) -> Option<Vec<(&'static str, Option<&'a str>)>> {
+        let values = match set {
+            Set::Param(name, text) => vec![(*name, text.as_deref())],
+            Set::Params(all) => chosen(all),
+        };
+        let has =
+            |name| self.declared.params.get(name).is_some() || self.link.param(name).is_some();
+        values.iter().all(|(name, _)| has(name)).then_some(values)
+    }
+
+    fn with_settings(&self, catalog: &Catalog, changes: &NewValues<'_>) -> Session {
         let Some(applied) = self.settings().applied(changes).map(Rc::new) else {
             return self.clone();
         };
@@ -38,7 +53,7 @@ impl Session {
                 next.settings().change_from(catalog, self, &names, &applied).map(Rc::new),
             );
         }
-        next.with_showing_of(self)
+        next.with_demonstration_of(self)
     }
 
     /// Opens `link`, which belongs to the other mode, and applies the learner's choices.

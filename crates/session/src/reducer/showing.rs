@@ -1,34 +1,63 @@
-//! Opens and closes **Show me**, and restores the change of settings that a link shows.
+//! Opens and closes **Show me**, **All values** and the previous run. Restores the change of
+//! settings that a link shows.
 
-use crate::Session;
 use crate::reducer::on_demand;
 use crate::settings::showing::{DemonstrationSpec, Subject};
+use crate::{Session, Show};
 use lesson::link::Link;
 use std::rc::Rc;
 
 impl Session {
-    /// Opens `showing` over the paused run, or closes what is open. Free play then goes on if it
+    pub(super) fn shown(mut self, show: &Show) -> Option<Session> {
+        Some(match show {
+            Show::PreviousRun(is_shown) => {
+                self.changes.set_shows_previous_run(*is_shown);
+                self
+            }
+            Show::DiscardPreviousRun => {
+                let mut next = self.clone();
+                next.changes.set_previous_run(None);
+                next.changes.set_before(None);
+                next.report.forget_digest();
+                next.with_demonstration_of(&self)
+            }
+            Show::Demonstration(spec) => self.with_demonstration(spec.as_ref()),
+            Show::AllValues(Some(name)) if self.declared.params.get(name).is_none() => return None,
+            Show::AllValues(_) if self.exercise().is_some() => self,
+            Show::AllValues(setting) => {
+                self.changes.show_all_values(*setting);
+                self.without_demonstration()
+            }
+        })
+    }
+
+    pub(super) fn without_demonstration(self) -> Session {
+        let is_open = self.settings().demonstration_spec().is_some();
+        if is_open { self.with_demonstration(None) } else { self }
+    }
+
+    /// Opens `spec` over the paused run, or closes what is open. Free play then goes on if it
     /// was running.
-    pub(crate) fn with_showing(self, showing: Option<&DemonstrationSpec>) -> Session {
+    pub(super) fn with_demonstration(mut self, spec: Option<&DemonstrationSpec>) -> Session {
         let runs = self.live().is_some() && (self.is_playing() || self.transport.is_held());
         let changed_at = self.settings().live_change_time();
-        let mut next = self.with_compared(None);
-        next.link.with = showing.map(|showing| showing.text(changed_at));
-        next.transport.set_held(runs && showing.is_some());
-        next.playing_if(runs && showing.is_none())
+        self.selecting().set_compared(None);
+        self.link.with = spec.map(|spec| spec.text(changed_at));
+        self.transport.set_held(runs && spec.is_some());
+        self.playing_if(runs && spec.is_none())
     }
 
     /// Returns this session, whose settings were changed while `earlier` was shown. The same
     /// subject is shown for the new change.
-    pub(crate) fn with_showing_of(mut self, earlier: &Session) -> Session {
-        let subject = earlier.settings().demonstration_spec().map(|showing| showing.subject);
+    pub(crate) fn with_demonstration_of(mut self, earlier: &Session) -> Session {
+        let subject = earlier.settings().demonstration_spec().map(|spec| spec.subject);
         if subject.is_none() && !self.settings().asks_to_show() {
             return self;
         }
         let subject = subject.filter(|it| !matches!(it, Subject::CountedRun(..)));
-        let showing = subject.and_then(|subject| self.settings().demonstration_spec_for(subject));
+        let spec = subject.and_then(|subject| self.settings().demonstration_spec_for(subject));
         self.transport.set_held(earlier.transport.is_held());
-        self.with_showing(showing.as_ref())
+        self.with_demonstration(spec.as_ref())
     }
 
     /// Restores the change that an opened link shows, or complains that there is none.

@@ -1,10 +1,10 @@
 //! Checks ids against the current run. A click, a drag or a queued action may still carry a node, a
-//! message or an event of the run before, which the session then ignores.
+//! message or an event of the run before, which its handler then ignores.
 
-use crate::{Action, Edit, Guess, Inspect, Read, Select, Session, Set, Show};
+use crate::Guess;
 use lesson::run::Trace;
 use lesson::run::cut::Cut;
-use lesson::run::trace::{InterventionSource, Question};
+use lesson::run::trace::Question;
 use view::Target;
 
 /// Whether `trace` has this node, message or event.
@@ -16,6 +16,11 @@ pub(crate) fn exists(trace: &Trace, target: Target) -> bool {
     }
 }
 
+/// Whether `cut` has an event of `trace` for each of its nodes.
+pub(crate) fn is_cut_of(trace: &Trace, cut: &Cut) -> bool {
+    Cut::read(trace, &cut.text()).as_ref() == Some(cut)
+}
+
 /// Whether `guess` is a possible answer to `question`.
 pub(crate) fn is_answer_to(question: &Question, guess: Guess) -> bool {
     match guess {
@@ -24,46 +29,8 @@ pub(crate) fn is_answer_to(question: &Question, guess: Guess) -> bool {
     }
 }
 
-impl Session {
-    /// Whether `name` is a setting, or another value in the link, such as a challenge's code.
-    fn has_setting(&self, name: &str) -> bool {
-        self.declared.params.get(name).is_some() || self.link.param(name).is_some()
-    }
-
-    /// Whether `action` refers to something that this run does not have.
-    pub(crate) fn is_stale(&self, action: &Action) -> bool {
-        let trace = &self.trace;
-        let lacks = |target| !exists(trace, target);
-        match action {
-            Action::Select(Select::Target(Some(target)))
-            | Action::Select(Select::Hover(Some(target))) => lacks(*target),
-            Action::Inspect(Inspect::CompareEvents(Some(event))) => lacks(Target::Event(*event)),
-            Action::Edit(Edit::DeliverAt(message, _)) => lacks(Target::Message(*message)),
-            Action::Inspect(Inspect::CompareNodes(node, other)) => {
-                !self.inspector().has_node(*node)
-                    || other.is_some_and(|other| !self.inspector().has_node(other))
-            }
-            Action::Inspect(Inspect::CellOrigin(node, ..))
-            | Action::Edit(Edit::SetClock(node, ..))
-            | Action::Inspect(Inspect::OperatorRows(node, _)) => !self.inspector().has_node(*node),
-            Action::Inspect(Inspect::Cut(Some(cut))) => {
-                Cut::read(trace, &cut.text()).as_ref() != Some(cut)
-            }
-            Action::Read(Read::Guess(name, guess)) => {
-                let parts = trace.parts.iter().filter(|part| part.name == *name);
-                let mut questions = parts.filter_map(|part| part.question.as_ref());
-                !questions.any(|question| is_answer_to(question, *guess))
-            }
-            Action::Edit(Edit::Replace(index, _)) | Action::Edit(Edit::Remove(index)) => {
-                *index as usize >= self.link.interventions.len()
-            }
-            Action::Edit(Edit::SkipScriptLine(line)) => {
-                trace.interventions.iter().all(|it| it.source != InterventionSource::Script(*line))
-            }
-            Action::Set(Set::Param(name, _)) => !self.has_setting(name),
-            Action::Set(Set::Params(all)) => !all.iter().all(|(name, _)| self.has_setting(name)),
-            Action::Show(Show::AllValues(Some(name))) => self.declared.params.get(name).is_none(),
-            _ => false,
-        }
-    }
+/// Whether `trace` has a part with this name, and `guess` is a possible answer to its question.
+pub(super) fn can_answer(trace: &Trace, name: &str, guess: Guess) -> bool {
+    let parts = trace.parts.iter().filter(|part| part.name == name);
+    parts.filter_map(|part| part.question.as_ref()).any(|question| is_answer_to(question, guess))
 }

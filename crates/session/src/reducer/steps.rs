@@ -5,7 +5,7 @@ use crate::playback::clip::Clip;
 use crate::playback::displayed_run::ViewOptions;
 use crate::playback::on_demand::motion;
 use crate::playback::transport::Drive;
-use crate::{Action, Move, Play, Session};
+use crate::{Move, Session};
 use course::catalog::Catalog;
 use std::rc::Rc;
 use view::narration::{first_caption_sentence, reading_ms};
@@ -13,89 +13,71 @@ use view::narration::{first_caption_sentence, reading_ms};
 impl Session {
     /// Ends whatever is playing, and plays the next step.
     pub(super) fn stepped_forward(mut self, catalog: &Catalog) -> Session {
-        let viewing = self.transport.view_options();
+        let options = self.transport.view_options();
         self = self.without_playback();
         let is_at_end = self.cursor() == self.trace.last();
         let leaves_run = is_at_end
             || self.playhead.has_pending_part()
-            || !self.playback().steps_by_event(viewing);
+            || !self.playback().steps_by_event(options);
         if leaves_run && self.story().has_next_part_elsewhere() {
-            return self.apply(catalog, Action::Play(Play::NextPart)).without_playback();
+            return self.advanced(catalog).without_playback();
         }
         if self.playhead.has_pending_part() {
-            let next = self.apply(catalog, Action::Move(Move::Part(1)));
+            let next = self.apply(catalog, &Move::Part(1).into());
             return next.driven_by(Drive::Step).with_move_in_place(&self);
         }
         if is_at_end {
             return self;
         }
-        let events = self.playback().steps_from(self.cursor(), viewing).after(self.cursor());
+        let events = self.playback().steps_from(self.cursor(), options).after(self.cursor());
         let to = events[events.len() - 1];
-        let next = self.apply(catalog, Action::Move(Move::To(to))).at_first_part().noting_midway();
+        let next = self.apply(catalog, &Move::To(to).into()).at_first_part().noting_midway();
         let clips = (motion().plan_step)(&self, &next, &events);
         next.driven_by(Drive::Step).with_clips(clips)
     }
 
     pub(super) fn stepped_back(self, catalog: &Catalog) -> Session {
         if self.playback().steps_back_to_part() {
-            return self.apply(catalog, Action::Move(Move::Part(-1)));
+            return self.apply(catalog, &Move::Part(-1).into());
         }
         let Some(previous) = self.cursor().checked_sub(1) else { return self };
         let steps = self.playback().steps_from(previous, self.transport.view_options());
         let first = steps.ending_at(self.cursor())[0];
-        self.apply(catalog, Action::Move(Move::To(steps.before(first).unwrap_or(0))))
+        self.apply(catalog, &Move::To(steps.before(first).unwrap_or(0)).into())
     }
 
-    /// Like [`Session::paced`], for a live run. A challenge steps through single events,
-    /// beside its code.
-    pub(crate) fn paced_live(&self, catalog: &Catalog, action: Action) -> Session {
-        let viewing = self.transport.view_options();
-        match action {
-            Action::Play(Play::Toggle) | Action::Play(Play::NextPart)
-                if self.embedded() && self.transport.can_pause() =>
-            {
-                self.clone().without_playback()
-            }
-            Action::Play(Play::Toggle) | Action::Play(Play::NextPart) if self.embedded() => {
-                self.played_step(catalog, viewing)
-            }
-            Action::Play(Play::Tick) if self.clip().is_some() => {
-                let next = self.clone().after_clip();
-                let plays_on = self.transport.drive() == Drive::Play && next.clip().is_none();
-                if plays_on { next.played_step(catalog, viewing) } else { next }
-            }
-            Action::Play(Play::Step) if !self.playback().is_challenge() => {
-                let idle = || self.after_idle_step(catalog).unpaced();
-                let play =
-                    |(next, clips): (Session, _)| next.driven_by(Drive::Step).with_clips(clips);
-                self.before_step(viewing).next_step(catalog).map_or_else(idle, play)
-            }
-            Action::Play(Play::StepBack) if !self.playback().is_challenge() => {
-                let start = || self.edit(catalog, Action::Move(Move::By(i32::MIN))).unpaced();
-                self.before_step(viewing).previous_step(catalog).unwrap_or_else(start)
-            }
-            _ => {
-                let next = self.edit(catalog, action.by_event());
-                let is_same_moment = (next.live(), next.cursor()) == (self.live(), self.cursor());
-                let stays =
-                    is_same_moment && !next.is_playing() && Rc::ptr_eq(&next.trace, &self.trace);
-                if stays { next } else { next.unpaced() }
-            }
+    pub(super) fn stepped_forward_live(&self, catalog: &Catalog) -> Session {
+        match self.before_step(self.transport.view_options()).next_step(catalog) {
+            Some((next, clips)) => next.driven_by(Drive::Step).with_clips(clips),
+            None => self.after_idle_step(catalog).unpaced(),
         }
     }
 
-    fn before_step(&self, viewing: ViewOptions) -> Session {
+    pub(super) fn stepped_back_live(&self, catalog: &Catalog) -> Session {
+        let start = || self.apply(catalog, &Move::By(i32::MIN).into()).unpaced();
+        self.before_step(self.transport.view_options()).previous_step(catalog).unwrap_or_else(start)
+    }
+
+    /// Drops the picture of a step, unless this session still rests where the live run `before` did.
+    pub(super) fn paced_live(self, before: &Session) -> Session {
+        let is_same_moment = (self.live(), self.cursor()) == (before.live(), before.cursor());
+        let stays = is_same_moment && !self.is_playing() && Rc::ptr_eq(&self.trace, &before.trace);
+        if stays { self } else { self.unpaced() }
+    }
+
+    fn before_step(&self, options: ViewOptions) -> Session {
         let mut resting = self.clone().without_playback();
         // The trace may have grown since the last step.
-        resting.transport.set_view_options(viewing);
+        resting.transport.set_view_options(options);
         resting.transport.forget_scenes();
         resting
     }
 
     /// Plays the next visible step for as long as its subtitle needs. An embedded run has no clock,
     /// so that is how it plays.
-    fn played_step(&self, catalog: &Catalog, viewing: ViewOptions) -> Session {
-        let resting = self.before_step(ViewOptions { shows_events: false, ..viewing });
+    pub(super) fn played_step(&self, catalog: &Catalog) -> Session {
+        let options = self.transport.view_options();
+        let resting = self.before_step(ViewOptions { shows_events: false, ..options });
         let Some((mut next, mut clips)) = resting.next_step(catalog) else { return resting };
         let words = first_caption_sentence(next.trace.record(next.cursor()));
         if let Some(last) = clips.last_mut() {
@@ -133,7 +115,7 @@ impl Session {
     }
 
     fn stepped_to(&self, catalog: &Catalog, event: u32) -> Session {
-        let mut next = self.apply(catalog, Action::Move(Move::To(event)));
+        let mut next = self.apply(catalog, &Move::To(event).into());
         next.free_play.set_follows_step(true);
         next
     }

@@ -3,7 +3,7 @@
 //! back the link's last action.
 
 use crate::acting::free_play::time_text;
-use crate::{Action, Mode, Read, Session, Set};
+use crate::{Action, Mode, Read, Session};
 use lesson::link::Link;
 use lesson::link::intervention::split_time;
 
@@ -83,15 +83,13 @@ impl UndoHistory {
         now_ms: f64,
     ) {
         let is_same = next.link.same_run(&before.link) && next.exercise() == before.exercise();
-        let setting = match action {
-            _ if is_same => return,
-            Action::Open(_) | Action::Read(Read::BackToStory) | Action::Read(Read::LeaveStory) => {
-                return self.record_visit(Some(before), next, None);
-            }
-            Action::Set(Set::Param(name, _)) => Some(*name),
-            Action::Set(Set::Params(all)) => all.first().map(|(name, _)| *name),
-            _ => None,
-        };
+        if is_same {
+            return;
+        }
+        if let Action::Open(_) | Action::Read(Read::BackToStory | Read::LeaveStory) = action {
+            return self.record_visit(Some(before), next, None);
+        }
+        let setting = if let Action::Set(set) = action { set.first_name() } else { None };
         let continues = self.gesture.is_some_and(|(name, at)| {
             Some(name) == setting && (self.is_pressed || now_ms - at < GESTURE_MS)
         });

@@ -6,7 +6,7 @@
 //! part that has a place in the chapter's own run offers its further run there as a button.
 
 use super::place::{StoryPlace, ToldChapter};
-use crate::{Action, Move, Play, StoryView};
+use crate::StoryView;
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::StoryPart;
@@ -117,7 +117,12 @@ impl StoryView<'_> {
 
     /// Returns whether **Next part** opens another run of this chapter.
     pub fn has_next_part_elsewhere(self) -> bool {
-        self.part_elsewhere(&Action::Play(Play::NextPart)).is_some()
+        self.next_part_elsewhere().is_some()
+    }
+
+    /// Returns the link to that run.
+    pub(crate) fn next_part_elsewhere(self) -> Option<Link> {
+        if self.is_playing() { None } else { self.part_elsewhere(1) }
     }
 
     /// Returns the runs that `part` offers as buttons, without the one that is open.
@@ -125,23 +130,18 @@ impl StoryView<'_> {
         part.run_buttons.get(usize::from(self.is_further_run())..).unwrap_or_default()
     }
 
-    /// Returns the link to the part that `action` leads to, if that part is in another run of this
-    /// chapter.
-    pub(crate) fn part_elsewhere(self, action: &Action) -> Option<Link> {
+    /// Returns the link to the next part if `by` is positive, or to the previous one, if that part
+    /// is in another run of this chapter.
+    pub(crate) fn part_elsewhere(self, by: i32) -> Option<Link> {
         // Another link would drop the notes that a teacher attached to this one.
         if !self.follows_story() || !self.reading.notes().is_empty() {
             return None;
         }
         let current = self.parts_shown().checked_sub(1)?;
         let event = self.trace.parts[current].trigger_event?;
-        let index = match action {
-            Action::Play(Play::NextPart) if self.is_playing() => return None,
-            Action::Play(Play::NextPart) | Action::Move(Move::Part(1..))
-                if self.cursor() >= event =>
-            {
-                current + 1
-            }
-            Action::Move(Move::Part(..=-1)) if self.cursor() <= event => current.checked_sub(1)?,
+        let index = match by {
+            1.. if self.cursor() >= event => current + 1,
+            ..=-1 if self.cursor() <= event => current.checked_sub(1)?,
             _ => return None,
         };
         self.link_to_other_run(index)

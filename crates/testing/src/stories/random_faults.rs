@@ -4,7 +4,7 @@ use super::Subject;
 use super::checks::shown_parts;
 use super::what_if::has_ineffective_addition;
 use rand_pcg::Pcg32;
-use session::{Action, Edit, Move, Session};
+use session::{Edit, Move, Session};
 use sim::random::uniform_below;
 
 /// The verbs of the faults, in the order in which the cases take them.
@@ -50,9 +50,7 @@ impl Subject {
             "disk" => format!("disk.{node}.{span}"),
             _ => format!("{verb}.{node}"),
         };
-        let link = before
-            .story()
-            .link_with_fault(&self.catalog(), &Action::Edit(Edit::Add(fault.clone())))?;
+        let link = before.link_with_fault(&self.catalog(), &Edit::Add(fault.clone()))?;
         case.session = self.open(link);
         case.faults.push(fault);
         let has_effect =

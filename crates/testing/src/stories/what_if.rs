@@ -6,7 +6,7 @@ use lesson::algorithm::Rule;
 use lesson::link::Link;
 use lesson::run::trace::InterventionSource;
 use lesson::telling::{FAULT_PART_PREFIX, Row};
-use session::{Action, Edit, Move, Session};
+use session::{Edit, Move, Session};
 
 /// The most characters in a cell.
 const CELL_MAX: usize = 20;
@@ -27,8 +27,7 @@ impl Subject {
             for (event, fault) in effort::thin(quick, faults_at_parts(&start)) {
                 drawn += 1;
                 let before = start.update(&catalog, Move::To(event));
-                let link =
-                    before.story().link_with_fault(&catalog, &Action::Edit(Edit::Add(fault)));
+                let link = before.link_with_fault(&catalog, &Edit::Add(fault));
                 let changed = self.open(link.expect("a link in the chapter"));
                 if has_ineffective_addition(&before, &changed) {
                     continue;

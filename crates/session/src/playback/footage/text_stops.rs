@@ -1,7 +1,7 @@
 //! Finds the places at which a film rests, each with its text. A part's text is shown only in the
 //! run that it is about. The story's questions are left out, because a viewer cannot answer them.
 
-use crate::{Action, Move, NarrationSource, PlaybackView, Session, StoryView};
+use crate::{Move, NarrationSource, PlaybackView, Session, StoryView};
 use course::catalog::Catalog;
 use lesson::run::trace::{RecordKind, StoryPart};
 use std::iter::successors;
@@ -88,7 +88,7 @@ impl<'s> PlaybackView<'s> {
     fn chapter_rests(self, catalog: &Catalog) -> (Vec<TextStop>, usize) {
         let here = self.at_chapter_part(catalog);
         let go = |from: &Session, by| {
-            from.apply(catalog, Action::Move(Move::Part(by))).seen_as(self.transport.view_options())
+            from.apply(catalog, &Move::Part(by).into()).seen_as(self.transport.view_options())
         };
         let back = |it: &Session| (it.story().parts_shown() > 1).then(|| go(it, -1));
         let on = |it: &Session| {

@@ -1,6 +1,6 @@
 //! Keeps the result of the **What if** card while the chapter's closing parts play their own runs.
 
-use crate::{Action, Move, Session, StoryView};
+use crate::{Move, Session, StoryView};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use std::rc::Rc;
@@ -15,8 +15,7 @@ impl StoryView<'_> {
     pub fn earlier_what_if_at_end(self, catalog: &Catalog) -> Option<Session> {
         let link = self.left.last_what_if_link()?;
         Some(
-            Session::open_as_written(catalog, Link::clone(link))?
-                .apply(catalog, Action::Move(Move::End)),
+            Session::open_as_written(catalog, Link::clone(link))?.apply(catalog, &Move::End.into()),
         )
     }
 

@@ -34,23 +34,14 @@ impl StoryView<'_> {
         self.keeps_faults_in_story() && is_fault && !needs_free_play
     }
 
-    /// Returns the link to open in place of `action`, which edits the chapter's interventions.
-    /// Returns `None` if [`Session::update`] does all that is needed.
-    pub fn link_with_fault(self, catalog: &Catalog, action: &Action) -> Option<Link> {
-        let is_at_cursor = match action {
-            Action::Edit(Edit::Add(_)) | Action::Edit(Edit::SetClock(..)) => true,
-            Action::Edit(Edit::AddTimed(_))
-            | Action::Edit(Edit::DeliverAt(..))
-            | Action::Edit(Edit::Replace(..))
-            | Action::Edit(Edit::Remove(_))
-            | Action::Edit(Edit::SwitchLine(..)) => false,
-            _ => return None,
-        };
-        let edited = self.rerun_link(action).filter(|_| self.keeps_faults_in_story())?;
-        if is_at_cursor {
-            return self
-                .at_addition(catalog, self.keeping_requests(edited, self.intervention_time())?);
-        }
+    /// Returns `edited`, which has a new fault at the cursor, at the part about that fault.
+    pub(crate) fn link_at_new_fault(self, catalog: &Catalog, edited: Link) -> Option<Link> {
+        self.at_addition(catalog, self.keeping_requests(edited, self.intervention_time())?)
+    }
+
+    /// Returns `edited` with the chapter's requests, at the current time. Returns `None` if it has
+    /// them already.
+    pub(crate) fn link_with_requests(self, edited: Link) -> Option<Link> {
         let link = self.keeping_requests(edited.clone(), Time(0))?;
         if link.same_run_in_any_order(&edited) {
             return None;

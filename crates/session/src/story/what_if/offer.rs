@@ -1,8 +1,7 @@
 //! The repair or the request that a changed story offers, and the link that makes it. At a run's
 //! last part, the main button has it. Before that, the card offers the repair.
 
-use crate::{Action, Move, Play, Session, StoryView};
-use course::catalog::Catalog;
+use crate::StoryView;
 use lesson::link::Link;
 use lesson::telling::Offer;
 use sim::time::Time;
@@ -44,25 +43,6 @@ impl StoryView<'_> {
         let texts = FaultTexts { story: self.lesson()?.story()?, trace: &self.trace };
         repair_label(edits, texts, self.cursor())
             .filter(|_| !is_instant || self.is_at_last_own_part())
-    }
-
-    /// Opens the run with the repair or the offered request just before that change, and plays on
-    /// to the next part. A run that has none shows its end.
-    pub(crate) fn with_offer_taken(self, catalog: &Catalog) -> Option<Session> {
-        let cursor = self.keeps_faults_in_story().then_some(self.cursor())?;
-        let (link, time) = self.link_with_offer(cursor)?;
-        let link = Link { cursor_event: Some(cursor.to_string()), ..link };
-        let next = self.apply(catalog, Action::Open(link.into()));
-        let additions = next.place().edits()?.additions().map(|it| it.injection_event);
-        let change =
-            additions.filter(|at| *at > cursor && next.trace.record(*at).time == time).min()?;
-        if next.trace.parts.iter().all(|part| part.trigger_event < Some(change)) {
-            return Some(next.apply(catalog, Action::Move(Move::To(next.trace.last()))));
-        }
-        Some(
-            next.apply(catalog, Action::Move(Move::To(change - 1)))
-                .apply(catalog, Action::Play(Play::NextPart)),
-        )
     }
 
     /// Returns the link that repairs the reader's faults after `event`, or else makes the offered

@@ -28,13 +28,11 @@ impl Walk {
             let event = self.input().event();
             self.apply(Action::Open(start.clone().into()));
             self.apply(Action::Move(Move::To(event)));
-            let (kind, action) = (discriminant(&edit), Action::Edit(edit));
+            let kind = discriminant(&edit);
             if !reached.contains(&kind) {
-                reached.extend(
-                    self.session.story().link_with_fault(&self.catalog, &action).map(|_| kind),
-                );
+                reached.extend(self.session.link_with_fault(&self.catalog, &edit).map(|_| kind));
             }
-            self.apply(action);
+            self.apply(edit);
             let steps = self.second_steps();
             let step = self.input().any(&steps);
             self.apply(step);

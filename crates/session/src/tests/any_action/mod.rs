@@ -79,9 +79,10 @@ impl Walk {
 
     fn apply(&mut self, action: impl Into<Action>) {
         let action = action.into();
-        self.log.push(match &action {
-            Action::Open(link) => format!("Open({link})"),
-            other => format!("{other:?}"),
+        self.log.push(if let Action::Open(link) = &action {
+            format!("Open({link})")
+        } else {
+            format!("{action:?}")
         });
         if let Action::Open(link) | Action::Visit(link) = &action {
             self.chunks.extend(chunks_to_open(&self.catalog, link));

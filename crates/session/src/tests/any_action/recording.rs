@@ -201,7 +201,7 @@ fn walk(start: &Session, seed: u64, out: &mut String) {
         let source = if dice.one_in(8) { start } else { &session };
         let action = Input { session: &session, source, dice: &mut dice }.kind(kind);
         let action = undone.map_or(action, |link| Action::Open(link.into()));
-        if session.trace.is_imported() && !action.is_read_only() {
+        if session.trace.is_imported() && !action.is_allowed_in_logs() {
             continue;
         }
         let needs = (session.rerun_link(&action).map(|it| it.to_string()), action.chunks());

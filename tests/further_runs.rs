@@ -220,7 +220,7 @@ fn next_and_the_button_play_a_further_run_inside_its_chapter() {
         }
         while session.is_playing() {
             assert_eq!(session.story().panel_content().stop_number, case.index + 1, "{id}");
-            assert_eq!(session.inspector().has_just_switched_run(), case.starts_its_run(), "{id}");
+            assert_eq!(session.story().has_just_switched_run(), case.starts_its_run(), "{id}");
             assert_eq!(session.story().panel_content().parts[0].name, id);
             assert_eq!(session.story().listed_stops().len(), case.chapter.parts.len());
             session = send(&catalog, &session, Play::Tick);
@@ -238,9 +238,8 @@ fn next_and_the_button_play_a_further_run_inside_its_chapter() {
 fn reading_a_further_run_bookmarks_its_part_in_the_chapter() {
     for case in cases() {
         let mut progress = Progress::default();
-        (0..case.index)
-            .for_each(|index| case.own_run_at(index).story().record_position(&mut progress));
-        open(case.link.clone()).story().record_position(&mut progress);
+        (0..case.index).for_each(|index| case.own_run_at(index).record_position(&mut progress));
+        open(case.link.clone()).record_position(&mut progress);
         let link = &progress.bookmark(&case.link.pattern).expect("a bookmark").link;
         let own = case.chapter.part_link(&case.link.pattern, case.index);
         assert_eq!(Link::parse(link).with_origin(None), own.with_origin(None));

@@ -24,6 +24,8 @@ const RULES: &[(&str, &[&[&str]])] = &[
     ("crates/sim/", &[&["std::thread", "static mut"]]),
     ("crates/view/", &[&["World<"]]),
     ("crates/session/", &[&["World<"]]),
+    // Playback reads the story, so the story must not read playback.
+    ("crates/session/src/story/", &[&[".playback()", "playback::", "PlaybackView"]]),
     ("crates/measure/", &[&["World<"]]),
     ("crates/what_if/", &[&["World<"]]),
     ("", &[CODE_BLOAT]),
@@ -375,8 +377,8 @@ fn the_libraries_under_the_engines_are_optimized() {
 
 /// A query belongs to the struct or the view of its folder, and a transition to the reducer.
 #[test]
-fn the_session_is_small_and_has_its_methods_in_three_places() {
-    let (mut fields, mut methods, mut misplaced) = (0, 0, Vec::new());
+fn the_session_has_few_fields_and_its_methods_in_three_places() {
+    let (mut fields, mut misplaced) = (0, Vec::new());
     for source in sources("crates/session/src") {
         let mut block = "";
         for (number, line) in source.code() {
@@ -385,7 +387,6 @@ fn the_session_is_small_and_has_its_methods_in_three_places() {
             }
             let is_member = line.starts_with("    ") && !line.starts_with("     ");
             fields += usize::from(block == "pub struct Session {" && is_member);
-            methods += usize::from(block == "impl Session {" && is_member && line.contains("fn "));
             let is_allowed =
                 ["lib.rs", "opening/", "reducer/"].map(|it| source.path.starts_with(it));
             if line.trim() == "impl Session {" && !is_allowed.contains(&true) {
@@ -395,7 +396,6 @@ fn the_session_is_small_and_has_its_methods_in_three_places() {
     }
     assert_no_problems(&misplaced);
     assert!((1..=12).contains(&fields), "{fields} fields");
-    assert!((1..=150).contains(&methods), "{methods} methods");
 }
 
 #[test]

@@ -15,7 +15,7 @@ use crate::what_if::what_if_card;
 use course::exercise::assignment::{is_assignment, student_of};
 use lesson::chunk;
 use lesson::split::Chunk;
-use session::{Action, Edit, Embed};
+use session::{Edit, Embed};
 use yew::prelude::*;
 
 /// The layout for embedding in an iframe, which loads by itself with a link that asks for it.
@@ -101,7 +101,7 @@ fn story_bar(panel: &Panel) -> Html {
             <div class="story-bar">
                 <p class="part-count">
                     <span data-test="beat-count">{ story::part_number(session, &page) }</span>
-                    if session.inspector().has_just_switched_run() {
+                    if session.story().has_just_switched_run() {
                         <span class="new-run" data-test="new-run">{ "A new run starts here" }</span>
                     }
                 </p>

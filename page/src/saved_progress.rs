@@ -31,11 +31,7 @@ thread_local! {
 /// part at a time, so a single missed part would stop it for the rest of the chapter.
 pub fn keep_early_position(session: &Session) {
     if !is_loaded(LATER) && !session.embedded() {
-        session
-            .story()
-            .positions()
-            .iter()
-            .for_each(|position| tab().save_position_as_text(position));
+        session.positions().iter().for_each(|position| tab().save_position_as_text(position));
         session.story().last_place().iter().for_each(|place| tab().save_place(place));
     }
 }
@@ -69,7 +65,7 @@ pub struct Props {
 pub fn SaveProgress(Props { session }: &Props) -> Html {
     let session = use_after_scene(session);
     // The column names a part before the reader arrives there, so its number would miss an arrival.
-    let position = session.story().positions().pop().map(|it| (it.part, it.kind, it.ends_chapter));
+    let position = session.positions().pop().map(|it| (it.part, it.kind, it.ends_chapter));
     let first =
         use_context::<PlayContext>().and_then(|context| context.authors.first_learner_action);
     let (session, played) = (session.clone(), session.clone());
@@ -86,7 +82,7 @@ pub fn SaveProgress(Props { session }: &Props) -> Html {
     let place = session.story().last_place();
     use_effect_with((session.link.run_inputs(), position), move |_| {
         tab().change_progress(|progress| {
-            session.story().record_position(progress);
+            session.record_position(progress);
             progress.visit(session.declared.about.name);
         });
     });

@@ -69,7 +69,7 @@ fn continue_keeps_the_readers_changes() {
 fn a_finished_story_says_so_on_its_tile_and_resumes_only_if_the_reader_has_been_back() {
     let mut progress = Progress::default();
     let mut read = |session: Session| {
-        session.story().record_position(&mut progress);
+        session.record_position(&mut progress);
         progress.move_to(session.story().last_place().expect("a place"));
         let markup = markup(&progress);
         (markup.matches("Done ✓").count(), markup.contains("Continue with"))

@@ -8,7 +8,7 @@ use testing::page::{play_out, send};
 
 /// Answers the open question, and waits until playback stops.
 fn answered(catalog: &Catalog, mut session: Session) -> Session {
-    for action in session.story().answer_actions(Guess::Chose(0)) {
+    for action in session.answer_actions(Guess::Chose(0)) {
         session = send(catalog, &session, action);
     }
     play_out(catalog, session)
@@ -102,7 +102,7 @@ fn only_an_answer_to_the_question_at_which_play_has_stopped_plays_on() {
     let catalog = catalog();
     let start = opened(&catalog, "two-phase-commit?chapter=2");
     let stopped = played(&catalog, &start, Action::Play(Play::Toggle));
-    let skip = stopped.story().answer_actions(Guess::Skipped).into_iter();
+    let skip = stopped.answer_actions(Guess::Skipped).into_iter();
     let skipped = skip.fold(stopped.clone(), |session, action| played(&catalog, &session, action));
     let left = played(&catalog, &stopped, Action::Move(Move::Part(-1)));
     let returned = answered(&catalog, played(&catalog, &left, Action::Play(Play::NextPart)));

@@ -22,7 +22,7 @@ fn no_story_part_is_cluttered() {
             let is_seen = |earlier: &Session| earlier.link.same_run(&stop.link);
             let is_new_run = index > 0 && !all[..index].iter().any(is_seen);
             assert!(
-                !is_new_run || stop.inspector().has_just_switched_run(),
+                !is_new_run || stop.story().has_just_switched_run(),
                 "{pattern}, part {}",
                 index + 1
             );

@@ -10,6 +10,9 @@
 //! of the other folders has one job. It owns the struct with that job's state, and a borrowed view,
 //! such as [`Session::story`], with the queries that need more than that struct.
 
+#[macro_use]
+mod views;
+
 mod acting;
 pub mod chunks;
 pub mod evidence;
@@ -25,7 +28,6 @@ mod teaching;
 mod tests;
 pub mod text;
 pub mod trade_offs;
-mod views;
 
 #[cfg(test)]
 use test_catalog as patterns;
@@ -47,7 +49,7 @@ pub use self::measure::{charts, found_run, jobs};
 pub use inspection::{blame, columns, verdict};
 pub use opening::{page_names, target_text};
 pub use settings::{change, shortcut};
-pub use story::{announcer, found, predictions, tour};
+pub use story::{found, predictions, tour};
 pub use teaching::exercise::controls;
 pub use teaching::{draft, notes};
 pub use {settings::showing, teaching::code_grading};
@@ -62,7 +64,7 @@ pub use inspection::selection::Emphasis;
 pub use opening::canonical_link::canonical_link;
 pub use opening::embed::Embed;
 pub use opening::open::Route;
-pub use playback::SPEEDS;
+pub use playback::{PlaybackView, SPEEDS};
 pub use reducer::action::{
     Action, Edit, Guess, Inspect, Live, Move, Pace, Play, Read, Select, SelectionKind, Set, Show,
 };
@@ -72,9 +74,7 @@ pub use acting::tasks::{AuthorBoundaries, AuthorshipTracker};
 pub use opening::reason::GuideReference;
 pub use opening::shared_view::SharedView;
 pub use playback::live_picture::LivePicture;
-pub use playback::{
-    clip, displayed_run::ViewOptions, footage, narrator::NarrationSource, narrator::Subtitle,
-};
+pub use playback::{announcer, clip, displayed_run::ViewOptions, footage, narrator::Subtitle};
 pub use reducer::{mode::Mode, undo::UndoHistory};
 pub use story::answers::kept::KeptAnswers;
 
@@ -82,10 +82,8 @@ pub use ::what_if::runs::LongRuns;
 pub use opening::short_link::{expanded_link, full_link};
 pub use opening::{declarations::Declarations, report::LinkReport};
 pub use playback::{playhead::Playhead, transport::Transport};
-pub use story::{state::Reading, summary::summary_link};
-pub use views::{
-    ActingView, InspectorView, PlaybackView, SettingsView, StoryView, TeachingView, TradeOffsView,
-};
+pub use story::{narration_source::NarrationSource, state::Reading, summary::summary_link};
+pub use views::{ActingView, InspectorView, SettingsView, StoryView, TeachingView, TradeOffsView};
 pub use {acting::state::FreePlay, inspection::state::Selection};
 pub use {settings::state::Changes, teaching::exercise::state::Solving};
 
@@ -165,37 +163,37 @@ impl Session {
 
     /// Returns the queries about the story.
     pub fn story(&self) -> StoryView<'_> {
-        StoryView { session: self }
+        StoryView::of(self)
     }
 
     /// Returns the queries about playback.
     pub fn playback(&self) -> PlaybackView<'_> {
-        PlaybackView { session: self }
+        PlaybackView::of(self)
     }
 
     /// Returns the queries about commands and faults.
     pub fn acting(&self) -> ActingView<'_> {
-        ActingView { session: self }
+        ActingView::of(self)
     }
 
     /// Returns the queries about the settings.
     pub fn settings(&self) -> SettingsView<'_> {
-        SettingsView { session: self }
+        SettingsView::of(self)
     }
 
     /// Returns the queries about the latest trade-off.
     pub fn trade_offs(&self) -> TradeOffsView<'_> {
-        TradeOffsView { session: self }
+        TradeOffsView::of(self)
     }
 
     /// Returns the queries about exercises and worksheets.
     pub fn teaching(&self) -> TeachingView<'_> {
-        TeachingView { session: self }
+        TeachingView::of(self)
     }
 
     /// Returns the queries about the current event.
     pub fn inspector(&self) -> InspectorView<'_> {
-        InspectorView { session: self }
+        InspectorView::of(self)
     }
 
     /// Returns the current event.

@@ -23,7 +23,7 @@ use patternscope::patterns::catalog;
 use session::blame::{BlameTrials, Cause};
 use session::jobs::{Report, Request};
 use session::verdict::broken_so_far;
-use session::{Action, Move, Session};
+use session::{Move, Session};
 use yew::prelude::*;
 
 /// Maximum number of changed metrics to show.

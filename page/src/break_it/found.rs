@@ -34,8 +34,8 @@ pub fn Found(panel: &Panel) -> Html {
     });
     use_start(panel, experiment);
     let is_story = session.story().follows_found_run_story();
-    let is_due = !is_story
-        || session.story().is_at_story_end() && !session.playback().is_part_still_moving();
+    let is_due =
+        !is_story || session.story().is_at_story_end() && !session.story().is_part_still_moving();
     use_effect_with(is_due && is_story, |_| scroll_into_view(".column > .found", (0.0, 0.0)));
     let Some((run, remedy, story)) = (*content).as_ref().filter(|_| is_due) else {
         return html! {};

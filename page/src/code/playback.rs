@@ -222,7 +222,8 @@ pub fn use_playback(
                 return clock.send_in_time(send, action);
             };
             let action = latest.borrow().advance(time);
-            if matches!(action, Action::Move(Move::To(event)) if Some(event) != latest.borrow().stop())
+            if let Action::Move(Move::To(event)) = action
+                && Some(event) != latest.borrow().stop()
             {
                 spawn_local(resume_after_rest(Rc::downgrade(&latest), send.clone()));
             }

@@ -23,7 +23,7 @@ use challenges::{
 use lesson::draw::text::MIN_FONT_SIZE;
 use lesson::draw::{Rect, Room, Scene};
 use lesson::live::{ActionStyle, duration};
-use session::{Action, Move, Session};
+use session::{Move, Session};
 use sim::Span;
 use std::rc::Rc;
 use view::Target;

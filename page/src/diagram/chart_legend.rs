@@ -6,7 +6,7 @@ use crate::panel::Panel;
 use crate::widgets::svg::picture;
 use lesson::chart::{Chart, ChartSeries};
 use lesson::draw::{Room, Subject};
-use session::{Action, Select, Session};
+use session::{Select, Session};
 use view::chart::{self, histogram};
 use view::{ChartOptions, Target, YAxis};
 use web_sys::HtmlSelectElement;

@@ -9,7 +9,7 @@ use super::shortcuts::ZOOM_STEP;
 use super::viewport::{Viewport, is_studied};
 use crate::panel::{Memo, Panel};
 use crate::widgets::icon::icon;
-use session::{Action, Inspect, Select, Show};
+use session::{Inspect, Select, Show};
 use view::Axis;
 use yew::prelude::*;
 

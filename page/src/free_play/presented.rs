@@ -9,7 +9,7 @@ use crate::panel::{Memo, Panel};
 use crate::presenter::{Clicker, Presenter};
 use crate::stage::{Props as Run, lanes_style};
 use crate::widgets::node_picker::node_lists;
-use session::{Action, Read};
+use session::Read;
 use yew::prelude::*;
 
 /// Lays out `scene`, which is the stage with its settings and its action bar.

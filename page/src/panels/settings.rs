@@ -20,7 +20,7 @@ use crate::widgets::undo::History;
 use lesson::Param;
 use lesson::link::Link;
 use patternscope::guide::settings::{Places, places};
-use session::{Action, Edit};
+use session::Edit;
 use web_sys::Element;
 use yew::prelude::*;
 

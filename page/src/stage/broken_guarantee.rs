@@ -13,7 +13,7 @@ use crate::widgets::live_region::LiveRegion;
 use lesson::link::Link;
 use lesson::run::trace::{Verdict, VerdictStatus};
 use session::blame::BlameTrials;
-use session::{Action, Edit, Move, Session};
+use session::{Edit, Move, Session};
 use yew::prelude::*;
 
 /// Windows whose column has room for the banner's details beside the story.

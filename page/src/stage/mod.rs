@@ -110,7 +110,7 @@ pub fn Stage(props: &Props) -> Html {
     let rooms = scene::rooms(undivided, props.text_px);
     let planned = session.clip().and_then(|clip| clip.end_scene()).cloned().map(ByAddress);
     let style =
-        (planned, use_motion(), session.playback().narration_source() == NarrationSource::Step);
+        (planned, use_motion(), session.story().narration_source() == NarrationSource::Step);
     let scene = use_memo((moment, style, session.story().scene_options(), rooms), |(.., rooms)| {
         rooms.iter().find_map(|room| session.inspector().scene(*room)).map(Rc::new)
     });
@@ -243,7 +243,7 @@ pub fn mechanism_class(session: &Session) -> Option<&'static str> {
 /// Returns the CSS class `stepping` if the subtitle speaks in place of the story's text, and also
 /// `playing` while a way plays.
 pub fn narrator_class(session: &Session) -> Option<&'static str> {
-    match session.playback().narration_source() {
+    match session.story().narration_source() {
         NarrationSource::Part => None,
         NarrationSource::Step => Some("stepping"),
         NarrationSource::Title => Some("stepping playing"),

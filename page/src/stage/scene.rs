@@ -138,8 +138,8 @@ fn duration_ms(before: &Session, session: &Session) -> f64 {
     } else {
         session.changes.previous_run().is_some() && !Rc::ptr_eq(&session.trace, &before.trace)
     };
-    let has_skipped = before.playback().narration_source() == NarrationSource::Title
-        && session.playback().narration_source() == NarrationSource::Part
+    let has_skipped = before.story().narration_source() == NarrationSource::Title
+        && session.story().narration_source() == NarrationSource::Part
         && session.cursor() >= before.cursor();
     if is_edited || has_skipped {
         0.0

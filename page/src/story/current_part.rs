@@ -39,7 +39,7 @@ pub fn current_part(panel: &Panel, page: &PanelContent) -> Html {
         };
     }
     if panel.session.follows_story()
-        && panel.session.playback().narration_source() != NarrationSource::Part
+        && panel.session.story().narration_source() != NarrationSource::Part
     {
         return on_the_way(panel, page);
     }
@@ -113,7 +113,7 @@ fn on_the_way(panel: &Panel, page: &PanelContent) -> Html {
                 <h2 key={title}>{ title }</h2>
             }
             { for behind.iter().map(|part| told_part(panel, part, "last-text")) }
-            if !session.playback().is_part_still_moving() {
+            if !session.story().is_part_still_moving() {
                 { notes(panel) }
             }
             if let Some(open_question) = &page.question {

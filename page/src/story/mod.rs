@@ -61,7 +61,7 @@ fn Story(panel: &Panel) -> Html {
         session.story().original_experiment().is_some() && session.exercise().is_none();
     let heading =
         experiments::HEADING.get().filter(|_| is_experiment && !session.story().hides_story());
-    let is_told = !session.playback().is_part_still_moving();
+    let is_told = !session.story().is_part_still_moving();
     let is_over = is_told && session.story().is_at_story_end() && session.chapter().is_none();
     let with_card = session.story().has_what_if().then_some("with-card");
     let with_change = session.settings().has_changed_setting().then_some("with-change");

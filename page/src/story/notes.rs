@@ -3,7 +3,7 @@
 
 use crate::panel::Panel;
 use lesson::text::pluralize;
-use session::{Action, Move};
+use session::Move;
 use yew::prelude::*;
 
 /// Says that the link has notes, until the reader reaches the first one.

@@ -9,7 +9,7 @@ use lesson::chunk;
 use lesson::link::Link;
 use lesson::run::digest::DigestMatch;
 use lesson::split::Chunk;
-use session::{Action, Show};
+use session::Show;
 use sim::RunEndReason;
 use yew::prelude::*;
 

@@ -74,7 +74,7 @@ pub fn part_number(session: &Session, page: &PanelContent) -> String {
         }
         (number, all)
             if session.follows_story()
-                && session.playback().narration_source() != NarrationSource::Part =>
+                && session.story().narration_source() != NarrationSource::Part =>
         {
             format!("After part {number} of {all}")
         }
@@ -88,7 +88,7 @@ fn count(panel: &Panel, page: &PanelContent) -> Html {
             <span class="number">{ part_number(&panel.session, page) }</span>
             if let Some(link) = chapters::problem_link(&panel.session) {
                 { link }
-            } else if panel.session.inspector().has_just_switched_run() {
+            } else if panel.session.story().has_just_switched_run() {
                 <span class="new-run" data-test="new-run">{ "a new run starts here" }</span>
             }
         </>

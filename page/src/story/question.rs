@@ -26,7 +26,7 @@ pub fn question(panel: &Panel, question: &Question) -> Html {
 
 /// Answers or skips the open question.
 pub(super) fn answer(panel: &Panel, guess: Guess) {
-    for action in panel.session.story().answer_actions(guess) {
+    for action in panel.session.answer_actions(guess) {
         panel.send.emit(action);
     }
 }

@@ -33,12 +33,7 @@ pub fn use_scrolling(
     let size = use_size(column);
     let question = page.question.map(|it| (it.guess.is_none(), size));
     use_effect_with(
-        (
-            page.stop_number,
-            page.recent_answers.len(),
-            question,
-            session.playback().narration_source(),
-        ),
+        (page.stop_number, page.recent_answers.len(), question, session.story().narration_source()),
         move |&(part, verdicts, question, _)| {
             // Of the elements that do not fit together, the last one stays in view.
             if part > 1 || question.is_some() {

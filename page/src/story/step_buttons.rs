@@ -8,7 +8,7 @@ use crate::owner::tab;
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use lesson::telling::Offer;
-use session::{Action, Edit, Guess, Move, Play, Session};
+use session::{Edit, Guess, Move, Play, Session};
 use yew::prelude::*;
 
 /// The label after the last part. An embedded story has no summary.
@@ -63,7 +63,7 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
     let offer = main_offer(session);
     let last = session.trace.last();
     let (question, is_at_end) = (session.story().question(), session.story().is_at_story_end());
-    let is_under_way = session.is_playing() || session.playback().is_part_still_moving();
+    let is_under_way = session.is_playing() || session.story().is_part_still_moving();
     let is_over = session.story().ends_chapter() && question.is_none() && !is_under_way;
     let next_item = is_over.then(|| crate::worksheet::next_button("button next primary", test));
     if let Some(button) = next_item.flatten() {

@@ -5,7 +5,7 @@ use super::{about, experiments};
 use crate::header::{Browse, ListKind};
 use crate::panel::{Memo, Panel};
 use crate::widgets::icon::icon;
-use session::{Action, Move, Session};
+use session::{Move, Session};
 use yew::prelude::*;
 
 /// The ways on from a chapter's text: a hint that a phone has no other room for, and in the

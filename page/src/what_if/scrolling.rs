@@ -37,7 +37,7 @@ pub fn use_news_in_view(session: &Session, is_open: Option<bool>) {
     let moment = (
         ByAddress(session.trace.clone()),
         session.story().panel_content().stop_number,
-        session.playback().narration_source(),
+        session.story().narration_source(),
     );
     use_effect_with((is_open, moment), |(is_open, _)| {
         // The column first scrolls to its new part.

@@ -149,7 +149,7 @@ fn a_bookmark_keeps_its_part_and_advances_with_the_next() {
                 };
                 let next = resumed.update(&catalog(), forward);
                 for session in [resumed, next] {
-                    session.story().record_position(&mut progress);
+                    session.record_position(&mut progress);
                     let bookmark = progress.bookmark(pattern).unwrap();
                     let numbers = (bookmark.part as usize, bookmark.of as usize);
                     assert_eq!(Some(numbers), session.story().place_in_story(), "{id}");

@@ -196,17 +196,17 @@ fn reading_the_last_part_finishes_a_story() {
         let chapter = lesson.storyboard().unwrap().chapters.last().unwrap();
         let mut session = open(chapter.link(pattern));
         let mut progress = Progress::default();
-        session.story().record_position(&mut progress);
+        session.record_position(&mut progress);
         for _ in 1..chapter.parts.len() {
             assert!(!progress.has_finished(pattern), "{}", session.link);
             session = after(&session, Move::Part(1));
-            session.story().record_position(&mut progress);
+            session.record_position(&mut progress);
         }
         assert!(progress.story(pattern).is_some_and(|story| story.done), "{}", session.link);
         progress.stories.clear();
         assert!(progress.has_finished(pattern), "earlier versions saved only the bookmark");
         let mut visitor = Progress::default();
-        session.story().record_position(&mut visitor);
+        session.record_position(&mut visitor);
         assert!(!visitor.has_finished(pattern), "a mere link to {}", session.link);
     }
 }

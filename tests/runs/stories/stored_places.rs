@@ -61,7 +61,7 @@ fn a_link_to_the_released_further_run_keeps_its_part() {
 fn bookmarks_keep_their_numbers_and_lead_on_to_the_added_parts() {
     let mut progress = Progress::default();
     let mut bookmark = |session: &Session| {
-        session.story().record_position(&mut progress);
+        session.record_position(&mut progress);
         let stored = progress.bookmark("message-queue").unwrap();
         (stored.part, id(&open(Link::parse(&stored.link))))
     };

@@ -369,7 +369,7 @@ fn a_retold_link_keeps_its_run_its_moment_and_the_saved_progress() {
                 assert_eq!(first_difference(&told.trace, &stored.trace), None, "{text}");
                 assert_eq!(told.cursor(), stored.cursor(), "{text}");
                 let mut progress = Progress::default();
-                told.story().record_position(&mut progress);
+                told.record_position(&mut progress);
                 assert_eq!(progress, Progress::default(), "{text}");
                 count += 1;
             }

@@ -131,30 +131,30 @@ fn is_step(trace: &Trace, event: u32) -> bool {
 impl ActingView<'_> {
     /// Whether the clock of a live run goes on until it is paused.
     pub fn runs_until_paused(self) -> bool {
-        self.live().is_some() && self.is_playing() && self.free_play.clicker.next_stop.is_none()
+        self.live().is_some() && self.is_playing() && self.free_play().clicker.next_stop.is_none()
     }
 
     /// Returns the speed of a live run's clock, in percent.
     pub fn clock_speed(self) -> u16 {
-        self.free_play
+        self.free_play()
             .clicker
             .next_stop
-            .map_or(self.transport.speed(), |stop| stop.speed.max(self.transport.speed()))
+            .map_or(self.transport().speed(), |stop| stop.speed.max(self.transport().speed()))
     }
 
     /// Returns the news at the moment at which a live run is paused.
     pub fn pause_summary(self) -> Option<Rc<str>> {
         let now = self.live().filter(|_| !self.is_playing())?.now;
-        if self.free_play.clicker.visited.get(&now) == Some(&Cause::Quiet) {
+        if self.free_play().clicker.visited.get(&now) == Some(&Cause::Quiet) {
             return Some("There is no further consequence so far.".into());
         }
-        let here = (1..=self.cursor()).rev().take_while(|at| self.trace.record(*at).time == now);
+        let here = (1..=self.cursor()).rev().take_while(|at| self.trace().record(*at).time == now);
         let feed = self.feed(ENTRIES);
         // A mere message says less than the outcome of the latest action.
         let has_outcome = feed.first().is_some_and(|item| !item.lines.is_empty());
         let readers = &READERS[..READERS.len() - usize::from(has_outcome)];
         let news =
-            readers.iter().find_map(|read| here.clone().find_map(|at| read(&self.trace, at)))?;
+            readers.iter().find_map(|read| here.clone().find_map(|at| read(self.trace(), at)))?;
         // The outcome of an earlier entry needs that entry's title.
         let entry =
             feed.iter().position(|item| item.lines.contains(&Outcome::Sentence(news.clone())));
@@ -165,29 +165,29 @@ impl ActingView<'_> {
     /// Returns the time of the stop before the present one. A branch has none before its first
     /// action, because the story's part comes before that.
     pub fn previous_stop(self) -> Option<Time> {
-        let time = |event| self.trace.record(event).time;
-        let feed = if self.free_play.is_branch() { self.feed(usize::MAX) } else { Vec::new() };
+        let time = |event| self.trace().record(event).time;
+        let feed = if self.free_play().is_branch() { self.feed(usize::MAX) } else { Vec::new() };
         let first = feed.iter().rfind(|item| item.is_learner_action());
         let start = first.map_or(self.live_start(), |item| item.time);
         let now = self.intervention_time();
-        let visited = self.free_play.clicker.visited.keys().copied().rfind(|it| *it < now);
+        let visited = self.free_play().clicker.visited.keys().copied().rfind(|it| *it < now);
         let earliest = visited.unwrap_or(start).max(start);
         // Between two stops, the clock has passed only news that was no consequence.
         let is_retracing =
-            visited.is_some() && self.free_play.clicker.visited.keys().any(|it| *it >= now);
+            visited.is_some() && self.free_play().clicker.visited.keys().any(|it| *it >= now);
         let past = (1..=self.cursor()).rev().skip_while(|at| time(*at) >= now);
         let mut past = past.take_while(|at| !is_retracing && time(*at) > earliest);
-        let step = past.find(|at| is_step(&self.trace, *at));
+        let step = past.find(|at| is_step(self.trace(), *at));
         (start < now).then(|| step.map_or(earliest, time))
     }
 
     /// Returns the stop at the consequence of the link's last action, unless the run is too long to
     /// search. If the action causes no later news, it is its own consequence.
     pub(crate) fn consequence(self) -> Option<Stop> {
-        if self.trace.last() > SEARCHED_MAX {
+        if self.trace().last() > SEARCHED_MAX {
             return None;
         }
-        let mut stem = self.link.clone();
+        let mut stem = self.link().clone();
         stem.interventions.pop();
         let within = |trace: &Trace, further_s| {
             let without = self.run_ahead(&stem, further_s)?;
@@ -198,8 +198,8 @@ impl ActingView<'_> {
                 Some(trace.record(self.later_events(trace).find(is_caused)?).time)
             })
         };
-        let further = || within(&self.run_ahead(&self.link, FURTHER_S)?, FURTHER_S);
-        let time = within(&self.trace, 0).or_else(further).unwrap_or(self.intervention_time());
+        let further = || within(&self.run_ahead(self.link(), FURTHER_S)?, FURTHER_S);
+        let time = within(self.trace(), 0).or_else(further).unwrap_or(self.intervention_time());
         Some(self.stop_at(time))
     }
 
@@ -209,7 +209,7 @@ impl ActingView<'_> {
         let step = |trace: &Trace| {
             Some(trace.record(self.later_events(trace).find(|at| is_step(trace, *at))?).time)
         };
-        let trace = &self.trace;
+        let trace = self.trace();
         let message = || self.later_events(trace).rfind(|at| message_news(trace, *at).is_some());
         if let Some(time) = step(trace).or_else(|| step(&self.run_ahead(link, FURTHER_S)?)) {
             return self.stop_at(time);
@@ -222,7 +222,7 @@ impl ActingView<'_> {
 
     /// Returns the run of `link`, reaching `further_s` screen seconds further than it would now.
     fn run_ahead(self, link: &Link, further_s: u64) -> Option<Trace> {
-        let run = self.trace.live().filter(|_| self.trace.last() <= SEARCHED_MAX)?;
+        let run = self.trace().live().filter(|_| self.trace().last() <= SEARCHED_MAX)?;
         let time = self.intervention_time().after(run.setup.span_of_screen_ms(further_s * 1_000));
         Some(self.lesson()?.run(&Link { cursor_event: Some(time_text(time)), ..link.clone() }))
     }
@@ -236,13 +236,13 @@ impl ActingView<'_> {
         let wait = time.since(self.intervention_time());
         let is_quick = |speed: &u16| {
             let screen_ms = WAIT_MS * u64::from(*speed) / 100;
-            self.trace.live().is_none_or(|run| run.setup.span_of_screen_ms(screen_ms) >= wait)
+            self.trace().live().is_none_or(|run| run.setup.span_of_screen_ms(screen_ms) >= wait)
         };
-        let speed = [self.transport.speed()]
+        let speed = [self.transport().speed()]
             .into_iter()
             .chain(SPEEDS)
             .find(is_quick)
-            .unwrap_or(self.transport.speed());
+            .unwrap_or(self.transport().speed());
         Stop { time, cause: Cause::News, speed }
     }
 }

@@ -20,7 +20,7 @@ impl ActingView<'_> {
     /// event at time 0 has only the point after it. If the node has already sent a message at the
     /// same time, there is no point before the first message.
     pub fn crash_points(self, event: u32) -> Vec<CrashPoint> {
-        let trace = &self.trace;
+        let trace = self.trace();
         let record = trace.record(event);
         let can_crash =
             event <= trace.last() && record.kind.runs_protocol_code() && !trace.is_imported();

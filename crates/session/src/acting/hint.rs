@@ -46,8 +46,8 @@ impl ActingView<'_> {
         if self.embedded() {
             return "";
         }
-        if self.trace.is_imported() {
-            return match (self.selected(), self.selection.cut()) {
+        if self.trace().is_imported() {
+            return match (self.selected(), self.selection().cut()) {
                 (Some(Target::Event(_)), _) => {
                     "Shift-click another event to see how the two are related."
                 }
@@ -55,21 +55,21 @@ impl ActingView<'_> {
                 _ => "Click an event to see what could have influenced it, and what it influenced.",
             };
         }
-        match (self.selection.hovered().or(self.selected()), self.selected()) {
+        match (self.selection().hovered().or(self.selected()), self.selected()) {
             (Some(Target::Event(event)), Some(Target::Event(other))) if event != other => {
                 "Shift-click it to see how it and the selected event are related."
             }
             (Some(Target::Event(_)), _) => {
                 "Click an event to go there; shift-click another to relate the two."
             }
-            (None, _) if self.selection.cut().is_some() => {
+            (None, _) if self.selection().cut().is_some() => {
                 "Drag a knob along its lane: no arrow may come out of the future."
             }
             _ if self.exercise().is_some() => {
                 self.gesture_hints().first().copied().unwrap_or_default()
             }
             (Some(Target::Message(at)), _) => {
-                let ending = self.trace.messages.get(at as usize).map(|message| message.outcome);
+                let ending = self.trace().messages.get(at as usize).map(|message| message.outcome);
                 match ending {
                     Some(MessageOutcome::Arrived(_)) => {
                         "Drag its arrow's head to deliver it later; click it to hold or drop it."

@@ -43,7 +43,7 @@ impl AuthorshipTracker {
         }
         let Some(before) = before.filter(|_| self.first_own(link).is_none()) else { return };
         let mark = if let None | Some(Action::Open(_)) = action {
-            next.before_branch_from(before).and(link.interventions.last().cloned())
+            next.acting().before_branch_from(before).and(link.interventions.last().cloned())
         } else if let Some(Action::Edit(Edit::Add(_) | Edit::AddTimed(_))) = action {
             link.interventions.last().cloned()
         } else if link.interventions.is_empty() {
@@ -104,7 +104,7 @@ fn remember(list: &mut Vec<String>, link: &Link, mark: Option<String>) {
 impl ActingView<'_> {
     /// Returns the tasks that the run has completed so far, whoever caused it.
     pub fn completed_tasks(self) -> Vec<TryThisTask> {
-        let run = self.trace.live().filter(|_| self.story().found_verdict().is_none());
+        let run = self.trace().live().filter(|_| self.story().found_verdict().is_none());
         let Some(run) = run else { return Vec::new() };
         let is_done = |it: &TryThisTask| {
             run.journal.completion_event(*it).is_some_and(|at| at <= self.cursor())
@@ -116,13 +116,13 @@ impl ActingView<'_> {
     /// index `first` on. This may simulate the run again.
     pub fn tasks_completed_from(self, first: usize) -> Vec<TryThisTask> {
         let mut tasks = self.completed_tasks();
-        let mut planned = self.trace.interventions.iter();
+        let mut planned = self.trace().interventions.iter();
         let has_script =
             planned.any(|it| matches!(it.source, InterventionSource::Script(_)) && !it.skipped);
         if tasks.is_empty() || first == 0 && !has_script {
             return tasks;
         }
-        let mut link = self.link.clone();
+        let mut link = self.link().clone();
         link.interventions.truncate(first);
         let trace = self.lesson().map(|lesson| lesson.run(&link));
         if let Some(run) = trace.as_ref().and_then(|trace| trace.live()) {

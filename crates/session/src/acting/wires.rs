@@ -11,19 +11,19 @@ impl ActingView<'_> {
     pub fn wire_ends(self, key: &str) -> Option<[NodeId; 2]> {
         let (one, other) = key.rsplit_once("track-")?.1.split_once('-')?;
         let ends = [NodeId(one.parse().ok()?), NodeId(other.parse().ok()?)];
-        let exist = ends.iter().all(|node| node.index() < self.trace.cast.len());
+        let exist = ends.iter().all(|node| node.index() < self.trace().cast.len());
         (exist && ends[0] != ends[1] && self.story().keeps_faults_in_story()).then_some(ends)
     }
 
     /// Returns the interventions that cut the connection between `ends` in both directions, or the
     /// one that reconnects it if it is cut now.
     pub fn wire_toggle(self, [one, other]: [NodeId; 2]) -> Vec<AnyIntervention> {
-        let cuts = self.trace.state_queries().cut_connections(self.cursor());
+        let cuts = self.trace().state_queries().cut_connections(self.cursor());
         if cuts.contains(&(one, other)) || cuts.contains(&(other, one)) {
             return vec![AnyIntervention::Heal];
         }
         let is_leaf = |node: &NodeId| {
-            self.trace.links.iter().filter(|(a, b)| [a, b].contains(&node)).count() == 1
+            self.trace().links.iter().filter(|(a, b)| [a, b].contains(&node)).count() == 1
         };
         match [one, other].into_iter().find(is_leaf) {
             Some(leaf) => vec![AnyIntervention::partition([leaf])],

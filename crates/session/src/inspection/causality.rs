@@ -60,8 +60,8 @@ pub enum Agreement {
 impl InspectorView<'_> {
     /// Returns the relation between the selected event and the compared event.
     pub fn event_relation(self) -> Option<EventRelation> {
-        match (self.selected(), self.selection.compared_event()) {
-            (Some(Target::Event(a)), Some(b)) => Some(event_relation(&self.trace, a, b)),
+        match (self.selected(), self.selection().compared_event()) {
+            (Some(Target::Event(a)), Some(b)) => Some(event_relation(self.trace(), a, b)),
             _ => None,
         }
     }

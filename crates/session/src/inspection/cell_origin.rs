@@ -11,7 +11,7 @@ impl InspectorView<'_> {
     /// identified by its row's name and its own label.
     pub fn last_cell_change(self, node: NodeId, row: &str, cell: &str) -> Option<u32> {
         self.has_node(node)
-            .then(|| last_cell_change(&self.trace, self.cursor(), node, row, cell))?
+            .then(|| last_cell_change(self.trace(), self.cursor(), node, row, cell))?
     }
 }
 

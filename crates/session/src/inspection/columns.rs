@@ -78,8 +78,8 @@ pub struct CounterComparison {
 impl InspectorView<'_> {
     /// Returns the nodes whose counters can currently be compared with those of `node`.
     pub fn comparable_nodes(self, node: NodeId) -> Vec<NodeId> {
-        let cards = self.trace.state_queries().brief_cards(self.cursor());
-        let kind = |node: NodeId| self.trace.cast[node.index()].kind;
+        let cards = self.trace().state_queries().brief_cards(self.cursor());
+        let kind = |node: NodeId| self.trace().cast[node.index()].kind;
         let own = cards.get(node.index()).and_then(|card| counts(&card.cells));
         if own.is_none() {
             return Vec::new();
@@ -101,11 +101,11 @@ impl InspectorView<'_> {
     /// `None` unless `node` is selected and the two are comparable.
     pub fn compare_counters(self, node: NodeId) -> Option<CounterComparison> {
         let other = self.counterpart(node)?;
-        let cards = self.trace.state_queries().brief_cards(self.cursor());
+        let cards = self.trace().state_queries().brief_cards(self.cursor());
         let (first, second) =
             (counts(&cards[node.index()].cells)?, counts(&cards[other.index()].cells)?);
         let columns = columns(&first, &second);
-        let (a, b) = (self.trace.name(node), self.trace.name(other));
+        let (a, b) = (self.trace().name(node), self.trace().name(other));
         let entries = describe_order(&columns);
         let sentence = match order(&columns) {
             Some(Ordering::Equal) => format!("{entries}: {a} and {b} say the same."),
@@ -118,12 +118,14 @@ impl InspectorView<'_> {
 
     fn counterpart(self, node: NodeId) -> Option<NodeId> {
         use view::Target;
-        let hovered_node = match self.selection.hovered() {
+        let hovered_node = match self.selection().hovered() {
             Some(Target::Node(other)) if self.selected() == Some(Target::Node(node)) => Some(other),
             _ => None,
         };
-        let chosen =
-            self.selection.compared_node().filter(|_| self.selected() == Some(Target::Node(node)));
+        let chosen = self
+            .selection()
+            .compared_node()
+            .filter(|_| self.selected() == Some(Target::Node(node)));
         let other = chosen.or(hovered_node)?;
         self.comparable_nodes(node).contains(&other).then_some(other)
     }

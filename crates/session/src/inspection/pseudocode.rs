@@ -10,12 +10,14 @@ use what_if::RULE_SEPARATOR;
 impl<'s> InspectorView<'s> {
     /// Returns the lines of the listing that have run up to the current event.
     pub fn executed_highlights(self) -> Highlights {
-        self.trace.algorithm.highlights(self.trace.distinct_pseudocode_lines(self.cursor()))
+        self.trace().algorithm.highlights(self.trace().distinct_pseudocode_lines(self.cursor()))
     }
 
     /// Returns the one line to highlight among those that the current event executes.
     pub fn highlighted_line(self) -> Option<&'s Line> {
-        self.trace.algorithm.current_occurrence(self.trace.record(self.cursor()).pseudocode_lines)
+        self.trace()
+            .algorithm
+            .current_occurrence(self.trace().record(self.cursor()).pseudocode_lines)
     }
 
     /// Returns the line whose handler the code box shows. At the event of a story part, this is the
@@ -27,18 +29,18 @@ impl<'s> InspectorView<'s> {
             .part()
             .filter(|part| self.story().parts_on(self.cursor()).any(|told| told.name == part.id));
         let declared =
-            part.and_then(|part| self.declared.part_lines.iter().find(|(id, _)| *id == part.id));
+            part.and_then(|part| self.declared().part_lines.iter().find(|(id, _)| *id == part.id));
         let Some((_, name)) = declared else { return self.highlighted_line() };
         let has_name = |line: &&Line| {
             line.id == *name || matches!(&line.parts[..], [LineSegment::Text(text)] if text == name)
         };
-        self.trace.algorithm.all_lines().find(has_name).filter(|_| !name.is_empty())
+        self.trace().algorithm.all_lines().find(has_name).filter(|_| !name.is_empty())
     }
 
     /// Returns the lines of the handler that holds the [shown
     /// line](crate::InspectorView::shown_line).
     pub fn shown_handler(self) -> Vec<&'s Line> {
-        let lines: Vec<&Line> = self.trace.algorithm.all_lines().collect();
+        let lines: Vec<&Line> = self.trace().algorithm.all_lines().collect();
         let shown = self.shown_line();
         let mut handlers = lines.chunk_by(|_, next| next.depth > 0);
         let is_shown = |line: &&Line| shown.is_some_and(|shown| std::ptr::eq(shown, *line));
@@ -52,10 +54,10 @@ impl<'s> InspectorView<'s> {
     /// be mere section titles, such as "Sync". The heading then names the node: "Clinic A runs
     /// this".
     pub fn handler_heading(self) -> Option<String> {
-        let (algorithm, shown) = (&self.trace.algorithm, self.shown_line()?);
+        let (algorithm, shown) = (&self.trace().algorithm, self.shown_line()?);
         if !algorithm.is_pseudocode() {
-            let node = self.trace.record(self.cursor()).node?;
-            return Some(format!("{} runs this", self.trace.name(node)));
+            let node = self.trace().record(self.cursor()).node?;
+            return Some(format!("{} runs this", self.trace().name(node)));
         }
         let is_shown = |row: &Row| matches!(row, Row::Line(line) if std::ptr::eq(line, shown));
         let above = &algorithm.rows[..algorithm.rows.iter().position(is_shown)?];
@@ -69,17 +71,17 @@ impl<'s> InspectorView<'s> {
 
     /// Returns whether the link switches a rule of the algorithm off.
     pub fn has_rule_off(self) -> bool {
-        ["off", "mistake"].iter().any(|name| self.link.param(name).is_some_and(|it| it != "none"))
+        ["off", "mistake"].iter().any(|name| self.link().param(name).is_some_and(|it| it != "none"))
     }
 
     /// Whether the line is switched on.
     pub fn is_on(self, line: &Line) -> bool {
-        !self.trace.algorithm.is_off(line)
+        !self.trace().algorithm.is_off(line)
     }
 
     /// Whether the parameter of this name has its default value.
     fn is_default(self, name: &str) -> bool {
-        let (params, values) = (&self.declared.params, &self.declared.values);
+        let (params, values) = (&self.declared().params, &self.declared().values);
         params.get(name).is_some_and(|param| param.default_for(values) == values.get(name))
     }
 
@@ -90,13 +92,13 @@ impl<'s> InspectorView<'s> {
     /// enables several optional lines at once (`write_back=on`). In both cases, switching a line
     /// and switching it back restores the original link.
     pub(crate) fn switched(self, id: &str, on: bool) -> Link {
-        self.switched_in(self.link.clone(), id, on)
+        self.switched_in(self.link().clone(), id, on)
     }
 
     /// Like `switched`, but starts from `link`, which is this session's link with other lines
     /// already switched.
     pub(crate) fn switched_in(self, mut link: Link, id: &str, on: bool) -> Link {
-        let algorithm = &self.trace.algorithm;
+        let algorithm = &self.trace().algorithm;
         let Some(rule) = algorithm.line(id).and_then(|line| line.rule) else { return link };
         let typed = link.param("off").unwrap_or_default().to_string();
         let is_named = typed.split(RULE_SEPARATOR).any(|name| name == id);

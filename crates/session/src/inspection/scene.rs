@@ -14,15 +14,15 @@ impl InspectorView<'_> {
     pub fn scene(self, room: Room) -> Option<Scene> {
         match self.live() {
             Some(clock) if !self.playback().is_live_after_step() => {
-                let mut scene = self.trace.cued_live_scene(
+                let mut scene = self.trace().cued_live_scene(
                     (self.cursor(), clock.now),
                     room,
-                    self.free_play.cue(),
+                    self.free_play().cue(),
                 )?;
                 if !self.is_playing() {
-                    (on_demand::later().label_messages)(&mut scene, &self.trace, self.cursor());
+                    (on_demand::later().label_messages)(&mut scene, self.trace(), self.cursor());
                 }
-                Some(stage::with_fault_summary(scene, &self.trace, self.cursor()))
+                Some(stage::with_fault_summary(scene, self.trace(), self.cursor()))
             }
             _ => self.recorded_scene(room),
         }
@@ -33,10 +33,10 @@ impl InspectorView<'_> {
             self.clip().and_then(|clip| clip.end_scene()).filter(|scene| scene.room == room);
         if let Some(scene) = planned {
             Some(Scene::clone(scene))
-        } else if self.playback().narration_source() == NarrationSource::Step
+        } else if self.story().narration_source() == NarrationSource::Step
             && !self.playback().is_at_entrance()
         {
-            (motion().step_scene)(self.session, room)
+            (motion().step_scene)(self.playback(), room)
         } else {
             self.focused_scene(room)
         }
@@ -44,7 +44,7 @@ impl InspectorView<'_> {
 
     /// Returns the scene at the cursor, with the halo on the story's focus.
     pub(crate) fn focused_scene(self, room: Room) -> Option<Scene> {
-        let viewing = ViewOptions { room: Some(room), ..self.transport.view_options() };
+        let viewing = ViewOptions { room: Some(room), ..self.transport().view_options() };
         self.playback()
             .displayed(viewing, self.story().scene_options())
             .focused_scene(self.cursor())
@@ -56,8 +56,8 @@ impl InspectorView<'_> {
         if self.exercise().is_some() || self.live().is_some() {
             return Vec::new();
         }
-        self.trace.state_queries().draggable_setting_lines(
-            &self.trace,
+        self.trace().state_queries().draggable_setting_lines(
+            self.trace(),
             self.cursor(),
             scene,
             &self.story().scene_options(),
@@ -67,17 +67,6 @@ impl InspectorView<'_> {
     /// Whether a line across the scene may split the network. A close-up shows too little of it.
     pub fn offers_split(self) -> bool {
         !self.story().scene_options().cues.contains(&SceneOptions::CLOSE_UP_CUE)
-    }
-
-    /// Whether the story has just left one run for another: at the opening of a later chapter, or
-    /// in the first part of a further run.
-    pub fn has_just_switched_run(self) -> bool {
-        let (Some((index, chapter)), Some(part)) = (self.chapter(), self.story().part()) else {
-            return false;
-        };
-        let is_opening = part.id == chapter.parts[0].id && part.event == self.cursor();
-        let first = self.place().further_run().map(|run| chapter.parts[run.first_part_index].id);
-        first == Some(part.id) || (index > 0 && is_opening)
     }
 
     /// Returns the scene at this moment as a standalone SVG file. `css` is the text of
@@ -95,13 +84,13 @@ impl InspectorView<'_> {
         if self.live().is_some() {
             return self.scene_svg(room, css);
         }
-        let options = match self.link.cursor_event.as_deref().and_then(event_under_way) {
+        let options = match self.link().cursor_event.as_deref().and_then(event_under_way) {
             Some(_) => self.story().scene_options(),
             None => self
                 .story()
                 .scene_options_at(self.cursor(), self.story().part_now().map_or("", |it| it.name)),
         };
-        self.svg_of(&|room| stage::scene(&self.trace, self.cursor(), room, &options), room, css)
+        self.svg_of(&|room| stage::scene(self.trace(), self.cursor(), room, &options), room, css)
     }
 
     fn svg_of(self, draw: &dyn Fn(Room) -> Option<Scene>, room: Room, css: &str) -> String {
@@ -117,6 +106,6 @@ impl InspectorView<'_> {
                 TopologyOptions { width: area.width, height: area.height, compact: true, ..options }
             }
         };
-        svg(&topology(&self.trace, self.cursor(), &options), DrawingKind::Stage, css)
+        svg(&topology(self.trace(), self.cursor(), &options), DrawingKind::Stage, css)
     }
 }

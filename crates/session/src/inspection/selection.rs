@@ -21,10 +21,10 @@ impl InspectorView<'_> {
     pub fn emphasis(self, target: Target) -> Option<Emphasis> {
         let shows = |focus: Option<Target>| focus.is_some_and(|focus| self.belongs(target, focus));
 
-        if shows(self.selected()) || self.selection.compared() == Some(target) {
+        if shows(self.selected()) || self.selection().compared() == Some(target) {
             return Some(Emphasis::Selected);
         }
-        shows(self.selection.hovered()).then_some(Emphasis::Hovered)
+        shows(self.selection().hovered()).then_some(Emphasis::Hovered)
     }
 
     /// Whether `target` is highlighted along with `focus`. Every item belongs to itself. A message
@@ -32,7 +32,7 @@ impl InspectorView<'_> {
     /// highlights its node and its message.
     fn belongs(self, target: Target, focus: Target) -> bool {
         let is_endpoint = |id: u32, event: u32| {
-            let message = self.trace.messages.get(id as usize);
+            let message = self.trace().messages.get(id as usize);
             message.is_some_and(|message| {
                 let end = match message.outcome {
                     MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => Some(event),
@@ -45,10 +45,10 @@ impl InspectorView<'_> {
             _ if focus == target => true,
             (Target::Message(id), Target::Event(event)) => is_endpoint(id, event),
             (Target::Event(event), Target::Node(node)) => {
-                self.trace.record(event).node == Some(node)
+                self.trace().record(event).node == Some(node)
             }
             (Target::Event(event), Target::Message(id)) => {
-                self.trace.record(event).message == Some(id)
+                self.trace().record(event).message == Some(id)
             }
             _ => false,
         }
@@ -56,10 +56,10 @@ impl InspectorView<'_> {
 
     /// Whether the diagram shows logical clocks.
     pub fn shows_clocks(self) -> bool {
-        self.link.show_clocks.as_deref() == Some("1") && !self.trace.clock_nodes().is_empty()
+        self.link().show_clocks.as_deref() == Some("1") && !self.trace().clock_nodes().is_empty()
     }
 
     pub(crate) fn has_node(self, node: NodeId) -> bool {
-        exists(&self.trace, Target::Node(node))
+        exists(self.trace(), Target::Node(node))
     }
 }

@@ -68,8 +68,8 @@ impl InspectorView<'_> {
         if self.story_reports_violations() || self.exercise().is_some() {
             return None;
         }
-        let statements = self.trace.plain_statements();
-        let broken = self.trace.verdicts.iter().filter_map(|verdict| match &verdict.status {
+        let statements = self.trace().plain_statements();
+        let broken = self.trace().verdicts.iter().filter_map(|verdict| match &verdict.status {
             VerdictStatus::Broken(event, why) if self.playback().has_shown(*event) => {
                 Some((verdict, *event, why))
             }
@@ -89,9 +89,9 @@ impl InspectorView<'_> {
 
     /// Returns the status of `verdict` at the cursor.
     pub fn guarantee_status(self, verdict: &Verdict) -> GuaranteeStatus {
-        let is_at_end = self.cursor() == self.trace.last() && self.live().is_none();
+        let is_at_end = self.cursor() == self.trace().last() && self.live().is_none();
         let reached = |event: u32| event <= self.cursor();
-        let statements = self.trace.plain_statements();
+        let statements = self.trace().plain_statements();
         let happened =
             |fallback: &str| capitalize(statements.happened_text(verdict.name).unwrap_or(fallback));
         let absent =

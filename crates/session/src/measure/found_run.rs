@@ -67,13 +67,13 @@ pub(crate) fn violation_time(trace: &Trace, name: &str) -> Option<Time> {
 impl<'s> StoryView<'s> {
     /// Returns the verdict of the guarantee that the link says it breaks.
     pub fn found_verdict(self) -> Option<&'s Verdict> {
-        let name = finding(&self.link)?;
-        self.trace.verdicts.iter().find(|verdict| verdict.name == name)
+        let name = finding(self.link())?;
+        self.trace().verdicts.iter().find(|verdict| verdict.name == name)
     }
 
     /// Returns the time at which the run breaks that guarantee.
     pub fn found_time(self) -> Option<Time> {
-        violation_time(&self.trace, finding(&self.link)?)
+        violation_time(self.trace(), finding(self.link())?)
     }
 
     /// Whether free play shows the moment of that violation, at which a found link opens.
@@ -101,18 +101,19 @@ impl<'s> StoryView<'s> {
 
     /// Explains the run, if it is one that the search found.
     pub fn found_run(self, lesson: &dyn AnyLesson) -> Option<FoundRun> {
-        let (verdict, statements) = (self.found_verdict()?, self.trace.plain_statements());
+        let (verdict, statements) = (self.found_verdict()?, self.trace().plain_statements());
         let Some(time) = self.found_time() else {
             let kept = statements.absent_text(verdict.name).unwrap_or("the guarantee holds");
             let text = format!("In this run, {kept}.");
             return Some(FoundRun { title: "Now it holds".to_string(), text });
         };
-        let mut run = Scenario::parse(lesson, &self.link, &self.trace.cast);
+        let mut run = Scenario::parse(lesson, self.link(), &self.trace().cast);
         run.interventions.retain(|(at, _)| *at <= time);
         let (faults, interventions) = (run.fault_kinds(lesson), run.interventions);
         let broken = statements.violation_text(verdict.name, verdict.title);
-        let is_scripted = self.trace.interventions.iter().any(|it| {
-            let has_happened = it.event.is_some_and(|event| self.trace.record(event).time <= time);
+        let is_scripted = self.trace().interventions.iter().any(|it| {
+            let has_happened =
+                it.event.is_some_and(|event| self.trace().record(event).time <= time);
             matches!(it.source, InterventionSource::Script(_)) && has_happened
         });
         let (mut title, cause) = match faults.len() {
@@ -125,7 +126,7 @@ impl<'s> StoryView<'s> {
             }
             0 => {
                 // A missing rule may fail however the messages are timed, and so may one request.
-                let may_race = keeps_every_rule(lesson, &self.link) && interventions.len() > 1;
+                let may_race = keeps_every_rule(lesson, self.link()) && interventions.len() > 1;
                 let cause = if may_race { "bad timing is" } else { "requests alone are" };
                 ("It breaks without a fault".to_string(), cause.to_string())
             }
@@ -138,12 +139,12 @@ impl<'s> StoryView<'s> {
         let cause = if interventions.is_empty() && !is_scripted { "waiting is" } else { &cause };
         let mut text = format!("With your settings, {cause} enough: {broken}.");
         if let Err(excuse) = &verdict.promised
-            && promised_guarantees(lesson, &self.link).contains(&verdict.name)
+            && promised_guarantees(lesson, self.link()).contains(&verdict.name)
         {
             let excuse = excuse.trim_end_matches('.');
             text += &format!(" The guarantee does not cover this case: {excuse}.");
         }
-        if verdict.promised.is_err() && keeps_every_rule(lesson, &self.link) {
+        if verdict.promised.is_err() && keeps_every_rule(lesson, self.link()) {
             text.insert_str(0, "Every node follows the rules. ");
             // The title of a scripted run says that the search did not make it up.
             if !is_scripted {
@@ -158,16 +159,16 @@ impl<'s> StoryView<'s> {
     pub fn fix_by_resetting(self, lesson: &dyn AnyLesson) -> Option<(String, Link)> {
         let (name, time) = (self.found_verdict()?.name, self.found_time()?);
         let usual =
-            Link::parse(&format!("{}?{}", self.link.pattern, lesson.play_setup().opening_query));
+            Link::parse(&format!("{}?{}", self.link().pattern, lesson.play_setup().opening_query));
         let is_own = |it: &&Param| {
-            self.link.param(it.name).is_some_and(|text| Some(text) != usual.param(it.name))
+            self.link().param(it.name).is_some_and(|text| Some(text) != usual.param(it.name))
         };
-        let own: Vec<&Param> = self.declared.params.iter().filter(is_own).collect();
+        let own: Vec<&Param> = self.declared().params.iter().filter(is_own).collect();
         let pairs = (0..own.len()).flat_map(|second| (0..second).map(move |first| (first, second)));
         let singles = own.iter().map(|param| vec![*param]);
         let at = self.live().map(|_| time.max(Time(1)).exact().to_string());
         let attempt = |reset: Vec<&Param>| {
-            let start = Link { cursor_event: at.clone(), run: None, ..self.link.clone() };
+            let start = Link { cursor_event: at.clone(), run: None, ..self.link().clone() };
             let link = reset.iter().fold(start, |link, it| link.with_param(it.name, None));
             let is_rule = reset.iter().any(|it| it.group == Group::Mistake);
             let gains_promise = self.found_verdict()?.promised.is_err()
@@ -184,13 +185,13 @@ impl<'s> StoryView<'s> {
     }
 
     fn settings_text(self, params: &[&Param], link: &Link) -> String {
-        let values = self.declared.params.resolve(&link.params).0;
+        let values = self.declared().params.resolve(&link.params).0;
         let setting = |param: &&Param| {
             if param.group == Group::Mistake {
                 return "every rule on".to_string();
             }
-            let value = self.declared.value_name(param, values.get(param.name));
-            format!("{} = {value}", self.declared.setting_label(param))
+            let value = self.declared().value_name(param, values.get(param.name));
+            format!("{} = {value}", self.declared().setting_label(param))
         };
         english_list(&params.iter().map(setting).collect::<Vec<_>>())
     }

@@ -12,19 +12,19 @@ use what_if::scripts::{longest_matching_script, unedited_link};
 impl SettingsView<'_> {
     /// Returns the inputs of this run. Free play ends after the latest time that it has reached.
     pub fn measured_link(self) -> Link {
-        let Some((clock, run)) = self.live().zip(self.trace.live()) else {
-            return self.link.run_inputs();
+        let Some((clock, run)) = self.live().zip(self.trace().live()) else {
+            return self.link().run_inputs();
         };
         let cursor_event = Some(clock.latest_reached.exact().to_string());
-        whole_run(&run.setup, &Link { cursor_event, ..self.link.clone() })
+        whole_run(&run.setup, &Link { cursor_event, ..self.link().clone() })
     }
 
     /// Returns the run with the setting `name` set to `text`, or to its default for `None`.
     pub fn rerun_with(self, name: &'static str, text: Option<&str>) -> Option<Rerun> {
         let applied = self.applied(&[(name, text)])?;
-        let values = self.declared.params.resolve(&applied.link.params).0;
-        let is_current = values.get(name) == self.declared.values.get(name);
-        let link = if is_current { self.link.clone() } else { applied.link };
+        let values = self.declared().params.resolve(&applied.link.params).0;
+        let is_current = values.get(name) == self.declared().values.get(name);
+        let link = if is_current { self.link().clone() } else { applied.link };
         let remarks = [
             (!self.story_delays(&link).is_empty(), "the story slows some messages for this value"),
             (!applied.removed_indexes.is_empty(), "interventions that do not apply are left out"),
@@ -53,7 +53,7 @@ impl SettingsView<'_> {
         };
         let added = || {
             let lesson = self.lesson().filter(|_| self.live().is_none())?;
-            let place = self.story().replaceable_script(lesson, &self.link)?.0;
+            let place = self.story().replaceable_script(lesson, self.link())?.0;
             delays(unedited_link(lesson, place)?).is_empty().then_some(())?;
             Some(delays(longest_matching_script(lesson, place, link)?))
         };

@@ -290,13 +290,13 @@ impl<'s> PlaybackView<'s> {
     }
 
     pub(super) fn planned_frame(self, start: &Scene, target: &Scene, share: f64) -> Scene {
-        let draw = if self.transport.view_options().reduces_motion {
+        let draw = if self.transport().view_options().reduces_motion {
             Clip::reduced_motion_frame
         } else {
             Clip::frame
         };
         let clip = self.clip().filter(|clip| share < 1.0 || clip.kind == Kind::Wait);
-        let planned = clip.and_then(|clip| draw(clip, &self.trace, start, share));
+        let planned = clip.and_then(|clip| draw(clip, self.trace(), start, share));
         planned.unwrap_or_else(|| plain_frame(self.session, start, target, share))
     }
 
@@ -304,8 +304,9 @@ impl<'s> PlaybackView<'s> {
     /// ended, so that it gives nothing away.
     pub fn status_line(self, scene: &'s Scene) -> Option<&'s (String, Color)> {
         let pictures = self.clip().and_then(|clip| clip.pictures.as_ref());
-        let is_moving =
-            |_: &&Rc<Pictures>| !self.transport.view_options().reduces_motion || !self.is_playing();
+        let is_moving = |_: &&Rc<Pictures>| {
+            !self.transport().view_options().reduces_motion || !self.is_playing()
+        };
         pictures.filter(is_moving).map_or(scene, |it| &it.before).verdict_line.as_ref()
     }
 
@@ -314,9 +315,9 @@ impl<'s> PlaybackView<'s> {
         let clip = self.clip()?;
         let start = self.session.clone().without_playback();
         if clip.from == clip.to
-            && self.playhead.pending_parts() + 1 < self.story().parts_at(self.cursor())
+            && self.playhead().pending_parts() + 1 < self.story().parts_at(self.cursor())
         {
-            return Some(start.with_pending_parts(self.playhead.pending_parts() + 1));
+            return Some(start.with_pending_parts(self.playhead().pending_parts() + 1));
         }
         Some(start.with_cursor(clip.from).noting_midway())
     }
@@ -324,11 +325,11 @@ impl<'s> PlaybackView<'s> {
     /// Whether the clip shows again what `earlier` has shown, as after **Replay**.
     pub fn rewinds_from(self, earlier: &Session) -> bool {
         let is_at_same_part = self.cursor() == earlier.cursor()
-            && self.playhead.pending_parts() == earlier.playhead.pending_parts();
-        let goes_back =
-            self.cursor() < earlier.cursor() || is_at_same_part && self.is_part_still_moving();
+            && self.playhead().pending_parts() == earlier.playhead.pending_parts();
+        let goes_back = self.cursor() < earlier.cursor()
+            || is_at_same_part && self.story().is_part_still_moving();
         goes_back
-            && !earlier.playback().is_part_still_moving()
-            && Rc::ptr_eq(&self.trace, &earlier.trace)
+            && !earlier.story().is_part_still_moving()
+            && Rc::ptr_eq(self.trace(), &earlier.trace)
     }
 }

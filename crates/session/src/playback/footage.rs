@@ -75,7 +75,7 @@ impl<'s> PlaybackView<'s> {
         extent: FilmExtent,
         room: Option<Room>,
     ) -> Vec<Segment> {
-        let filmed = self.filmed(room);
+        let filmed = self.session.filmed(room);
         match extent {
             FilmExtent::Loop => {
                 let now = self.intervention_time();
@@ -95,7 +95,7 @@ impl<'s> PlaybackView<'s> {
             }
             FilmExtent::Whole => with_reading_time(&filmed.playback().all_rests(catalog).0),
             FilmExtent::Events(from, to) => {
-                let to = to.min(self.trace.last());
+                let to = to.min(self.trace().last());
                 with_reading_time(&filmed.playback().rests_between(from.min(to), to))
             }
         }
@@ -103,7 +103,7 @@ impl<'s> PlaybackView<'s> {
 
     /// Returns this moment with its text and the page's heading, for a still picture.
     pub fn still_segment(self, catalog: &Catalog, room: Option<Room>) -> Segment {
-        let rest = self.filmed(room).playback().rest_here(catalog);
+        let rest = self.session.filmed(room).playback().rest_here(catalog);
         let Some(result) = &rest.result else {
             let title =
                 if rest.title.is_empty() { self.heading_without_part() } else { rest.title };
@@ -122,18 +122,18 @@ impl<'s> PlaybackView<'s> {
             return self.story().heading_and_text(part).0;
         }
         let coming = self.story().panel_content().parts.first().map(|part| part.title);
-        coming.filter(|_| self.is_between_parts()).unwrap_or_default()
+        coming.filter(|_| self.story().is_between_parts()).unwrap_or_default()
     }
 
     /// Returns the speed that a film starts with, which is normal unless the reader has chosen one.
     pub fn film_speed(self) -> u16 {
-        if SPEEDS.contains(&self.transport.speed()) { self.transport.speed() } else { 100 }
+        if SPEEDS.contains(&self.transport().speed()) { self.transport().speed() } else { 100 }
     }
 
     /// Returns the clips that lead to `next`. Another run begins with its statement, unless the
     /// story only returns to it.
     fn clips_to(self, next: &Session) -> Vec<Clip> {
-        if !Rc::ptr_eq(&self.trace, &next.trace) {
+        if !Rc::ptr_eq(self.trace(), &next.trace) {
             let Some(run) = next.place().further_run() else { return Vec::new() };
             let entrance = next.clone().with_cursor(run.start);
             return [
@@ -143,7 +143,7 @@ impl<'s> PlaybackView<'s> {
             .concat();
         }
         if self.cursor() == next.cursor()
-            && self.playhead.pending_parts() > next.playhead.pending_parts()
+            && self.playhead().pending_parts() > next.playhead.pending_parts()
         {
             return vec![self.move_in_place(next)];
         }

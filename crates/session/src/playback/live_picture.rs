@@ -353,7 +353,7 @@ fn fitting_form(scene: &Scene, is_chosen: impl Fn(u32) -> bool) -> CapsuleDetail
 impl PlaybackView<'_> {
     /// Whether the clock of a live run waits for its messages.
     fn paces_messages(self) -> bool {
-        let Some(run) = self.trace.live() else { return false };
+        let Some(run) = self.trace().live() else { return false };
         let [has_traffic, _] = run.journal.traffic_and_chaos_at(self.intervention_time());
         !has_traffic && self.acting().clock_speed() <= 100 && !self.is_challenge()
     }

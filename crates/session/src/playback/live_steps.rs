@@ -6,11 +6,11 @@ use lesson::{SceneOptions, live};
 impl PlaybackView<'_> {
     /// Whether this is a live run that a step has led to.
     pub fn is_live_after_step(self) -> bool {
-        self.live().is_some() && self.free_play.follows_step() && !self.is_playing()
+        self.live().is_some() && self.free_play().follows_step() && !self.is_playing()
     }
 
     pub(crate) fn is_challenge(self) -> bool {
-        self.link.pattern == challenges::PATTERN_NAME
+        self.link().pattern == challenges::PATTERN_NAME
     }
 
     /// Returns the display options of a step's scene.
@@ -19,13 +19,13 @@ impl PlaybackView<'_> {
             return self.story().scene_options();
         }
         SceneOptions {
-            cues: [live::LIVE_SCENE_CUE].into_iter().chain(self.free_play.cue()).collect(),
+            cues: [live::LIVE_SCENE_CUE].into_iter().chain(self.free_play().cue()).collect(),
             ..SceneOptions::default()
         }
     }
 
     /// Whether no time has passed since the current event.
     pub(crate) fn is_at_event(self) -> bool {
-        self.intervention_time() == self.trace.record(self.cursor()).time
+        self.intervention_time() == self.trace().record(self.cursor()).time
     }
 }

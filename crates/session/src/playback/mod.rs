@@ -5,6 +5,7 @@
 //! the frames, and `narrator.rs` picks the text. `side_by_side/` plays runs outside a session by
 //! the same plan.
 
+pub mod announcer;
 mod captions;
 pub mod clip;
 pub(crate) mod displayed_run;
@@ -22,6 +23,14 @@ mod ranges;
 pub(crate) mod side_by_side;
 pub(crate) mod steps;
 pub(crate) mod transport;
+
+// Declared here, because planning moves copies of the whole session to the moments ahead.
+view! {
+    /// The picture in motion: its clips, steps, subtitles and films.
+    PlaybackView reads link, trace, playhead, transport, free_play, reading, solving, cursor,
+        is_playing, clip, live, exercise, lesson, place, chapter, intervention_time, follows_story,
+        story, acting, teaching, inspector
+}
 
 /// The playback speeds, in percent.
 pub const SPEEDS: [u16; 7] = [25, 50, 100, 200, 400, 800, 1600];

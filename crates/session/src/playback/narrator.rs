@@ -1,12 +1,11 @@
-//! Decides which text speaks, so that only one does: a part's text once its picture has settled,
-//! the step's sentence between two parts, and the plan's subtitles while a range plays. Also offers
-//! **Replay**.
+//! Picks the words below the picture: the step's sentence between two parts, and the plan's
+//! subtitles while a range plays. Also offers **Replay**.
 
 use super::clip::Kind;
 use super::displayed_run::ViewOptions;
 use super::transport::Drive;
 use crate::tour::{PanelContent, Stop};
-use crate::{Action, Move, Play, PlaybackView};
+use crate::{Action, Move, NarrationSource, Play, PlaybackView};
 use lesson::run::trace::StoryPart;
 use view::narration::describe_event;
 
@@ -25,43 +24,19 @@ pub enum Subtitle {
     NotStarted,
 }
 
-/// The text that goes with the picture.
-#[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum NarrationSource {
-    /// The text of the story's part.
-    Part,
-    /// The sentence of the current event.
-    Step,
-    /// The coming part's title, and the subtitles of the range.
-    Title,
-}
-
 impl<'s> PlaybackView<'s> {
-    /// Returns the text that goes with the picture.
-    pub fn narration_source(self) -> NarrationSource {
-        if !self.follows_story() {
-            NarrationSource::Step
-        } else if self.is_playing() || self.is_part_still_moving() {
-            NarrationSource::Title
-        } else if self.is_between_parts() || self.story().coming_stop().is_some() {
-            NarrationSource::Step
-        } else {
-            NarrationSource::Part
-        }
-    }
-
     /// Returns the words below the picture.
     pub fn subtitle(self, viewing: ViewOptions) -> Subtitle {
-        let is_step = self.transport.drive() == Drive::Step;
-        let clip = self.clip().filter(|_| !self.transport.is_in_reading_pause());
-        if let Some(label) = self.transport.fast_forward_label() {
+        let is_step = self.transport().drive() == Drive::Step;
+        let clip = self.clip().filter(|_| !self.transport().is_in_reading_pause());
+        if let Some(label) = self.transport().fast_forward_label() {
             Subtitle::FastForward(label.to_string())
         } else if let Some(clip) = clip.filter(|clip| !is_step || clip.kind == Kind::LayoutChange) {
             let words = clip.subtitle.as_deref();
             words.map_or(Subtitle::Blank, |words| Subtitle::Sentence(words.to_string()))
-        } else if self.narration_source() == NarrationSource::Step || viewing.shows_events {
+        } else if self.story().narration_source() == NarrationSource::Step || viewing.shows_events {
             Subtitle::Sentence(self.step_sentence(viewing))
-        } else if self.narration_source() == NarrationSource::Title {
+        } else if self.story().narration_source() == NarrationSource::Title {
             Subtitle::Blank
         } else if self.story().is_at_start() || self.story().panel_content().parts.is_empty() {
             Subtitle::NotStarted
@@ -73,8 +48,12 @@ impl<'s> PlaybackView<'s> {
     /// Returns the description of the current event. The nodes' reports give away its outcome, so
     /// if several parts share it, they are hidden until the last one, as in the scene.
     pub fn event_sentence(self) -> String {
-        let record = self.trace.record(self.cursor());
-        if self.playhead.has_pending_part() { record.text.clone() } else { describe_event(record) }
+        let record = self.trace().record(self.cursor());
+        if self.playhead().has_pending_part() {
+            record.text.clone()
+        } else {
+            describe_event(record)
+        }
     }
 
     /// Returns the headline of the most important guarantee that the current event breaks, once its
@@ -82,13 +61,13 @@ impl<'s> PlaybackView<'s> {
     pub fn violation_headline(self) -> Option<String> {
         if self.inspector().story_reports_violations()
             || !self.has_shown(self.cursor())
-            || self.transport.can_pause()
-                && !self.transport.is_in_reading_pause()
+            || self.transport().can_pause()
+                && !self.transport().is_in_reading_pause()
                 && self.live().is_none()
         {
             return None;
         }
-        let (trace, statements) = (&self.trace, self.trace.plain_statements());
+        let (trace, statements) = (self.trace(), self.trace().plain_statements());
         let broken = trace
             .record(self.cursor())
             .violated_guarantees
@@ -101,8 +80,9 @@ impl<'s> PlaybackView<'s> {
     /// Returns the parts that were told last, while the reader steps or pauses after them.
     pub fn last_told_parts(self) -> Vec<&'s StoryPart> {
         // The step that reaches a part still belongs to the way there.
-        let is_arriving = self.is_part_still_moving() && !self.transport.can_pause();
-        if !self.follows_story() || self.narration_source() != NarrationSource::Step && !is_arriving
+        let is_arriving = self.story().is_part_still_moving() && !self.transport().can_pause();
+        if !self.follows_story()
+            || self.story().narration_source() != NarrationSource::Step && !is_arriving
         {
             return Vec::new();
         }
@@ -116,14 +96,8 @@ impl<'s> PlaybackView<'s> {
     /// Whether the part on `page` is still to be told.
     pub fn is_part_still_untold(self, page: &PanelContent) -> bool {
         let event = page.parts.first().and_then(|part| part.trigger_event);
-        event > Some(self.cursor()) || event == Some(self.cursor()) && self.is_part_still_moving()
-    }
-
-    /// Whether playback has reached a part whose picture is still moving.
-    pub fn is_part_still_moving(self) -> bool {
-        let is_moving =
-            self.clip().is_some() && !self.is_playing() && !self.transport.is_in_reading_pause();
-        is_moving && self.follows_story() && self.has_text_at(self.cursor())
+        event > Some(self.cursor())
+            || event == Some(self.cursor()) && self.story().is_part_still_moving()
     }
 
     /// Whether the picture of `event` has been shown, so that a text may tell its result.
@@ -134,33 +108,10 @@ impl<'s> PlaybackView<'s> {
         }
     }
 
-    /// Whether the story or a teacher has something to say at `event`.
-    pub(super) fn has_text_at(self, event: u32) -> bool {
-        if self.follows_story() {
-            self.story().stops_at(event)
-        } else {
-            self.story().has_stopping_note(event)
-        }
-    }
-
-    pub(crate) fn is_between_parts(self) -> bool {
-        if !self.follows_story() || self.has_text_at(self.cursor()) {
-            return false;
-        }
-        if self.place().is_in_chapter() {
-            return true;
-        }
-        // Other stories have an introduction before their first part, and a result at their end.
-        match self.story().part_now() {
-            Some(_) => self.cursor() < self.trace.last(),
-            None => self.cursor() > self.story().intro().max(self.story().setup()),
-        }
-    }
-
     /// Returns the actions that play the range to the current part again, if it has one.
     pub fn replay_actions(self) -> Option<[Action; 2]> {
         let part = self.story().part_here()?;
-        if self.narration_source() != NarrationSource::Part || self.story().is_at_start() {
+        if self.story().narration_source() != NarrationSource::Part || self.story().is_at_start() {
             return None;
         }
         let back = match self

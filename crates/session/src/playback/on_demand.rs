@@ -5,7 +5,7 @@
 use super::clip::{Clip, Kind};
 use super::displayed_run::ViewOptions;
 use super::moves::PLAIN_MOVE_MS;
-use crate::Session;
+use crate::{PlaybackView, Session};
 use lesson::chunk;
 use lesson::draw::{Room, Scene};
 use lesson::split::Chunk;
@@ -25,7 +25,7 @@ pub(crate) struct Motion {
     /// Plans the change to the first picture of another run.
     pub plan_first_picture: fn(&Session) -> Clip,
     /// Draws the scene of the current step.
-    pub step_scene: fn(&Session, Room) -> Option<Scene>,
+    pub step_scene: fn(PlaybackView, Room) -> Option<Scene>,
     /// Draws a frame of the current clip, as [`clip_frame`](crate::PlaybackView::clip_frame) does.
     pub frame: fn(&Session, &Scene, &Scene, f64) -> Scene,
 }
@@ -47,7 +47,7 @@ pub(crate) const MOTION: Chunk<Motion> = chunk!(
         plan_step: |it, next, events| it.playback().step_clips(next, events),
         plan_move_in_place: |it, next| it.playback().move_in_place(next),
         plan_first_picture: |it| it.playback().first_picture(),
-        step_scene: |it, room| it.playback().step_scene(room),
+        step_scene: |it, room| it.step_scene(room),
         frame: |it, start, target, share| it.playback().planned_frame(start, target, share),
     }
 );

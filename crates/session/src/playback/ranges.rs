@@ -27,7 +27,7 @@ impl<'s> PlaybackView<'s> {
         view_options: ViewOptions,
         scene_options: SceneOptions,
     ) -> DisplayedRun<'s> {
-        let (trace, cache) = (&*self.trace, &*self.transport.cache);
+        let (trace, cache) = (&**self.trace(), &*self.transport().cache);
         DisplayedRun {
             trace,
             lesson: self.lesson(),
@@ -46,8 +46,8 @@ impl<'s> PlaybackView<'s> {
         let here = self.under_way_at(start);
         let has_parts = self.exercise().is_none() && !self.story().hides_story();
         let mut end =
-            if self.exercise().is_none() { here.story().next_stop() } else { self.trace.last() };
-        for note in self.reading.notes().iter().filter(|note| note.event > start) {
+            if self.exercise().is_none() { here.story().next_stop() } else { self.trace().last() };
+        for note in self.reading().notes().iter().filter(|note| note.event > start) {
             end = end.min(note.event);
         }
         let plays_result = self.plays_result_from(start);
@@ -61,7 +61,7 @@ impl<'s> PlaybackView<'s> {
         if !has_destination {
             // With no part ahead, only a few events are planned at a time.
             end = end.min(start + SILENT_EVENTS_MAX);
-            let breaks = |event: &u32| !self.trace.record(*event).violated_guarantees.is_empty();
+            let breaks = |event: &u32| !self.trace().record(*event).violated_guarantees.is_empty();
             end = (start + 1..end).find(breaks).unwrap_or(end);
         }
         // A part's own cues may apply only at its event.
@@ -78,9 +78,9 @@ impl<'s> PlaybackView<'s> {
 
     /// Returns the range from the cursor, ready to be played.
     pub(super) fn coming_range(self) -> EventRange<'s> {
-        let range = self.range_from(self.cursor(), self.transport.view_options());
+        let range = self.range_from(self.cursor(), self.transport().view_options());
         let arrived = self.session.clone().without_playback().played_to(range.end).noting_midway();
-        let is_midway = range.destination.is_none() && range.end < self.trace.last();
+        let is_midway = range.destination.is_none() && range.end < self.trace().last();
         EventRange {
             start_scene: self.resting_picture(),
             destination: range.destination.as_ref().map(|known| Destination {
@@ -110,7 +110,7 @@ impl<'s> PlaybackView<'s> {
     /// Returns the pictures of a clip that leads here from whatever is showing.
     fn own_pictures(self) -> Option<Pictures> {
         let picture = self
-            .displayed(self.transport.view_options(), self.story().scene_options())
+            .displayed(self.transport().view_options(), self.story().scene_options())
             .plain_scene(self.cursor())?;
         Some(Pictures::between(picture.clone(), picture))
     }
@@ -142,7 +142,7 @@ impl<'s> PlaybackView<'s> {
             .without_playback()
             .noting_midway()
             .inspector()
-            .scene(self.transport.view_options().room?)
+            .scene(self.transport().view_options().room?)
             .map(Rc::new)
     }
 
@@ -154,7 +154,7 @@ impl<'s> PlaybackView<'s> {
             .filter(|part| part.trigger_event == Some(self.cursor()) && self.follows_story());
         let title = match part {
             Some(part) => part.title,
-            None => &first_caption_sentence(self.trace.record(self.cursor())),
+            None => &first_caption_sentence(self.trace().record(self.cursor())),
         };
         Destination {
             picture: self.resting_picture(),
@@ -162,14 +162,14 @@ impl<'s> PlaybackView<'s> {
             repetitions: self.repetitions_before(self.cursor()),
             subtitle: self.reveals_outcome_later().then(|| title.to_string()),
             title: Some(title.to_string()),
-            has_text: self.follows_story() || self.has_text_at(self.cursor()),
+            has_text: self.follows_story() || self.story().has_text_at(self.cursor()),
             narrates_repeats: false,
         }
     }
 
     /// Whether a later part at this event reveals its outcome, as an answer or in a key moment.
     fn reveals_outcome_later(self) -> bool {
-        let mut later = (0..self.playhead.pending_parts())
+        let mut later = (0..self.playhead().pending_parts())
             .map(|it| self.session.clone().with_pending_parts(it));
         let mut all_here = self.story().parts_on(self.cursor());
         let is_answered_here = |part: &StoryPart| {
@@ -178,7 +178,7 @@ impl<'s> PlaybackView<'s> {
                 .and_then(|it| it.revealed_answer)
                 .is_some_and(|(_, at)| at == self.cursor())
         };
-        self.playhead.has_pending_part()
+        self.playhead().has_pending_part()
             && (all_here.any(is_answered_here)
                 || later.any(|it| it.playback().key_moment().is_some()))
     }
@@ -199,7 +199,7 @@ impl<'s> PlaybackView<'s> {
     /// or those of a found run.
     fn repetitions_before(self, event: u32) -> Vec<RepeatedEvents> {
         if self.story().follows_found_run_story() {
-            return Vec::from_iter(found::preamble(&self.trace, event));
+            return Vec::from_iter(found::preamble(self.trace(), event));
         }
         let Some(story) = self.lesson().and_then(|lesson| lesson.story()) else {
             return Vec::new();
@@ -231,12 +231,13 @@ impl<'s> PlaybackView<'s> {
     /// their result.
     pub(super) fn plays_result_from(self, start: u32) -> bool {
         let own = self
-            .trace
+            .trace()
             .interventions
             .iter()
             .filter(|intervention| matches!(intervention.source, InterventionSource::Link(_)));
         let latest = own.filter_map(|intervention| intervention.event).max();
-        let has_acted = self.solving.awaits_result() || latest.is_some_and(|event| event <= start);
+        let has_acted =
+            self.solving().awaits_result() || latest.is_some_and(|event| event <= start);
         self.exercise().is_some() && has_acted && start < self.teaching().result_event()
     }
 }

@@ -49,13 +49,13 @@ impl<'s> PlaybackView<'s> {
             Some(_) => self.displayed(viewing, self.step_direction()),
             None => self.range_from(start, viewing).run,
         };
-        Steps { session: Some(self.session), run, last: self.trace.last() }
+        Steps { session: Some(self.session), run, last: self.trace().last() }
     }
 
     /// Returns the clips of the step over `events`, which leads to `next`.
     pub(super) fn step_clips(self, next: &Session, events: &[u32]) -> Vec<Clip> {
         let (steps, to) =
-            (self.steps_from(self.cursor(), self.transport.view_options()), next.cursor());
+            (self.steps_from(self.cursor(), self.transport().view_options()), next.cursor());
         let mut before = self.resting_picture();
         let layout = before.as_ref().and_then(|it| steps.run.layout_clip(self.cursor(), it));
         before = layout.as_ref().map_or(before, |clip| clip.end_scene().cloned());
@@ -75,7 +75,7 @@ impl<'s> PlaybackView<'s> {
         let has_wait = wait_ms >= WAIT_MIN_MS && is_single && self.is_at_event();
         let wait_ms = if has_wait { wait_ms.min(STEP_WAIT_MAX_MS) } else { 0.0 };
         let from = sending.as_ref().map_or(self.cursor(), |clip| clip.to);
-        let has_motion = !self.transport.view_options().reduces_motion;
+        let has_motion = !self.transport().view_options().reduces_motion;
         let wordless = |ms| (has_motion && ms > 0.0).then_some(Approach { ms, subtitle: None });
         let sending = sending.map(|it| Clip { approach: wordless(it.ms()), ..it });
         let earlier = layout.into_iter().chain(sending).map(|clip| Clip { to, ..clip });
@@ -86,8 +86,8 @@ impl<'s> PlaybackView<'s> {
     /// Draws the scenes and the first frame of the coming step, if it is near. That also makes a
     /// browser compile their code.
     pub(super) fn prepare_step(self) {
-        let steps = self.steps_from(self.cursor(), self.transport.view_options());
-        let mut coming = (self.cursor() + 1..=self.trace.last()).take(PREPARED_MAX);
+        let steps = self.steps_from(self.cursor(), self.transport().view_options());
+        let mut coming = (self.cursor() + 1..=self.trace().last()).take(PREPARED_MAX);
         if !coming.any(|event| steps.has(event)) {
             return;
         }
@@ -99,9 +99,9 @@ impl<'s> PlaybackView<'s> {
             .with_cursor(events[events.len() - 1])
             .noting_midway();
         if let Some(clip) = self.step_clips(&next, &events).first()
-            && let Some(start) = clip.start_scene(&self.trace)
+            && let Some(start) = clip.start_scene(self.trace())
         {
-            black_box(clip.frame(&self.trace, &start, 0.01));
+            black_box(clip.frame(self.trace(), &start, 0.01));
         }
     }
 
@@ -109,9 +109,9 @@ impl<'s> PlaybackView<'s> {
     pub(crate) fn steps_back_to_part(self) -> bool {
         let is_at_entrance =
             self.place().further_run().is_none_or(|run| self.cursor() <= run.start);
-        let by_event = self.steps_by_event(self.transport.view_options());
+        let by_event = self.steps_by_event(self.transport().view_options());
         let leaves_run = is_at_entrance && (self.cursor() == 0 || !by_event);
-        self.playhead.pending_parts() + 1 < self.story().parts_at(self.cursor())
+        self.playhead().pending_parts() + 1 < self.story().parts_at(self.cursor())
             || leaves_run && self.story().part_elsewhere(-1).is_some()
     }
 
@@ -129,13 +129,13 @@ impl<'s> PlaybackView<'s> {
         let own =
             self.lesson()?.story()?.opening_statement(place).filter(|_| !self.story().is_changed());
         let progress =
-            if self.cursor() > self.trace.opening_event { " It has already begun." } else { "" };
+            if self.cursor() > self.trace().opening_event { " It has already begun." } else { "" };
         Some([own.unwrap_or("This is a new run."), progress].concat())
     }
 
     /// Returns the scene of the current step, with the halo on whatever acts in it.
     pub(super) fn step_scene(self, room: Room) -> Option<Scene> {
-        let viewing = ViewOptions { room: Some(room), ..self.transport.view_options() };
+        let viewing = ViewOptions { room: Some(room), ..self.transport().view_options() };
         let run = self.displayed(viewing, self.step_direction());
         run.action_scene(
             &self.steps_from(self.cursor().saturating_sub(1), viewing).ending_at(self.cursor()),
@@ -154,18 +154,19 @@ impl<'s> PlaybackView<'s> {
         }
         let Some(previous) = self.cursor().checked_sub(1) else { return sentence };
         let steps = self.steps_from(previous, viewing);
-        if self.cursor() == self.trace.last()
-            && self.is_between_parts()
+        if self.cursor() == self.trace().last()
+            && self.story().is_between_parts()
             && !steps.has(self.cursor())
         {
             return "The run ends here.".to_string();
         }
         let events = steps.ending_at(self.cursor());
-        if let Some(together) = described_together(&self.trace, &events) {
+        if let Some(together) = described_together(self.trace(), &events) {
             return together;
         }
         let is_same = |event: u32| {
-            describe_event(self.trace.record(event)) == sentence && !self.has_text_at(event)
+            describe_event(self.trace().record(event)) == sentence
+                && !self.story().has_text_at(event)
         };
         match successors(Some(self.cursor()), |it| steps.before_if(*it, &is_same)).count() {
             1 => sentence,
@@ -175,18 +176,19 @@ impl<'s> PlaybackView<'s> {
 
     /// Whether `event` is a step even if the scene does not show it.
     fn is_landmark(self, event: u32) -> bool {
-        let record = self.trace.record(event);
+        let record = self.trace().record(event);
         let source = record
             .intervention
-            .map(|intervention| self.trace.interventions[intervention as usize].source);
+            .map(|intervention| self.trace().interventions[intervention as usize].source);
         // In a chapter, the link holds the script, and the reader's faults have parts.
         let has_script = self.place().is_in_chapter() || self.story().experiment().is_some();
-        let opening = self.place().further_run().map_or(self.trace.opening_event, |run| run.start);
+        let opening =
+            self.place().further_run().map_or(self.trace().opening_event, |run| run.start);
         event == opening
             || self.story().experiment().is_some()
                 && [self.story().intro(), self.story().setup()].contains(&event)
-            || self.has_text_at(event)
-            || self.reading.notes().iter().any(|note| note.event == event)
+            || self.story().has_text_at(event)
+            || self.reading().notes().iter().any(|note| note.event == event)
             || !record.violated_guarantees.is_empty()
                 && !self.inspector().story_reports_violations()
             || matches!(source, Some(InterventionSource::Link(_))) && !has_script

@@ -103,6 +103,11 @@ impl Transport {
         self.clip().is_some_and(|clip| clip.kind == Kind::Reading)
     }
 
+    /// Whether the cursor has come to rest, and the clip that leads there is still playing.
+    pub(crate) fn is_in_last_move(&self) -> bool {
+        self.clip().is_some() && !self.is_playing && !self.is_in_reading_pause()
+    }
+
     /// Returns the label of the fast-forward that is playing.
     pub fn fast_forward_label(&self) -> Option<&str> {
         self.clip().filter(|clip| clip.kind == Kind::FastForward)?.subtitle.as_deref()

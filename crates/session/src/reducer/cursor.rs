@@ -35,7 +35,7 @@ impl Session {
     }
 
     fn at_adjacent_part(self, catalog: &Catalog, by: i32) -> Session {
-        if by > 0 && self.playback().is_part_still_moving() {
+        if by > 0 && self.story().is_part_still_moving() {
             return self.settled();
         }
         if let Some(link) = self.story().part_elsewhere(by) {

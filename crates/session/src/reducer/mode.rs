@@ -62,13 +62,4 @@ impl Session {
             && !(is_closing || has_own_text || is_jump)
             && self.mode_of(link, mode) == *mode
     }
-
-    /// Returns this run without its last action, if that action branched off from `story`.
-    pub(crate) fn before_branch_from(&self, story: &Session) -> Option<Link> {
-        let stem = (self.live().is_some() && story.live().is_none() && story.acting().can_branch())
-            .then(|| (on_demand::later().live_until_now)(story))?;
-        let mut link = self.link.clone();
-        link.interventions.pop()?;
-        link.same_run(&stem).then_some(stem)
-    }
 }

@@ -23,7 +23,7 @@ impl Session {
     /// Like [`Session::next_part`], without new clips.
     pub(super) fn advanced(&self, catalog: &Catalog) -> Session {
         let (next, story) = (self.clone().with_refusal(None), self.story());
-        let next = if self.playback().is_part_still_moving() {
+        let next = if self.story().is_part_still_moving() {
             next.settled()
         } else if let Some(link) = story.next_part_elsewhere() {
             next.opened(catalog, link).playing_further_run()

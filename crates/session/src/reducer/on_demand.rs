@@ -6,7 +6,7 @@
 //! an exercise, a live run or such an action at hand. `tests/any_action/` checks that.
 
 use crate::inspection::state::Selecting;
-use crate::{Action, Edit, Inspect, Live, Move, Play, Session};
+use crate::{Action, Edit, Inspect, Live, Move, Play, Session, TeachingView};
 use course::catalog::Catalog;
 use course::exercise::{Attempt, Exercise};
 use lesson::chunk;
@@ -35,10 +35,10 @@ pub(crate) struct Later {
     pub edit: fn(&Session, &Catalog, &Edit) -> Session,
     pub edited_link: fn(&Session, &Edit) -> Option<Link>,
     pub leave_story: fn(Session, &Catalog) -> Session,
-    pub judge_exercise: fn(&Session, &Exercise) -> Attempt,
+    pub judge_exercise: fn(TeachingView, &Exercise) -> Attempt,
     pub refusal_reason: fn(&Session, &Session) -> Option<String>,
-    pub setup_end: fn(&Session, &Exercise) -> Option<u32>,
-    pub link_to_start: fn(&Session, &Exercise) -> Link,
+    pub setup_end: fn(TeachingView, &Exercise) -> Option<u32>,
+    pub link_to_start: fn(TeachingView, &Exercise) -> Link,
     pub shortest_link: fn(&Exercise, &Link) -> Link,
     pub unknown_exercise_message: fn(&str) -> String,
     pub apply_live: fn(Session, Live) -> Session,
@@ -62,10 +62,10 @@ pub(crate) const LATER: Chunk<Later> = chunk!(
         edit: Session::edit,
         edited_link: Session::edited_link,
         leave_story: Session::without_story,
-        judge_exercise: |it, exercise| it.teaching().judge(exercise),
+        judge_exercise: |it, exercise| it.judge(exercise),
         refusal_reason: |it, next| it.teaching().refusal(next),
-        setup_end: |it, exercise| it.teaching().setup_end(exercise),
-        link_to_start: |it, exercise| it.teaching().link_to_start(exercise),
+        setup_end: |it, exercise| it.setup_end(exercise),
+        link_to_start: |it, exercise| it.link_to_start(exercise),
         shortest_link: Exercise::hand_in_link,
         unknown_exercise_message: crate::opening::view_state::unknown_exercise,
         apply_live: Session::apply_live,

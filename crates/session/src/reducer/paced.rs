@@ -40,7 +40,7 @@ impl Session {
 
     /// Notes that a reader who rests between two parts is on the way to the next.
     pub(crate) fn noting_midway(mut self) -> Session {
-        if !self.is_playing() && self.playback().is_between_parts() {
+        if !self.is_playing() && self.story().is_between_parts() {
             self.playhead.set_paused_midway(true);
         }
         self

@@ -36,7 +36,7 @@ impl Session {
             Play::StepBack => now.without_playback().stepped_back(catalog),
             Play::NextPart => self.next_part(catalog),
             Play::Toggle if self.transport.can_pause() => now.without_playback(),
-            Play::Toggle if self.playback().is_part_still_moving() => now.driven_by(Drive::Play),
+            Play::Toggle if self.story().is_part_still_moving() => now.driven_by(Drive::Play),
             Play::Toggle if self.story().has_next_part_elsewhere() => {
                 now.driven_by(Drive::Play).reading_for(0.0)
             }

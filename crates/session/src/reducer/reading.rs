@@ -1,13 +1,44 @@
-//! Handles the reader's answers, and leaves the story and returns to it.
+//! Handles the reader's answers, and leaves the story and returns to it. Also finds the positions
+//! that the reader has passed.
 
 use super::on_demand::later;
 use super::stale_ids::can_answer;
-use crate::{Read, Session};
+use crate::{Action, Guess, Play, Read, Session};
 use course::catalog::Catalog;
 use lesson::link::Link;
+use saved_work::progress::{Position, Progress};
 use std::rc::Rc;
 
 impl Session {
+    /// Returns the actions that answer or skip the open question, and play on. Playback waits if
+    /// another question is open at this event, because it would skip that one.
+    pub fn answer_actions(&self, guess: Guess) -> Vec<Action> {
+        let Some((part, _)) = self.story().question() else { return Vec::new() };
+        let mut actions = vec![Action::Read(Read::Guess(part.name, guess))];
+        let mut answered = self.clone();
+        answered.reading.answer(part.name, guess);
+        let goes_on = self.story().has_open_question() || guess == Guess::Skipped;
+        if goes_on && !self.is_playing() && answered.story().question().is_none() {
+            actions.push(Action::Play(Play::NextPart));
+        }
+        actions
+    }
+
+    /// Returns the positions that count as reached: the reader's own, after those of the earlier
+    /// parts at its event. The event slider cannot stop at those.
+    pub fn positions(&self) -> Vec<Position<'static>> {
+        let earlier =
+            (self.playhead.pending_parts() + 1..self.story().parts_at(self.cursor())).rev();
+        let earlier =
+            earlier.map(|pending| self.clone().with_pending_parts(pending).story().position());
+        earlier.chain([self.story().position()]).flatten().collect()
+    }
+
+    /// Records the [positions](Self::positions) in `progress`.
+    pub fn record_position(&self, progress: &mut Progress) {
+        self.positions().iter().for_each(|position| progress.reach(position));
+    }
+
     pub(super) fn read(mut self, catalog: &Catalog, read: Read) -> Option<Session> {
         match read {
             Read::Guess(part, guess) if !can_answer(&self.trace, part, guess) => None,

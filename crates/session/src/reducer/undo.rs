@@ -61,7 +61,7 @@ impl UndoHistory {
         }
         self.gesture = None;
         let is_new = self.open.earlier.is_empty() || !self.open.shows(next);
-        let stem = before.and_then(|it| next.before_branch_from(it));
+        let stem = before.and_then(|it| next.acting().before_branch_from(it));
         if stem.is_some() {
             self.branch = Some(next.link.clone());
         }

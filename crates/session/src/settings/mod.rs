@@ -39,27 +39,27 @@ impl<'s> SettingsView<'s> {
     pub fn learner_settings(self) -> Vec<&'static str> {
         let base = match self.exercise() {
             Some(exercise) => exercise.start.clone(),
-            None => self.base_of(&self.link, self.place().chapter_index()),
+            None => self.base_of(self.link(), self.place().chapter_index()),
         };
-        let theirs = self.declared.params.resolve(&base.params).0;
-        let Declarations { params, values, .. } = &*self.declared;
+        let theirs = self.declared().params.resolve(&base.params).0;
+        let Declarations { params, values, .. } = &**self.declared();
         let differs =
             |name: &&str| params.get(name).is_some() && theirs.get(name) != values.get(name);
-        self.changes.choices.touched.iter().copied().filter(differs).collect()
+        self.changes().choices.touched.iter().copied().filter(differs).collect()
     }
 
     /// Returns the action that gives `param` the value that it has in the exercise, the chapter or
     /// free play as they open, or else its default. Returns `None` if there is nothing to reset.
     pub fn reset_action(self, param: &Param) -> Option<Action> {
-        let Declarations { params, values, .. } = &*self.declared;
+        let Declarations { params, values, .. } = &**self.declared();
         let prepared = self.teaching().starting_value(param).or_else(|| {
-            let base = self.base_of(&self.link, self.place().chapter_index());
+            let base = self.base_of(self.link(), self.place().chapter_index());
             base.param(param.name).map(|_| params.resolve(&base.params).0.get(param.name))
         });
-        let is_set = self.link.param(param.name).is_some();
+        let is_set = self.link().param(param.name).is_some();
         let is_changed = match prepared {
             // A run that branched off from the story never had the settings of free play.
-            Some(_) if !is_set && !self.changes.choices.touched.contains(&param.name) => false,
+            Some(_) if !is_set && !self.changes().choices.touched.contains(&param.name) => false,
             Some(value) => value != values.get(param.name),
             None => is_set,
         };
@@ -77,7 +77,7 @@ impl<'s> SettingsView<'s> {
     }
 
     pub(crate) fn note_about(self, param: &Param, text: &str) -> Option<Rc<str>> {
-        let (values, label) = (&self.declared.values, self.declared.setting_label(param));
+        let (values, label) = (&self.declared().values, self.declared().setting_label(param));
         param.parse(text, values).err()?;
         let (least, most) = param.range_for(values);
         let note = match param.nearest_valid(text, values) {
@@ -94,27 +94,27 @@ impl<'s> SettingsView<'s> {
     }
 
     fn latest_change(self) -> Option<&'s AppliedChange> {
-        self.changes.choices.latest.as_deref().filter(|it| it.link.params == self.link.params)
+        self.changes().choices.latest.as_deref().filter(|it| it.link.params == self.link().params)
     }
 
     /// Returns a link with the settings as the learner asked for them, before any had to move.
     pub(super) fn wanted_link(self) -> &'s Link {
-        self.latest_change().map_or(&self.link, |it| &it.requested_settings)
+        self.latest_change().map_or(self.link(), |it| &it.requested_settings)
     }
 
     /// Returns the result of changing this run's settings, or `None` if a text is not a value.
     pub(super) fn applied(self, changes: &NewValues<'_>) -> Option<AppliedChange> {
         // A live link keeps the spelling in which it was typed.
-        let params = self.declared.params.canonicalize(&self.link.params);
-        let with = self.link.with.clone().filter(|_| self.demonstration_spec().is_none());
+        let params = self.declared().params.canonicalize(&self.link().params);
+        let with = self.link().with.clone().filter(|_| self.demonstration_spec().is_none());
         let (lesson, origin) = (
             self.lesson()?,
             self.place().origin().filter(|_| self.story().keeps_faults_in_story()),
         );
         let place = origin.and_then(Origin::script_location);
-        let old = ConditionalRequests::of(lesson, place, &self.link).unpin_requests_after(
+        let old = ConditionalRequests::of(lesson, place, self.link()).unpin_requests_after(
             lesson,
-            self.link.clone(),
+            self.link().clone(),
             Time(0),
         );
         let link = Link { params, with, ..old.clone() };
@@ -123,8 +123,8 @@ impl<'s> SettingsView<'s> {
         if self.exercise().is_some() {
             // An exercise judges each changed setting, so no other one may move. It also gives an
             // omitted setting its own value, so even a default is written.
-            let (params, values) = (&self.declared.params, &self.declared.values);
-            applied.link = self.link.clone();
+            let (params, values) = (&self.declared().params, &self.declared().values);
+            applied.link = self.link().clone();
             for (name, text) in changes {
                 let param = params.get(name)?;
                 let value = text.and_then(|text| param.nearest_valid(text, values).ok());
@@ -163,15 +163,15 @@ impl<'s> SettingsView<'s> {
     /// Returns the changes that give `link`, a link of the other mode, the learner's choices.
     /// A setting that they have put back goes back there too, to the value of that mode.
     pub(crate) fn choices_missing_from(self, link: &Link) -> Vec<(&'static str, Option<String>)> {
-        if self.changes.choices.touched.is_empty() || self.exercise().is_some() {
+        if self.changes().choices.touched.is_empty() || self.exercise().is_some() {
             return Vec::new();
         }
-        let (params, own) = (&self.declared.params, &self.declared.values);
+        let (params, own) = (&self.declared().params, &self.declared().values);
         let theirs = params.resolve(&link.params).0;
-        let own_base = self.base_of(&self.link, self.place().chapter_index());
+        let own_base = self.base_of(self.link(), self.place().chapter_index());
         let their_base = self.base_of(link, None);
         let change = |param @ Param { name, .. }: &Param| {
-            if self.free_play.is_branch() || self.link.param(name) != own_base.param(name) {
+            if self.free_play().is_branch() || self.link().param(name) != own_base.param(name) {
                 let value = own.get(name);
                 return (theirs.get(name) != value).then(|| (*name, Some(param.text(value))));
             }
@@ -180,7 +180,7 @@ impl<'s> SettingsView<'s> {
         };
         params
             .iter()
-            .filter(|it| self.changes.choices.touched.contains(&it.name))
+            .filter(|it| self.changes().choices.touched.contains(&it.name))
             .filter_map(change)
             .collect()
     }
@@ -189,31 +189,31 @@ impl<'s> SettingsView<'s> {
     /// from the chapter or the opening that it is based on. Prepared runs have none.
     pub(super) fn choices_in_link(self) -> Choices {
         if self.story().is_unchanged_original()
-            || self.free_play.is_branch()
+            || self.free_play().is_branch()
             || self.lesson().is_none()
             || self.exercise().is_some()
         {
             return Choices::default();
         }
-        let (params, own) = (&self.declared.params, &self.declared.values);
-        let base = self.base_of(&self.link, self.place().chapter_index());
+        let (params, own) = (&self.declared().params, &self.declared().values);
+        let base = self.base_of(self.link(), self.place().chapter_index());
         let theirs = params.resolve(&base.params).0;
         let is_own =
-            |name: &&str| self.link.param(name).is_some() && theirs.get(name) != own.get(name);
+            |name: &&str| self.link().param(name).is_some() && theirs.get(name) != own.get(name);
         let touched = params.iter().map(|param| param.name).filter(is_own).collect();
         Choices { touched, ..Choices::default() }
     }
 
     /// Returns the choices of the newly opened session `fresh`, which follows this one.
     pub(super) fn choices_for(self, fresh: &Session) -> Choices {
-        let mut choices = self.changes.choices.clone();
+        let mut choices = self.changes().choices.clone();
         if fresh.live().is_some() == self.live().is_some() {
             if fresh.place().is_in_chapter()
                 && fresh.place().chapter_index() != self.place().chapter_index()
             {
                 return Choices::default();
             }
-            let is_same = |it: &&'static str| fresh.link.param(it) == self.link.param(it);
+            let is_same = |it: &&'static str| fresh.link.param(it) == self.link().param(it);
             let is_opened = fresh.story().experiment().is_some() || fresh.exercise().is_some();
             choices.touched.retain(|it| !is_opened || is_same(it));
         }

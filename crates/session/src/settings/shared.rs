@@ -8,7 +8,7 @@ impl SettingsView<'_> {
     /// Returns a sentence with each setting that has the same value wherever it applies in `links`,
     /// or `""` if there is none. It leaves out the seed, and the settings named in `except`.
     pub fn shared_settings(self, links: &[Link], except: &[&str]) -> String {
-        let declared = &self.declared;
+        let declared = self.declared();
         let all: Vec<Values> =
             links.iter().map(|it| declared.params.resolve(&it.params).0).collect();
         let text = |param: &Param| {

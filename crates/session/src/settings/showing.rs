@@ -92,8 +92,8 @@ impl SettingsView<'_> {
     /// Returns what the link shows over the run. An exercise shows nothing, because a demonstration
     /// could solve it.
     pub fn demonstration_spec(self) -> Option<DemonstrationSpec> {
-        let showing = DemonstrationSpec::parse(self.link.with.as_ref()?)?.0;
-        let is_valid = self.report.complaint_about("with").is_none();
+        let showing = DemonstrationSpec::parse(self.link().with.as_ref()?)?.0;
+        let is_valid = self.report().complaint_about("with").is_none();
         (is_valid && self.exercise().is_none()).then_some(showing)
     }
 
@@ -103,10 +103,10 @@ impl SettingsView<'_> {
         let typed = self.changed_settings(before).0;
         let was = |it: &Param| (it.name.to_string(), it.text(before.values.get(it.name)));
         let has_moved = |it: &&Param| {
-            before.link.param(it.name) != self.link.param(it.name)
+            before.link.param(it.name) != self.link().param(it.name)
                 && typed.iter().all(|typed| typed.name != it.name)
         };
-        let secondary_settings = self.declared.params.iter().filter(has_moved).map(was).collect();
+        let secondary_settings = self.declared().params.iter().filter(has_moved).map(was).collect();
         let settings: Settings = typed.iter().copied().map(was).collect();
         (!settings.is_empty()).then_some(DemonstrationSpec {
             subject,
@@ -128,13 +128,16 @@ impl SettingsView<'_> {
 
     /// Whether the link's `with` is meant for this module, and not to compare events or nodes.
     pub(crate) fn asks_to_show(self) -> bool {
-        let Some(text) = &self.link.with else { return false };
+        let Some(text) = &self.link().with else { return false };
         let head = text.split(['~', '.']).next();
         text.contains('~') || head == Some("one") || WORDS.iter().any(|it| Some(it.0) == head)
     }
 
     /// Returns the link of the learner's run, without what is shown over it.
     pub(crate) fn own_link(self) -> Link {
-        Link { with: self.link.with.clone().filter(|_| !self.asks_to_show()), ..self.link.clone() }
+        Link {
+            with: self.link().with.clone().filter(|_| !self.asks_to_show()),
+            ..self.link().clone()
+        }
     }
 }

@@ -37,7 +37,7 @@ impl<'s> StoryView<'s> {
 
     /// Returns the link to the reader's place in the unchanged chapter.
     pub fn written_part_link(self) -> Option<Link> {
-        Some(self.written_chapter()?.part_link(&self.link.pattern, self.written_part()))
+        Some(self.written_chapter()?.part_link(&self.link().pattern, self.written_part()))
     }
 
     /// Says that the reader's changes do not apply here, or will not apply after **Next**.
@@ -49,9 +49,9 @@ impl<'s> StoryView<'s> {
             Some("The next part is another run, with its own settings.")
         } else if self.has_earlier_what_if() && !self.is_changed() {
             Some("This part is another run, without your changes. It follows the original chapter.")
-        } else if self.left.had_custom_settings() && self.is_further_run() {
+        } else if self.left().had_custom_settings() && self.is_further_run() {
             Some("This part is another run, with its own settings.")
-        } else if self.left.had_custom_settings()
+        } else if self.left().had_custom_settings()
             && self.part().is_some()
             && self.parts_shown() == 1
         {
@@ -66,17 +66,17 @@ impl<'s> StoryView<'s> {
     pub fn story_link(self) -> Link {
         match self.last_part_link() {
             Some(link) => Link { run: None, ..Link::clone(&link) },
-            None => Link::of(&self.link.pattern),
+            None => Link::of(&self.link().pattern),
         }
     }
 
     /// Returns the link to the chapter's part that is showing, or else to the one shown last.
     pub(crate) fn last_part_link(self) -> Option<Rc<Link>> {
         if !self.place().is_in_chapter() || self.exercise().is_some() || self.shows_closing_page() {
-            return self.left.last_part_link().cloned();
+            return self.left().last_part_link().cloned();
         }
         Some(
-            self.reading
+            self.reading()
                 .return_link()
                 .cloned()
                 .unwrap_or_else(|| Rc::new(self.settings().own_link())),
@@ -110,9 +110,9 @@ impl<'s> StoryView<'s> {
     }
 
     fn is_at_last_part(self) -> bool {
-        let later = &self.trace.parts[self.parts_shown()..];
+        let later = &self.trace().parts[self.parts_shown()..];
         // A teacher's notes keep the reader in the chapter's own run.
-        if !self.reading.notes().is_empty() && matches!(self.place(), StoryPlace::Chapter(_)) {
+        if !self.reading().notes().is_empty() && matches!(self.place(), StoryPlace::Chapter(_)) {
             return later.iter().all(|part| part.trigger_event.is_none());
         }
         self.place().is_in_chapter() && later.is_empty()
@@ -127,11 +127,13 @@ impl<'s> StoryView<'s> {
         if let Some(link) = self.link_to_other_run(index) {
             return Some(link);
         }
-        let event = self.trace.parts[index].trigger_event?;
-        let number =
-            self.trace.parts[..=index].iter().filter(|it| it.trigger_event == Some(event)).count();
+        let event = self.trace().parts[index].trigger_event?;
+        let number = self.trace().parts[..=index]
+            .iter()
+            .filter(|it| it.trigger_event == Some(event))
+            .count();
         let at = (number < self.parts_at(event)).then(|| format!("{event}.{number}"))?;
-        Some(Link { cursor_event: Some(at), ..self.link.clone() })
+        Some(Link { cursor_event: Some(at), ..self.link().clone() })
     }
 
     /// Returns the display options (cues and highlights) that the story gives the scene at this
@@ -152,8 +154,8 @@ impl<'s> StoryView<'s> {
         };
         let (direction, shown) = match self.place().further_run() {
             Some(run) => {
-                let shown = run.part_at(&self.trace, event, part);
-                let direction = run.scene_options(storyboard, chapter, &self.trace, shown, event);
+                let shown = run.part_at(self.trace(), event, part);
+                let direction = run.scene_options(storyboard, chapter, self.trace(), shown, event);
                 (direction, chapter.parts.get(shown.declared_index as usize))
             }
             None => (chapter.scene_options(storyboard, event, part), chapter.part_at(event, part)),
@@ -182,9 +184,9 @@ impl<'s> StoryView<'s> {
         if !self.ends_chapter() || self.shows_closing_page() {
             return None;
         }
-        let pattern = &self.link.pattern;
+        let pattern = &self.link().pattern;
         match self.next_chapter() {
-            Some(next) => Some(Link { embed: self.link.embed.clone(), ..next.link(pattern) }),
+            Some(next) => Some(Link { embed: self.link().embed.clone(), ..next.link(pattern) }),
             None if self.embedded() => None,
             None => Some(crate::summary_link(pattern)),
         }
@@ -200,9 +202,9 @@ impl<'s> StoryView<'s> {
     /// last one continues a further run. A chapter with a teacher's notes ends with that part.
     pub(crate) fn sequels_at(self, event: u32) -> usize {
         let is_own_run =
-            !self.is_changed() && !self.is_further_run() && self.reading.notes().is_empty();
+            !self.is_changed() && !self.is_further_run() && self.reading().notes().is_empty();
         let chapter = self.written_chapter().filter(|_| is_own_run && self.parts_at(event) > 1);
-        let last = self.trace.parts.iter().rfind(|part| part.trigger_event == Some(event));
+        let last = self.trace().parts.iter().rfind(|part| part.trigger_event == Some(event));
         usize::from(
             chapter
                 .zip(last)
@@ -216,7 +218,7 @@ impl<'s> StoryView<'s> {
     pub(crate) fn parse_part(self, text: &str) -> Option<(u32, usize)> {
         let (event, number) = split_part(text)?;
         let here = self.parts_on(event);
-        let is_lost = self.is_changed() && event <= self.trace.last();
+        let is_lost = self.is_changed() && event <= self.trace().last();
         let exists = self.place().is_in_chapter() && (here.count() >= number || is_lost);
         exists.then(|| (event, self.parts_at(event).saturating_sub(number)))
     }
@@ -232,12 +234,12 @@ impl<'s> StoryView<'s> {
     /// Returns the link to chapter 1, at the start of a chapter 2 that was not reached from there.
     pub fn first_chapter_link(self) -> Option<Link> {
         let is_at_entrance = self.place().chapter_index() == Some(MAIN)
-            && self.inspector().has_just_switched_run()
+            && self.has_just_switched_run()
             && !self.is_further_run()
-            && self.left.chapters().get(&0).is_none();
-        let is_guided = self.transport.is_presented() || !self.reading.notes().is_empty();
+            && self.left().chapters().get(&0).is_none();
+        let is_guided = self.is_presented() || !self.reading().notes().is_empty();
         let first = self.storyboard()?.chapters.first().filter(|_| is_at_entrance && !is_guided)?;
-        Some(first.link(&self.link.pattern))
+        Some(first.link(&self.link().pattern))
     }
 }
 

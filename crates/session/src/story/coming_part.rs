@@ -17,7 +17,7 @@ impl StoryView<'_> {
     /// Returns the `at` value that opens this event with the coming part, if one is shown.
     pub(crate) fn moment_under_way(self) -> Option<String> {
         // The page opens any event between two parts that way.
-        if !self.is_playing() && self.playback().is_between_parts() {
+        if !self.is_playing() && self.is_between_parts() {
             return None;
         }
         self.coming_stop().map(|_| format!("{}{UNDER_WAY}", self.cursor()))
@@ -26,17 +26,17 @@ impl StoryView<'_> {
     /// Returns the index of the stop that playback is heading for. Returns `None` at rest, and if
     /// that stop could give away the answer to a question that the reader has taken a guess at.
     pub(crate) fn coming_stop(self) -> Option<usize> {
-        let is_under_way = self.is_playing() || self.playhead.is_paused_midway();
+        let is_under_way = self.is_playing() || self.playhead().is_paused_midway();
         if !is_under_way || !self.follows_story() || self.is_entering_further_run() {
             return None;
         }
         let event = self.next_stop();
         let is_decided_on_the_way = |part: &StoryPart| {
             let answer = part.question.as_ref().and_then(|question| question.revealed_answer);
-            matches!(self.reading.guesses().get(part.name), Some(Guess::Chose(_)))
+            matches!(self.reading().guesses().get(part.name), Some(Guess::Chose(_)))
                 && answer.is_some_and(|(_, decided)| self.cursor() < decided && decided <= event)
         };
-        if event <= self.cursor() || self.trace.parts.iter().any(is_decided_on_the_way) {
+        if event <= self.cursor() || self.trace().parts.iter().any(is_decided_on_the_way) {
             return None;
         }
         self.stops().iter().position(|stop| stop.event == event)

@@ -12,7 +12,7 @@ impl StoryView<'_> {
             return None;
         }
         let (name, target) = earlier.story().part_under_way()?;
-        let parts = &self.trace.parts;
+        let parts = &self.trace().parts;
         let mut shown = (0..parts.len()).filter(|index| parts[*index].trigger_event.is_some());
         let origin = earlier.story().written_part_index(target);
         let is_same = |index: &usize| {
@@ -32,8 +32,8 @@ impl StoryView<'_> {
     fn part_under_way(self) -> Option<(&'static str, usize)> {
         let is_under_way = self.is_playing() || self.coming_stop().is_some();
         let event = Some(self.next_stop()).filter(|it| is_under_way && *it > self.cursor())?;
-        let index = self.trace.parts.iter().position(|part| part.trigger_event == Some(event))?;
-        Some((self.trace.parts[index].name, index))
+        let index = self.trace().parts.iter().position(|part| part.trigger_event == Some(event))?;
+        Some((self.trace().parts[index].name, index))
     }
 
     /// Whether the story shows a question that the run has not decided yet.
@@ -47,7 +47,7 @@ impl StoryView<'_> {
             earlier.trace.parts.iter().filter(|part| earlier.story().is_current_part(part));
         let shown = earlier.story().part_now().filter(|_| earlier.place().is_in_chapter());
         shown.into_iter().chain(current).find_map(|part| {
-            self.trace
+            self.trace()
                 .parts
                 .iter()
                 .position(|it| it.name == part.name && it.trigger_event.is_some())

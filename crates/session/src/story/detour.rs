@@ -9,7 +9,7 @@ use lesson::live::is_live;
 impl<'s> StoryView<'s> {
     /// Returns the link behind a part's button. `query` is that link without the pattern's name.
     pub fn part_button_link(self, query: &str) -> Link {
-        let link = Link::parse(&format!("{}?{query}", self.link.pattern));
+        let link = Link::parse(&format!("{}?{query}", self.link().pattern));
         let is_chapter = self.storyboard().is_some_and(|it| it.chapter_of(&link).is_some());
         let lesson = self.lesson().filter(|_| !is_chapter && link.origin().is_none());
         let opening =
@@ -19,7 +19,7 @@ impl<'s> StoryView<'s> {
 
     /// Returns the link to the part that opened this run.
     pub fn detour_origin(self) -> Option<&'s Link> {
-        self.left.detour_origin().filter(|_| self.follows_story())
+        self.left().detour_origin().filter(|_| self.follows_story())
     }
 
     /// Returns the [part that opened this run](Self::detour_origin), once the run has been told.
@@ -30,7 +30,7 @@ impl<'s> StoryView<'s> {
     /// Returns the [part that opened this run](Self::detour_origin), if no part is left to go back
     /// to.
     pub(crate) fn before_detour(self) -> Option<&'s Link> {
-        let mut events = self.trace.parts.iter().filter_map(|part| part.trigger_event);
+        let mut events = self.trace().parts.iter().filter_map(|part| part.trigger_event);
         self.detour_origin().filter(|_| events.all(|event| event >= self.cursor()))
     }
 

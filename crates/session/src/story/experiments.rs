@@ -100,10 +100,11 @@ impl<'s> StoryView<'s> {
 
     /// Returns the result of an experiment in a sentence, once it has been played to its end.
     pub fn experiment_result(self) -> Option<String> {
-        self.experiment().filter(|_| self.cursor() == self.trace.last())?;
-        let (statements, verdicts) = (self.trace.plain_statements(), self.trace.verdicts.iter());
+        self.experiment().filter(|_| self.cursor() == self.trace().last())?;
+        let (statements, verdicts) =
+            (self.trace().plain_statements(), self.trace().verdicts.iter());
         let broken = verdicts.filter(|it| matches!(it.status, VerdictStatus::Broken(..)));
-        let unjudged = self.trace.verdicts.iter().find_map(|it| match &it.status {
+        let unjudged = self.trace().verdicts.iter().find_map(|it| match &it.status {
             VerdictStatus::Unjudged(why) => Some((it.title, why)),
             _ => None,
         });
@@ -121,10 +122,11 @@ impl<'s> StoryView<'s> {
     /// their own result.
     pub fn experiment_ending(self) -> Option<String> {
         let result = self.experiment_result().filter(|_| self.declared_stops().is_empty())?;
-        let Some(ending) = self.trace.parts.iter().find(|part| part.name == ENDING_PART_ID) else {
+        let Some(ending) = self.trace().parts.iter().find(|part| part.name == ENDING_PART_ID)
+        else {
             return Some(result);
         };
-        Some(match first_violation(&self.trace) {
+        Some(match first_violation(self.trace()) {
             Some(_) => ending.text.clone(),
             None if ending.text.contains(&result) => ending.text.clone(),
             None if result.starts_with(&ending.text) => result,
@@ -138,7 +140,7 @@ impl<'s> StoryView<'s> {
     pub(crate) fn setup(self) -> u32 {
         let first = match *self.place() {
             StoryPlace::WithStops { first_told, .. } => first_told,
-            _ => first_told_event(&self.trace),
+            _ => first_told_event(self.trace()),
         };
         first.saturating_sub(1).max(self.teaching().opening())
     }
@@ -154,12 +156,12 @@ impl<'s> StoryView<'s> {
         let is_told = self.follows_story() && self.next_note().is_none();
         let last_stop =
             self.declared_stops().last().and_then(|stop| stop.trigger_event).filter(|_| is_told);
-        self.cursor() >= last_stop.unwrap_or(self.trace.last())
+        self.cursor() >= last_stop.unwrap_or(self.trace().last())
     }
 
     pub(crate) fn declared_stops(self) -> &'s [StoryPart] {
         let has_stops = matches!(*self.place(), StoryPlace::WithStops { .. } | StoryPlace::Found);
-        if has_stops { &self.trace.parts } else { &[] }
+        if has_stops { &self.trace().parts } else { &[] }
     }
 }
 

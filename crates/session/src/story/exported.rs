@@ -58,7 +58,7 @@ impl<'s> StoryView<'s> {
             return self.stops().into_iter().flat_map(|stop| stop.parts).map(stop_part).collect();
         };
         let mut parts = Vec::new();
-        for (part, narrated) in chapter.parts.iter().zip(&self.trace.parts) {
+        for (part, narrated) in chapter.parts.iter().zip(&self.trace().parts) {
             if narrated.trigger_event.is_some() || !self.is_further_run() {
                 parts.push(self.exported_part(part, narrated));
             }
@@ -103,7 +103,7 @@ impl<'s> StoryView<'s> {
 
     fn exported_run(self, (label, query): (&'s str, &str)) -> ExportedRun<'s> {
         let separator = if query.is_empty() { "" } else { "?" };
-        ExportedRun { label, link: format!("{}{separator}{query}", self.link.pattern) }
+        ExportedRun { label, link: format!("{}{separator}{query}", self.link().pattern) }
     }
 }
 

@@ -105,6 +105,17 @@ impl FurtherRun {
 }
 
 impl StoryView<'_> {
+    /// Whether the story has just left one run for another: at the opening of a later chapter, or
+    /// in the first part of a further run.
+    pub fn has_just_switched_run(self) -> bool {
+        let (Some((index, chapter)), Some(part)) = (self.chapter(), self.part()) else {
+            return false;
+        };
+        let is_opening = part.id == chapter.parts[0].id && part.event == self.cursor();
+        let first = self.place().further_run().map(|run| chapter.parts[run.first_part_index].id);
+        first == Some(part.id) || (index > 0 && is_opening)
+    }
+
     /// Whether this run is the further run of one of the chapter's parts.
     pub fn is_further_run(self) -> bool {
         self.place().further_run().is_some()
@@ -134,11 +145,11 @@ impl StoryView<'_> {
     /// is in another run of this chapter.
     pub(crate) fn part_elsewhere(self, by: i32) -> Option<Link> {
         // Another link would drop the notes that a teacher attached to this one.
-        if !self.follows_story() || !self.reading.notes().is_empty() {
+        if !self.follows_story() || !self.reading().notes().is_empty() {
             return None;
         }
         let current = self.parts_shown().checked_sub(1)?;
-        let event = self.trace.parts[current].trigger_event?;
+        let event = self.trace().parts[current].trigger_event?;
         let index = match by {
             1.. if self.cursor() >= event => current + 1,
             ..=-1 if self.cursor() <= event => current.checked_sub(1)?,
@@ -149,9 +160,9 @@ impl StoryView<'_> {
 
     /// Returns the link to the chapter's part with this index, if it is shown in another run.
     pub(crate) fn link_to_other_run(self, index: usize) -> Option<Link> {
-        let (chapter, pattern) = (self.chapter()?.1, &self.link.pattern);
+        let (chapter, pattern) = (self.chapter()?.1, &self.link().pattern);
         let further = chapter.parts.get(index)?.further_run(pattern);
-        if self.is_further_run() && self.trace.parts[index].trigger_event.is_some() {
+        if self.is_further_run() && self.trace().parts[index].trigger_event.is_some() {
             return None;
         }
         let link = match (further, self.place()) {
@@ -162,6 +173,6 @@ impl StoryView<'_> {
             }
             (None, _) => self.written_chapter()?.part_link(pattern, index),
         };
-        Some(Link { embed: self.link.embed.clone(), ..link })
+        Some(Link { embed: self.link().embed.clone(), ..link })
     }
 }

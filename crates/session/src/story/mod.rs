@@ -4,7 +4,6 @@
 //! `what_if` tells the chapter in a changed run, and `what_if/` makes the card about that run.
 //! `chapters.rs` and `tour.rs` move through the parts, and `panel.rs` collects what is shown.
 
-pub mod announcer;
 pub(crate) mod answers;
 pub(crate) mod chapters;
 pub(crate) mod coming_part;
@@ -15,6 +14,7 @@ mod exported;
 pub mod found;
 pub(crate) mod further_run;
 pub(crate) mod narration;
+pub(crate) mod narration_source;
 pub(crate) mod origin;
 pub(crate) mod panel;
 pub(crate) mod parts;

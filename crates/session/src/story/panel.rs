@@ -49,7 +49,7 @@ impl<'s> StoryView<'s> {
     /// next, unless they would give away an answer.
     pub fn panel_content(self) -> PanelContent<'s> {
         let mut page = self.page_at_rest();
-        if self.playback().is_part_still_moving() {
+        if self.is_part_still_moving() {
             return self.before_settling(page);
         }
         // A reader who steps past a question can still answer it, so the next title has to wait.
@@ -121,7 +121,7 @@ impl<'s> StoryView<'s> {
                 let judged = GradedAnswer { question, reason: Some(reason.to_string()) };
                 if is_next { &mut page.recent_answers } else { &mut page.earlier_answers }
                     .push(judged);
-            } else if event > self.playhead.previous() || event >= since {
+            } else if event > self.playhead().previous() || event >= since {
                 let reason = self.reason(question.part, event, &mut page.parts);
                 page.recent_answers.push(GradedAnswer { question, reason });
             } else {
@@ -161,7 +161,8 @@ impl<'s> StoryView<'s> {
         if let Some(part) = parts.min_by_key(|part| part.declared_index) {
             return Some(part.text.clone());
         }
-        let notes: Vec<&str> = self.trace.record(event).notes.iter().map(|it| &*it.text).collect();
+        let notes: Vec<&str> =
+            self.trace().record(event).notes.iter().map(|it| &*it.text).collect();
         (!notes.is_empty()).then(|| notes.join(" "))
     }
 }

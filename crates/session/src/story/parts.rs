@@ -8,7 +8,7 @@ impl<'s> StoryView<'s> {
     /// Returns the current story part.
     pub fn part_now(self) -> Option<&'s StoryPart> {
         let past = |part: &&StoryPart| part.trigger_event.is_some_and(|at| at <= self.cursor());
-        self.trace.parts.iter().rev().filter(past).nth(self.playhead.pending_parts())
+        self.trace().parts.iter().rev().filter(past).nth(self.playhead().pending_parts())
     }
 
     /// Whether `part` is current: the cursor has reached its event, but no later event that has a
@@ -16,7 +16,7 @@ impl<'s> StoryView<'s> {
     /// reader can crash a node and then answer the question, unless the script has gone on by then.
     pub(crate) fn is_current_part(self, part: &StoryPart) -> bool {
         let now = self.part_now().and_then(|now| now.trigger_event);
-        let mut others = self.trace.parts.iter().filter(|other| !is_about_faults(other));
+        let mut others = self.trace().parts.iter().filter(|other| !is_about_faults(other));
         let is_over = others
             .any(|other| part.trigger_event < other.trigger_event && other.trigger_event <= now);
         let is_outdated =
@@ -30,13 +30,13 @@ impl<'s> StoryView<'s> {
         let is_readers =
             |event: u32| edits.faults.iter().any(|fault| fault.injection_event == event);
         let mut events =
-            self.trace.interventions.iter().filter_map(|intervention| intervention.event);
+            self.trace().interventions.iter().filter_map(|intervention| intervention.event);
         events.any(|event| earlier < event && event < later && !is_readers(event))
     }
 
     /// Returns the parts that are told at `event`.
     pub(crate) fn parts_on(self, event: u32) -> impl DoubleEndedIterator<Item = &'s StoryPart> {
-        self.trace.parts.iter().filter(move |part| part.trigger_event == Some(event))
+        self.trace().parts.iter().filter(move |part| part.trigger_event == Some(event))
     }
 
     /// Returns the current part if it is told at the current event.

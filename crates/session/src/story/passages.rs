@@ -42,8 +42,9 @@ impl<'s> StoryView<'s> {
         let word = storyboard.colored_word(text);
         let own = part.word_colors.iter().find(|(own, _)| own == text).map(|(_, color)| *color);
         let color = own.or(word.map(|word| word.color)).unwrap_or(Color::Ink);
-        let named = (0..).map(NodeId).zip(&self.trace.cast).find(|(_, it)| it.name == text);
-        let node = word.and_then(|it| self.trace.node_by_code(it.node)).or(named.map(|(id, _)| id));
+        let named = (0..).map(NodeId).zip(&self.trace().cast).find(|(_, it)| it.name == text);
+        let node =
+            word.and_then(|it| self.trace().node_by_code(it.node)).or(named.map(|(id, _)| id));
         Passage { text, color: Some(color), node }
     }
 
@@ -53,7 +54,7 @@ impl<'s> StoryView<'s> {
         let text: String = part.text_segments().map(|(piece, _)| piece).collect();
         let nodes = self.passages(&text).into_iter().filter_map(|passage| passage.node);
         let mentioned_nodes =
-            nodes.map(|node| intern_label(&*self.trace.cast[node.index()].code)).collect();
+            nodes.map(|node| intern_label(&*self.trace().cast[node.index()].code)).collect();
         SceneOptions { mentioned_nodes, ..direction }
     }
 
@@ -61,9 +62,9 @@ impl<'s> StoryView<'s> {
     /// such as "both", name an item only in their own sentences.
     fn names(self, storyboard: &Storyboard) -> Vec<Passage<'s>> {
         let words = storyboard.colored_words.iter().filter_map(|word| {
-            let node = self.trace.node_by_code(word.node);
+            let node = self.trace().node_by_code(word.node);
             let is_name = match node {
-                Some(node) if self.trace.name(node).eq_ignore_ascii_case(word.text) => true,
+                Some(node) if self.trace().name(node).eq_ignore_ascii_case(word.text) => true,
                 _ => word.text.starts_with(char::is_uppercase) && node.is_some(),
             };
             // A role of several words, such as "write coordinator", is as specific as a name.
@@ -72,7 +73,7 @@ impl<'s> StoryView<'s> {
             let passage = Passage { text: word.text, color: Some(word.color), node };
             (is_name || is_person).then_some(passage)
         });
-        let actors = (0..).map(NodeId).zip(&self.trace.cast).map(|(node, info)| Passage {
+        let actors = (0..).map(NodeId).zip(&self.trace().cast).map(|(node, info)| Passage {
             text: &info.name,
             color: Some(Color::Ink),
             node: Some(node),

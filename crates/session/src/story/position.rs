@@ -3,22 +3,13 @@
 use super::origin::Origin;
 use crate::StoryView;
 use lesson::link::Link;
-use saved_work::progress::{Place, Position, PositionKind, Progress};
+use saved_work::progress::{Place, Position, PositionKind};
 
 impl StoryView<'_> {
-    /// Returns the positions that count as reached: the reader's own, after those of the earlier
-    /// parts at its event. The event slider cannot stop at those.
-    pub fn positions(self) -> Vec<Position<'static>> {
-        let earlier = (self.playhead.pending_parts() + 1..self.parts_at(self.cursor())).rev();
-        let earlier = earlier
-            .map(|pending| self.session.clone().with_pending_parts(pending).story().position());
-        earlier.chain([self.position()]).flatten().collect()
-    }
-
     /// Returns the reader's position, if this run is a chapter or a pattern's default run. The
     /// summary has none, because it can be opened without reading the story.
-    fn position(self) -> Option<Position<'static>> {
-        if self.playhead.is_where_retold() || self.shows_closing_page() {
+    pub(crate) fn position(self) -> Option<Position<'static>> {
+        if self.playhead().is_where_retold() || self.shows_closing_page() {
             return None;
         }
         self.position_in_chapter().or_else(|| self.position_in_default_run())
@@ -28,19 +19,14 @@ impl StoryView<'_> {
     pub fn last_place(self) -> Option<Place> {
         let is_read = self.follows_story() && !self.embedded() && !self.shows_closing_page();
         let (chapter, telling) = self.chapter().filter(|_| is_read)?;
-        let run = self.link.run_inputs().with_notes_of(&self.link);
-        (!self.playhead.is_where_retold()).then(|| Place {
-            pattern: self.declared.about.name.to_string(),
+        let run = self.link().run_inputs().with_notes_of(self.link());
+        (!self.playhead().is_where_retold()).then(|| Place {
+            pattern: self.declared().about.name.to_string(),
             chapter,
             part: self.parts_shown().max(1),
             of: telling.parts.len(),
-            link: Link { cursor_event: self.link.cursor_event.clone(), ..run }.to_string(),
+            link: Link { cursor_event: self.link().cursor_event.clone(), ..run }.to_string(),
         })
-    }
-
-    /// Records the [positions](Self::positions) in `progress`.
-    pub fn record_position(self, progress: &mut Progress) {
-        self.positions().iter().for_each(|position| progress.reach(position));
     }
 
     fn position_in_chapter(self) -> Option<Position<'static>> {
@@ -58,10 +44,12 @@ impl StoryView<'_> {
         let is_own = !self.is_further_run() && !self.place().has_changed_parts();
         let link = match self.bookmarked_link().filter(|_| !is_own) {
             Some(link) => link,
-            None => Link { cursor_event: self.link.cursor_event.clone(), ..self.link.run_inputs() },
+            None => {
+                Link { cursor_event: self.link().cursor_event.clone(), ..self.link().run_inputs() }
+            }
         };
         Some(Position {
-            pattern: self.declared.about.name,
+            pattern: self.declared().about.name,
             part: part as u32,
             total_parts: of as u32,
             kind,
@@ -76,9 +64,9 @@ impl StoryView<'_> {
         if self.coming_stop().is_some() && self.chapter().is_none() {
             return None;
         }
-        let pattern = self.declared.about.name;
+        let pattern = self.declared().about.name;
         let page = self.panel_content();
-        let is_default = self.follows_story() && Link::of(pattern).same_run(&self.link);
+        let is_default = self.follows_story() && Link::of(pattern).same_run(self.link());
         (is_default && page.stop_number > 0).then(|| Position {
             pattern,
             part: page.stop_number as u32,

@@ -10,7 +10,7 @@
 //! also shown if the reader jumped over the deciding event.
 
 use crate::reducer::stale_ids::is_answer_to;
-use crate::{Action, Guess, Play, Read, StoryView};
+use crate::{Guess, StoryView};
 use lesson::run::trace::{self, StoryPart};
 use sim::sorted::sort_by_key;
 
@@ -55,28 +55,14 @@ impl<'s> StoryView<'s> {
         let now = self
             .predictions()
             .current_question
-            .filter(|_| self.follows_story() && !self.playback().is_part_still_moving())?;
+            .filter(|_| self.follows_story() && !self.is_part_still_moving())?;
         (now.correct_option_and_event.is_none() && now.guess.is_none())
             .then_some((now.part, now.question))
     }
 
     /// Whether a question is open and the run has events left to answer it.
     pub fn has_open_question(self) -> bool {
-        self.cursor() < self.trace.last() && self.question().is_some()
-    }
-
-    /// Returns the actions that answer or skip the open question, and play on. Playback waits if
-    /// another question is open at this event, because it would skip that one.
-    pub fn answer_actions(self, guess: Guess) -> Vec<Action> {
-        let Some((part, _)) = self.question() else { return Vec::new() };
-        let mut actions = vec![Action::Read(Read::Guess(part.name, guess))];
-        let mut answered = self.session.clone();
-        answered.reading.answer(part.name, guess);
-        let goes_on = self.has_open_question() || guess == Guess::Skipped;
-        if goes_on && !self.is_playing() && answered.story().question().is_none() {
-            actions.push(Action::Play(Play::NextPart));
-        }
-        actions
+        self.cursor() < self.trace().last() && self.question().is_some()
     }
 
     /// Returns the questions and answers to display at the current event.
@@ -135,12 +121,14 @@ impl<'s> StoryView<'s> {
     /// Returns the questions reached so far, in order.
     fn reached(self) -> impl Iterator<Item = Question<'s>> {
         let seen = move |event: u32| event <= self.cursor();
-        let past = self.trace.parts.iter().filter(move |part| part.trigger_event.is_some_and(seen));
+        let past =
+            self.trace().parts.iter().filter(move |part| part.trigger_event.is_some_and(seen));
         // A part may wait behind another at its event, and so may the answer that it shows.
-        let shown = if self.playhead.pending_parts() > 0 { self.parts_shown() } else { usize::MAX };
+        let shown =
+            if self.playhead().pending_parts() > 0 { self.parts_shown() } else { usize::MAX };
         past.filter(move |part| (part.declared_index as usize) < shown).filter_map(move |part| {
             let question = part.question.as_ref()?;
-            let guess = self.reading.guesses().get(part.name).copied();
+            let guess = self.reading().guesses().get(part.name).copied();
             // After a change of the run, a part of the same name may have fewer options.
             let guess = guess.filter(|guess| is_answer_to(question, *guess));
             let answering = self
@@ -158,7 +146,7 @@ impl<'s> StoryView<'s> {
 mod tests {
     use super::*;
     use crate::patterns::catalog;
-    use crate::{Move, Play, Read, Session};
+    use crate::{Action, Move, Play, Read, Session};
     use course::catalog::Catalog;
 
     /// Calls `each` with the default story and the experiments of every pattern.

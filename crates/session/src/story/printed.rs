@@ -7,7 +7,7 @@ impl StoryView<'_> {
     /// Returns the link, and then each part with its id, event, text, question and other runs.
     /// The **What if** card comes last.
     pub fn printed_story(self) -> String {
-        let mut lines = vec![self.link.to_url_safe().trim_start_matches('/').to_string()];
+        let mut lines = vec![self.link().to_url_safe().trim_start_matches('/').to_string()];
         lines.extend(self.exported_parts().iter().flat_map(printed_part));
         lines.extend(self.what_if().map(|card| card.printed()).unwrap_or_default());
         lines.join("\n") + "\n"

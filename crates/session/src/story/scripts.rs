@@ -33,7 +33,7 @@ impl StoryView<'_> {
     ) {
         let Some(lesson) = self.lesson() else { return };
         let Some((place, before)) = self.replaceable_script(lesson, old) else { return };
-        let values = self.declared.params.resolve(&applied.link.params).0;
+        let values = self.declared().params.resolve(&applied.link.params).0;
         let Some(mut script) = script_links(lesson, place, &values).into_iter().next() else {
             return;
         };
@@ -86,7 +86,7 @@ impl StoryView<'_> {
     /// Returns the last chapter from which `link` differs only in settings above the scene.
     pub(crate) fn chapter_behind(self, link: &Link) -> Option<usize> {
         let (lesson, storyboard) = (self.lesson()?, self.storyboard()?);
-        let values = self.declared.params.resolve(&link.params).0;
+        let values = self.declared().params.resolve(&link.params).0;
         let other_settings = |link: Link| {
             storyboard
                 .shown_settings

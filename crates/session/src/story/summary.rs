@@ -11,7 +11,7 @@ pub fn summary_link(pattern: &str) -> Link {
 impl StoryView<'_> {
     /// Returns the link to the part, with its settings, that the reader left for the summary.
     pub fn link_before_summary(self) -> Option<Link> {
-        let left = self.left.changed_story_link().or(self.left.last_part_link())?;
+        let left = self.left().changed_story_link().or(self.left().last_part_link())?;
         Some(Link { run: None, ..Link::clone(left) })
     }
 }

@@ -28,7 +28,7 @@ pub struct Stop<'s> {
 impl<'s> StoryView<'s> {
     /// Whether the reader is led through the run, by the story or by a teacher's notes in the link.
     pub(crate) fn is_guided(self) -> bool {
-        let is_in_story = self.reading.return_link().is_none()
+        let is_in_story = self.reading().return_link().is_none()
             && self.exercise().is_none()
             && self.live().is_none();
         is_in_story && self.embed().is_none_or(|part| part == crate::Embed::Story)
@@ -36,8 +36,12 @@ impl<'s> StoryView<'s> {
 
     /// Returns the story's stops, in order. In a chapter, every part is a stop of its own.
     pub fn stops(self) -> Vec<Stop<'s>> {
-        let mut parts: Vec<(u32, &StoryPart)> =
-            self.trace.parts.iter().filter_map(|part| Some((part.trigger_event?, part))).collect();
+        let mut parts: Vec<(u32, &StoryPart)> = self
+            .trace()
+            .parts
+            .iter()
+            .filter_map(|part| Some((part.trigger_event?, part)))
+            .collect();
         sort_by_key(&mut parts, |(event, part)| (*event, part.declared_index));
         let mut stops: Vec<Stop<'_>> = Vec::new();
         for (event, part) in parts {
@@ -63,18 +67,18 @@ impl<'s> StoryView<'s> {
             part.trigger_event.or(self.place().further_run().map(|run| run.first_part_event))
         };
         let stop = |part| Stop { event: at(part).unwrap_or(OTHER_RUN_EVENT), parts: vec![part] };
-        self.trace.parts.iter().map(stop).collect()
+        self.trace().parts.iter().map(stop).collect()
     }
 
     /// Whether playback stops at this event, for a note, a story part or a graded answer.
     pub(crate) fn stops_at(self, at: u32) -> bool {
         self.has_stopping_note(at)
             || !self.hides_story()
-                && self.trace.parts.iter().any(|part| {
+                && self.trace().parts.iter().any(|part| {
                     let answer =
                         part.question.as_ref().and_then(|question| question.revealed_answer);
                     let guessed =
-                        matches!(self.reading.guesses().get(part.name), Some(Guess::Chose(_)));
+                        matches!(self.reading().guesses().get(part.name), Some(Guess::Chose(_)));
                     part.trigger_event == Some(at)
                         || guessed && answer.is_some_and(|(_, event)| event == at)
                 })
@@ -82,12 +86,13 @@ impl<'s> StoryView<'s> {
 
     /// Returns the next event at which playback stops.
     pub fn next_stop(self) -> u32 {
-        let last = self.trace.last();
-        let parts = self.trace.parts.iter().flat_map(|part| {
+        let last = self.trace().last();
+        let parts = self.trace().parts.iter().flat_map(|part| {
             let answer = part.question.as_ref().and_then(|question| question.revealed_answer);
             [part.trigger_event, answer.map(|(_, event)| event)]
         });
-        let candidates = parts.flatten().chain(self.reading.notes().iter().map(|note| note.event));
+        let candidates =
+            parts.flatten().chain(self.reading().notes().iter().map(|note| note.event));
         let candidates = candidates.chain(self.guide_reference().map(|reason| reason.event));
         candidates.filter(|at| *at > self.cursor() && self.stops_at(*at)).fold(last, u32::min)
     }
@@ -97,7 +102,7 @@ impl<'s> StoryView<'s> {
     ///
     /// The range starts earlier if that is needed to show where its last message was sent.
     pub fn part_range(self) -> Option<(u32, u32)> {
-        let stops = self.trace.parts.iter().filter_map(|part| part.trigger_event);
+        let stops = self.trace().parts.iter().filter_map(|part| part.trigger_event);
         stops.clone().next().filter(|_| self.follows_story())?;
         // While a question is open, the range is the part that led up to the question.
         let asked_at = self.question().and_then(|(part, _)| part.trigger_event);
@@ -105,9 +110,9 @@ impl<'s> StoryView<'s> {
         let next = stops.filter(|event| *event >= self.cursor()).min();
         let to = asked_at.map(|_| self.cursor()).or(next);
         let start = self.place().further_run().map_or(0, |run| run.start.min(self.cursor()));
-        let (from, to) = (from.unwrap_or(start), to.unwrap_or(self.trace.last()));
-        let arrival = (from..=to).rev().find_map(|event| self.trace.record(event).message);
-        let sent = arrival.map_or(from, |id| self.trace.messages[id as usize].send_event);
+        let (from, to) = (from.unwrap_or(start), to.unwrap_or(self.trace().last()));
+        let arrival = (from..=to).rev().find_map(|event| self.trace().record(event).message);
+        let sent = arrival.map_or(from, |id| self.trace().messages[id as usize].send_event);
         Some((from.min(sent), to))
     }
 
@@ -116,11 +121,11 @@ impl<'s> StoryView<'s> {
     /// Free play never reveals the future.
     pub fn last_revealed_event(self) -> Option<u32> {
         if let Some(clock) = self.live() {
-            return Some(self.trace.event_at(clock.latest_reached));
+            return Some(self.trace().event_at(clock.latest_reached));
         }
         let seen =
-            if self.has_open_question() { self.cursor() } else { self.playhead.furthest_seen() };
-        (self.is_guided() && seen < self.trace.last()).then_some(seen)
+            if self.has_open_question() { self.cursor() } else { self.playhead().furthest_seen() };
+        (self.is_guided() && seen < self.trace().last()).then_some(seen)
     }
 
     /// Returns the link to the part with this number, or the reason why there is none.
@@ -135,14 +140,15 @@ impl<'s> StoryView<'s> {
             let count = pluralize(stops.len() as u64, "part");
             return Err(format!("this {whole} has {count}, so its start is shown"));
         };
-        let at_event = || Link { cursor_event: Some(stop.event.to_string()), ..self.link.clone() };
+        let at_event =
+            || Link { cursor_event: Some(stop.event.to_string()), ..self.link().clone() };
         Ok(self.link_to_part(stop.parts[0].name).unwrap_or_else(at_event))
     }
 
     /// Whether the story's closing page is shown instead of an event.
     pub fn shows_closing_page(self) -> bool {
-        self.reading.return_link().is_none()
-            && self.link.cursor_event.as_deref() == Some(END)
+        self.reading().return_link().is_none()
+            && self.link().cursor_event.as_deref() == Some(END)
             && !self.hides_story()
     }
 
@@ -150,13 +156,13 @@ impl<'s> StoryView<'s> {
     /// hides the story, returns the event of the teacher's next or previous note instead.
     pub(crate) fn adjacent_part(self, by: i32) -> u32 {
         let events: Vec<u32> = if self.hides_story() {
-            self.reading.notes().iter().map(|note| note.event).collect()
+            self.reading().notes().iter().map(|note| note.event).collect()
         } else {
-            self.trace.parts.iter().filter_map(|part| part.trigger_event).collect()
+            self.trace().parts.iter().filter_map(|part| part.trigger_event).collect()
         };
         let mut events = events.into_iter();
         if by > 0 {
-            events.find(|at| *at > self.cursor()).unwrap_or(self.trace.last())
+            events.find(|at| *at > self.cursor()).unwrap_or(self.trace().last())
         } else {
             events.take_while(|at| *at < self.cursor()).last().unwrap_or(0)
         }

@@ -24,23 +24,23 @@ impl StoryView<'_> {
         }
         let (index, _) = self.chapter().filter(|_| self.follows_story() && self.is_at_start())?;
         let previous = index.checked_sub(1)?;
-        let link = match self.left.chapters().get(&previous) {
+        let link = match self.left().chapters().get(&previous) {
             Some(left) => left.link.clone(),
             None => {
                 let (chapter, pattern) =
-                    (self.storyboard()?.chapters[previous], &self.link.pattern);
+                    (self.storyboard()?.chapters[previous], &self.link().pattern);
                 match chapter.parts.last()?.further_run(pattern) {
                     Some((link, _)) => link,
                     None => chapter.part_link(pattern, chapter.parts.len() - 1),
                 }
             }
         };
-        Some(Link { embed: self.link.embed.clone(), ..link })
+        Some(Link { embed: self.link().embed.clone(), ..link })
     }
 
     /// Whether this run has no earlier part or event for **Back** to go to.
     pub fn is_at_start(self) -> bool {
-        let opening = if self.hides_story() { 0 } else { self.trace.opening_event };
+        let opening = if self.hides_story() { 0 } else { self.trace().opening_event };
         let is_later_part =
             self.follows_story() && self.place().is_in_chapter() && self.parts_shown() > 1;
         self.cursor() <= opening && !is_later_part
@@ -51,17 +51,17 @@ impl StoryView<'_> {
         self,
         next: Option<usize>,
     ) -> SortedMap<usize, Rc<LeftChapter>> {
-        let mut all = self.left.chapters().clone();
+        let mut all = self.left().chapters().clone();
         let Some(index) = self.place().chapter_index() else { return all };
         if next == Some(index) {
             return all;
         }
         if self.ends_chapter() {
             let cursor_event =
-                self.link.cursor_event.clone().filter(|_| !self.shows_closing_page());
-            let link = Link { cursor_event, ..self.link.run_inputs() }.with_notes_of(&self.link);
+                self.link().cursor_event.clone().filter(|_| !self.shows_closing_page());
+            let link = Link { cursor_event, ..self.link().run_inputs() }.with_notes_of(self.link());
             let place = self.place().clone();
-            let earlier_what_if = self.left.last_what_if_link().cloned();
+            let earlier_what_if = self.left().last_what_if_link().cloned();
             all.insert(index, Rc::new(LeftChapter { link, place, earlier_what_if }));
         } else {
             all.remove(&index);

@@ -85,37 +85,37 @@ pub(crate) fn parse(typed: &[String], last: u32) -> (Vec<Note>, Vec<Complaint>) 
 impl<'s> StoryView<'s> {
     /// Whether the link hides the pattern's story, so that its notes are the only narration.
     pub fn hides_story(self) -> bool {
-        self.link.notes.iter().any(|text| is_reserved(text))
+        self.link().notes.iter().any(|text| is_reserved(text))
     }
 
     /// Returns the first note after the current event.
     pub fn next_note(self) -> Option<&'s Note> {
-        self.reading.notes().iter().find(|note| note.event > self.cursor())
+        self.reading().notes().iter().find(|note| note.event > self.cursor())
     }
 
     /// Whether a note or the reason stops playback at this event.
     pub(crate) fn has_stopping_note(self, at: u32) -> bool {
-        self.reading.notes().iter().any(|note| note.event == at && note.stops_playback)
+        self.reading().notes().iter().any(|note| note.event == at && note.stops_playback)
             || self.guide_reference().is_some_and(|reason| reason.event == at)
     }
 
     /// Returns the notes to show now: those of the latest annotated event up to the cursor. Returns
     /// none if the story has since moved on to a new part.
     pub fn current_notes(self) -> &'s [Note] {
-        let reached = self.reading.notes().partition_point(|note| note.event <= self.cursor());
-        let Some(last) = self.reading.notes()[..reached].last() else { return &[] };
+        let reached = self.reading().notes().partition_point(|note| note.event <= self.cursor());
+        let Some(last) = self.reading().notes()[..reached].last() else { return &[] };
         let part_event =
             self.part_now().and_then(|part| part.trigger_event).filter(|_| self.follows_story());
         if part_event.is_some_and(|at| at > last.event) {
             return &[];
         }
-        let first = self.reading.notes().partition_point(|note| note.event < last.event);
-        &self.reading.notes()[first..reached]
+        let first = self.reading().notes().partition_point(|note| note.event < last.event);
+        &self.reading().notes()[first..reached]
     }
 
     /// Returns the reason in the link. Its event is limited to the last one of the run.
     pub fn guide_reference(self) -> Option<GuideReference<'s>> {
-        let reason = self.link.notes.iter().find_map(|typed| GuideReference::parse(typed))?;
-        Some(GuideReference { event: reason.event.min(self.trace.last()), ..reason })
+        let reason = self.link().notes.iter().find_map(|typed| GuideReference::parse(typed))?;
+        Some(GuideReference { event: reason.event.min(self.trace().last()), ..reason })
     }
 }

@@ -41,7 +41,7 @@ impl TeachingView<'_> {
         // the settings or interventions.
         let has_notes = !link.notes.is_empty();
         let is_chapter = matches!(item.kind, Kind::Chapter(_)) && self.is_in_chapter_of(&link);
-        has_notes || is_chapter || link.same_run(&self.link)
+        has_notes || is_chapter || link.same_run(self.link())
     }
 
     /// Whether this run is in the same chapter as that of `item`, or both are free play.
@@ -54,8 +54,8 @@ impl TeachingView<'_> {
     fn extends(self, item: &Item) -> bool {
         self.comparable_link(item).is_some_and(|link| {
             is_live(&link)
-                && link.params == self.link.params
-                && self.link.interventions.starts_with(&link.interventions)
+                && link.params == self.link().params
+                && self.link().interventions.starts_with(&link.interventions)
         })
     }
 
@@ -63,12 +63,12 @@ impl TeachingView<'_> {
     fn comparable_link(self, item: &Item) -> Option<Link> {
         let (Kind::Chapter(link) | Kind::Run(link)) = &item.kind else { return None };
         let is_comparable = self.exercise().is_none()
-            && link.pattern == self.link.pattern
-            && link.notes == self.link.notes;
-        let (params, commands) = (&self.declared.params, &self.declared.commands);
+            && link.pattern == self.link().pattern
+            && link.notes == self.link().notes;
+        let (params, commands) = (&self.declared().params, &self.declared().commands);
         let lesson = self.lesson().filter(|_| is_comparable)?;
         let full = short_link::expanded(lesson, link).unwrap_or_else(|| link.clone());
-        Some(canonical_link(params, commands, &self.trace, full))
+        Some(canonical_link(params, commands, self.trace(), full))
     }
 
     fn is_in_chapter_of(self, link: &Link) -> bool {
@@ -91,10 +91,10 @@ impl TeachingView<'_> {
     }
 
     fn has_seen(self, item: &Item) -> bool {
-        if let Some(note) = self.reading.notes().last() {
+        if let Some(note) = self.reading().notes().last() {
             return self.cursor() >= note.event;
         }
-        let is_at_end = self.cursor() == self.trace.last();
+        let is_at_end = self.cursor() == self.trace().last();
         match &item.kind {
             // The closing page has the default chapter's run, whichever chapter led there.
             Kind::Chapter(_) if self.place().is_in_chapter() && self.follows_story() => {
@@ -103,7 +103,7 @@ impl TeachingView<'_> {
             Kind::Run(link) if self.live().is_some() => {
                 is_at_end
                     || self
-                        .link
+                        .link()
                         .interventions
                         .iter()
                         .any(|intervention| !link.interventions.contains(intervention))
@@ -115,10 +115,11 @@ impl TeachingView<'_> {
     /// Returns this run as an unsolved attempt at its exercise, or `None` if the student has not
     /// changed anything. Use it if there is no [answer](crate::TeachingView::worksheet_answer).
     pub fn worksheet_attempt(self) -> Option<Answer> {
-        if let Some(code) = course::challenge::hand_in(&self.link) {
+        if let Some(code) = course::challenge::hand_in(self.link()) {
             return Some(Answer::attempt(code));
         }
-        let has_work = self.attempt()?.budget_used.count > 0 || !self.link.interventions.is_empty();
+        let has_work =
+            self.attempt()?.budget_used.count > 0 || !self.link().interventions.is_empty();
         has_work.then(|| Answer::attempt(self.hand_in_link()))
     }
 
@@ -128,6 +129,6 @@ impl TeachingView<'_> {
     fn solves(self, catalog: &Catalog, task: &Link) -> bool {
         let Some(exercise) = catalog.exercise(task) else { return false };
         let vocabulary = self.vocabulary();
-        exercise.judge(&self.link, &self.trace, &vocabulary).is_solved()
+        exercise.judge(self.link(), self.trace(), &vocabulary).is_solved()
     }
 }

@@ -19,14 +19,14 @@ impl TradeOffsView<'_> {
     /// the run `before` their change.
     pub(super) fn is_attributable(self, before: &Before, compared: &Trace) -> bool {
         let until = if self.live().is_some() { before.changed_at } else { END };
-        let has_moved = |earlier: &Trace| has_moved_request([earlier, &self.trace]);
+        let has_moved = |earlier: &Trace| has_moved_request([earlier, self.trace()]);
         if before.has_adapted || has_moved(&before.trace) || has_moved(compared) {
             return false;
         }
         let script = self.scripted_interventions().unwrap_or_default();
         let mut due =
-            self.trace.interventions.iter().filter(|intervention| is_due(intervention, until));
-        victims(compared, until) == victims(&self.trace, until)
+            self.trace().interventions.iter().filter(|intervention| is_due(intervention, until));
+        victims(compared, until) == victims(self.trace(), until)
             && due.all(|intervention| {
                 self.hits_the_same(intervention, &script, compared).unwrap_or(true)
             })
@@ -36,7 +36,7 @@ impl TradeOffsView<'_> {
     fn scripted_interventions(self) -> Option<Vec<String>> {
         let script = match self.place().origin()? {
             Origin::Chapter(index, part) => {
-                longest_matching_script(self.lesson()?, (index, part), &self.link)
+                longest_matching_script(self.lesson()?, (index, part), self.link())
             }
             experiment => experiment.link(self.lesson()?),
         };
@@ -53,23 +53,23 @@ impl TradeOffsView<'_> {
     ) -> Option<bool> {
         let InterventionSource::Link(index) = planned.source else { return None };
         let index = index as usize;
-        let text = self.link.interventions.get(index).filter(|text| !script.contains(text))?;
+        let text = self.link().interventions.get(index).filter(|text| !script.contains(text))?;
         let (_, intervention) = self.parse_intervention(text)?;
         let counterpart =
             compared.interventions.iter().find(|other| other.source == planned.source)?;
-        let fault = AddedIntervention::new(&self.trace, index, intervention, planned);
+        let fault = AddedIntervention::new(self.trace(), index, intervention, planned);
         match fault.intervention {
             AnyIntervention::Command(..) => None,
             _ if planned.no_effect.is_some() != counterpart.no_effect.is_some() => Some(false),
             AnyIntervention::MessageFault(..) => {
-                Some(label_of(&fault, &self.trace) == label_of(&fault, compared))
+                Some(label_of(&fault, self.trace()) == label_of(&fault, compared))
             }
             _ => {
-                let node = self.trace.record(fault.injection_event).node;
+                let node = self.trace().record(fault.injection_event).node;
                 let nodes =
-                    fault.smaller_partition_side(&self.trace).or(node.map(|node| vec![node]))?;
+                    fault.smaller_partition_side(self.trace()).or(node.map(|node| vec![node]))?;
                 let earlier = has_active_role(compared, &nodes, counterpart.event?)?;
-                Some(earlier == has_active_role(&self.trace, &nodes, fault.injection_event)?)
+                Some(earlier == has_active_role(self.trace(), &nodes, fault.injection_event)?)
             }
         }
     }

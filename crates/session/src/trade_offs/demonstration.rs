@@ -122,7 +122,7 @@ impl TradeOffsView<'_> {
         column: &str,
         seed: u32,
     ) -> Option<Demonstration> {
-        let (lesson, params) = (self.lesson()?, &self.declared.params);
+        let (lesson, params) = (self.lesson()?, &self.declared().params);
         let assumed: &ChangedAssumptions = &showing.secondary_settings;
         let sheet = self.setting_chart(None, declared, &showing.settings.first()?.0, assumed)?;
         let cell = sheet.cells.iter().position(|cell| cell.settings == showing.settings)?;

@@ -84,7 +84,7 @@ impl TradeOffsView<'_> {
         let names =
             self.settings().changed_settings(before).0.iter().map(|param| param.name).collect();
         let state = self.free_play_start_query(declared).unwrap_or_default();
-        let links = [&before.link, &self.link].map(|link| with_query(link, &state));
+        let links = [&before.link, self.link()].map(|link| with_query(link, &state));
         Some(SettingsChange::new(lesson, declared, names, links.each_ref()))
     }
 
@@ -95,7 +95,7 @@ impl TradeOffsView<'_> {
         let changed = self.settings().changed_settings(before).0;
         changed
             .iter()
-            .find_map(|it| declared.setting(it.name)?.start_query?(&self.trace, self.cursor()))
+            .find_map(|it| declared.setting(it.name)?.start_query?(self.trace(), self.cursor()))
     }
 
     /// Returns the picture of the setting `name` around the learner's other settings. It is faster
@@ -108,7 +108,7 @@ impl TradeOffsView<'_> {
         assumed: &ChangedAssumptions,
     ) -> Option<SettingChart> {
         let before = self.settings().before().map(|before| &before.link);
-        let links = (self.settings().wanted_link(), [before, Some(&self.link)]);
+        let links = (self.settings().wanted_link(), [before, Some(self.link())]);
         let fault = (self.fault_in_run(declared, name), assumed);
         SettingChart::of(earlier, self.lesson()?, declared.setting(name)?, links, fault)
     }
@@ -116,9 +116,9 @@ impl TradeOffsView<'_> {
     /// Returns the [size](PlannedFault::size_in_run) that the learner's run has of the planned
     /// fault of the setting `name`. Its picture changes with that size.
     pub fn fault_in_run(self, declared: TradeOffs, name: &str) -> Option<u64> {
-        let picture = declared.setting(name).map(|it| (it.picture)(&self.declared.values));
+        let picture = declared.setting(name).map(|it| (it.picture)(&self.declared().values));
         let fault = picture.and_then(|picture| picture.planned_fault);
-        fault.map_or(Some(0), |fault| (fault.size_in_run)(&self.trace))
+        fault.map_or(Some(0), |fault| (fault.size_in_run)(self.trace()))
     }
 }
 

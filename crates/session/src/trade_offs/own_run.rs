@@ -167,7 +167,7 @@ impl TradeOffsView<'_> {
     pub fn compare_own_run(self, declared: TradeOffs) -> Option<OwnRunComparison> {
         let before = self.settings().before().filter(|before| before.removed.is_empty())?;
         let until = self.live().map(|_| before.changed_at);
-        let traces = [self.settings().comparable_run(before), self.trace.clone()];
+        let traces = [self.settings().comparable_run(before), self.trace().clone()];
         let is_attributable = self.is_attributable(before, &traces[0]);
         let run =
             OwnRunComparison::new(declared, traces, until).agreeing_with(declared, &before.trace);
@@ -179,17 +179,17 @@ impl TradeOffsView<'_> {
         let before = self.settings().before().filter(|_| self.live().is_some())?;
         let settings = self.latest_settings_change(declared)?.label(1);
         let (subject, results) = match self
-            .link
+            .link()
             .interventions
             .len()
-            .saturating_sub(self.free_play.inherited().unwrap_or(0))
+            .saturating_sub(self.free_play().inherited().unwrap_or(0))
         {
             0 if before.changed_at <= self.acting().live_start() => return None,
             0 => ("This run was".to_string(), None),
             1 => ("Your action was".to_string(), Some("result")),
             count => (format!("Your {count} actions were"), Some("results")),
         };
-        let is_same = have_same_results(&before.trace, &self.trace, before.changed_at);
+        let is_same = have_same_results(&before.trace, self.trace(), before.changed_at);
         Some(match results.filter(|_| is_same) {
             Some(results) => format!("{subject} replayed, with the same {results}."),
             None => format!("{subject} replayed with {settings}."),
@@ -199,7 +199,7 @@ impl TradeOffsView<'_> {
     /// Returns the time up to which the learner has seen this run. Its end stands for the end of
     /// the other run too.
     fn compared_time(self) -> Time {
-        let is_over = self.live().is_none() && self.cursor() == self.trace.last();
+        let is_over = self.live().is_none() && self.cursor() == self.trace().last();
         if is_over { END } else { self.intervention_time() }
     }
 
@@ -210,13 +210,13 @@ impl TradeOffsView<'_> {
             self.compared_time(),
         );
         let (interventions, skipped_lines) =
-            (self.link.interventions.clone(), self.link.skipped_lines.clone());
+            (self.link().interventions.clone(), self.link().skipped_lines.clone());
         let mut link = Link { interventions, skipped_lines, ..before.link.run_inputs() };
         let mut run = self.compare_own_run(declared)?;
         if self.live().is_none() && !has_same_script(&run.traces) {
             let mut timed = link.clone();
-            timed.skipped_lines.extend(script_times(&run.traces[0], &self.trace));
-            let traces = [Rc::new(self.lesson()?.run(&timed)), self.trace.clone()];
+            timed.skipped_lines.extend(script_times(&run.traces[0], self.trace()));
+            let traces = [Rc::new(self.lesson()?.run(&timed)), self.trace().clone()];
             let other = OwnRunComparison::new(declared, traces, None);
             let subject =
                 |run: &OwnRunComparison| run.difference(time).map(|(it, _)| it.happens.clone());
@@ -225,7 +225,7 @@ impl TradeOffsView<'_> {
             }
         }
         let (outcomes, worse, stop_time) = run.outcomes(time)?;
-        let sides = [link, self.link.run_inputs()].into_iter().zip(outcomes).enumerate();
+        let sides = [link, self.link().run_inputs()].into_iter().zip(outcomes).enumerate();
         let sides = sides.map(|(side, (link, outcome))| {
             let (label, trace) = (pair.label(side), run.traces[side].clone());
             DemonstrationRun {

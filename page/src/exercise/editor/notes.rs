@@ -7,9 +7,9 @@ use super::drafts::Form;
 use crate::browser::focus;
 use crate::text::time;
 use crate::widgets::icon::icon;
+use session::Move;
 use session::draft::DraftNote;
 use session::notes::NOTES_MAX;
-use session::{Action, Move};
 use yew::prelude::*;
 
 const NEW_NOTE: &str = "#make-note";

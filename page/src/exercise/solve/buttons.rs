@@ -11,7 +11,7 @@ use course::exercise::Exercise;
 use course::exercise::assignment::{base_name, student_of};
 use lesson::link::Link;
 use patternscope::guide::{Page, offered_links};
-use session::{Action, Edit};
+use session::Edit;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -12,7 +12,7 @@ use crate::text::{capitalize, prose};
 use course::exercise::assignment::base_name;
 use course::exercise::{self, Exercise, Par};
 use lesson::link::Link;
-use session::{Action, Move};
+use session::Move;
 use yew::prelude::*;
 
 /// Explains why the solution works, and offers another variant. `used` is the solution's number of

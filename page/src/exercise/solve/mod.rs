@@ -27,7 +27,7 @@ use lesson::link::Link;
 use lesson::run::trace::PlannedIntervention;
 use outcomes::use_outcomes;
 use own_interventions::{item, own_intervention};
-use session::{Action, Move, Session};
+use session::{Move, Session};
 use sim::Time;
 use std::rc::Rc;
 use verdict::{has_failed, verdict};

@@ -6,7 +6,7 @@ use crate::panel::Panel;
 use crate::text::{capitalize, time};
 use crate::widgets::icon::icon;
 use lesson::run::trace::{InterventionSource, PlannedIntervention};
-use session::{Action, Edit, Move};
+use session::{Edit, Move};
 use yew::prelude::*;
 
 /// Returns `planned` with its index in the link if the learner added it, or `None` if it comes from

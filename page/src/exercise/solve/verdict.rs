@@ -9,7 +9,7 @@ use super::own_interventions::own_intervention;
 use crate::panel::Panel;
 use crate::text::{capitalize, prose};
 use course::exercise::Attempt;
-use session::{Action, Move, Session};
+use session::{Move, Session};
 use yew::prelude::*;
 
 /// Whether the exercise is solved, and if not, what happened instead. Empty until the first try.

@@ -9,7 +9,7 @@ use lesson::link::Link;
 use lesson::pluralize;
 use patternscope::guide::closing::{KeyMoment, key_moments};
 use patternscope::guide::{pictures, recap};
-use session::{Action, Move, Session};
+use session::{Move, Session};
 use yew::prelude::*;
 
 /// Number of story parts in the recap.

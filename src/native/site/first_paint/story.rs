@@ -75,7 +75,7 @@ fn progress(session: &Session) -> Html {
                 @if let Some(link) = session.story().first_chapter_link() {
                     a.to-problem href={ "#" (link.to_url_safe()) }
                         data-live=(live_selector("start-with-problem")) { "Start with the problem" }
-                } @else if session.inspector().has_just_switched_run() {
+                } @else if session.story().has_just_switched_run() {
                     span.new-run { "a new run starts here" }
                 }
             }

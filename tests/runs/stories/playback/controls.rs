@@ -48,12 +48,12 @@ fn next_part_shows_the_text_at_once_and_pause_stops_during_any_clip() {
         for session in clips {
             let skipped = press(&session, Play::NextPart);
             assert_eq!(
-                (skipped.playback().narration_source(), &skipped.link),
+                (skipped.story().narration_source(), &skipped.link),
                 (NarrationSource::Part, &end.link)
             );
             let paused = press(&session, Play::Toggle);
             assert!(!paused.transport.can_pause() && paused.cursor() == session.cursor(), "{link}");
-            assert_ne!(paused.playback().narration_source(), NarrationSource::Title, "{link}");
+            assert_ne!(paused.story().narration_source(), NarrationSource::Title, "{link}");
         }
     }
 }

@@ -10,10 +10,10 @@ type Control = fn(&Session) -> Action;
 /// Presses `control` until the chapter has ended, and saves the progress during every clip.
 fn is_read_by(link: &Link, control: Control) -> bool {
     let (mut session, mut progress) = (open(link.clone()), Progress::default());
-    session.story().record_position(&mut progress);
+    session.record_position(&mut progress);
     while !session.story().ends_chapter() {
         let (clips, end) = watch(&session, control(&session));
-        clips.iter().chain([&end]).for_each(|it| it.story().record_position(&mut progress));
+        clips.iter().chain([&end]).for_each(|it| it.record_position(&mut progress));
         session = end;
     }
     let (index, _) = session.chapter().expect("a chapter");

@@ -56,7 +56,7 @@ fn a_step_names_only_nodes_that_its_scene_shows() {
                 absent_names(&step.inspector().scene(Room::Wide).unwrap(), &step.trace, &text);
             names.into_iter().map(move |name| format!("{}: {name}", step.link))
         };
-        all.filter(|it| it.playback().narration_source() == NarrationSource::Step)
+        all.filter(|it| it.story().narration_source() == NarrationSource::Step)
             .flat_map(absent)
             .collect()
     });

@@ -28,7 +28,7 @@ fn faults(viewing: ViewOptions, link: &Link) -> Vec<String> {
     let mut told = all[0].story().panel_content().stop_number;
     for (index, next) in all.iter().enumerate().skip(1) {
         let record = next.trace.record(next.cursor());
-        if next.playback().narration_source() == NarrationSource::Part {
+        if next.story().narration_source() == NarrationSource::Part {
             if next.story().panel_content().stop_number > told + 1 {
                 faults.push(format!("{}: skips a part", next.link));
             }
@@ -189,7 +189,7 @@ fn a_question_stays_open_under_its_own_title_while_the_reader_steps() {
     for link in catalog().iter().take(3).flat_map(chapters) {
         for pair in steps(LAPTOP, &link).windows(2) {
             if pair[0].story().question().is_some()
-                && pair[1].playback().narration_source() == NarrationSource::Step
+                && pair[1].story().narration_source() == NarrationSource::Step
             {
                 assert!(pair[1].story().panel_content().question.is_some(), "{}", pair[1].link);
                 assert_eq!(

@@ -118,7 +118,7 @@ pub fn faults(viewing: ViewOptions, link: &Link) -> Vec<String> {
         if is_overlong || ms > WAY_MAX_MS && has_spare_words(&clips) {
             report(format!("takes {ms:.0} ms"));
         }
-        if clips.iter().any(|it| it.playback().narration_source() != NarrationSource::Title) {
+        if clips.iter().any(|it| it.story().narration_source() != NarrationSource::Title) {
             report("speaks early".to_string());
         }
         if let Some(frames) = frames(&session, &clips, room).filter(|_| !clips.is_empty()) {

@@ -16,7 +16,7 @@ const QUIET_MS: u64 = 4_000;
 impl PlaybackView<'_> {
     /// Returns the loop about the latest fault up to `now`, or `None` if there is no such fault.
     pub(super) fn loop_from_last_fault(self, now: Time) -> Option<Vec<Segment>> {
-        let (trace, run) = (&self.trace, self.trace.live()?);
+        let (trace, run) = (self.trace(), self.trace().live()?);
         let found = run.journal.last_fault(self.cursor(), now)?;
         let fault = (found.event.max(1)..=self.cursor()).find(|event| {
             trace.record(*event).time >= found.time && is_intervention(trace.record(*event))

@@ -38,28 +38,29 @@ impl<'s> PlaybackView<'s> {
         }
         let is_in_chapter = self.story().part().is_some();
         let parts = self.own_parts().filter_map(|part| part.trigger_event);
-        let last_text = parts.chain(self.reading.notes().iter().map(|note| note.event)).max();
-        let last = last_text.filter(|_| is_in_chapter).unwrap_or(self.trace.last());
-        let rests = self.rests_between(self.trace.opening_event.min(last), last);
+        let last_text = parts.chain(self.reading().notes().iter().map(|note| note.event)).max();
+        let last = last_text.filter(|_| is_in_chapter).unwrap_or(self.trace().last());
+        let rests = self.rests_between(self.trace().opening_event.min(last), last);
         let is_reached = |rest: &&TextStop| {
             let (cursor, pending_parts) =
                 (rest.session.cursor(), rest.session.playhead.pending_parts());
             cursor < self.cursor()
-                || cursor == self.cursor() && pending_parts >= self.playhead.pending_parts()
+                || cursor == self.cursor() && pending_parts >= self.playhead().pending_parts()
         };
         let reached = rests.iter().take_while(is_reached).count();
-        let current = (reached + usize::from(self.is_between_parts())).clamp(1, rests.len()) - 1;
+        let current =
+            (reached + usize::from(self.story().is_between_parts())).clamp(1, rests.len()) - 1;
         (rests, current)
     }
 
     /// Returns the rest with the last text of this moment.
     pub(super) fn rest_here(self, catalog: &Catalog) -> TextStop {
-        if self.has_chapter_to_film() && self.narration_source() == NarrationSource::Part {
+        if self.has_chapter_to_film() && self.story().narration_source() == NarrationSource::Part {
             return part_rest(self.at_chapter_part(catalog));
         }
         let mut here = self.rests_at(self.cursor()).into_iter();
         let own = here
-            .rfind(|rest| rest.session.playhead.pending_parts() == self.playhead.pending_parts());
+            .rfind(|rest| rest.session.playhead.pending_parts() == self.playhead().pending_parts());
         own.unwrap_or_else(|| self.event_rest(self.cursor()))
     }
 
@@ -81,21 +82,21 @@ impl<'s> PlaybackView<'s> {
 
     /// A teacher's notes keep a film in their run, as they keep the reader.
     fn has_chapter_to_film(self) -> bool {
-        self.story().part().is_some() && self.reading.notes().is_empty()
+        self.story().part().is_some() && self.reading().notes().is_empty()
     }
 
     /// Goes back and on from the reader's part as the reader would, so that their changes stay.
     fn chapter_rests(self, catalog: &Catalog) -> (Vec<TextStop>, usize) {
         let here = self.at_chapter_part(catalog);
         let go = |from: &Session, by| {
-            from.apply(catalog, &Move::Part(by).into()).seen_as(self.transport.view_options())
+            from.apply(catalog, &Move::Part(by).into()).seen_as(self.transport().view_options())
         };
         let back = |it: &Session| (it.story().parts_shown() > 1).then(|| go(it, -1));
         let on = |it: &Session| {
             (!it.story().ends_chapter() && it.story().offer().is_none()).then(|| go(it, 1))
         };
         let parts_max = self
-            .trace
+            .trace()
             .parts
             .len()
             .max(self.story().written_chapter().map_or(0, |it| it.parts.len()));
@@ -110,8 +111,10 @@ impl<'s> PlaybackView<'s> {
     fn at_chapter_part(self, catalog: &Catalog) -> Session {
         let index = self.story().panel_content().stop_number.saturating_sub(1);
         match self.story().link_to_other_run(index) {
-            Some(link) => self.opened(catalog, link).seen_as(self.transport.view_options()),
-            None => self.at_own_part(&self.trace.parts[index]),
+            Some(link) => {
+                self.session.opened(catalog, link).seen_as(self.transport().view_options())
+            }
+            None => self.at_own_part(&self.trace().parts[index]),
         }
     }
 
@@ -120,7 +123,7 @@ impl<'s> PlaybackView<'s> {
         let is_later = |other: &&StoryPart| {
             other.trigger_event == part.trigger_event && other.declared_index > part.declared_index
         };
-        let later = self.trace.parts.iter().filter(is_later).count();
+        let later = self.trace().parts.iter().filter(is_later).count();
         if self.place().is_in_chapter() { session.with_pending_parts(later) } else { session }
     }
 
@@ -145,7 +148,7 @@ impl<'s> PlaybackView<'s> {
                 all.push(TextStop::at_part(self.at_own_part(part), self.story(), part));
             }
         }
-        for note in self.reading.notes().iter().filter(|note| note.event == event) {
+        for note in self.reading().notes().iter().filter(|note| note.event == event) {
             let text = format!("Note: {}", note.text);
             all.push(TextStop::new(self.session.clone().with_cursor(event), "", text));
         }
@@ -165,7 +168,7 @@ impl<'s> PlaybackView<'s> {
     /// Whether `event` is a request, a fault or a violation. Without a story, a node's report
     /// counts too.
     fn is_notable(self, event: u32) -> bool {
-        let record = self.trace.record(event);
+        let record = self.trace().record(event);
         matches!(record.kind, RecordKind::Command | RecordKind::Fault)
             || !record.violated_guarantees.is_empty()
             || !self.follows_story() && !record.notes.is_empty()

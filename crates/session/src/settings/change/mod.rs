@@ -82,8 +82,8 @@ impl Before {
     }
 
     /// Whether `next` has the earlier value of `names`, and of all else that the learner changed.
-    fn is_restored_by(&self, names: &[&'static str], next: &Session) -> bool {
-        let (typed, moved) = next.settings().changed_settings(self);
+    fn is_restored_by(&self, names: &[&'static str], next: SettingsView) -> bool {
+        let (typed, moved) = next.changed_settings(self);
         typed.is_empty() && moved.iter().all(|param| !names.contains(&param.name))
     }
 
@@ -114,16 +114,16 @@ impl<'s> SettingsView<'s> {
         names: &[&'static str],
         applied: &AppliedChange,
     ) -> Option<Before> {
-        if self.declared.values == earlier.declared.values {
+        if self.declared().values == earlier.declared.values {
             return Some(Before {
-                after: self.link.run_inputs(),
+                after: self.link().run_inputs(),
                 ..earlier.settings().before()?.clone()
             });
         }
         let is_interrupted = earlier.story().is_asking() || earlier.settings().withholds_outcome();
         let interrupted_at = is_interrupted.then_some(self.cursor());
         let series = earlier.settings().before().filter(|before| before.is_continued_by(names));
-        let has_returned = series.is_some_and(|it| it.is_restored_by(names, &self));
+        let has_returned = series.is_some_and(|it| it.is_restored_by(names, self));
         let first = series.filter(|_| !has_returned);
         let (mut link, values, mut trace) = match first {
             Some(first) => (first.link.clone(), first.values.clone(), first.trace.clone()),
@@ -131,7 +131,7 @@ impl<'s> SettingsView<'s> {
         };
         link.with = None;
         if let Some(run) = trace.live() {
-            link.cursor_event.clone_from(&self.link.cursor_event);
+            link.cursor_event.clone_from(&self.link().cursor_event);
             if self.intervention_time().after(run.setup.span_of_screen_ms(REACH_MS))
                 > run.simulated_until
             {
@@ -149,7 +149,7 @@ impl<'s> SettingsView<'s> {
         };
         let gone = earlier.trace.interventions.iter().filter(|it| is_removed(it.source));
         removed.extend(gone.map(|it| it.text.clone()));
-        let (after, changed_at) = (self.link.run_inputs(), self.intervention_time());
+        let (after, changed_at) = (self.link().run_inputs(), self.intervention_time());
         let adapted = applied.adapted_interventions;
         Some(Before {
             link,
@@ -175,7 +175,7 @@ impl<'s> SettingsView<'s> {
         typed: Vec<&'static str>,
     ) -> Option<Before> {
         let lesson = self.lesson()?;
-        let params = &self.declared.params;
+        let params = &self.declared().params;
         let values = params.resolve(&link.params).0;
         link.params = params.canonicalize(&link.params);
         if let Some(scope) = lesson.scope(&values).filter(|_| self.live().is_none()) {
@@ -192,7 +192,7 @@ impl<'s> SettingsView<'s> {
             trace,
             link,
             values,
-            after: self.link.run_inputs(),
+            after: self.link().run_inputs(),
             typed,
             removed: Vec::new(),
             adapted: 0,
@@ -207,8 +207,8 @@ impl<'s> SettingsView<'s> {
 
     /// Whether a change of settings adapted the script, which was that of `earlier`.
     fn has_other_script(self, earlier: &Link) -> bool {
-        let is_same = earlier.interventions == self.link.interventions
-            && earlier.skipped_lines == self.link.skipped_lines;
+        let is_same = earlier.interventions == self.link().interventions
+            && earlier.skipped_lines == self.link().skipped_lines;
         self.live().is_none() && !is_same
     }
 
@@ -218,7 +218,7 @@ impl<'s> SettingsView<'s> {
     pub(crate) fn comparable_run(self, before: &Before) -> Rc<Trace> {
         let lesson = self.lesson().filter(|_| self.has_other_script(&before.link));
         let (interventions, skipped_lines) =
-            (self.link.interventions.clone(), self.link.skipped_lines.clone());
+            (self.link().interventions.clone(), self.link().skipped_lines.clone());
         let run = lesson.map(|lesson| {
             lesson.run(&Link { interventions, skipped_lines, ..before.link.clone() })
         });
@@ -227,23 +227,23 @@ impl<'s> SettingsView<'s> {
     }
 
     pub(crate) fn before(self) -> Option<&'s Before> {
-        self.changes.before.as_deref().filter(|before| before.after.same_run(&self.link))
+        self.changes().before.as_deref().filter(|before| before.after.same_run(self.link()))
     }
 
     /// Returns the change that this newly opened run shows: its own, or else that of `earlier`, so
     /// that Redo or Back shows it again. A prepared run explains itself.
     pub(crate) fn change_kept_from(self, earlier: &Session) -> Option<Rc<Before>> {
         let is_prepared = self.story().is_unchanged_original();
-        let is_hidden = |it: &Rc<Before>| is_prepared && it.after.same_run(&self.link);
+        let is_hidden = |it: &Rc<Before>| is_prepared && it.after.same_run(self.link());
         let kept =
             earlier.changes.before.clone().filter(|it| self.exercise().is_none() && !is_hidden(it));
-        self.changes.before.clone().or(kept)
+        self.changes().before.clone().or(kept)
     }
 
     /// Whether both sessions have the same settings, and show the same change of them or none.
     pub fn has_same_change(self, other: &Session) -> bool {
         let [ours, theirs] = [self, other.settings()].map(|it| it.before().map(std::ptr::from_ref));
-        Rc::ptr_eq(&self.declared, &other.declared) && ours == theirs
+        Rc::ptr_eq(self.declared(), &other.declared) && ours == theirs
     }
 
     /// Whether the latest edit of the run was a change of settings.
@@ -260,7 +260,7 @@ impl<'s> SettingsView<'s> {
     /// is pending, or that was pending at this event when a setting changed.
     pub fn withholds_outcome(self) -> bool {
         let interrupted_at = self.before().and_then(|before| before.interrupted_at);
-        self.cursor() < self.trace.last()
+        self.cursor() < self.trace().last()
             && (self.story().is_asking() || interrupted_at.is_some_and(|at| self.cursor() <= at))
     }
 
@@ -278,9 +278,9 @@ impl<'s> SettingsView<'s> {
         let what = if typed.is_empty() { "a setting".to_string() } else { moves(&typed) };
         let changed = |param: &&Param| ChangedSetting {
             name: param.name,
-            label: self.declared.setting_label(param),
-            from: self.declared.value_name(param, before.values.get(param.name)),
-            to: self.declared.value_name(param, self.declared.values.get(param.name)),
+            label: self.declared().setting_label(param),
+            from: self.declared().value_name(param, before.values.get(param.name)),
+            to: self.declared().value_name(param, self.declared().values.get(param.name)),
             is_choice: matches!(param.kind, Kind::Choice(_)),
         };
         Some(Change {
@@ -314,14 +314,14 @@ impl<'s> SettingsView<'s> {
                 && now.when != "sometimes"
                 && earlier.iter().any(|then| then.name == now.name && then.promised.is_ok())
         };
-        self.declared.lacks_promise || self.trace.verdicts.iter().any(is_lost)
+        self.declared().lacks_promise || self.trace().verdicts.iter().any(is_lost)
     }
 
     /// Names the settings in which the link query `query` differs from this run, as in "N = 3".
     /// Returns `None` if it differs only in its timing and workload.
     pub fn differing_settings(self, query: &str) -> Option<String> {
-        let link = Link::parse(&format!("{}?{query}", self.link.pattern));
-        let (own, params) = (&self.declared.values, &self.declared.params);
+        let link = Link::parse(&format!("{}?{query}", self.link().pattern));
+        let (own, params) = (&self.declared().values, &self.declared().params);
         let theirs = params.resolve(&link.params).0;
         let matters =
             |it: &&Param| it.group != Group::Network && !["seed", "workload"].contains(&it.name);
@@ -334,8 +334,8 @@ impl<'s> SettingsView<'s> {
         let text = |it: &Param| {
             format!(
                 "{} = {}",
-                self.declared.setting_label(it),
-                self.declared.value_name(it, theirs.get(it.name))
+                self.declared().setting_label(it),
+                self.declared().value_name(it, theirs.get(it.name))
             )
         };
         let mut all: Vec<String> = others.into_iter().map(text).collect();
@@ -348,11 +348,11 @@ impl<'s> SettingsView<'s> {
 
     /// Returns the settings that the learner changed, and those that moved with them.
     pub(crate) fn changed_settings(self, before: &Before) -> (Vec<&'s Param>, Vec<&'s Param>) {
-        let values = &self.declared.values;
+        let values = &self.declared().values;
         let differs = |it: &&Param| before.values.get(it.name) != values.get(it.name);
-        let changed = self.declared.params.iter().filter(differs);
+        let changed = self.declared().params.iter().filter(differs);
         // A setting that has only begun to apply is news if the link had to move it.
-        let is_written = |it: &Param| before.link.param(it.name) != self.link.param(it.name);
+        let is_written = |it: &Param| before.link.param(it.name) != self.link().param(it.name);
         let changed = changed
             .filter(|it| it.applies(values) && (it.applies(&before.values) || is_written(it)));
         changed.partition(|it| before.typed.contains(&it.name))
@@ -362,15 +362,15 @@ impl<'s> SettingsView<'s> {
     fn moves(self, params: &[&Param], before: &Values) -> String {
         let mut groups: Vec<(Vec<&str>, String)> = Vec::new();
         for param in params {
-            let [from, to] = [before, &self.declared.values].map(|it| it.get(param.name));
+            let [from, to] = [before, &self.declared().values].map(|it| it.get(param.name));
             let how = format!(
                 "from {} to {}",
-                self.declared.value_name(param, from),
-                self.declared.value_name(param, to)
+                self.declared().value_name(param, from),
+                self.declared().value_name(param, to)
             );
             match groups.iter_mut().find(|(_, other)| *other == how) {
-                Some((labels, _)) => labels.push(self.declared.setting_label(param)),
-                None => groups.push((vec![self.declared.setting_label(param)], how)),
+                Some((labels, _)) => labels.push(self.declared().setting_label(param)),
+                None => groups.push((vec![self.declared().setting_label(param)], how)),
             }
         }
         let group = |(labels, how): &(Vec<&str>, String)| format!("{} {how}", english_list(labels));
@@ -382,8 +382,8 @@ impl<'s> SettingsView<'s> {
         let score = |trace: &Trace, name| {
             Some(trace.live()?.journal.score_at(name, trace.event_at(before.changed_at)))
         };
-        let names = self.trace.live().map_or(&[][..], |run| run.setup.scores).iter();
-        names.filter_map(move |it| score(&before.trace, *it).zip(score(&self.trace, *it)))
+        let names = self.trace().live().map_or(&[][..], |run| run.setup.scores).iter();
+        names.filter_map(move |it| score(&before.trace, *it).zip(score(self.trace(), *it)))
     }
 }
 

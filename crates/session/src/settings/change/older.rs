@@ -14,9 +14,9 @@ impl SettingsView<'_> {
     /// Returns the change that `earlier`, which has the same settings, shows, as it applies here.
     pub(crate) fn older_change_of(self, earlier: &Session) -> Option<Before> {
         let before = earlier.settings().before()?;
-        let names = self.declared.params.iter().map(|param| param.name);
+        let names = self.declared().params.iter().map(|param| param.name);
         let mut reverted: Vec<_> = names.map(|name| (name, before.link.param(name))).collect();
-        reverted.retain(|(name, text)| self.link.param(name) != *text);
+        reverted.retain(|(name, text)| self.link().param(name) != *text);
         let link = self.story().with_own_origin(self.applied(&reverted)?.link);
         let restored = self.restored_change(link, before.typed.clone())?;
         Some(Before { is_older: true, ends_series: before.ends_series, ..restored })

@@ -72,11 +72,12 @@ impl StoryView<'_> {
 
     /// Returns the verdicts of earlier runs, and those that this run gives up to `event`.
     fn verdicts_until(self, event: u32) -> SortedMap<String, bool> {
-        let mut verdicts = self.reading.answered.verdicts.clone();
-        for (part, guess) in self.reading.guesses().iter().filter(|_| self.place().is_in_chapter())
+        let mut verdicts = self.reading().answered.verdicts.clone();
+        for (part, guess) in
+            self.reading().guesses().iter().filter(|_| self.place().is_in_chapter())
         {
             let answer =
-                asked(&self.trace, part).and_then(|(question, _)| question.revealed_answer);
+                asked(self.trace(), part).and_then(|(question, _)| question.revealed_answer);
             if let (Guess::Chose(chosen), Some((right, decided))) = (*guess, answer)
                 && decided <= event
             {
@@ -93,9 +94,9 @@ impl StoryView<'_> {
         fresh: &Trace,
         until: u32,
     ) -> (SortedMap<&'static str, Guess>, Answers) {
-        let run = self.trace.digest();
-        let mut answers = self.reading.answered.clone();
-        answers.verdicts = self.verdicts_until(self.playhead.furthest_seen());
+        let run = self.trace().digest();
+        let mut answers = self.reading().answered.clone();
+        answers.verdicts = self.verdicts_until(self.playhead().furthest_seen());
         answers.runs.retain(|other| *other != run);
         answers.runs.drain(..answers.runs.len().saturating_sub(RUNS_REMEMBERED - 1));
         answers.given.retain(|answer| answers.runs.contains(&answer.run));
@@ -103,14 +104,14 @@ impl StoryView<'_> {
         answers.runs.push(run);
 
         let mut guesses = SortedMap::new();
-        for (&part, &guess) in self.reading.guesses().iter() {
-            let Some((question, _)) = asked(&self.trace, part) else { continue };
+        for (&part, &guess) in self.reading().guesses().iter() {
+            let Some((question, _)) = asked(self.trace(), part) else { continue };
             let answer = Answer { run, part: part.to_string(), wording: wording(question), guess };
             if answer.asked_in(fresh).is_some_and(|event| event < until) {
                 // An answer is not graded again if the reader has seen an outcome that has changed.
                 let decided = question.revealed_answer.map(|(_, event)| event);
                 let is_stale =
-                    decided.is_some_and(|it| it >= until && it <= self.playhead.furthest_seen());
+                    decided.is_some_and(|it| it >= until && it <= self.playhead().furthest_seen());
                 guesses.insert(part, if is_stale { Guess::Skipped } else { guess });
             }
             answers.given.push(Rc::new(answer));

@@ -33,7 +33,7 @@ pub struct FaultRepair {
 
 impl StoryView<'_> {
     pub(super) fn headings(self, edits: &Edits, texts: FaultTexts) -> Vec<ChangeHeading> {
-        let trace = &self.trace;
+        let trace = self.trace();
         let ends: Vec<u32> = edits.faults.iter().filter_map(|it| it.end_event(trace)).collect();
         let mut all = Vec::new();
         for fault in &edits.faults {
@@ -61,7 +61,7 @@ impl StoryView<'_> {
                 all.push(plain(ChangeIcon::RuleOff, own.title.to_string()));
                 continue;
             }
-            let text = line.text(&self.declared.params, &self.declared.values);
+            let text = line.text(&self.declared().params, &self.declared().values);
             let code = text.split("//").next().unwrap_or_default();
             all.push(plain(ChangeIcon::RuleOff, format!("Off: {}", code.trim_end())));
         }

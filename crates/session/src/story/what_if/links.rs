@@ -54,8 +54,8 @@ impl StoryView<'_> {
     pub(super) fn keeping_requests(self, edited: Link, since: Time) -> Option<Link> {
         let (lesson, place) =
             (self.lesson()?, self.place().origin().and_then(Origin::script_location));
-        let kept = ConditionalRequests::keep_after(lesson, place, (&self.link, edited), since);
-        let Link { embed, show_clocks, notes, origin, .. } = self.link.clone();
+        let kept = ConditionalRequests::keep_after(lesson, place, (self.link(), edited), since);
+        let Link { embed, show_clocks, notes, origin, .. } = self.link().clone();
         Some(self.with_own_origin(Link { embed, show_clocks, notes, origin, ..kept.run_inputs() }))
     }
 
@@ -74,7 +74,7 @@ impl StoryView<'_> {
         let next = Session::open_as_written(catalog, link)?;
         let edits = next.place().edits()?;
         let is_new = |it: &AddedIntervention| {
-            !self.link.interventions.contains(&next.link.interventions[it.index])
+            !self.link().interventions.contains(&next.link.interventions[it.index])
         };
         let (_, chapter) = next.chapter()?;
         let id = edits

@@ -95,8 +95,8 @@ impl StoryView<'_> {
         let edits = self.place().edits().filter(|_| self.has_what_if())?;
         let story = self.lesson()?.story()?;
         let baseline = edits.baseline.as_deref()?;
-        let comparison = edits.comparison(story, &self.trace);
-        let texts = FaultTexts { story, trace: &self.trace };
+        let comparison = edits.comparison(story, self.trace());
+        let texts = FaultTexts { story, trace: self.trace() };
         let headings = self.headings(edits, texts);
         let rows = rows::table(comparison, edits, texts, self.chapter()?.1);
         let broken_guarantee = self.now_broken(baseline, edits, &rows);
@@ -126,7 +126,7 @@ impl StoryView<'_> {
 
     fn now_broken(self, baseline: &Trace, edits: &Edits, rows: &[Row]) -> Option<BrokenGuarantee> {
         let verdict =
-            newly_broken(&self.trace, baseline).filter(|it| !self.will_restore(it.name))?;
+            newly_broken(self.trace(), baseline).filter(|it| !self.will_restore(it.name))?;
         let VerdictStatus::Broken(event, ref reason) = verdict.status else { return None };
         if rows.iter().all(|row| !row.is_changed) {
             let remark = Some(format!("Reason: {}.", reason.trim_end_matches('.')));
@@ -142,8 +142,8 @@ impl StoryView<'_> {
 
     fn luck(self, rule: &Rule, baseline: &Trace) -> HarmlessRuleRemark {
         let is_broken =
-            broken_verdicts(&self.trace).any(|verdict| verdict.name == rule.protected_guarantee);
-        let text = if first_event_using_rule(&self.trace, rule)
+            broken_verdicts(self.trace()).any(|verdict| verdict.name == rule.protected_guarantee);
+        let text = if first_event_using_rule(self.trace(), rule)
             .or(first_event_using_rule(baseline, rule))
             .is_none()
         {
@@ -153,7 +153,7 @@ impl StoryView<'_> {
         } else {
             "The missing rule breaks no guarantee in this run, but it can in others."
         };
-        let example = Link::parse(&format!("{}?{}", self.link.pattern, rule.run));
+        let example = Link::parse(&format!("{}?{}", self.link().pattern, rule.run));
         HarmlessRuleRemark {
             text,
             counterexample: self.inspector().switched_in(example, rule.line, false),
@@ -162,9 +162,9 @@ impl StoryView<'_> {
 
     pub(crate) fn has_other_faults_than(self, earlier: &Session) -> bool {
         (self.has_what_if() || earlier.story().has_what_if())
-            && self.link.interventions != earlier.link.interventions
-            && self.link.params == earlier.link.params
-            && self.link.origin() == earlier.link.origin()
+            && self.link().interventions != earlier.link.interventions
+            && self.link().params == earlier.link.params
+            && self.link().origin() == earlier.link.origin()
     }
 }
 

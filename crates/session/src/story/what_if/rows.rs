@@ -195,7 +195,7 @@ fn why_not_made(edits: &Edits, texts: FaultTexts) -> String {
 impl Row {
     /// Whether the current part tells this row's result.
     pub fn is_told_now(&self, session: &Session) -> bool {
-        let is_showing = session.playback().narration_source() == NarrationSource::Part;
+        let is_showing = session.story().narration_source() == NarrationSource::Part;
         let part = session.story().part().filter(|_| is_showing);
         part.is_some_and(|part| part.outcome_row_keys.contains(&self.key))
     }

@@ -12,8 +12,8 @@ impl TeachingView<'_> {
     /// it allows the change. If the current link already has a change that the exercise forbids,
     /// every change is allowed, so that the user can undo it.
     pub(crate) fn refusal(self, next: &Session) -> Option<String> {
-        let refused = |session: &Session| {
-            let attempt = session.teaching().attempt()?;
+        let refused = |run: TeachingView| {
+            let attempt = run.attempt()?;
             attempt.budget_used.violations.into_iter().next()
         };
         // Check a custom exercise against its definition before the change. It takes its starting
@@ -22,7 +22,7 @@ impl TeachingView<'_> {
         let custom_refusal = || {
             let exercise = self.exercise().filter(|it| it.is_custom())?;
             let vocabulary = next.teaching().vocabulary();
-            let fixes_link = self.trace.complaints.len() > next.trace.complaints.len();
+            let fixes_link = self.trace().complaints.len() > next.trace.complaints.len();
             exercise
                 .budget_used(&next.link, &vocabulary)
                 .violations
@@ -30,7 +30,7 @@ impl TeachingView<'_> {
                 .next()
                 .filter(|_| !fixes_link)
         };
-        refused(next).or_else(custom_refusal).filter(|_| refused(self.session).is_none())
+        refused(next.teaching()).or_else(custom_refusal).filter(|_| refused(self).is_none())
     }
 
     /// Whether the page should offer interventions with this verb. An exercise may forbid them.
@@ -53,14 +53,14 @@ impl TeachingView<'_> {
             ) => one == other,
             _ => false,
         };
-        if self.acting().position_of(&is_adjusted) < self.link.interventions.len() {
+        if self.acting().position_of(&is_adjusted) < self.link().interventions.len() {
             return true;
         }
         let vocabulary = self.vocabulary();
         let refusals = |link: &Link| exercise.budget_used(link, &vocabulary).violations.len();
-        let text = intervention.text_at(self.intervention_time(), &self.trace.cast);
-        refusals(&self.acting().link_with((self.link.interventions.len(), text)))
-            <= refusals(&self.link)
+        let text = intervention.text_at(self.intervention_time(), &self.trace().cast);
+        refusals(&self.acting().link_with((self.link().interventions.len(), text)))
+            <= refusals(self.link())
     }
 
     /// Whether the exercise's budget has room for another intervention with this verb.

@@ -23,19 +23,19 @@ impl<'s> TeachingView<'s> {
     /// Evaluates the current attempt, if the run belongs to an exercise.
     pub fn attempt(self) -> Option<Attempt> {
         let exercise = self.exercise()?;
-        Some((on_demand::later().judge_exercise)(self.session, exercise))
+        Some((on_demand::later().judge_exercise)(self, exercise))
     }
 
     pub(crate) fn judge(self, exercise: &Exercise) -> Attempt {
         let vocabulary = self.vocabulary();
-        exercise.judge(&self.link, &self.trace, &vocabulary)
+        exercise.judge(self.link(), self.trace(), &vocabulary)
     }
 
     /// Returns the value of `param` at the start of the exercise, or `None` outside an exercise. A
     /// form resets `param` to this value, because the pattern's default often gives away the
     /// answer.
     pub fn starting_value(self, param: &Param) -> Option<Value> {
-        let (values, _) = self.declared.params.resolve(&self.exercise()?.start.params);
+        let (values, _) = self.declared().params.resolve(&self.exercise()?.start.params);
         Some(values.get(param.name))
     }
 
@@ -56,7 +56,7 @@ impl<'s> TeachingView<'s> {
     ) -> i64 {
         let node = Some(node).filter(|node| self.inspector().has_node(*node));
         let largest = node.and_then(|it| {
-            self.trace.state_queries().max_command_argument(self.cursor(), it, verb)
+            self.trace().state_queries().max_command_argument(self.cursor(), it, verb)
         });
         self.number_field_default(least, largest.map_or(usual, |it| usual.min(it).max(least)))
     }
@@ -71,7 +71,7 @@ impl<'s> TeachingView<'s> {
     pub(crate) fn result_event(self) -> u32 {
         let event = |goal: &Goal| {
             let Goal::Break(name) = goal else { return None };
-            let named = self.trace.verdicts.iter();
+            let named = self.trace().verdicts.iter();
             let named = named.filter(|it| it.id == Some(name.as_str()) || it.name == name.as_str());
             let broken = named.filter_map(|it| match it.status {
                 VerdictStatus::Broken(event, _) => Some(event),
@@ -80,7 +80,7 @@ impl<'s> TeachingView<'s> {
             broken.min()
         };
         let goals = self.exercise().into_iter().flat_map(|exercise| &exercise.goals);
-        goals.map(|goal| event(goal).unwrap_or(self.trace.last())).max().unwrap_or(0)
+        goals.map(|goal| event(goal).unwrap_or(self.trace().last())).max().unwrap_or(0)
     }
 
     /// Returns the link that a student hands in. It holds only the exercise and the student's
@@ -116,29 +116,29 @@ impl<'s> TeachingView<'s> {
     /// Returns the link to the exercise's starting state.
     pub(crate) fn starting_link(self) -> Option<Link> {
         let exercise = self.exercise()?;
-        Some((on_demand::later().link_to_start)(self.session, exercise))
+        Some((on_demand::later().link_to_start)(self, exercise))
     }
 
     pub(crate) fn link_to_start(self, exercise: &Exercise) -> Link {
         let (params, interventions, skipped_lines) = (Vec::new(), Vec::new(), Vec::new());
-        let (cursor_event, goal) = (None, goal_without_change_record(&self.link));
+        let (cursor_event, goal) = (None, goal_without_change_record(self.link()));
         exercise.attempt_link(&Link {
             params,
             interventions,
             skipped_lines,
             cursor_event,
             goal,
-            ..self.link.clone()
+            ..self.link().clone()
         })
     }
 
     /// Returns the same run without its exercise, for free play.
     pub(crate) fn without_exercise(self) -> Link {
-        let Link { given_interventions, interventions, .. } = self.link.clone();
+        let Link { given_interventions, interventions, .. } = self.link().clone();
         let interventions = given_interventions.into_iter().chain(interventions).collect();
         let (exercise, goal, budget, task) = (None, None, None, None);
         let cursor_event =
-            (self.cursor() != self.trace.opening_event).then(|| self.cursor().to_string());
+            (self.cursor() != self.trace().opening_event).then(|| self.cursor().to_string());
         Link {
             interventions,
             given_interventions: Vec::new(),
@@ -147,13 +147,13 @@ impl<'s> TeachingView<'s> {
             goal,
             budget,
             task,
-            ..self.link.clone()
+            ..self.link().clone()
         }
     }
 
     /// Returns the words in which an exercise's goals and budget are read.
     pub(crate) fn vocabulary(self) -> Vocabulary<'s> {
-        let (params, commands) = (&self.declared.params, &self.declared.commands);
-        Vocabulary { params, commands, cast: &self.trace.cast }
+        let (params, commands) = (&self.declared().params, &self.declared().commands);
+        Vocabulary { params, commands, cast: &self.trace().cast }
     }
 }

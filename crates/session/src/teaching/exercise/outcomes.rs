@@ -19,7 +19,7 @@ impl TeachingView<'_> {
     /// Returns a few outcomes of this run, in order. It prefers those that the `starting` run
     /// lacks, and then the latest requests. A cause is given only once.
     pub fn attempt_outcomes(self, starting: &[Outcome]) -> Vec<Outcome> {
-        let all = self.outcomes_of(&self.trace);
+        let all = self.outcomes_of(self.trace());
         let mut chosen: Vec<&Outcome> = Vec::new();
         let mut candidates = missing_from(&all, starting);
         candidates.reverse();

@@ -26,7 +26,7 @@ impl TeachingView<'_> {
     /// alone, with no more interventions than the link used.
     pub fn record_solution(self, progress: &mut Progress) {
         let Some((name, used)) = self.progress_key().zip(self.solution_cost()) else { return };
-        let is_own = match self.solving.authorship() {
+        let is_own = match self.solving().authorship() {
             Authorship::Opened => false,
             Authorship::Own => true,
             Authorship::Adapted(opened) => progress.exercise(&name).is_some_and(|it| it <= opened),
@@ -39,7 +39,7 @@ impl TeachingView<'_> {
     /// Whether the run is a solution that came from a link, for an exercise that the learner has
     /// not yet solved independently.
     pub fn is_borrowed_solution(self, progress: &Progress) -> bool {
-        self.solving.authorship() != Authorship::Own
+        self.solving().authorship() != Authorship::Own
             && self.progress_key().is_some_and(|name| progress.exercise(&name).is_none())
             && self.solution_cost().is_some()
     }
@@ -50,7 +50,7 @@ impl TeachingView<'_> {
         let exercise = self.exercise().filter(|it| !it.is_custom())?;
         let id = exercise.id.as_str();
         let name = assignment::student_of(id).map_or(id, |_| assignment::base_name(id));
-        Some(format!("{}.{name}", self.link.pattern))
+        Some(format!("{}.{name}", self.link().pattern))
     }
 
     fn solution_cost(self) -> Option<u32> {
@@ -61,7 +61,7 @@ impl TeachingView<'_> {
     pub(crate) fn authorship_of(self, next: &Session) -> Authorship {
         let is_untouched =
             || next.teaching().attempt().is_none_or(|attempt| attempt.budget_used.count == 0);
-        match self.solving.authorship() {
+        match self.solving().authorship() {
             _ if next.link.interventions.is_empty() && is_untouched() => Authorship::Own,
             Authorship::Opened => self.solution_cost().map_or(Authorship::Own, Authorship::Adapted),
             known => known,

@@ -20,14 +20,14 @@ impl TeachingView<'_> {
     /// - A hand-in, so that stored hand-ins open where they always did.
     /// - A link with notes, because a note may be within the setup.
     pub(crate) fn opening(self) -> u32 {
-        let exercise = self.exercise().filter(|_| !self.link.has_notes_or_origin());
-        let setup = exercise.and_then(|it| (on_demand::later().setup_end)(self.session, it));
-        setup.unwrap_or(if self.story().hides_story() { 0 } else { self.trace.opening_event })
+        let exercise = self.exercise().filter(|_| !self.link().has_notes_or_origin());
+        let setup = exercise.and_then(|it| (on_demand::later().setup_end)(self, it));
+        setup.unwrap_or(if self.story().hides_story() { 0 } else { self.trace().opening_event })
     }
 
     /// Returns the last event of `exercise` that the learner need not watch, if there is one.
     pub(crate) fn setup_end(self, exercise: &Exercise) -> Option<u32> {
-        let is_untouched = self.link.same_run(&exercise.start);
+        let is_untouched = self.link().same_run(&exercise.start);
         let start = || is_untouched.then(|| self.start_of(exercise));
         let end = self.before_action(exercise).or_else(start)?;
         // A story may open at its first request, which is too late for a fault.
@@ -35,7 +35,7 @@ impl TeachingView<'_> {
         Some(if needs_lead || self.story().hides_story() {
             end
         } else {
-            end.max(self.trace.opening_event)
+            end.max(self.trace().opening_event)
         })
     }
 
@@ -63,20 +63,20 @@ impl TeachingView<'_> {
         let event = self.before_task_times().filter(|_| self.allows_faults(exercise))?;
         let solution = reference_solution(exercise)?;
         let is_late = self.is_past(&solution.interventions, event)
-            || self.is_past(&self.link.interventions, event);
+            || self.is_past(&self.link().interventions, event);
         (!is_late).then_some(event)
     }
 
     fn before_task_times(self) -> Option<u32> {
         let first = self.times_named_in_task().into_iter().min()?;
-        Some(self.trace.event_at(Time(first.0.checked_sub(1)?)))
+        Some(self.trace().event_at(Time(first.0.checked_sub(1)?)))
     }
 
     /// Whether `event` comes too late for one of the interventions `interventions`.
     fn is_past(self, interventions: &[String], event: u32) -> bool {
-        let trace = &self.trace;
+        let trace = self.trace();
         let time = |text: &String| match AnyIntervention::parse(
-            &self.declared.commands,
+            &self.declared().commands,
             &trace.cast,
             text,
         ) {
@@ -92,8 +92,8 @@ impl TeachingView<'_> {
     /// it is too late to act there, or the whole run is setup and only settings may change.
     fn start_of(self, exercise: &Exercise) -> u32 {
         let setup = self.setup_events(exercise);
-        let is_command = |event: &u32| self.trace.record(*event).kind == RecordKind::Command;
-        let first_command = (0..=self.trace.last()).find(is_command).unwrap_or(u32::MAX);
+        let is_command = |event: &u32| self.trace().record(*event).kind == RecordKind::Command;
+        let first_command = (0..=self.trace().last()).find(is_command).unwrap_or(u32::MAX);
         let before_commands = setup.iter().copied().rfind(|event| *event < first_command);
         // A fault must still be able to affect the first command.
         let end =
@@ -101,7 +101,7 @@ impl TeachingView<'_> {
 
         let solution = reference_solution(exercise).map_or_else(Vec::new, |it| it.interventions);
         let only_sets = exercise.budget.iter().all(|allowed| allowed.verb == "set");
-        let is_over = |event: u32| only_sets && event == self.trace.last();
+        let is_over = |event: u32| only_sets && event == self.trace().last();
         let is_early = |event: &u32| !is_over(*event) && !self.is_past(&solution, *event);
         let earlier = [self.before_task_times(), before_commands].into_iter().flatten();
         end.map_or(0, |end| [end].into_iter().chain(earlier).find(is_early).unwrap_or(0))
@@ -109,7 +109,8 @@ impl TeachingView<'_> {
 
     fn allows_faults(self, exercise: &Exercise) -> bool {
         let is_fault = |allowed: &BudgetEntry| {
-            allowed.verb != "set" && self.declared.commands.iter().all(|it| it.verb != allowed.verb)
+            allowed.verb != "set"
+                && self.declared().commands.iter().all(|it| it.verb != allowed.verb)
         };
         exercise.budget.iter().any(is_fault)
     }
@@ -118,7 +119,7 @@ impl TeachingView<'_> {
     /// disk writes that they cause. The setup ends before a delayed message arrives, because the
     /// learner is meant to act during that delay.
     fn setup_events(self, exercise: &Exercise) -> Vec<u32> {
-        let trace = &self.trace;
+        let trace = self.trace();
         let is_given = |index: u32| {
             matches!(trace.interventions[index as usize].source, InterventionSource::Given(_))
         };

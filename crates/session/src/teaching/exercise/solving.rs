@@ -36,20 +36,20 @@ impl TeachingView<'_> {
 
     /// Returns the link's interventions, without those that cannot be read.
     pub(crate) fn own_interventions(self) -> Vec<(Time, AnyIntervention)> {
-        (0..self.link.interventions.len())
+        (0..self.link().interventions.len())
             .filter_map(|index| self.own_intervention(index))
             .collect()
     }
 
     pub(crate) fn own_intervention(self, index: usize) -> Option<(Time, AnyIntervention)> {
-        self.parse_intervention(self.link.interventions.get(index)?)
+        self.parse_intervention(self.link().interventions.get(index)?)
     }
 
     /// Returns the name in this run of the message `name` of `before`, if it has changed.
     pub(crate) fn new_name(self, before: &Session, name: MessageName) -> Option<MessageName> {
         let old = before.trace.messages.iter().find(|it| it.name == name)?;
         let identity = |it: &Message| (it.name.from, it.name.to, it.sent_at, it.role);
-        let alike = self.trace.messages.iter().filter(|it| identity(it) == identity(old));
+        let alike = self.trace().messages.iter().filter(|it| identity(it) == identity(old));
         let names: Vec<MessageName> = alike.map(|it| it.name).collect();
         names.first().copied().filter(|_| !names.contains(&name))
     }
@@ -61,7 +61,7 @@ impl TeachingView<'_> {
         intervention: &AnyIntervention,
     ) -> Option<&'static str> {
         let source = InterventionSource::Link(before.link.interventions.len() as u32);
-        let planned = self.trace.interventions.iter().find(|it| it.source == source)?;
+        let planned = self.trace().interventions.iter().find(|it| it.source == source)?;
         planned.no_effect.or_else(|| match intervention {
             AnyIntervention::MessageFault(name, fault) => {
                 let message = before.trace.messages.iter().find(|it| it.name == *name)?;
@@ -69,7 +69,7 @@ impl TeachingView<'_> {
             }
             AnyIntervention::Partition(_) | AnyIntervention::CutConnections(..) => {
                 let event = planned.event?;
-                let stage = self.trace.state_queries();
+                let stage = self.trace().state_queries();
                 let is_same =
                     stage.cut_connections(event) == stage.cut_connections(event.saturating_sub(1));
                 is_same.then_some("those connections are already cut")
@@ -83,7 +83,7 @@ impl TeachingView<'_> {
     pub(crate) fn crash_in_step(self, intervention: &AnyIntervention) -> Option<u32> {
         let AnyIntervention::CrashAfter(target, _) = intervention else { return None };
         let down = FaultIntervalKind::Down(target.node()?);
-        let crashes = self.trace.fault_intervals.iter().filter(|it| it.kind == down);
+        let crashes = self.trace().fault_intervals.iter().filter(|it| it.kind == down);
         crashes.map(|it| it.start_event).find(|event| *event >= self.cursor())
     }
 
@@ -98,7 +98,7 @@ impl TeachingView<'_> {
         let time = self.own_intervention(index)?.0.min(self.intervention_time());
         Some(Action::Edit(Edit::Replace(
             index as u32,
-            intervention.text_at(time, &self.trace.cast),
+            intervention.text_at(time, &self.trace().cast),
         )))
     }
 }

@@ -23,7 +23,7 @@ fn open(memory: &Memory) -> Tab {
 }
 
 fn save_as_text(tab: &Tab, session: &Session) {
-    session.story().positions().iter().for_each(|position| tab.save_position_as_text(position));
+    session.positions().iter().for_each(|position| tab.save_position_as_text(position));
 }
 
 #[test]
@@ -40,9 +40,9 @@ fn progress_is_the_same_whenever_the_json_code_arrives() {
                 if at < early {
                     save_as_text(&tab, session);
                 } else {
-                    tab.change_progress(|it| session.story().record_position(it));
+                    tab.change_progress(|it| session.record_position(it));
                 }
-                session.story().record_position(&mut expected);
+                session.record_position(&mut expected);
                 assert_eq!(tab.progress(), expected, "{}", session.link);
             }
             open(&memory).migrate_progress();
@@ -100,7 +100,7 @@ fn a_skipped_chapter_does_not_count_as_read() {
 
 fn read(progress: &mut Progress, link: &str) {
     let session = Session::open(&catalog(), Link::parse(link));
-    session.expect("a known pattern").story().record_position(progress);
+    session.expect("a known pattern").record_position(progress);
 }
 
 #[test]

@@ -62,7 +62,7 @@ impl Heard {
 
     /// Takes in the session that the page now shows.
     pub fn follow(&mut self, session: &Session, surroundings: Surroundings) {
-        let is_at_rest = !session.is_playing() && !session.playback().is_part_still_moving();
+        let is_at_rest = !session.is_playing() && !session.story().is_part_still_moving();
         let has_card = session.settings().has_changed_setting() && !session.embedded();
         let is_new_change = has_card && self.settings != session.link.params;
         if self.subject != subject(session) || is_new_change && is_at_rest {
@@ -159,7 +159,7 @@ pub fn passages(session: &Session, page: &PanelContent) -> Vec<String> {
     let mut all = Vec::new();
     let has_story = session.exercise().is_none() && !session.story().hides_story();
     let is_on_the_way =
-        session.follows_story() && session.playback().narration_source() != NarrationSource::Part;
+        session.follows_story() && session.story().narration_source() != NarrationSource::Part;
     if has_story {
         all.extend(place(session));
     }

@@ -21,7 +21,8 @@
 //! A `let` line with `for` builds such a list, whose items are joined by `~`. If `n` is 4, then
 //! `let up = {i:letter} for i in 1..{n - 1}` sets `up` to `B~C~D`.
 
-use lesson::sort_by_key;
+use lesson::template::segments;
+use lesson::{sort_by_key, with_thousands_separators};
 
 /// The values that a template can use. A later value hides an earlier one of the same name.
 #[derive(Default)]
@@ -63,14 +64,16 @@ impl<'t> Scope<'t> {
 
     /// Replaces every placeholder in `template`.
     pub(super) fn expand(&self, template: &str) -> Result<String, String> {
-        let (mut text, mut rest) = (String::new(), template);
-        while let Some((before, after)) = rest.split_once('{') {
-            let (placeholder, after) = after.split_once('}').ok_or_else(|| invalid(template))?;
-            text.push_str(before);
-            text.push_str(&self.placeholder(placeholder).ok_or_else(|| invalid(placeholder))?);
-            rest = after;
+        let mut text = String::new();
+        for (literal, placeholder) in segments(template) {
+            text.push_str(literal);
+            match placeholder {
+                Some(it) => text.push_str(&self.placeholder(it).ok_or_else(|| invalid(it))?),
+                None if literal.contains('{') => return Err(invalid(template)),
+                None => {}
+            }
         }
-        Ok(text + rest)
+        Ok(text)
     }
 
     fn placeholder(&self, text: &str) -> Option<String> {
@@ -83,7 +86,7 @@ impl<'t> Scope<'t> {
             "" => value,
             "letter" => ('A'..='Z').nth(value.parse().ok()?)?.to_string(),
             "time" => time(value.parse().ok()?),
-            "number" => with_thousands(value.parse().ok()?),
+            "number" => with_thousands_separators(value.parse().ok()?),
             "commas" => sorted_items(&value).join(","),
             "and" => match sorted_items(&value).split_last()? {
                 (last, []) => (*last).to_string(),
@@ -146,11 +149,4 @@ fn time(millis: u32) -> String {
     }
     let seconds = format!("{}.{:03}", millis / 1_000, millis % 1_000);
     format!("{}\u{a0}s", seconds.trim_end_matches('0').trim_end_matches('.'))
-}
-
-fn with_thousands(number: u32) -> String {
-    match number / 1_000 {
-        0 => number.to_string(),
-        thousands => format!("{},{:03}", with_thousands(thousands), number % 1_000),
-    }
 }

@@ -28,6 +28,8 @@ const RULES: &[(&str, &[&[&str]])] = &[
     ("crates/session/src/story/", &[&[".playback()", "playback::", "PlaybackView"]]),
     ("crates/measure/", &[&["World<"]]),
     ("crates/what_if/", &[&["World<"]]),
+    // Tests may rename their ids, so the page finds an element by its class or its name.
+    ("page/src/", &[&["[data-test"]]),
     ("", &[CODE_BLOAT]),
 ];
 

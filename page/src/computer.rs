@@ -92,7 +92,7 @@ impl Component for AskComputer {
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
         if std::mem::take(&mut self.has_lost_focus) && !is_present(":focus") {
-            focus("[data-test=change-computer], [data-test=own-computer]");
+            focus(".computer-answer > button:last-child, .computer-question button");
         }
     }
 

@@ -14,14 +14,14 @@ use yew::prelude::*;
 
 /// Selectors of the next thing to press, best first.
 const NEXT: [&str; 8] = [
-    "[data-test=next-exercise]",
-    "[data-test=next-challenge]",
-    "[data-test=test]",
+    ".next-exercise",
+    ".next-challenge",
+    ".test-it",
     ".predict .option",
     "button.next",
-    ".closing :is([rel=next], [data-test=again])",
+    ".closing :is([rel=next], .again)",
     ".live-action",
-    "[data-test=play]",
+    ".button.play",
 ];
 
 #[wasm_bindgen]

@@ -74,7 +74,7 @@ pub fn SkipButton() -> Html {
         let targets = [
             ".values-body [tabindex='0']",
             ".enlarged .drawer-body",
-            "[data-test=stage], .show-title",
+            ".stage[tabindex]:not(.unused), .show-runs, .show-title",
         ];
         let _ = targets.into_iter().any(focus);
     };

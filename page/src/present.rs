@@ -178,7 +178,7 @@ fn use_settings_on_request(session: &Session, is_shown: &UseStateHandle<bool>) {
         }
         move || {
             if is_shown && is_present(".key-settings:focus-within, :root:not(:focus-within)") {
-                focus("[data-test=next-stop]");
+                focus(".foot > .next");
             }
         }
     });

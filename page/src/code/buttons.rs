@@ -48,7 +48,8 @@ pub fn code_buttons(view: &View) -> Html {
             <button class="button write-shrink" data-test="show-run"
                 onclick={view.on(Command::Show(Tab::Run))}>{ "Show the run" }</button>
             <kbd aria-hidden="true">{ "Ctrl Enter" }</kbd>
-            <button class={classes!("button", class)} data-test="test" disabled={!view.can_run()}
+            <button class={classes!("button", "test-it", class)}
+                data-test="test" disabled={!view.can_run()}
                 aria-keyshortcuts="Control+Enter Meta+Enter" onclick={view.on(command)}>
                 if view.progress.is_some() { { "Cancel" } } else { { icon("play") }{ "Test it" } }
             </button>
@@ -115,6 +116,7 @@ fn next(challenge: Challenge) -> Html {
         None => (LADDER.to_string(), "All challenges".to_string()),
     };
     html! {
-        <a class="button primary" data-test="next-challenge" {href}>{ label }{ icon("right") }</a>
+        <a class="button primary next-challenge"
+            data-test="next-challenge" {href}>{ label }{ icon("right") }</a>
     }
 }

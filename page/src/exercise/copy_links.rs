@@ -99,7 +99,7 @@ pub fn HandIn(HandInProps { panel, solved }: &HandInProps) -> Html {
     };
     html! {
         <>
-            <button class={classes!("button", "next", solved.then_some("primary"))}
+            <button class={classes!("button", "own-hand-in", "next", solved.then_some("primary"))}
                 data-test="hand-in" onclick={&copy_state.onclick}>{ label }</button>
             <span class="copied" role="status" data-test="handed">
                 { copy_state.status(confirmation, "Your hand-in") }</span>

@@ -35,7 +35,10 @@ pub fn SettingsTab(panel: &Panel) -> Html {
     let changed = panel.session.changes.rejected_value_setting();
     let (_, height) = use_size(&root);
     use_effect_with(height, move |_| {
-        scroll_into_view(&format!(".above-card .settings [data-test=param-{changed}]"), (0.0, 0.0));
+        scroll_into_view(
+            &format!(".above-card .settings .field:has(> [for=param-{changed}])"),
+            (0.0, 0.0),
+        );
     });
     html! {
         <div class="settings" data-test="params" ref={root}>
@@ -89,7 +92,7 @@ fn Fields(panel: &Panel) -> Html {
 fn Faults(panel: &Panel) -> Html {
     let drawer = use_drawer();
     let open = drawer.as_ref().is_some_and(|drawer| drawer.shows_faults());
-    use_effect_with(open, |_| scroll_into_view("[data-test=faults][open]", (0.0, 0.0)));
+    use_effect_with(open, |_| scroll_into_view(".fault-fold[open]", (0.0, 0.0)));
     let ontoggle = move |event: Event| {
         let is_open = event.target_unchecked_into::<Element>().has_attribute("open");
         let place = Place { tab: Tab::Settings, section: is_open.then(|| FAULTS.into()) };
@@ -99,7 +102,7 @@ fn Faults(panel: &Panel) -> Html {
     };
     let count = panel.session.trace.interventions.iter().filter(|it| !it.skipped).count();
     html! {
-        <details class="panel-fold" data-test="faults" {open} {ontoggle}>
+        <details class="panel-fold fault-fold" data-test="faults" {open} {ontoggle}>
             { summary("Requests and faults", (count > 0).then(|| count.to_string())) }
             <div class="setting-list">
                 <div><Interventions ..panel.clone() /></div>

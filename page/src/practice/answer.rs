@@ -79,7 +79,7 @@ impl Answer<'_> {
             <>
                 if self.shown == Shown::Design { { picture.clone().unwrap_or_default() } }
                 <div class="practice-line">
-                    <h2 tabindex="-1" data-test="ticked">
+                    <h2 class="practice-ticked" tabindex="-1" data-test="ticked">
                         { format!("Tick the points you made: {ticked} of {count}") }</h2>
                     <span>{ "Press a sentence to watch it" }</span>
                 </div>

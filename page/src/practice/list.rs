@@ -35,7 +35,7 @@ pub(super) fn TopLine(Props { context, place, current, progress }: &Props) -> Ht
     let close = set_open.clone();
     let onkeydown = move |event: KeyboardEvent| {
         if event.key() == "Escape" {
-            focus("[data-test=all-questions]");
+            focus(".all-questions");
             close.emit(false);
         }
     };
@@ -72,7 +72,8 @@ pub(super) fn TopLine(Props { context, place, current, progress }: &Props) -> Ht
     html! {
         <div {onkeydown}>
             <p class="practice-line">
-                <button class="quiet" aria-expanded={was_open.to_string()} data-test="all-questions"
+                <button class="quiet all-questions" aria-expanded={was_open.to_string()}
+                    data-test="all-questions"
                     onclick={set_open.reform(move |_| !was_open)}>
                     { format!("{} · {position}", title(&context.catalog, current.topic)) }
                     { icon(if was_open { "up" } else { "down" }) }</button>

@@ -80,7 +80,7 @@ pub fn Practice(Props { context, link }: &Props) -> Html {
                                 ignored: {}", unknown.join(", ")) }</p>
                     }
                     if let Some(after) = &place.after { { way_back(after) } }
-                    <h1 tabindex="-1" data-test="asked">
+                    <h1 class="practice-asked" tabindex="-1" data-test="asked">
                         { format!("“{}”", question.section.title) }</h1>
                     { reply.field(question) }
                     if let Some(answer) = &answer {
@@ -120,9 +120,9 @@ fn use_attention(question: String, shown: Option<Shown>) {
         let (last_question, was_shown) = before.replace((question.clone(), shown.is_some()));
         let is_choosing_topic = find(".question-list select:focus").is_some();
         if last_question != *question && !is_choosing_topic {
-            focus("[data-test=asked]");
+            focus(".practice-asked");
         } else if shown.is_some() && !was_shown {
-            focus("[data-test=ticked]");
+            focus(".practice-ticked");
         }
         // A point that holds its whiteboard and its run is higher than a phone's screen.
         let is_tall = find(".playing > .with-board").is_some();

@@ -42,7 +42,7 @@ pub fn end(panel: &Panel) -> Html {
         <section class="end" aria-labelledby="end-title" data-test="end">
             <h2 id="end-title">{ "Try it yourself" }</h2>
             <Memo panel={panel.clone()} view={experiments::suggestions as fn(&Panel) -> Html} />
-            <p><button class="inline" data-test="again" onclick={panel.on(Move::Home)}>
+            <p><button class="inline again" data-test="again" onclick={panel.on(Move::Home)}>
                 { "Play the story again" }</button></p>
             <Memo panel={panel.clone()} view={about::about as fn(&Panel) -> Html} />
         </section>

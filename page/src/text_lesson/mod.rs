@@ -65,7 +65,7 @@ fn Lesson(Props { context, lesson, number }: &Props) -> Html {
     use_effect_with((), |()| set_title(&format!("{} · patternscope", lesson.title)));
     use_effect_with((reader.number, reader.phase()), move |&(number, phase)| {
         scroll_into_view(".column > :first-child", (20.0, 0.0));
-        scroll_into_view(".column :is(.predict, [data-test=beat-text])", (0.0, 4.0));
+        scroll_into_view(".column :is(.predict, .setup + p)", (0.0, 4.0));
         scroll_into_view(".column .verdict", (0.0, 4.0));
         if phase == FirstPlayPhase::Stopped {
             tab().change_progress(|progress| lesson.record(progress, number));
@@ -122,7 +122,7 @@ fn Lesson(Props { context, lesson, number }: &Props) -> Html {
                 </div>
             </aside>
             <main class="middle">
-                <h2 class="hidden" tabindex="-1" data-test="stage">{ "The runs" }</h2>
+                <h2 class="hidden show-runs" tabindex="-1" data-test="stage">{ "The runs" }</h2>
                 { player(part) }
             </main>
         </div>
@@ -153,7 +153,7 @@ fn closing(reader: &Reader) -> Html {
                         { format!(", {right} of {} predictions right", results.len()) }
                     }
                 </span>
-                <a class="button" data-test="again" href={href(&lesson.link(1))}
+                <a class="button again" data-test="again" href={href(&lesson.link(1))}
                     onclick={reader.on(|it| it.change(|_| Reading::default()))}>
                     { "See it again" }</a>
             </div>

@@ -292,7 +292,7 @@ fn show_me(panel: &Panel, subject: Subject, label: &str) -> Html {
         )));
     };
     html! {
-        <button class="quiet" data-test="show-me" {onclick}
+        <button class="quiet shows-me" data-test="show-me" {onclick}
             aria-label={format!("Show me: {label}")} aria-pressed={is_open.to_string()}>
             if !is_own { { icon("play") } }
             { "Show me" }

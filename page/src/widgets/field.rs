@@ -146,7 +146,7 @@ fn sentence(panel: &Panel, param: &Param, value: Value) -> String {
 
 /// Returns the handler of **Reset**. The button then goes, so a key moves the focus to the control.
 fn on_reset(panel: &Panel, action: Action, id: &str) -> Callback<MouseEvent> {
-    let control = format!("[data-test={id}] :is(input, select)");
+    let control = format!(".field:has(> [for={id}]) :is(input, select)");
     panel.send.reform(move |event: MouseEvent| {
         if event.detail() == 0 {
             focus(&control);

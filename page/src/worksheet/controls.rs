@@ -47,7 +47,7 @@ pub fn on_text_area(set: &Callback<String>) -> Callback<InputEvent> {
 pub fn text_field(label: &str, name: &'static str, value: &str, set: &Callback<String>) -> Html {
     html! {
         <label class="labeled">{ label }
-            <input class="text" type="text" autocomplete="off" data-test={name}
+            <input class="text" type="text" autocomplete="off" data-field={name} data-test={name}
                 value={value.to_string()} oninput={on_input(set)} />
         </label>
     }
@@ -62,8 +62,8 @@ pub fn text_area(
 ) -> Html {
     html! {
         <label class="labeled">{ label }
-            <textarea class="text" rows="2" data-test={name} value={value.to_string()}
-                oninput={on_text_area(set)} />
+            <textarea class="text" rows="2" data-field={name} data-test={name}
+                value={value.to_string()} oninput={on_text_area(set)} />
         </label>
     }
 }

@@ -13,8 +13,8 @@ use yew::prelude::*;
 
 /// The `id` of the form for the student ID, which the items' buttons also submit.
 pub const ID_FORM: &str = "id-form";
-const ID_FIELD: &str = "[data-test=student-id]";
-const NAME_FIELD: &str = "[data-test=student-name]";
+const ID_FIELD: &str = "[data-field=student-id]";
+const NAME_FIELD: &str = "[data-field=student-name]";
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

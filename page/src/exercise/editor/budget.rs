@@ -7,7 +7,7 @@ use session::Session;
 use session::draft::{BudgetRow, budget_verbs};
 use yew::prelude::*;
 
-const ADD: &str = "[data-test=add-budget]";
+const ADD: &str = ".add-budget";
 
 /// Returns an event handler that edits the budget. From the first edit on, the budget is no longer
 /// suggested from the author's solution.
@@ -52,7 +52,7 @@ pub(super) fn budget(form: &Form) -> Html {
                 { for rows.iter().enumerate().map(|(index, it)| row(form, index, it)) }
             </ul>
             <div class="row spaced">
-                <button class="button small" data-test="add-budget" onclick={add}>
+                <button class="button small add-budget" data-test="add-budget" onclick={add}>
                     { "Add intervention" }</button>
                 { suggestion(source, reset, ADD) }
             </div>

@@ -9,7 +9,7 @@ use session::Session;
 use session::draft::{GoalKind, GoalRow};
 use yew::prelude::*;
 
-const ADD: &str = "[data-test=add-goal]";
+const ADD: &str = ".add-goal";
 
 /// Returns an event handler that edits the goals. Until the first edit, the goals are suggestions
 /// that follow the author's solution. After it, they stay as the author has set them.
@@ -42,7 +42,7 @@ pub(super) fn goals(form: &Form) -> Html {
                 { for rows.iter().enumerate().map(|(index, it)| row(form, index, it)) }
             </ul>
             <div class="row spaced">
-                <button class="button small" data-test="add-goal" onclick={add}>
+                <button class="button small add-goal" data-test="add-goal" onclick={add}>
                     { "Add goal" }</button>
                 { suggestion(source, reset, ADD) }
             </div>

@@ -83,7 +83,7 @@ pub fn Editor(Props { panel, close }: &Props) -> Html {
         let store = store.clone();
         move |(), _| store.change(|_| ())
     });
-    let close = close.reform(|()| _ = focus("[data-test=share]"));
+    let close = close.reform(|()| _ = focus(".share-button"));
     let onkeydown = {
         let close = close.clone();
         move |event: KeyboardEvent| {

@@ -42,7 +42,8 @@ impl Grading {
                     <div>
                         <label class="own"><b>{ "1. What you assigned" }</b>
                             { "Links to exercises or challenges, one per line, or a worksheet" }
-                            <textarea rows="4" wrap="off" spellcheck="false" class="mono"
+                            <textarea rows="4" wrap="off" spellcheck="false"
+                                class="mono mark-exercise"
                                 data-test="mark-exercise" placeholder={TASKS_EXAMPLE}
                                 value={inputs.worksheet_or_links.clone()} oninput={typed} /></label>
                         <p class="row">

@@ -67,7 +67,7 @@ impl Grading {
                     there. Otherwise open your saved marking, or add the missing hand-ins to the \
                     older copy." }</p>
                 <p class="row">
-                    <button class="button primary" data-test="mark-show-older"
+                    <button class="button primary mark-show-older" data-test="mark-show-older"
                         onclick={link.callback(|_| Msg::Storage(Storage::ShowOlder))}>
                         { "Show the older copy" }</button>
                 </p>

@@ -183,10 +183,10 @@ impl Component for Grading {
             self.show_pasted();
         }
         if std::mem::take(&mut self.is_starting) {
-            focus("[data-test=mark-exercise], [data-test=mark-show-older]");
+            focus(".mark-exercise, .mark-show-older");
         }
         if std::mem::take(&mut self.is_asking) {
-            focus("[data-test=mark-question]");
+            focus(".mark-question");
         }
         if std::mem::take(&mut self.is_stepping) {
             reveal(&self.details);

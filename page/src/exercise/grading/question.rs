@@ -61,7 +61,8 @@ impl Grading {
                 .to_string(),
         };
         html! {
-            <div class="notice warn ask" role="alert" tabindex="-1" data-test="mark-question">
+            <div class="notice warn ask mark-question" role="alert" tabindex="-1"
+                data-test="mark-question">
                 <span>{ text }</span>
                 if !self.desk.marking.is_empty() { { save_button(link) } }
                 <button class="button small" data-test="mark-confirm"

@@ -64,7 +64,8 @@ fn next_link(pattern: &str, solved: &Exercise, class: &'static str, text: &str) 
     let link = offered_links::exercise(pattern, &next.id);
     let label = format!("{text}: {}", next.title);
     Some(html! {
-        <a class={classes!("button", class)} data-test="next-exercise" href={href(&link)}
+        <a class={classes!("button", "next-exercise", class)}
+            data-test="next-exercise" href={href(&link)}
             title={label.clone()} aria-label={label}>{ text }</a>
     })
 }
@@ -72,7 +73,7 @@ fn next_link(pattern: &str, solved: &Exercise, class: &'static str, text: &str) 
 /// The link that follows a pattern's last exercise.
 fn list_link() -> Html {
     html! {
-        <a class="button next primary" data-test="next-exercise"
+        <a class="button next primary next-exercise" data-test="next-exercise"
             href={href(&Link::of(Page::Exercises.name()))}>{ "More exercises" }</a>
     }
 }

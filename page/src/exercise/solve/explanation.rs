@@ -20,7 +20,8 @@ use yew::prelude::*;
 pub(super) fn explanation(panel: &Panel, exercise: &Exercise, used: u32) -> Html {
     let pattern = panel.session.trace.pattern;
     html! {
-        <section class="verdict as-said" aria-label="Why it works" data-test="explanation">
+        <section class="verdict as-said why-it-works" aria-label="Why it works"
+            data-test="explanation">
             if panel.session.teaching().is_borrowed_solution(&tab().progress()) {
                 <p class="soft" data-test="borrowed">{ "This solution came with the link, so \
                     it does not count as your progress. Choose Start again to solve the \

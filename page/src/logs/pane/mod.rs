@@ -85,7 +85,8 @@ impl Pane {
         let has_no_messages = trace.messages.is_empty() && trace.cast.len() > 1;
         html! {
             <section class="logged" key={format!("{:p}", Rc::as_ptr(&self.execution))}
-                aria-label={name.to_string()} data-test={format!("side-{at}")}>
+                aria-label={name.to_string()} data-pane={at.to_string()}
+                data-test={format!("side-{at}")}>
                 <p class="row">
                     <b>{ name }</b>
                     <span data-test="log-size">{ format!("{hosts}, {events}") }</span>
@@ -116,7 +117,7 @@ impl Pane {
 
 /// Scrolls a pane's diagram into view.
 pub fn reveal(pane: usize) {
-    let diagram = find(&format!("[data-test=side-{pane}] .frame"));
+    let diagram = find(&format!("[data-pane='{pane}'] .frame"));
     diagram.into_iter().for_each(|it| it.scroll_into_view_with_bool(true));
 }
 

@@ -136,7 +136,8 @@ impl Figures {
             Action::Show(Show::Demonstration(Some(showing.clone())))
         });
         Some(html! {
-            <button class="show-one" data-test={format!("show-one-{id}")} {title} {onclick}>
+            <button class="show-one" name={id.to_string()} data-test={format!("show-one-{id}")}
+                {title} {onclick}>
                 { icon("play") }<span>{ format!("Show me{place}") }</span>
             </button>
         })

@@ -61,7 +61,7 @@ impl Form {
         }
     }
 
-    /// Returns the test id of the button that opens it.
+    /// Returns the name of the button that opens it.
     fn opener(self) -> String {
         match self {
             Form::Command(spec) => format!("open-{}", spec.verb),
@@ -171,7 +171,7 @@ fn use_form_focus(form: Option<Form>) {
     let shown = use_mut_ref(|| form);
     use_effect_with(form, move |form| match (shown.replace(*form), form) {
         (None, Some(_)) => menu_box::take_focus(),
-        (Some(left), None) => _ = focus(&format!(".picked [data-test={}]", left.opener())),
+        (Some(left), None) => _ = focus(&format!(".picked [name={}]", left.opener())),
         _ => {}
     });
 }

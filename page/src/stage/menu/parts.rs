@@ -64,7 +64,7 @@ impl Menu<'_> {
             Form::Command(_) | Form::Delay => ("choice opens", icon("next")),
         };
         html! {
-            <button {class} data-test={form.opener()}
+            <button {class} name={form.opener()} data-test={form.opener()}
                 aria-label={format!("{}: {subject}", form.title())}
                 onclick={self.open.reform(move |_: MouseEvent| Some(form))}>
                 { sign }{ form.title() }</button>

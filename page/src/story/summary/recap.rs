@@ -43,10 +43,10 @@ fn replay(panel: &Panel) -> Html {
         Some(first) => {
             let link =
                 Link { embed: session.link.embed.clone(), ..first.link(&session.link.pattern) };
-            html! { <a class="button" data-test="again" href={href(&link)}>{ label }</a> }
+            html! { <a class="button again" data-test="again" href={href(&link)}>{ label }</a> }
         }
         None => html! {
-            <button class="button" data-test="again" onclick={panel.on(Move::Home)}>
+            <button class="button again" data-test="again" onclick={panel.on(Move::Home)}>
                 { label }</button>
         },
     }

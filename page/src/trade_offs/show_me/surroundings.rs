@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-const CARD: &str = "[data-test=change]";
+const CARD: &str = "section.effect";
 /// Time in ms until the title gets the focus. Orca follows each `<select>` that appears, such as a
 /// setting's, so the title must come after them.
 const TITLE_DELAY_MS: u32 = 250;
@@ -27,8 +27,8 @@ pub(super) fn use_focus(subject: Option<Subject>) {
         let pending = is_wanted.then(|| Timeout::new(TITLE_DELAY_MS, || _ = focus(".show-title")));
         // All values is drawn anew, so its button is found by its column.
         let twin = match subject {
-            Some(Subject::CountedRun(column, _)) => format!("[data-test=show-one-{column}]"),
-            _ => "[data-test=show-me]".to_string(),
+            Some(Subject::CountedRun(column, _)) => format!(".show-one[name='{column}']"),
+            _ => ".shows-me".to_string(),
         };
         let restore = move || {
             let opener = opener.filter(|it| it.is_connected());

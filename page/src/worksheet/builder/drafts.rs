@@ -71,7 +71,7 @@ impl Builder {
             }
             DraftMsg::Answered => {
                 self.read_stored();
-                self.focus = Some("[data-test=title], [data-test=show-older-draft]".to_string());
+                self.focus = Some("[data-field=title], .show-older-draft".to_string());
             }
             DraftMsg::Reload => {}
         }
@@ -98,7 +98,7 @@ impl Builder {
     }
 
     fn ask(&mut self, question: Option<Question>) {
-        let target = if question.is_some() { "[data-test=draft-question]" } else { "#items" };
+        let target = if question.is_some() { ".draft-question" } else { "#items" };
         (self.question, self.focus) = (question, Some(target.to_string()));
     }
 
@@ -144,7 +144,8 @@ impl Builder {
             }
         };
         html! {
-            <p class="notice warn ask" role="alert" tabindex="-1" data-test="draft-question">
+            <p class="notice warn ask draft-question" role="alert" tabindex="-1"
+                data-test="draft-question">
                 <span>{ text }</span>
                 { for lost }
                 <button class="button small" data-test="draft-confirm"
@@ -204,7 +205,7 @@ pub(super) fn older_notice(send: &Callback<DraftMsg>) -> Html {
         <p class="notice warn ask" role="alert" data-test="older-draft">
             <span>{ "The browser could not keep your latest changes, so it has only an older \
                 draft. If another tab still has them, go on there." }</span>
-            <button class="button small" data-test="show-older-draft"
+            <button class="button small show-older-draft" data-test="show-older-draft"
                 onclick={send.reform(|_: MouseEvent| DraftMsg::AcceptOlder)}>
                 { "Go on with the older draft" }</button>
         </p>

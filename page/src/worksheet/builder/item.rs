@@ -16,9 +16,9 @@ use yew::prelude::*;
 
 const SAME_TASK: &str = "Everyone gets the same task, so students can share a solution.";
 
-/// Returns the CSS selector of the control whose `data-test` is `name`, in the item at index `at`.
-pub fn selector(at: usize, name: &str) -> String {
-    format!("{} [data-test={name}]", card_selector(at))
+/// Returns the CSS selector of the `control`, itself a selector, in the item at index `at`.
+pub fn selector(at: usize, control: &str) -> String {
+    format!("{} {control}", card_selector(at))
 }
 
 /// The item being edited, with its index and the callback that sends edits to the builder.

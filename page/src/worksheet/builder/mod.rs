@@ -234,7 +234,7 @@ impl Builder {
         let is_complete = matches!(item.kind, Kind::Chapter(_))
             || item.link().is_some_and(|link| link.exercise.is_some());
         self.expanded = (!is_complete).then_some(at);
-        self.focus = self.expanded.map(|at| item::selector(at, "item-title"));
+        self.focus = self.expanded.map(|at| item::selector(at, "[data-field=item-title]"));
         self.sheet.items.push(item);
     }
 
@@ -243,7 +243,7 @@ impl Builder {
         self.expanded = self.expanded.filter(|at| *at == from).map(|_| to);
         self.status = format!("Item {} is now item {}.", from + 1, to + 1);
         // Keep the focus on the arrow button that was pressed.
-        let button = if to < from { "move-up" } else { "move-down" };
+        let button = if to < from { ".move-up" } else { ".move-down" };
         self.focus = Some(item::selector(to, button));
     }
 

@@ -20,7 +20,7 @@ impl Builder {
         self.record(Removal { at, item, rest: None });
         (self.status, self.expanded) = (format!("Removed item {}.", at + 1), None);
         let next = self.sheet.items.len().checked_sub(1).map(|last| last.min(at));
-        self.focus = Some(next.map_or("#items".to_string(), |at| item::selector(at, "toggle")));
+        self.focus = Some(next.map_or("#items".to_string(), |at| item::selector(at, ".toggle")));
     }
 
     pub(super) fn remove_option(&mut self, at: usize, option: usize) {
@@ -35,7 +35,7 @@ impl Builder {
             self.record(Removal { at, item, rest: Some(rest) });
         }
         self.status = format!("Removed option {} of item {}.", option + 1, at + 1);
-        self.focus = Some(item::selector(at, "option"));
+        self.focus = Some(item::selector(at, ".option-row .text"));
     }
 
     fn record(&mut self, removal: Removal) {
@@ -51,7 +51,7 @@ impl Builder {
         };
         self.expanded = removal.rest.as_ref().map(|_| at);
         self.status = format!("Restored item {}.", at + 1);
-        self.focus = Some(item::selector(at, "toggle"));
+        self.focus = Some(item::selector(at, ".toggle"));
         self.removals.pop();
         tab().save_removals(&self.removals);
     }

@@ -4,8 +4,7 @@ use super::run;
 use crate::Raft;
 use crate::checks::guarantees::{DURABLE, ELECTED, HEARD, IN_ORDER, MATCHING, ONE_LEADER, TAKEN};
 use crate::engine::algorithm::RULES;
-use lesson::run::trace::VerdictStatus;
-use testing::{assert_holds, assert_not_judged, excuse, rules, verdict_status};
+use testing::{assert_holds, assert_not_judged, excuse, rules};
 
 const THREE: &str = "nodes=3&latency=constant&skip=all";
 
@@ -21,7 +20,7 @@ fn a_subscriber_that_never_gets_an_event_is_not_judged() {
 }
 
 #[test]
-fn the_guarantee_holds_exactly_if_an_operator_that_restarts_while_subscribing_gets_the_event() {
+fn an_operator_that_restarts_while_subscribing_gets_the_event_and_the_guarantee_holds() {
     let trace = run(&format!(
         "{THREE}&do=400ms.unsubscribe.OP~500ms.subscribe.OP~0.drop.OP-ES.2~510ms.crash.OP~\
          520ms.restart.OP~1s.alert.S1"
@@ -29,7 +28,8 @@ fn the_guarantee_holds_exactly_if_an_operator_that_restarts_while_subscribing_ge
     let mut notes = trace.records.iter().flat_map(|record| &record.notes);
     let has_event =
         notes.any(|it| it.fact_id == "takes-event" && Some(it.node) == trace.node_by_code("OP"));
-    assert_eq!(*verdict_status(&trace, TAKEN) == VerdictStatus::Held, has_event);
+    assert!(has_event);
+    assert_holds(&trace, TAKEN);
 }
 
 #[test]

@@ -25,6 +25,17 @@
 //!
 //! The name after `with` (here, `SETTINGS`) refers to a table of each setting's label and
 //! description. The table's keys are the names that links use.
+//!
+//! # Adding a setting to a pattern
+//!
+//! 1. Add its line to the pattern's `settings!`. Choose the default that leaves every run as it is,
+//!    because stored links do not name the setting.
+//! 2. Add a `phrase` with its name, label and help to the table, in the pattern's folder `text`.
+//! 3. Read the new field in the engine. Links, the tab Settings and the command now accept it.
+//! 4. Run `UPDATE=1 cargo test --test all -- golden:: docs::`, which adds it to the reference. No
+//!    digest may change.
+//!
+//! `docs/changing-a-pattern.md` explains how to list it among the design choices.
 
 use crate::lesson::{Choice, Param, Phrase, Values};
 use sim::Span;

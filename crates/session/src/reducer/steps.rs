@@ -58,7 +58,7 @@ impl Session {
         self.before_step(self.transport.view_options()).previous_step(catalog).unwrap_or_else(start)
     }
 
-    /// Drops the picture of a step, unless this session still rests where the live run `before` did.
+    /// Drops the picture of a step, unless this session rests where the live run `before` did.
     pub(super) fn paced_live(self, before: &Session) -> Session {
         let is_same_moment = (self.live(), self.cursor()) == (before.live(), before.cursor());
         let stays = is_same_moment && !self.is_playing() && Rc::ptr_eq(&self.trace, &before.trace);

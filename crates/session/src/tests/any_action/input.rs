@@ -1,8 +1,5 @@
 //! Random input for a session, whose ids may come from another run or be out of any range.
 
-#[path = "recording.rs"]
-mod recording;
-
 use crate::settings::showing::{DemonstrationSpec, Subject};
 use crate::teaching::notes::Note;
 use crate::{

@@ -68,9 +68,14 @@ fn is_overdue(trace: &Trace, at: u32) -> bool {
     };
     let now = trace.record(at);
     let earlier = || trace.records[..at as usize].iter().rev().filter(|it| it.node == now.node);
-    let Some(sent) = waits(&now).then(|| earlier().find(sends)).flatten() else { return false };
-    let is_late = |it: &Record| it.time > sent.time.after(Span::seconds(1));
-    is_late(now) && !earlier().find(waits).is_some_and(is_late)
+    if !waits(&now) {
+        return false;
+    }
+    let is_late = |it: &Record, sent: &Record| it.time > sent.time.after(Span::seconds(1));
+    // An older request was overdue already. Searching on for it would take quadratic time.
+    let waited = earlier().find(waits);
+    let mut recent = earlier().take_while(|it| waited.is_none_or(|waited| !is_late(waited, it)));
+    recent.find(sends).is_some_and(|sent| is_late(now, sent))
 }
 
 fn is_replicated(values: &Values) -> bool {

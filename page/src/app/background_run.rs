@@ -12,7 +12,7 @@ use course::catalog::Catalog;
 use gloo_timers::callback::Timeout;
 use lesson::link::Link;
 use lesson::run::{IncrementalRun, Trace};
-use session::{Action, LongRuns, Route};
+use session::{Action, LongRuns, Route, Set};
 use view::format_length;
 use yew::prelude::*;
 
@@ -143,9 +143,9 @@ impl App {
 
 /// Whether both actions set the same parameter.
 fn is_same_param(one: &Action, other: &Action) -> bool {
-    match (one, other) {
-        (Action::SetParam(one, _), Action::SetParam(other, _)) => one == other,
-        (Action::SetParams(_), Action::SetParams(_)) => true,
-        _ => false,
+    let (Action::Set(one), Action::Set(other)) = (one, other) else { return false };
+    match one {
+        Set::Param(one, _) => matches!(other, Set::Param(other, _) if one == other),
+        Set::Params(_) => matches!(other, Set::Params(_)),
     }
 }

@@ -13,7 +13,7 @@ use crate::widgets::scroll::scroll_into_view;
 use lesson::link::Link;
 use patternscope::patterns::catalog;
 use session::found_run::story_link;
-use session::{Action, Session};
+use session::{Action, Move, Play, Session};
 use sim::Time;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -34,8 +34,8 @@ pub fn Found(panel: &Panel) -> Html {
     });
     use_start(panel, experiment);
     let is_story = session.story().follows_found_run_story();
-    let is_due = !is_story
-        || session.story().is_at_story_end() && !session.playback().is_part_still_moving();
+    let is_due =
+        !is_story || session.story().is_at_story_end() && !session.story().is_part_still_moving();
     use_effect_with(is_due && is_story, |_| scroll_into_view(".column > .found", (0.0, 0.0)));
     let Some((run, remedy, story)) = (*content).as_ref().filter(|_| is_due) else {
         return html! {};
@@ -100,9 +100,9 @@ fn use_start(panel: &Panel, experiment: Rc<Link>) {
         }
         if let Some(last) = session.story().stops().last().filter(|_| starts) {
             send.emit(if reduced_motion() {
-                Action::GoToEvent(last.event)
+                Action::Move(Move::To(last.event))
             } else {
-                Action::TogglePlay
+                Action::Play(Play::Toggle)
             });
         }
     });

@@ -27,7 +27,7 @@ use challenges::{
 use lesson::link::Link;
 use saved_work::ownership::Change;
 use script::Warning;
-use session::{Action, Session};
+use session::{Action, Edit, Move, Session};
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -147,7 +147,7 @@ impl Controls {
             }
             Command::GoToStep(event) => {
                 self.show(Tab::Result);
-                view.panel.send.emit(Action::GoToEvent(event));
+                view.panel.send.emit(Action::Move(Move::To(event)));
             }
             Command::Fold => self.is_folded.set(!view.is_folded),
             Command::Cancel => self.tester.cancel(),
@@ -219,16 +219,14 @@ pub fn Screen(run: &Run) -> Html {
             }
         }
     });
-    let send =
-        use_callback(
-            (playback.send, command.clone()),
-            move |action, (send, command)| match action {
-                Action::AddIntervention(text) if current().is_some_and(|view| view.is_edited()) => {
-                    command.emit(Command::NewRun(Some(text)));
-                }
-                action => send.emit(action),
-            },
-        );
+    let send = use_callback((playback.send, command.clone()), move |action, (send, command)| {
+        if let Action::Edit(Edit::Add(text)) = &action
+            && current().is_some_and(|view| view.is_edited())
+        {
+            return command.emit(Command::NewRun(Some(text.clone())));
+        }
+        send.emit(action);
+    });
     let inspect = use_callback(command.clone(), |(), it| it.emit(Command::Show(Tab::Inspect)));
     let run = Run { send, inspect, ..run.clone() };
     let failure = revealed(session, (*failure).as_ref());

@@ -49,7 +49,7 @@ use pasted::Pasted;
 use patternscope::guide::Page;
 use patternscope::guide::reasons::is_clock_example;
 use saved_work::ownership::Work;
-use session::Action;
+use session::{Action, Move, Select};
 use std::collections::VecDeque;
 use std::rc::Rc;
 use view::Target;
@@ -119,11 +119,11 @@ impl Component for LogViewer {
     fn create(ctx: &Context<Self>) -> LogViewer {
         let link = ctx.link().clone();
         let handler = Callback::from(move |action: Action| {
-            let is_read_only = action.is_read_only();
-            if is_read_only {
+            let is_allowed = action.is_allowed_in_logs();
+            if is_allowed {
                 link.send_message(Msg::Key(action));
             }
-            is_read_only
+            is_allowed
         });
         set_title(&format!("{} · patternscope", Page::Log.title()));
         let mut viewer = LogViewer {
@@ -191,8 +191,8 @@ impl Component for LogViewer {
             Msg::Show(pane, place) => self.set_pane(pane, place),
             Msg::Do(pane, action) => return self.dispatch(pane, action),
             Msg::Reveal(pane, event) => {
-                self.dispatch(pane, Action::GoToEvent(event));
-                self.dispatch(pane, Action::Select(Some(Target::Event(event))));
+                self.dispatch(pane, Action::Move(Move::To(event)));
+                self.dispatch(pane, Action::Select(Select::Target(Some(Target::Event(event)))));
                 // Scroll to the pane only after the next render. Until the lists below the diagram
                 // are rendered, the page may be too short to scroll that far.
                 Timeout::new(0, move || pane::reveal(pane)).forget();
@@ -200,12 +200,12 @@ impl Component for LogViewer {
             Msg::Search(pane, query) => {
                 if let Some(event) = self.panes.get_mut(pane).and_then(|pane| pane.set_query(query))
                 {
-                    self.dispatch(pane, Action::GoToEvent(event));
+                    self.dispatch(pane, Action::Move(Move::To(event)));
                 }
             }
             Msg::Next(pane, direction) => {
                 if let Some(event) = self.panes.get(pane).and_then(|pane| pane.next(direction)) {
-                    self.dispatch(pane, Action::GoToEvent(event));
+                    self.dispatch(pane, Action::Move(Move::To(event)));
                 }
             }
             Msg::ToggleHost(pane, node) => {
@@ -299,10 +299,10 @@ impl LogViewer {
     }
 
     fn dispatch(&mut self, pane: usize, action: Action) -> bool {
-        let Some(shown) = self.panes.get_mut(pane).filter(|_| action.is_read_only()) else {
+        let Some(shown) = self.panes.get_mut(pane).filter(|_| action.is_allowed_in_logs()) else {
             return false;
         };
-        if !matches!(action, Action::Hover(_)) {
+        if !matches!(action, Action::Select(Select::Hover(_))) {
             self.active_pane = pane;
         }
         let next = shown.session.update(&self.catalog, action);

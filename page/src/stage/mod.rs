@@ -41,7 +41,7 @@ use menu::wire::{Wire, WireMenu};
 use partition_gesture::{CutLine, draw_line, on_drag};
 use ring::Ring;
 use scene::{Fitted, SceneView};
-use session::{Action, NarrationSource, Session};
+use session::{Action, Inspect, NarrationSource, Select, Session};
 use setting_lines::use_setting_lines;
 use sim::NodeId;
 use std::rc::Rc;
@@ -83,7 +83,7 @@ impl Props {
         let (send, hovered) = (self.send.clone(), self.session.selection.hovered());
         Callback::from(move |target| {
             if target != hovered {
-                send.emit(Action::Hover(target));
+                send.emit(Action::Select(Select::Hover(target)));
             }
         })
     }
@@ -110,7 +110,7 @@ pub fn Stage(props: &Props) -> Html {
     let rooms = scene::rooms(undivided, props.text_px);
     let planned = session.clip().and_then(|clip| clip.end_scene()).cloned().map(ByAddress);
     let style =
-        (planned, use_motion(), session.playback().narration_source() == NarrationSource::Step);
+        (planned, use_motion(), session.story().narration_source() == NarrationSource::Step);
     let scene = use_memo((moment, style, session.story().scene_options(), rooms), |(.., rooms)| {
         rooms.iter().find_map(|room| session.inspector().scene(*room)).map(Rc::new)
     });
@@ -143,10 +143,14 @@ pub fn Stage(props: &Props) -> Html {
             if let (true, Some(Target::Node(node)), Some(Target::Node(other))) =
                 (extends, selected, target)
             {
-                return send.emit(Action::CompareNodes(node, Some(other)));
+                return send.emit(Action::Inspect(Inspect::CompareNodes(node, Some(other))));
             }
             // A second click deselects.
-            send.emit(Action::Select(if target == selected { None } else { target }));
+            send.emit(Action::Select(Select::Target(if target == selected {
+                None
+            } else {
+                target
+            })));
         })
     };
     let drag = if session.inspector().offers_split() {
@@ -239,7 +243,7 @@ pub fn mechanism_class(session: &Session) -> Option<&'static str> {
 /// Returns the CSS class `stepping` if the subtitle speaks in place of the story's text, and also
 /// `playing` while a way plays.
 pub fn narrator_class(session: &Session) -> Option<&'static str> {
-    match session.playback().narration_source() {
+    match session.story().narration_source() {
         NarrationSource::Part => None,
         NarrationSource::Step => Some("stepping"),
         NarrationSource::Title => Some("stepping playing"),

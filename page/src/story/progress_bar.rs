@@ -6,7 +6,7 @@ use crate::panel::{Highlight, Panel};
 use crate::widgets::icon::icon;
 use lesson::pluralize;
 use session::tour::{PanelContent, Stop};
-use session::{Action, NarrationSource, Session};
+use session::{Action, Move, NarrationSource, Session};
 use view::Target;
 use yew::prelude::*;
 
@@ -56,7 +56,7 @@ pub fn progress(panel: &Panel, page: &PanelContent) -> Html {
 fn go_to_stop(panel: &Panel, stop: &Stop) -> Action {
     match panel.session.story().link_to_part(stop.parts[0].name) {
         Some(link) => Action::Open(Box::new(link)),
-        None => Action::GoToEvent(stop.event),
+        None => Action::Move(Move::To(stop.event)),
     }
 }
 
@@ -74,7 +74,7 @@ pub fn part_number(session: &Session, page: &PanelContent) -> String {
         }
         (number, all)
             if session.follows_story()
-                && session.playback().narration_source() != NarrationSource::Part =>
+                && session.story().narration_source() != NarrationSource::Part =>
         {
             format!("After part {number} of {all}")
         }
@@ -88,7 +88,7 @@ fn count(panel: &Panel, page: &PanelContent) -> Html {
             <span class="number">{ part_number(&panel.session, page) }</span>
             if let Some(link) = chapters::problem_link(&panel.session) {
                 { link }
-            } else if panel.session.inspector().has_just_switched_run() {
+            } else if panel.session.story().has_just_switched_run() {
                 <span class="new-run" data-test="new-run">{ "a new run starts here" }</span>
             }
         </>

@@ -8,7 +8,7 @@ use crate::owner::tab;
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use lesson::telling::Offer;
-use session::{Action, Guess, Session};
+use session::{Edit, Guess, Move, Play, Session};
 use yew::prelude::*;
 
 /// The label after the last part. An embedded story has no summary.
@@ -32,7 +32,7 @@ pub fn StepButtons(Props { panel, show_question }: &Props) -> Html {
     let is_first = session.story().is_at_start() && previous.is_none();
     let back = match previous {
         Some(link) => Callback::from(move |_: MouseEvent| navigate(&link)),
-        None => panel.on(Action::Part(-1)),
+        None => panel.on(Move::Part(-1)),
     };
     let onclick = move |_: MouseEvent| drawer.iter().for_each(|it| it.dispatch(Change::MoveOn));
     let next = match show_question {
@@ -63,7 +63,7 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
     let offer = main_offer(session);
     let last = session.trace.last();
     let (question, is_at_end) = (session.story().question(), session.story().is_at_story_end());
-    let is_under_way = session.is_playing() || session.playback().is_part_still_moving();
+    let is_under_way = session.is_playing() || session.story().is_part_still_moving();
     let is_over = session.story().ends_chapter() && question.is_none() && !is_under_way;
     let next_item = is_over.then(|| crate::worksheet::next_button("button next primary", test));
     if let Some(button) = next_item.flatten() {
@@ -104,9 +104,9 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
             let panel = panel.clone();
             Callback::from(move |_| answer(&panel, Guess::Skipped))
         }
-        _ if offer.is_some() && !is_under_way => panel.on(Action::TakeOffer),
-        _ if plays_again => panel.on(Action::TogglePlay),
-        _ => panel.on(Action::NextPart),
+        _ if offer.is_some() && !is_under_way => panel.on(Edit::TakeOffer),
+        _ if plays_again => panel.on(Play::Toggle),
+        _ => panel.on(Play::NextPart),
     };
     // After a found run, its remedy is the way on.
     let is_primary =

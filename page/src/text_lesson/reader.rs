@@ -10,7 +10,7 @@ use patternscope::guide::text_lessons::reading::Reading;
 use patternscope::guide::text_lessons::worksheet::Position;
 use patternscope::guide::text_lessons::{Part, TextLesson};
 use session::trade_offs::FirstPlayPhase;
-use session::{Action, Guess};
+use session::{Action, Guess, Move};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq)]
@@ -34,10 +34,11 @@ pub(super) fn use_reader(lesson: &'static TextLesson, number: usize) -> Reader {
     use_effect_with(reader.clone(), |reader| {
         let reader = reader.clone();
         let listener = intercept(Callback::from(move |shortcut| {
-            match shortcut {
-                Action::Part(1) => reader.next(),
-                Action::Part(_) => reader.back(),
-                _ => return false,
+            let Action::Move(Move::Part(by)) = shortcut else { return false };
+            if by == 1 {
+                reader.next()
+            } else {
+                reader.back()
             }
             true
         }));

@@ -20,7 +20,7 @@ impl ActingView<'_> {
     /// event at time 0 has only the point after it. If the node has already sent a message at the
     /// same time, there is no point before the first message.
     pub fn crash_points(self, event: u32) -> Vec<CrashPoint> {
-        let trace = &self.trace;
+        let trace = self.trace();
         let record = trace.record(event);
         let can_crash =
             event <= trace.last() && record.kind.runs_protocol_code() && !trace.is_imported();
@@ -69,7 +69,7 @@ impl ActingView<'_> {
 mod tests {
 
     use crate::patterns::catalog;
-    use crate::{Action, Route, Session};
+    use crate::{Edit, Route, Session};
     use lesson::link::Link;
     use lesson::run::trace::{FaultIntervalKind, RecordKind};
 
@@ -95,8 +95,8 @@ mod tests {
                 let letters = record.sent.iter().map(|id| &session.trace.messages[*id as usize]);
                 let sent = letters.filter(|message| message.copy_of.is_none()).count();
                 for (at, point) in points.iter().enumerate() {
-                    let after = session
-                        .update(&catalog, Action::AddTimedIntervention(point.intervention.clone()));
+                    let after =
+                        session.update(&catalog, Edit::AddTimed(point.intervention.clone()));
                     let context = format!("{}: event {event}, {}", after.link, point.description);
                     let node = record.node.expect("points are of a node");
                     let down = after.trace.fault_intervals.iter().find(|interval| {

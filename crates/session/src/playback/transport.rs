@@ -91,12 +91,21 @@ impl Transport {
 
     /// Returns the action to send when the clip has ended.
     pub fn action_after_clip(&self) -> Action {
-        if self.is_in_reading_pause() { Action::NextPart } else { Action::Tick }
+        if self.is_in_reading_pause() {
+            Action::Play(crate::Play::NextPart)
+        } else {
+            Action::Play(crate::Play::Tick)
+        }
     }
 
     /// Whether **Play** rests at a part.
     pub fn is_in_reading_pause(&self) -> bool {
         self.clip().is_some_and(|clip| clip.kind == Kind::Reading)
+    }
+
+    /// Whether the cursor has come to rest, and the clip that leads there is still playing.
+    pub(crate) fn is_in_last_move(&self) -> bool {
+        self.clip().is_some() && !self.is_playing && !self.is_in_reading_pause()
     }
 
     /// Returns the label of the fast-forward that is playing.

@@ -6,7 +6,7 @@
 //! part that has a place in the chapter's own run offers its further run there as a button.
 
 use super::place::{StoryPlace, ToldChapter};
-use crate::{Action, StoryView};
+use crate::StoryView;
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::StoryPart;
@@ -105,6 +105,17 @@ impl FurtherRun {
 }
 
 impl StoryView<'_> {
+    /// Whether the story has just left one run for another: at the opening of a later chapter, or
+    /// in the first part of a further run.
+    pub fn has_just_switched_run(self) -> bool {
+        let (Some((index, chapter)), Some(part)) = (self.chapter(), self.part()) else {
+            return false;
+        };
+        let is_opening = part.id == chapter.parts[0].id && part.event == self.cursor();
+        let first = self.place().further_run().map(|run| chapter.parts[run.first_part_index].id);
+        first == Some(part.id) || (index > 0 && is_opening)
+    }
+
     /// Whether this run is the further run of one of the chapter's parts.
     pub fn is_further_run(self) -> bool {
         self.place().further_run().is_some()
@@ -117,7 +128,12 @@ impl StoryView<'_> {
 
     /// Returns whether **Next part** opens another run of this chapter.
     pub fn has_next_part_elsewhere(self) -> bool {
-        self.part_elsewhere(&Action::NextPart).is_some()
+        self.next_part_elsewhere().is_some()
+    }
+
+    /// Returns the link to that run.
+    pub(crate) fn next_part_elsewhere(self) -> Option<Link> {
+        if self.is_playing() { None } else { self.part_elsewhere(1) }
     }
 
     /// Returns the runs that `part` offers as buttons, without the one that is open.
@@ -125,19 +141,18 @@ impl StoryView<'_> {
         part.run_buttons.get(usize::from(self.is_further_run())..).unwrap_or_default()
     }
 
-    /// Returns the link to the part that `action` leads to, if that part is in another run of this
-    /// chapter.
-    pub(crate) fn part_elsewhere(self, action: &Action) -> Option<Link> {
+    /// Returns the link to the next part if `by` is positive, or to the previous one, if that part
+    /// is in another run of this chapter.
+    pub(crate) fn part_elsewhere(self, by: i32) -> Option<Link> {
         // Another link would drop the notes that a teacher attached to this one.
-        if !self.follows_story() || !self.reading.notes().is_empty() {
+        if !self.follows_story() || !self.reading().notes().is_empty() {
             return None;
         }
         let current = self.parts_shown().checked_sub(1)?;
-        let event = self.trace.parts[current].trigger_event?;
-        let index = match action {
-            Action::NextPart if self.is_playing() => return None,
-            Action::NextPart | Action::Part(1..) if self.cursor() >= event => current + 1,
-            Action::Part(..=-1) if self.cursor() <= event => current.checked_sub(1)?,
+        let event = self.trace().parts[current].trigger_event?;
+        let index = match by {
+            1.. if self.cursor() >= event => current + 1,
+            ..=-1 if self.cursor() <= event => current.checked_sub(1)?,
             _ => return None,
         };
         self.link_to_other_run(index)
@@ -145,9 +160,9 @@ impl StoryView<'_> {
 
     /// Returns the link to the chapter's part with this index, if it is shown in another run.
     pub(crate) fn link_to_other_run(self, index: usize) -> Option<Link> {
-        let (chapter, pattern) = (self.chapter()?.1, &self.link.pattern);
+        let (chapter, pattern) = (self.chapter()?.1, &self.link().pattern);
         let further = chapter.parts.get(index)?.further_run(pattern);
-        if self.is_further_run() && self.trace.parts[index].trigger_event.is_some() {
+        if self.is_further_run() && self.trace().parts[index].trigger_event.is_some() {
             return None;
         }
         let link = match (further, self.place()) {
@@ -158,6 +173,6 @@ impl StoryView<'_> {
             }
             (None, _) => self.written_chapter()?.part_link(pattern, index),
         };
-        Some(Link { embed: self.link.embed.clone(), ..link })
+        Some(Link { embed: self.link().embed.clone(), ..link })
     }
 }

@@ -49,7 +49,7 @@ impl<'s> StoryView<'s> {
     /// next, unless they would give away an answer.
     pub fn panel_content(self) -> PanelContent<'s> {
         let mut page = self.page_at_rest();
-        if self.playback().is_part_still_moving() {
+        if self.is_part_still_moving() {
             return self.before_settling(page);
         }
         // A reader who steps past a question can still answer it, so the next title has to wait.
@@ -121,7 +121,7 @@ impl<'s> StoryView<'s> {
                 let judged = GradedAnswer { question, reason: Some(reason.to_string()) };
                 if is_next { &mut page.recent_answers } else { &mut page.earlier_answers }
                     .push(judged);
-            } else if event > self.playhead.previous() || event >= since {
+            } else if event > self.playhead().previous() || event >= since {
                 let reason = self.reason(question.part, event, &mut page.parts);
                 page.recent_answers.push(GradedAnswer { question, reason });
             } else {
@@ -161,7 +161,8 @@ impl<'s> StoryView<'s> {
         if let Some(part) = parts.min_by_key(|part| part.declared_index) {
             return Some(part.text.clone());
         }
-        let notes: Vec<&str> = self.trace.record(event).notes.iter().map(|it| &*it.text).collect();
+        let notes: Vec<&str> =
+            self.trace().record(event).notes.iter().map(|it| &*it.text).collect();
         (!notes.is_empty()).then(|| notes.join(" "))
     }
 }
@@ -169,8 +170,8 @@ impl<'s> StoryView<'s> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Action;
     use crate::patterns::catalog;
+    use crate::{Move, Play, Read};
 
     #[test]
     fn an_answer_is_judged_with_its_reason() {
@@ -180,12 +181,12 @@ mod tests {
             let (part, question) = session.story().question().expect("what will the doctor see?");
             let name = part.name;
             assert_eq!(question.options.len(), 4);
-            session = session.update(&catalog, Action::Guess(name, Guess::Chose(chosen)));
+            session = session.update(&catalog, Read::Guess(name, Guess::Chose(chosen)));
             let page = session.story().panel_content();
             assert!(page.recent_answers.is_empty(), "not before it is seen");
             assert_eq!(page.question.map(|it| it.part.name), Some(name), "it waits for the run");
             let event = session.story().next_stop();
-            session = session.update(&catalog, Action::GoToEvent(event));
+            session = session.update(&catalog, Move::To(event));
             let page = session.story().panel_content();
             let judged = page.recent_answers.last().expect("a verdict");
             assert_eq!(judged.question.is_correct(), Some(chosen == 0));
@@ -194,7 +195,7 @@ mod tests {
             assert!(page.parts.iter().all(|part| part.text != reason), "nothing is shown twice");
             assert_eq!(judged.alternate_run().is_some(), elsewhere);
             // Later it is one of the earlier answers.
-            let end = session.update(&catalog, Action::Step).update(&catalog, Action::End);
+            let end = session.update(&catalog, Play::Step).update(&catalog, Move::End);
             assert_eq!(end.story().panel_content().earlier_answers.len(), 1, "{chosen}");
         }
     }

@@ -11,7 +11,7 @@ use course::exercise::Exercise;
 use course::exercise::assignment::{base_name, student_of};
 use lesson::link::Link;
 use patternscope::guide::{Page, offered_links};
-use session::Action;
+use session::Edit;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -33,7 +33,7 @@ pub fn Buttons(Props { panel, solved }: &Props) -> Html {
         <>
             // This row is sticky, so Next is in view however long the explanation is.
             <div class={classes!("steps", solved.then_some("solved"))}>
-                <button class="button" data-test="start-again" onclick={panel.on(Action::Reset)}>
+                <button class="button" data-test="start-again" onclick={panel.on(Edit::Reset)}>
                     { "Start again" }</button>
                 if is_coursework {
                     <HandIn panel={panel.clone()} solved={*solved} />
@@ -64,7 +64,8 @@ fn next_link(pattern: &str, solved: &Exercise, class: &'static str, text: &str) 
     let link = offered_links::exercise(pattern, &next.id);
     let label = format!("{text}: {}", next.title);
     Some(html! {
-        <a class={classes!("button", class)} data-test="next-exercise" href={href(&link)}
+        <a class={classes!("button", "next-exercise", class)}
+            data-test="next-exercise" href={href(&link)}
             title={label.clone()} aria-label={label}>{ text }</a>
     })
 }
@@ -72,7 +73,7 @@ fn next_link(pattern: &str, solved: &Exercise, class: &'static str, text: &str) 
 /// The link that follows a pattern's last exercise.
 fn list_link() -> Html {
     html! {
-        <a class="button next primary" data-test="next-exercise"
+        <a class="button next primary next-exercise" data-test="next-exercise"
             href={href(&Link::of(Page::Exercises.name()))}>{ "More exercises" }</a>
     }
 }

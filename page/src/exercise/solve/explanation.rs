@@ -12,7 +12,7 @@ use crate::text::{capitalize, prose};
 use course::exercise::assignment::base_name;
 use course::exercise::{self, Exercise, Par};
 use lesson::link::Link;
-use session::Action;
+use session::Move;
 use yew::prelude::*;
 
 /// Explains why the solution works, and offers another variant. `used` is the solution's number of
@@ -20,7 +20,8 @@ use yew::prelude::*;
 pub(super) fn explanation(panel: &Panel, exercise: &Exercise, used: u32) -> Html {
     let pattern = panel.session.trace.pattern;
     html! {
-        <section class="verdict as-said" aria-label="Why it works" data-test="explanation">
+        <section class="verdict as-said why-it-works" aria-label="Why it works"
+            data-test="explanation">
             if panel.session.teaching().is_borrowed_solution(&tab().progress()) {
                 <p class="soft" data-test="borrowed">{ "This solution came with the link, so \
                     it does not count as your progress. Choose Start again to solve the \
@@ -82,7 +83,7 @@ fn violations(panel: &Panel) -> Html {
             <>
                 <p class="reason"><b>{ headline }{ ". " }</b>{ prose(&capitalize(&why)) }{ "." }</p>
                 <button class="button" data-test="where"
-                    onclick={panel.on(Action::GoToEvent(event))}>
+                    onclick={panel.on(Move::To(event))}>
                     { "See where it breaks" }</button>
             </>
         }

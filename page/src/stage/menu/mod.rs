@@ -20,7 +20,7 @@ use crate::chunks::{self, Urgency, use_chunks};
 use crate::panel::Panel;
 use lesson::CommandSpec;
 use menu_box::MenuBox;
-use session::{Action, Session};
+use session::{Action, Select, Session};
 use view::Target;
 use view::ring::overlay::PanelPosition;
 use yew::prelude::*;
@@ -61,7 +61,7 @@ impl Form {
         }
     }
 
-    /// Returns the test id of the button that opens it.
+    /// Returns the name of the button that opens it.
     fn opener(self) -> String {
         match self {
             Form::Command(spec) => format!("open-{}", spec.verb),
@@ -138,7 +138,7 @@ fn SelectionMenu(Props { panel, target, effect, place, side, inspect }: &Props) 
         <MenuBox place={place.clone()} side={*side} {title} {subtitle} {label} test_id="selected"
             class={classes!(session.selection.operator().map(|_| "with-rows"))}
             back={form.map(|_| menu.open.reform(|_: MouseEvent| None))}
-            close={panel.send.reform(|()| Action::Select(None))}>
+            close={panel.send.reform(|()| Action::Select(Select::Target(None)))}>
             { body }
         </MenuBox>
     }
@@ -171,7 +171,7 @@ fn use_form_focus(form: Option<Form>) {
     let shown = use_mut_ref(|| form);
     use_effect_with(form, move |form| match (shown.replace(*form), form) {
         (None, Some(_)) => menu_box::take_focus(),
-        (Some(left), None) => _ = focus(&format!(".picked [data-test={}]", left.opener())),
+        (Some(left), None) => _ = focus(&format!(".picked [name={}]", left.opener())),
         _ => {}
     });
 }

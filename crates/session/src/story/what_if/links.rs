@@ -3,7 +3,7 @@
 
 use super::WhatIfCard;
 use crate::story::origin::Origin;
-use crate::{Action, Session, StoryView};
+use crate::{Action, Edit, Session, StoryView};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::link::intervention::{AnyIntervention, split_time};
@@ -34,23 +34,14 @@ impl StoryView<'_> {
         self.keeps_faults_in_story() && is_fault && !needs_free_play
     }
 
-    /// Returns the link to open in place of `action`, which edits the chapter's interventions.
-    /// Returns `None` if [`Session::update`] does all that is needed.
-    pub fn link_with_fault(self, catalog: &Catalog, action: &Action) -> Option<Link> {
-        let is_at_cursor = match action {
-            Action::AddIntervention(_) | Action::SetClock(..) => true,
-            Action::AddTimedIntervention(_)
-            | Action::DeliverAt(..)
-            | Action::EditIntervention(..)
-            | Action::RemoveIntervention(_)
-            | Action::SwitchLine(..) => false,
-            _ => return None,
-        };
-        let edited = self.rerun_link(action).filter(|_| self.keeps_faults_in_story())?;
-        if is_at_cursor {
-            return self
-                .at_addition(catalog, self.keeping_requests(edited, self.intervention_time())?);
-        }
+    /// Returns `edited`, which has a new fault at the cursor, at the part about that fault.
+    pub(crate) fn link_at_new_fault(self, catalog: &Catalog, edited: Link) -> Option<Link> {
+        self.at_addition(catalog, self.keeping_requests(edited, self.intervention_time())?)
+    }
+
+    /// Returns `edited` with the chapter's requests, at the current time. Returns `None` if it has
+    /// them already.
+    pub(crate) fn link_with_requests(self, edited: Link) -> Option<Link> {
         let link = self.keeping_requests(edited.clone(), Time(0))?;
         if link.same_run_in_any_order(&edited) {
             return None;
@@ -63,8 +54,8 @@ impl StoryView<'_> {
     pub(super) fn keeping_requests(self, edited: Link, since: Time) -> Option<Link> {
         let (lesson, place) =
             (self.lesson()?, self.place().origin().and_then(Origin::script_location));
-        let kept = ConditionalRequests::keep_after(lesson, place, (&self.link, edited), since);
-        let Link { embed, show_clocks, notes, origin, .. } = self.link.clone();
+        let kept = ConditionalRequests::keep_after(lesson, place, (self.link(), edited), since);
+        let Link { embed, show_clocks, notes, origin, .. } = self.link().clone();
         Some(self.with_own_origin(Link { embed, show_clocks, notes, origin, ..kept.run_inputs() }))
     }
 
@@ -83,7 +74,7 @@ impl StoryView<'_> {
         let next = Session::open_as_written(catalog, link)?;
         let edits = next.place().edits()?;
         let is_new = |it: &AddedIntervention| {
-            !self.link.interventions.contains(&next.link.interventions[it.index])
+            !self.link().interventions.contains(&next.link.interventions[it.index])
         };
         let (_, chapter) = next.chapter()?;
         let id = edits
@@ -106,7 +97,7 @@ impl WhatIfCard {
     /// Returns the action that takes back the latest change. One click counts as one change.
     pub fn undo_action(&self, session: &Session) -> Option<Action> {
         if let Some(rule) = self.edits.rules_off.last() {
-            return Some(Action::SwitchLine(rule.line, true));
+            return Some(Action::Edit(Edit::SwitchLine(rule.line, true)));
         }
         let time_of = |it: &AddedIntervention| session.trace.record(it.injection_event).time;
         let latest = self.edits.additions().max_by_key(|addition| addition.index)?;

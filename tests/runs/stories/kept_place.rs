@@ -213,6 +213,19 @@ fn back_from_a_further_run_returns_to_the_readers_run() {
 }
 
 #[test]
+fn the_chapter_goes_on_with_its_next_part_after_a_fault_in_a_further_run() {
+    let run = "federated-query?replicas=1&do=8.826172s.crash.E~8.827172s.restart.E";
+    let mut session = open(Link::parse(&format!("{run}&note=chapter.2.live-price")));
+    assert!(session.story().is_further_run());
+    for _ in 0..20 {
+        if session.story().is_further_run() {
+            session = session.update(&catalog(), Move::Part(1));
+        }
+    }
+    assert_eq!((id(&session), session.link.param("replicas")), ("falls-behind", None));
+}
+
+#[test]
 fn a_change_stays_in_its_mode_although_it_matches_another_run() {
     let mode = |session: &Session| {
         let mut undo = UndoHistory::default();

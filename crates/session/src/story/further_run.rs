@@ -171,7 +171,10 @@ impl StoryView<'_> {
             (None, StoryPlace::Further(ToldChapter { changed_run: Some(link), .. }, _)) => {
                 Link { cursor_event: Some(chapter.at_value_for_part(index)), ..Link::clone(link) }
             }
-            (None, _) => self.written_chapter()?.part_link(pattern, index),
+            // A fault in a further run adds parts, which the written chapter lacks.
+            (None, _) => {
+                self.written_chapter()?.part_link(pattern, self.written_part_index(index)?)
+            }
         };
         Some(Link { embed: self.link().embed.clone(), ..link })
     }

@@ -4,7 +4,6 @@ use lesson::AnyLesson;
 use lesson::link::Link;
 use session::evidence::{Kind, Name};
 use std::collections::BTreeSet;
-use view::narration::message_type;
 
 /// The verbs of the faults and repairs that every pattern has.
 const FAULT_VERBS: [&str; 14] = [
@@ -42,8 +41,8 @@ impl Vocabulary {
             let (trace, values) = (lesson.run(&link), params.resolve(&link.params).0);
             all.facts.extend(trace.records.iter().flat_map(|it| &it.notes).map(|it| it.fact_id));
             all.facts.extend(trace.derived_facts().iter().map(|it| it.id));
-            for (id, message) in (0..).zip(&trace.messages) {
-                all.messages.insert(message_type(&trace, id).to_string());
+            for message in &trace.messages {
+                all.messages.insert(message.type_name().to_string());
                 all.labels.insert(message.label.clone());
             }
             all.labels.extend(link.interventions.iter().cloned());

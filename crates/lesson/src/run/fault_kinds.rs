@@ -1,8 +1,9 @@
-//! The kind of fault or repair that an event injects, for views that label it in one word.
+//! The kind of fault or repair that an event injects, and whether it takes effect.
 
-use super::trace::{NodeInfo, Trace};
+use super::trace::{FaultIntervalKind, NodeInfo, Trace};
 use crate::lesson::cuts::splits_network;
 use sim::fault::{Fault, MessageFault};
+use sim::time::NodeId;
 
 /// A fault or a repair, without its nodes and amounts.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -56,5 +57,20 @@ impl Trace {
     /// Returns the kind of fault or repair that `event` injects, if any.
     pub fn fault_kind(&self, event: u32) -> Option<FaultKind> {
         self.fault_kinds.iter().find(|(at, _)| *at == event).map(|(_, kind)| *kind)
+    }
+
+    /// Whether `event` is a request or a fault without effect.
+    pub fn has_no_effect(&self, event: u32) -> bool {
+        let index = self.record(event).intervention;
+        let intervention = index.and_then(|index| self.interventions.get(index as usize));
+        intervention.is_some_and(|it| it.event == Some(event) && it.no_effect.is_some())
+    }
+
+    /// Returns the nodes that go down at `event`, which may be one of their own steps.
+    pub fn crashing_nodes(&self, event: u32) -> impl Iterator<Item = NodeId> {
+        self.fault_intervals.iter().filter_map(move |it| match it.kind {
+            FaultIntervalKind::Down(node) if it.start_event == event => Some(node),
+            _ => None,
+        })
     }
 }

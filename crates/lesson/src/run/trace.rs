@@ -160,6 +160,13 @@ pub struct Message {
     pub outcome: MessageOutcome,
 }
 
+impl Message {
+    /// Returns the message's type, which is the word with which its label begins.
+    pub fn type_name(&self) -> &str {
+        self.label.split(|letter: char| !letter.is_alphabetic()).next().unwrap_or_default()
+    }
+}
+
 /// An interval during which a node or the network is faulty.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FaultInterval {

@@ -165,7 +165,7 @@ fn event_kind(trace: &Trace, event: u32) -> Option<&'static str> {
         (RecordKind::Lost, _) => "loss",
         (RecordKind::Timer, _) => "timer",
         (RecordKind::Fsynced, _) => "fsync",
-        _ if view::narration::has_no_effect(trace, event) => return None,
+        _ if trace.has_no_effect(event) => return None,
         (_, Some(FaultKind::Restart)) => "restart",
         (_, Some(FaultKind::Pause)) => "pause",
         (_, Some(FaultKind::Resume)) => "resume",

@@ -18,7 +18,6 @@ pub use template::{CauseTemplate, Told};
 use lesson::run::Trace;
 use lesson::{Params, Value, Values};
 use sim::time::NodeId;
-use view::narration::message_type;
 
 /// Something that happened in a run, or that is true of it.
 #[derive(Clone, Debug)]
@@ -59,7 +58,7 @@ impl Evidence {
             receiver: Some(message.name.to),
             message: Some(id),
             text: trace.message_title(message).to_string(),
-            ..Evidence::new(kind, message_type(trace, id))
+            ..Evidence::new(kind, message.type_name())
         }
     }
 

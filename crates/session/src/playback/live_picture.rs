@@ -14,7 +14,7 @@ use lesson::run::trace::{MessageOutcome, RecordKind};
 use sim::Time;
 use sim::sorted::{SortedMap, sort_by_key};
 use std::rc::Rc;
-use view::narration::{is_intervention, is_periodic, message_type};
+use view::narration::{is_intervention, is_periodic};
 use view::stage::{Effect, SceneRenderer, frame, highlight_actors};
 
 /// Duration of the change of items at an event, and of a step back.
@@ -252,9 +252,9 @@ impl LivePicture {
         let form = if capsule.content.label.is_empty() || labels >= LABELED_MAX {
             CapsuleDetail::Dot
         } else {
-            let kind = message_type(trace, id);
-            let fitting = || fitting_form(scene, |other| message_type(trace, other) == kind);
-            *self.forms.entry(kind.to_string()).or_insert_with(fitting)
+            let type_of = |id: u32| trace.messages[id as usize].type_name();
+            let fitting = || fitting_form(scene, |other| type_of(other) == type_of(id));
+            *self.forms.entry(type_of(id).to_string()).or_insert_with(fitting)
         };
         let is_new = trace.messages[id as usize].send_event >= self.first_new_event;
         let crossing_ms = CROSSING_MS * capsule.track.length() / Room::Wide.area().width;

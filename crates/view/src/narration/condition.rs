@@ -1,9 +1,8 @@
 //! The conditions of a narration table's rows, such as `gets=ACK` and `!fact=confirmed`.
 
-use super::kinds::{has_no_effect, message_type};
 use lesson::run::Trace;
 use lesson::run::fault_kinds::FaultKind;
-use lesson::run::trace::{FaultIntervalKind, RecordKind};
+use lesson::run::trace::RecordKind;
 use sim::lines::Lines;
 
 /// The kinds of events, by their names in JSON.
@@ -91,7 +90,7 @@ impl Condition {
     pub(super) fn required(trace: &Trace, event: u32) -> Option<Condition> {
         let (source, test) = if crashes_mid_step(trace, event) {
             ("crashes", Test::Crashes)
-        } else if has_no_effect(trace, event) {
+        } else if trace.has_no_effect(event) {
             ("void", Test::NoEffect)
         } else {
             return None;
@@ -107,7 +106,9 @@ impl Condition {
 impl Test {
     fn passes(&self, trace: &Trace, event: u32) -> bool {
         let record = trace.record(event);
-        let has_type = |message: u32, id: &str| id.is_empty() || message_type(trace, message) == id;
+        let has_type = |message: u32, id: &str| {
+            id.is_empty() || trace.messages[message as usize].type_name() == id
+        };
         match *self {
             Test::Kind(kind) => record.kind == kind,
             Test::Fault(kind) => {
@@ -126,7 +127,7 @@ impl Test {
                 .is_some_and(|node| trace.cast[node.index()].kind.split(' ').eq(kind.split('-'))),
             Test::Has(name) => trace.state_queries().has_narration_condition(trace, event, name),
             Test::Crashes => crashes_mid_step(trace, event),
-            Test::NoEffect => has_no_effect(trace, event),
+            Test::NoEffect => trace.has_no_effect(event),
         }
     }
 }
@@ -137,8 +138,5 @@ fn crashes_mid_step(trace: &Trace, event: u32) -> bool {
 }
 
 pub(super) fn goes_down(trace: &Trace, event: u32) -> bool {
-    trace
-        .fault_intervals
-        .iter()
-        .any(|it| it.start_event == event && matches!(it.kind, FaultIntervalKind::Down(_)))
+    trace.crashing_nodes(event).next().is_some()
 }

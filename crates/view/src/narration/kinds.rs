@@ -11,7 +11,8 @@ const PERIOD_MAX: usize = 100;
 pub fn are_alike(trace: &Trace, one: u32, other: u32) -> bool {
     let (first, second) = (trace.record(one), trace.record(other));
     let types = |record: &Record| {
-        [record.message, record.sent.first().copied()].map(|id| Some(message_type(trace, id?)))
+        [record.message, record.sent.first().copied()]
+            .map(|id| Some(trace.messages[id? as usize].type_name()))
     };
     first.kind == second.kind
         && first.pseudocode_lines == second.pseudocode_lines
@@ -22,12 +23,6 @@ pub fn are_alike(trace: &Trace, one: u32, other: u32) -> bool {
             .eq(second.notes.iter().map(|note| note.fact_id))
         && types(first) == types(second)
         && trace.fault_kind(one) == trace.fault_kind(other)
-}
-
-/// Returns the word with which the label of a message begins in exports.
-pub fn message_type(trace: &Trace, id: u32) -> &str {
-    let label = &trace.messages[id as usize].label;
-    label.split(|letter: char| !letter.is_alphabetic()).next().unwrap_or(label)
 }
 
 /// Whether `event` is a timer that does again what its node did last, as when it sends heartbeats.
@@ -41,14 +36,4 @@ pub fn is_periodic(trace: &Trace, event: u32) -> bool {
 /// Whether `record` is a request or a fault, which no earlier picture announces.
 pub fn is_intervention(record: &Record) -> bool {
     matches!(record.kind, RecordKind::Command | RecordKind::Fault | RecordKind::MessageFault)
-}
-
-/// Whether `event` is a request or a fault without effect.
-pub fn has_no_effect(trace: &Trace, event: u32) -> bool {
-    let record = trace.record(event);
-    let intervention =
-        record.intervention.and_then(|intervention| trace.interventions.get(intervention as usize));
-    intervention.is_some_and(|intervention| {
-        intervention.event == Some(event) && intervention.no_effect.is_some()
-    })
 }

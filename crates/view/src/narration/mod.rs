@@ -16,7 +16,7 @@ mod subtitle;
 mod table;
 
 pub use condition::Condition;
-pub use kinds::{are_alike, has_no_effect, is_intervention, is_periodic, message_type};
+pub use kinds::{are_alike, is_intervention, is_periodic};
 pub use picture_rows::{PictureRows, PlaceholderValue};
 pub use repeats::have_same_values;
 pub use sentences::{

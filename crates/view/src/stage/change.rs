@@ -4,7 +4,6 @@
 //! Two consecutive scenes differ even if only time has passed. So the state before the event is
 //! drawn again at the event's time, and then compared with the state after it.
 
-use crate::narration::has_no_effect;
 use lesson::SceneOptions;
 use lesson::draw::{
     Capsule, CapsuleDetail, DeliveryProgress, Item, Point, Rect, Room, Scene, Shape, Text,
@@ -200,8 +199,7 @@ impl SceneRenderer<'_> {
             let name = trace.messages[id as usize].name;
             return Vec::from_iter(key(name.from).or_else(|| key(name.to)));
         }
-        if trace.fault_kind(event) != Some(FaultKind::CutConnections)
-            && !has_no_effect(trace, event)
+        if trace.fault_kind(event) != Some(FaultKind::CutConnections) && !trace.has_no_effect(event)
         {
             return Vec::new();
         }

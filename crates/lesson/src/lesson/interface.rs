@@ -1,7 +1,7 @@
 //! The [`Lesson`] trait, which each pattern implements.
 
 use super::features::{
-    Charts, Checks, Controls, Diagram, Narrator, QueryPlan, SimOptions, Stage, Wording,
+    Charts, Checks, Conditions, Controls, Diagram, Narrator, QueryPlan, SimOptions, Stage, Wording,
 };
 use super::telling::Story;
 use super::{
@@ -44,6 +44,8 @@ pub trait Lesson: Protocol {
     const WORDING: Wording<Self> = Wording::DEFAULT;
     /// The stops of experiments, and the story of runs that belong to no chapter.
     const NARRATOR: Narrator<Self> = Narrator::DEFAULT;
+    /// The pattern's own conditions, by which subtitles, stops and causes select events.
+    const CONDITIONS: Conditions<Self> = Conditions::DEFAULT;
     /// The defaults and limits of commands and faults.
     const CONTROLS: Controls<Self> = Controls::DEFAULT;
     /// Connections, outlines and countdowns on the stage.

@@ -50,7 +50,8 @@ pub use experiment::AT_SETUP;
 pub use experiment::{Experiment, ExperimentPurpose};
 pub(crate) use features::has_scene;
 pub use features::{
-    Charts, Checks, Controls, DerivedFact, Diagram, Narrator, QueryPlan, SimOptions, Stage, Wording,
+    Charts, Checks, Conditions, Controls, DerivedFact, Diagram, Narrator, QueryPlan, SimOptions,
+    Stage, Wording,
 };
 pub use guarantee::{Guarantee, Guarantees};
 pub use inspect::{

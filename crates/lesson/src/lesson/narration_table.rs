@@ -5,7 +5,6 @@ use super::{Lesson, Shot};
 use crate::run::Trace;
 use sim::NodeId;
 
-type Condition<L> = fn(&L, &Shot<'_, L>, &str) -> bool;
 type Name<L> = fn(&Shot<'_, L>, NodeId) -> String;
 
 /// The rows that direct a pattern's playback. `docs/changing-a-pattern.md` describes their format.
@@ -13,7 +12,6 @@ type Name<L> = fn(&Shot<'_, L>, NodeId) -> String;
 /// The default has no rows. Each event then keeps its own first sentence.
 pub struct NarrationTable<L: Lesson> {
     rows: fn() -> &'static str,
-    condition: Option<Condition<L>>,
     name: Option<Name<L>>,
 }
 
@@ -26,13 +24,7 @@ impl<L: Lesson> Default for NarrationTable<L> {
 impl<L: Lesson> NarrationTable<L> {
     /// Creates a table from a function that returns its text.
     pub fn new(rows: fn() -> &'static str) -> Self {
-        NarrationTable { rows, condition: None, name: None }
-    }
-
-    /// Sets the function that decides the condition `has=NAME` for an event. It is for distinctions
-    /// that only the settings or the typed state can make.
-    pub fn with_conditions(self, condition: Condition<L>) -> Self {
-        NarrationTable { condition: Some(condition), ..self }
+        NarrationTable { rows, name: None }
     }
 
     /// Sets the function that names a node as the scene does, if that name changes during a run.
@@ -42,11 +34,6 @@ impl<L: Lesson> NarrationTable<L> {
 
     pub(crate) fn rows(&self) -> &'static str {
         (self.rows)()
-    }
-
-    pub(crate) fn has(&self, trace: &Trace, event: u32, name: &str) -> bool {
-        let Some(condition) = self.condition else { return false };
-        trace.with_shot(event, |lesson, shot| condition(lesson, shot, name)) == Some(true)
     }
 
     pub(crate) fn name(&self, trace: &Trace, event: u32, node: NodeId) -> Option<String> {

@@ -94,8 +94,8 @@ pub trait StateQueries {
     fn narration_table_text(&self) -> &'static str {
         ""
     }
-    /// Whether that table's condition `has=NAME` holds for event `at` of `trace`.
-    fn has_narration_condition(&self, _trace: &Trace, _at: u32, _name: &str) -> bool {
+    /// Whether the pattern's [condition](crate::Conditions::holds) holds for event `at` of `trace`.
+    fn has_condition(&self, _trace: &Trace, _at: u32, _name: &str) -> bool {
         false
     }
     /// Returns the name of `node` in a subtitle about event `at`, unless it is the cast's.

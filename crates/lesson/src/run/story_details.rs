@@ -12,6 +12,7 @@ pub(crate) struct StoryDetails {
     pub(crate) has_failed_request: bool,
     pub(crate) experiment_stops: &'static str,
     pub(crate) causes: &'static str,
+    pub(crate) condition_names: Option<&'static [&'static str]>,
     pub(crate) derived_facts: Option<DeriveFacts>,
 }
 
@@ -26,7 +27,13 @@ impl Trace {
         self.story.causes
     }
 
-    /// Returns the pattern's [further evidence](crate::Narrator::derived_facts) about this run.
+    /// Returns the [names](crate::Conditions::names) of the pattern's conditions, which load like
+    /// its stops.
+    pub fn condition_names(&self) -> Option<&'static [&'static str]> {
+        self.story.condition_names
+    }
+
+    /// Returns the pattern's [derived facts](crate::Conditions::derived_facts) about this run.
     pub fn derived_facts(&self) -> Vec<DerivedFact> {
         self.story.derived_facts.and_then(|derive| derive(self)).unwrap_or_default()
     }

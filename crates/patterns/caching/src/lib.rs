@@ -22,7 +22,7 @@ use lesson::draw::{Item, Room, Scene};
 use lesson::kit::trade_offs::TradeOffs;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Card, Checks, CommandSpec, Controls, Cue, Lesson, Metric,
+    About, Algorithm, Arg, Card, Checks, CommandSpec, Conditions, Controls, Cue, Lesson, Metric,
     NarrationTable, Narrator, Params, Run, Shot, SimOptions, Stage, Tone, Values, Wording,
 };
 use pieces::Tables;
@@ -42,6 +42,7 @@ impl Lesson for Caching {
 
     const WORDING: Wording<Self> = text::WORDING;
     const NARRATOR: Narrator<Self> = story::NARRATOR;
+    const CONDITIONS: Conditions<Self> = text::conditions::CONDITIONS;
     const CONTROLS: Controls<Self> = activities::CONTROLS;
     const STAGE: Stage<Self> = scene::STAGE;
     const CHECKS: Checks<Self> = checks::CHECKS;

@@ -42,9 +42,9 @@ use lesson::draw::{Item, Room, Scene};
 use lesson::run::digest::Release;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Beat, Card, Charts, Checks, CommandSpec, Controls, Cue, Diagram, Lesson,
-    Metric, Moment, NarrationTable, Narrator, Params, Run, Shot, SimOptions, Stage, Tone, Values,
-    Wording,
+    About, Algorithm, Arg, Beat, Card, Charts, Checks, CommandSpec, Conditions, Controls, Cue,
+    Diagram, Lesson, Metric, Moment, NarrationTable, Narrator, Params, Run, Shot, SimOptions,
+    Stage, Tone, Values, Wording,
 };
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, Span, World};
@@ -69,6 +69,7 @@ impl Lesson for FailureDetector {
     const WORKSHEET: &'static str = include_str!("activities/worksheet.txt");
     const WORDING: Wording<Self> = text::WORDING;
     const NARRATOR: Narrator<Self> = story::NARRATOR;
+    const CONDITIONS: Conditions<Self> = text::conditions::CONDITIONS;
     const CONTROLS: Controls<Self> = activities::CONTROLS;
     const STAGE: Stage<Self> = scene::STAGE;
     const DIAGRAM: Diagram<Self> = text::cards::DIAGRAM;
@@ -138,7 +139,6 @@ impl Lesson for FailureDetector {
 
     fn narration_table() -> NarrationTable<Self> {
         lesson::split_narration_table!(include_str!("text/narration.txt"))
-            .with_conditions(text::narration::has)
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {

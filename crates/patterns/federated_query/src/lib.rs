@@ -67,9 +67,9 @@ use lesson::draw::{Item, Room, Scene};
 use lesson::run::digest::Release;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Beat, Card, Checks, CommandSpec, Cue, Diagram, Lesson, Metric,
-    NarrationTable, Narrator, Params, QueryPlan, Run, Shot, SimOptions, Stage, Tone, Values,
-    Wording,
+    About, Algorithm, Arg, Beat, Card, Checks, CommandSpec, Conditions, Cue, Diagram, Lesson,
+    Metric, NarrationTable, Narrator, Params, QueryPlan, Run, Shot, SimOptions, Stage, Tone,
+    Values, Wording,
 };
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, World};
@@ -93,6 +93,7 @@ impl Lesson for Federation {
     const WORKSHEET: &'static str = include_str!("activities/worksheet.txt");
     const WORDING: Wording<Self> = text::WORDING;
     const NARRATOR: Narrator<Self> = story::NARRATOR;
+    const CONDITIONS: Conditions<Self> = text::conditions::CONDITIONS;
     const STAGE: Stage<Self> = scene::STAGE;
     const DIAGRAM: Diagram<Self> = text::cards::DIAGRAM;
     const QUERY_PLAN: QueryPlan<Self> = scene::tree::QUERY_PLAN;
@@ -153,7 +154,6 @@ impl Lesson for Federation {
 
     fn narration_table() -> NarrationTable<Self> {
         lesson::split_narration_table!(include_str!("text/narration.txt"))
-            .with_conditions(text::narration::has)
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {

@@ -22,8 +22,8 @@ use lesson::kit::trade_offs::TradeOffs;
 use lesson::run::digest::Release;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Card, Checks, CommandSpec, Controls, Cue, Lesson, Metric, Moment,
-    NarrationTable, Narrator, Params, Run, Shot, SimOptions, Stage, Tone, Values, Wording,
+    About, Algorithm, Arg, Card, Checks, CommandSpec, Conditions, Controls, Cue, Lesson, Metric,
+    Moment, NarrationTable, Narrator, Params, Run, Shot, SimOptions, Stage, Tone, Values, Wording,
 };
 use pieces::Tables;
 use settings::Settings;
@@ -47,6 +47,7 @@ impl Lesson for Isolation {
 
     const WORDING: Wording<Self> = text::WORDING;
     const NARRATOR: Narrator<Self> = story::NARRATOR;
+    const CONDITIONS: Conditions<Self> = text::conditions::CONDITIONS;
     const CONTROLS: Controls<Self> = activities::CONTROLS;
     const STAGE: Stage<Self> = scene::STAGE;
     const CHECKS: Checks<Self> = checks::CHECKS;
@@ -102,7 +103,6 @@ impl Lesson for Isolation {
 
     fn narration_table() -> NarrationTable<Self> {
         lesson::split_narration_table!(include_str!("text/narration.txt"))
-            .with_conditions(text::narration::has)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {

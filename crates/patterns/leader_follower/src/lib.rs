@@ -26,8 +26,9 @@ use lesson::draw::{Item, Room, Scene};
 use lesson::run::digest::Release;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Beat, Card, Checks, CommandSpec, Controls, Cue, Diagram, Lesson, Metric,
-    Moment, NarrationTable, Narrator, Params, Run, Shot, SimOptions, Tone, Values, Wording,
+    About, Algorithm, Arg, Beat, Card, Checks, CommandSpec, Conditions, Controls, Cue, Diagram,
+    Lesson, Metric, Moment, NarrationTable, Narrator, Params, Run, Shot, SimOptions, Tone, Values,
+    Wording,
 };
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, Span, World};
@@ -53,6 +54,7 @@ impl Lesson for LeaderFollower {
     const WORKSHEET: &'static str = include_str!("activities/worksheet.txt");
     const WORDING: Wording<Self> = text::WORDING;
     const NARRATOR: Narrator<Self> = story::NARRATOR;
+    const CONDITIONS: Conditions<Self> = text::conditions::CONDITIONS;
     const CONTROLS: Controls<Self> = activities::CONTROLS;
     const DIAGRAM: Diagram<Self> = text::cards::DIAGRAM;
     const CHECKS: Checks<Self> = checks::CHECKS;
@@ -110,8 +112,7 @@ impl Lesson for LeaderFollower {
 
     fn narration_table() -> NarrationTable<Self> {
         lesson::split_narration_table!(include_str!("text/narration.txt"))
-            .with_node_names(text::narration::name)
-            .with_conditions(text::narration::has)
+            .with_node_names(text::node_names::name)
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {

@@ -25,8 +25,8 @@ use lesson::draw::{Item, Room, Scene};
 use lesson::kit::trade_offs::TradeOffs;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Card, Checks, CommandSpec, Controls, Cue, Diagram, Lesson, Metric,
-    NarrationTable, Narrator, Params, Run, Shot, SimOptions, Stage, Tone, Values, Wording,
+    About, Algorithm, Arg, Card, Checks, CommandSpec, Conditions, Controls, Cue, Diagram, Lesson,
+    Metric, NarrationTable, Narrator, Params, Run, Shot, SimOptions, Stage, Tone, Values, Wording,
 };
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, World};
@@ -45,6 +45,7 @@ impl Lesson for MessageQueue {
 
     const WORDING: Wording<Self> = text::WORDING;
     const NARRATOR: Narrator<Self> = story::NARRATOR;
+    const CONDITIONS: Conditions<Self> = text::conditions::CONDITIONS;
     const CONTROLS: Controls<Self> = activities::CONTROLS;
     const STAGE: Stage<Self> = scene::STAGE;
     const DIAGRAM: Diagram<Self> = text::cards::DIAGRAM;

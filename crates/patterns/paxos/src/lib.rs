@@ -22,8 +22,8 @@ use lesson::draw::{Item, Room, Scene};
 use lesson::kit::trade_offs::TradeOffs;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Card, CommandSpec, Controls, Cue, Lesson, Metric, NarrationTable,
-    Narrator, Params, Run, Shot, SimOptions, Stage, Tone, Values, Wording,
+    About, Algorithm, Arg, Card, CommandSpec, Conditions, Controls, Cue, Lesson, Metric,
+    NarrationTable, Narrator, Params, Run, Shot, SimOptions, Stage, Tone, Values, Wording,
 };
 use pieces::Tables;
 use settings::Settings;
@@ -43,6 +43,7 @@ impl Lesson for Paxos {
 
     const WORDING: Wording<Self> = text::WORDING;
     const NARRATOR: Narrator<Self> = story::NARRATOR;
+    const CONDITIONS: Conditions<Self> = text::conditions::CONDITIONS;
     const CONTROLS: Controls<Self> = activities::CONTROLS;
     const STAGE: Stage<Self> = scene::STAGE;
     const SIMULATION: SimOptions<Self> = engine::protocol::SIMULATION;
@@ -97,7 +98,6 @@ impl Lesson for Paxos {
 
     fn narration_table() -> NarrationTable<Self> {
         lesson::split_narration_table!(include_str!("text/narration.txt"))
-            .with_conditions(text::narration::has)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {

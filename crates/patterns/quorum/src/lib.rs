@@ -44,9 +44,9 @@ use lesson::draw::{Item, Room, Scene};
 use lesson::run::digest::Release;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Beat, Card, Checks, CommandSpec, Controls, Cue, Lesson, Metric, Moment,
-    NarrationTable, Narrator, NoteKind, Params, Run, Shot, SimOptions, Stage, Tone, Values,
-    Wording,
+    About, Algorithm, Arg, Beat, Card, Checks, CommandSpec, Conditions, Controls, Cue, Lesson,
+    Metric, Moment, NarrationTable, Narrator, NoteKind, Params, Run, Shot, SimOptions, Stage, Tone,
+    Values, Wording,
 };
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, Span, World};
@@ -71,6 +71,7 @@ impl Lesson for Quorum {
     const WORKSHEET: &'static str = include_str!("activities/worksheet.txt");
     const WORDING: Wording<Self> = text::WORDING;
     const NARRATOR: Narrator<Self> = story::NARRATOR;
+    const CONDITIONS: Conditions<Self> = text::conditions::CONDITIONS;
     const CONTROLS: Controls<Self> = activities::CONTROLS;
     const STAGE: Stage<Self> = scene::STAGE;
     const CHECKS: Checks<Self> = checks::CHECKS;
@@ -135,7 +136,6 @@ impl Lesson for Quorum {
 
     fn narration_table() -> NarrationTable<Self> {
         lesson::split_narration_table!(include_str!("text/narration.txt"))
-            .with_conditions(text::narration::has)
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {

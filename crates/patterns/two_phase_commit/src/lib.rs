@@ -46,9 +46,9 @@ use lesson::draw::{Item, Room, Scene};
 use lesson::run::digest::Release;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Beat, Card, Checks, CommandSpec, Controls, Cue, Diagram, Lesson, Metric,
-    Moment, NarrationTable, Narrator, NoteKind, Params, Run, Shot, SimOptions, Tone, Values,
-    Wording,
+    About, Algorithm, Arg, Beat, Card, Checks, CommandSpec, Conditions, Controls, Cue, Diagram,
+    Lesson, Metric, Moment, NarrationTable, Narrator, NoteKind, Params, Run, Shot, SimOptions,
+    Tone, Values, Wording,
 };
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, World};
@@ -74,6 +74,7 @@ impl Lesson for TwoPhaseCommit {
     const WORKSHEET: &'static str = include_str!("activities/worksheet.txt");
     const WORDING: Wording<Self> = text::WORDING;
     const NARRATOR: Narrator<Self> = story::NARRATOR;
+    const CONDITIONS: Conditions<Self> = text::conditions::CONDITIONS;
     const CONTROLS: Controls<Self> = activities::CONTROLS;
     const DIAGRAM: Diagram<Self> = text::cards::DIAGRAM;
     const CHECKS: Checks<Self> = checks::CHECKS;
@@ -136,7 +137,6 @@ impl Lesson for TwoPhaseCommit {
 
     fn narration_table() -> NarrationTable<Self> {
         lesson::split_narration_table!(include_str!("text/narration.txt"))
-            .with_conditions(text::narration::has)
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {

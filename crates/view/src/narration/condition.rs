@@ -125,7 +125,7 @@ impl Test {
             Test::At(kind) => record
                 .node
                 .is_some_and(|node| trace.cast[node.index()].kind.split(' ').eq(kind.split('-'))),
-            Test::Has(name) => trace.state_queries().has_narration_condition(trace, event, name),
+            Test::Has(name) => trace.state_queries().has_condition(trace, event, name),
             Test::Crashes => crashes_mid_step(trace, event),
             Test::NoEffect => trace.has_no_effect(event),
         }

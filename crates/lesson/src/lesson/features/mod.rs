@@ -16,6 +16,7 @@
 
 mod charts;
 mod checks;
+mod conditions;
 mod controls;
 mod diagram;
 mod narrator;
@@ -26,9 +27,10 @@ mod wording;
 
 pub use charts::Charts;
 pub use checks::Checks;
+pub use conditions::{Conditions, DerivedFact};
 pub use controls::Controls;
 pub use diagram::Diagram;
-pub use narrator::{DerivedFact, Narrator};
+pub use narrator::Narrator;
 pub use query_plan::QueryPlan;
 pub use simulation::SimOptions;
 pub use stage::Stage;

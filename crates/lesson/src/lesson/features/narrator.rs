@@ -2,35 +2,9 @@
 
 use crate::narration::Narration;
 use crate::{Lesson, Phrase, Shot};
-use sim::NodeId;
 
 /// Texts, each with the index of its event.
 type ByEvent<T> = Vec<(u32, T)>;
-
-/// A fact about an event that no note reports, and that only the typed state or messages show.
-#[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct DerivedFact {
-    /// The id by which a cause template asks for it.
-    pub id: &'static str,
-    /// The event.
-    pub event: u32,
-    /// The node that the fact is about.
-    pub node: NodeId,
-    /// A second node, such as the candidate that gets a vote.
-    pub other: Option<NodeId>,
-}
-
-impl DerivedFact {
-    /// Creates a fact about one node.
-    pub fn new(id: &'static str, event: u32, node: NodeId) -> DerivedFact {
-        DerivedFact { id, event, node, other: None }
-    }
-
-    /// Sets the second node.
-    pub fn to(self, other: NodeId) -> DerivedFact {
-        DerivedFact { other: Some(other), ..self }
-    }
-}
 
 /// A pattern's additions to its [adaptive story](Lesson::beats), or else to the shared narrator.
 pub struct Narrator<L: Lesson> {
@@ -40,8 +14,6 @@ pub struct Narrator<L: Lesson> {
     /// The text of `causes.txt`, whose cause templates say why a run of **Break it** or a try at an
     /// exercise fails. `docs/changing-a-pattern.md` describes the format.
     pub causes: &'static str,
-    /// Returns further evidence for the cause templates. The shot is the run's last moment.
-    pub derived_facts: fn(&L, &Shot<'_, L>) -> Vec<DerivedFact>,
     /// Returns the adaptive story's questions, its ending, and the other declarations that adapt
     /// its parts to a run.
     pub narration: fn(&L) -> Narration<L>,
@@ -61,7 +33,6 @@ impl<L: Lesson> Narrator<L> {
     pub const DEFAULT: Self = Narrator {
         stops: "",
         causes: "",
-        derived_facts: |_, _| Vec::new(),
         narration: |_| Narration::default(),
         sending_parts: &[],
         deciding_events: |_, _| Vec::new(),

@@ -404,8 +404,10 @@ impl<L: Lesson> StateQueries for Replay<L> {
         L::narration_table().rows()
     }
 
-    fn has_narration_condition(&self, trace: &Trace, at: u32, name: &str) -> bool {
-        L::narration_table().has(trace, at, name)
+    fn has_condition(&self, trace: &Trace, at: u32, name: &str) -> bool {
+        let holds = |shot: &Shot<'_, L>| (const { L::CONDITIONS.holds })(&self.lesson, shot, name);
+        (const { !L::CONDITIONS.names.is_empty() })
+            && self.with_shot(trace, at, &SceneOptions::default(), holds)
     }
 
     fn node_name(&self, trace: &Trace, at: u32, node: NodeId) -> Option<String> {

@@ -82,8 +82,9 @@ impl<L: Lesson> Storyteller<L> {
         story.details.declared = beats.len() as u32;
         story.details.experiment_stops = const { L::NARRATOR.stops };
         story.details.causes = const { L::NARRATOR.causes };
+        story.details.condition_names = Some(const { L::CONDITIONS.names });
         story.details.derived_facts =
-            Some(|trace| trace.with_shot(trace.last(), const { L::NARRATOR.derived_facts }));
+            Some(|trace| trace.with_shot(trace.last(), const { L::CONDITIONS.derived_facts }));
         beats.append(&mut narration.parts);
         for beat in &beats {
             story.declare(beat.title, beat.text_if_absent);

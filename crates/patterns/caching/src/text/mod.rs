@@ -3,7 +3,7 @@
 pub(crate) mod about;
 pub(crate) mod captions;
 pub(crate) mod cards;
-pub(crate) mod causes;
+pub(crate) mod conditions;
 pub(crate) mod failures;
 mod network;
 pub(crate) mod notes;

@@ -9,10 +9,9 @@
 pub(crate) mod about;
 mod captions;
 pub(crate) mod cards;
-pub(crate) mod causes;
+pub(crate) mod conditions;
 mod events;
 mod metrics;
-pub(crate) mod narration;
 mod notes;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;

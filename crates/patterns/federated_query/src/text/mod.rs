@@ -7,12 +7,12 @@
 pub(crate) mod about;
 mod captions;
 pub(crate) mod cards;
+pub(crate) mod conditions;
 mod events;
 mod format;
 pub(crate) mod formats;
 mod messages;
 mod metrics;
-pub(crate) mod narration;
 pub(crate) mod plan;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;

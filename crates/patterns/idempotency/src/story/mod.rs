@@ -23,7 +23,6 @@ pub(crate) const NARRATOR: Narrator<Idempotency> = Narrator {
     sending_parts: adaptive::wording::SENDING_PARTS,
     stops: include_str!("../activities/stops.txt"),
     causes: include_str!("../text/causes.txt"),
-    derived_facts: crate::text::causes::derived_facts,
     ..Narrator::DEFAULT
 };
 

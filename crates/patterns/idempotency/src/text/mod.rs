@@ -1,10 +1,9 @@
 //! The captions, the cards, the pseudocode and About.
 
-pub(crate) mod narration;
 pub(crate) mod about;
 pub(crate) mod captions;
 pub(crate) mod cards;
-pub(crate) mod causes;
+pub(crate) mod conditions;
 mod events;
 mod network;
 pub(crate) mod notes;

@@ -1,9 +1,9 @@
 //! The captions, the cards, the pseudocode, About, and the failures for the narrator's ending.
 
-pub(crate) mod narration;
 pub(crate) mod about;
 pub(crate) mod captions;
 pub(crate) mod cards;
+pub(crate) mod conditions;
 pub(crate) mod failures;
 mod network;
 pub(crate) mod notes;

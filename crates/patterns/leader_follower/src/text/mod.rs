@@ -1,11 +1,12 @@
 //! The text for learners about the nodes and the protocol: captions, cards, pseudocode, the labels
 //! of settings, and **About**.
 
-pub(crate) mod narration;
 pub(crate) mod about;
 mod captions;
 pub(crate) mod cards;
+pub(crate) mod conditions;
 mod events;
+pub(crate) mod node_names;
 mod notes;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;

@@ -8,12 +8,11 @@
 pub(crate) mod about;
 pub(crate) mod captions;
 pub(crate) mod cards;
-pub(crate) mod causes;
 mod commands;
+pub(crate) mod conditions;
 mod events;
 mod metrics;
 mod names;
-pub(crate) mod narration;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;
 mod settings;

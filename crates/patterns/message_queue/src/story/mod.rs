@@ -24,7 +24,6 @@ pub(crate) const NARRATOR: Narrator<MessageQueue> = Narrator {
     failed_outcomes: |_, end| failures::sentences(end),
     stops: include_str!("../activities/stops.txt"),
     causes: include_str!("../text/causes.txt"),
-    derived_facts: crate::text::causes::derived_facts,
     ..Narrator::DEFAULT
 };
 

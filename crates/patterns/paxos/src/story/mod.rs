@@ -25,7 +25,6 @@ pub(crate) const NARRATOR: Narrator<Paxos> = Narrator {
     failed_outcomes: |lesson, end| failures::sentences(&lesson.0, end),
     stops: include_str!("../activities/stops.txt"),
     causes: include_str!("../text/causes.txt"),
-    derived_facts: crate::text::causes::derived_facts,
     ..Narrator::DEFAULT
 };
 

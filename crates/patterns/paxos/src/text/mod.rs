@@ -1,12 +1,11 @@
 //! The captions, the cards, the pseudocode, About, and the failures for the shared narrator's
 //! ending.
 
-pub(crate) mod narration;
 pub(crate) mod about;
 pub(crate) mod captions;
 pub(crate) mod cards;
-pub(crate) mod causes;
 pub(crate) mod choices;
+pub(crate) mod conditions;
 pub(crate) mod failures;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;

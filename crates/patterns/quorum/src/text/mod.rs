@@ -1,12 +1,11 @@
 //! The text for learners about the nodes and the protocol: captions, cards, pseudocode, the labels
 //! of settings, and **About**.
 
-pub(crate) mod narration;
 pub(crate) mod about;
 mod actors;
 mod captions;
 pub(crate) mod cards;
-pub(crate) mod causes;
+pub(crate) mod conditions;
 mod events;
 mod metrics;
 pub(crate) mod names;

@@ -27,7 +27,6 @@ pub(crate) const NARRATOR: Narrator<Raft> = Narrator {
     sending_parts: adaptive::SENDING_PARTS,
     stops: include_str!("../activities/stops.txt"),
     causes: include_str!("../text/causes.txt"),
-    derived_facts: crate::text::causes::derived_facts,
     ..Narrator::DEFAULT
 };
 

@@ -8,13 +8,12 @@
 pub(crate) mod about;
 pub(crate) mod captions;
 pub(crate) mod cards;
-pub(crate) mod causes;
 mod cluster;
 mod commands;
+pub(crate) mod conditions;
 mod events;
 mod metrics;
 pub(crate) mod names;
-pub(crate) mod narration;
 mod obstacles;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;

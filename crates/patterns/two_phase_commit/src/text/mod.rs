@@ -7,12 +7,11 @@
 pub(crate) mod about;
 mod captions;
 pub(crate) mod cards;
-pub(crate) mod causes;
 mod commands;
+pub(crate) mod conditions;
 pub(crate) mod events;
 mod metrics;
 pub(crate) mod names;
-pub(crate) mod narration;
 mod notes;
 pub(crate) mod pseudocode;
 mod reactions;

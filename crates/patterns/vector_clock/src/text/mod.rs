@@ -4,11 +4,11 @@
 //! Fixed text is kept in tables under stable ids, so its wording can change. Text that depends on a
 //! run comes from functions, which take the run's facts as arguments.
 
-pub(crate) mod narration;
 pub(crate) mod about;
 mod captions;
 pub(crate) mod cards;
 mod commands;
+pub(crate) mod conditions;
 mod events;
 mod metrics;
 pub(crate) mod names;

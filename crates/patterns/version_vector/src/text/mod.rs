@@ -10,12 +10,11 @@
 pub(crate) mod about;
 mod captions;
 pub(crate) mod cards;
-pub(crate) mod causes;
 mod commands;
+pub(crate) mod conditions;
 mod events;
 mod metrics;
 pub(crate) mod names;
-pub(crate) mod narration;
 mod notes;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;

@@ -1,16 +1,34 @@
-//! The conditions of `narration.txt` that only the settings or the typed state can decide.
+//! The conditions `has=NAME`, which only the settings or the typed state can decide.
 
 use crate::engine::chart::has_chart;
 use crate::engine::message::{Message, Note, OpKind};
 use crate::engine::record::{Copy, Version};
 use crate::{Handoff, Quorum};
-use lesson::Shot;
 use lesson::run::trace::{FaultIntervalKind, RecordKind};
+use lesson::{Conditions, DerivedFact, Shot};
 use sim::sorted::SortedSet;
 use sim::{NodeId, OpId};
 
-/// Decides the condition `has=NAME`.
-pub(crate) fn has(settings: &Quorum, shot: &Shot<'_, Quorum>, name: &str) -> bool {
+pub(crate) const CONDITIONS: Conditions<Quorum> = Conditions {
+    names: &[
+        "too-few-up",
+        "last-writer-wins",
+        "other-write",
+        "older-chart",
+        "same-chart",
+        "write-back",
+        "too-few-acks",
+        "conflict",
+        "newer-reply",
+        "stale-reply",
+        "found-by-overlap",
+        "only-old-replies",
+    ],
+    holds,
+    derived_facts,
+};
+
+fn holds(settings: &Quorum, shot: &Shot<'_, Quorum>, name: &str) -> bool {
     if name == "too-few-up" {
         return times_out_without_quorum(settings, shot);
     }
@@ -131,4 +149,25 @@ fn replies_disagree(shot: &Shot<'_, Quorum>, op: OpId) -> bool {
         }
     }
     copies.iter().any(|copy| *copy != copies[0])
+}
+
+/// Returns these facts:
+///
+/// - `reuses-version`: A clinic gives a write the version of an earlier one.
+/// - `answers-siblings`: It answers a read with several versions.
+fn derived_facts(_: &Quorum, shot: &Shot<'_, Quorum>) -> Vec<DerivedFact> {
+    let (mut facts, mut versions) = (Vec::new(), Vec::new());
+    for &(event, node, ref note) in shot.notes() {
+        match note {
+            Note::Writing { version, .. } if versions.contains(version) => {
+                facts.push(DerivedFact::new("reuses-version", event, node));
+            }
+            Note::Writing { version, .. } => versions.push(*version),
+            Note::Answered { copy, .. } if copy.items().len() > 1 => {
+                facts.push(DerivedFact::new("answers-siblings", event, node));
+            }
+            _ => {}
+        }
+    }
+    facts
 }

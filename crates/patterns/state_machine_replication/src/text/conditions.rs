@@ -1,13 +1,19 @@
-//! The conditions of `narration.txt` that only the typed state can decide.
+//! The conditions `has=NAME`, which only the settings or the typed state can decide.
 
 use crate::engine::machine::Status;
 use crate::engine::message::{Message, Note};
 use crate::engine::run_end::reaches_majority;
 use crate::{Raft, Replication};
-use lesson::Shot;
+use lesson::{Conditions, DerivedFact, Shot};
+use sim::NodeId;
 
-/// Decides the condition `has=NAME`.
-pub(crate) fn has(raft: &Raft, shot: &Shot<'_, Raft>, name: &str) -> bool {
+pub(crate) const CONDITIONS: Conditions<Raft> = Conditions {
+    names: &["majority", "majority-before", "minority", "request", "awaited-reply", "new-shutdown"],
+    holds,
+    derived_facts,
+};
+
+fn holds(raft: &Raft, shot: &Shot<'_, Raft>, name: &str) -> bool {
     let record = shot.trace.record(shot.event);
     let has_majority = |world| raft.replication == Replication::None || raft.has_majority(world);
     match name {
@@ -46,4 +52,36 @@ fn is_new_shutdown(shot: &Shot<'_, Raft>) -> bool {
     let Some(index) = shot.find_current_note(|_, note| shutdown(note)) else { return false };
     let mut earlier = shot.notes().iter().filter(|(event, ..)| *event < shot.event);
     !earlier.any(|(.., note)| shutdown(note) == Some(index))
+}
+
+/// Returns these facts:
+///
+/// - `votes-for`: A node votes for the second node, which is another one.
+/// - `backs-older-log`: It does so although its own log is newer.
+/// - `votes-again`: It has voted for a different candidate in that term before.
+fn derived_facts(_: &Raft, shot: &Shot<'_, Raft>) -> Vec<DerivedFact> {
+    let (mut facts, mut votes) = (Vec::new(), Vec::new());
+    for &(event, node, ref note) in shot.notes() {
+        let Note::Votes { term, candidate } = *note else { continue };
+        let mut add = |id| facts.push(DerivedFact::new(id, event, node).to(candidate));
+        if votes.iter().any(|(voter, other)| *voter == (node, term) && *other != candidate) {
+            add("votes-again");
+        }
+        votes.push(((node, term), candidate));
+        if candidate != node {
+            add("votes-for");
+            if has_newer_log(shot, event, node, candidate) {
+                add("backs-older-log");
+            }
+        }
+    }
+    facts
+}
+
+fn has_newer_log(shot: &Shot<'_, Raft>, event: u32, voter: NodeId, candidate: NodeId) -> bool {
+    let is_newer = shot.trace.with_shot::<Raft, _>(event, |_, then| {
+        let last = |node| then.world.node(node).server().map(|server| server.log.last());
+        last(voter) > last(candidate)
+    });
+    is_newer == Some(true)
 }

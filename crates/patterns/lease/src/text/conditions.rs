@@ -1,12 +1,15 @@
-//! The conditions of `narration.txt` that only the settings or the typed state can decide.
+//! The conditions `has=NAME`, which only the settings or the typed state can decide.
 
 use crate::engine::coordinator::LeaseRecord;
+use crate::engine::note::Note;
 use crate::{Keeping, Lease};
-use lesson::Shot;
+use lesson::{Conditions, DerivedFact, Shot};
 use sim::{NodeId, Status};
 
-/// Decides the condition `has=NAME`.
-pub(crate) fn has(lease: &Lease, shot: &Shot<'_, Lease>, name: &str) -> bool {
+pub(crate) const CONDITIONS: Conditions<Lease> =
+    Conditions { names: &["replicated", "no-majority", "holder-down"], holds, derived_facts };
+
+fn holds(lease: &Lease, shot: &Shot<'_, Lease>, name: &str) -> bool {
     let is_replicated = lease.keeping == Keeping::Replicated;
     match name {
         "replicated" => is_replicated,
@@ -32,4 +35,22 @@ fn sender_lacks_majority(lease: &Lease, shot: &Shot<'_, Lease>) -> bool {
     let answering =
         lease.coordinator_ids().filter(|id| shot.world.is_up(*id) && !shot.is_cut(name.from, *id));
     lease.coordinator_ids().any(|id| id == name.to) && answering.count() < lease.majority()
+}
+
+/// Returns these facts:
+///
+/// - `late-write`: The store accepts a write of the second node, after a higher token has been
+///   held.
+fn derived_facts(_: &Lease, shot: &Shot<'_, Lease>) -> Vec<DerivedFact> {
+    let (mut facts, mut highest) = (Vec::new(), 0);
+    for &(event, node, ref note) in shot.notes() {
+        match *note {
+            Note::Holds { token, .. } => highest = highest.max(token),
+            Note::Accepted { op, token, .. } if (1..highest).contains(&token) => {
+                facts.push(DerivedFact::new("late-write", event, node).to(op.node));
+            }
+            _ => {}
+        }
+    }
+    facts
 }

@@ -1,14 +1,20 @@
-//! The conditions of `narration.txt` that only the settings or the typed state can decide.
+//! The conditions `has=NAME`, which only the settings or the typed state can decide.
 
 use crate::checks::majority::lacks_majority;
 use crate::engine::message::Note;
+use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::Decision;
 use crate::{TwoPhaseCommit, Variant};
-use lesson::Shot;
+use lesson::{Conditions, DerivedFact, Shot};
 use sim::{NodeId, Protocol, Status};
 
-/// Decides the condition `has=NAME`.
-pub(crate) fn has(lesson: &TwoPhaseCommit, shot: &Shot<'_, TwoPhaseCommit>, name: &str) -> bool {
+pub(crate) const CONDITIONS: Conditions<TwoPhaseCommit> = Conditions {
+    names: &["down", "no-majority", "binding", "earlier-takeover", "step-done"],
+    holds,
+    derived_facts,
+};
+
+fn holds(lesson: &TwoPhaseCommit, shot: &Shot<'_, TwoPhaseCommit>, name: &str) -> bool {
     let Some(node) = shot.trace.record(shot.event).node else { return false };
     match name {
         "down" => shot.status(node) == Status::Down,
@@ -37,4 +43,31 @@ fn has_done_compensated_step(shot: &Shot<'_, TwoPhaseCommit>, node: NodeId) -> b
     });
     let bank = shot.before.node(node).bank();
     tx.zip(bank).is_some_and(|(tx, bank)| bank.done.get(tx) == Some(&Decision::Commit))
+}
+
+/// Returns these facts:
+///
+/// - `forgets-commit`: The coordinator restarts, and does not take up a COMMIT that it had declared
+///   and not finished.
+fn derived_facts(_: &TwoPhaseCommit, shot: &Shot<'_, TwoPhaseCommit>) -> Vec<DerivedFact> {
+    let (mut facts, mut unfinished) = (Vec::new(), Vec::new());
+    let notes = shot.notes().iter().filter(|(_, node, _)| *node == COORDINATOR);
+    let committed = |note: &Note| match *note {
+        Note::Verdict { tx, decision: Decision::Commit, .. } => Some(tx),
+        _ => None,
+    };
+    for &(event, node, ref note) in notes.clone() {
+        match note {
+            Note::Ended { tx, .. } => unfinished.retain(|it| it != tx),
+            Note::Recovered { .. } => {
+                let here = notes.clone().filter(|it| it.0 == event);
+                let resumed: Vec<_> = here.filter_map(|(.., note)| committed(note)).collect();
+                if unfinished.drain(..).any(|tx| !resumed.contains(&tx)) {
+                    facts.push(DerivedFact::new("forgets-commit", event, node));
+                }
+            }
+            _ => unfinished.extend(committed(note)),
+        }
+    }
+    facts
 }

@@ -1,12 +1,17 @@
-//! The conditions of `narration.txt` that only the settings or the typed state can decide.
+//! The conditions `has=NAME`, which only the settings or the typed state can decide.
 
 use crate::VectorClocks;
 use crate::engine::message::Note;
 use crate::settings::Merge;
-use lesson::Shot;
+use lesson::{Conditions, Shot};
 
-/// Decides the condition `has=NAME`.
-pub(crate) fn has(settings: &VectorClocks, shot: &Shot<'_, VectorClocks>, name: &str) -> bool {
+pub(crate) const CONDITIONS: Conditions<VectorClocks> = Conditions {
+    names: &["last-writer-wins", "added-totals", "new-comments"],
+    holds,
+    ..Conditions::DEFAULT
+};
+
+fn holds(settings: &VectorClocks, shot: &Shot<'_, VectorClocks>, name: &str) -> bool {
     match name {
         "last-writer-wins" => settings.merge == Merge::LastWriterWins,
         "added-totals" => settings.merge == Merge::Add,

@@ -1,11 +1,13 @@
-//! The conditions of `narration.txt` that only the settings or the typed state can decide.
+//! The conditions `has=NAME`, which only the settings or the typed state can decide.
 
 use crate::Isolation;
 use crate::engine::note::{Note, Step};
-use lesson::Shot;
+use lesson::{Conditions, Shot};
 
-/// Decides the condition `has=NAME`.
-pub(crate) fn has(_: &Isolation, shot: &Shot<'_, Isolation>, name: &str) -> bool {
+pub(crate) const CONDITIONS: Conditions<Isolation> =
+    Conditions { names: &["writes"], holds, ..Conditions::DEFAULT };
+
+fn holds(_: &Isolation, shot: &Shot<'_, Isolation>, name: &str) -> bool {
     let ended =
         shot.find_current_note(|_, Note(tx, step)| matches!(step, Step::Ended(_)).then_some(*tx));
     let transaction = ended.and_then(|tx| shot.world.history().get(tx));

@@ -1,14 +1,28 @@
-//! The conditions of `narration.txt` that only the settings or the typed state can decide.
+//! The conditions `has=NAME`, which only the settings or the typed state can decide.
 
 use crate::Paxos;
+use crate::engine::ballot::Ballot;
 use crate::engine::cast::{ROBOTS, acceptors};
-use crate::engine::message::Message;
+use crate::engine::message::{Message, Note};
 use crate::engine::protocol::Node;
-use lesson::Shot;
+use lesson::{Conditions, DerivedFact, Shot};
 use sim::{NodeId, World};
 
-/// Decides the condition `has=NAME`.
-pub(crate) fn has(paxos: &Paxos, shot: &Shot<'_, Paxos>, name: &str) -> bool {
+pub(crate) const CONDITIONS: Conditions<Paxos> = Conditions {
+    names: &[
+        "retry",
+        "overtaken-accept",
+        "other-car",
+        "no-quorum",
+        "lost-quorum",
+        "color",
+        "color-to-report",
+    ],
+    holds,
+    derived_facts,
+};
+
+fn holds(paxos: &Paxos, shot: &Shot<'_, Paxos>, name: &str) -> bool {
     let record = shot.trace.record(shot.event);
     let id = match name {
         "retry" => return is_retry(shot),
@@ -58,4 +72,33 @@ fn overtakes_accept(shot: &Shot<'_, Paxos>) -> bool {
         let is_lower = vote.ballot.car == ballot.car && vote.ballot.number < ballot.number;
         is_lower && flight.is_in_transit() && Some(sent.to) == record.node
     })
+}
+
+/// Returns these facts:
+///
+/// - `forgets-promise`, `forgets-color`: An acceptor restarts without that.
+/// - `breaks-promise`: It accepts a lower ballot than one that it has promised.
+/// - `lowers-ballot`: It accepts a lower ballot than one that it has accepted.
+fn derived_facts(_: &Paxos, shot: &Shot<'_, Paxos>) -> Vec<DerivedFact> {
+    let mut facts = Vec::new();
+    for (index, &(event, node, ref note)) in shot.notes().iter().enumerate() {
+        let mut add = |id| facts.push(DerivedFact::new(id, event, node));
+        match note {
+            Note::ForgotPromises => add("forgets-promise"),
+            Note::ForgotVotes => add("forgets-color"),
+            Note::Accepted(vote) => {
+                let is_higher =
+                    |it: Ballot| it.car == vote.ballot.car && it.number > vote.ballot.number;
+                for (.., earlier) in shot.notes()[..index].iter().filter(|it| it.1 == node) {
+                    match *earlier {
+                        Note::Promised(ballot) if is_higher(ballot) => add("breaks-promise"),
+                        Note::Accepted(other) if is_higher(other.ballot) => add("lowers-ballot"),
+                        _ => {}
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+    facts
 }

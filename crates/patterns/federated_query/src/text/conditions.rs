@@ -1,12 +1,17 @@
-//! The conditions of `narration.txt` that only the typed state can decide.
+//! The conditions `has=NAME`, which only the settings or the typed state can decide.
 
 use crate::Federation;
 use crate::engine::message::{Message, Note};
-use lesson::Shot;
 use lesson::run::trace::{InterventionSource, MessageOutcome};
+use lesson::{Conditions, Shot};
 
-/// Decides the condition `has=NAME`.
-pub(crate) fn has(_: &Federation, shot: &Shot<'_, Federation>, name: &str) -> bool {
+pub(crate) const CONDITIONS: Conditions<Federation> = Conditions {
+    names: &["loss", "missing-table", "missed-prices", "script"],
+    holds,
+    ..Conditions::DEFAULT
+};
+
+fn holds(_: &Federation, shot: &Shot<'_, Federation>, name: &str) -> bool {
     let has_note = |is_wanted: fn(&Note) -> bool| {
         shot.find_current_note(|_, note| is_wanted(note).then_some(())).is_some()
     };

@@ -1,17 +1,23 @@
-//! The conditions of `narration.txt` that only the typed state can decide.
+//! The conditions `has=NAME`, which only the settings or the typed state can decide.
 
 use crate::FailureDetector;
 use crate::engine::message::{MONITOR, Note};
 use crate::engine::service::Process;
-use crate::engine::swim;
 use crate::engine::swim::member_status::State;
+use crate::engine::swim::{self, Source};
 use lesson::run::trace::FaultIntervalKind;
+use lesson::{Conditions, DerivedFact};
 use sim::NodeId;
 
 type Shot<'s> = lesson::Shot<'s, FailureDetector>;
 
-/// Decides the condition `has=NAME`.
-pub(crate) fn has(_: &FailureDetector, shot: &Shot<'_>, name: &str) -> bool {
+pub(crate) const CONDITIONS: Conditions<FailureDetector> = Conditions {
+    names: &["was-running", "new-instance", "sender-survived", "pings-stopped", "ends-suspicion"],
+    holds,
+    derived_facts,
+};
+
+fn holds(_: &FailureDetector, shot: &Shot<'_>, name: &str) -> bool {
     let Some(node) = shot.trace.record(shot.event).node else { return false };
     if name == "was-running" {
         let process = shot.before.node(node).service().map(|it| it.process);
@@ -43,4 +49,25 @@ fn crashed_since_sending(shot: &Shot<'_>, service: NodeId) -> bool {
     let mut notes = shot.notes().iter().rev().take_while(|(at, ..)| since.contains(at));
     faults.any(|it| it.kind == FaultIntervalKind::Down(service) && since.contains(&it.start_event))
         || notes.any(|(_, by, note)| *by == service && *note == Note::Stopped)
+}
+
+/// Returns these facts:
+///
+/// - `gives-up-on`: The monitor suspects the second node, or a member declares it dead.
+fn derived_facts(_: &FailureDetector, shot: &Shot<'_>) -> Vec<DerivedFact> {
+    let fact = |&(event, node, ref note): &(u32, _, Note)| {
+        let silent = match *note {
+            Note::Suspected { service, .. } => service,
+            Note::Swim(swim::Note::Misses { about, .. }) => about,
+            Note::Swim(swim::Note::Learns {
+                about,
+                is,
+                from: Source::Silence | Source::Unrefuted(_),
+                ..
+            }) if is.state == State::Dead => about,
+            _ => return None,
+        };
+        Some(DerivedFact::new("gives-up-on", event, node).to(silent))
+    };
+    shot.notes().iter().filter_map(fact).collect()
 }

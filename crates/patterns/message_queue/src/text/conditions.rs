@@ -1,16 +1,19 @@
-//! The facts that `causes.txt` needs, and that no single note reports.
+//! The conditions `has=NAME`, which only the settings or the typed state can decide.
 
 use crate::MessageQueue;
 use crate::engine::message::Order;
 use crate::engine::note::Note;
 use crate::engine::protocol::Cluster;
-use lesson::{DerivedFact, Shot};
+use lesson::{Conditions, DerivedFact, Shot};
+
+pub(crate) const CONDITIONS: Conditions<MessageQueue> =
+    Conditions { derived_facts, ..Conditions::DEFAULT };
 
 /// Returns these facts:
 ///
 /// - `commits-lost`: The broker commits an order that never ships.
 /// - `commits-overtaken`: It commits one that ships after a later order of its customer.
-pub(crate) fn derived_facts(_: &MessageQueue, shot: &Shot<'_, MessageQueue>) -> Vec<DerivedFact> {
+fn derived_facts(_: &MessageQueue, shot: &Shot<'_, MessageQueue>) -> Vec<DerivedFact> {
     let Some(broker) = shot.world.broker() else { return Vec::new() };
     let parcel = |(.., note): &(u32, _, Note)| match note {
         Note::Shipped(order) => Some(*order),

@@ -16,5 +16,6 @@ pub mod link;
 pub mod live;
 pub mod registry;
 pub mod run;
+pub mod select;
 #[doc(hidden)]
 pub mod split;

@@ -1,12 +1,11 @@
 //! The words that go with a moving scene. A pattern's narration table gives each event a weight and
 //! a subtitle, and **Step** quotes the event's own sentences.
 //!
-//! `table.rs` reads a table and finds an event's row, `condition.rs` decides whether a row applies,
-//! and `subtitle.rs` fills in its words. `shared.txt` has the rows that follow every pattern's own.
+//! `table.rs` reads a table and finds an event's row by its [selector](lesson::select), and
+//! `subtitle.rs` fills in its words. `shared.txt` has the rows that follow every pattern's own.
 //! `kinds.rs` and `repeats.rs` decide which events **Step** joins, and `sentences.rs` words a step.
 //! `crates/session/src/playback/plan.rs` turns the result into timed clips.
 
-mod condition;
 mod kinds;
 mod names;
 mod picture_rows;
@@ -15,7 +14,6 @@ mod sentences;
 mod subtitle;
 mod table;
 
-pub use condition::Condition;
 pub use kinds::{are_alike, is_intervention, is_periodic};
 pub use picture_rows::{PictureRows, PlaceholderValue};
 pub use repeats::have_same_values;

@@ -1,10 +1,9 @@
 //! Fills in a row's subtitle, and decides whether it is true of the picture and of several events.
 
-use super::condition::{Condition, goes_down};
 use super::names::{list, name};
 use super::picture_rows::PictureRows;
 use super::sentences::{first_caption_sentence, to_sentence};
-use super::table::{Importance, Row};
+use super::table::{Importance, Row, required_key};
 use crate::stage::Change;
 use lesson::run::Trace;
 use lesson::run::fault_kinds::FaultKind;
@@ -78,7 +77,7 @@ impl Row {
     /// Whether the picture shows `event` and everything that its subtitle names. `change` is the
     /// event's effect on that picture.
     pub fn is_shown(&self, trace: &Trace, event: u32, change: Change) -> bool {
-        if Condition::required(trace, event).is_some() {
+        if required_key(trace, event).is_some() {
             return true;
         }
         let drawn = change.drawn_participants;
@@ -102,7 +101,8 @@ impl Row {
 
 /// Whether `event` only arranges a crash in the middle of a later step.
 fn is_scheduled_crash(trace: &Trace, event: u32) -> bool {
-    trace.fault_kind(event) == Some(FaultKind::Crash) && !goes_down(trace, event)
+    trace.fault_kind(event) == Some(FaultKind::Crash)
+        && trace.crashing_nodes(event).next().is_none()
 }
 
 /// Returns the text of a placeholder. It is empty if the event has no such thing.

@@ -1,11 +1,12 @@
-//! Reads a narration table. A row is `weight | conditions | subtitle | subtitle for several`, and
-//! the first row whose conditions all hold applies to an event.
+//! Reads a narration table. A row is `weight | selector | subtitle | subtitle for several`, and
+//! the first row whose selector matches an event applies to it.
 
-use super::condition::Condition;
 use super::kinds::are_alike;
 use super::picture_rows::PictureRows;
 use lesson::run::Trace;
+use lesson::run::fault_kinds::FaultKind;
 use lesson::run::trace::RecordKind;
+use lesson::select::{Evidence, Key, Selector};
 
 const SHARED: &str = include_str!("shared.txt");
 
@@ -26,7 +27,7 @@ pub struct Row {
     /// The row as it is written, which also identifies it.
     pub source: &'static str,
     pub importance: Importance,
-    pub conditions: Vec<Condition>,
+    pub selector: Selector<'static>,
     /// The subtitle for one event.
     pub(super) one: &'static str,
     /// The subtitle for several events. Without one, each event has a move of its own.
@@ -82,12 +83,23 @@ impl Table {
 
     /// Returns the row of `event`.
     pub fn row(&self, trace: &Trace, event: u32) -> &Row {
-        let required = Condition::required(trace, event);
+        let (required, evidence) = (required_key(trace, event), Evidence::of(trace));
         let applies = |row: &&Row| {
-            required.as_ref().is_none_or(|it| row.conditions.contains(it))
-                && row.conditions.iter().all(|condition| condition.holds(trace, event))
+            required.is_none_or(|key| row.selector.requires(key))
+                && evidence.holds(&row.selector.conditions, event)
         };
         self.rows.iter().find(applies).expect("the last shared row has no conditions")
+    }
+}
+
+/// Returns the key that a row has to state in order to apply to `event`. The usual words are not
+/// true of a step that a crash cuts short, or of an intervention without effect.
+pub(super) fn required_key(trace: &Trace, event: u32) -> Option<Key> {
+    let crashes = trace.crashing_nodes(event).next().is_some();
+    if crashes && trace.fault_kind(event) != Some(FaultKind::Crash) {
+        Some(Key::Crashes)
+    } else {
+        trace.has_no_effect(event).then_some(Key::Void)
     }
 }
 
@@ -111,10 +123,9 @@ impl Row {
             Some("step") if picture.is_some() => Importance::Quiet,
             _ => return Err("the weight must be key, plain or quiet"),
         };
-        let mut conditions = Vec::new();
-        for text in cells.next().unwrap_or_default().split_whitespace() {
-            conditions.push(Condition::parse(text, trace).ok_or("a condition is unknown")?);
-        }
+        let words = cells.next().unwrap_or_default().split_whitespace();
+        let selector =
+            Selector::parse(words, &trace.algorithm).map_err(|_| "a condition is unknown")?;
         let one = cells.next().unwrap_or_default();
         let several = cells.next().unwrap_or_default();
         if cells.next().is_some() {
@@ -127,15 +138,7 @@ impl Row {
         {
             return Err("a placeholder is unknown");
         }
-        Ok(Row {
-            source,
-            importance,
-            conditions,
-            one,
-            several,
-            is_from_shared_table: false,
-            picture,
-        })
+        Ok(Row { source, importance, selector, one, several, is_from_shared_table: false, picture })
     }
 
     /// Whether `later` only repeats `earlier`. Both events have this row. A shared row stands for

@@ -4,6 +4,8 @@ use super::*;
 use crate::runs::fault_search::without_each_rule;
 use lesson::run::Trace;
 use lesson::run::trace::RecordKind;
+use lesson::select::Evidence;
+use std::slice::from_ref;
 use testing::support::{Rules, nemesis, stories};
 use view::narration::{Importance, Table};
 
@@ -52,11 +54,13 @@ fn prepared_links(lesson: &dyn AnyLesson) -> Vec<Link> {
 
 /// Removes the rows that apply to an event of `trace` from `unseen`, and the conditions that hold.
 fn remove_seen(unseen: &mut Vec<&'static str>, trace: &Trace) {
-    let table = Table::of(trace);
-    let mut conditions: Vec<_> = table.rows().iter().flat_map(|row| &row.conditions).collect();
+    let (table, evidence) = (Table::of(trace), Evidence::of(trace));
+    let mut conditions: Vec<_> =
+        table.rows().iter().flat_map(|row| &row.selector.conditions).collect();
     conditions.retain(|it| unseen.contains(&it.source));
     for event in 1..=trace.last() {
-        let held = conditions.iter().filter(|it| it.holds(trace, event) != it.is_negated);
+        let held =
+            conditions.iter().filter(|it| evidence.holds(from_ref(*it), event) != it.is_negated);
         let seen: Vec<_> =
             held.map(|it| it.source).chain([table.row(trace, event).source]).collect();
         unseen.retain(|source| !seen.contains(source));
@@ -71,7 +75,7 @@ fn every_row_applies_in_some_run_and_names_only_ids_that_occur() {
         let mut faults = Table::errors(first.state_queries().narration_table_text(), &first);
         let table = Table::of(&first);
         let own = table.rows().iter().filter(|row| !row.is_from_shared_table);
-        let conditions = own.clone().flat_map(|row| &row.conditions).map(|it| it.source);
+        let conditions = own.clone().flat_map(|row| &row.selector.conditions).map(|it| it.source);
         let mut unseen: Vec<&str> = own.map(|row| row.source).chain(conditions).collect();
         assert!(!unseen.is_empty(), "{name} has no table");
         let prepared = prepared_links(lesson).into_iter().map(|link| lesson.run(&link));
@@ -106,7 +110,6 @@ fn a_malformed_row_is_reported() {
     for row in [
         "main | fact=answered | {note}",
         "key | facts=answered | {note}",
-        "key | kind=arrival | {note}",
         "key | fact=answered | {notes}",
         "key | fact=answered",
         "quiet | fact=answered | {note}",

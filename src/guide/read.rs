@@ -107,7 +107,7 @@ mod tests {
 
     #[test]
     fn sections_items_and_runs_are_parsed() {
-        let text = "first\n\n# ask how | How?\nSo. | Or so.\n> quorum?at=2 | answered; E is down\n\
+        let text = "first\n\n# ask how | How?\nSo. | Or so.\n> quorum?at=2 | fact=saved; E is up\n\
                     > lease\n# use\n";
         let all = sections(text);
         assert_eq!(all.iter().map(|one| one.kind).collect::<Vec<_>>(), ["", "ask", "use"]);
@@ -115,7 +115,7 @@ mod tests {
         assert_eq!((all[1].id, all[1].title), ("how", "How?"));
         assert_eq!((item.part(0), item.part(1), item.part(2)), ("So.", "Or so.", ""));
         let shown = [
-            ExampleRun { link: "quorum?at=2", facts: "answered; E is down" },
+            ExampleRun { link: "quorum?at=2", facts: "fact=saved; E is up" },
             ExampleRun { link: "lease", facts: "" },
         ];
         assert_eq!(item.shown, shown);

@@ -4,19 +4,18 @@
 //! at the event that the link opens:
 //!
 //! ```text
-//! quorum?at=20 | answered at D; A version = v2A; E is down; holds fresh; messages < 25
+//! quorum?at=20 | fact=answered at=D; A version = v2A; E is down; holds fresh; messages < 25
 //! ```
 //!
 //! | Fact | Meaning |
 //! |---|---|
-//! | `answered`, `answered at D` | this event announces the fact, optionally at D |
-//! | `before saved`, `never saved` | announced at or before this event; never announced |
-//! | `at D`, `E is down` (`up`, `paused`) | the event occurs at D; E's status after the event |
+//! | `fact=answered at=D` | this event matches that [selector](lesson::select) |
+//! | `before fact=saved` | this event or an earlier one matches it |
+//! | `ever breaks=fresh`, `never fact=saved` | some event of the run matches it; none does |
+//! | `E is down` (`up`, `paused`) | E's status after the event |
 //! | `D version = v1`, `D log has COMMIT` | a row of D's card after the event; also `D badge = …` |
 //! | `N1 lasts in doubt` | N1 is in that state interval at this event |
-//! | `line read-repair` | this event executes that line of the algorithm |
-//! | `sends REPAIR to E`, `gets ACK`, `loses READ` | a message of this event |
-//! | `holds fresh`, `breaks fresh`, `breaks fresh here` | a verdict for the run, or at this event |
+//! | `holds fresh` | the run keeps that guarantee |
 //! | `messages = 21`, `write_latency_ms < 6` | costs and metrics of the run |
 //! | `time_ms = 9020` | the time of the event |
 //! | `after 3`, `concurrent with 3` | the event's causal relation to event 3 |
@@ -25,53 +24,43 @@
 //! Numbers are compared at the precision with which they are written.
 
 use lesson::run::trace::{Relation, Trace, VerdictStatus};
+use lesson::select::{Evidence, Selector};
 use sim::NodeId;
 use sim::world::Status;
 
 /// Returns the facts that are false at event `at`, each with the actual value.
 pub fn false_facts(trace: &Trace, at: u32, facts: &str) -> Vec<String> {
-    let all = facts.split(';').map(str::trim).filter(|fact| !fact.is_empty());
-    all.filter_map(|fact| Some(format!("{fact}: {}", judge(trace, at, fact).err()?))).collect()
+    let why = |fact| Some(format!("{fact}: {}", judge(trace, at, fact).err()?));
+    split(facts).filter_map(why).collect()
+}
+
+/// Returns the selectors among `facts` that name something.
+pub fn selectors(facts: &str) -> impl Iterator<Item = &str> {
+    let has_value = |word: &str| word.contains('=') && word != "=";
+    let selectors = split(facts).filter(move |fact| fact.split(' ').any(has_value));
+    selectors.map(|fact| match fact.split_once(' ') {
+        Some(("before" | "ever" | "never", selector)) => selector,
+        _ => fact,
+    })
+}
+
+fn split(facts: &str) -> impl Iterator<Item = &str> {
+    facts.split(';').map(str::trim).filter(|fact| !fact.is_empty())
 }
 
 fn judge(trace: &Trace, at: u32, fact: &str) -> Result<(), String> {
     let record = trace.record(at);
     let (first, rest) = fact.split_once(' ').unwrap_or((fact, ""));
     match first {
-        "before" => {
-            ensure(is_announced(trace, 0..=at, rest), || "no event so far left it".to_string())
-        }
-        "never" => {
-            ensure(!is_announced(trace, 0..=trace.last(), rest), || "an event left it".to_string())
-        }
-        "at" => ensure(record.node == trace.node_by_code(rest), || {
-            let node = record.node.map_or("no node", |node| &trace.cast[node.index()].code);
-            format!("it is at {node}")
-        }),
-        "line" => {
-            let lines =
-                trace.algorithm.lines().filter(|line| record.pseudocode_lines.intersects(line.bit));
-            let ids: Vec<&str> = lines.map(|line| line.id).collect();
-            ensure(ids.contains(&rest), || format!("it came to {ids:?}"))
-        }
-        "sends" => {
-            let (label, to) = rest.split_once(" to ").unwrap_or((rest, ""));
-            let messages = record.sent.iter().map(|sent| &trace.messages[*sent as usize]);
-            let mut outgoing =
-                messages.map(|it| (it.label.clone(), trace.cast[it.name.to.index()].code.clone()));
-            let all: Vec<_> = outgoing.by_ref().collect();
-            let one = |(sent_label, receiver): &(String, String)| {
-                sent_label.starts_with(label) && (to.is_empty() || receiver == to)
+        "before" | "ever" | "never" => {
+            let events = matching_events(trace, rest)?;
+            let is_true = match first {
+                "before" => events.iter().any(|event| *event <= at),
+                _ => events.is_empty() == (first == "never"),
             };
-            ensure(all.iter().any(one), || format!("it sends {all:?}"))
+            ensure(is_true, || format!("the matching events are {events:?}"))
         }
-        "gets" | "loses" => {
-            let received = record.message.map(|it| trace.messages[it as usize].label.as_str());
-            ensure(received.is_some_and(|label| label.starts_with(rest)), || {
-                format!("{received:?}")
-            })
-        }
-        "holds" | "breaks" => check_guarantee(trace, at, first == "breaks", rest),
+        "holds" => check_guarantee(trace, rest),
         "after" | "concurrent" => {
             let number = rest.trim_start_matches("with ").trim_start_matches("event ");
             let other = number.parse::<u32>().map_err(|_| "no such event".to_string())?;
@@ -84,19 +73,14 @@ fn judge(trace: &Trace, at: u32, fact: &str) -> Result<(), String> {
             let all: Vec<&str> = std::iter::once(record.text.as_str()).chain(notes).collect();
             ensure(all.iter().any(|text| text.contains(rest)), || format!("{all:?}"))
         }
-        _ => {
-            match trace.node_by_code(first).filter(|_| !rest.is_empty() && !rest.starts_with("at "))
-            {
-                Some(node) => check_state(trace, at, node, rest),
-                None => match number(trace, at, first) {
-                    Some(value) => compare(value, rest),
-                    None => ensure(is_announced(trace, at..=at, fact), || {
-                        let notes = record.notes.iter().map(|note| note.fact_id);
-                        format!("it left {:?}", notes.collect::<Vec<_>>())
-                    }),
-                },
+        _ => match (trace.node_by_code(first), number(trace, at, first)) {
+            (Some(node), _) => check_state(trace, at, node, rest),
+            (None, Some(value)) => compare(value, rest),
+            (None, None) => {
+                let events = matching_events(trace, fact)?;
+                ensure(events.contains(&at), || format!("it matches {events:?}, and not {at}"))
             }
-        }
+        },
     }
 }
 
@@ -104,28 +88,20 @@ fn ensure(condition: bool, why: impl FnOnce() -> String) -> Result<(), String> {
     if condition { Ok(()) } else { Err(why()) }
 }
 
-/// Whether one of these events announced this fact: `answered` or `answered at D`.
-fn is_announced(trace: &Trace, mut events: impl Iterator<Item = u32>, fact: &str) -> bool {
-    let (fact, node) = fact.split_once(" at ").unwrap_or((fact, ""));
-    let node = trace.node_by_code(node);
-    events.any(|at| {
-        let mut notes = trace.record(at).notes.iter();
-        notes.any(|note| note.fact_id == fact && node.is_none_or(|node| note.node == node))
-    })
+fn matching_events(trace: &Trace, selector: &str) -> Result<Vec<u32>, String> {
+    let selector = Selector::parse(selector.split_whitespace(), &trace.algorithm)
+        .map_err(|word| format!("`{word}` is unknown"))?;
+    let evidence = Evidence::of(trace);
+    Ok((0..=trace.last()).filter(|event| evidence.holds(&selector.conditions, *event)).collect())
 }
 
-fn check_guarantee(trace: &Trace, at: u32, broken: bool, id: &str) -> Result<(), String> {
-    let (id, here) = id.strip_suffix(" here").map_or((id, false), |id| (id, true));
+fn check_guarantee(trace: &Trace, id: &str) -> Result<(), String> {
     let verdict = trace.verdicts.iter().find(|verdict| verdict.id == Some(id));
     let verdict = verdict.ok_or_else(|| {
         let ids = trace.verdicts.iter().filter_map(|verdict| verdict.id);
         format!("there are {:?}", ids.collect::<Vec<_>>())
     })?;
-    let is_true = match verdict.status {
-        VerdictStatus::Broken(event, _) => broken && (!here || event == at),
-        VerdictStatus::Held | VerdictStatus::Reached(_) => !broken,
-        VerdictStatus::NeverReached | VerdictStatus::Unjudged(_) => false,
-    };
+    let is_true = matches!(verdict.status, VerdictStatus::Held | VerdictStatus::Reached(_));
     ensure(is_true, || format!("{:?}", verdict.status))
 }
 

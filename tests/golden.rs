@@ -14,7 +14,6 @@
 //! find the same digests.
 
 mod causes;
-mod vocabulary;
 
 use testing::support;
 

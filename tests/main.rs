@@ -14,6 +14,7 @@ mod offered_links;
 mod prepare;
 mod runs;
 mod scenes;
+mod selectors;
 mod tidy;
 mod worksheet;
 

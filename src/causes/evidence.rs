@@ -6,30 +6,31 @@ use lesson::Arg;
 use lesson::live::AnyIntervention;
 use lesson::run::Trace;
 use lesson::run::trace::{InterventionSource, PlannedIntervention, VerdictStatus};
+use lesson::select::{Evidence, Finding, Key, Match};
 use session::Session;
-use session::evidence::{Evidence, Kind, RunEvidence};
 
 /// Returns the evidence of an attempt that misses the goals `missed`.
-pub(super) fn collect<'s>(session: &'s Session, missed: &[&Goal]) -> RunEvidence<'s> {
+pub(super) fn collect<'s>(session: &'s Session, missed: &[&Goal]) -> Evidence<'s> {
     let trace = &session.trace;
-    RunEvidence::complete(trace, &session.declared.params, &session.declared.values)
+    Evidence::of(trace)
+        .with_settings(&session.declared.params, &session.declared.values)
         .with(missed.iter().flat_map(|goal| of_goal(trace, goal)))
-        .with(missed.is_empty().then(|| Evidence::new(Kind::Unintended, "")))
+        .with(missed.is_empty().then(|| Finding::about_run(Key::Unintended, "", "")))
         .with(trace.interventions.iter().filter_map(|planned| of_intervention(session, planned)))
 }
 
-fn of_goal(trace: &Trace, goal: &Goal) -> Vec<Evidence> {
+fn of_goal(trace: &Trace, goal: &Goal) -> Vec<Finding> {
     match goal {
-        Goal::MetricAtLeast(name, _) => vec![Evidence::new(Kind::Under, name)],
-        Goal::MetricAtMost(name, _) => vec![Evidence::new(Kind::Over, name)],
+        Goal::MetricAtLeast(name, _) => vec![Finding::about_run(Key::Under, name, "")],
+        Goal::MetricAtMost(name, _) => vec![Finding::about_run(Key::Over, name, "")],
         Goal::Keep(name) => {
             let Some(verdict) = verdict(trace, name) else { return Vec::new() };
             let mut all = Vec::new();
             if let Err(reason) = &verdict.promised {
-                all.push(Evidence { text: reason.clone(), ..Evidence::new(Kind::Unpromised, "") });
+                all.push(Finding::about_run(Key::Unpromised, "", reason));
             }
             if let VerdictStatus::Broken(event, _) = verdict.status {
-                all.push(Evidence::at(trace, Kind::Failure, name, event));
+                all.push(Finding::new(Key::Failure, name, Match::at(trace, event)));
             }
             all
         }
@@ -38,14 +39,14 @@ fn of_goal(trace: &Trace, goal: &Goal) -> Vec<Evidence> {
 }
 
 /// The fault of a message counts from the event that sends the message.
-fn of_intervention(session: &Session, planned: &PlannedIntervention) -> Option<Evidence> {
+fn of_intervention(session: &Session, planned: &PlannedIntervention) -> Option<Finding> {
     let trace = &session.trace;
-    let (kind, text) = match planned.source {
+    let (key, text) = match planned.source {
         InterventionSource::Link(index) if planned.no_effect.is_none() => {
-            (Kind::My, session.link.interventions.get(index as usize)?)
+            (Key::My, session.link.interventions.get(index as usize)?)
         }
         InterventionSource::Given(index) => {
-            (Kind::Given, session.link.given_interventions.get(index as usize)?)
+            (Key::Given, session.link.given_interventions.get(index as usize)?)
         }
         _ => return None,
     };
@@ -56,12 +57,11 @@ fn of_intervention(session: &Session, planned: &PlannedIntervention) -> Option<E
         AnyIntervention::MessageFault(name, _) => {
             let Some((id, message)) = (0..).zip(&trace.messages).find(|(_, it)| it.name == *name)
             else {
-                let (node, receiver) = (Some(name.from), Some(name.to));
-                let unsent = Evidence { node, receiver, ..Evidence::new(Kind::Unsent, "") };
-                return (kind == Kind::My).then_some(unsent);
+                let place = Match { from: Some(name.from), to: Some(name.to), ..Match::default() };
+                return (key == Key::My).then(|| Finding::new(Key::Unsent, "", place));
             };
-            let fault = Evidence::about_message(trace, kind, message.send_event, id);
-            return Some(Evidence { name: verb.to_string(), ..fault });
+            let place = Match::at(trace, message.send_event).with_message(trace, id);
+            return Some(Finding::new(key, verb, Match { node: place.from, ..place }));
         }
         AnyIntervention::Command(_, _, args) => args.first(),
         _ => None,
@@ -71,8 +71,6 @@ fn of_intervention(session: &Session, planned: &PlannedIntervention) -> Option<E
         Arg::Number(number) => number.to_string(),
         Arg::Node(node) => trace.name(*node).to_string(),
     });
-    Some(Evidence {
-        text: text.unwrap_or_default(),
-        ..Evidence::at(trace, kind, verb, planned.event?)
-    })
+    let place = Match::at(trace, planned.event?);
+    Some(Finding { text: text.unwrap_or_default(), ..Finding::new(key, verb, place) })
 }

@@ -12,7 +12,7 @@ use session::evidence::{CauseTemplate, section};
 
 /// The templates that are tried last, in any exercise.
 const SHARED: [&str; 2] = [
-    "unsent | You chose a message from {1.node} to {1.to}, but this run never sends it.",
+    "unsent | You chose a message from {1.from} to {1.to}, but this run never sends it.",
     "unpromised | The settings do not guarantee what the task asks for, because {1.text}.",
 ];
 
@@ -50,7 +50,7 @@ pub fn cause(session: &Session) -> Option<Cause> {
         .chain(others)
         .filter(|(line, _)| !missed.is_empty() || line.starts_with("unintended"));
     lines.find_map(|(template, stands_alone)| {
-        let told = CauseTemplate::parse(template, &|_| true).ok()?.tell(&evidence)?;
+        let told = CauseTemplate::parse(template, &trace.algorithm).ok()?.tell(&evidence)?;
         Some(Cause { text: told.text, template, stands_alone })
     })
 }

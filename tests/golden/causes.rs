@@ -10,17 +10,16 @@
 //! To add a block, write its command and update the file. Searching is costly, so the quick level
 //! only retells a found link that the file has already.
 
-use super::vocabulary::Vocabulary;
 use super::{assert_all_ok, check, path_of};
 use crate::runs::fault_search::without_each_rule;
+use crate::selectors::Layout;
 use effort::Effort;
 use fault_search::{DEFAULT_RUNS, Search};
 use lesson::AnyLesson;
 use lesson::link::Link;
 use session::Session;
-use session::evidence::{CauseTemplate, section};
-use test_catalog::{catalog, has_quotas};
-use testing::support::stories;
+use session::evidence::section;
+use test_catalog::{catalog, folder, has_quotas};
 
 const NOTHING_FOUND: &str = "none";
 
@@ -173,14 +172,14 @@ fn each_cause_template_parses_with_its_patterns_names_and_is_told() {
         let sessions: Vec<Session> =
             blocks(lesson).iter().filter_map(|it| it.session(lesson)).collect();
         let links = sessions.iter().map(|session| session.link.clone());
-        let vocabulary = Vocabulary::of(lesson, stories(lesson).into_iter().chain(links));
+        let path = folder(lesson.about().name).join("src/text/causes.txt");
+        let mut problems = Layout::Causes.errors(lesson, &path, links.collect());
         let told: Vec<&str> = sessions.iter().flat_map(|it| told_templates(lesson, it)).collect();
         let text = causes_text(lesson);
-        let problem = |line| match CauseTemplate::parse(line, &|name| vocabulary.knows(name)) {
-            Err(word) => Some(format!("`{word}` is unknown in: {line}")),
-            Ok(_) => (!told.contains(&line)).then(|| format!("no transcript tells: {line}")),
-        };
-        headings(text).flat_map(|heading| section(text, heading)).filter_map(problem).collect()
+        let lines = headings(text).flat_map(|heading| section(text, heading));
+        let untold = lines.filter(|line| !told.contains(line));
+        problems.extend(untold.map(|line| format!("no transcript tells: {line}")));
+        problems
     });
 }
 

@@ -121,17 +121,13 @@ fn a_moment_is_named_by_a_fact_and_its_occurrence() {
         let found = stops::parse_declared_stops(text, &trace, "x")?;
         Ok::<Vec<u32>, String>(found.iter().filter_map(|stop| stop.trigger_event).collect())
     };
-    let text =
-        "[w]\nend | A | B\n[x]\nevent crash at E | A | B\nevent request #2 | A | B\n[y]\nstart";
+    let text = "[w]\nend | A | B\n[x]\ncrashes at=E | A | B\nkind=command #2 | A | B\n[y]\nstart";
     assert_eq!(events(text), Ok(vec![1, 12]));
-    assert_eq!(
-        events("[x]\r\nevent request | A | B\r\nlast event request | A | B"),
-        Ok(vec![2, 12])
-    );
+    assert_eq!(events("[x]\r\nkind=command | A | B\r\nlast kind=command | A | B"), Ok(vec![2, 12]));
     for (text, why) in [
-        ("[x]\nevent crash at A | A | B", "no such moment"),
-        ("[x]\nevent crash #0 | A | B", "not a moment"),
-        ("[x]\nevent crash", "are missing"),
+        ("[x]\ncrashes at=A | A | B", "no such moment"),
+        ("[x]\ncrashes #0 | A | B", "not a moment"),
+        ("[x]\ncrashes", "are missing"),
         ("[x]\nend | A | {height}", "no such metric"),
         ("[x]\nend | A | B\nstart | A | B", "not later"),
     ] {

@@ -1,34 +1,21 @@
-//! Parses a clause, which selects evidence: `[quantifier] kind [names] [filter value]… [#N]`.
+//! Parses a clause: a selector with a quantifier, and with relations to the earlier clauses.
 //!
 //! ```text
-//! accepted at C #2
-//! last got ACK/NACK to 1 before 2
+//! fact=accepted at=C #2
+//! last gets=ACK/NACK at=1 before=2
 //! ```
 
-use super::kind::{EVENT_KINDS, Kind};
+use lesson::Algorithm;
+use lesson::select::{Match, Selector};
+use sim::time::NodeId;
 use std::cmp::Ordering;
 
-/// A word of a clause that only the pattern can define.
-#[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Name {
-    /// An id that follows the keyword of this kind, or the id of a fact.
-    Id(Kind, &'static str),
-    /// The code of a node.
-    Node(&'static str),
-    /// A part of a message's label.
-    Label(&'static str),
-}
-
-/// Decides whether the pattern has a name. The page accepts all, because the tests have parsed each
-/// line with its pattern's own.
-pub type Vocabulary<'v> = &'v dyn Fn(Name) -> bool;
-
-pub(crate) struct Clause {
+/// A stop's moment, or one of the conditions of a cause template.
+pub struct Clause {
     pub(super) quantifier: Quantifier,
-    pub(super) kind: Kind,
-    /// The alternative ids, separated by `/`. Empty for any.
-    pub(super) names: &'static str,
-    pub(super) filters: Vec<Filter>,
+    /// The words that are about one event alone.
+    pub selector: Selector<'static>,
+    pub(super) relations: Vec<Relation>,
 }
 
 /// The matches that a search tries.
@@ -45,68 +32,58 @@ pub(super) enum Quantifier {
     No,
 }
 
-/// A test of a match. An index stands for the match of an earlier clause.
+/// A comparison with the match of an earlier clause.
 #[derive(Copy, Clone)]
-pub(super) enum Filter {
-    At(Node),
-    NotAt(Node),
-    To(Node),
-    NotTo(Node),
-    With(&'static str),
+pub(super) struct Relation {
+    pub test: Test,
+    /// The index of that clause.
+    pub clause: usize,
+    pub is_negated: bool,
+}
+
+#[derive(Copy, Clone)]
+pub(super) enum Test {
+    /// A node of this match is a node of the earlier one.
+    SameNode(Role, Role),
     /// The events are in this order.
-    Order(Ordering, usize),
-    /// The events are not in this order.
-    NotOrder(Ordering, usize),
+    Order(Ordering),
     /// Both are about one message.
-    Of(usize),
+    Of,
     /// Both messages have the same sender, receiver and label.
-    Like(usize),
+    Like,
 }
 
-#[derive(Copy, Clone)]
-pub(super) enum Node {
-    Code(&'static str),
-    Of(usize),
-    ReceiverOf(usize),
-}
+/// Returns one of the nodes of a match.
+type Role = fn(&Match<'_>) -> Option<NodeId>;
 
-const FILTERS: [&str; 12] = [
-    "at", "not-at", "to", "not-to", "with", "before", "during", "after", "by", "since", "of",
-    "like",
-];
+fn role(word: &str) -> Option<Role> {
+    Some(match word {
+        "at" => |it| it.node,
+        "from" => |it| it.from,
+        "to" => |it| it.to,
+        _ => return None,
+    })
+}
 
 impl Clause {
     /// Parses `text`, which may refer to the `earlier` clauses. The error is the invalid word.
-    pub(crate) fn parse(
+    pub fn parse(
         text: &'static str,
         earlier: &[Clause],
-        knows: Vocabulary<'_>,
+        algorithm: &Algorithm,
     ) -> Result<Clause, &'static str> {
         let (quantifier, rest) = Quantifier::parse(text).ok_or(text)?;
-        let mut words = rest.split(' ').peekable();
-        let keyword = words.next().unwrap_or_default();
-        let kind = Kind::named(keyword);
-        let names = match kind {
-            Kind::Fact => keyword,
-            _ => words.next_if(|word| !FILTERS.contains(word)).unwrap_or_default(),
-        };
-        let is_known = |name: &'static str| match kind {
-            Kind::Event => EVENT_KINDS.contains(&name),
-            Kind::Sent | Kind::Got | Kind::Lost | Kind::Ended if names.is_empty() => true,
-            Kind::Failure if names.is_empty() => true,
-            Kind::Start | Kind::End | Kind::Differs => names.is_empty(),
-            Kind::Unpromised | Kind::Unsent | Kind::Unintended => names.is_empty(),
-            _ => !name.is_empty() && knows(Name::Id(kind, name)),
-        };
-        if !names.split('/').all(is_known) {
-            return Err(if names.is_empty() { text } else { names });
+        let (mut relations, mut words) = (Vec::new(), Vec::new());
+        for word in rest.split_whitespace() {
+            match Relation::parse(word, earlier) {
+                Some(relation) => relations.push(relation),
+                None => words.push(word),
+            }
         }
-        let mut filters = Vec::new();
-        while let Some(word) = words.next() {
-            let value = words.next().ok_or(word)?;
-            filters.push(Filter::parse(word, value, earlier, knows)?);
+        if words.is_empty() {
+            return Err(text);
         }
-        Ok(Clause { quantifier, kind, names, filters })
+        Ok(Clause { quantifier, selector: Selector::parse(words, algorithm)?, relations })
     }
 }
 
@@ -126,34 +103,23 @@ impl Quantifier {
     }
 }
 
-impl Filter {
-    fn parse(
-        word: &'static str,
-        value: &'static str,
-        earlier: &[Clause],
-        knows: Vocabulary<'_>,
-    ) -> Result<Filter, &'static str> {
-        let clause = |number: &str| index_of(number, earlier).ok_or(value);
-        let node = || match value.strip_suffix(".to") {
-            Some(number) => clause(number).map(Node::ReceiverOf),
-            None if value.parse::<usize>().is_ok() => clause(value).map(Node::Of),
-            None => knows(Name::Node(value)).then_some(Node::Code(value)).ok_or(value),
+impl Relation {
+    /// Parses a word whose value is the number of an `earlier` clause, such as `!at=2.to`.
+    fn parse(word: &str, earlier: &[Clause]) -> Option<Relation> {
+        let (key, value) = word.trim_start_matches('!').split_once('=')?;
+        let (number, other) = value.split_once('.').unwrap_or((value, "at"));
+        let test = match key {
+            "before" => Test::Order(Ordering::Less),
+            "during" => Test::Order(Ordering::Equal),
+            "after" => Test::Order(Ordering::Greater),
+            "of" => Test::Of,
+            "like" => Test::Like,
+            _ => Test::SameNode(role(key)?, role(other)?),
         };
-        Ok(match word {
-            "at" => Filter::At(node()?),
-            "not-at" => Filter::NotAt(node()?),
-            "to" => Filter::To(node()?),
-            "not-to" => Filter::NotTo(node()?),
-            "with" if knows(Name::Label(value)) => Filter::With(value),
-            "with" => return Err(value),
-            "before" => Filter::Order(Ordering::Less, clause(value)?),
-            "during" => Filter::Order(Ordering::Equal, clause(value)?),
-            "after" => Filter::Order(Ordering::Greater, clause(value)?),
-            "by" => Filter::NotOrder(Ordering::Greater, clause(value)?),
-            "since" => Filter::NotOrder(Ordering::Less, clause(value)?),
-            "of" => Filter::Of(clause(value)?),
-            "like" => Filter::Like(clause(value)?),
-            _ => return Err(word),
+        Some(Relation {
+            test,
+            clause: index_of(number, earlier)?,
+            is_negated: word.starts_with('!'),
         })
     }
 }

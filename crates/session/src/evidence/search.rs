@@ -1,19 +1,17 @@
 //! Finds one match for each of a list of clauses, by backtracking.
 
-use super::clause::{Clause, Filter, Node, Quantifier};
-use super::{Evidence, RunEvidence};
-use lesson::run::Trace;
-use sim::time::NodeId;
+use super::clause::{Clause, Quantifier, Relation, Test};
+use lesson::select::{Evidence, Key, Match};
 
 /// Number of matches that a search tries before it gives up, so that a long run cannot stall it.
 const TRIES_MAX: u32 = 20_000;
 
 /// The matches of a list of clauses.
 pub(crate) struct Search<'s> {
-    trace: &'s Trace,
+    evidence: &'s Evidence<'s>,
     clauses: &'s [Clause],
-    /// For each clause that the search has reached, the evidence with its kind and name.
-    candidates: Vec<Vec<Evidence>>,
+    /// For each clause that the search has reached, the matches of its selector.
+    candidates: Vec<Vec<Match<'s>>>,
     /// The index of each clause's match among its candidates. A clause with `no` has none.
     chosen: Vec<Option<usize>>,
     tries: u32,
@@ -21,36 +19,34 @@ pub(crate) struct Search<'s> {
 
 impl<'s> Search<'s> {
     /// Returns the first way in which all `clauses` hold, if there is one.
-    pub(crate) fn run(clauses: &'s [Clause], evidence: &RunEvidence<'s>) -> Option<Search<'s>> {
+    pub(crate) fn run(clauses: &'s [Clause], evidence: &'s Evidence<'s>) -> Option<Search<'s>> {
         let (candidates, chosen) = (Vec::new(), Vec::new());
-        let mut search = Search { trace: evidence.trace, clauses, candidates, chosen, tries: 0 };
-        search.satisfy(evidence).then_some(search)
+        let mut search = Search { evidence, clauses, candidates, chosen, tries: 0 };
+        search.satisfy().then_some(search)
     }
 
     /// Returns the match of the clause with this index.
-    pub(crate) fn match_of(&self, clause: usize) -> Option<&Evidence> {
+    pub(crate) fn match_of(&self, clause: usize) -> Option<&Match<'s>> {
         Some(&self.candidates[clause][(*self.chosen.get(clause)?)?])
     }
 
-    /// Returns everything that passes the filters of the clause with this index.
-    pub(super) fn matches(&self, clause: usize) -> impl Iterator<Item = (usize, &Evidence)> {
-        let filters = &self.clauses[clause].filters;
+    /// Returns every match that has the relations of the clause with this index.
+    pub(super) fn matches(&self, clause: usize) -> impl Iterator<Item = (usize, &Match<'s>)> {
+        let relations = &self.clauses[clause].relations;
         let all = self.candidates[clause].iter().enumerate();
-        all.filter(|(_, it)| filters.iter().all(|filter| self.passes(it, *filter)))
+        all.filter(|(_, it)| relations.iter().all(|relation| self.has(it, *relation)))
     }
 
-    fn satisfy(&mut self, evidence: &RunEvidence<'_>) -> bool {
+    fn satisfy(&mut self) -> bool {
         let index = self.chosen.len();
         let Some(clause) = self.clauses.get(index) else { return true };
         if self.candidates.len() == index {
-            let mut named = evidence.of_kind(clause.kind);
-            named.retain(|it| has_name(it, clause.names));
-            self.candidates.push(named);
+            self.candidates.push(candidates(clause, self.evidence));
         }
         for choice in self.choices(index) {
             self.tries += 1;
             self.chosen.push(choice);
-            if self.tries <= TRIES_MAX && self.satisfy(evidence) {
+            if self.tries <= TRIES_MAX && self.satisfy() {
                 return true;
             }
             self.chosen.pop();
@@ -73,46 +69,34 @@ impl<'s> Search<'s> {
         all.into_iter().map(|(index, _)| Some(index)).collect()
     }
 
-    fn passes(&self, it: &Evidence, filter: Filter) -> bool {
-        let order = |clause| self.match_of(clause).map(|other| it.event.cmp(&other.event));
-        let message = |it: &Evidence| it.message.map(|id| &self.trace.messages[id as usize]);
-        let is = |own: Option<NodeId>, node| own.zip(self.node(node)).map(|(own, it)| own == it);
-        match filter {
-            Filter::At(node) => is(it.node, node) == Some(true),
-            Filter::NotAt(node) => is(it.node, node) == Some(false),
-            Filter::To(node) => is(it.receiver, node) == Some(true),
-            Filter::NotTo(node) => is(it.receiver, node) == Some(false),
-            Filter::With(part) => it.label(self.trace).contains(part),
-            Filter::Order(wanted, clause) => order(clause) == Some(wanted),
-            Filter::NotOrder(excluded, clause) => order(clause) != Some(excluded),
-            Filter::Of(clause) => {
+    fn has(&self, it: &Match<'_>, relation: Relation) -> bool {
+        let Some(other) = self.match_of(relation.clause) else { return false };
+        let trace = self.evidence.trace;
+        let passes = match relation.test {
+            Test::SameNode(own, earlier) => own(it).is_some() && own(it) == earlier(other),
+            Test::Order(order) => it.event.cmp(&other.event) == order,
+            Test::Of => it.message.is_some() && it.message == other.message,
+            Test::Like => {
                 it.message.is_some()
-                    && self.match_of(clause).is_some_and(|o| o.message == it.message)
+                    && (it.from, it.to, it.label(trace))
+                        == (other.from, other.to, other.label(trace))
             }
-            Filter::Like(clause) => {
-                let both = message(it).zip(self.match_of(clause).and_then(message));
-                both.is_some_and(|(own, other)| {
-                    (own.name.from, own.name.to, &own.label)
-                        == (other.name.from, other.name.to, &other.label)
-                })
-            }
-        }
-    }
-
-    fn node(&self, node: Node) -> Option<NodeId> {
-        match node {
-            Node::Code(code) => self.trace.node_by_code(code),
-            Node::Of(clause) => self.match_of(clause)?.node,
-            Node::ReceiverOf(clause) => self.match_of(clause)?.receiver,
-        }
+        };
+        passes != relation.is_negated
     }
 }
 
-/// Whether `evidence` has one of `names`. A name may require a text too, as `leases=off` does.
-fn has_name(evidence: &Evidence, names: &str) -> bool {
-    let is_named = |name: &str| match name.split_once('=') {
-        Some((name, text)) => evidence.name == name && evidence.text == text,
-        None => evidence.name == name,
-    };
-    names.is_empty() || names.split('/').any(is_named)
+/// Returns the matches of a clause's selector. A duplicate counts as sent with its original, so
+/// that `of=` leads from any arrival to its sender.
+fn candidates<'s>(clause: &Clause, evidence: &'s Evidence<'s>) -> Vec<Match<'s>> {
+    let mut all = evidence.matches(&clause.selector);
+    if clause.selector.requires(Key::Sends) {
+        for (id, message) in (0..).zip(&evidence.trace.messages) {
+            let Some(original) = message.copy_of else { continue };
+            let sent = all.iter().find(|it| it.message == Some(original)).copied();
+            all.extend(sent.map(|it| Match { message: Some(id), ..it }));
+        }
+        sim::sorted::sort_by_key(&mut all, |it| (it.event, it.message));
+    }
+    all
 }

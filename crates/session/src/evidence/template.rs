@@ -2,29 +2,30 @@
 //! optional title, and the sentence to tell then.
 //!
 //! ```text
-//! event crash, no leads before 1 | {1.node} crashed at {1.time}, before any node led.
+//! crashes, no fact=leads before=1 | {1.node} crashed at {1.time}, before any node led.
 //! ```
 
-use super::clause::{Clause, Vocabulary, index_of};
-use super::{Evidence, RunEvidence, Search};
-use lesson::SortedSet;
+use super::Search;
+use super::clause::{Clause, index_of};
 use lesson::kit::words::english_list;
 use lesson::run::Trace;
+use lesson::select::{Evidence, Match};
 use lesson::template::{expand, placeholders};
+use lesson::{Algorithm, SortedSet};
 use sim::time::{NodeId, Span};
 
 /// The start of a line that is told only if none of the lines that it follows is.
 const ALTERNATIVE: &str = "or ";
 /// The mark of the clause at whose event the sentence is told. The default is the first clause.
 const MOMENT: char = '@';
-const FIELDS: [&str; 9] =
-    ["node", "to", "time", "since", "text", "detail", "badge", "count", "nodes"];
+const FIELDS: [&str; 10] =
+    ["node", "from", "to", "time", "since", "text", "detail", "badge", "count", "nodes"];
 
 /// A parsed line of a `causes.txt`.
 pub struct CauseTemplate {
     /// Whether the line is an alternative to those above it.
     pub(crate) is_alternative: bool,
-    clauses: Vec<Clause>,
+    pub clauses: Vec<Clause>,
     /// The index of the clause that gives the event.
     moment: usize,
     title: Option<&'static str>,
@@ -40,7 +41,7 @@ pub struct Told {
 
 impl CauseTemplate {
     /// Parses `line`. The error is its first invalid word.
-    pub fn parse(line: &'static str, knows: Vocabulary<'_>) -> Result<CauseTemplate, &'static str> {
+    pub fn parse(line: &'static str, algorithm: &Algorithm) -> Result<CauseTemplate, &'static str> {
         let rest = line.strip_prefix(ALTERNATIVE);
         let (condition, words) = rest.unwrap_or(line).split_once(" | ").ok_or(line)?;
         let (title, sentence) =
@@ -50,7 +51,7 @@ impl CauseTemplate {
             if text.starts_with(MOMENT) {
                 moment = clauses.len();
             }
-            clauses.push(Clause::parse(text.trim_start_matches(MOMENT), &clauses, knows)?);
+            clauses.push(Clause::parse(text.trim_start_matches(MOMENT), &clauses, algorithm)?);
         }
         if let Some(invalid) = placeholders(sentence).find(|it| field_of(it, &clauses).is_none()) {
             return Err(invalid);
@@ -59,7 +60,7 @@ impl CauseTemplate {
     }
 
     /// Returns the words, if the template fits the run.
-    pub fn tell(&self, evidence: &RunEvidence<'_>) -> Option<Told> {
+    pub fn tell(&self, evidence: &Evidence<'_>) -> Option<Told> {
         let search = Search::run(&self.clauses, evidence)?;
         let text = expand(self.sentence, &|placeholder| {
             let (clause, field) = field_of(placeholder, &self.clauses)?;
@@ -78,13 +79,17 @@ fn field_of<'p>(placeholder: &'p str, clauses: &[Clause]) -> Option<(usize, &'p 
 
 fn value(trace: &Trace, search: &Search<'_>, clause: usize, field: &str) -> Option<String> {
     let found = search.match_of(clause)?;
-    let time = |it: &Evidence| trace.record(it.event).time;
+    let time = |it: &Match<'_>| trace.record(it.event).time;
     Some(match field {
         "node" => name(trace, found.node?),
-        "to" => name(trace, found.receiver?),
+        "from" => name(trace, found.from?),
+        "to" => name(trace, found.to?),
         "time" => with_unit(Span(time(found).0)),
         "since" => with_unit(time(found).since(time(search.match_of(0)?))),
-        "text" => found.text.clone(),
+        "text" => {
+            let title = |id: u32| trace.message_title(&trace.messages[id as usize]);
+            found.message.map_or(found.text, title).to_string()
+        }
         "detail" => found.label(trace).split(['(', ')']).nth(1)?.to_string(),
         "badge" => trace.state_queries().card(found.event, found.node?).badge,
         "count" => search.matches(clause).count().to_string(),
@@ -111,26 +116,22 @@ fn with_unit(span: Span) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::evidence::{Kind, Name};
 
     #[test]
     fn a_misspelled_word_fails_to_parse() {
-        let known = [Name::Id(Kind::Fact, "leads"), Name::Id(Kind::Got, "ACK"), Name::Node("A")];
-        let error = |line| CauseTemplate::parse(line, &|name| known.contains(&name)).err();
-        assert_eq!(error("or last leads at A, @got ACK to 1 by 1 | Title | {2.to} leads."), None);
+        let error = |line| CauseTemplate::parse(line, &Algorithm::default()).err();
+        assert_eq!(
+            error("or last fact=leads at=A, @gets=ACK at=1 !after=1 | Title | {2.to}."),
+            None
+        );
         for (line, word) in [
-            ("leeds | A.", "leeds"),
             ("difers | A.", "difers"),
-            ("got AKC | A.", "AKC"),
-            ("event crush | A.", "crush"),
-            ("set leads | A.", "leads"),
-            ("failure frseh | A.", "frseh"),
-            ("leads at Z | A.", "Z"),
-            ("leads befor 1 | A.", "befor"),
-            ("leads before 1 | A.", "1"),
-            ("no leads, got after 1 | A.", "1"),
-            ("leads | {1.nod}.", "1.nod"),
-            ("leads | {2.node}.", "2.node"),
+            ("crashes befor=1 | A.", "befor=1"),
+            ("crashes before=1 | A.", "before=1"),
+            ("no crashes, gets after=1 | A.", "after=1"),
+            ("crashes, after=1 | A.", "after=1"),
+            ("crashes | {1.nod}.", "1.nod"),
+            ("crashes | {2.node}.", "2.node"),
         ] {
             assert_eq!(error(line), Some(word), "{line}");
         }

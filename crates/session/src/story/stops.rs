@@ -3,18 +3,19 @@
 //!
 //! ```text
 //! [majority-holds]
-//! part write
-//! accepted at C #2 | A majority holds gold | A and C now hold gold, but from different ballots.
+//! part=write
+//! fact=accepted at=C #2 | A majority holds gold | A and C hold gold, but from different ballots.
 //! end | The price | Choosing the color has taken {ballots} ballots.
 //! ```
 //!
 //! A line is a clause (see `evidence/`), a title and a text. An adaptive part keeps its own title
 //! and text if the line has none. A name in braces stands for that metric of the run.
 
-use crate::evidence::{Clause, Kind, RunEvidence, Search, section};
+use crate::evidence::{Clause, Search, section};
 use lesson::metric::format_rounded;
 use lesson::run::Trace;
 use lesson::run::trace::StoryPart;
+use lesson::select::Evidence;
 use lesson::telling::intern_label;
 use lesson::template::expand;
 
@@ -40,15 +41,15 @@ pub fn parse_declared_stops(
 fn read(trace: &Trace, line: &'static str, declared_index: u32) -> Result<StoryPart, &'static str> {
     let mut fields = line.splitn(3, " | ");
     let moment = fields.next().unwrap_or_default();
-    let moment = [Clause::parse(moment, &[], &|_| true).map_err(|_| "not a moment")?];
-    let search = Search::run(&moment, &RunEvidence::of(trace));
+    let moment = [Clause::parse(moment, &[], &trace.algorithm).map_err(|_| "not a moment")?];
+    let evidence = Evidence::of(trace);
+    let search = Search::run(&moment, &evidence);
     let found =
         search.as_ref().and_then(|it| it.match_of(0)).ok_or("the run has no such moment")?;
     let trigger_event = Some(found.event);
     let Some((title, text)) = fields.next().zip(fields.next()) else {
-        let is_named = |it: &&StoryPart| it.name == found.name && it.trigger_event == trigger_event;
-        let part = trace.parts.iter().find(is_named).filter(|_| found.kind == Kind::Part);
-        let part = part.ok_or("a title and a text are missing")?;
+        let is_named = |it: &&StoryPart| it.name == found.text && it.trigger_event == trigger_event;
+        let part = trace.parts.iter().find(is_named).ok_or("a title and a text are missing")?;
         return Ok(StoryPart { declared_index, ..part.clone() });
     };
     let name = intern_label(format!("stop-{}", declared_index + 1));

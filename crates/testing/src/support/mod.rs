@@ -101,7 +101,7 @@ pub fn random_time(trace: &Trace, rng: &mut Pcg32) -> String {
 }
 
 /// The intervention verbs that every pattern supports.
-const VERBS: [&str; 14] = [
+pub const VERBS: [&str; 14] = [
     "crash", "restart", "pause", "resume", "heal", "split", "cut", "clock", "disk", "drop", "dup",
     "hold", "deliver", "delay",
 ];

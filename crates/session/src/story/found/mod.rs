@@ -17,13 +17,14 @@ mod preamble;
 
 pub(crate) use preamble::preamble;
 
-use crate::evidence::{CauseTemplate, Evidence, Kind, RunEvidence, Told, section};
+use crate::evidence::{CauseTemplate, Told, section};
 use blame::Culprit;
 use export::narrator::{Cause, counterexample_story};
 use lesson::draw::{Color, Room};
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::{StoryPart, Verdict, VerdictStatus};
+use lesson::select::{Evidence, Finding, Key, Match};
 use lesson::{AnyLesson, SceneOptions};
 
 const GENERAL_TITLE: &str = "The cause";
@@ -124,11 +125,11 @@ impl<'r> Failure<'r> {
     }
 
     /// Tells the templates of a section that fit. `general` is the title of those that have none.
-    fn tell(&self, heading: &str, general: &'static str, evidence: &RunEvidence<'_>) -> Vec<Cause> {
+    fn tell(&self, heading: &str, general: &'static str, evidence: &Evidence<'_>) -> Vec<Cause> {
         let mut causes = Vec::new();
         let mut is_group_told = false;
         for line in section(self.trace.causes_text(), heading) {
-            let Ok(template) = CauseTemplate::parse(line, &|_| true) else { continue };
+            let Ok(template) = CauseTemplate::parse(line, &self.trace.algorithm) else { continue };
             if template.is_alternative && is_group_told {
                 continue;
             }
@@ -145,16 +146,17 @@ impl<'r> Failure<'r> {
     }
 
     /// Returns the evidence up to the failure.
-    fn evidence(&self, culprit: Option<&Culprit>) -> RunEvidence<'r> {
+    fn evidence(&self, culprit: Option<&Culprit>) -> Evidence<'r> {
         let (trace, params) = (self.trace, self.lesson.params());
-        let mut added = vec![Evidence::at(trace, Kind::Failure, self.verdict.name, self.event)];
+        let at = |key, name, event| Finding::new(key, name, Match::at(trace, event));
+        let mut added = vec![at(Key::Failure, self.verdict.name, self.event)];
         if let Err(reason) = &self.verdict.promised {
-            added.push(Evidence { text: reason.clone(), ..Evidence::new(Kind::Unpromised, "") });
+            added.push(Finding::about_run(Key::Unpromised, "", reason));
         }
         let differs = culprit.and_then(|it| it.first_difference);
-        added.extend(differs.map(|event| Evidence::at(trace, Kind::Differs, "", event)));
+        added.extend(differs.map(|event| at(Key::Differs, "", event)));
         let values = params.resolve(&self.link.params).0;
-        RunEvidence::complete(trace, &params, &values).with(added).until(self.event)
+        Evidence::of(trace).with_settings(&params, &values).with(added).until(self.event)
     }
 }
 

@@ -82,8 +82,8 @@ fn sources(folder: &str) -> Vec<Source> {
     files(folder, "rs")
 }
 
-/// Returns every file with this `extension` below `folder`, sorted by path.
-fn files(folder: &str, extension: &str) -> Vec<Source> {
+/// Returns the sorted paths of the files with this `extension` below `folder`.
+pub(crate) fn paths(folder: &str, extension: &str) -> Vec<PathBuf> {
     fn walk(folder: &Path, extension: &str, found: &mut Vec<PathBuf>) {
         let entries = fs::read_dir(folder).expect("a folder of sources");
         for path in entries.map(|entry| entry.expect("an entry").path()) {
@@ -94,15 +94,20 @@ fn files(folder: &str, extension: &str) -> Vec<Source> {
             }
         }
     }
-    let base = root().join(folder);
     let mut paths = Vec::new();
-    walk(&base, extension, &mut paths);
+    walk(&root().join(folder), extension, &mut paths);
     paths.sort();
+    paths
+}
+
+/// Returns every file with this `extension` below `folder`, sorted by path.
+fn files(folder: &str, extension: &str) -> Vec<Source> {
+    let base = root().join(folder);
     let source = |path: PathBuf| Source {
         path: path.strip_prefix(&base).expect("below").to_string_lossy().replace('\\', "/"),
         text: fs::read_to_string(&path).expect("text"),
     };
-    paths.into_iter().map(source).collect()
+    paths(folder, extension).into_iter().map(source).collect()
 }
 
 /// Returns the product's sources, with paths relative to the root.

@@ -12,6 +12,9 @@ mod text_lessons;
 mod ticks;
 mod worksheets;
 
+use crate::selectors::vocabulary::Vocabulary;
+use crate::selectors::{Layout, placed_lines};
+use crate::tidy::paths;
 use lesson::link::Link;
 use lesson::run::trace::Trace;
 use patternscope::guide;
@@ -69,6 +72,38 @@ fn every_example_run_has_the_facts_that_the_guide_claims() {
         }
     }
     assert!(problems.is_empty(), "\n{}", problems.join("\n\n"));
+}
+
+/// A claim that something never happens would hold with any mistyped name.
+#[test]
+fn the_facts_use_the_names_of_their_patterns() {
+    let catalog = catalog();
+    let mut claims: BTreeMap<String, Vec<(String, Link, &str)>> = BTreeMap::new();
+    for path in ["src/guide/texts", "crates/patterns"].map(|it| paths(it, "txt")).concat() {
+        let mut link = None;
+        for (place, line) in placed_lines(&path) {
+            let Some((start, facts)) = line.rsplit_once(" | ") else { continue };
+            // A prediction's option is about a run above it.
+            match start.strip_prefix("> ") {
+                Some(run) => link = Some(catalog.normalize(Link::parse(run))),
+                None if start.starts_with("option | ") => {}
+                None => continue,
+            }
+            let Some(link) = link.clone() else { continue };
+            claims.entry(link.pattern.clone()).or_default().push((place, link, facts));
+        }
+    }
+    assert!(claims.len() >= catalog.listed().len(), "{:?}", claims.keys());
+    let mut errors = Vec::new();
+    for (pattern, claims) in claims {
+        let links = claims.iter().map(|(_, link, _)| link.clone()).collect();
+        let mut vocabulary = Vocabulary::of(catalog.get(&pattern).expect(&pattern), links);
+        for (place, _, facts) in claims {
+            let error = Layout::Guide.check(facts, &mut vocabulary).err();
+            errors.extend(error.map(|why| format!("{place}: {why}")));
+        }
+    }
+    assert!(errors.is_empty(), "\n{}", errors.join("\n"));
 }
 
 #[test]

@@ -79,6 +79,11 @@ fn every_experiment_has_a_few_stops_that_its_run_reaches_in_order() {
     let lessons: Vec<_> = catalog.iter().filter(|it| !is_example(it.about().name)).collect();
     let faults = crate::parallel_map(&lessons, |lesson| {
         let name = lesson.about().name;
+        let path = test_catalog::folder(name).join("src/activities/stops.txt");
+        let mistyped = crate::selectors::Layout::Stops.errors(*lesson, &path, Vec::new());
+        if !mistyped.is_empty() {
+            return mistyped;
+        }
         let text = lesson.run(&Link::of(name)).experiment_stops_text();
         for heading in text.lines().filter(|line| line.starts_with('[')) {
             assert!(

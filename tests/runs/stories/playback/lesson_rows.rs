@@ -1,6 +1,7 @@
 //! Checks the narration rows of the text lessons' own pictures against the facts of their runs.
 
 use super::side_by_side::{lesson_part, steps_of};
+use crate::selectors::Layout;
 use lesson::Shot;
 use lesson::run::Trace;
 use lesson::run::trace::RecordKind;
@@ -8,6 +9,7 @@ use patternscope::guide::text_lessons::{self, pictures::Pictures};
 use quorum::Quorum;
 use quorum::message::{Message, Note};
 use sim::OpId;
+use std::path::Path;
 use std::rc::Rc;
 use view::narration::{PictureRows, Table};
 
@@ -55,6 +57,17 @@ fn every_row_of_a_picture_is_well_formed_and_applies_to_an_event() {
     assert!(!unused.is_empty());
     unused.retain(|row| !used.contains(row));
     assert_eq!(unused, [""; 0]);
+}
+
+#[test]
+fn the_rows_of_the_clinics_use_the_names_of_their_pattern() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/guide/text_lessons/pictures");
+    let catalog = test_catalog::catalog();
+    for table in ["clinics/narration.txt", "clinics/write_back.txt"] {
+        let (lesson, path) = (catalog.get("quorum").unwrap(), folder.join(table));
+        assert!(path.is_file(), "{table}");
+        assert_eq!(Layout::Narration.errors(lesson, &path, Vec::new()), [""; 0]);
+    }
 }
 
 #[test]

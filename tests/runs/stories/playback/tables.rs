@@ -2,16 +2,14 @@
 
 use super::*;
 use crate::runs::fault_search::without_each_rule;
+use crate::selectors::Layout;
+use crate::selectors::vocabulary::{EVENTS_MAX, RANDOM_RUNS};
 use lesson::run::Trace;
 use lesson::run::trace::RecordKind;
 use lesson::select::Evidence;
 use std::slice::from_ref;
 use testing::support::{Rules, nemesis, stories};
 use view::narration::{Importance, Table};
-
-/// The most random runs in which a row is looked for, and the most events of each.
-const RANDOM_RUNS: u64 = 200;
-const EVENTS_MAX: u32 = 600;
 
 /// Loses a Prepare for car 1 and then one for car 2, while the scene shows car 2.
 const TWO_CARS: &str =
@@ -71,6 +69,11 @@ fn remove_seen(unseen: &mut Vec<&'static str>, trace: &Trace) {
 fn every_row_applies_in_some_run_and_names_only_ids_that_occur() {
     check_patterns(|lesson| {
         let name = lesson.about().name;
+        let path = test_catalog::folder(name).join("src/text/narration.txt");
+        let mistyped = Layout::Narration.errors(lesson, &path, prepared_links(lesson));
+        if !mistyped.is_empty() {
+            return mistyped;
+        }
         let first = lesson.run(&Link::of(name));
         let mut faults = Table::errors(first.state_queries().narration_table_text(), &first);
         let table = Table::of(&first);

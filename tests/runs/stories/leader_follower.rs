@@ -5,6 +5,7 @@ use super::walk::faults;
 use lesson::link::Link;
 use lesson::run::Trace;
 use test_catalog::catalog;
+use testing::story_oracles::queries::select;
 
 pub const ORACLE: Oracle = Oracle {
     is_true,
@@ -45,8 +46,7 @@ fn is_true(&Asked { trace, part, event, .. }: &Asked, option: &str) -> bool {
 
 fn failures(trace: &Trace) -> Vec<String> {
     let count = |fact| events(trace, fact).len();
-    let is_page = |at: &u32| trace.record(*at).text.contains("’s reply");
-    let pages = count("shown") + events(trace, "keeps-newer").into_iter().filter(is_page).count();
+    let pages = count("shown") + select(trace, "fact=keeps-newer gets=Value").count();
     let saves = (count("saves") > count("confirmed")).then_some("not confirmed");
     let reloads = (count("reloads") > pages).then_some("got no answer");
     saves.into_iter().chain(reloads).map(str::to_string).collect()
@@ -78,7 +78,7 @@ fn failover(interventions: &str) -> String {
 fn a_user_who_missed_the_announcement_asks_who_leads() {
     let query = failover("0.drop.M-Ana.1~1s.restart.A~60s.save.Ana.elm");
     let trace = run(&query);
-    assert!(trace.record(trace.last()).text.contains("the news that B leads"));
+    assert_eq!(select(&trace, "gets=NewLeader with=B").next_back(), Some(trace.last()));
     assert!(story(&query).contains("asks the failover manager which node leads"));
 }
 

@@ -7,6 +7,7 @@ use lesson::run::trace::{FaultIntervalKind, Message, MessageOutcome, StoryPart, 
 use session::{Action, Session};
 use sim::NodeId;
 use test_catalog::catalog;
+use testing::story_oracles::queries::select;
 
 pub const ORACLE: Oracle = Oracle {
     is_true,
@@ -83,11 +84,12 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         },
         "votes" => {
             let commit = next(&["decides-commit", "commits"], &|_| true);
-            let says = |words| commit.filter(|at| trace.record(*at).text.contains(words));
+            let at =
+                |selector| commit.filter(|event| select(trace, selector).any(|it| it == *event));
             is_first(&[
-                ("When COMMIT is on the coordinator's disk", says("on the coordinator's disk")),
-                ("When the last yes arrives", says("receives YES")),
-                ("Only after the coordinator has restarted", says("restarts")),
+                ("When COMMIT is on the coordinator's disk", at("kind=forced at=C")),
+                ("When the last yes arrives", at("gets=YES")),
+                ("Only after the coordinator has restarted", at("fault=restart")),
             ])
         }
         "crash" => is_first(&[

@@ -4,7 +4,17 @@ use lesson::run::Trace;
 use lesson::run::trace::{
     FaultIntervalKind, Message, MessageOutcome, StateInterval, VerdictStatus,
 };
+use lesson::select::{Evidence, Selector};
 use sim::NodeId;
+
+/// Returns the events that match a [selector](lesson::select), such as `gets=ACK at=C`.
+#[track_caller]
+pub fn select(trace: &Trace, selector: &str) -> impl DoubleEndedIterator<Item = u32> + use<> {
+    let selector = Selector::parse(selector.split(' '), &trace.algorithm).expect("a known key");
+    let evidence = Evidence::of(trace);
+    let all = (0..=trace.last()).filter(|event| evidence.holds(&selector.conditions, *event));
+    all.collect::<Vec<_>>().into_iter()
+}
 
 /// Returns the events at which `fact` was announced.
 pub fn announced(trace: &Trace, fact: &str) -> impl Iterator<Item = u32> {

@@ -8,6 +8,7 @@ use lesson::run::Trace;
 use lesson::run::trace::Record;
 use lesson::run::trace::VerdictStatus::Broken;
 use testing::stories::{Asked, CatalogEntry, Subject};
+use testing::story_oracles::queries::select;
 
 /// Returns the query of chapter 1 or 3, or of the further run `fill` or `crowd`, with these
 /// settings and added faults.
@@ -136,9 +137,9 @@ fn is_true(asked: &Asked, option: &str) -> bool {
     let trace = asked.trace;
     match asked.part {
         "queries-line-up" => option == nearest_option(wait_of_last_read_ms(trace)),
-        "fills-the-cache" => option == in_words(queries_from(trace, "Server B", 0)),
+        "fills-the-cache" => option == in_words(queries_from(trace, "B", 0)),
         "sale-overtakes" => option == bens_page(trace),
-        "ben-opens" => option == in_words(queries_from(trace, "Server A", asked.event)),
+        "ben-opens" => option == in_words(queries_from(trace, "A", asked.event)),
         part => panic!("no oracle for the question of {part}"),
     }
 }
@@ -151,8 +152,8 @@ fn has_problem(trace: &Trace, further_run: &str) -> bool {
     match further_run {
         "fill-with-leases" => stores_old_price_after_notice(trace),
         "crowd-with-leases" => {
-            let crowd = trace.records.iter().position(|it| it.text.contains("8 shoppers"));
-            queries_from(trace, "Server A", crowd.expect("a crowd") as u32) >= 8
+            let crowd = select(trace, "kind=command at=A").next_back();
+            queries_from(trace, "A", crowd.expect("a crowd")) >= 8
         }
         _ => panic!("no oracle for {further_run}"),
     }
@@ -186,8 +187,7 @@ fn nearest_option(wait_ms: f64) -> String {
 
 /// Counts the queries from `server` that reach the database after `event`.
 fn queries_from(trace: &Trace, server: &str, event: u32) -> usize {
-    let arrival = format!("receives Query from {server}");
-    trace.records[event as usize..].iter().filter(|it| it.text.contains(&arrival)).count()
+    select(trace, &format!("gets=Query from={server}")).filter(|at| *at >= event).count()
 }
 
 fn bens_page(trace: &Trace) -> &'static str {
@@ -197,9 +197,8 @@ fn bens_page(trace: &Trace) -> &'static str {
 }
 
 fn stores_old_price_after_notice(trace: &Trace) -> bool {
-    let is_notice = |record: &&Record| has_fact(record, "deleted") || has_fact(record, "updated");
-    let mut later = trace.records.iter().skip_while(|record| !is_notice(record));
-    later.any(|record| has_fact(record, "stored") && has_text(record, "$40"))
+    let Some(notice) = select(trace, "fact=deleted/updated").next() else { return false };
+    select(trace, "fact=stored with=$40").any(|event| event >= notice)
 }
 
 fn run(query: &str) -> Trace {

@@ -8,6 +8,7 @@ use lesson::run::Trace;
 use lesson::run::trace::Record;
 use lesson::telling::AnyStory;
 use testing::stories::{Asked, CatalogEntry, Subject};
+use testing::story_oracles::queries::select;
 
 /// Returns the query of chapter 3, or of the further run `outbox` or `expiry`, with these settings.
 macro_rules! changed {
@@ -167,8 +168,8 @@ fn has_fact(record: &Record, fact: &str) -> bool {
 
 /// Returns the numbers of the charges that Ana's requests have caused.
 fn anas_charges(trace: &Trace) -> Vec<&str> {
-    let is_hers =
-        |it: &&Record| it.cause.is_some_and(|at| trace.record(at).text.contains("from Ana"));
+    let requests: Vec<u32> = select(trace, "gets from=Ana").collect();
+    let is_hers = |it: &&Record| it.cause.is_some_and(|at| requests.contains(&at));
     let notes = trace.records.iter().filter(is_hers).flat_map(|record| &record.notes);
     let charges = notes.filter(|note| note.fact_id == "charged");
     charges.map(|note| first_number(&note.text)).collect()

@@ -7,6 +7,7 @@ use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::{EventNote, VerdictStatus};
 use testing::stories::{Asked, CatalogEntry, Subject};
+use testing::story_oracles::queries::select;
 
 /// Returns the query of chapter 3, or of its further run `copy`, with these settings and faults.
 macro_rules! changed {
@@ -141,9 +142,8 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         "An error" => page.is_none(),
         "Either address, depending on the node" => is_saved && sees("Oak"),
         "It compares its position with her session" => {
-            deciding.text.contains("Ana’s read")
+            select(trace, "gets=Read from=Ana fact=holds-read").any(|at| at == asked.decided)
                 && deciding.notes.iter().any(|note| note.text.contains("reaches position 2"))
-                && deciding.notes.iter().any(|note| note.fact_id == "holds-read")
         }
         "It checks how long ago she saved" => false,
         "It asks the leader" => !deciding.sent.is_empty(),
@@ -157,7 +157,7 @@ fn has_problem(trace: &Trace, further_run: &str) -> bool {
     match further_run {
         "second-copy" => loses_a_change(trace),
         // This run is no remedy. It looks closer at a leader that is cut off.
-        "consistent-or-available" => trace.records.iter().any(|it| it.text.contains(" cut")),
+        "consistent-or-available" => select(trace, "fault=split/cut").next().is_some(),
         _ => panic!("no oracle for {further_run}"),
     }
 }

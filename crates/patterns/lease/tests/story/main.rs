@@ -7,6 +7,7 @@ use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::{Record, VerdictStatus};
 use testing::stories::{Asked, CatalogEntry, Subject};
+use testing::story_oracles::queries::select;
 
 /// Returns the query of chapter 1 with these settings or faults.
 macro_rules! unleased {
@@ -125,14 +126,15 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         "first-trader" => next(asked, "T2", "trades").is_some_and(|it| it.text.contains(option)),
         "holder-crashes" => is_true_of_takeover(asked, option),
         "old-holder" => {
-            let mut later = asked.trace.records[asked.event as usize..].iter();
-            let arrival = later.find(|it| it.text.starts_with("The store receives a write of $95"));
-            let is_accepted = has_fact(arrival.expect("the late write"), "accepts");
+            let arrival = select(asked.trace, "gets=WRITE with=$95").find(|at| *at >= asked.event);
+            let arrival = asked.trace.record(arrival.expect("the late write"));
+            let is_accepted = has_fact(arrival, "accepts");
             option.starts_with(if is_accepted { "Accept it" } else { "Reject it" })
         }
         _ if asked.question.contains("restarted node") => {
-            let answer = &asked.trace.records[asked.decided as usize];
-            option.contains("rejected") == answer.text.contains("receives a denial")
+            let is_denied =
+                select(asked.trace, "gets=REJECT from=coordinator").any(|at| at == asked.decided);
+            option.contains("rejected") == is_denied
         }
         part => panic!("no oracle for the question of {part}"),
     }
@@ -140,16 +142,17 @@ fn is_true(asked: &Asked, option: &str) -> bool {
 
 fn is_true_of_takeover(asked: &Asked, option: &str) -> bool {
     let held = next(asked, "B", "holds").expect("a takeover").time;
-    let mut earlier = asked.trace.records[..=asked.event as usize].iter();
-    let crash = earlier.rfind(|it| it.text.starts_with("Node A crashes")).expect("a crash");
-    let wait_ms = held.since(crash.time).as_ms();
-    let later = asked.trace.records[asked.event as usize..].iter();
-    let mut meanwhile = later.take_while(|it| it.time <= held);
+    let trace = asked.trace;
+    let crash = select(trace, "crashes at=A").rfind(|at| *at <= asked.event).expect("a crash");
+    let wait_ms = held.since(trace.record(crash).time).as_ms();
+    let meanwhile = |selector| {
+        select(trace, selector).any(|at| at >= asked.event && trace.record(at).time <= held)
+    };
     match option {
         "Right after the crash" => wait_ms < 100.0,
         "About 4\u{a0}s after the crash" => (3_500.0..4_500.0).contains(&wait_ms),
-        "When the old lease expires" => meanwhile.any(|it| has_fact(it, "expired")),
-        "Only after Node A restarts" => meanwhile.any(|it| it.text.starts_with("Node A restarts")),
+        "When the old lease expires" => meanwhile("fact=expired"),
+        "Only after Node A restarts" => meanwhile("fault=restart at=A"),
         _ => panic!("no oracle for {option}"),
     }
 }

@@ -8,6 +8,7 @@ use lesson::run::Trace;
 use lesson::run::trace::Record;
 use lesson::telling::FaultOrRepair;
 use testing::stories::{Asked, CatalogEntry, Subject};
+use testing::story_oracles::queries::select;
 
 /// Returns the query of a chapter, or of the further run `pause` or `crash`, with these settings
 /// and added faults.
@@ -143,12 +144,13 @@ testing::story_tests!(SUBJECT);
 fn is_true(asked: &Asked, option: &str) -> bool {
     let trace = asked.trace;
     let later = &trace.records[asked.event as usize..];
+    let happens = |selector, since| select(trace, selector).any(|event| event >= since);
     let is_same_partition = partition_of(trace, "Ana 1") == partition_of(trace, "Ana 2");
-    let stops_parcel = !later.iter().any(|it| it.text.contains("order Ana 1 from Packer 1"));
+    let stops_parcel = !happens("gets=Ship with=Ana_1 from=P1", asked.event);
     let stops_commit = count(later, "rejected") > 0;
     match option {
-        "It ships a little later" => ships_to_ana(later),
-        "It never ships" => !ships_to_ana(&trace.records),
+        "It ships a little later" => happens("fact=shipped with=Ana", asked.event),
+        "It never ships" => !happens("fact=shipped with=Ana", 0),
         "The one with her first order" => is_same_partition,
         "The one whose packer is running" => !is_same_partition,
         "Its parcel" => stops_parcel && !stops_commit,
@@ -169,11 +171,6 @@ fn has_problem(trace: &Trace, further_run: &str) -> bool {
 
 fn count(records: &[Record], fact: &str) -> usize {
     records.iter().flat_map(|record| &record.notes).filter(|note| note.fact_id == fact).count()
-}
-
-fn ships_to_ana(records: &[Record]) -> bool {
-    let mut notes = records.iter().flat_map(|record| &record.notes);
-    notes.any(|note| note.fact_id == "shipped" && note.text.contains("Ana"))
 }
 
 fn partition_of<'t>(trace: &'t Trace, order: &str) -> Option<&'t str> {

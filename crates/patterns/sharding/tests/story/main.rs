@@ -8,6 +8,7 @@ use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::VerdictStatus;
 use testing::stories::{Asked, CatalogEntry, Subject};
+use testing::story_oracles::queries::select;
 
 /// Returns the query of a chapter, or of the further run `cache`, with these settings and faults.
 macro_rules! changed {
@@ -146,9 +147,8 @@ fn carts_with_new_remainder() -> usize {
 }
 
 fn reaction_to_tea(asked: &Asked) -> &'static str {
-    let mut later = asked.trace.records[asked.event as usize..].iter();
-    let arrival = later.find(|record| record.text.contains("receives the request to add “tea”"));
-    match arrival.and_then(|record| record.sent.first()) {
+    let arrival = select(asked.trace, "gets=Add with=tea").find(|at| *at >= asked.event);
+    match arrival.and_then(|event| asked.trace.record(event).sent.first()) {
         Some(reply) if asked.trace.messages[*reply as usize].label.starts_with("Moved") => {
             "Redirect the request"
         }

@@ -7,6 +7,7 @@ use lesson::run::Trace;
 use lesson::run::trace::Record;
 use state_machine_replication::{Raft, guide};
 use testing::stories::{Asked, CatalogEntry, Subject};
+use testing::story_oracles::queries::select;
 
 /// Returns the query of chapter 1 or 3, or of the further run, with these settings and faults.
 macro_rules! changed {
@@ -202,13 +203,13 @@ fn copies_at_shutdown(trace: &Trace) -> usize {
     let leader = trace.records[stop].node.unwrap();
     let covers_alert = |text: &str| entry_in(text) >= applied_alert(trace);
     let mut stores = vec![false; trace.cast.len()];
+    for event in select(trace, "gets=HAVE").take_while(|event| *event as usize <= stop) {
+        let record = trace.record(event);
+        let message = &trace.messages[record.message.unwrap() as usize];
+        stores[message.name.from.index()] |=
+            message.name.to == leader && covers_alert(trace.message_title(message));
+    }
     for record in trace.records[..=stop].iter().filter(|it| it.node == Some(leader)) {
-        if let Some(message) = record.message.map(|id| &trace.messages[id as usize]) {
-            let title = trace.message_title(message);
-            let has_arrived = record.text.contains("receives");
-            stores[message.name.from.index()] |=
-                has_arrived && title.starts_with("Stored") && covers_alert(title);
-        }
         stores[leader.index()] |=
             record.notes.iter().any(|note| note.fact_id == "saves" && covers_alert(&note.text));
     }

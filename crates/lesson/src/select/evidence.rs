@@ -5,7 +5,7 @@
 
 use super::{Condition, FAULTS, KINDS, Key, Selector};
 use crate::run::Trace;
-use crate::run::trace::RecordKind;
+use crate::run::trace::{MessageOutcome, RecordKind};
 use crate::{DerivedFact, Params, Value, Values};
 use sim::time::NodeId;
 use std::cell::OnceCell;
@@ -188,7 +188,13 @@ impl<'r> Evidence<'r> {
             Key::Has => values.iter().any(|name| self.test_own_condition(name, it, visit)),
             Key::Sends => record.sent.iter().any(visit_message),
             Key::Gets => visit_own(RecordKind::Deliver),
-            Key::Loses => visit_own(RecordKind::Lost),
+            Key::Loses => record.message.is_some_and(|id| {
+                // A `drop` of a message in flight loses it at the event of that fault.
+                let message = &trace.messages[id as usize];
+                matches!(message.outcome, MessageOutcome::Lost(at, _) if at == event)
+                    && is_named(message.type_name())
+                    && visit(Match { node: Some(message.name.to), ..it.with_message(trace, id) })
+            }),
             Key::Meets => visit_own(RecordKind::MessageFault),
             Key::At => is_node(it.node) && visit(it),
             Key::From => is_node(it.from) && visit(it),

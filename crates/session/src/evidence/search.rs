@@ -91,7 +91,9 @@ impl<'s> Search<'s> {
 fn candidates<'s>(clause: &Clause, evidence: &'s Evidence<'s>) -> Vec<Match<'s>> {
     let mut all = evidence.matches(&clause.selector);
     if clause.selector.requires(Key::Sends) {
-        for (id, message) in (0..).zip(&evidence.trace.messages) {
+        let messages = &evidence.trace.messages;
+        all.retain(|it| it.message.is_none_or(|id| messages[id as usize].copy_of.is_none()));
+        for (id, message) in (0..).zip(messages) {
             let Some(original) = message.copy_of else { continue };
             let sent = all.iter().find(|it| it.message == Some(original)).copied();
             all.extend(sent.map(|it| Match { message: Some(id), ..it }));

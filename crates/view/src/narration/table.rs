@@ -84,8 +84,11 @@ impl Table {
     /// Returns the row of `event`.
     pub fn row(&self, trace: &Trace, event: u32) -> &Row {
         let (required, evidence) = (required_key(trace, event), Evidence::of(trace));
+        // A `drop` is told as the fault that it is, and not as an ordinary loss.
+        let is_message_fault = trace.record(event).kind == RecordKind::MessageFault;
         let applies = |row: &&Row| {
             required.is_none_or(|key| row.selector.requires(key))
+                && !(is_message_fault && row.selector.requires(Key::Loses))
                 && evidence.holds(&row.selector.conditions, event)
         };
         self.rows.iter().find(applies).expect("the last shared row has no conditions")

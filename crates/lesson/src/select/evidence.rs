@@ -88,7 +88,7 @@ pub struct Evidence<'r> {
     findings: Vec<Finding>,
     derived_facts: OnceCell<Vec<DerivedFact>>,
     /// The last event that counts.
-    until: u32,
+    pub until: u32,
 }
 
 impl<'r> Evidence<'r> {

@@ -86,8 +86,8 @@ impl<'s> Search<'s> {
     }
 }
 
-/// Returns the matches of a clause's selector. A duplicate counts as sent with its original, so
-/// that `of=` leads from any arrival to its sender.
+/// Returns the matches of a clause's selector. A duplicate counts as sent by the original's
+/// sender, so that `of=` leads from any arrival to its sender.
 fn candidates<'s>(clause: &Clause, evidence: &'s Evidence<'s>) -> Vec<Match<'s>> {
     let mut all = evidence.matches(&clause.selector);
     if clause.selector.requires(Key::Sends) {
@@ -95,8 +95,9 @@ fn candidates<'s>(clause: &Clause, evidence: &'s Evidence<'s>) -> Vec<Match<'s>>
         all.retain(|it| it.message.is_none_or(|id| messages[id as usize].copy_of.is_none()));
         for (id, message) in (0..).zip(messages) {
             let Some(original) = message.copy_of else { continue };
-            let sent = all.iter().find(|it| it.message == Some(original)).copied();
-            all.extend(sent.map(|it| Match { message: Some(id), ..it }));
+            let sent = all.iter().find(|it| it.message == Some(original));
+            let copy = sent.map(|it| Match { event: message.send_event, message: Some(id), ..*it });
+            all.extend(copy.filter(|it| it.event <= evidence.until));
         }
         sim::sorted::sort_by_key(&mut all, |it| (it.event, it.message));
     }

@@ -23,6 +23,7 @@ use patternscope::patterns::catalog;
 use session::trade_offs::split_assumptions;
 use session::{Session, SharedView};
 use std::collections::BTreeMap;
+use std::path::Path;
 
 /// Returns the event at which `link` opens its run.
 fn opening_event(trace: &Trace, link: &Link) -> u32 {
@@ -79,18 +80,29 @@ fn every_example_run_has_the_facts_that_the_guide_claims() {
 fn the_facts_use_the_names_of_their_patterns() {
     let catalog = catalog();
     let mut claims: BTreeMap<String, Vec<(String, Link, &str)>> = BTreeMap::new();
-    for path in ["src/guide/texts", "crates/patterns"].map(|it| paths(it, "txt")).concat() {
-        let mut link = None;
-        for (place, line) in placed_lines(&path) {
-            let Some((start, facts)) = line.rsplit_once(" | ") else { continue };
-            // A prediction's option is about a run above it.
-            match start.strip_prefix("> ") {
-                Some(run) => link = Some(catalog.normalize(Link::parse(run))),
-                None if start.starts_with("option | ") => {}
-                None => continue,
+    let mut files = ["src/guide/texts", "crates/patterns"].map(|it| paths(it, "txt")).concat();
+    let is_guide = |path: &Path| path.parent().is_some_and(|it| it.ends_with("src/guide"));
+    let texts = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/guide/texts");
+    files.retain(|it| {
+        it.starts_with(&texts) || is_guide(it) || it.ends_with("worksheet_claims.txt")
+    });
+    for path in files {
+        let lines: Vec<_> = placed_lines(&path).collect();
+        for section in lines.chunk_by(|_, (_, line)| !line.starts_with("# ")) {
+            let rows = |start: &'static str| {
+                section.iter().filter_map(move |(place, line)| {
+                    let (first, second) = line.strip_prefix(start)?.split_once(" | ")?;
+                    Some((place, first, second))
+                })
+            };
+            // An option is about the side that its question names.
+            let side = usize::from(rows("predict | ").any(|(.., side)| side == "b"));
+            let options = rows("option | ")
+                .map(|(place, _, facts)| (place, rows("> ").nth(side).expect(place).1, facts));
+            for (place, run, facts) in rows("> ").chain(options) {
+                let link = catalog.normalize(Link::parse(run));
+                claims.entry(link.pattern.clone()).or_default().push((place.clone(), link, facts));
             }
-            let Some(link) = link.clone() else { continue };
-            claims.entry(link.pattern.clone()).or_default().push((place, link, facts));
         }
     }
     assert!(claims.len() >= catalog.listed().len(), "{:?}", claims.keys());

@@ -5,7 +5,7 @@ use crate::oracles::{answers, is_confirmed};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::telling::ToldPart;
-use session::{Action, Session};
+use session::{Session, Set};
 use sim::NodeId;
 
 type Sizes = (u16, u16, u16);
@@ -19,7 +19,7 @@ fn open(query: &str) -> Session {
 }
 
 fn set(session: &Session, name: &'static str, value: u16) -> Session {
-    session.update(&catalog(), Action::SetParam(name, Some(value.to_string())))
+    session.update(&catalog(), Set::Param(name, Some(value.to_string())))
 }
 
 fn chapter(number: usize) -> Session {
@@ -150,7 +150,7 @@ fn no_quorums_keep_both_writes_but_siblings_do() {
     };
     for (_, session) in with_all_sizes(&start) {
         assert!(!keeps_penicillin(&session), "{}", session.link);
-        let siblings = Action::SetParam("conflict", Some("siblings".into()));
+        let siblings = Set::Param("conflict", Some("siblings".into()));
         assert!(keeps_penicillin(&session.update(&catalog(), siblings)), "{}", session.link);
     }
 }

@@ -6,7 +6,7 @@ use course::catalog::{Catalog, CatalogEntry};
 use lesson::draw::{Color, Geometry, Item, Room, Scene};
 use lesson::link::Link;
 use lesson::{ArgKind, SceneOptions};
-use session::{Action, Session};
+use session::{Move, Session};
 use sim::NodeId;
 use testing::{experiment, metric, run, scenes};
 use view::stage;
@@ -258,7 +258,7 @@ fn the_suggested_shipment_fits_the_current_stock_of_its_warehouse() {
     let entry = || CatalogEntry::lazy::<VersionVectors>(crate::tests::lesson);
     let link = Link::parse("version-vector?sync=off&skip=all&do=5ms.ship.A.93~9ms.ship.B.100");
     let start = Session::open(&Catalog::new(vec![entry()]), link).expect("a known pattern");
-    let end = start.update(&Catalog::new(vec![entry()]), Action::End);
+    let end = start.update(&Catalog::new(vec![entry()]), Move::End);
     let suggested = |session: &Session, verb| {
         [0, 1, 2]
             .map(|node| session.teaching().number_field_default_at(NodeId(node), verb, (1, 20)))

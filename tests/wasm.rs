@@ -7,7 +7,7 @@
 use lesson::link::Link;
 use lesson::run::digest::{DigestMatch, compare, digest};
 use patternscope::patterns::catalog;
-use session::{Action, Edit, Move, Route};
+use session::{Edit, Move, Route};
 use view::{SpacetimeOptions, TopologyOptions, spacetime, topology};
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 

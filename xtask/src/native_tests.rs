@@ -9,8 +9,8 @@ use crate::shell::{self, Result};
 use crate::tools::{Toolbox, report};
 use crate::{chunks, estimate, seal};
 
-/// The lab with its comparison with Stateright. Cargo unifies features over the selected packages, so
-/// `--package peers` would compile the lab again.
+/// The lab with its comparison with Stateright. Cargo unifies features over the selected packages,
+/// so `--package peers` would compile the lab again.
 const PEERS: &str = "--workspace --exclude e2e --exclude compress --exclude devserver \
                      --exclude meter --exclude split";
 

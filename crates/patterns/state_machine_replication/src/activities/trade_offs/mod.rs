@@ -67,15 +67,17 @@ fn is_overdue(trace: &Trace, at: u32) -> bool {
             .any(|note| note.fact_id == "asks-again" || note.fact_id.ends_with("-answered"))
     };
     let now = trace.record(at);
-    let earlier = || trace.records[..at as usize].iter().rev().filter(|it| it.node == now.node);
     if !waits(&now) {
         return false;
     }
-    let is_late = |it: &Record, sent: &Record| it.time > sent.time.after(Span::seconds(1));
-    // An older request was overdue already. Searching on for it would take quadratic time.
-    let waited = earlier().find(waits);
-    let mut recent = earlier().take_while(|it| waited.is_none_or(|waited| !is_late(waited, it)));
-    recent.find(sends).is_some_and(|sent| is_late(now, sent))
+    let (earlier, is_own) = (&trace.records[..at as usize], |it: &&Record| it.node == now.node);
+    // Searching back for the request at every retry would take quadratic time.
+    let overdue_count =
+        |then: &Record| earlier.partition_point(|it| then.time > it.time.after(Span::seconds(1)));
+    let start = earlier.iter().rev().filter(is_own).find(waits).map_or(0, overdue_count);
+    let end = overdue_count(now);
+    let has_request = |records: &[Record]| records.iter().filter(is_own).any(|it| sends(&it));
+    has_request(&earlier[start..end]) && !has_request(&earlier[end..])
 }
 
 fn is_replicated(values: &Values) -> bool {

@@ -46,7 +46,8 @@ pub fn lab(toolbox: &mut Toolbox) -> Result {
 pub fn extra(toolbox: &mut Toolbox) -> Result {
     let test = |line: &str| shell::run(&mut toolbox.shell.cargo(&format!("test {line}")));
     test("--no-fail-fast --package xtask")?;
-    test(&format!("{PEERS} --bin peers"))?;
+    // Its modules are named, because `--bin peers` would compile the lab again too.
+    test(&format!("{PEERS} --tests -- --quiet staleness::tests:: two_phase::tests::"))?;
     if ENGINE.is_cached(toolbox) {
         test(&format!("--no-fail-fast --tests {NEEDS_ENGINE} -- --include-ignored --quiet"))?;
         reuse_native_command(toolbox)?;

@@ -143,7 +143,7 @@ fn with_the_engine_every_group_of_tests_runs_and_can_fail() {
     let groups = [
         "[ -z \"$PATTERNSCOPE_TEST_WITHOUT_ENGINE\" ]",
         "case $* in *xtask) exit 1; esac",
-        "case $* in *peers) exit 1; esac",
+        "case $* in *staleness::*) exit 1; esac",
         "case $* in *quickjs*--include-ignored*) exit 1; esac",
     ];
     for (cargo, calls) in groups.into_iter().zip(1..) {

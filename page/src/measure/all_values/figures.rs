@@ -1,5 +1,5 @@
-//! What the grid, the curves and the rows share: a value's accessible name, its badges, setting it,
-//! and **Show me**.
+//! Helpers for the grid, the curves and the rows: a value's accessible name, its badges, and the
+//! functions that select it and draw its **Show me** button.
 
 use crate::browser::focus;
 use crate::widgets::icon::icon;

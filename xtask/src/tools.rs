@@ -15,12 +15,12 @@ use crate::{browser, code_files, engine};
 /// only the minimum.
 const TRUNK: [&str; 2] = ["0.21.14", "0.23"];
 /// The minimum version of Binaryen, which provides wasm-opt. Trunk.toml names it too.
-const BINARYEN: u32 = 132;
+const BINARYEN: u32 = 134;
 const GECKODRIVER: [&str; 2] = ["0.37.1", "0.38"];
 const ESBUILD: &str = "0.28.2";
 const AXE_CORE: &str = "4.14.2";
 /// ESLint, and the packages that `eslint.config.cjs` loads.
-const ESLINT: [&str; 3] = ["eslint@10.17.0", "@eslint/js@10.0.1", "globals@17.16.0"];
+const ESLINT: [&str; 3] = ["eslint@10.18.0", "@eslint/js@10.0.1", "globals@17.16.0"];
 const WASM: &str = "wasm32-unknown-unknown";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

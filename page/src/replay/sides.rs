@@ -28,7 +28,7 @@ pub fn Sides(props @ Props { clock, staged }: &Props) -> Html {
     let sides = || playback.demonstration.runs.iter().enumerate();
     let (has_ended, is_pair) = (position >= playback.stop_position, sides().len() > 1);
     let is_change = playback.kind == PlaybackKind::SettingChange;
-    let actor = playback.subtitled_side(position);
+    let actor = playback.acting_side(position);
     // The reader's choice holds until another side acts.
     let occasion = (ByAddress(playback.demonstration.clone()), actor);
     let switched = use_state(|| None);
@@ -158,7 +158,7 @@ pub fn words(clock: &Clock) -> String {
 /// Returns the name of the side that the subtitle is about, unless it is about both.
 pub fn speaker(clock: &Clock) -> Option<&str> {
     let playback = &*clock.playback.0;
-    let actor = playback.subtitled_side(clock.position).filter(|_| !words(clock).is_empty())?;
+    let actor = playback.subtitled_side(clock.position)?;
     Some(name(playback, actor).unwrap_or(&playback.demonstration.runs[actor].label))
 }
 

@@ -141,13 +141,12 @@ impl EventRange<'_> {
         let first_ms = captions[0].waits_ms().max(FIRST_WAIT_MAX_MS);
         let wait_scale =
             f64::min(waits_max_ms / waits_ms.max(waits_max_ms), FIRST_WAIT_MAX_MS / first_ms);
-        let timed = captions.into_iter().map(|caption| caption.into_timed(wait_scale));
-        let has_flights = !self.run.view_options.reduces_motion;
-        with_joined_waits(if has_flights {
-            with_approaches(timed)
-        } else {
-            timed.flatten().collect()
-        })
+        let timed = captions.into_iter().flat_map(|caption| caption.into_timed(wait_scale));
+        let mut clips = with_joined_waits(timed.collect());
+        if !self.run.view_options.reduces_motion {
+            delay_words(&mut clips.iter_mut());
+        }
+        clips
     }
 
     fn takes_time(&self) -> bool {
@@ -335,21 +334,24 @@ impl EventRange<'_> {
     }
 }
 
-/// Joins `captions`, whose words wait for the landing of their message. They make up for that
-/// time during the next clip, so that the range gets no longer.
-fn with_approaches(captions: impl Iterator<Item = Vec<Clip>>) -> Vec<Clip> {
-    let (mut all, mut owed_ms) = (Vec::<Clip>::new(), 0.0);
-    for mut clips in captions {
-        let ms = total_ms(&clips);
-        let Some(first) = clips.first_mut() else { continue };
-        let flight_ms = if first.sentence().is_some() { first.flight_ms() } else { 0.0 };
-        let late_ms = flight_ms.max(owed_ms).min(first.ms());
-        let subtitle = all.last().and_then(Clip::sentence).cloned();
-        first.approach = (late_ms > 0.0).then_some(Approach { ms: late_ms, subtitle });
-        owed_ms = first.sentence().map_or(0.0, |words| late_ms + reading_ms(words) - ms);
-        all.extend(clips);
+/// Lets the words of `clips` wait until their message has landed, and the earlier sentence has been
+/// read. They make up for that during the next clips, so that playback gets no longer.
+pub(super) fn delay_words(clips: &mut dyn Iterator<Item = &mut Clip>) {
+    let (mut sentence, mut earlier) = (None, None);
+    let (mut late_ms, mut unread_ms) = (0.0, 0.0);
+    for clip in clips {
+        if clip.sentence() != sentence.as_ref() {
+            let ended = std::mem::replace(&mut sentence, clip.sentence().cloned());
+            if late_ms <= 0.0 {
+                earlier = ended;
+            }
+            late_ms = sentence.as_ref().map_or(0.0, |_| clip.flight_ms()).max(unread_ms);
+            unread_ms = late_ms + sentence.as_deref().map_or(0.0, reading_ms);
+        }
+        clip.approach = (late_ms > 0.0).then(|| Approach { ms: late_ms, subtitle: earlier.clone() });
+        late_ms -= clip.ms();
+        unread_ms -= clip.ms();
     }
-    all
 }
 
 /// Joins the waits among `clips` into pieces, and gives each the picture before the next move.

@@ -64,7 +64,7 @@ pub struct Clip {
 /// The time until a message lands. Words about its arrival wait for that.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Approach {
-    /// The duration at normal speed.
+    /// The duration at normal speed, which may outlast the clip.
     pub ms: f64,
     /// The earlier words, which stay meanwhile.
     pub subtitle: Option<Rc<str>>,
@@ -143,7 +143,7 @@ impl Clip {
 
     /// Returns the words when the clip has played this `share` of its time.
     pub fn subtitle_at(&self, share: f64) -> Option<&str> {
-        let approach = self.approach.as_ref().filter(|it| share * self.ms() < it.ms);
+        let approach = self.approach.as_ref().filter(|it| share < 1.0 && share * self.ms() < it.ms);
         approach.map_or(&self.subtitle, |it| &it.subtitle).as_deref()
     }
 

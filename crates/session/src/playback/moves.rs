@@ -1,7 +1,7 @@
 //! Makes the clip of a single move: its pictures, its schedule and the time that it needs. A change
 //! of the layout gets a clip of its own, with words.
 
-use super::clip::{Clip, Kind, Pictures};
+use super::clip::{Approach, Clip, Kind, Pictures};
 use super::displayed_run::DisplayedRun;
 use super::plan::Destination;
 use lesson::SceneOptions;
@@ -80,6 +80,11 @@ impl DisplayedRun<'_> {
             clip.move_ms = pictures.move_ms().max(least_ms);
         }
         Clip { pictures: Some(Rc::new(pictures)), ..clip }
+    }
+
+    /// Returns the start of a step, which has no words until its message lands after `ms`.
+    pub(super) fn wordless_for(&self, ms: f64) -> Option<Approach> {
+        (ms > 0.0 && !self.view_options.reduces_motion).then_some(Approach { ms, subtitle: None })
     }
 
     /// Returns the clip that leads from the picture `before` to this direction's layout at `event`,

@@ -4,7 +4,7 @@
 //! events, every event is a step.
 
 use super::captions::WAIT_MIN_MS;
-use super::clip::{Approach, Clip};
+use super::clip::Clip;
 use super::displayed_run::{DisplayedRun, ViewOptions};
 use super::moves::Novelty;
 use crate::{PlaybackView, Session};
@@ -75,11 +75,9 @@ impl<'s> PlaybackView<'s> {
         let has_wait = wait_ms >= WAIT_MIN_MS && is_single && self.is_at_event();
         let wait_ms = if has_wait { wait_ms.min(STEP_WAIT_MAX_MS) } else { 0.0 };
         let from = sending.as_ref().map_or(self.cursor(), |clip| clip.to);
-        let has_motion = !self.transport().view_options().reduces_motion;
-        let wordless = |ms| (has_motion && ms > 0.0).then_some(Approach { ms, subtitle: None });
-        let sending = sending.map(|it| Clip { approach: wordless(it.ms()), ..it });
+        let sending = sending.map(|it| Clip { approach: steps.run.wordless_for(it.ms()), ..it });
         let earlier = layout.into_iter().chain(sending).map(|clip| Clip { to, ..clip });
-        let approach = wordless(wait_ms + clip.flight_ms());
+        let approach = steps.run.wordless_for(wait_ms + clip.flight_ms());
         earlier.chain([Clip { from, wait_ms, approach, ..clip }]).collect()
     }
 

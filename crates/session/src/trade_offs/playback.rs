@@ -144,15 +144,20 @@ impl Playback {
         (slot, (1.0 - (end - position) / slot.ms).clamp(0.0, 1.0))
     }
 
-    /// Returns the side that the subtitle is about, unless it is about all.
-    pub fn subtitled_side(&self, position: f64) -> Option<usize> {
+    /// Returns the clip that sets the pace at `position`.
+    pub fn clip(&self, position: f64) -> Option<&Clip> {
+        self.slot(position).0.clip()
+    }
+
+    /// Returns the side that plays alone at `position`.
+    pub fn acting_side(&self, position: f64) -> Option<usize> {
         self.slot(position).0.focused_run
     }
 
     /// Whether a side waits while the other plays.
     pub fn is_side_waiting(&self, side: usize, position: f64) -> bool {
         let is_over = position == self.stop_position || position >= self.end_position;
-        !is_over && self.subtitled_side(position).is_some_and(|actor| actor != side)
+        !is_over && self.acting_side(position).is_some_and(|actor| actor != side)
     }
 
     /// Whether the scene of a side is in the middle of a clip.
@@ -164,7 +169,18 @@ impl Playback {
     /// Returns the words about the move at `position`. Those of a [step](Self::single_step) are its
     /// full sentence.
     pub fn subtitle(&self, position: f64) -> Option<String> {
-        self.slot(position).0.subtitle.as_deref().map(String::from)
+        let (slot, share) = self.slot(position);
+        slot.clip()?.subtitle_at(share).map(String::from)
+    }
+
+    /// Returns the side that the subtitle is about, unless it is about all. Its words may stay
+    /// while the other side's first message flies.
+    pub fn subtitled_side(&self, position: f64) -> Option<usize> {
+        let (slot, share) = self.slot(position);
+        let words = slot.clip()?.subtitle_at(share)?;
+        let has_words = |it: &&TimeSlot| it.clip().is_some_and(|it| it.subtitle.as_deref() == Some(words));
+        let earlier = self.schedule.slots.iter().filter(|(end, _)| *end < position).map(|it| &it.1);
+        earlier.chain([slot]).rfind(has_words)?.focused_run
     }
 
     /// Returns the picture of a side at `position`, if it has a scene.
@@ -203,7 +219,7 @@ impl Playback {
         if position == self.stop_position {
             return self.demonstration.stop_time;
         }
-        self.event_and_time(self.subtitled_side(position).unwrap_or(0), position).1
+        self.event_and_time(self.acting_side(position).unwrap_or(0), position).1
     }
 
     /// Formats a time of this playback. A short part of a long run needs its milliseconds.

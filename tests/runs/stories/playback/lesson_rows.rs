@@ -76,7 +76,7 @@ fn the_first_ack_of_a_write_back_counts() {
     let (step, _, end) = steps_of(&playback)
         .into_iter()
         .find(|(step, _, end)| {
-            step.subtitled_side(*end) == Some(1) && step.event_and_time(1, *end).0 == 23
+            step.acting_side(*end) == Some(1) && step.event_and_time(1, *end).0 == 23
         })
         .expect("a step to that ACK");
     let words = step.subtitle(end).unwrap();

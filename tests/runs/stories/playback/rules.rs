@@ -2,6 +2,7 @@
 //! direction of messages, the time for reading, and the longest stretch without words or movement.
 
 use lesson::draw::{Capsule, CapsuleDetail, Room, Scene};
+use session::clip::{Clip, Kind};
 
 /// The time between two sampled frames, at most.
 pub const FRAME_MS: f64 = 100.0;
@@ -76,6 +77,28 @@ fn flight_faults(pair: &[Frame]) -> Vec<String> {
     faults
 }
 
+fn is_too_brief(words: &str, ms: f64) -> bool {
+    ms + 1.0 < 1_000.0 + 150.0 * words.split_whitespace().count() as f64
+}
+
+/// Returns the sentences that show too briefly because they wait for a message. The last one gives
+/// way to a part's text, and a fast-forward's label ends with it.
+pub fn delay_faults(clips: &[&Clip]) -> Vec<String> {
+    let mut shown = Vec::new();
+    for clip in clips {
+        let late_ms = clip.approach.as_ref().map_or(0.0, |it| it.ms.min(clip.ms()));
+        let own = clip.subtitle_at(1.0).filter(|_| clip.kind != Kind::FastForward);
+        shown.extend([(clip.subtitle_at(0.0), late_ms), (own, clip.ms() - late_ms)]);
+    }
+    shown.retain(|(_, ms)| *ms > 0.0);
+    let sentences = shown.chunk_by(|one, next| one.0 == next.0).rev().skip(1);
+    let fault = |same: &[(Option<&str>, f64)]| {
+        let (words, ms) = (same[0].0?, same.iter().map(|it| it.1).sum());
+        is_too_brief(words, ms).then(|| format!("leaves “{words}” only {ms:.0} ms"))
+    };
+    sentences.filter_map(fault).collect()
+}
+
 fn reading_faults(frames: &[Frame]) -> Vec<String> {
     let mut faults = Vec::new();
     let mut start_ms = frames[0].ms;
@@ -83,7 +106,7 @@ fn reading_faults(frames: &[Frame]) -> Vec<String> {
         let end_ms = same[same.len() - 1].ms;
         let ms = end_ms - start_ms;
         match &same[0].words {
-            Some(words) if ms + 1.0 < 1_000.0 + 150.0 * words.split_whitespace().count() as f64 => {
+            Some(words) if is_too_brief(words, ms) => {
                 faults.push(format!("shows “{words}” for only {ms:.0} ms"));
             }
             None if ms > SILENCE_MAX_MS => {

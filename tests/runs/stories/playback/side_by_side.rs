@@ -1,7 +1,7 @@
 //! Watches **Show me**, the text lessons and the interview's sentences frame by frame. They keep
 //! the stories' rules of motion, and two runs never go their own ways at the same time.
 
-use super::rules::{FRAME_MS, Frame, pace_faults, standstill};
+use super::rules::{FRAME_MS, Frame, delay_faults, pace_faults, standstill};
 use super::*;
 use lesson::run::trace::RecordKind;
 use patternscope::guide::text_lessons::pictures::Pictures;
@@ -50,9 +50,14 @@ pub fn lesson_part(part: &'static Part) -> Playback {
     })
 }
 
+/// Returns the words of the clip at `position`, even if they still wait for its message.
+fn planned(playback: &Playback, position: f64) -> Option<String> {
+    playback.clip(position)?.subtitle.as_deref().map(String::from)
+}
+
 /// Returns positions from the opening to the end, with each at which a subtitle ends.
 fn positions(playback: &Playback) -> Vec<f64> {
-    let words = |position: f64| (playback.subtitle(position), playback.subtitled_side(position));
+    let words = |position: f64| (planned(playback, position), playback.acting_side(position));
     let mut all = vec![playback.motion_start()];
     while let Some(last) = all.last().copied().filter(|last| *last < playback.end_position) {
         let own = words(last + 0.01);
@@ -68,7 +73,7 @@ fn positions(playback: &Playback) -> Vec<f64> {
 
 /// Returns the subtitles in order, each with the side that it is about.
 fn subtitles(playback: &Playback) -> Vec<(Option<usize>, String)> {
-    let told = |position| Some((playback.subtitled_side(position), playback.subtitle(position)?));
+    let told = |position| Some((playback.acting_side(position), planned(playback, position)?));
     let mut all: Vec<_> = positions(playback).into_iter().filter_map(told).collect();
     all.dedup();
     all
@@ -84,14 +89,14 @@ fn faults(playback: &Playback) -> Vec<String> {
     for (index, side) in playback.demonstration.runs.iter().enumerate() {
         let frame = |ms: &f64| {
             let scene = Scene::clone(&*playback.scene_at(index, *ms)?);
-            Some(Frame { ms: *ms, scene, words: playback.subtitle(*ms) })
+            Some(Frame { ms: *ms, scene, words: planned(playback, *ms) })
         };
         let Some(frames) = positions.iter().map(frame).collect::<Option<Vec<_>>>() else {
             continue;
         };
         faults.extend(pace_faults(&frames));
         let interventions = |frame: &Frame| {
-            let leads = playback.subtitled_side(frame.ms).unwrap_or(0) == index;
+            let leads = playback.acting_side(frame.ms).unwrap_or(0) == index;
             leads && playback.is_side_animating(index, frame.ms - 0.1)
         };
         let ways = frames.chunk_by(|one, next| interventions(one) == interventions(next));
@@ -116,6 +121,9 @@ fn faults(playback: &Playback) -> Vec<String> {
     {
         faults.push(format!("ends on {:?} on both sides", last(0)));
     }
+    let mut clips: Vec<_> = positions.iter().filter_map(|it| playback.clip(*it)).collect();
+    clips.dedup_by(|one, next| std::ptr::eq(*one, *next));
+    faults.extend(delay_faults(&clips));
     faults.extend(step_faults(playback));
     faults
 }
@@ -191,7 +199,7 @@ fn every_part_of_a_text_lesson_keeps_the_rules_of_motion_and_plays_each_request(
             let is_request = |event: &u32| side.trace.record(*event).kind == RecordKind::Command;
             let played = playback.event_and_time(index, 0.0).0 + 1..=side.outcome.event;
             let is_told = |position: &f64| {
-                let is_own = playback.subtitled_side(*position).is_none_or(|actor| actor == index);
+                let is_own = playback.acting_side(*position).is_none_or(|actor| actor == index);
                 is_own && playback.subtitle(*position).is_some_and(|it| it != "Fast forward")
             };
             let ends = playback.slider_positions().into_iter().filter(is_told);
@@ -239,10 +247,36 @@ fn two_runs_move_together_and_then_take_turns() {
     let mut actors: Vec<_> = told.iter().map(|(actor, _)| *actor).collect();
     actors.dedup();
     assert_eq!(actors, [None, Some(0), Some(1)]);
-    let is_shared = |position: &f64| playback.subtitled_side(*position).is_none();
+    let is_shared = |position: &f64| playback.acting_side(*position).is_none();
     for position in positions(&playback).into_iter().take_while(is_shared) {
         assert_eq!(playback.event_and_time(0, position).0, playback.event_and_time(1, position).0);
     }
+}
+
+#[test]
+fn words_wait_for_their_message_on_either_side_and_keep_their_speaker() {
+    let playback = show_me("quorum?w=5&at=13&with=price~w:3");
+    let planned_words = subtitles(&playback);
+    let mut arrivals = 0;
+    for position in positions(&playback) {
+        if let Some(words) = playback.subtitle(position) {
+            assert!(planned_words.contains(&(playback.subtitled_side(position), words)));
+        }
+    }
+    for (step, from, to) in steps_of(&playback) {
+        let side = step.acting_side(to).unwrap_or(0);
+        let event = step.event_and_time(side, to).0;
+        if playback.demonstration.runs[side].trace.record(event).kind == RecordKind::Deliver {
+            arrivals += 1;
+            assert_eq!(step.subtitle(from), None, "event {event}");
+        }
+    }
+    assert!(arrivals > 0);
+    let is_waiting = |it: &f64| playback.subtitle(*it) != planned(&playback, *it);
+    let mut sides: Vec<_> =
+        positions(&playback).into_iter().filter(is_waiting).map(|it| playback.acting_side(it)).collect();
+    sides.dedup();
+    assert_eq!(sides, [None, Some(0), Some(1)]);
 }
 
 #[test]
@@ -281,7 +315,6 @@ fn a_comparison_tells_the_cause_that_only_one_side_has() {
         ("paxos?q1=1&note=chapter.2&with=price~q1:2", 1, "keeps its own"),
     ] {
         let told = subtitles(&show_me(link));
-        eprintln!("ZZ {link} {} {told:#?}", show_me(link).end_position);
         let is_cause =
             |it: &(Option<usize>, String)| it.0.unwrap_or(side) == side && it.1.contains(cause);
         assert!(told.iter().any(is_cause), "{link}: {told:?}");

@@ -1,7 +1,7 @@
 //! Watches **Next part** frame by frame: how long it takes, whether it keeps the rules of motion,
 //! and whether effects follow their causes.
 
-use super::rules::{FRAME_MS, Frame, broken_rules, labels};
+use super::rules::{FRAME_MS, Frame, broken_rules, delay_faults, labels};
 use super::*;
 use lesson::draw::{Capsule, DeliveryProgress};
 use session::clip::Kind;
@@ -121,6 +121,8 @@ pub fn faults(viewing: ViewOptions, link: &Link) -> Vec<String> {
         if clips.iter().any(|it| it.story().narration_source() != NarrationSource::Title) {
             report("speaks early".to_string());
         }
+        let planned: Vec<_> = clips.iter().filter_map(|it| Some(&**it.clip()?)).collect();
+        delay_faults(&planned).into_iter().for_each(&mut report);
         if let Some(frames) = frames(&session, &clips, room).filter(|_| !clips.is_empty()) {
             broken_rules(&frames)
                 .into_iter()
@@ -323,12 +325,13 @@ fn words_about_an_arrival_wait_until_the_message_has_landed() {
             for clip in clips.iter().filter_map(Session::clip) {
                 if let Some(approach) = &clip.approach {
                     count += 1;
-                    assert!(approach.ms <= clip.ms(), "{link}: event {}", clip.to);
                     assert!(approach.subtitle.is_none() || approach.subtitle == earlier, "{link}");
                     assert_eq!(clip.subtitle_at(0.0), approach.subtitle.as_deref());
                     assert_eq!(clip.subtitle_at(1.0), clip.subtitle.as_deref());
                 }
-                earlier.clone_from(&clip.subtitle);
+                if clip.approach.as_ref().is_none_or(|it| it.ms < clip.ms()) {
+                    earlier.clone_from(&clip.subtitle);
+                }
             }
             session = arrived;
         }

@@ -10,6 +10,7 @@ mod step;
 mod twin;
 mod words;
 
+use super::captions::delay_words;
 use super::clip::{Clip, Kind};
 use super::displayed_run::DisplayedRun;
 use super::groups::Priority;
@@ -53,7 +54,6 @@ pub(crate) struct TimeSlot {
     pub ms: f64,
     /// The index of the run that has the reader's attention, unless all have it.
     pub focused_run: Option<usize>,
-    pub subtitle: Option<Rc<str>>,
     /// The action of each run in it.
     pub actions: Vec<SideAction>,
 }
@@ -90,25 +90,24 @@ struct PlayedEvent {
 }
 
 impl TimeSlot {
-    /// Creates a slot as long as the longest of `clips`, with the subtitle of the first. Each clip
-    /// comes with the index of its run. The other runs rest as at the end of `previous`.
+    /// Creates a slot as long as the longest of `clips`. Each clip comes with the index of its run.
+    /// The other runs rest as at the end of `previous`.
     fn after(
         previous: &TimeSlot,
         focused_run: Option<usize>,
         clips: Vec<(usize, Clip)>,
     ) -> TimeSlot {
         let ms = clips.iter().map(|(_, clip)| clip.ms()).fold(0.0, f64::max);
-        let subtitle = clips[0].1.subtitle.clone();
         let resting = |it: &SideAction| SideAction { clip: None, ..it.clone() };
         let mut actions: Vec<SideAction> = previous.actions.iter().map(resting).collect();
         for (index, clip) in clips {
             let (event, picture) = (clip.cursor(), clip.end_scene().cloned());
             actions[index] = SideAction { event, picture, clip: Some(clip) };
         }
-        TimeSlot { ms, focused_run, subtitle, actions }
+        TimeSlot { ms, focused_run, actions }
     }
 
-    /// Returns the clip that sets its pace.
+    /// Returns the clip that sets its pace, and has its words.
     pub fn clip(&self) -> Option<&Clip> {
         self.actions.iter().find_map(|action| action.clip.as_ref())
     }
@@ -124,7 +123,7 @@ impl Schedule {
         };
         let actions = runs.iter().map(at_start).collect();
         let lead =
-            TimeSlot { ms: budget.opening_pause_ms, focused_run: None, subtitle: None, actions };
+            TimeSlot { ms: budget.opening_pause_ms, focused_run: None, actions };
         let slots = vec![(budget.opening_pause_ms, lead)];
         let mut schedule = Schedule { slots, stop_ms: 0.0, events: Vec::new(), shared: None };
         let limit = |max_ms: f64| Limit {
@@ -158,6 +157,11 @@ impl Schedule {
                 (index, run.end),
                 limit(max_ms / tails.max(1) as f64),
             );
+        }
+        if runs.iter().all(|it| !it.run.view_options.reduces_motion) {
+            // The last words of a range are read during the next one.
+            let slots = schedule.slots.iter_mut().map(|(_, slot)| &mut slot.actions);
+            delay_words(&mut slots.filter_map(|all| all.iter_mut().find_map(|it| it.clip.as_mut())));
         }
         schedule
     }

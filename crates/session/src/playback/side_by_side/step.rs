@@ -55,6 +55,7 @@ impl Schedule {
         };
         let mut clip =
             runs[side].run.move_clip((&events, last.event), before.as_ref(), None, Novelty::New);
+        clip.approach = runs[side].run.wordless_for(clip.flight_ms());
         let mut sentence = step_sentence(&runs[side], &events);
         let mut twin = None;
         if let Some(shared) = self.shared.as_ref().filter(|_| last.actor.is_none()) {

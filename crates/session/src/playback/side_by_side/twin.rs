@@ -22,7 +22,10 @@ impl DisplayedRun<'_> {
             let events: Vec<u32> =
                 (from + 1..=to).filter(|it| self.scene_change(*it).is_significant()).collect();
             let own = self.move_clip((&events, to), before, None, Novelty::Repeat);
-            return Some(Clip { from, is_continuation: model.is_continuation, ..own });
+            // Both messages land together, because the words wait for only one of them.
+            let (move_ms, approach) = (own.move_ms.max(model.move_ms), model.approach.clone());
+            let is_continuation = model.is_continuation;
+            return Some(Clip { from, move_ms, approach, is_continuation, ..own });
         }
         let end =
             if model.kind == Kind::Wait { before.cloned() } else { self.fast_forward_scene(to) };

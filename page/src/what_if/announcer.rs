@@ -16,6 +16,7 @@ pub fn open_sentences(session: &Session, card: &WhatIfCard) -> Vec<String> {
     let [without, with] = card.column_labels();
     let spoken = |row @ Row { subject, usual_result, now, cause, .. }: &Row| {
         let trend = row.trend.label();
+        let cause = if row.is_told_in_part { "" } else { cause };
         let usual_mark = if row.usually_fails { format!(" ({FAILS})") } else { String::new() };
         let now_mark = if row.fails { format!("{trend}, {FAILS}") } else { trend.to_string() };
         format!(

@@ -297,5 +297,6 @@ fn a_part_has_its_cause_which_the_card_does_not_repeat() {
     page.click(LAST_PART);
     page.wait_text("[data-test=beat-text]", "A prepared node waits");
     page.wait_count(".fault-card .cause", 1);
-    assert!(!page.text(".fault-card table").contains("A prepared node waits"));
+    page.wait_text("[data-test=what-if-news]", "With the ");
+    assert!(!page.text(".fault-card").contains("A prepared node waits"));
 }

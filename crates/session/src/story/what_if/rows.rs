@@ -22,7 +22,7 @@ pub struct Row {
     pub usual_result: String,
     pub now: String,
     pub is_changed: bool,
-    /// Whether a part tells its result, and leaves the cause to the card.
+    /// Whether a part tells its result and its cause.
     pub is_told_in_part: bool,
     pub trend: Trend,
     /// Whether the result is wrong or missing even without the change.

@@ -30,6 +30,7 @@ const RULES: &[(&str, &[&[&str]])] = &[
     ("crates/what_if/", &[&["World<"]]),
     // Tests may rename their ids, so the page finds an element by its class or its name.
     ("page/src/", &[&["[data-test"]]),
+    ("src/", &[&["[data-test"]]),
     ("", &[CODE_BLOAT]),
 ];
 

@@ -59,7 +59,7 @@ pub struct OtherBarsProps {
 pub fn OtherBars(props: &OtherBarsProps) -> Html {
     let class = if has_read(props.pattern, props.index) { "bar done" } else { "bar" };
     html! {
-        <div class="bars" aria-hidden="true">
+        <div class="bars elsewhere" aria-hidden="true">
             { for (0..props.parts).map(|_| html! { <i {class}></i> }) }
         </div>
     }

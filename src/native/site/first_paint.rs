@@ -108,11 +108,6 @@ fn render(session: &Session) -> Option<Value> {
     }))
 }
 
-/// Returns the selector of the live page's element with this `data-test` name.
-fn live_selector(name: &str) -> String {
-    format!("[data-test='{name}']")
-}
-
 fn icon(name: &str) -> Html {
     let (class, d) = icons::class_and_path(name);
     html! {

@@ -348,7 +348,8 @@ pub(super) fn delay_words(clips: &mut dyn Iterator<Item = &mut Clip>) {
             late_ms = sentence.as_ref().map_or(0.0, |_| clip.flight_ms()).max(unread_ms);
             unread_ms = late_ms + sentence.as_deref().map_or(0.0, reading_ms);
         }
-        clip.approach = (late_ms > 0.0).then(|| Approach { ms: late_ms, subtitle: earlier.clone() });
+        clip.approach =
+            (late_ms > 0.0).then(|| Approach { ms: late_ms, subtitle: earlier.clone() });
         late_ms -= clip.ms();
         unread_ms -= clip.ms();
     }

@@ -178,7 +178,8 @@ impl Playback {
     pub fn subtitled_side(&self, position: f64) -> Option<usize> {
         let (slot, share) = self.slot(position);
         let words = slot.clip()?.subtitle_at(share)?;
-        let has_words = |it: &&TimeSlot| it.clip().is_some_and(|it| it.subtitle.as_deref() == Some(words));
+        let has_words =
+            |it: &&TimeSlot| it.clip().is_some_and(|it| it.subtitle.as_deref() == Some(words));
         let earlier = self.schedule.slots.iter().filter(|(end, _)| *end < position).map(|it| &it.1);
         earlier.chain([slot]).rfind(has_words)?.focused_run
     }

@@ -1,7 +1,7 @@
 //! Renders the outer layout of the static page that is shown while the lab's WebAssembly code
 //! loads: its header and playback controls. The live controls that replace them are in `page/src`.
 
-use super::{icon, live_selector, stage, story};
+use super::{icon, stage, story};
 use lesson::telling::ToldPart;
 use maud::{Html, html};
 use session::{SPEEDS, Session};
@@ -32,7 +32,7 @@ fn header(session: &Session) -> Html {
     html! {
         header.top {
             a.brand href="#/" aria-label="patternscope: all patterns"
-                data-live=(live_selector("brand")) {
+                data-live=".top .brand" {
                 svg.logo viewBox="0 0 32 32" width="22" height="22" aria-hidden="true" {
                     path.lanes d="M3 8h26M3 24h26" {}
                     path.there d="M7 8l8 16" {}
@@ -45,20 +45,18 @@ fn header(session: &Session) -> Html {
                 h1 title=(about.scenario) { (about.title) }
                 nav.modes aria-label="Ways to learn" {
                     button.mode-menu aria-label="Story: change mode" aria-expanded="false"
-                        data-live=(live_selector("mode-menu")) { "Story" (icon("down")) }
+                        data-live=".mode-menu" { "Story" (icon("down")) }
                     div.mode-list {
-                        button aria-current="page" data-live=(live_selector("mode-story")) {
-                            "Story"
+                        @for mode in ["Story", "Free play", "Exercises", "Summary"] {
+                            button aria-current=[(mode == "Story").then_some("page")]
+                                data-live=".mode-list button" { (mode) }
                         }
-                        button data-live=(live_selector("free-play")) { "Free play" }
-                        button data-live=(live_selector("mode-exercises")) { "Exercises" }
-                        button data-live=(live_selector("mode-summary")) { "Summary" }
                     }
                 }
             }
             span.space {}
             (crate::guide::search::button("Search"))
-            button.button.bare.present data-live=(live_selector("present")) {
+            button.button.bare.present data-live=".top .present" {
                 (icon("screen")) span { "Present" }
             }
             // The live button is also disabled until its lazily loaded code has arrived.
@@ -81,15 +79,15 @@ fn playback_bar(session: &Session) -> Html {
                 input type="range" max=(last) value=(cursor);
             }
             div.buttons {
-                button.button.play aria-label="Play" data-live=(live_selector("play")) {
+                button.button.play aria-label="Play" data-live=".transport .play" {
                     (icon("play")) span { "Play" }
                 }
                 button.button.back aria-label="Step back"
                     aria-disabled=[(cursor == 0).then_some("true")]
-                    data-live=(live_selector("back")) { (icon("previous")) }
+                    data-live=".transport .back" { (icon("previous")) }
                 button.button.forward aria-label="Step forward"
                     aria-disabled=[(cursor == last).then_some("true")]
-                    data-live=(live_selector("forward")) { span { "Step" } (icon("next")) }
+                    data-live=".transport .forward" { span { "Step" } (icon("next")) }
             }
             p.time aria-hidden="true" { (stage::time(session)) }
             select.speed inert {
@@ -99,7 +97,7 @@ fn playback_bar(session: &Session) -> Html {
                     }
                 }
             }
-            button.button.drawer-button aria-expanded="false" data-live=(live_selector("drawer")) {
+            button.button.drawer-button aria-expanded="false" data-live=".drawer-button" {
                 span.long { "Diagram, code, charts" } span.short { "More" } (icon("up"))
             }
         }

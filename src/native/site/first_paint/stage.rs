@@ -1,7 +1,7 @@
 //! Renders the stage of the static page that is shown while the engine loads: the scene and the
 //! settings above it. The markup mirrors that of `page/src/stage`.
 
-use super::{icon, live_selector};
+use super::icon;
 use lesson::draw::{Color, Item, Scene, Subject};
 use lesson::text::capitalize;
 use lesson::{Choice, Kind, Param, Switch, Value, Values};
@@ -67,11 +67,11 @@ pub(super) fn key_settings(session: &Session) -> Html {
             @if let Some(shortcut) = SettingsShortcut::of(session) {
                 a.to-settings href={ "#" (shortcut.link.to_url_safe()) }
                     data-focus=(control_selector(shortcut.setting))
-                    data-live=(live_selector("to-key-settings")) {
+                    data-live=".to-settings" {
                     (shortcut.label) (icon("right"))
                 }
             } @else {
-                button.more-settings data-live=(live_selector("more-settings")) { "More settings" }
+                button.more-settings data-live=".more-settings" { "More settings" }
             }
         }
     }
@@ -89,7 +89,6 @@ fn has_stepper(param: &Param, values: &Values) -> bool {
 fn setting(session: &Session, param: &Param, label: &str) -> Html {
     let values = &session.declared.values;
     let (value, (least, most)) = (values.get(param.name), param.range_for(values));
-    let id = format!("key-{}", param.name);
     let field = match (param.kind, value) {
         (Kind::Choice(words), _) if words == Switch::WORDS => html! {
             input.switch type="checkbox" checked[value == Value::Choice("on")] inert;
@@ -100,7 +99,7 @@ fn setting(session: &Session, param: &Param, label: &str) -> Html {
                 html! {
                     button aria-label={ (verb) " " (label) ", now " (param.text(value)) }
                         aria-disabled=[(!(least..=most).contains(&(number + by))).then_some("true")]
-                        data-live=(live_selector(&format!("{id}{by:+}"))) { (sign) }
+                        data-live={ "[data-setting=" (param.name) "] .stepper button" } { (sign) }
                 }
             };
             html! {

@@ -2,7 +2,7 @@
 //! the list of chapters, the chapter's first part, that part's question, and the Next button. The
 //! markup mirrors that of `page/src/story`.
 
-use super::{icon, live_selector};
+use super::icon;
 use crate::guide::terms::{Piece, Punctuated, punctuated};
 use lesson::draw::Color;
 use lesson::link::Link;
@@ -27,7 +27,7 @@ pub(super) fn column(session: &Session, part: &ToldPart) -> Html {
         }
         div.steps {
             @if session.story().previous_chapter_link().is_some() {
-                button.button data-live=(live_selector("beat-back")) { "Back" }
+                button.button data-live=".steps > :first-child" { "Back" }
             } @else {
                 button.button aria-disabled="true" { "Back" }
             }
@@ -39,7 +39,7 @@ pub(super) fn column(session: &Session, part: &ToldPart) -> Html {
 fn next_button(session: &Session) -> Html {
     let has_question = session.story().question().is_some();
     html! {
-        button.button.next.primary[!has_question] data-live=(live_selector("beat-next")) {
+        button.button.next.primary[!has_question] data-live=".steps .next" {
             @if has_question { "Skip question" } @else { "Next part" (icon("right")) }
         }
     }
@@ -57,14 +57,14 @@ fn progress(session: &Session) -> Html {
                     div {
                         a href={ "#" (chapter.link(&session.link.pattern).to_url_safe()) }
                             aria-current=[is_current.then_some("step")]
-                            data-live=(live_selector(&format!("chapter-{}", index + 1))) {
+                            data-live=".chapters a" {
                             (index + 1) " " (chapter.title)
                         }
-                        div.bars aria-hidden="true" {
+                        div.bars.elsewhere[!is_current] aria-hidden="true" {
                             @for number in 1..=chapter.parts.len() {
                                 i.bar.done[is_current && number < shown]
                                     .now[is_current && number == shown]
-                                    data-live=[is_current.then(|| live_selector("beat"))] {}
+                                    data-live=[is_current.then_some(".bars:not(.elsewhere) i")] {}
                             }
                         }
                     }
@@ -74,7 +74,7 @@ fn progress(session: &Session) -> Html {
                 span.number { "Part " (shown) " of " (session.story().panel_content().total_stops) }
                 @if let Some(link) = session.story().first_chapter_link() {
                     a.to-problem href={ "#" (link.to_url_safe()) }
-                        data-live=(live_selector("start-with-problem")) { "Start with the problem" }
+                        data-live=".to-problem" { "Start with the problem" }
                 } @else if session.story().has_just_switched_run() {
                     span.new-run { "a new run starts here" }
                 }
@@ -98,7 +98,7 @@ fn paragraph(session: &Session, part: &ToldPart) -> Html {
                                 span.unbroken {
                                     (before)
                                     span.term role="button" tabindex="0"
-                                        data-live=(live_selector("term")) { (words) }
+                                        data-live=".column .term" { (words) }
                                     (after)
                                 }
                             }
@@ -139,7 +139,7 @@ fn extras(session: &Session, part: &ToldPart) -> Html {
                 @for (label, query) in &part.run_buttons {
                     @let link = Link::parse(&format!("{}?{query}", session.link.pattern));
                     a.button href={ "#" (link.to_url_safe()) }
-                        data-live=(live_selector("offered-run")) {
+                        data-live=".offered a" {
                         (label)
                     }
                 }
@@ -156,7 +156,7 @@ fn question(session: &Session) -> Html {
             div.options.four[question.options.len() > 3] {
                 @for (index, option) in
                     session.story().option_order(question).into_iter().enumerate() {
-                    button.option data-live=(live_selector("option")) {
+                    button.option data-live=".options .option" {
                         kbd aria-hidden="true" { (index + 1) }
                         span { (question.options[option]) }
                     }

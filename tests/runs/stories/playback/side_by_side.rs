@@ -273,8 +273,11 @@ fn words_wait_for_their_message_on_either_side_and_keep_their_speaker() {
     }
     assert!(arrivals > 0);
     let is_waiting = |it: &f64| playback.subtitle(*it) != planned(&playback, *it);
-    let mut sides: Vec<_> =
-        positions(&playback).into_iter().filter(is_waiting).map(|it| playback.acting_side(it)).collect();
+    let mut sides: Vec<_> = positions(&playback)
+        .into_iter()
+        .filter(is_waiting)
+        .map(|it| playback.acting_side(it))
+        .collect();
     sides.dedup();
     assert_eq!(sides, [None, Some(0), Some(1)]);
 }

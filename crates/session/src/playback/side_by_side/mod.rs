@@ -122,8 +122,7 @@ impl Schedule {
             clip: None,
         };
         let actions = runs.iter().map(at_start).collect();
-        let lead =
-            TimeSlot { ms: budget.opening_pause_ms, focused_run: None, actions };
+        let lead = TimeSlot { ms: budget.opening_pause_ms, focused_run: None, actions };
         let slots = vec![(budget.opening_pause_ms, lead)];
         let mut schedule = Schedule { slots, stop_ms: 0.0, events: Vec::new(), shared: None };
         let limit = |max_ms: f64| Limit {
@@ -161,7 +160,9 @@ impl Schedule {
         if runs.iter().all(|it| !it.run.view_options.reduces_motion) {
             // The last words of a range are read during the next one.
             let slots = schedule.slots.iter_mut().map(|(_, slot)| &mut slot.actions);
-            delay_words(&mut slots.filter_map(|all| all.iter_mut().find_map(|it| it.clip.as_mut())));
+            delay_words(
+                &mut slots.filter_map(|all| all.iter_mut().find_map(|it| it.clip.as_mut())),
+            );
         }
         schedule
     }

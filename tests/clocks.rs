@@ -12,7 +12,7 @@ use lesson::run::Trace;
 use lesson::run::trace::RecordKind::{self, Command, Deliver, Start};
 use lesson::run::trace::Relation;
 use notes::Notes;
-use session::{Action, Agreement, Edit, Inspect, Move, Select, Session};
+use session::{Action, Agreement, Edit, Inspect, Move, Select, Session, Show};
 use sim::NodeId;
 use view::{
     Axis, Group as Drawn, Shape, SpacetimeOptions, Target, TopologyOptions, spacetime, topology,
@@ -362,7 +362,7 @@ fn the_clocks_of_two_nodes_can_be_compared() {
         Action::Select(Select::Target(Some(Target::Node(s2)))),
         Action::Select(Select::Target(Some(Target::Event(1)))),
         Action::Inspect(Inspect::CompareEvents(Some(1))),
-        Action::Escape,
+        Action::Show(Show::Escape),
     ] {
         let next = concurrent.update(&catalog, action.clone());
         assert_eq!(next.selection.compared_node(), None, "{action:?}");

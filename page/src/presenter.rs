@@ -6,7 +6,7 @@ use crate::shortcuts::{capture, is_inside, unclaimed_key};
 use crate::stage::Props as Run;
 use crate::stage::key_settings::has_key_settings;
 use gloo_timers::callback::Timeout;
-use session::{Action, Edit, Move, Play, Read};
+use session::{Action, Edit, Move, Play, Read, Show};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -135,7 +135,7 @@ impl Props {
                 if session.selected().is_some()
                     || session.changes.setting_in_all_values().is_some() =>
             {
-                send.emit(Action::Escape);
+                send.emit(Action::Show(Show::Escape));
             }
             "Escape" if has_settings && *presenter.shows_settings => {
                 presenter.shows_settings.set(false);

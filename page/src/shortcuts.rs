@@ -20,7 +20,7 @@ use crate::browser::{
     focus, is_dialog_open, is_present, read_preference, window, write_preference,
 };
 use gloo_timers::callback::Timeout;
-use session::{Action, Inspect, Move, Play, Select, SelectionKind};
+use session::{Action, Inspect, Move, Play, Select, SelectionKind, Show};
 use std::cell::Cell;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -284,7 +284,7 @@ fn action_for(key: &str, shift: bool) -> Option<Action> {
         ("c" | "C", _) => Some(Action::Inspect(Inspect::CompareWithCurrentEvent)),
         ("l" | "L", _) => Some(Action::Select(Select::ToggleClocks)),
         ("x" | "X", _) => Some(Action::Inspect(Inspect::ToggleCut)),
-        ("Escape", _) => Some(Action::Escape),
+        ("Escape", _) => Some(Action::Show(Show::Escape)),
         _ => None,
     }
 }

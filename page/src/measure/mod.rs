@@ -154,7 +154,7 @@ fn use_escape(close: Option<Callback<()>>) {
     use_effect_with(close, |close| {
         let listener = close.clone().map(|close| {
             intercept(Callback::from(move |action| {
-                let is_escape = matches!(action, Action::Escape);
+                let is_escape = matches!(action, Action::Show(Show::Escape));
                 if is_escape {
                     close.emit(());
                 }

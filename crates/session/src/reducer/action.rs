@@ -3,16 +3,17 @@
 //!
 //! # Adding a button
 //!
-//! `Select::ToggleClocks` is an example to follow.
+//! 1. Here, add a variant to the group whose state it changes, and add it to `Action::policy`. A
+//!    toggle for the diagram belongs to `Select`, with the policy of `Select::ToggleClocks`.
+//! 2. Add its arm to the group's handler. That of `Select` is in `inspection/state.rs`, beside the
+//!    `Selection` that holds its state. Give a new field a getter.
+//! 3. In the page, give the button `onclick={panel.on(Select::YourToggle)}`. The diagram's buttons
+//!    are in `page/src/diagram/toolbar.rs`, and `lanes.rs` draws it from `session.selection`.
+//! 4. Name the variant in this crate's `src/tests/any_action/input.rs`, which sends it to every
+//!    kind of session.
 //!
-//! 1. Here, add a variant to the group whose state it changes, and add it to `Action::policy`.
-//! 2. Add its arm to the group's handler. For the diagram, that is in `inspection/state.rs`, beside
-//!    the `Selection` that holds its state. Give a new field a getter.
-//! 3. In the page, give the button `onclick={panel.on(Select::ToggleClocks)}`, and read the state
-//!    from `session.selection`. The diagram's buttons are in `page/src/diagram/toolbar.rs`.
-//! 4. List the variant in `tests/any_action/input.rs`, which sends it to every kind of session.
-//!
-//! After the first edit, `cargo check --all-targets` names each place of steps 1, 2 and 4.
+//! After the first edit, `cargo check --all-targets` names each place of steps 1, 2 and 4. A new run
+//! starts with an empty `Selection`. State that must last belongs in the link, as `clocks=` does.
 
 use super::on_demand::LATER;
 use crate::playback::transport::Drive;
@@ -57,7 +58,7 @@ pub enum Action {
     Select(Select),
     /// Changes the selection with code that reading a story does not need, in the same file.
     Inspect(Inspect),
-    /// Opens or closes a picture of the learner's changes, in `showing.rs`.
+    /// Opens or closes something over the run or beside it, in `showing.rs`.
     Show(Show),
     /// Changes the reader's answers or place in the story, in `reading.rs`.
     Read(Read),
@@ -71,9 +72,6 @@ pub enum Action {
     /// Follows the address bar to another link of this pattern. It is read as
     /// [`Session::open`](crate::Session::open) reads it.
     Visit(Box<Link>),
-    /// Closes the first that is open of **Show me**, the selection, **All values** and the cut, in
-    /// `selection.rs`.
-    Escape,
 }
 
 /// A jump of the playhead.
@@ -164,7 +162,7 @@ pub enum Inspect {
     ToggleCut,
 }
 
-/// A change of what is shown about the learner's changes.
+/// A change of what is open over the run or beside it.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Show {
     /// Show or hide the run from before the last edit, behind the current one.
@@ -175,6 +173,8 @@ pub enum Show {
     Demonstration(Option<DemonstrationSpec>),
     /// Open **All values** for the setting with this name, or close it.
     AllValues(Option<&'static str>),
+    /// Close the first that is open of **Show me**, the selection, **All values** and the cut.
+    Escape,
 }
 
 /// An answer, or a way out of the story and back.
@@ -327,12 +327,13 @@ impl Action {
                     (Later, Refused, Follows)
                 }
             },
-            Action::Show(
+            Action::Show(show) => match show {
                 Show::PreviousRun(_)
                 | Show::DiscardPreviousRun
                 | Show::Demonstration(_)
-                | Show::AllValues(_),
-            ) => (First, Refused, Follows),
+                | Show::AllValues(_) => (First, Refused, Follows),
+                Show::Escape => (First, Allowed, HoldsForMenu),
+            },
             Action::Read(read) => match read {
                 Read::Guess(_, Guess::Chose(_)) => (First, Refused, Resumes(Drive::Play)),
                 Read::Guess(_, Guess::Skipped) => (First, Refused, Resumes(Drive::NextPart)),
@@ -356,7 +357,6 @@ impl Action {
             },
             Action::Open(_) => (First, Refused, ShowsResult),
             Action::Visit(_) => (First, Refused, Own),
-            Action::Escape => (First, Allowed, HoldsForMenu),
         };
         Policy { code, in_logs, pacing }
     }

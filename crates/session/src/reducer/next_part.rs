@@ -8,7 +8,9 @@
 //! 6. At the story's end, it shows the closing page.
 //! 7. It plays to the next stop, and so skips an open question.
 //!
-//! In free play it is **Play**, except that a presentation runs from stop to stop.
+//! In free play it is **Play**, except that a presentation runs from stop to stop. Under another
+//! label, such as **Skip question** or a repair, the same button sends another action, which
+//! `page/src/story/step_buttons.rs` chooses.
 
 use crate::playback::transport::Drive;
 use crate::{END, Play, Session};

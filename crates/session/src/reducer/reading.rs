@@ -78,13 +78,16 @@ impl Session {
         free
     }
 
-    fn back_in_story(self, catalog: &Catalog) -> Session {
+    fn back_in_story(mut self, catalog: &Catalog) -> Session {
         if self.live().is_some() && self.reading.return_link().is_none() {
             return self.switched_to(catalog, self.acting().left_story());
         }
         match self.link_of_reading(Read::BackToStory) {
             Some(link) => self.opened_with_story(catalog, link).with_older_change_of(&self),
-            None => self.without_demonstration(),
+            None => {
+                self.showing().close_demonstration();
+                self
+            }
         }
     }
 }

@@ -13,19 +13,6 @@ impl Session {
         Selecting { selection, link, report, trace, cursor: playhead.cursor() }
     }
 
-    pub(super) fn escaped(mut self) -> Session {
-        if self.settings().demonstration_spec().is_some() {
-            self.with_demonstration(None)
-        } else if self.selected().is_some() {
-            self.with_selection(None)
-        } else if self.changes.setting_in_all_values().is_some() {
-            self.changes.show_all_values(None);
-            self
-        } else {
-            self.with_cut(None)
-        }
-    }
-
     pub(super) fn with_selection(mut self, target: Option<Target>) -> Session {
         self.selecting().set_target(target);
         self

@@ -1,50 +1,100 @@
 //! Opens and closes **Show me**, **All values** and the previous run. Restores the change of
 //! settings that a link shows.
 
+use crate::inspection::state::Selecting;
 use crate::reducer::on_demand;
 use crate::settings::showing::{DemonstrationSpec, Subject};
-use crate::{Session, Show};
+use crate::{Changes, Session, Show, Transport};
+use lesson::Params;
 use lesson::link::Link;
+use sim::Time;
 use std::rc::Rc;
 
-impl Session {
-    pub(super) fn shown(mut self, show: &Show) -> Option<Session> {
-        Some(match show {
-            Show::PreviousRun(is_shown) => {
-                self.changes.set_shows_previous_run(*is_shown);
-                self
-            }
+/// The state of everything that can be open over a run or beside it.
+pub(super) struct Showing<'s> {
+    changes: &'s mut Changes,
+    /// A demonstration shares the link's `with` with a comparison.
+    selecting: Selecting<'s>,
+    /// A demonstration holds the playback.
+    transport: &'s mut Transport,
+    params: &'s Params,
+    has_demonstration: bool,
+    /// Whether the link names a demonstration, even an invalid one.
+    asks_to_show: bool,
+    is_live: bool,
+    is_exercise: bool,
+    changed_at: Option<Time>,
+}
+
+impl Showing<'_> {
+    /// Handles `show`. Returns `None` if it names a setting that the pattern does not have.
+    pub(super) fn show(mut self, show: &Show) -> Option<()> {
+        match show {
+            Show::PreviousRun(is_shown) => self.changes.set_shows_previous_run(*is_shown),
             Show::DiscardPreviousRun => {
-                let mut next = self.clone();
-                next.changes.set_previous_run(None);
-                next.changes.set_before(None);
-                next.report.forget_digest();
-                next.with_demonstration_of(&self)
+                self.changes.set_previous_run(None);
+                self.changes.set_before(None);
+                self.selecting.report.forget_digest();
+                if self.asks_to_show {
+                    self.set_demonstration(None);
+                }
             }
-            Show::Demonstration(spec) => self.with_demonstration(spec.as_ref()),
-            Show::AllValues(Some(name)) if self.declared.params.get(name).is_none() => return None,
-            Show::AllValues(_) if self.exercise().is_some() => self,
+            Show::Demonstration(spec) => self.set_demonstration(spec.as_ref()),
+            Show::AllValues(Some(name)) if self.params.get(name).is_none() => return None,
+            Show::AllValues(_) if self.is_exercise => {}
             Show::AllValues(setting) => {
                 self.changes.show_all_values(*setting);
-                self.without_demonstration()
+                self.close_demonstration();
             }
-        })
+            Show::Escape if self.has_demonstration => self.set_demonstration(None),
+            Show::Escape if self.selecting.selection.target().is_some() => {
+                self.selecting.set_target(None);
+            }
+            Show::Escape if self.changes.setting_in_all_values().is_some() => {
+                self.changes.show_all_values(None);
+            }
+            Show::Escape => self.selecting.set_cut(None),
+        }
+        Some(())
     }
 
-    pub(super) fn without_demonstration(self) -> Session {
-        let is_open = self.settings().demonstration_spec().is_some();
-        if is_open { self.with_demonstration(None) } else { self }
+    pub(super) fn close_demonstration(&mut self) {
+        if self.has_demonstration {
+            self.set_demonstration(None);
+        }
     }
 
     /// Opens `spec` over the paused run, or closes what is open. Free play then goes on if it
     /// was running.
-    pub(super) fn with_demonstration(mut self, spec: Option<&DemonstrationSpec>) -> Session {
-        let runs = self.live().is_some() && (self.is_playing() || self.transport.is_held());
-        let changed_at = self.settings().live_change_time();
-        self.selecting().set_compared(None);
-        self.link.with = spec.map(|spec| spec.text(changed_at));
+    fn set_demonstration(&mut self, spec: Option<&DemonstrationSpec>) {
+        let runs = self.is_live && (self.transport.is_playing() || self.transport.is_held());
+        self.selecting.set_compared(None);
+        self.selecting.link.with = spec.map(|spec| spec.text(self.changed_at));
         self.transport.set_held(runs && spec.is_some());
-        self.playing_if(runs && spec.is_none())
+        self.transport.set_playing(runs && spec.is_none());
+    }
+}
+
+impl Session {
+    pub(super) fn showing(&mut self) -> Showing<'_> {
+        let settings = self.settings();
+        Showing {
+            has_demonstration: settings.demonstration_spec().is_some(),
+            asks_to_show: settings.asks_to_show(),
+            changed_at: settings.live_change_time(),
+            is_live: self.live().is_some(),
+            is_exercise: self.exercise().is_some(),
+            params: &self.declared.params,
+            changes: &mut self.changes,
+            transport: &mut self.transport,
+            selecting: Selecting {
+                selection: &mut self.selection,
+                link: &mut self.link,
+                report: &mut self.report,
+                trace: &self.trace,
+                cursor: self.playhead.cursor(),
+            },
+        }
     }
 
     /// Returns this session, whose settings were changed while `earlier` was shown. The same
@@ -57,7 +107,8 @@ impl Session {
         let subject = subject.filter(|it| !matches!(it, Subject::CountedRun(..)));
         let spec = subject.and_then(|subject| self.settings().demonstration_spec_for(subject));
         self.transport.set_held(earlier.transport.is_held());
-        self.with_demonstration(spec.as_ref())
+        self.showing().set_demonstration(spec.as_ref());
+        self
     }
 
     /// Restores the change that an opened link shows, or complains that there is none.

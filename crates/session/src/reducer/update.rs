@@ -1,5 +1,8 @@
 //! The reducer `Session::update`, which the page, the command and the tests all use. It hands an
 //! action to the handler of its group, and then paces the playback as the action's policy asks.
+//!
+//! A handler takes only the state that it changes. That is the whole session only if an action of
+//! its group can replace the trace, because all other state refers to the trace's events.
 
 use super::action::Pacing;
 use super::on_demand::later;
@@ -41,11 +44,10 @@ impl Session {
             Action::Live(live) => Some((later().apply_live)(next, *live)),
             Action::Select(select) => next.selecting().select(*select).map(|()| next),
             Action::Inspect(it) => (later().inspect)(&mut next.selecting(), it).map(|()| next),
-            Action::Show(show) => next.shown(show),
+            Action::Show(show) => next.showing().show(show).map(|()| next),
             Action::Read(read) => next.read(catalog, *read),
             Action::Set(set) => next.with_settings_set(catalog, set),
             Action::Open(link) => Some(next.followed(catalog, link)),
-            Action::Escape => Some(next.escaped()),
             // These handlers go on from a corrected session, and so correct it themselves.
             Action::Play(play) => return self.played(catalog, *play),
             Action::Edit(edit) => return (later().edit)(self, catalog, edit),
@@ -71,8 +73,7 @@ impl Session {
             | Action::Select(_)
             | Action::Inspect(_)
             | Action::Show(_)
-            | Action::Visit(_)
-            | Action::Escape => None,
+            | Action::Visit(_) => None,
         }
     }
 

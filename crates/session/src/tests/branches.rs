@@ -3,7 +3,7 @@
 
 use super::{after, open, play_out};
 use crate::patterns::catalog;
-use crate::{Action, Edit, Move, Play, Read, Select, Session};
+use crate::{Action, Edit, Move, Play, Read, Select, Session, Show};
 use lesson::link::Link;
 use sim::{NodeId, Time};
 use view::Target;
@@ -106,8 +106,8 @@ fn repairing_everything_resets_clocks_and_disks() {
 fn a_menu_holds_the_playback_of_a_story() {
     let select = Action::Select(Select::Target(Some(Target::Node(NodeId(1)))));
     let held = after("quorum?at=3", &[Action::Play(Play::Toggle), select.clone()]);
-    assert!(!held.is_playing() && held.update(&catalog(), Action::Escape).is_playing());
-    assert!(!after("quorum", &[select, Action::Escape]).is_playing());
+    assert!(!held.is_playing() && held.update(&catalog(), Action::Show(Show::Escape)).is_playing());
+    assert!(!after("quorum", &[select, Action::Show(Show::Escape)]).is_playing());
 }
 
 #[test]

@@ -166,7 +166,7 @@ fn a_cut_is_stored_in_the_link() {
     let reopened = Session::open(&catalog, session.link.clone()).expect("the same page");
     assert_eq!(reopened.selection.cut(), session.selection.cut());
     assert_eq!(reopened.complaints().count(), 0);
-    assert_eq!(session.update(&catalog, Action::Escape).selection.cut(), None);
+    assert_eq!(session.update(&catalog, Action::Show(Show::Escape)).selection.cut(), None);
     assert_eq!(open("quorum?cut=1,2&with=x&embed=yes").complaints().count(), 3);
 }
 

@@ -32,7 +32,7 @@ fn closing_restores_the_moment_and_undo_does_not_reopen() {
     let showing = shown(&run, Subject::Price);
     assert!(
         showing.settings().demonstration_spec().is_some()
-            && showing.update(&catalog, Action::Escape) == run
+            && showing.update(&catalog, Action::Show(Show::Escape)) == run
     );
     undo.record_visit(None, &showing, None);
     let changed = showing.update(&catalog, set_w("4"));
@@ -64,7 +64,10 @@ fn free_play_waits_and_its_link_shows_the_same_difference() {
     let later = Action::Live(Live::Advance(Time(22_000_000)));
     let run = after(LIVE, &[set_w("5"), Action::Play(Play::Toggle), later]);
     let showing = shown(&run, Subject::OwnRun);
-    assert!(!showing.is_playing() && showing.update(&catalog(), Action::Escape).is_playing());
+    assert!(
+        !showing.is_playing()
+            && showing.update(&catalog(), Action::Show(Show::Escape)).is_playing()
+    );
     let [own, shared] = [&showing, &open(&showing.share().to_url_safe())].map(playback);
     assert_eq!(own.demonstration.stop_time, shared.demonstration.stop_time);
     assert!(own.time(own.next_step_end(0.0)) > Time(19_000_000), "it starts near the difference");

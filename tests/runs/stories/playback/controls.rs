@@ -2,7 +2,7 @@
 
 use super::*;
 use lesson::split::set_is_loaded_hook;
-use session::{Edit, Guess, NarrationSource, Pace, Play, Read, Select, Set};
+use session::{Edit, Guess, NarrationSource, Pace, Play, Read, Select, Set, Show};
 use sim::NodeId;
 use view::Target;
 
@@ -104,7 +104,7 @@ fn play_goes_on_after_a_menu_a_hover_and_a_changed_setting() {
     assert_eq!(press(&playing, Select::Hover(node)).clip(), playing.clip());
     let held = press(&playing, Select::Target(node));
     assert!(held.clip().is_none());
-    assert!(watch(&held, Action::Escape).1.story().question().is_some());
+    assert!(watch(&held, Action::Show(Show::Escape)).1.story().question().is_some());
     assert!(watch(&playing, Action::Set(Set::Param("n", Some("7".into())))).1.cursor() > 10);
 }
 

@@ -67,7 +67,7 @@ impl Input<'_> {
                 CompareNodes(self.node(), self.maybe(Self::node)),
                 Cut(self.maybe(Self::cut));
             Show:
-                PreviousRun(!self.dice.one_in(4)), DiscardPreviousRun,
+                PreviousRun(!self.dice.one_in(4)), DiscardPreviousRun, Escape,
                 Demonstration(self.maybe(Self::showing)),
                 AllValues(self.maybe(|_| setting));
             Read: Guess(self.part(), self.guess()), LeaveStory, BackToStory;
@@ -86,7 +86,7 @@ impl Input<'_> {
                 UnskipScriptLine(self.below(self.source.trace.interventions.len())),
                 SetNotes(vec![Note { event, text: "Why?".into(), stops_playback: true }]),
                 TakeOffer, SkipScript, Reset;
-            => Open(self.link().into()), Visit(self.link().into()), Escape
+            => Open(self.link().into()), Visit(self.link().into())
         ]
     }
 

@@ -9,8 +9,8 @@ use crate::code_files::io_error;
 use crate::shell::{self, Result, Shell};
 use crate::tools::Toolbox;
 
-/// The commit of 0.11.0, the oldest release whose examples must keep working.
-const RELEASE: &str = "b2292d112";
+/// The commit of 0.12.0, the oldest release whose examples must keep working.
+const RELEASE: &str = "b070d429d";
 const PATTERN: &str = "examples/sequence_number";
 const FRONT_PAGE: &str = "src/lib.rs";
 
@@ -28,7 +28,7 @@ patternscope.path = "../.."
 members = ["examples/sequence_number"]
 
 [workspace.package]
-version = "0.11.0"
+version = "0.12.0"
 edition = "2024"
 rust-version = "1.100"
 license = "MIT"

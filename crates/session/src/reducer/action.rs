@@ -8,12 +8,14 @@
 //! 2. Add its arm to the group's handler. That of `Select` is in `inspection/state.rs`, beside the
 //!    `Selection` that holds its state. Give a new field a getter.
 //! 3. In the page, give the button `onclick={panel.on(Select::YourToggle)}`. The diagram's buttons
-//!    are in `page/src/diagram/toolbar.rs`, and `lanes.rs` draws it from `session.selection`.
+//!    are in `page/src/diagram/toolbar.rs`, and `page/src/diagram/lanes.rs` draws it. Both read the
+//!    state from `session.selection`.
 //! 4. Name the variant in this crate's `src/tests/any_action/input.rs`, which sends it to every
 //!    kind of session.
 //!
-//! After the first edit, `cargo check --all-targets` names each place of steps 1, 2 and 4. A new run
-//! starts with an empty `Selection`. State that must last belongs in the link, as `clocks=` does.
+//! After the first edit, `cargo check --all-targets` names each place of steps 1, 2 and 4. A new
+//! run starts with an empty `Selection`. State that must last belongs in the link, as `clocks=`
+//! does.
 
 use super::on_demand::LATER;
 use crate::playback::transport::Drive;

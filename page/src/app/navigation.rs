@@ -10,6 +10,7 @@ use crate::code;
 use crate::owner::tab;
 use crate::schedule::slices::derive;
 use course::catalog::Catalog;
+use gloo_timers::callback::Timeout;
 use lesson::link::Link;
 use patternscope::guide::text_lessons;
 use session::{Action, LongRuns, Route};
@@ -60,6 +61,15 @@ fn open_in_slices(catalog: Rc<Catalog>, typed: Link, notify: Callback<Route>) {
     with_long_runs(shared, LongRuns::default(), full, move |link, mut runs| {
         let Some(lesson) = catalog.get(&link.pattern) else { return };
         derive(lesson.derive(&link), move |trace| {
+            // Opening a long run takes several frames, and so does its first drawing.
+            let notify = if LongRuns::is_long(&trace) {
+                Callback::from(move |route| {
+                    let notify = notify.clone();
+                    Timeout::new(0, move || notify.emit(route)).forget();
+                })
+            } else {
+                notify
+            };
             provide(&catalog, &mut runs, &link, trace);
             let open = move |catalog: &Catalog| Route::open(catalog, typed.clone());
             with_long_runs(catalog, runs, open, move |route, _| notify.emit(route));

@@ -8,6 +8,7 @@ use super::cache::Cache;
 use super::clocks::ClockHistory;
 use super::countdowns::CountdownHistory;
 use super::lane_labels::abbreviations;
+use super::records::Records;
 use super::titles::Titles;
 use super::trace::{FaultInterval, Message, NodeInfo, Record, StateQueries, Trace};
 use crate::lesson::algorithm::Algorithm;
@@ -21,6 +22,7 @@ use sim::simulation::RunEndReason;
 use sim::sorted::SortedSet;
 use sim::time::{LocalTime, NodeId, Span, Time};
 use sim::world::Status;
+use std::rc::Rc;
 
 /// The placeholder pattern name of an imported trace.
 pub const IMPORTED_PATTERN_NAME: &str = "your-log";
@@ -62,7 +64,7 @@ impl ImportedRun {
             |it: &Message| Message { label: trace.message_title(it).to_string(), ..it.clone() };
         ImportedRun {
             cast: trace.cast.clone(),
-            records: trace.records.clone(),
+            records: trace.records.to_vec(),
             messages: trace.messages.iter().map(titled).collect(),
             fault_intervals: trace.fault_intervals.clone(),
             extra_causal_edges: imported.map_or_else(Vec::new, |imported| imported.merges.clone()),
@@ -86,7 +88,7 @@ impl ImportedRun {
             pattern: IMPORTED_PATTERN_NAME,
             cast: self.cast,
             links: Vec::new(),
-            records: self.records,
+            records: Records(Rc::new(self.records)),
             messages: self.messages,
             titles: Titles::none(),
             fault_intervals: self.fault_intervals,
@@ -108,7 +110,7 @@ impl ImportedRun {
             statements: Statements::default(),
             story: Default::default(),
             entrances: vec![0; nodes],
-            stage: std::rc::Rc::new(EmptyStage(nodes)),
+            stage: Rc::new(EmptyStage(nodes)),
             cache: Cache::new(self.clock_nodes),
             countdowns: CountdownHistory::new(nodes),
             corrections: Default::default(),

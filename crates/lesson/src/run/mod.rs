@@ -18,6 +18,7 @@ mod legend;
 pub mod limits;
 pub(crate) mod past;
 pub mod recorder;
+mod records;
 mod stage;
 pub mod statistics;
 mod story_details;

@@ -33,7 +33,7 @@ impl Past {
         }
         trace.records.truncate(live.past_events);
         trace.messages.truncate(live.past_messages);
-        Past { records: trace.records, messages: trace.messages }
+        Past { records: std::mem::take(&mut *trace.records), messages: trace.messages }
     }
 }
 

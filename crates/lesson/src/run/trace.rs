@@ -6,6 +6,7 @@ use super::clocks::ClockHistory;
 use super::countdowns::CountdownHistory;
 use super::imported::ImportedData;
 pub use super::intervals::StateInterval;
+pub use super::records::Records;
 pub use super::stage::StateQueries;
 use super::titles::Titles;
 pub use super::verdict::{Verdict, VerdictStatus};
@@ -289,7 +290,7 @@ pub struct Trace {
     /// for the pairs that exchanged a message.
     pub links: Vec<(NodeId, NodeId)>,
     /// Every event; the first is the start.
-    pub records: Vec<Record>,
+    pub records: Records,
     /// Every message, in order of sending.
     pub messages: Vec<Message>,
     /// The fault intervals, such as crashes, pauses and partitions.

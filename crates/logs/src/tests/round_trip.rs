@@ -24,7 +24,7 @@ fn runs() -> Vec<(Link, Trace)> {
 fn without_pattern_details(mut trace: Trace) -> Trace {
     trace.state_intervals.clear();
     trace.clocks = ClockHistory::default();
-    for record in &mut trace.records {
+    for record in trace.records.iter_mut() {
         (record.badge, record.violated_guarantees) = (None, Vec::new());
         record.notes.iter_mut().for_each(|note| note.flag_label = None);
     }

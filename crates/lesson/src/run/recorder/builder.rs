@@ -25,6 +25,7 @@ use crate::run::countdowns::CountdownHistory;
 use crate::run::digest::{Corrections, extend_chain};
 use crate::run::fault_kinds::FaultKind;
 use crate::run::limits::INTERVENTIONS_MAX;
+use crate::run::records::Records;
 use crate::run::titles::Titles;
 use crate::run::trace::{
     EventNote, FaultInterval, InterventionSource, Message, MessageOutcome, NodeInfo,
@@ -307,7 +308,7 @@ impl TraceBuilder {
             pattern: details.pattern,
             cast: self.cast,
             links,
-            records: self.records,
+            records: Records(Rc::new(self.records)),
             messages,
             titles: details.titles,
             fault_intervals: self.fault_intervals,

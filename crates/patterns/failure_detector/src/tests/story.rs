@@ -248,7 +248,7 @@ fn no_text_is_too_long() {
     for link in stories(detector).into_iter().chain(more.map(|query| link(detector, query))) {
         let trace = detector.run_within(&link, 2_000);
         lengths.check_story(&trace);
-        for record in trace.records {
+        for record in &trace.records {
             // Check only the first three notes, because a monitor that was paused handles many
             // messages in one step.
             let notes = record.notes.iter().take(3).map(|note| note.text.as_str());

@@ -216,7 +216,7 @@ fn no_text_is_too_long() {
     for link in stories(lesson).into_iter().chain(without) {
         let trace = lesson.run(&link);
         lengths.check_story(&trace);
-        for record in trace.records {
+        for record in &trace.records {
             let notes = record.notes.iter().map(|note| note.text.as_str());
             let line: Vec<&str> = std::iter::once(record.text.as_str()).chain(notes).collect();
             lengths.check("event", &line.join(" "), 230);

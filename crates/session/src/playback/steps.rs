@@ -313,7 +313,7 @@ impl<'s> Steps<'s> {
     /// Returns the events of the step that follows the event `start`.
     pub(crate) fn after(&self, start: u32) -> Vec<u32> {
         let mut later = (start + 1..=self.last).filter(|event| self.has(*event));
-        let first = later.next().unwrap_or(self.last);
+        let Some(first) = later.next() else { return vec![self.last] };
         let mut events = vec![first];
         if self.before_if(first, &|step| self.repeats(step, first)).is_some() {
             events.extend(later.take_while(|event| self.joined_with(*event).is_some()));

@@ -80,7 +80,7 @@ pub fn SaveProgress(Props { session }: &Props) -> Html {
         }
     });
     let place = session.story().last_place();
-    use_effect_with((session.link.run_inputs(), position), move |_| {
+    use_effect_with((session.declared.about.name, position), move |_| {
         tab().change_progress(|progress| {
             session.record_position(progress);
             progress.visit(session.declared.about.name);

@@ -49,7 +49,7 @@ fn stepping_back_restores_the_exact_state() {
     let mut seen = Vec::new();
     let state = || {
         // A step's words follow the arrival of its message.
-        page.wait_until("the step ends", &format!("!({})", crate::PLAYING));
+        page.wait_gone("[data-moving]");
         [page.text("[data-test=caption]"), page.text("[data-test=card]")].map(|text| text + "\n")
     };
     for event in 0..8 {

@@ -57,7 +57,7 @@ pub fn HandOut(props: &Props) -> Html {
                     the link that you copied. Hand-ins for that link need the earlier file." }</p>
             }
             <CopyLink label="Copy students’ link" url={link.as_deref().map(url)}
-                copied="Copied. Save your file too, because you need it for grading."
+                copied="Copied. For grading, you also need your saved file."
                 onclick={notify.clone()}>
                 if let Some(link) = &link {
                     <a class="button" href={format!("#{link}")} data-test="preview">

@@ -17,6 +17,8 @@ const AT_RISK: &str = "patternscope-at-risk-";
 const HELD: &str = "patternscope-held-";
 /// In the tab: the person who is there now has changed the work.
 const CLAIMED: &str = "patternscope-claimed-";
+/// In the tab: another person may have used it earlier.
+const HANDED_OVER: &str = "patternscope-handed-over";
 
 /// The result of saving a change.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -125,6 +127,11 @@ impl Tab {
     /// Records that another person may be in this tab from now on.
     pub(super) fn drop_claims(&self) {
         self.marks_of(CLAIMED).into_iter().for_each(|key| self.mark(key, Saved::Nothing));
+        self.mark(HANDED_OVER.to_string(), Saved::InTab);
+    }
+
+    pub(super) fn was_handed_over(&self) -> bool {
+        self.has_mark(&HANDED_OVER.to_string())
     }
 
     /// Returns the suffix of the worksheet's current student.

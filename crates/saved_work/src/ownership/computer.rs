@@ -90,9 +90,14 @@ impl Tab {
         if present.iter().any(|it| !self.is_durable(StorageKey::OtherStudents(&it.sheet))) {
             return Err(MoveError::NoRoom);
         }
+        // Version 0.12.0 claimed nothing, and kept a shared computer's code as if it were refused.
+        let owns_all = from == Area::Tab && !self.was_handed_over();
+        if owns_all {
+            self.save_unsaved_practice_code();
+        }
         let (mut keys, students) =
             self.select(from, &|student| student.has_id_of(&present), &|name| {
-                name == DERIVED || self.is_claimed(name)
+                owns_all || name == DERIVED || self.is_claimed(name)
             });
         keys.retain(|key| !name_in(key).is_some_and(|name| self.is_withheld(name)));
         let moved = self.belongings(from, keys, students);

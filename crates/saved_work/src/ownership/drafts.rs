@@ -103,6 +103,12 @@ impl Tab {
         }
     }
 
+    pub(super) fn save_unsaved_practice_code(&self) {
+        for attempt in Challenge::ALL.iter().filter_map(|it| self.unsaved_attempt(*it, "")) {
+            self.save_draft(&attempt, "", "");
+        }
+    }
+
     fn attempt(&self, challenge: Challenge, suffix: &str) -> Option<Attempt> {
         let unsaved = self.unsaved_attempt(challenge, suffix);
         unsaved.or_else(|| self.progress_of(suffix).attempt(challenge.name()).cloned())

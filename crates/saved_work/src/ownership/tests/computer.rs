@@ -6,6 +6,7 @@ use crate::ownership::{
     Area, Computer, DraftStatus, ImportResult, MoveError, PracticeCodePolicy, Saved, StrayWork,
     Work, is_shared_host,
 };
+use crate::progress::Attempt;
 use course::worksheet::{Answer, Worksheet};
 
 const MARKING: &str = "patternscope-marking-inputs";
@@ -113,6 +114,37 @@ fn work_from_before_the_question_opens_only_on_an_own_computer() {
     assert_eq!(tab.read(MARKING).as_deref(), Some("Grades"));
     assert!(!tab.is_outdated(&Work::Marking));
     assert_eq!(work_as(&memory, &sheet, "ada").code(), Some("// Ada"));
+}
+
+#[test]
+fn a_shared_tab_s_work_of_version_0_12_0_moves_to_an_own_computer() {
+    let (memory, sheet) = start_on(Computer::Shared);
+    let mut window = Window::at(&memory, &sheet, CHALLENGE);
+    let attempt = serde_json::to_string(&Attempt::new("charge-once", "// Mine")).expect("JSON");
+    for (key, text) in [
+        ("shared-patternscope-marking-inputs", "Grades"),
+        ("patternscope-draft-charge-once", &attempt),
+        ("patternscope-at-risk-marking", "1"),
+    ] {
+        window.memory.tab.borrow_mut().insert(key.into(), text.into());
+    }
+    window.reload();
+    window.tab.set_computer(Computer::Own).expect("room");
+    assert!(!window.tab.has_work_at_risk() && window.tab.hidden_work().is_empty());
+    let next = Window::at(&memory, &sheet, CHALLENGE);
+    assert_eq!((next.code(), next.tab.read(MARKING)), (Some("// Mine"), Some("Grades".into())));
+}
+
+#[test]
+fn another_tab_s_answer_neither_hides_nor_stores_shared_work() {
+    let (memory, sheet) = start_on(Computer::Shared);
+    let mut window = work_as(&memory, &sheet, "ada");
+    write(&window, &sheet, "First");
+    Window::new(&memory, &sheet).tab.set_computer(Computer::Own).expect("room");
+    window.reload();
+    assert_eq!(written(&window, &sheet), Answer::Text("First".into()));
+    write(&window, &sheet, "Second");
+    assert!(!memory.has_stored("Second"));
 }
 
 #[test]

@@ -4,6 +4,7 @@
 use super::open;
 use lesson::link::Link;
 use saved_work::progress::Progress;
+use serde_json::json;
 use session::{Move, Session};
 use test_catalog::catalog;
 
@@ -74,4 +75,20 @@ fn bookmarks_keep_their_numbers_and_lead_on_to_the_added_parts() {
         assert_eq!(bookmark(&session), added);
     }
     assert!(session.story().ends_chapter());
+}
+
+#[test]
+fn the_bookmarks_of_version_0_12_0_stay_in_their_chapter() {
+    // Each is at the first part of chapter 3.
+    for (pattern, part, of) in
+        [("federated-query", 14, 19), ("two-phase-commit", 13, 17), ("vector-clock", 13, 17)]
+    {
+        let start = open(Link::parse(&format!("{pattern}?chapter=3")));
+        let bookmark = json!({ "pattern": pattern, "part": part, "of": of, "link": "" });
+        let text = json!({ "version": 1, "bookmarks": [bookmark] }).to_string();
+        let stored = Progress::read(&text).unwrap();
+        let stored = stored.bookmark(pattern).unwrap();
+        let place = (stored.part as usize, stored.of as usize);
+        assert_eq!(Some(place), start.story().place_in_story(), "{pattern}");
+    }
 }

@@ -6,7 +6,8 @@
 const GROWN: &[(&str, u32, &[u32])] = &[
     ("isolation", 17, &[4, 10, 11, 11, 17, 17]),
     ("paxos", 19, &[19, 19, 19, 19]),
-    ("federated-query", 18, &[12]),
+    ("federated-query", 18, &[10, 12]),
+    ("federated-query", 19, &[10]),
     ("two-phase-commit", 17, &[16, 16, 16]),
     ("vector-clock", 17, &[12, 12]),
 ];

@@ -32,6 +32,4 @@ pub use explain::fault_texts::FaultTexts;
 pub use explain::impact::in_flight_from_stopped;
 pub use explain::no_change::NoChangeExplainer;
 pub use explain::script_clashes::ScriptConflictFinder;
-pub use tell::{
-    ChangedRun, PartWriters, first_event_using_rule, is_outcome_only, numbered_part_id, tell,
-};
+pub use tell::{ChangedRun, PartWriters, first_event_using_rule, numbered_part_id, tell};

@@ -70,9 +70,9 @@ fn wording(text: &str) -> String {
     kept.join(" ")
 }
 
-fn printed_outcome(Outcome { result, cause, row, .. }: &Outcome) -> String {
+fn printed_outcome(outcome @ Outcome { cause, row, .. }: &Outcome) -> String {
     let row = row.as_ref().map(|row| format!("{} | {}. ", row.subject, row.cell_text));
-    format!("Outcome: {}{result} {cause}", row.unwrap_or_default())
+    format!("Outcome: {}{} {cause}", row.unwrap_or_default(), outcome.whole_result())
 }
 
 impl Branches {

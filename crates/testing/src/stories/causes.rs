@@ -3,7 +3,7 @@
 //! - Each obstacle that a cause blames exists by the row's event, and touches the row's request.
 //! - A changed row names a fault of the reader. Or it has a new cause, and follows from an earlier
 //!   row that names one, or from a repair that also ends a fault of the script.
-//! - No cell calls its result late, and each forecast comes true.
+//! - Each result is one sentence, no cell calls it late, and each forecast comes true.
 
 use super::blame::{Blame, Course};
 use super::random_faults::{Case, VERBS};
@@ -33,6 +33,9 @@ impl Subject {
             for outcome in
                 self.outcomes(session).iter().filter(|_| session.trace.end_reason.is_final())
             {
+                if outcome.result.contains(". ") {
+                    own.push(format!("the result has several sentences: {}", outcome.result));
+                }
                 match self.test_forecast(session, outcome) {
                     Ok(key) => forecasts.extend(key),
                     Err(fault) => own.push(format!("{fault}: {}", outcome.result)),

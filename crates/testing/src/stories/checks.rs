@@ -34,7 +34,7 @@ pub(super) fn shown_parts(session: &Session) -> Vec<(u32, &ToldPart)> {
 fn are_alike(now: &[Outcome], usual: &[Outcome]) -> bool {
     let is_alike = |(now, usual): (&Outcome, &Outcome)| match (&now.row, &usual.row) {
         (Some(row), Some(other)) => !row.differs_from(other),
-        _ => now.result == usual.result,
+        _ => now.whole_result() == usual.whole_result(),
     };
     now.len() == usual.len() && now.iter().zip(usual).all(is_alike)
 }

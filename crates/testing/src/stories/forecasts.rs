@@ -58,8 +58,8 @@ impl Subject {
     ) -> Result<Option<&'static str>, String> {
         let Some(row) = &outcome.row else { return Ok(None) };
         let Some(forecast) = self.forecasts.iter().find(|it| row.key.starts_with(it.key)) else {
-            let text =
-                format!("{} {} {}", row.subject, row.cell_text, outcome.result).to_lowercase();
+            let text = format!("{} {} {}", row.subject, row.cell_text, outcome.whole_result())
+                .to_lowercase();
             let mut words = text.split(|letter: char| !letter.is_alphabetic());
             if row.is_final_state && words.any(|word| FUTURE_WORDS.contains(&word)) {
                 return Err(format!("the forecast {} has no test", row.key));

@@ -8,7 +8,6 @@ use super::what_if::{faults_at_parts, has_ineffective_addition};
 use super::{Subject, assert_none};
 use lesson::link::Link;
 use lesson::telling::ToldPart;
-use session::what_if::is_outcome_only;
 use session::{Edit, Move, Session};
 
 const FILE: &str = "tests/outages.txt";
@@ -70,7 +69,7 @@ impl Subject {
         let mut faults: Vec<String> = runs.iter().flat_map(|run| self.faults(run)).collect();
         faults.extend(runs.array_windows().flat_map(|[read, next]| rewritten_parts(read, next)));
         for run in &runs {
-            let has_result = shown_parts(run).iter().any(|(_, part)| is_outcome_only(part));
+            let has_result = shown_parts(run).iter().any(|(_, part)| part.result_heading.is_some());
             if has_result || run.story().opens_what_if() {
                 faults.push(format!("{}\n    falls back on its results", run.link));
             }

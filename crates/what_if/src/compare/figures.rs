@@ -21,7 +21,7 @@ pub(super) fn compare(usual: &mut Outcome, now: &mut Outcome) {
         let [usual_wait, wait] = [before, after].map(|amount| duration(Span(amount)));
         usual_row.cell_text += &format!(" after {usual_wait}");
         row.cell_text += &format!(" after {wait}");
-        now.result += &format!(" That takes {wait} instead of {usual_wait}.");
+        *now = now.clone().with_remark(&format!("That takes {wait} instead of {usual_wait}."));
     }
     if let Some(holdup) = added_holdup(usual, now).filter(|_| after > before) {
         now.cause = holdup.sentence.clone();

@@ -23,8 +23,6 @@ use lesson::run::Trace;
 use lesson::storyboard::{Chapter, Part};
 use lesson::telling::{AnyStory, OTHER_RUN_EVENT, Telling, ToldPart, intern_all, intern_label};
 
-pub use outcome_parts::is_outcome_only;
-
 /// The id of the first part, if the chapter has written none.
 const OWN_RUN: &str = "own-run";
 

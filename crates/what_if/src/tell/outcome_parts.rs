@@ -20,13 +20,6 @@ fn title_of(outcome: &Outcome) -> &'static str {
     outcome.row.as_ref().map_or("What happens next", |row| intern_label(row.subject.as_str()))
 }
 
-/// Whether `part` is about nothing but an outcome, so that its text begins with the result.
-pub fn is_outcome_only(part: &ToldPart) -> bool {
-    // The part that stands in for a further run's own keeps that part's id.
-    let has_row = !part.outcome_row_keys.is_empty() && !part.is_about_fault();
-    has_row || part.id.starts_with(OUTCOME) || part.id.starts_with(OTHER_SETTINGS)
-}
-
 /// Ends a chapter that has stopped early with the way back to its own run. The card has its own.
 pub(super) fn offer_way_back(telling: &mut Telling) {
     let needs_way_back = !telling.fits && !telling.has_user_changes;
@@ -57,6 +50,8 @@ impl<'t> Teller<'t> {
             Some(outcome) => self.part_about(id, outcome),
             None => super::own_run(id, self.trace.last()),
         };
+        // Like the part that it replaces, it has its title, unless it tells a row of the card.
+        part.result_heading.take_if(|_| part.outcome_row_keys.is_empty());
         if !self.edits.has_what_if_card() {
             part.button(ORIGINAL_RUN, original);
         }
@@ -69,13 +64,14 @@ impl<'t> Teller<'t> {
 
     pub(super) fn part_about(&self, id: &'static str, outcome: &Outcome) -> ToldPart {
         let mut part = ToldPart::new(id, self.event_of(outcome), title_of(outcome));
+        part.result_heading = Some(outcome.result.clone());
         self.append(&mut part, outcome);
         part
     }
 
     /// Appends the result of `outcome` to `part`, with its cause.
     pub(super) fn append(&self, part: &mut ToldPart, outcome: &Outcome) {
-        part.say(&outcome.result).say(&outcome.cause);
+        part.say(outcome.whole_result()).say(&outcome.cause);
         part.outcome_row_keys.extend(self.row_on_card(outcome).map(|row| row.key.clone()));
         shorten(part);
     }

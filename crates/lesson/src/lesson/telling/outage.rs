@@ -108,7 +108,7 @@ impl Outage<'_> {
                 && let Some(part) =
                     story.untold_part("result", outcome.event, intern_label(row.subject.as_str()))
             {
-                part.say(&outcome.result).say(&outcome.cause);
+                part.say(outcome.whole_result()).say(&outcome.cause);
                 told.push(&row.compared_value);
             }
         }

@@ -14,8 +14,10 @@ use sim::Span;
 pub struct Outcome {
     /// The event that decides it.
     pub event: u32,
-    /// The result, such as "Ana gets no page."
+    /// The result in one sentence, such as "Ana gets no page." It may become a heading.
     pub result: String,
+    /// Further sentences about the result. May be empty.
+    pub remark: String,
     /// The cause that the run records. It stands alone under the outcome's row, and follows the
     /// result in a part where there is no card. May be empty.
     pub cause: String,
@@ -87,11 +89,23 @@ impl Outcome {
         Outcome {
             event,
             result: result.into(),
+            remark: String::new(),
             cause: String::new(),
             row: None,
             harm: Harm::default(),
             fault_delays: Vec::new(),
         }
+    }
+
+    /// Appends `sentences` to the remark.
+    #[inline(never)]
+    pub fn with_remark(self, sentences: &str) -> Outcome {
+        Outcome { remark: format!("{} {sentences}", self.remark).trim().to_string(), ..self }
+    }
+
+    /// Returns the result with its remark.
+    pub fn whole_result(&self) -> String {
+        format!("{} {}", self.result, self.remark).trim_end().to_string()
     }
 
     #[inline(never)]

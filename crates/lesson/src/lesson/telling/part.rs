@@ -13,6 +13,8 @@ pub struct ToldPart {
     pub event: u32,
     pub title: &'static str,
     pub text: Cow<'static, str>,
+    /// The result with which the text begins, if it is shown as the heading.
+    pub result_heading: Option<String>,
     pub focus: &'static [&'static str],
     pub cues: &'static [&'static str],
     pub has_lasting_cues: bool,

@@ -341,7 +341,7 @@ impl<L: Lesson> AnyStory for Story<L> {
                 let is_final =
                     |it: &&mut Outcome| it.row.as_ref().is_some_and(|row| row.is_final_state);
                 for outcome in outcomes.iter_mut().filter(is_final) {
-                    outcome.result += " A scheduled crash has yet to happen.";
+                    *outcome = outcome.clone().with_remark("A scheduled crash has yet to happen.");
                 }
             }
             outcomes

@@ -202,7 +202,7 @@ impl Case<'_> {
             );
         }
         match changed.iter().find(|it| it.harm.failed_results > 0) {
-            Some(failure) => failure.result.clone(),
+            Some(failure) => failure.whole_result(),
             None => format!("No client has waited noticeably longer because of your {noun}."),
         }
     }

@@ -168,7 +168,7 @@ fn missing_sync(run: &Run, outage: &Outage) -> Option<Offer> {
 
 fn cost(run: &Run, outage: &Outage) -> Option<String> {
     let is_stock = |it: &Outcome| it.row.as_ref().is_some_and(|row| row.key == "stock");
-    let stock = outcomes(run).into_iter().find(is_stock)?.result;
+    let stock = outcomes(run).into_iter().find(is_stock)?.whole_result();
     let is_missed = |event: &u32| outage.changed_results.iter().any(|it| it.event == *event);
     Some(match outage.missed_commands.iter().filter(|it| is_missed(it)).count() {
         0 if outage.changed_results.iter().all(|it| !is_stock(it)) => {

@@ -16,7 +16,6 @@ mod rows;
 pub use headings::{ChangeHeading, ChangeIcon, FaultRepair};
 pub use remarks::Remark;
 pub use rows::{Row, Trend};
-pub use what_if::is_outcome_only;
 
 use crate::{Session, StoryView};
 use lesson::algorithm::Rule;
@@ -118,10 +117,11 @@ impl StoryView<'_> {
     /// outcome has its result as the heading. Its title only names the subject, for the way there.
     pub fn heading_and_text(self, part: &StoryPart) -> (&str, &str) {
         let told = self.chapter().and_then(|(_, it)| it.parts.iter().find(|it| it.id == part.name));
-        if !told.is_some_and(is_outcome_only) {
-            return (part.title, &part.text);
+        let result = told.and_then(|it| it.result_heading.as_deref());
+        match result.and_then(|it| part.text.split_at_checked(it.len())) {
+            Some((result, rest)) => (result.trim_end_matches('.'), rest.trim_start()),
+            None => (part.title, &part.text),
         }
-        part.text.split_once(". ").unwrap_or((part.text.trim_end_matches('.'), ""))
     }
 
     fn now_broken(self, baseline: &Trace, edits: &Edits, rows: &[Row]) -> Option<BrokenGuarantee> {

@@ -15,8 +15,8 @@ pub(super) fn outcome(run: &Run, order: &Order) -> Outcome {
     let server = run.trace.name(order.server);
     let Some(Write { saved: Some(saved), confirmed, dollars, told, .. }) = order.write else {
         let (event, obstacle) = failure(run, order, order.event);
-        let result = format!("{server} is asked to start a sale. The new price is not saved.");
-        return Outcome::new(event, result)
+        return Outcome::new(event, format!("{server} is asked to start a sale."))
+            .with_remark("The new price is not saved.")
             .because(format!("The write does not get through, because {obstacle}."))
             .row(&order.key, SUBJECT, "Not saved")
             .failed();

@@ -113,12 +113,12 @@ fn view(run: &Run, earlier: &[Order], order: &Order, visit: Option<&Visit>, nth:
     };
     let cart = visit.request.key;
     let is_unused = !run.settings.hashing.carts.contains(&cart) && answer.items.is_empty();
-    let result = if is_unused && answer.missing.or(absent).is_none() {
-        format!("Ana opens cart {cart} on her {nth} look. It is new, so it is empty.")
+    let outcome = if is_unused && answer.missing.or(absent).is_none() {
+        Outcome::new(visit.ended, format!("Ana opens cart {cart} on her {nth} look."))
+            .with_remark("It is new, so it is empty.")
     } else {
-        format!("Ana sees {items} on her {nth} look.")
+        Outcome::new(visit.ended, format!("Ana sees {items} on her {nth} look."))
     };
-    let outcome = Outcome::new(visit.ended, result);
     with_row(run, outcome.because(cause), order, &subject, &cell)
         .failed_results(usize::from(answer.missing.or(absent).is_some()))
 }

@@ -28,11 +28,11 @@ pub(super) fn outcome(run: &Run) -> Outcome {
     let no_item = format!("{} a cart with an item missing.", shoppers_get(run, incomplete));
     let total = run.settings.traffic_total() as usize;
     let cell = format!("{} of {total} served", total - failed - incomplete);
-    let result = match (failed, incomplete) {
+    let (result, remark) = match (failed, incomplete) {
         (0, 0) => return all_answered(run, &visits, &cell),
-        (_, 0) => no_answer,
-        (0, _) => no_item,
-        _ => format!("{no_answer} {no_item}"),
+        (_, 0) => (no_answer, ""),
+        (0, _) => (no_item, ""),
+        _ => (no_answer, no_item.as_str()),
     };
     let last = flawed.iter().map(|visit| visit.ended).max().filter(|_| unsent == 0);
     let event = last.unwrap_or(run.trace.last());
@@ -48,6 +48,7 @@ pub(super) fn outcome(run: &Run) -> Outcome {
         fans_node(run, &flawed).unwrap_or_default() + &first_causes(causes, 2)
     };
     Outcome::new(event, result)
+        .with_remark(remark)
         .because(cause)
         .row("crowd", "The crowd", &cell)
         .failed_results(failed + incomplete)

@@ -64,11 +64,6 @@ fn servers(run: &Run, taps: &[taps::Tap]) -> Outcome {
     let count = post(NodeId(0)).likes.count();
     let right = expected_likes(run.settings, run.end.world);
     let counts_match = ids().all(|id| post(id).likes.count() == count);
-    let error = if counts_match && count != right {
-        format!("Every server has {}, but should have {right}. ", likes(count))
-    } else {
-        String::new()
-    };
     if ids().all(|id| is_same_post(post(id), post(NodeId(0)))) {
         if count != right {
             let cause = "All servers have the same wrong count, so no exchange can correct it.";
@@ -88,12 +83,14 @@ fn servers(run: &Run, taps: &[taps::Tap]) -> Outcome {
     } else {
         "The servers end with different copies."
     };
-    row(
-        "Out of sync",
-        &format!("{error}{result}"),
-        cause.as_deref().unwrap_or("Their counts differ."),
-    )
-    .failed()
+    let row = |result: &str| {
+        row("Out of sync", result, cause.as_deref().unwrap_or("Their counts differ."))
+    };
+    if counts_match && count != right {
+        let error = format!("Every server has {}, but should have {right}.", likes(count));
+        return row(&error).with_remark(result).failed();
+    }
+    row(result).failed()
 }
 
 fn comments(run: &Run) -> Option<Outcome> {

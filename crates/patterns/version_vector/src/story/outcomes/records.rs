@@ -29,15 +29,16 @@ pub(super) fn stock(run: &Run, requests: &[Request]) -> Outcome {
     let extremes = [stocks().min(), stocks().max()].map(|stock| stock.unwrap_or(truth));
     let [least, most] = extremes.map(number);
     let [low, high] = extremes.map(|stock| letters(&holders(stock)));
-    let mut result = if low != high {
-        let range = format!("{least} at {low} to {most} at {high}");
-        format!("The records disagree, from {range}. The true stock is {right}.")
+    let outcome = |result: String| Outcome::new(end, result);
+    let mut outcome = if low != high {
+        outcome(format!("The records disagree, from {least} at {low} to {most} at {high}."))
+            .with_remark(&format!("The true stock is {right}."))
     } else if least != most {
-        format!("The true stock is {right}, but both {least} and {most} remain at {low}.")
+        outcome(format!("The true stock is {right}, but both {least} and {most} remain at {low}."))
     } else if most == right {
-        format!("The records end at the true stock of {right}.")
+        outcome(format!("The records end at the true stock of {right}."))
     } else {
-        format!("The records end at {most} instead of {right}.")
+        outcome(format!("The records end at {most} instead of {right}."))
     };
     let mut cost = 0;
     let (mut cell, mut cause) = if least != most {
@@ -48,7 +49,7 @@ pub(super) fn stock(run: &Run, requests: &[Request]) -> Outcome {
         (format!("{right}, correct"), why_true(run, requests))
     };
     if run.settings.pruning().is_some() && run.end.world.history().false_conflict().is_some() {
-        result += " A replaced version comes back as a false conflict.";
+        outcome = outcome.with_remark("A replaced version comes back as a false conflict.");
         if extremes == [truth; 2] {
             cost += 1;
             cell = format!("{right}, false conflict");
@@ -56,7 +57,7 @@ pub(super) fn stock(run: &Run, requests: &[Request]) -> Outcome {
                 "The newer version has dropped an entry, so it no longer looks newer.".to_string();
         }
     }
-    let outcome = Outcome::new(end, result).because(cause).costing(cost);
+    let outcome = outcome.because(cause).costing(cost);
     let outcome = outcome.row("stock", "The final records", &cell).lasting();
     if extremes == [truth; 2] { with_slowest_write(run, outcome) } else { outcome.failed() }
 }

@@ -136,6 +136,19 @@ fn a_chapter_is_finished_by_one_press_of_play_and_its_answers() {
 }
 
 #[test]
+fn a_reload_keeps_the_moment_if_the_address_is_written_while_it_waits_for_the_host() {
+    let page = Page::open("#/quorum?chapter=2");
+    page.wait_loaded();
+    page.exec(&format!(
+        "addEventListener('beforeunload', () => document.querySelector('{NEXT}').click());
+         addEventListener('beforeunload', () => dispatchEvent(new Event('blur')))"
+    ));
+    page.reload();
+    assert_ne!(page.link(), "#/quorum?chapter=2");
+    page.wait_text("[data-test=beat-count]", "Part 2 of");
+}
+
+#[test]
 fn an_answer_outlasts_two_reloads_but_not_a_new_start_or_the_tab() {
     const QUESTION: &str = "#/quorum?chapter=1&part=3";
     let page = Page::open(QUESTION);

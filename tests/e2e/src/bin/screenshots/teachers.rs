@@ -122,6 +122,7 @@ fn grade(page: &Page, album: &Album, fingerprint: &str) -> Result {
         page.type_keys(&format!("{answers} li:nth-child({row}) [data-test=mark-points]"), points);
     }
     page.wait_text("[data-test=import-summary]", "2 of 3");
+    page.exec("document.activeElement.blur()");
     album.save_part(page, "week-answers", [answers; 2])?;
     album.save_part(page, "week-grades", ["[data-test=grades]"; 2])
 }

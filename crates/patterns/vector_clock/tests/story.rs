@@ -295,7 +295,7 @@ fn a_row_says_how_copies_with_equal_counts_differ() {
     let lesson = vector_clock::guide::lesson();
     let link = Link::parse(concat!("vector-clock?", problem_with!("0.drop.S2-S1.1")));
     let outcomes = lesson.story().expect("a story").outcomes(&lesson.run(&link));
-    assert!(outcomes.iter().any(|outcome| outcome.result.contains("know of different likes")));
+    assert!(outcomes.iter().any(|outcome| outcome.remark.contains("know of different likes")));
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Keeps the parts that the reader has read before their latest change. They come from the story of
 //! the link without that change, so a repair cannot rewrite them.
 
-use super::{ChangedRun, Teller, tell};
+use super::{ChangedRun, Teller, numbered_part_id, tell};
 use crate::edits::Edits;
 use crate::edits::additions::AddedIntervention;
 use crate::edits::kept_requests::ConditionalRequests;
@@ -58,13 +58,23 @@ impl Teller<'_> {
 
 impl Earlier {
     /// Replaces the parts before the change by those that were read, if they tell an outage. Later
-    /// parts that repeat one of them are dropped.
-    pub fn restore_outage(&self, telling: &mut Telling) {
+    /// parts that repeat one of them are dropped, unless they tell another fault.
+    pub fn restore_outage(&self, telling: &mut Telling, teller: &Teller<'_>) {
         if !self.telling.tells_outage {
             return;
         }
         let count = self.telling.parts.partition_point(|part| part.event < self.since);
         let mut parts = self.telling.parts[..count].to_vec();
+        // A written part may have told the reader's fault, and now tell that of the script.
+        let is_added = |event| teller.edits.faults.iter().any(|it| it.effect_event == event);
+        let begins_fault =
+            |event| teller.trace.fault_intervals.iter().any(|it| it.start_event == event);
+        for part in telling.parts.iter_mut().filter(|it| it.event >= self.since) {
+            let was_told = parts.iter().any(|it| it.id == part.id && is_added(it.event));
+            if was_told && begins_fault(part.event) && !is_added(part.event) {
+                part.id = numbered_part_id(part.id, 1);
+            }
+        }
         let is_new = |part: &ToldPart| {
             part.event >= self.since
                 && self.telling.parts[..count].iter().all(|it| it.id != part.id)
@@ -108,7 +118,8 @@ impl Earlier {
 /// Inserts a part of another telling of the same events.
 pub(super) fn insert_read_part(telling: &mut Telling, mut part: ToldPart) {
     let position = telling.parts.partition_point(|other| other.event <= part.event);
-    // A question stays directly before its answer.
-    part.question = telling.parts[..position].last_mut().and_then(|it| it.question.take());
+    // A question stays directly before its answer, or lapses if this part never asked one.
+    let open = telling.parts[..position].last_mut().and_then(|it| it.question.take());
+    part.question = part.question.and(open);
     telling.parts.insert(position, part);
 }

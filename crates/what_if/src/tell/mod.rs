@@ -191,7 +191,7 @@ impl Teller<'_> {
             self.tell_outcomes(telling);
             self.tell_changes(telling);
             self.tell_scripted_faults(telling, untold);
-            earlier.iter().for_each(|it| it.restore_outage(telling));
+            earlier.iter().for_each(|it| it.restore_outage(telling, self));
             outcome_parts::offer_way_back(telling);
         }
         self.offer_repair(telling);

@@ -58,7 +58,7 @@ impl Teller<'_> {
         self.tell_faults(&mut telling);
         self.tell_ineffective_faults(&mut telling);
         self.add_scripted_parts(&mut telling, &untold);
-        earlier.iter().for_each(|it| it.restore_outage(&mut telling));
+        earlier.iter().for_each(|it| it.restore_outage(&mut telling, self));
 
         let read: Vec<ToldPart> =
             telling.parts.iter().filter(|it| it.event < since).cloned().collect();

@@ -98,11 +98,9 @@ fn why_accepted(run: &Run, update: &Update) -> String {
         return how_obtained(run, update.op.node, update.ended);
     }
     let mut rivals = run.settings.clients().filter(|id| *id != update.op.node);
-    let why = because_clause(
-        run,
-        rivals.find_map(|id| writing_barrier(run, id, update.ended)),
-        update.ended,
-    );
+    // A later fault is not to blame if an earlier one already kept the rival from writing.
+    let first = |id| (0..=update.ended).rev().map_while(|at| writing_barrier(run, id, at)).last();
+    let why = because_clause(run, rivals.find_map(first), update.ended);
     match without_fencing(run.settings) {
         Some(setting) => format!("{setting}, the store accepts a write without a valid lease."),
         None => format!("{writer} has no lease, but the store has seen no higher token{why}."),

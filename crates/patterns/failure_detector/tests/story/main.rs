@@ -225,12 +225,11 @@ fn has_problem(trace: &Trace, _further_run: &str) -> bool {
     let is_crash = |kind: &FaultIntervalKind| {
         Some(kind) == trace.node_by_code("S3").map(FaultIntervalKind::Down).as_ref()
     };
-    let crash = trace
-        .fault_intervals
-        .iter()
-        .find(|it| is_crash(&it.kind))
-        .map_or(u32::MAX, |it| it.start_event);
-    events(trace, "orders-failover", "Service 3").iter().any(|at| *at < crash)
+    let is_down = |at: u32| {
+        let mut crashes = trace.fault_intervals.iter().filter(|it| is_crash(&it.kind));
+        crashes.any(|it| it.start_event <= at && it.end_event.is_none_or(|end| at < end))
+    };
+    events(trace, "orders-failover", "Service 3").iter().any(|at| !is_down(*at))
 }
 
 /// Returns the run of `query`, and the chapter with this index as that run tells it.

@@ -124,7 +124,7 @@ testing::outage_tests!(SUBJECT);
 fn is_true(asked: &Asked, option: &str) -> bool {
     match asked.part {
         "first-trader" => next(asked, "T2", "trades").is_some_and(|it| it.text.contains(option)),
-        "holder-crashes" => is_true_of_takeover(asked, option),
+        "holder-crashes" | "holder-crashes-2" => is_true_of_takeover(asked, option),
         "old-holder" => {
             let arrival = select(asked.trace, "gets=WRITE with=$95").find(|at| *at >= asked.event);
             let arrival = asked.trace.record(arrival.expect("the late write"));
@@ -141,13 +141,13 @@ fn is_true(asked: &Asked, option: &str) -> bool {
 }
 
 fn is_true_of_takeover(asked: &Asked, option: &str) -> bool {
-    let held = next(asked, "B", "holds").expect("a takeover").time;
+    let holds = next(asked, "B", "holds").expect("a takeover");
+    let grant = holds.cause.expect("the grant");
     let trace = asked.trace;
     let crash = select(trace, "crashes at=A").rfind(|at| *at <= asked.event).expect("a crash");
-    let wait_ms = held.since(trace.record(crash).time).as_ms();
-    let meanwhile = |selector| {
-        select(trace, selector).any(|at| at >= asked.event && trace.record(at).time <= held)
-    };
+    let wait_ms = holds.time.since(trace.record(crash).time).as_ms();
+    let meanwhile =
+        |selector| select(trace, selector).any(|at| (asked.event..=grant).contains(&at));
     match option {
         "Right after the crash" => wait_ms < 100.0,
         "About 4\u{a0}s after the crash" => (3_500.0..4_500.0).contains(&wait_ms),

@@ -213,8 +213,8 @@ fn quorums(change: &Change<'_>) -> Effects {
         )
     } else {
         effects.or_price(
-            "Nothing for a confirmed write: **the quorums still overlap**. But a read is likelier \
-             to miss a write that has failed or is under way.",
+            "Nothing for a confirmed write: **the quorums still overlap**. But reads miss \
+             unconfirmed writes more often.",
         )
     }
 }

@@ -20,7 +20,8 @@ pub(super) fn tell(run: &Run, outage: &Outage, requests: &[Request], story: &mut
         let Some(part) = story.fault_part(back) else { continue };
         let is_burst = run.trace.fault_kind(back - 1) == Some(FaultKind::Restart);
         let (id, opening) = match interval.kind {
-            FaultIntervalKind::Down(id) if outage.nodes.contains(&id) || !is_burst => (id, ""),
+            FaultIntervalKind::Down(id) if outage.nodes.contains(&id) => (id, ""),
+            FaultIntervalKind::Down(id) if !is_burst => (id, "It is back after an earlier crash. "),
             FaultIntervalKind::Cut(_) if let [id] = outage.nodes[..] => {
                 (id, "Messages get through again. ")
             }

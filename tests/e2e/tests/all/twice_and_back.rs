@@ -139,13 +139,13 @@ fn a_chapter_is_finished_by_one_press_of_play_and_its_answers() {
 fn a_reload_keeps_the_moment_if_the_address_is_written_while_it_waits_for_the_host() {
     let page = Page::open("#/quorum?chapter=2");
     page.wait_loaded();
-    page.exec(&format!(
-        "addEventListener('beforeunload', () => document.querySelector('{NEXT}').click());
-         addEventListener('beforeunload', () => dispatchEvent(new Event('blur')))"
-    ));
+    page.exec(
+        "const step = document.querySelector('[data-test=forward]');
+         addEventListener('beforeunload', () => step.click());
+         addEventListener('beforeunload', () => dispatchEvent(new Event('blur')))",
+    );
     page.reload();
-    assert_ne!(page.link(), "#/quorum?chapter=2");
-    page.wait_text("[data-test=beat-count]", "Part 2 of");
+    assert_eq!(page.link(), "#/quorum?at=1");
 }
 
 #[test]

@@ -13,7 +13,7 @@ pub struct FirstRun {
 pub const SERVE: FirstRun = FirstRun { seconds: 620, disk: "2.6 GB" };
 
 /// Compiling the native tests and running them at quick effort.
-pub const TEST: FirstRun = FirstRun { seconds: 1_760, disk: "2.2 GB" };
+pub const TEST: FirstRun = FirstRun { seconds: 1_760, disk: "5 GB" };
 
 impl FirstRun {
     /// Formats the wait on this machine, and the disk space.

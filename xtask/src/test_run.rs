@@ -16,7 +16,6 @@ use crate::tools::{Tool, Toolbox, report};
 /// The variable that `crates/effort` reads.
 const EFFORT: &str = "PATTERNSCOPE_EFFORT";
 const QUICK: &str = "quick";
-const INCREMENTAL: &str = "CARGO_INCREMENTAL";
 
 /// The steps during which the page may compile in the background. That compilation takes minutes
 /// but occupies only one core, and these steps often leave a core idle.
@@ -90,10 +89,6 @@ impl TestOptions {
 pub fn run(toolbox: &mut Toolbox, options: &TestOptions) -> Result {
     let steps = options.choose()?;
     toolbox.shell.set(EFFORT, options.effort());
-    // Incremental caches would add a sixth to the first build, and gigabytes to target/.
-    if std::env::var_os(INCREMENTAL).is_none() {
-        toolbox.shell.set(INCREMENTAL, "0");
-    }
     let (start, mut times) = (Instant::now(), Times::new());
     if steps.iter().any(|step| step.name == NATIVE) {
         announce_first_run(toolbox)?;

@@ -2,7 +2,6 @@
 //! if micromamba is there, and otherwise from `cargo install`. That uses settings that shorten the
 //! compile time, and announces the wait. The versions are in `tools.rs`.
 
-use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -23,7 +22,7 @@ const FAST_COMPILE: [(&str, &str); 4] = [
 /// A crates.io package and the executables that it installs.
 pub struct Program {
     pub package: &'static str,
-    /// The version to install if no acceptable version is found.
+    /// The oldest accepted version.
     pub version: String,
     /// The exclusive upper bound of the accepted versions. If `None`, only `version` is accepted.
     pub version_below: Option<&'static str>,
@@ -31,12 +30,10 @@ pub struct Program {
     /// Whether to pass `--no-default-features`. This leaves out TLS, which the tools need only for
     /// downloads that this project never makes.
     pub no_default_features: bool,
-    /// Whether conda-forge has this version, so that it need not be compiled.
+    /// Whether conda-forge has an accepted version, so that it need not be compiled.
     pub is_on_conda_forge: bool,
     /// CPU-bound dependencies, which are compiled with optimization.
     pub optimized_crates: &'static [&'static str],
-    /// Flags for the C compiler, which are added to the user's `CFLAGS`.
-    pub c_flags: &'static [&'static str],
     /// Compile time on a fast machine, in CPU seconds.
     pub seconds: u32,
 }
@@ -72,6 +69,14 @@ impl Program {
         }
     }
 
+    /// Returns the accepted versions for cargo or micromamba, which install the latest of them.
+    fn requirement(&self) -> String {
+        match self.version_below {
+            None => format!("={}", self.version),
+            Some(below) => format!(">={},<{below}", self.version),
+        }
+    }
+
     pub fn install(&self, shell: &Shell, cache: &Path) -> Result {
         if self.is_on_conda_forge && shell.which("micromamba").is_some() {
             match self.download(shell, cache) {
@@ -84,11 +89,11 @@ impl Program {
 
     /// Installs conda-forge's build, which takes seconds.
     fn download(&self, shell: &Shell, cache: &Path) -> Result {
-        let Self { package, version, .. } = self;
-        report(&format!("{package} {version} is missing. Installing it from conda-forge."));
+        let (package, versions) = (self.package, self.requirement());
+        report(&format!("{package} is missing. Installing it from conda-forge."));
         let options = "create --yes --quiet --override-channels --channel conda-forge --prefix";
         let mut command = shell.command("micromamba", options.split(' '));
-        shell::run(command.arg(self.folder(cache)).arg(format!("{package}={version}")))?;
+        shell::run(command.arg(self.folder(cache)).arg(format!("{package}{versions}")))?;
         if self.is_on_path(shell) {
             return Ok(());
         }
@@ -98,12 +103,12 @@ impl Program {
     }
 
     fn compile(&self, shell: &Shell, cache: &Path) -> Result {
-        let Self { package, version, .. } = self;
+        let (package, versions) = (self.package, self.requirement());
         report(&format!(
-            "{package} {version} is missing. Compiling it takes {}.",
+            "{package} is missing. Compiling it takes {}.",
             estimate::minutes(self.seconds)
         ));
-        let line = format!("install {package} --version {version} --locked");
+        let line = format!("install {package} --version {versions} --locked");
         let mut command = shell.cargo(&line);
         command.arg("--root").arg(self.folder(cache));
         if self.no_default_features {
@@ -115,12 +120,7 @@ impl Program {
         // Without CARGO_TARGET_DIR, `cargo install` builds in a temporary folder. A shared target
         // folder would keep these artifacts forever.
         command.env_remove("CARGO_TARGET_DIR").envs(FAST_COMPILE);
-        if !self.c_flags.is_empty() {
-            let mut flags = env::var_os("CFLAGS").unwrap_or_default();
-            flags.push(format!(" {}", self.c_flags.join(" ")));
-            command.env("CFLAGS", flags);
-        }
-        install(&format!("{package} {version}"), &mut command)
+        install(package, &mut command)
     }
 }
 
@@ -148,7 +148,6 @@ mod tests {
             no_default_features: false,
             is_on_conda_forge: false,
             optimized_crates: &[],
-            c_flags: &[],
             seconds: 0,
         }
     }

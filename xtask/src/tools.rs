@@ -149,7 +149,6 @@ impl Toolbox {
             is_on_conda_forge: false,
             // These crates process the page's whole wasm binary.
             optimized_crates: &["walrus", "wasm-bindgen-cli-support", "wasm-encoder", "wasmparser"],
-            c_flags: &[],
             seconds: 180,
         })
     }
@@ -168,7 +167,6 @@ impl Toolbox {
             no_default_features: false,
             is_on_conda_forge: true,
             optimized_crates: &[],
-            c_flags: &[],
             seconds: 60,
         })?;
         let program = self.shell.which("geckodriver");
@@ -343,16 +341,10 @@ fn trunk() -> Program {
         version: TRUNK[0].to_owned(),
         version_below: Some(TRUNK[1]),
         names: &["trunk"],
-        no_default_features: true,
+        no_default_features: false,
         is_on_conda_forge: true,
         optimized_crates: &[],
-        // Leave out the AVX-512 code of libdeflate 1.23, which trunk's lock file pins. It uses a
-        // target attribute that GCC 16 has removed.
-        c_flags: &[
-            "-DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_AVX512VNNI",
-            "-DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_VPCLMULQDQ",
-        ],
-        seconds: 300,
+        seconds: 420,
     }
 }
 

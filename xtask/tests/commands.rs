@@ -213,7 +213,7 @@ fn a_failed_install_shows_its_cause() {
     let output = project.xtask("build").env("CFLAGS", " -pipe").output().unwrap();
     let why = error(&output);
     assert!(why.contains("cc: error: wasm-bindgen-cli got -pipe\n"), "{why}");
-    assert!(why.contains("cc: error: trunk got -pipe -DLIBDEFLATE"), "{why}");
+    assert!(why.contains("cc: error: trunk got -pipe\n"), "{why}");
     assert_eq!(String::from_utf8(output.stdout).unwrap().matches("ENOSPC").count(), 2);
     assert!(error(&project.run("test eslint")).contains("ENOSPC"));
 

@@ -36,8 +36,8 @@ pub(super) fn meaning(run: &Run, fault: &FaultOrRepair, event: u32) -> Option<St
             "A crashed clinic answers nothing. With a rule off, it also loses its chart.".into()
         }
         FaultOrRepair::Restart(_) if is_durable => {
-            "The clinic answers again with the chart on its disk, which lacks any write that it \
-             has missed."
+            "After its crash, the clinic answers again with the chart on its disk, which lacks any \
+             write that it has missed."
                 .to_string()
         }
         FaultOrRepair::Split(_) if run.settings.handoff == Handoff::Sloppy => format!(

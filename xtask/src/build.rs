@@ -61,7 +61,10 @@ pub fn build(toolbox: &mut Toolbox) -> Result {
     // A failed download should end the build now, and not after the page has compiled.
     code_files::prepare(toolbox)?;
     let line = format!("build {}", RELEASE_OPTIONS.0);
-    shell::run(trunk(toolbox, &line).env(seal::SPLIT, "true"))
+    shell::run(trunk(toolbox, &line).env(seal::SPLIT, "true"))?;
+    // Trunk 0.22 leaves this file, which is no part of the site.
+    let _ = std::fs::remove_file(toolbox.shell.root().join("dist/.trunk-lock"));
+    Ok(())
 }
 
 fn trunk(toolbox: &Toolbox, args: &str) -> Command {
